@@ -1,6 +1,6 @@
 /** Starts the page: paints it first, then builds the data centre of workers, and gives the lab to the page and to `window.lab`. */
 import { attachBridge } from '#bridge';
-import type { Ownership, WorkerEntry } from '#host/browser';
+import type { Ownership, SharedClock, WorkerEntry } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, StoredLab } from '#lab';
 import { FIRST_CLUSTER, mountPage, readParameters, speakFirst, type PageParameters } from '#ui';
 
@@ -46,6 +46,9 @@ async function openStore(cluster: string, onLost: (reason: string) => void): Pro
   };
 }
 
+// eslint-disable-next-line no-restricted-syntax -- the page is where the lab's wall clock starts from
+const realWallMs = (): number => Date.now();
+
 /** What one lab of this page has of its own. */
 interface MadeLab {
   readonly spec: Partial<ClusterSpec>;
@@ -53,6 +56,8 @@ interface MadeLab {
   readonly storage: 'indexeddb' | 'memory';
   readonly store?: LabStore;
   readonly rate?: number;
+  readonly clock?: SharedClock;
+  readonly realWallMs?: () => number;
 }
 
 /** A lab over machines of this browser. */
@@ -63,14 +68,13 @@ async function makeLab(made: MadeLab): Promise<Lab> {
     import('#lab/fetch').then(({ labFetch }) => ({ labFetch })),
     import('#host/browser').then(({ createBrowserDataCentre }) => ({ createBrowserDataCentre })),
   ]);
-  const { store = memoryStore(), ...options } = made;
+  const { store = memoryStore(), clock, ...options } = made;
   return createLab({
+    realWallMs,
     ...options,
-    dataCentre: createBrowserDataCentre({ startWorker, storage: options.storage }),
+    dataCentre: createBrowserDataCentre({ startWorker, storage: options.storage, clock }),
     store,
     version: Object.values(import.meta.glob<string>('/package.json', { eager: true, import: 'version' }))[0] ?? '',
-    // eslint-disable-next-line no-restricted-syntax -- the page is where the lab's wall clock starts from
-    realWallMs: () => Date.now(),
     assets: {
       explain: new URL('./api/schema/descriptions.json', import.meta.url).href,
       examples: new URL('./kubectl/documentation/examples.txt', import.meta.url).href,
@@ -98,8 +102,12 @@ async function buildLab(parameters: PageParameters, page: Page): Promise<Lab> {
   });
 }
 
-/** Clusters to compare are stored nowhere, and end with the comparison. */
-const openAside = (spec: Partial<ClusterSpec>): Promise<Lab> => makeLab({ spec, cluster: 'compared', storage: 'memory' });
+/** Clusters to compare are stored nowhere. They have one keeper of time and begin at one moment, so their clocks are equal. */
+async function openAside(specs: readonly Partial<ClusterSpec>[]): Promise<readonly Lab[]> {
+  const clock = await import('#host/browser').then(({ createSharedClock }) => createSharedClock(startWorker('clock', 'clock')));
+  const beganMs = realWallMs();
+  return Promise.all(specs.map((spec) => makeLab({ spec, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs })));
+}
 
 type Page = ReturnType<typeof mountPage>;
 

@@ -1,4 +1,4 @@
-/** The clock worker: keeps the time of one lab. A worker, because timers of hidden pages are throttled and those of workers are not. */
+/** The clock worker: keeps the time of a lab, or of two that are compared. A worker, because timers of hidden pages are throttled. */
 import * as Comlink from 'comlink';
 import { createTimeKeeper } from '#host/browser';
 

@@ -145,6 +145,8 @@ export interface DataCentre {
     step(ms: number): Promise<void>;
     status(): TimeStatus;
     onStatus(listener: (status: TimeStatus) => void): void;
+    /** Where labs can share a keeper of time: another one has set the rate. */
+    onRate?(listener: (rate: number) => void): void;
   };
   onTelemetry(listener: (batch: TelemetryBatch) => void): void;
   onTrouble(listener: (trouble: MachineTrouble) => void): void;

@@ -95,6 +95,7 @@ export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate:
     fastest = rate;
     if (!isFaster) void store();
   };
+  keeper.onRate?.((shared) => void (rate = fastest = shared));
   keeper.onStatus((status) => {
     events.emit('time', { ...status, wallMs: baseMs + status.labMs });
     if (hurriesUntilMs !== undefined && status.labMs > hurriesUntilMs) void hurry(false);

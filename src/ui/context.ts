@@ -8,6 +8,9 @@ import type { PageView } from './state/page-view.svelte.ts';
 import type { RequestTrace } from './state/request-trace.svelte.ts';
 import type { Terminals } from './state/terminals.svelte.ts';
 
+/** Makes a lab of each spec. */
+export type OpenAside = (specs: readonly Partial<ClusterSpec>[]) => Promise<readonly Lab[]>;
+
 /** The views of one page. */
 export interface Views {
   readonly lab: LabView;
@@ -16,8 +19,8 @@ export interface Views {
   readonly messages: Messages;
   readonly terminals: Terminals;
   readonly parameters: PageParameters;
-  /** Another lab beside the reader's own, which is stored nowhere; undefined where the page cannot make one. */
-  readonly openLab?: (spec: Partial<ClusterSpec>) => Promise<Lab>;
+  /** Labs on one clock beside the reader's own, stored nowhere; undefined where the page cannot make them. */
+  readonly openLab?: OpenAside;
 }
 
 /** Reads and sets the views of the component tree one stands in. */

@@ -1,6 +1,7 @@
 /** The front door of the page: reads the address, puts the page on screen, and shows a lab once there is one. */
 import { mount, unmount } from 'svelte';
-import type { ClusterSpec, Lab } from '#lab';
+import type { Lab } from '#lab';
+import type { OpenAside } from './context.ts';
 import Page from './page.svelte';
 import { memberMachines } from './words/etcd-reach.ts';
 import { keptChoice } from './frame/kept-choices.ts';
@@ -32,11 +33,7 @@ interface MountedPage {
 }
 
 /** Puts the page into `target` (emptied first), before there is a lab; what it shows then says so. */
-export function mountPage(
-  target: HTMLElement,
-  parameters: PageParameters,
-  openLab?: (spec: Partial<ClusterSpec>) => Promise<Lab>,
-): MountedPage {
+export function mountPage(target: HTMLElement, parameters: PageParameters, openLab?: OpenAside): MountedPage {
   const lab = new LabView();
   const page = new PageView();
   const trace = new RequestTrace(lab.batched);

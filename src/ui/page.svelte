@@ -71,7 +71,7 @@
           <Map />
         {/if}
       </div>
-      <TimeBar />
+      {#if page.compared}{@render page.compared.foot()}{:else}<TimeBar />{/if}
       {#if hasTerminal}<TerminalPanel />{/if}
       <Panel />
     </main>

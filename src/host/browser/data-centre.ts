@@ -6,8 +6,7 @@ import * as Comlink from 'comlink';
 import { deleteDisk } from './indexeddb-disk.ts';
 import { createOpenCalls, withCallbacks, withinDeadline, type OpenCalls } from './management-calls.ts';
 import type { MemoryDisks } from './memory-disks.ts';
-import type { TimeKeeper, TimeStatus } from './time-keeper.ts';
-import { realNowMs } from './time-protocol.ts';
+import { createSharedClock, type SharedClock } from './shared-clock.ts';
 
 /** What this data centre needs of a boot message. */
 export interface BootLike {
@@ -35,12 +34,6 @@ export interface WorkerMachine<Boot extends BootLike> {
   disconnect(peerAddress: string): Promise<void>;
 }
 
-/** The clock worker over comlink. */
-export interface WorkerClock extends Pick<TimeKeeper, 'setRate' | 'setHurry' | 'step' | 'expect' | 'detach' | 'status'> {
-  attach(name: string, port: MessagePort): void;
-  onStatus(listener: (status: TimeStatus) => void): void;
-}
-
 /** The worker of disks in memory, over comlink. */
 type WorkerDisks = Comlink.Remote<MemoryDisks>;
 
@@ -52,6 +45,8 @@ export interface BrowserDataCentreOptions {
   readonly startWorker: (entry: WorkerEntry, name: string) => Worker;
   /** `memory`: nothing this data centre does touches what the browser has stored. */
   readonly storage: 'indexeddb' | 'memory';
+  /** A clock that it shares with others. Default: one of its own. */
+  readonly clock?: SharedClock | undefined;
 }
 
 /** What a machine of a role is started from. A role unknown here gets the entry that carries everything. */
@@ -74,22 +69,10 @@ interface Running<Boot extends BootLike, Management> {
 /** A data centre without machines. `Management` is what the worker exposes beyond booting and linking. */
 export function createBrowserDataCentre<Boot extends BootLike, Management extends object, Batch>(options: BrowserDataCentreOptions) {
   const running = new Map<string, Running<Boot, Management>>();
-  const clockWorker = options.startWorker('clock', 'clock');
-  const clock = Comlink.wrap<WorkerClock>(clockWorker);
-  // Until the keeper of time has spoken for the first time nothing is reckoned on: its worker may take seconds to start.
-  let status: TimeStatus = { labMs: 0, realMs: realNowMs(), rate: 1, mode: 'granted', trueRate: 1, stuck: [] };
-  let onStatus: (status: TimeStatus) => void = () => undefined;
+  const clock = (options.clock ?? createSharedClock(options.startWorker('clock', 'clock'))).join();
   let onTelemetry: (batch: Batch) => void = () => undefined;
   let onTrouble: (trouble: { machine: string; message: string }) => void = () => undefined;
   let onDied: (name: string, reason: string) => void = () => undefined;
-  const takeStatus = (fresh: TimeStatus): void => {
-    status = fresh;
-    onStatus(fresh);
-  };
-  void clock.onStatus(Comlink.proxy(takeStatus));
-  /** The newest status, with lab time reckoned on where machines run freely. */
-  const statusNow = (): TimeStatus =>
-    status.mode === 'free' ? { ...status, labMs: status.labMs + (realNowMs() - status.realMs) * status.rate } : status;
   let disksWorker: Worker | undefined;
   let disks: WorkerDisks | undefined;
   /** Machines whose disk is in memory, asked for or for want of another: there it stays. */
@@ -132,7 +115,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
   return {
     async powerOn(asked: Boot): Promise<Management> {
       const { machine: name } = asked;
-      const askedLabMs = statusNow().labMs;
+      const askedLabMs = clock.time.status().labMs;
       cut(name);
       const boot: Boot = inMemory.has(name) ? { ...asked, storage: 'memory' } : asked;
       const worker = options.startWorker(entryOf[boot.role] ?? 'control-plane-host', name);
@@ -163,7 +146,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       };
       const ports = { time: time.port1, telemetry: telemetry.port2 };
       try {
-        const bootedLabMs = (await withinDeadline(clock.status(), 'the keeper of time')).labMs;
+        const bootedLabMs = await withinDeadline(clock.askLabMs(), 'the keeper of time');
         demandPower();
         await withinDeadline(
           calls.track(
@@ -185,28 +168,13 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
         if (isOn()) cut(name);
         throw error;
       }
-      await clock.attach(name, Comlink.transfer(time.port2, [time.port2]));
+      await clock.attach(name, time.port2);
       // Peers that have packets waiting for this machine asked for a link while it was off.
       for (const peer of running.values()) if (peer !== machine && !machine.links.has(peer.boot.address)) connect(machine, peer);
       return machine.management;
     },
     powerOff: (name: string): void => void cut(name),
-    time: {
-      setRate: async (rate: number): Promise<void> => {
-        await clock.setRate(rate);
-        takeStatus(await clock.status());
-      },
-      setHurry: async (hurry: boolean): Promise<void> => {
-        await clock.setHurry(hurry);
-        takeStatus(await clock.status());
-      },
-      step: async (ms: number): Promise<void> => {
-        await clock.step(ms);
-        takeStatus(await clock.status());
-      },
-      status: statusNow,
-      onStatus: (listener: (status: TimeStatus) => void): void => void (onStatus = listener),
-    },
+    time: clock.time,
     onTelemetry: (listener: (batch: Batch) => void): void => void (onTelemetry = listener),
     onTrouble: (listener: (trouble: { machine: string; message: string }) => void): void => void (onTrouble = listener),
     onDied: (listener: (name: string, reason: string) => void): void => void (onDied = listener),
@@ -217,7 +185,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     },
     close(): void {
       for (const name of [...running.keys()]) cut(name);
-      clockWorker.terminate();
+      clock.leave();
       disksWorker?.terminate();
     },
   };

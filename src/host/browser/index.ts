@@ -3,5 +3,6 @@ export * from './browser-machine.ts';
 export * from './data-centre.ts';
 export { databaseName, openIndexedDbDisk } from './indexeddb-disk.ts';
 export { createMemoryDisks } from './memory-disks.ts';
+export { createSharedClock, type SharedClock } from './shared-clock.ts';
 export * from './time-keeper.ts';
 export { claimCluster, type Ownership } from './ownership.ts';

@@ -9,7 +9,7 @@ export interface Answer {
   readonly isRefused: boolean;
 }
 
-type OpenLab = (spec: Partial<ClusterSpec>) => Promise<Lab>;
+type OpenLab = (specs: readonly Partial<ClusterSpec>[]) => Promise<readonly Lab[]>;
 
 /** One comparison. */
 export class Comparison {
@@ -37,13 +37,7 @@ export class Comparison {
       if (!openLab) throw new Error('This page has no machines to spare.');
       this.#wasPaused = this.#own.time.rate === 0;
       await this.#own.setPaused(true);
-      const opened = await Promise.allSettled(shapes.map((shape) => openLab(shape)));
-      this.labs = opened.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
-      const failed = opened.find((each) => each.status === 'rejected');
-      if (failed) {
-        this.end();
-        throw failed.reason;
-      }
+      this.labs = await openLab(shapes);
       await Promise.all(this.labs.map(({ ready }) => ready));
     });
   }

@@ -8,14 +8,15 @@
   const { lab, page, parameters } = getViews();
   const words = $derived(frameWords().head);
   const status = $derived(
-    clusterStatus({
-      phase: lab.phase,
-      machines: lab.machines,
-      faults: lab.faults,
-      nodes: [...lab.nodes.items.values()],
-      isHeard: lab.nodes.state !== 'broken',
-      isInMemory: page.isInMemory,
-    }),
+    page.compared?.status() ??
+      clusterStatus({
+        phase: lab.phase,
+        machines: lab.machines,
+        faults: lab.faults,
+        nodes: [...lab.nodes.items.values()],
+        isHeard: lab.nodes.state !== 'broken',
+        isInMemory: page.isInMemory,
+      }),
   );
 </script>
 

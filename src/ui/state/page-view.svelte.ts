@@ -1,5 +1,7 @@
 /** What the reader looks at: the view, the thing that is selected, the panel beside it, the terminal's height. Nothing of it is the cluster's. */
+import type { Snippet } from 'svelte';
 import type { Looks, Theme } from '../parameters.ts';
+import type { ClusterStatus } from '../words/cluster-status.ts';
 
 /** A thing that the panel explains. */
 export type Selection =
@@ -55,6 +57,8 @@ export class PageView {
   isInMemory = $state(false);
   /** Set while another tab has the cluster; there is no lab here then. */
   elsewhere = $state.raw<Elsewhere | undefined>(undefined);
+  /** Set while two clusters are compared: their status line, and what stands in place of time bar and terminal. */
+  compared = $state.raw<{ readonly status: () => ClusterStatus; readonly foot: Snippet }>();
 
   /** Explains a thing. */
   select(selection: Selection): void {

@@ -1,0 +1,73 @@
+/** The page's side of the clock worker. Data centres that join the same clock have one time: a grant waits for the machines of all of them. */
+import * as Comlink from 'comlink';
+import type { TimeKeeper, TimeStatus } from './time-keeper.ts';
+import { realNowMs } from './time-protocol.ts';
+
+/** What a clock knows of a data centre. */
+interface Seat {
+  /** Time hurries as long as any of them boots. */
+  isHurried: boolean;
+  onStatus?: (status: TimeStatus) => void;
+  onRate?: (rate: number) => void;
+}
+
+/** One keeper of time, for as many data centres as join it. */
+export type SharedClock = ReturnType<typeof createSharedClock>;
+
+/** The clock in `worker`, which ends when the last data centre has left. */
+export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'terminate'>) {
+  const keeper = Comlink.wrap<TimeKeeper>(worker);
+  const seats = new Set<Seat>();
+  let joined = 0;
+  // Until the keeper of time has spoken for the first time nothing is reckoned on: its worker may take seconds to start.
+  let status: TimeStatus = { labMs: 0, realMs: realNowMs(), rate: 1, mode: 'granted', trueRate: 1, stuck: [] };
+  const takeStatus = (fresh: TimeStatus): void => {
+    status = fresh;
+    for (const seat of seats) seat.onStatus?.(fresh);
+  };
+  void keeper.onStatus(Comlink.proxy(takeStatus));
+  /** The newest status, with lab time reckoned on where machines run freely. */
+  const statusNow = (): TimeStatus =>
+    status.mode === 'free' ? { ...status, labMs: status.labMs + (realNowMs() - status.realMs) * status.rate } : status;
+  const tellAfter = async (change: Promise<void>): Promise<void> => {
+    await change;
+    takeStatus(await keeper.status());
+  };
+  const tellHurry = (): Promise<void> => tellAfter(keeper.setHurry([...seats].some(({ isHurried }) => isHurried)));
+  const join = () => {
+    const seat: Seat = { isHurried: false };
+    seats.add(seat);
+    // Machines of different data centres have the same names.
+    const prefix = `${++joined}/`;
+    const own = (told: TimeStatus): TimeStatus => ({
+      ...told,
+      stuck: told.stuck.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length)),
+    });
+    return {
+      expect: (name: string): Promise<void> => keeper.expect(prefix + name),
+      attach: (name: string, port: MessagePort): Promise<void> => keeper.attach(prefix + name, Comlink.transfer(port, [port])),
+      detach: (name: string): Promise<void> => keeper.detach(prefix + name),
+      askLabMs: async (): Promise<number> => (await keeper.status()).labMs,
+      time: {
+        setRate(rate: number): Promise<void> {
+          for (const other of seats) if (other !== seat) other.onRate?.(rate);
+          return tellAfter(keeper.setRate(rate));
+        },
+        setHurry(isHurried: boolean): Promise<void> {
+          seat.isHurried = isHurried;
+          return tellHurry();
+        },
+        step: (ms: number): Promise<void> => tellAfter(keeper.step(ms)),
+        status: (): TimeStatus => own(statusNow()),
+        onStatus: (listener: (status: TimeStatus) => void): void => void (seat.onStatus = (told) => listener(own(told))),
+        onRate: (listener: (rate: number) => void): void => void (seat.onRate = listener),
+      },
+      leave(): void {
+        seats.delete(seat);
+        if (seats.size === 0) worker.terminate();
+        else if (seat.isHurried) void tellHurry();
+      },
+    };
+  };
+  return { join };
+}
