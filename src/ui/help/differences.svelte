@@ -1,9 +1,14 @@
 <!-- Where the lab differs from a real cluster: docs/DIFFERENCES.md, fetched when asked for. -->
 <script lang="ts">
+  import { helpWords } from '../language/en/help.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import { spokenLanguage } from '../language/spoken.svelte.ts';
   import { readMarkdown } from './markdown-blocks.ts';
 
   // The page is loaded as text, from the one place where it is written.
   const pages = import.meta.glob<string>('/docs/DIFFERENCES.md', { query: '?raw', import: 'default' });
+
+  const words = $derived(helpWords().differences);
 
   async function load(): Promise<string> {
     const page = Object.values(pages)[0];
@@ -13,18 +18,21 @@
 </script>
 
 {#await load()}
-  <h2>Differences</h2>
-  <p class="soft">Loading …</p>
+  <h2>{words.title}</h2>
+  <p class="soft">{words.loading}</p>
 {:then text}
-  {#each readMarkdown(text) as block, index (index)}
-    {#if block.kind === 'title'}<h2>{block.text}</h2>
-    {:else if block.kind === 'heading'}<h3>{block.text}</h3>
-    {:else if block.kind === 'item'}<p class="item">{block.text}</p>
-    {:else}<p>{block.text}</p>{/if}
-  {/each}
+  {#if spokenLanguage() !== 'en'}<p class="soft">{words.inEnglish}</p>{/if}
+  <div lang="en">
+    {#each readMarkdown(text) as block, index (index)}
+      {#if block.kind === 'title'}<h2>{block.text}</h2>
+      {:else if block.kind === 'heading'}<h3>{block.text}</h3>
+      {:else if block.kind === 'item'}<p class="item">{block.text}</p>
+      {:else}<p>{block.text}</p>{/if}
+    {/each}
+  </div>
 {:catch error}
-  <h2>Differences</h2>
-  <p class="soft">The list could not be loaded: {error instanceof Error ? error.message : String(error)}</p>
+  <h2>{words.title}</h2>
+  <p class="soft">{words.notLoaded(reasonOf(error))}</p>
 {/await}
 
 <style>

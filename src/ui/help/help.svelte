@@ -1,32 +1,23 @@
 <!-- What one needs to know to work here: how to begin, the keys, and where the lab differs from a real cluster. -->
 <script lang="ts">
+  import { frameWords } from '../language/en/frame.ts';
+  import { helpWords } from '../language/en/help.ts';
+  import Marked from '../language/marked.svelte';
   import Differences from './differences.svelte';
 
-  const keys = [
-    ['F6, Shift F6', 'from region to region, out of the terminal too'],
-    ['Arrows', 'from thing to thing on the map, along its rows and links'],
-    ['Enter', 'explains the thing in the panel'],
-    ['Escape', 'lets go of it'],
-    ['+ and −, 0', 'nearer to the map, and back to where all of it fits'],
-    ['Tab in the terminal', 'completes; Escape and then Tab leaves it'],
-    ['Ctrl C in the terminal', 'copies what is selected, else interrupts'],
-  ] as const;
+  const words = $derived(helpWords());
 </script>
 
-<section class="help" aria-label="Help" data-pane>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
+<section class="help" aria-label={frameWords().views.help} tabindex="0" data-pane>
   <div>
-    <h2>A Kubernetes cluster in this tab</h2>
-    <p>
-      Every machine you see runs on its own, in this browser: nothing is sent anywhere. Type kubectl, as you would anywhere; click a machine
-      or a part of it to learn what it is, whom it talks to, and to break it. What you break can be healed.
-    </p>
-    <p>
-      Try: <code>kubectl create deployment web --image=nginx --replicas=3</code>, then switch a worker off and look where its pods go. Files
-      and exercises are in the home directory: <code>ls</code>.
-    </p>
-    <h3>Keys</h3>
+    <h2>{words.title}</h2>
+    <p>{words.what}</p>
+    <p><Marked text={words.begin} /></p>
+    <p class="soft">{words.madeBy}</p>
+    <h3>{words.keysTitle}</h3>
     <dl>
-      {#each keys as [key, does] (key)}<dt>{key}</dt>
+      {#each Object.values(words.keys) as { key, does } (key)}<dt>{key}</dt>
         <dd>{does}</dd>{/each}
     </dl>
   </div>
@@ -53,7 +44,7 @@
     margin-top: var(--s4);
     font-size: var(--text-read);
   }
-  code {
+  p :global(code) {
     padding: 1px 5px;
     border-radius: 5px;
     background: var(--sunk);

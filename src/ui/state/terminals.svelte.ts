@@ -9,13 +9,16 @@ interface TerminalTab {
 /** More tabs than these help nobody. */
 export const TERMINALS_MAX = 6;
 /** The bar with the tabs alone. */
-const BAR_PX = 30;
+export const BAR_PX = 30;
 /** Of the page's height: what the terminal grows to by itself, and what it may take at most. */
 const GROWN = 0.4;
 const MOST = 0.8;
 const STEP_PX = 48;
 /** Some lines, where it is opened for one. */
 const SHOWN_PX = 200;
+
+/** How high the terminal may be in a page of `pagePx`. */
+export const mostPx = (pagePx: number): number => Math.round(pagePx * MOST);
 
 /** The tabs of the terminal panel. */
 export class Terminals {
@@ -27,8 +30,8 @@ export class Terminals {
   waitingLines = $state.raw<readonly string[]>([]);
   isTranscript = $state(false);
   isScreenReaderMode = $state(false);
-  /** A new shell takes the keyboard. */
-  isKeyboardWanted = false;
+  /** A new shell takes the keyboard, and so does the one that is shown after another was closed. */
+  isKeyboardWanted = $state(false);
   #ids = 1;
   /** It grows by itself once; after that only the reader changes it. */
   #mayGrow = true;
@@ -47,6 +50,7 @@ export class Terminals {
     const index = this.tabs.findIndex((tab) => tab.id === id);
     this.tabs = this.tabs.filter((tab) => tab.id !== id);
     if (this.shown === id) this.shown = this.tabs[Math.max(0, index - 1)]?.id ?? 0;
+    this.isKeyboardWanted = true;
   }
 
   get isHidden(): boolean {
@@ -56,7 +60,7 @@ export class Terminals {
   /** The reader wants it so high, in a page of `pagePx`. */
   resize(heightPx: number, pagePx: number): void {
     this.#mayGrow = false;
-    this.heightPx = Math.round(Math.min(pagePx * MOST, Math.max(BAR_PX, heightPx)));
+    this.heightPx = Math.round(Math.min(mostPx(pagePx), Math.max(BAR_PX, heightPx)));
   }
 
   /** By a key on its edge: higher if positive. */
@@ -64,14 +68,14 @@ export class Terminals {
     this.resize(presentPx + by * STEP_PX, pagePx);
   }
 
-  /** To its bar, and back to a few lines. */
-  toggleHidden(): void {
-    this.#mayGrow = false;
-    this.heightPx = this.isHidden ? undefined : BAR_PX;
+  /** From its bar to a few lines: those it begins with, where the view gives it some. */
+  unfold(beginsOpen: boolean): void {
+    this.heightPx = beginsOpen && this.isHidden ? undefined : SHOWN_PX;
   }
 
   /** Something is typed into it from elsewhere: it has to be seen. */
   show(): void {
+    this.shown = this.tabs[0]?.id ?? this.shown;
     if (this.heightPx === undefined || this.isHidden) this.heightPx = SHOWN_PX;
   }
 

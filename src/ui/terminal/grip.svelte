@@ -1,6 +1,8 @@
-<!-- The terminal's upper edge: dragged, or moved by the arrow keys. -->
+<!-- The terminal's upper edge: dragged, or moved by the arrow keys, Home and End. -->
 <script lang="ts">
   import { getViews } from '../context.ts';
+  import { terminalWords } from '../language/en/terminal.ts';
+  import { BAR_PX, mostPx } from '../state/terminals.svelte.ts';
   import { zoomOf } from '../styles/zoom-of.ts';
 
   const { panel, heightPx }: { panel: HTMLElement | undefined; heightPx: number } = $props();
@@ -18,7 +20,7 @@
   }
 
   function takeKey(event: KeyboardEvent): void {
-    const by = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    const by = { ArrowUp: 1, ArrowDown: -1, Home: -Infinity, End: Infinity }[event.key];
     if (by === undefined) return;
     event.preventDefault();
     terminals.step(by, heightPx, pagePx());
@@ -30,8 +32,10 @@
   class="grip"
   role="separator"
   aria-orientation="horizontal"
-  aria-label="Height of the terminal"
+  aria-label={terminalWords().height}
   aria-valuenow={heightPx}
+  aria-valuemin={BAR_PX}
+  aria-valuemax={Math.max(heightPx, mostPx(pagePx()))}
   tabindex="0"
   onpointerdown={drag}
   onkeydown={takeKey}
@@ -42,20 +46,22 @@
     position: absolute;
     z-index: 1;
     top: 0;
-    left: 50%;
-    width: 84px;
-    height: 12px;
-    margin-left: -42px;
+    left: 0;
+    right: 0;
+    height: 4px;
     cursor: row-resize;
     touch-action: none;
   }
   .grip::before {
     content: '';
     position: absolute;
-    inset: 4px 20px auto;
+    /* The handle: its clear border is there to be hit. */
+    inset: 0 calc(50% - 26px) auto;
+    box-sizing: content-box;
     height: 4px;
-    border-radius: 2px;
-    background: #6b7180;
+    border: 4px solid transparent;
+    border-radius: 6px;
+    background: #6b7180 padding-box;
   }
   .grip:focus-visible {
     outline-color: #8fb1ff;

@@ -42,15 +42,15 @@ export function withControl(data: string): string {
   return data.length === 1 && code >= 0x40 && code <= 0x5f ? String.fromCharCode(code & 0x1f) : data;
 }
 
-/** Keys of the helper row for screens without a keyboard: its label, its name, what it sends. */
+/** Keys of the helper row for screens without a keyboard: its label, its name in the catalogue, what it sends. */
 export const HELPER_KEYS = [
-  { label: 'Tab', name: 'Tab', data: '\t' },
-  { label: 'Esc', name: 'Esc', data: '\u001b' },
-  { label: '←', name: 'Left', data: '\u001b[D' },
-  { label: '↑', name: 'Up', data: '\u001b[A' },
-  { label: '↓', name: 'Down', data: '\u001b[B' },
-  { label: '→', name: 'Right', data: '\u001b[C' },
-  { label: '|', name: 'Pipe', data: '|' },
-  { label: '/', name: 'Slash', data: '/' },
-  { label: '-', name: 'Hyphen', data: '-' },
+  { label: 'Tab', name: 'tab', data: '\t' },
+  { label: 'Esc', name: 'escape', data: '\u001b' },
+  { label: '←', name: 'left', data: '\u001b[D' },
+  { label: '↑', name: 'up', data: '\u001b[A' },
+  { label: '↓', name: 'down', data: '\u001b[B' },
+  { label: '→', name: 'right', data: '\u001b[C' },
+  { label: '|', name: 'pipe', data: '|' },
+  { label: '/', name: 'slash', data: '/' },
+  { label: '-', name: 'hyphen', data: '-' },
 ] as const;

@@ -3,47 +3,52 @@
   import { onDestroy } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { getViews } from '../context.ts';
+  import { terminalWords } from '../language/en/terminal.ts';
+  import { textOf } from '../language/text-of.ts';
   import { machineOfRole } from '../map/machine-rows.ts';
   import { lookOf } from '../words/state-words.ts';
   import HelperRow from './helper-row.svelte';
   import { ShellSession } from './terminal-session.svelte.ts';
   import Transcript from './transcript.svelte';
 
-  const { isShown, isFirst, title }: { isShown: boolean; isFirst: boolean; title: string } = $props();
+  const { isShown, isFirst, title, onFocus }: { isShown: boolean; isFirst: boolean; title: string; onFocus: () => void } = $props();
   const { lab, terminals, parameters } = getViews();
   const session = new ShellSession();
+  const words = $derived(terminalWords());
+  let shell = $state<HTMLElement>();
   const station = $derived(machineOfRole(lab.machines.values(), 'workstation'));
   const isReachable = $derived(station?.state === 'running' || station?.state === 'frozen');
   const waiting = $derived.by(() => {
-    if (lab.phase === 'failed' && !lab.lab) return `There is no workstation: ${lab.problem}`;
-    if (!station) return 'The workstation has not been switched on yet …';
+    if (lab.phase === 'failed' && !lab.lab) return words.station.none(lab.problem);
+    if (!station) return words.station.notYet;
     if (isReachable) return '';
     const { word, tone } = lookOf(station.state);
-    return tone === 'waiting' ? `The workstation is ${word} …` : `The workstation is ${word}. Power it on to get a shell.`;
+    return tone === 'waiting' ? words.station.booting : words.station.off(word);
   });
 
   const screen: Attachment<HTMLElement> = (element) => {
-    void session.load(element, {
-      onCopyFailed: () => lab.notify('The browser does not let the page write to the clipboard.'),
+    void session.load(element, parameters.readonly, {
+      onCopyFailed: () => lab.notify(() => terminalWords().noClipboard),
       onFull: () => terminals.grow(element.closest('.page')?.clientHeight ?? 0),
     });
   };
 
   function openAgain(): void {
-    if (lab.lab) void session.open(lab.lab, parameters.readonly);
+    if (lab.lab) void session.open(lab.lab);
     session.focus();
   }
 
   $effect(() => {
-    if (isReachable && session.state === 'waiting' && lab.lab) void session.open(lab.lab, parameters.readonly);
-    if (!isReachable && session.state === 'open') session.end('The workstation is gone, and the shell with it.');
+    if (isReachable && session.state === 'waiting' && lab.lab) void session.open(lab.lab);
+    if (!isReachable && session.state === 'open') session.end(() => terminalWords().station.gone);
     // A machine that comes back brings a fresh shell.
     if (!isReachable && session.state === 'ended') session.state = 'waiting';
   });
   $effect(() => {
-    if (!isShown || session.state !== 'open' || !terminals.isKeyboardWanted) return;
+    if (!isShown || session.state === 'loading' || !terminals.isKeyboardWanted) return;
     terminals.isKeyboardWanted = false;
-    session.focus();
+    if (terminals.isTranscript) shell?.querySelector('input')?.focus();
+    else session.focus();
   });
   $effect(() => session.setScreenReaderMode(terminals.isScreenReaderMode && session.state !== 'loading'));
   $effect(() => session.read(terminals.isTranscript && isShown));
@@ -55,19 +60,19 @@
   onDestroy(() => session.close());
 </script>
 
-<div class="shell" class:hidden={!isShown}>
+<div class="shell" class:hidden={!isShown} bind:this={shell} onfocusin={onFocus}>
   {#if waiting !== ''}
     <p>{waiting}</p>
   {:else if session.state === 'loading'}
-    <p>The terminal is being loaded …</p>
+    <p>{words.loading}</p>
   {:else if session.state === 'ended' || session.state === 'failed'}
     <p role="status">
-      {session.problem} <button type="button" onclick={openAgain}>Open a new shell</button>
+      {textOf(session.problem)} <button type="button" onclick={openAgain}>{words.openAgain}</button>
     </p>
   {/if}
   <div class="screen" class:hidden={terminals.isTranscript} {@attach screen}></div>
   {#if terminals.isTranscript}<Transcript {session} {title} />{/if}
-  <HelperRow {session} />
+  {#if !parameters.readonly}<HelperRow {session} />{/if}
 </div>
 
 <style>

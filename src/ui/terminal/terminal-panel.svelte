@@ -1,57 +1,64 @@
 <!-- The terminal panel: one tab per shell of the workstation, and the ways to read it (screen-reader mode, transcript). -->
 <script lang="ts">
   import { getViews } from '../context.ts';
-  import { TERMINALS_MAX } from '../state/terminals.svelte.ts';
+  import { terminalWords } from '../language/en/terminal.ts';
+  import { BAR_PX, TERMINALS_MAX } from '../state/terminals.svelte.ts';
   import Grip from './grip.svelte';
   import Shell from './shell.svelte';
 
-  const { lab, terminals, parameters } = getViews();
+  const { lab, page, terminals, parameters } = getViews();
   const isPaused = $derived(lab.time.rate === 0);
   let panel = $state<HTMLElement>();
   let heightPx = $state(0);
   const pagePx = (): number => panel?.closest('.page')?.clientHeight ?? 0;
+  const words = $derived(terminalWords());
+  /** By its true height: under some views it begins as a bar. */
+  const isShut = $derived(heightPx > 0 && heightPx <= BAR_PX);
 
+  function unfold(): void {
+    if (isShut) terminals.unfold(page.stage === 'map' && !parameters.embed);
+  }
   const step = (by: number): void => terminals.step(by, heightPx, pagePx());
 </script>
 
-<section class="terminal" aria-label="Terminal" data-pane bind:this={panel} bind:clientHeight={heightPx}>
+<section class="terminal" aria-label={words.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
   <Grip {panel} {heightPx} />
   <div class="bar">
-    <div class="tabs" role="group" aria-label="Shells">
+    <div class="tabs" role="group" aria-label={words.shells}>
       {#each terminals.tabs as tab (tab.id)}
         <span class="tab" class:shown={tab.id === terminals.shown}>
           <button type="button" aria-pressed={tab.id === terminals.shown} onclick={() => (terminals.shown = tab.id)}>{tab.title}</button>
           {#if terminals.tabs.length > 1}
-            <button type="button" class="close" aria-label="Close {tab.title}" onclick={() => terminals.close(tab.id)}>✕</button>
+            <button type="button" class="close" aria-label={words.close(tab.title)} onclick={() => terminals.close(tab.id)}>✕</button>
           {/if}
         </span>
       {/each}
-      <button type="button" disabled={terminals.tabs.length >= TERMINALS_MAX} onclick={() => terminals.add()}>+ New shell</button>
+      <button type="button" disabled={terminals.tabs.length >= TERMINALS_MAX} onclick={() => terminals.add()}>+ {words.add}</button>
     </div>
     <div class="ways">
       <button type="button" aria-pressed={terminals.isTranscript} onclick={() => (terminals.isTranscript = !terminals.isTranscript)}
-        >Transcript</button
+        >{words.transcript.title}</button
       >
       <button
         type="button"
         aria-pressed={terminals.isScreenReaderMode}
-        onclick={() => (terminals.isScreenReaderMode = !terminals.isScreenReaderMode)}>Screen reader</button
+        onclick={() => (terminals.isScreenReaderMode = !terminals.isScreenReaderMode)}>{words.screenReader}</button
       >
-      <button type="button" class="height" onclick={() => step(3)}><span aria-hidden="true">▴</span> Taller</button>
-      <button type="button" class="height" onclick={() => terminals.toggleHidden()}
-        >{#if terminals.isHidden}<span aria-hidden="true">▴</span> Show{:else}<span aria-hidden="true">▾</span> Hide{/if}</button
+      <button type="button" class="height" onclick={() => step(3)}><span aria-hidden="true">▴</span> {words.taller}</button>
+      <button type="button" class="height" onclick={() => (isShut ? unfold() : terminals.resize(BAR_PX, pagePx()))}
+        >{#if isShut}<span aria-hidden="true">▴</span> {words.show}{:else}<span aria-hidden="true">▾</span> {words.hide}{/if}</button
       >
     </div>
   </div>
   {#if isPaused}
     <p class="paused" role="status">
-      Time is paused: the shell answers when it goes on.
-      {#if !parameters.readonly}<button type="button" onclick={() => lab.setPaused(false)}>Resume</button>{/if}
+      {words.paused}
+      {#if !parameters.readonly}<button type="button" onclick={() => lab.setPaused(false)}>{words.resume}</button>{/if}
     </p>
   {/if}
-  <p class="visually-hidden">To leave the terminal press Escape and then Tab, or Shift and Tab, or F6.</p>
+  <p class="visually-hidden">{words.wayOut}</p>
   {#each terminals.tabs as tab (tab.id)}
-    <Shell isShown={tab.id === terminals.shown} isFirst={tab.id === terminals.tabs[0]?.id} title={tab.title} />
+    <Shell isShown={tab.id === terminals.shown} isFirst={tab.id === terminals.tabs[0]?.id} title={tab.title} onFocus={unfold} />
   {/each}
 </section>
 
@@ -64,7 +71,7 @@
     min-height: 0;
     background: var(--term);
     color: var(--term-ink);
-    overflow: hidden;
+    overflow: clip;
   }
   .bar {
     flex: none;
@@ -75,7 +82,8 @@
     padding: 0 var(--s2);
     background: var(--term-bar);
     white-space: nowrap;
-    overflow: hidden;
+    overflow: auto hidden;
+    scrollbar-width: none;
   }
   .tabs,
   .ways {
@@ -121,6 +129,9 @@
     text-decoration: underline;
   }
   @container page (max-width: 599.98px) {
+    button {
+      padding: 0 6px;
+    }
     .height {
       display: none;
     }

@@ -1,14 +1,20 @@
 /** One shell of the workstation on one screen: opened when both are there, ended with its machine, opened again on request. */
 import type { Lab, TerminalSession as LabTerminal } from '#lab';
+import { terminalWords } from '../language/en/terminal.ts';
+import { reasonOf } from '../language/reason-of.ts';
+import type { Speakable } from '../language/text-of.ts';
 import { createFrameBatch } from '../state/frame-batch.ts';
 import { withControl } from './keys.ts';
 import { openScreen, type Screen } from './screen.ts';
+
+/** Letters that wait for a tab's first shell, as many as a Linux terminal holds. */
+const TYPED_AHEAD_MAX = 4_096;
 
 /** A tab's shell. */
 export class ShellSession {
   /** loading: no screen yet; waiting: no shell yet; open; ended: by exit or with its machine; failed: could not be opened. */
   state = $state<'loading' | 'waiting' | 'open' | 'ended' | 'failed'>('loading');
-  problem = $state('');
+  problem = $state<Speakable>('');
   lines = $state.raw<readonly string[]>([]);
   /** The helper row's Ctrl waits for its letter. */
   isControlHeld = $state(false);
@@ -16,6 +22,7 @@ export class ShellSession {
   #terminal: LabTerminal | undefined;
   #isClosed = false;
   #isRead = false;
+  #typedAhead = '';
   /** Counts openings: what an older shell still says is nobody's business. */
   #opening = 0;
   readonly #batch = createFrameBatch(() => {
@@ -23,7 +30,7 @@ export class ShellSession {
   });
 
   /** Makes the screen. */
-  async load(element: HTMLElement, { onCopyFailed, onFull }: { onCopyFailed(): void; onFull(): void }): Promise<void> {
+  async load(element: HTMLElement, isReadonly: boolean, { onCopyFailed, onFull }: { onCopyFailed(): void; onFull(): void }): Promise<void> {
     try {
       const screen = await openScreen(element, {
         onInput: (data) => this.type(data),
@@ -32,6 +39,7 @@ export class ShellSession {
         onFull,
       });
       if (this.#isClosed) return screen.close();
+      screen.setReadonly(isReadonly);
       this.#screen = screen;
       this.state = 'waiting';
     } catch (error) {
@@ -40,13 +48,12 @@ export class ShellSession {
   }
 
   /** Opens a shell in it. */
-  async open(lab: Lab, isReadonly: boolean): Promise<void> {
+  async open(lab: Lab): Promise<void> {
     const screen = this.#screen;
     if (!screen || this.state === 'open') return;
     const opening = ++this.#opening;
     this.state = 'open';
     this.problem = '';
-    screen.setReadonly(isReadonly);
     // A new shell begins on a line of its own.
     if (opening > 1) await screen.write('\r\n');
     const show = async (data: string): Promise<void> => {
@@ -55,19 +62,19 @@ export class ShellSession {
       this.#batch.request();
     };
     try {
-      const terminal = await lab.terminal(screen.size, show, (exitCode) =>
-        this.end(`The shell has ended with exit code ${exitCode}.`, opening),
-      );
+      const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalWords().ended(exitCode), opening));
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
       this.#terminal = terminal;
       terminal.resize(screen.size.columns, screen.size.rows);
+      if (this.#typedAhead !== '') terminal.write(this.#typedAhead);
+      this.#typedAhead = '';
     } catch (error) {
       if (opening === this.#opening) this.#fail(error);
     }
   }
 
   /** The shell is gone: by itself, or with the workstation. */
-  end(reason: string, opening = this.#opening): void {
+  end(reason: Speakable, opening = this.#opening): void {
     if (opening !== this.#opening || this.state !== 'open') return;
     this.#opening++;
     this.#terminal = undefined;
@@ -79,7 +86,9 @@ export class ShellSession {
   type(data: string): void {
     const held = this.isControlHeld;
     this.isControlHeld = false;
-    this.#terminal?.write(held ? withControl(data) : data);
+    const letters = held ? withControl(data) : data;
+    if (this.#terminal) this.#terminal.write(letters);
+    else if (this.#opening <= 1 && this.#typedAhead.length + letters.length <= TYPED_AHEAD_MAX) this.#typedAhead += letters;
   }
 
   /** Whether a shell takes letters now. */
@@ -110,6 +119,6 @@ export class ShellSession {
 
   #fail(error: unknown): void {
     this.state = 'failed';
-    this.problem = error instanceof Error ? error.message : String(error);
+    this.problem = () => reasonOf(error);
   }
 }

@@ -1,9 +1,13 @@
 <!-- The terminal as plain text with an input line: for screen readers, for selecting and for printing. -->
 <script lang="ts">
+  import { getViews } from '../context.ts';
+  import { terminalWords } from '../language/en/terminal.ts';
   import { followEnd } from '../state/follow-end.svelte.ts';
   import type { ShellSession } from './terminal-session.svelte.ts';
 
   const { session, title }: { session: ShellSession; title: string } = $props();
+  const { parameters } = getViews();
+  const words = $derived(terminalWords().transcript);
   let line = $state('');
 
   function send(event: SubmitEvent): void {
@@ -14,22 +18,17 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
-<div class="log" role="log" aria-label="Transcript of {title}" tabindex="0" {@attach followEnd(() => session.lines)}>
+<div class="log" role="log" aria-label={words.of(title)} tabindex="0" {@attach followEnd(() => session.lines)}>
   {#each session.lines as text, index (index)}<div>{text === '' ? '\u00a0' : text}</div>{/each}
 </div>
-<form onsubmit={send}>
-  <label for="command-{title}">Command</label>
-  <input
-    id="command-{title}"
-    bind:value={line}
-    autocomplete="off"
-    autocapitalize="off"
-    spellcheck="false"
-    disabled={session.state !== 'open'}
-  />
-  <button type="submit" disabled={session.state !== 'open'}>Run</button>
-  <button type="button" disabled={session.state !== 'open'} onclick={() => session.type('\u0003')}>Interrupt</button>
-</form>
+{#if !parameters.readonly}
+  <form onsubmit={send}>
+    <label for="command-{title}">{words.command}</label>
+    <input id="command-{title}" bind:value={line} autocomplete="off" autocapitalize="off" spellcheck="false" />
+    <button type="submit" disabled={session.state !== 'open'}>{words.run}</button>
+    <button type="button" disabled={session.state !== 'open'} onclick={() => session.type('\u0003')}>{words.interrupt}</button>
+  </form>
+{/if}
 
 <style>
   .log {

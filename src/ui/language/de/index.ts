@@ -8,11 +8,13 @@ import { dashboardActions } from './dashboard-actions.ts';
 import { dashboardObjects } from './dashboard-objects.ts';
 import { frame } from './frame.ts';
 import { happenings } from './happenings.ts';
+import { help } from './help.ts';
 import { lab } from './lab.ts';
 import { map } from './map.ts';
 import { panel } from './panel.ts';
 import { states } from './states.ts';
 import { status } from './status.ts';
+import { terminal } from './terminal.ts';
 import { story } from './story.ts';
 import { topology } from './topology.ts';
 import { trace } from './trace.ts';
@@ -29,11 +31,13 @@ export const de: Catalogue = {
   dashboardObjects,
   frame,
   happenings,
+  help,
   lab,
   map,
   panel,
   states,
   status,
+  terminal,
   story,
   topology,
   trace,

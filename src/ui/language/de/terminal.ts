@@ -1,0 +1,48 @@
+/** Was um das Terminal herum steht. Was seine Programme ausgeben, bleibt englisch. */
+import type { Catalogue } from '../catalogue.ts';
+
+export const terminal: Catalogue['terminal'] = {
+  title: 'Terminal',
+  height: 'Höhe des Terminals',
+  shells: 'Shells',
+  close: (shell) => `${shell} schließen`,
+  add: 'Neue Shell',
+  screenReader: 'Screenreader',
+  taller: 'Höher',
+  show: 'Zeigen',
+  hide: 'Ausblenden',
+  paused: 'Die Zeit steht: Die Shell antwortet, wenn sie weiterläuft.',
+  resume: 'Fortsetzen',
+  wayOut: 'Du verlässt das Terminal mit Escape und dann Tab, mit Umschalt und Tab oder mit F6.',
+  loading: 'Das Terminal wird geladen …',
+  noClipboard: 'Der Browser lässt die Seite nicht in die Zwischenablage schreiben.',
+  ended: (exitCode) => `Die Shell wurde mit Exit-Code ${exitCode} beendet.`,
+  openAgain: 'Neue Shell öffnen',
+  station: {
+    none: (reason) => `Es gibt keine Workstation: ${reason}`,
+    notYet: 'Die Workstation ist noch nicht eingeschaltet …',
+    booting: 'Die Workstation fährt hoch …',
+    off: (state) => `Die Workstation ist ${state}. Schalte sie ein, dann bekommst du eine Shell.`,
+    gone: 'Die Workstation ist weg, und die Shell mit ihr.',
+  },
+  transcript: {
+    title: 'Mitschrift',
+    of: (shell) => `Mitschrift von ${shell}`,
+    command: 'Befehl',
+    run: 'Ausführen',
+    interrupt: 'Abbrechen',
+  },
+  keys: {
+    title: 'Tasten des Terminals',
+    control: 'Strg',
+    tab: 'Tab',
+    escape: 'Esc',
+    left: 'Links',
+    up: 'Hoch',
+    down: 'Runter',
+    right: 'Rechts',
+    pipe: 'Pipe',
+    slash: 'Schrägstrich',
+    hyphen: 'Bindestrich',
+  },
+};
