@@ -23,6 +23,7 @@ import {
   startLoad,
   stopLoad,
 } from '../tests/page/write-load.ts';
+import { pageTasksMs } from './page-tasks.ts';
 import type { Benchmark, Figures } from './simulation.ts';
 import { withLab } from './with-lab.ts';
 
@@ -250,6 +251,28 @@ const deploymentBenchmark = (pods: number, workers: number): Benchmark => ({
     ),
 });
 
+/** A task beyond this is felt as a stall. */
+const LONG_TASK_MS = 50;
+
+const pageTasks: Benchmark = {
+  name: `browser tasks of the page while 100 pods start, ${LARGE.name}`,
+  run: () =>
+    withLab(LARGE.query, async (tab) => {
+      await tab.ready();
+      await tab.page.locator('[data-component="coredns"]').first().waitFor();
+      const tasks = await pageTasksMs(tab.page, async () => {
+        await tab.sh('kubectl create deployment bench --image=nginx:1.27 --replicas=100');
+        await tab.sh('kubectl rollout status deployment/bench');
+      });
+      return {
+        tasks: tasks.length,
+        'processor time of all, ms': tasks.reduce((sum, each) => sum + each),
+        'processor time of the longest, ms': tasks.reduce((most, each) => Math.max(most, each)),
+        [`tasks over ${LONG_TASK_MS} ms`]: tasks.filter((each) => each > LONG_TASK_MS).length,
+      };
+    }),
+};
+
 const BESIDE = { pods: 100, requests: 200 };
 
 /** The lab doing what @ngrok/webernetes can do as well: three nodes, a Deployment until its pods are ready, requests by NodePort. */
@@ -300,6 +323,7 @@ export const browserBenchmarks: readonly Benchmark[] = [
   boot(LARGE, OBJECTS),
   deploymentBenchmark(100, 3),
   deploymentBenchmark(500, 5),
+  pageTasks,
   { name: 'browser round trips', run: () => onBenchPage('round-trips', (page) => page.evaluate(() => window.measureRoundTrips())) },
   { name: 'browser storage alone', run: () => onBenchPage('round-trips', (page) => page.evaluate(() => window.measureStorage())) },
   beside,

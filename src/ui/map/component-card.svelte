@@ -37,6 +37,9 @@
   class:faded={trace.followed !== undefined && !trace.numbers.has(`${machine.name}/${name}`)}
   class:acts
   class:hatched={!isAgent && look.tone !== 'serving' && look.tone !== 'waiting'}
+  data-thing="component"
+  data-machine={machine.name}
+  data-component={name}
   aria-pressed={isSame(page.selection, selection)}
   onclick={() => page.select(selection)}
 >

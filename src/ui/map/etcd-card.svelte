@@ -36,6 +36,9 @@
   class:faded={trace.followed !== undefined && !trace.numbers.has(`${machine.name}/etcd`)}
   class:acts
   class:hatched={look.tone !== 'serving' && look.tone !== 'waiting'}
+  data-thing="component"
+  data-machine={machine.name}
+  data-component="etcd"
   aria-pressed={isSame(page.selection, selection)}
   onclick={() => page.select(selection)}
   {@attach boxes.box(`etcd/${machine.name}`)}

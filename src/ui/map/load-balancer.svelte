@@ -22,6 +22,9 @@
   class="balancer {look.tone}"
   class:hatched={look.tone !== 'serving' && look.tone !== 'waiting'}
   class:faded={trace.followed !== undefined && !trace.numbers.has(machine.name)}
+  data-thing="machine"
+  data-machine={machine.name}
+  data-component="load-balancer"
   aria-pressed={isSame(page.selection, selection)}
   onclick={() => page.select(selection)}
   {@attach boxes.box(machine.name)}

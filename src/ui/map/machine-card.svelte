@@ -48,6 +48,8 @@
   class:cordoned={tag.isCordoned}
   class:hatched={!isReporting || look.tone === 'frozen'}
   class:apart={apart.length > 0}
+  data-thing="machine"
+  data-machine={machine.name}
   style:width="{width}px"
   {@attach boxes.box(machine.name)}
 >

@@ -1,7 +1,7 @@
 <!-- A machine from afar: its name, and how it does. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
-  import { componentOf } from '../words/cluster-summary.ts';
+  import { componentOf, expectedComponents } from '../words/cluster-summary.ts';
   import { getViews } from '../context.ts';
   import { mapWords } from '../language/en/map.ts';
   import { lookOf, shortName } from '../words/state-words.ts';
@@ -37,6 +37,8 @@
           ? mapWords().machine.podsReady(ready, pods.length)
           : look.word,
   );
+  /** A tile stands for its components, too. */
+  const components = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked'));
   const isOnWay = $derived([...trace.numbers.keys()].some((at) => at.startsWith(`${machine.name}/`)));
 </script>
 
@@ -48,6 +50,9 @@
   class:hatched={look.tone !== 'serving' && look.tone !== 'waiting'}
   class:faded={trace.followed !== undefined && !isOnWay}
   style:width="{width}px"
+  data-thing="machine"
+  data-machine={machine.name}
+  data-component={components.join(' ')}
   aria-pressed={isSame(page.selection, selection)}
   title="{machine.name}: {look.word}, {words}"
   onclick={() => page.select(selection)}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { mapWords } from '../language/en/map.ts';
-  import { keyOf, podStatusWord, podTone, type PodObject } from '../state/objects.ts';
+  import { keyOf, podStatusWord, podTone, tileName, type PodObject } from '../state/objects.ts';
   import { isSame } from '../state/page-view.svelte.ts';
   import { podEnd } from './pod-owners.ts';
 
@@ -18,6 +18,10 @@
   class:ends={status === 'Terminating'}
   class:square={isSquare}
   class:faded={trace.followed !== undefined}
+  data-thing="pod"
+  data-machine={pod.spec.nodeName}
+  data-component={pod.metadata.namespace === 'kube-system' ? tileName(pod) : undefined}
+  data-pod={keyOf(pod)}
   aria-pressed={isSame(page.selection, selection)}
   aria-label={mapWords().pods.label(pod.metadata.name, pod.metadata.namespace ?? '', status)}
   title="{pod.metadata.name}: {status}"

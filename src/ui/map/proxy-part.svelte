@@ -21,6 +21,10 @@
   class:faded={trace.followed !== undefined}
   disabled={!pod}
   aria-label={mapWords().parts.proxy(machine.name, status)}
+  data-thing="pod"
+  data-machine={machine.name}
+  data-component="kube-proxy"
+  data-pod={pod && keyOf(pod)}
   aria-pressed={pod !== undefined && isSame(page.selection, { kind: 'pod', key: keyOf(pod) })}
   onclick={() => pod && page.select({ kind: 'pod', key: keyOf(pod) })}
   >{#if !isWell}<span aria-hidden="true">◌</span>{/if} kube-proxy</button
