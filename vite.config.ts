@@ -25,7 +25,14 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: { output: { entryFileNames: 'page/[name]-[hash].js', chunkFileNames: 'page/[name]-[hash].js' } },
+    rolldownOptions: {
+      output: {
+        entryFileNames: 'page/[name]-[hash].js',
+        chunkFileNames: 'page/[name]-[hash].js',
+        // What the first paint needs is one file: many small ones compress worse.
+        codeSplitting: { groups: [{ name: 'first-paint', tags: ['$initial'] }] },
+      },
+    },
   },
   worker: { format: 'es' },
   // Reached only through workers, so the first browser test would otherwise stop halfway to optimise them.

@@ -8,6 +8,7 @@
   import FailoverInvitation from './story/failover-invitation.svelte';
   import { followLooks } from './frame/looks.ts';
   import { frameWords } from './language/en/frame.ts';
+  import Late from './frame/late.svelte';
   import Map from './map/map.svelte';
   import Notices from './frame/notices.svelte';
   import { keepHistory } from './frame/page-history.svelte.ts';
@@ -18,6 +19,13 @@
   import TerminalPanel from './terminal/terminal-panel.svelte';
   import TimeBar from './time/time-bar.svelte';
   import TopBar from './frame/top-bar.svelte';
+
+  const LATE_VIEWS = {
+    dashboard: () => import('./dashboard/dashboard.svelte'),
+    etcd: () => import('./etcd/etcd-view.svelte'),
+    compare: () => import('./compare/compare-view.svelte'),
+    help: () => import('./help/help.svelte'),
+  };
 
   const { views }: { views: Views } = $props();
   // svelte-ignore state_referenced_locally (the views of a page never change)
@@ -45,6 +53,7 @@
   class:no-stage={!hasStage}
   class:no-terminal={!hasTerminal}
   class:panel-open={page.isPanelOpen === true}
+  class:explains={page.panel === 'selected'}
   class:panel-shut={page.isPanelOpen === false}
   class:terminal-shown={page.isTerminalShown || !hasStage}
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
@@ -58,14 +67,8 @@
       <h1 class="visually-hidden">{frameWords().title}</h1>
       <div class="stage">
         <Notices />
-        {#if page.stage === 'dashboard'}
-          {#await import('./dashboard/dashboard.svelte') then { default: Dashboard }}<Dashboard />{/await}
-        {:else if page.stage === 'etcd'}
-          {#await import('./etcd/etcd-view.svelte') then { default: EtcdView }}<EtcdView />{/await}
-        {:else if page.stage === 'compare'}
-          {#await import('./compare/compare-view.svelte') then { default: CompareView }}<CompareView />{/await}
-        {:else if page.stage === 'help'}
-          {#await import('./help/help.svelte') then { default: Help }}<Help />{/await}
+        {#if page.stage !== 'map'}
+          {#key page.stage}<Late load={LATE_VIEWS[page.stage]} />{/key}
         {:else if hasStage}
           <FailoverInvitation isBrief />
           <Map />

@@ -1,5 +1,6 @@
 /** What the reader looks at as the part of the address behind `#`, and back: so that Back goes through views first, and a link leads to one. Pure. */
-import { PANELS, STAGES, type DashboardSight, type Panel, type Selection, type Stage } from '../state/page-view.svelte.ts';
+import { PANELS } from '../panel/index.ts';
+import { STAGES, type DashboardSight, type Panel, type Selection, type Stage } from '../state/page-view.svelte.ts';
 
 /** What an address names. */
 export interface Sight {
@@ -66,7 +67,7 @@ export function sightFrom(hash: string): Sight | undefined {
     return { stage, panel: 'selected', selection: undefined, dashboard: { plural, namespace: namespace === NONE ? '' : namespace, name } };
   }
   const rest = parts.slice(1);
-  const panel = PANELS.find((each) => each === rest[0] && each !== 'selected') ?? 'selected';
+  const panel = PANELS.find(({ name }) => name === rest[0])?.name ?? 'selected';
   const selection = panel === 'selected' ? selectionFrom(rest) : undefined;
   return { stage, panel, selection, dashboard: { plural: 'pods', namespace: '', name: '' } };
 }

@@ -11,7 +11,7 @@
 </script>
 
 {#if views.length + (hasTerminal ? 1 : 0) > 1}
-  <nav class="tabs" aria-label={frameWords().views.label}>
+  <nav class="tabs" class:embed={parameters.embed} aria-label={frameWords().views.label}>
     {#each views as { stage, icon } (stage)}
       <button
         type="button"
@@ -23,7 +23,12 @@
       </button>
     {/each}
     {#if hasTerminal}
-      <button type="button" aria-current={page.isTerminalShown ? 'page' : undefined} onclick={() => (page.isTerminalShown = true)}>
+      <button
+        type="button"
+        class="terminal-tab"
+        aria-current={page.isTerminalShown ? 'page' : undefined}
+        onclick={() => (page.isTerminalShown = true)}
+      >
         <ViewIcon path={TERMINAL_ICON} />
         {frameWords().views.terminal}
       </button>
@@ -35,7 +40,7 @@
   .tabs {
     display: none;
   }
-  @container page (max-width: 599.98px) {
+  @container page (max-width: 599.98px) or ((max-width: 899.98px) and (min-height: 800px)) {
     .tabs {
       grid-area: tabs;
       display: flex;
@@ -62,6 +67,14 @@
     button[aria-current] {
       color: var(--accent);
       border-top-color: var(--accent);
+    }
+  }
+  /* From here on the terminal stands below the view. */
+  @container page (min-width: 600px) {
+    .terminal-tab,
+    .tabs.embed,
+    :global(.no-stage) .tabs {
+      display: none;
     }
   }
 </style>

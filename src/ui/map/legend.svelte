@@ -2,7 +2,8 @@
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { mapWords } from '../language/en/map.ts';
-  import { PANELS } from '../state/page-view.svelte.ts';
+  import { ofTheMoment } from '../language/languages.ts';
+  import { PANELS } from '../panel/index.ts';
   import type { PodObject } from '../state/objects.ts';
   import LegendKeys from './legend-keys.svelte';
   import type { Zoom } from './zoom.svelte.ts';
@@ -47,8 +48,8 @@
     <span class="visually-hidden" role="status">{zoom.isNear ? words.zoom.isNear : words.zoom.isWhole}</span>
   {/if}
   {#if page.isPanelOpen === false}
-    <div class="panels" role="group" aria-label={words.closedPanels.label}>
-      {#each PANELS as panel (panel)}<button type="button" onclick={() => page.open(panel)}>{words.closedPanels[panel]}</button>{/each}
+    <div class="panels" role="group" aria-label={words.closedPanels}>
+      {#each PANELS as { name, title } (name)}<button type="button" onclick={() => page.open(name)}>{ofTheMoment(title)}</button>{/each}
     </div>
   {/if}
 </div>

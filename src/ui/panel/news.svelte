@@ -6,7 +6,7 @@
   import { clockText } from '../words/lab-clock.ts';
   import { newsOf, writtenText } from '../words/work-words.ts';
 
-  const SHOWN = 4;
+  const SHOWN = 3;
 
   const { machine, name }: { machine: string; name: string } = $props();
   const { lab } = getViews();
@@ -20,7 +20,7 @@
     {#each spans as span (`${span.machine}/${span.spanId}`)}
       {@const news = name === 'etcd' ? { text: writtenText(span), who: '' } : newsOf(span)}
       <li>
-        <time>{clockText(span.wallMs)}</time> <span class="what">{news.text}</span>
+        <time>{clockText(span.wallMs)}</time> <span class="what" title={news.text}>{news.text}</span>
         {#if news.who}<span class="who">{workWords().asked(news.who)}</span>{/if}
       </li>
     {/each}
@@ -36,16 +36,25 @@
     margin: 0 0 14px;
     padding: 0;
   }
+  /* One line each: the buttons below must not move with every entry. */
   li {
+    display: flex;
+    align-items: baseline;
+    gap: 6px;
     padding: 3px 0;
     border-top: 1px solid var(--line-soft);
     font-size: 12.5px;
-    overflow-wrap: anywhere;
+    white-space: nowrap;
   }
   time,
   .who {
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
+  }
+  .what,
+  .who {
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .what {
     font-family: var(--mono);

@@ -3,14 +3,14 @@
   import { faultsOf } from '../words/cluster-summary.ts';
   import { getViews } from '../context.ts';
   import { toldFaults } from '../words/fault-words.ts';
-  import { PANELS } from '../state/page-view.svelte.ts';
-  import { panelWords } from '../language/en/panel.ts';
-  import Faults from './faults.svelte';
-  import Requests from './requests.svelte';
-  import Selected from './selected.svelte';
-  import Topology from './topology.svelte';
+  import Late from '../frame/late.svelte';
+  import { frameWords } from '../language/en/frame.ts';
+  import { ofTheMoment } from '../language/languages.ts';
+  import { PANELS } from './index.ts';
 
   const { lab, page, parameters } = getViews();
+  const words = $derived(frameWords().panel);
+  const shown = $derived(PANELS.find(({ name }) => name === page.panel));
   const faults = $derived(toldFaults([...lab.machines.keys()], lab.faults).length + faultsOf(lab.machines.values()).length);
 
   function closeOnEscape(event: KeyboardEvent): void {
@@ -19,21 +19,18 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the button) -->
-<aside aria-label={panelWords().label} data-pane onkeydown={closeOnEscape}>
-  <div class="tabs" role="group" aria-label={panelWords().tabs}>
-    {#each PANELS as panel (panel)}
-      <button type="button" aria-pressed={page.panel === panel} onclick={() => page.open(panel)}
-        >{panelWords().titles[panel]}{#if panel === 'faults' && faults > 0}&nbsp;<span class="count">{faults}</span>{/if}</button
+<aside aria-label={words.label} data-pane onkeydown={closeOnEscape}>
+  <div class="tabs" role="group" aria-label={words.tabs}>
+    {#each PANELS as { name, title } (name)}
+      <button type="button" aria-pressed={page.panel === name} onclick={() => page.open(name)}
+        >{ofTheMoment(title)}{#if name === 'faults' && faults > 0}&nbsp;<span class="count">{faults}</span>{/if}</button
       >
     {/each}
-    <button type="button" class="shut" aria-label={panelWords().close} onclick={() => page.shut()}>×</button>
+    <button type="button" class="shut" aria-label={words.close} onclick={() => page.shut()}>×</button>
   </div>
   <div class="body">
-    {#if parameters.readonly}<p class="soft">{panelWords().readOnly}</p>{/if}
-    {#if page.panel === 'faults'}<Faults />
-    {:else if page.panel === 'requests'}<Requests />
-    {:else if page.panel === 'cluster'}<Topology />
-    {:else}<Selected />{/if}
+    {#if parameters.readonly}<p class="soft">{words.readOnly}</p>{/if}
+    {#if shown}<Late load={shown.load} />{/if}
   </div>
 </aside>
 

@@ -2,13 +2,13 @@
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { getViews } from '../context.ts';
-  import { talksTo, type TalkedTo } from '../words/explanations.ts';
+  import { partnersOf, type TalkedTo } from '../words/explanations.ts';
   import { shortName } from '../words/state-words.ts';
   import { panelWords } from '../language/en/panel.ts';
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
   const { lab, page } = getViews();
-  const others = $derived(talksTo(name, machine.name, lab.machines.values(), lab.spec?.topology ?? 'stacked'));
+  const others = $derived(partnersOf(name, machine.name, [...lab.machines.values()], lab.spec?.topology ?? 'stacked'));
   const isBalancer = ({ component }: TalkedTo): boolean => component === 'load-balancer';
 
   function open(other: TalkedTo): void {

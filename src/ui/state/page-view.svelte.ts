@@ -23,10 +23,8 @@ export const STAGES = ['map', 'dashboard', 'etcd', 'compare', 'help'] as const;
 /** One of them. */
 export type Stage = (typeof STAGES)[number];
 
-/** What stands beside the stage. */
-export const PANELS = ['selected', 'faults', 'requests', 'cluster'] as const;
-/** One of them. */
-export type Panel = (typeof PANELS)[number];
+/** What stands beside the stage, by its name in the list of panels. */
+export type Panel = string;
 
 /** The cluster runs in another tab: `open`, it did before this one came; `moved`, it was taken from this one. */
 export interface Elsewhere {

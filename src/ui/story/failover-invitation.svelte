@@ -115,7 +115,7 @@
   }
   .brief p {
     margin: 0;
-    flex: 1 1 240px;
+    flex: 1 1 160px;
   }
   .brief .head {
     flex: none;
@@ -126,7 +126,7 @@
     display: flex;
   }
   @container page (max-width: 1099.98px) {
-    .brief {
+    :global(.page:not(.panel-open)) .brief {
       display: flex;
     }
   }

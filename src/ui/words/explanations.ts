@@ -66,6 +66,25 @@ export function talksTo(
   }
 }
 
+/** Whom a component asks, and before them who asks it. */
+export function partnersOf(
+  name: string,
+  machine: string,
+  machines: readonly MachineInfo[],
+  topology: ClusterSpec['topology'],
+): readonly TalkedTo[] {
+  const askers = machines.flatMap((other) =>
+    other.components
+      .filter((component) => component.name !== name)
+      .flatMap((component) =>
+        talksTo(component.name, other.name, machines, topology)
+          .filter((asked) => asked.machine === machine && asked.component === name)
+          .map(({ about }) => ({ machine: other.name, component: component.name, about })),
+      ),
+  );
+  return [...askers, ...talksTo(name, machine, machines, topology)];
+}
+
 /** The sentence about a kind; empty for one that somebody defined. */
 export const kindSentence = (kind: string): string => found(explanationWords().kinds, kind);
 

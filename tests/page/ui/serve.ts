@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { build } from 'vite';
+import { build, type Plugin } from 'vite';
 import { serveFolder } from '../../../scripts/static-server.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Resolves to the page's address; close() stops the server and deletes what was built. */
-export async function servePretence(): Promise<{ url: string; close(): Promise<void> }> {
+/** Resolves to the page's address; close() stops the server and deletes what was built. `additions` change sources while they are built. */
+export async function servePretence(...additions: readonly Plugin[]): Promise<{ url: string; close(): Promise<void> }> {
   const folder = await mkdtemp(join(tmpdir(), 'tabernetes-ui-'));
   const input = fileURLToPath(new URL('index.html', import.meta.url));
   // Without the lab's own configuration: this page has no workers to build.
@@ -18,7 +18,7 @@ export async function servePretence(): Promise<{ url: string; close(): Promise<v
     root,
     configFile: false,
     base: './',
-    plugins: [svelte()],
+    plugins: [...additions, svelte()],
     logLevel: 'error',
     build: { outDir: folder, emptyOutDir: true, rolldownOptions: { input } },
   });

@@ -10,6 +10,13 @@ export const frame: Catalogue['frame'] = {
     readonly: 'nur ansehen',
     simulated: 'Simuliertes Kubernetes 1.33',
   },
+  panel: {
+    label: 'Neben der Ansicht',
+    tabs: 'Bereiche',
+    close: 'Bereich schließen',
+    readOnly: 'Nur zum Ansehen: Hier lässt sich nichts ändern.',
+  },
+  notLoaded: (reason) => `Dieser Teil der Seite konnte nicht geladen werden. Lade die Seite neu, sobald es eine Verbindung gibt. ${reason}`,
   looks: {
     open: 'Aussehen und Sprache',
     theme: 'Hell oder dunkel',

@@ -72,5 +72,5 @@ export const map: Catalogue['map'] = {
     isNear: 'Maschinen mit allen Teilen',
     isWhole: 'Der ganze Cluster',
   },
-  closedPanels: { label: 'Geschlossene Bereiche', selected: 'Auswahl', faults: 'Störungen', requests: 'Anfragen', cluster: 'Cluster' },
+  closedPanels: 'Geschlossene Bereiche',
 };

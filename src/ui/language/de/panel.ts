@@ -3,11 +3,6 @@ import type { Catalogue } from '../catalogue.ts';
 import { counted } from '../counted.ts';
 
 export const panel: Catalogue['panel'] = {
-  label: 'Neben der Ansicht',
-  tabs: 'Bereiche',
-  titles: { selected: 'Gewählt', faults: 'Störungen', requests: 'Anfragen', cluster: 'Cluster' },
-  close: 'Bereich schließen',
-  readOnly: 'Nur zum Ansehen: Hier lässt sich nichts ändern.',
   verbs: 'Eingriffe',
   verbsOf: (box) => `${box}: Eingriffe`,
   breakIt: 'Mach es kaputt',

@@ -10,6 +10,13 @@ export const english = {
     readonly: 'look only',
     simulated: 'Simulated Kubernetes 1.33',
   },
+  panel: {
+    label: 'Beside the view',
+    tabs: 'Panels',
+    close: 'Close the panel',
+    readOnly: 'Only to look at: nothing can be changed here.',
+  },
+  notLoaded: (reason: string) => `This part of the page could not be loaded. Load the page again once there is a connection. ${reason}`,
   looks: {
     open: 'Looks and language',
     theme: 'Light or dark',

@@ -74,7 +74,7 @@ export const english = {
     isNear: 'Machines with all their parts',
     isWhole: 'The whole cluster',
   },
-  closedPanels: { label: 'Closed panels', selected: 'Selected', faults: 'Faults', requests: 'Requests', cluster: 'Cluster' },
+  closedPanels: 'Closed panels',
 };
 
 /** In the language of the moment. */

@@ -3,11 +3,6 @@ import { counted } from '../counted.ts';
 import { wordsOf } from '../spoken.svelte.ts';
 
 export const english = {
-  label: 'Beside the view',
-  tabs: 'Panels',
-  titles: { selected: 'Selected', faults: 'Faults', requests: 'Requests', cluster: 'Cluster' },
-  close: 'Close the panel',
-  readOnly: 'Only to look at: nothing can be changed here.',
   verbs: 'Verbs',
   verbsOf: (box: string) => `${box}: verbs`,
   breakIt: 'Break it',

@@ -1,0 +1,92 @@
+/** The pictures of docs/TOUR.md and README.md, taken by doing what the tour says. */
+
+/** A terminal line as a student types it, and the prompt that follows. */
+async function type(page, line) {
+  await page.locator('.xterm-helper-textarea').focus();
+  await page.keyboard.type(`${line}\n`);
+}
+
+const goTo = (page, name) => page.getByRole('navigation', { name: 'Views' }).first().getByRole('button', { name }).click();
+const openPanel = (page, name) => page.getByRole('group', { name: 'Panels' }).getByRole('button', { name }).click();
+
+/** The stations of the tour, one after the other on the same cluster; each leaves the page as its picture shows it. */
+export const tour = [
+  {
+    name: 'first-screen',
+    async go(page) {
+      await type(page, 'kubectl create deployment web --image=nginx --replicas=3');
+      await page.getByText('deployment.apps/web created').waitFor();
+      await page.evaluate(() => lab.run('kubectl rollout status deployment/web'));
+      await type(page, 'kubectl get pods -o wide');
+      await page.getByText('READINESS GATES').waitFor();
+    },
+  },
+  {
+    name: 'request',
+    async go(page) {
+      await openPanel(page, 'Requests');
+      const option = page.getByLabel('Command').locator('option', { hasText: 'create deployment web' }).first();
+      await page.getByLabel('Command').selectOption((await option.getAttribute('value')) ?? '');
+      await page.getByRole('list', { name: 'Hops' }).getByText('Starts the container').waitFor();
+    },
+  },
+  {
+    name: 'failover',
+    async go(page) {
+      await openPanel(page, 'Selected');
+      await page.getByRole('button', { name: /^Kill the leader/ }).click();
+      for (const told of ['is elected leader of term', 'The load balancer sends requests to 2 of 3'])
+        await page.getByRole('log', { name: 'What follows from it' }).getByText(told).waitFor();
+      await type(page, 'clear; kubectl get nodes');
+      await page.locator('.xterm-rows').getByText('control-plane-3').waitFor();
+      await page.getByText('as last heard').first().waitFor({ state: 'hidden' });
+    },
+    async after(page) {
+      await page.getByRole('button', { name: /^Switch .* on again/ }).click();
+      await page
+        .locator('aside')
+        .getByText(/is back\. Leadership stays/)
+        .waitFor();
+    },
+  },
+  {
+    name: 'dashboard',
+    async go(page) {
+      await goTo(page, 'Dashboard');
+      await page.getByRole('button', { name: 'Deployments' }).click();
+      await page.getByRole('region', { name: 'Deployments' }).getByRole('button', { name: 'web' }).click();
+      await page.getByText('Scaled up replica set').first().waitFor();
+    },
+  },
+  {
+    name: 'etcd',
+    async go(page) {
+      await goTo(page, 'etcd');
+      for (const name of [/^deployments\//, /^default\//, 'web']) await page.getByRole('button', { name }).click();
+      await page.getByRole('button', { name: 'What did the write before change?' }).click();
+      await page.getByText(/^Revision \d+ changed:$/).waitFor();
+    },
+  },
+  {
+    name: 'faults',
+    async go(page) {
+      await goTo(page, 'Map');
+      await openPanel(page, 'Faults');
+      await page.getByRole('checkbox', { name: 'control-plane-1' }).check();
+      await page.getByRole('button', { name: 'Partition these from the rest' }).click();
+      await page
+        .locator('header')
+        .getByText(/control-plane-1 is isolated/)
+        .waitFor();
+    },
+  },
+  {
+    name: 'phone',
+    async go(page) {
+      await page.evaluate(() => lab.network.heal());
+      await page.setViewportSize({ width: 360, height: 740 });
+      await page.getByRole('button', { name: 'Close the panel' }).click();
+      await page.locator('.machine').first().waitFor();
+    },
+  },
+];

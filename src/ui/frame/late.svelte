@@ -1,0 +1,22 @@
+<!-- A part of the page that is fetched when it is first shown. Where it cannot be had, it says so in its place. -->
+<script lang="ts">
+  import type { Component } from 'svelte';
+  import { frameWords } from '../language/en/frame.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+
+  const { load }: { load: () => Promise<{ default: Component }> } = $props();
+  const loading = $derived(load());
+</script>
+
+{#await loading then { default: Part }}
+  <Part />
+{:catch error}
+  <p role="alert">{frameWords().notLoaded(reasonOf(error))}</p>
+{/await}
+
+<style>
+  p {
+    padding: var(--s4);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,73 @@
+/** Somebody who knows no word of Kubernetes answers five questions from the screen alone: by what is in sight at 1280 × 720, and by clicks on it. */
+import type { Locator } from 'playwright';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { browserPath } from './chromium.ts';
+import { openLab, type LabPage } from './lab-page.ts';
+
+const viewport = { width: 1280, height: 720 };
+
+/** The text of something that is on the screen without scrolling. */
+async function read(words: Locator): Promise<string> {
+  await words.waitFor();
+  const box = (await words.boundingBox())!;
+  expect(box.y).toBeGreaterThanOrEqual(0);
+  expect(box.y + box.height).toBeLessThanOrEqual(viewport.height);
+  return words.innerText();
+}
+
+describe.skipIf(!browserPath)('a first visit', () => {
+  let visit: LabPage;
+  const onMap = (words: string | RegExp) =>
+    visit.page.locator('.stage').getByText(words, { exact: true }).filter({ visible: true }).first();
+  const inPanel = (words: RegExp) => read(visit.page.locator('aside').getByText(words).first());
+
+  beforeAll(async () => {
+    visit = await openLab('', { viewport });
+    await visit.ready();
+    await visit.sh(
+      'kubectl create deployment web --image=nginx --replicas=3; kubectl run other --image=nginx; kubectl rollout status deploy/web',
+    );
+  });
+  afterAll(() => visit?.close());
+
+  test('what does the scheduler do?', async () => {
+    await onMap(/^scheduler/).click();
+    expect(await inPanel(/^Decides on which node/)).toContain('It starts nothing itself');
+  });
+
+  test('who leads etcd, and why?', async () => {
+    const leader = /(\S+) leads etcd/.exec(await read(visit.page.locator('header').getByText(/leads etcd/)))![1]!;
+    expect((await visit.machine(leader)).components.find(({ name }) => name === 'etcd')?.raft?.role).toBe('leader');
+    await visit.page.locator('.stage .etcd', { hasText: 'leader' }).click();
+    expect(await inPanel(/It leads because/)).toContain('at least 2 of the 3 members voted for it');
+    expect(await read(visit.page.locator('aside li', { hasText: 'reads, writes' }))).toMatch(/API server\s+on the same machine/);
+  });
+
+  test('which pods belong to web?', async () => {
+    const ends = (await visit.sh('kubectl get pods -l app=web -o name')).match(/\w{5}$/gm)!;
+    const beside = visit.page.locator('.stage .owner', { has: visit.page.getByText('web', { exact: true }) });
+    await expect
+      .poll(async () =>
+        (await beside.allInnerTexts())
+          .join(' ')
+          .match(/\b\w{5}\b/g)
+          ?.sort(),
+      )
+      .toEqual(ends.sort());
+  });
+
+  test('what happens if this machine dies?', async () => {
+    await onMap('worker-1').click();
+    expect(await inPanel(/counts as lost/)).toContain('its pods are made anew elsewhere');
+    await onMap('control-plane-2').click();
+    expect(await inPanel(/leaves its API server out/)).toContain('standbys take its leases over');
+  });
+
+  test('what differs between stacked and external etcd, and what does it cost?', async () => {
+    await visit.page.locator('header').getByText('Cluster:').click();
+    expect(await inPanel(/Each control plane keeps/)).toContain('its own member of etcd');
+    expect(await inPanel(/etcd has machines of its own/)).toContain('talks to all its members');
+    for (const cost of [/Costs 3 machines/, /Costs 6 machines/]) expect(await inPanel(cost)).toContain('besides load balancer');
+    expect(visit.errors).toEqual([]);
+  });
+});
