@@ -4,6 +4,7 @@
   import './styles/looks.css';
   import './styles/regions.css';
   import { setViews, type Views } from './context.ts';
+  import { followSearchKey } from './dashboard/search-key.ts';
   import ElsewherePane from './frame/elsewhere.svelte';
   import FailoverInvitation from './story/failover-invitation.svelte';
   import { followLooks } from './frame/looks.ts';
@@ -44,6 +45,7 @@
   }
 </script>
 
+<svelte:document onkeydown={(event) => followSearchKey(event, views)} />
 <svelte:window onkeydown={followPaneKeys} onbeforeunload={askBeforeLeaving} />
 
 <div

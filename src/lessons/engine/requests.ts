@@ -12,7 +12,7 @@ export interface SeenRequest {
   readonly namespace: string;
   readonly name: string;
   readonly code: number;
-  /** The program that asked: `kubectl`, `curl`, `kubelet`, `tabernetes-dashboard` … */
+  /** The program that asked: `kubectl`, `curl`, `kubelet`, `dashboard` … */
   readonly agent: string;
   readonly user: string;
   /** Of the API server. */

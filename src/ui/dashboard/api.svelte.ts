@@ -28,7 +28,6 @@ export class Api {
   /** The user to ask as; '': kubernetes-admin. */
   user = $state('');
   readonly #lab: () => Lab | undefined;
-  readonly #reviews: Record<string, Promise<boolean>> = {};
 
   constructor(lab: () => Lab | undefined) {
     this.#lab = lab;
@@ -40,7 +39,7 @@ export class Api {
     if (!lab) return Promise.reject(new Error(dashboardWords().noCluster));
     const headers = new Headers(init.headers);
     if (this.user !== '') headers.set('impersonate-user', this.user);
-    headers.set('x-user-agent', 'tabernetes-dashboard');
+    headers.set('x-user-agent', 'dashboard');
     return lab.fetch(input, { ...init, headers: Object.fromEntries(headers) });
   };
 
@@ -71,11 +70,10 @@ export class Api {
     });
   }
 
-  /** Whether the API server would let one do this; asked once. */
+  /** Whether the API server would let one do this. Never remembered: a binding may come at any time. */
   may(access: Access): Promise<boolean> {
     if (this.user === '') return Promise.resolve(true);
-    const key = JSON.stringify([this.user, access]);
-    return (this.#reviews[key] ??= this.#review(access));
+    return this.#review(access);
   }
 
   async #review({ name, ...resourceAttributes }: Access): Promise<boolean> {

@@ -19,7 +19,6 @@
   const defined = $derived([...definitions.items.values()].map(definedResource));
   const sight = $derived(page.dashboard);
   const resource = $derived(resourceOf(sight.plural, defined));
-  let isSearching = $state(false);
 
   setDashboard({
     api,
@@ -36,18 +35,10 @@
     if (lab.nowMs >= 0) definitions.nudge();
   });
   onDestroy(() => definitions.stop());
-
-  function takeKey(event: KeyboardEvent): void {
-    if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey)) return;
-    event.preventDefault();
-    isSearching = true;
-  }
 </script>
 
-<svelte:window onkeydown={takeKey} />
-
 <section class="dashboard" aria-label={dashboardWords().label} data-pane>
-  <KindsNav current={sight.plural} {defined} onSearch={() => (isSearching = true)} />
+  <KindsNav current={sight.plural} {defined} onSearch={() => (page.isSearching = true)} />
   {#key api.user}
     {#if sight.plural === OVERVIEW}
       <Overview />
@@ -60,7 +51,7 @@
     {/if}
   {/key}
 </section>
-{#if isSearching}<Search {defined} onClose={() => (isSearching = false)} />{/if}
+{#if page.isSearching}<Search {defined} onClose={() => (page.isSearching = false)} />{/if}
 
 <style>
   .dashboard {

@@ -48,6 +48,8 @@ export class PageView {
   /** On a phone the terminal takes the place of the stage. */
   isTerminalShown = $state(false);
   dashboard = $state.raw<DashboardSight>({ plural: 'pods', namespace: '', name: '' });
+  /** The dashboard's search is open. */
+  isSearching = $state(false);
   theme = $state<Theme>('auto');
   /** Undefined: as the system prefers. */
   looks = $state<Looks | undefined>();

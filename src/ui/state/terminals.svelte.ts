@@ -4,6 +4,8 @@
 interface TerminalTab {
   readonly id: number;
   readonly title: string;
+  /** Typed into each shell that it opens. */
+  readonly line?: string;
 }
 
 /** More tabs than these help nobody. */
@@ -42,6 +44,14 @@ export class Terminals {
     this.tabs = [...this.tabs, { id, title: `workstation ${id}` }];
     this.shown = id;
     this.isKeyboardWanted = true;
+  }
+
+  /** Opens a tab that begins with a line; false where there is no room for another. */
+  addFor(title: string, line: string): boolean {
+    if (this.tabs.length >= TERMINALS_MAX) return false;
+    this.add();
+    this.tabs = [...this.tabs.slice(0, -1), { id: this.shown, title, line }];
+    return true;
   }
 
   /** Closes a tab; the last one stays. */

@@ -1,6 +1,6 @@
 <!-- One shell: the screen, or its transcript, and what to say while there is none. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { getViews } from '../context.ts';
   import { terminalWords } from '../language/en/terminal.ts';
@@ -56,6 +56,9 @@
     if (isFirst && session.state === 'open' && lab.phase === 'ready' && terminals.waitingLines.length > 0) {
       for (const line of terminals.takeLines()) session.type(`${line}\r`);
     }
+  });
+  $effect(() => {
+    if (session.state === 'open') untrack(() => firstLine && session.type(`${firstLine}\r`));
   });
   onDestroy(() => session.close());
 </script>

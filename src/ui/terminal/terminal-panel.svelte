@@ -58,7 +58,13 @@
   {/if}
   <p class="visually-hidden">{words.wayOut}</p>
   {#each terminals.tabs as tab (tab.id)}
-    <Shell isShown={tab.id === terminals.shown} isFirst={tab.id === terminals.tabs[0]?.id} title={tab.title} onFocus={unfold} />
+    <Shell
+      firstLine={tab.line}
+      isShown={tab.id === terminals.shown}
+      isFirst={tab.id === terminals.tabs[0]?.id}
+      title={tab.title}
+      onFocus={unfold}
+    />
   {/each}
 </section>
 
