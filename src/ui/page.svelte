@@ -18,6 +18,8 @@
   import Panel from './panel/panel.svelte';
   import Rail from './frame/rail.svelte';
   import TerminalPanel from './terminal/terminal-panel.svelte';
+  import PastSentence from './time/past-sentence.svelte';
+  import ThenOrNow from './time/then-or-now.svelte';
   import TimeBar from './time/time-bar.svelte';
   import TopBar from './frame/top-bar.svelte';
 
@@ -60,7 +62,7 @@
   class:terminal-shown={page.isTerminalShown || !hasStage}
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
 >
-  <TopBar />
+  <ThenOrNow><TopBar /></ThenOrNow>
   {#if page.elsewhere}
     <ElsewherePane elsewhere={page.elsewhere} />
   {:else}
@@ -72,13 +74,13 @@
         {#if page.stage !== 'map'}
           {#key page.stage}<Late load={LATE_VIEWS[page.stage]} />{/key}
         {:else if hasStage}
-          <FailoverInvitation isBrief />
-          <Map />
+          <PastSentence />
+          <ThenOrNow><FailoverInvitation isBrief /><Map /></ThenOrNow>
         {/if}
       </div>
       {#if page.compared}{@render page.compared.foot()}{:else}<TimeBar />{/if}
       {#if hasTerminal}<TerminalPanel />{/if}
-      <Panel />
+      <ThenOrNow><Panel /></ThenOrNow>
     </main>
     <PaneTabs />
   {/if}

@@ -211,17 +211,18 @@ describe.skipIf(!browserPath)('the page', () => {
   test('runs until the next election and pauses there, and marks what happened on the strip', async () => {
     await open();
     await page.getByRole('button', { name: 'Pause' }).click();
+    await page.getByRole('button', { name: 'Until', exact: true }).click();
     await page.getByRole('button', { name: 'Until next election' }).click();
-    await page.getByRole('button', { name: 'Waiting for an election …' }).waitFor();
+    await page.getByRole('button', { name: 'Until election' }).waitFor();
     await page.getByRole('button', { name: 'Pause' }).waitFor();
     await elect(4);
     expect(await page.getByRole('button', { name: 'Pause' }).count()).toBe(1);
     await elect(5);
     await page.getByRole('button', { name: 'Go on' }).first().waitFor();
-    await page.getByRole('button', { name: 'Until next election' }).waitFor();
+    await page.getByText('A new term began').waitFor();
     await page.locator('.machine', { hasText: 'worker-1' }).locator('button').first().click();
     await page.getByRole('button', { name: 'Isolate machine' }).click();
-    await page.getByRole('img', { name: /0 component marks, 1 fault marks/ }).waitFor();
+    await page.getByRole('radio', { name: /worker-1/ }).waitFor();
   });
 
   const elect = (term: number, role?: string) =>

@@ -2,6 +2,8 @@
 <script lang="ts">
   import { clusterStatus } from '../words/cluster-status.ts';
   import { getViews } from '../context.ts';
+  import { timeWords } from '../language/en/time.ts';
+  import { clockText } from '../words/lab-clock.ts';
   import { frameWords } from '../language/en/frame.ts';
   import LooksMenu from './looks-menu.svelte';
 
@@ -32,7 +34,8 @@
     {#if page.elsewhere}
       <b>{words.elsewhere}</b>
     {:else}
-      <span class="light {status.light}" aria-hidden="true"></span><b>{status.word}</b
+      <span class="light {status.light}" aria-hidden="true"></span><b
+        >{lab.isPast ? timeWords().at(clockText(lab.nowMs)) : ''}{status.word}</b
       >{#each [...status.more, ...(parameters.readonly ? [words.readonly] : [])] as part (part)}{` · ${part}`}{/each}
     {/if}
   </p>

@@ -15,6 +15,7 @@ import type { english as states } from './en/states.ts';
 import type { english as status } from './en/status.ts';
 import type { english as terminal } from './en/terminal.ts';
 import type { english as story } from './en/story.ts';
+import type { english as time } from './en/time.ts';
 import type { english as topology } from './en/topology.ts';
 import type { english as trace } from './en/trace.ts';
 import type { english as reasons } from './en/reasons.ts';
@@ -39,6 +40,7 @@ export interface Catalogue {
   readonly status: typeof status;
   readonly terminal: typeof terminal;
   readonly story: typeof story;
+  readonly time: typeof time;
   readonly topology: typeof topology;
   readonly trace: typeof trace;
   readonly reasons: typeof reasons;

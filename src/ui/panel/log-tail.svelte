@@ -50,7 +50,7 @@
 <div class="head">
   <h3>{title}</h3>
   {@render way?.()}
-  <button type="button" class="verb" aria-label={panelWords().log.again(title)} onclick={readAgain}>↻</button>
+  {#if lab.lab}<button type="button" class="verb" aria-label={panelWords().log.again(title)} onclick={readAgain}>↻</button>{/if}
 </div>
 {#if !lab.lab}
   <p class="soft">{panelWords().log.notRecorded}</p>

@@ -1,6 +1,7 @@
 <!-- The newest events of a pod, asked of the API. Whatever changes a pod leaves an event, and tells by a new version. -->
 <script lang="ts">
   import { getViews } from '../context.ts';
+  import { timeWords } from '../language/en/time.ts';
   import { panelWords } from '../language/en/panel.ts';
   import type { EventObject, PodObject } from '../state/objects.ts';
   import { askApi } from './api.ts';
@@ -39,7 +40,7 @@
     {event.message}{(event.count ?? 1) > 1 ? ` (×${event.count})` : ''}
   </p>
 {:else}
-  {#if !problem}<p class="soft">{words.none}</p>{/if}
+  {#if !problem}<p class="soft">{lab.isPast ? timeWords().notRecorded : words.none}</p>{/if}
 {/each}
 
 <style>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { getViews } from '../context.ts';
+  import { timeWords } from '../language/en/time.ts';
   import { clockText } from '../words/lab-clock.ts';
   import type { Hop } from '../trace/followed-request.ts';
   import { tookText } from '../trace/hops.ts';
@@ -31,7 +32,7 @@
 <h2>{words.title}</h2>
 {#if !followed}
   <p class="soft">
-    {lab.phase === 'ready' ? words.empty : words.notReady}
+    {lab.isPast ? timeWords().notRecorded : lab.phase === 'ready' ? words.empty : words.notReady}
   </p>
 {:else}
   <label class="soft">

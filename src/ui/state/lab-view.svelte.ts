@@ -1,5 +1,5 @@
 /**
- * What the page knows of the lab: fed by the lab's events and by two watches, changed at most five times a second.
+ * What the page knows of the lab: fed by the lab's events and by watches, changed at most five times a second and at each mark.
  * It keeps no truth of its own; closing it leaves the lab as it is.
  */
 import { SvelteMap } from 'svelte/reactivity';
@@ -7,7 +7,8 @@ import type { ClusterSpec, Lab, LabEvents, LabFault, MachineInfo } from '#lab';
 import { differsOnlyInFigures, readyNodeNames } from '../words/cluster-summary.ts';
 import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../story/failover-story.ts';
 import type { LeaseObject } from '../words/leases.ts';
-import { faultChanges, happenings, type Fact } from '../words/happenings.ts';
+import { faultChanges, happenings, isMarked, type Fact, type Happening } from '../words/happenings.ts';
+import { followNodes, followRollouts, type Follower, type WorkloadObject } from '../words/object-changes.ts';
 import { toldFaults } from '../words/fault-words.ts';
 import { labWords } from '../language/en/lab.ts';
 import { reasonOf } from '../language/reason-of.ts';
@@ -16,8 +17,10 @@ import { Beat, SHOWN_EVERY_MS } from './beat.ts';
 import { createPacedBatch, createSharedBatches, type Batched } from './frame-batch.ts';
 import { Gathered } from './gathered.ts';
 import { LatestWork } from './latest-work.svelte.ts';
-import type { NodeObject, PodObject } from './objects.ts';
+import type { KubeObject, NodeObject, PodObject } from './objects.ts';
+import { Recording, type Entries, type Moment, type RecordedList } from './recording.svelte.ts';
 import { startTicker } from './ticker.ts';
+import { UntilNext, type Awaitable } from './until-next.svelte.ts';
 import { WatchedList } from './watched-list.svelte.ts';
 
 /** Happenings that are kept. */
@@ -32,13 +35,14 @@ const MACHINES_EVERY_MS = 2 * SHOWN_EVERY_MS;
 /** The same of everything during a boot, whose time is the machines'. */
 const BOOTING_EVERY_MS = CLOCK_PERIOD_MS;
 
-/** Something that happened, with the lab wall clock when it was seen. */
-type Happening = Fact & {
-  readonly id: number;
-  readonly wallMs: number;
-  /** Before the cluster was ready. */
-  readonly isBoot: boolean;
-};
+/** What has rollouts. */
+const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets'];
+
+const recorded = <T extends KubeObject>({ items, state }: WatchedList<T>): RecordedList<T> => ({ items: [...items], state });
+
+function fill<Value>(map: Map<string, Value>, entries: Entries<Value>): void {
+  for (const [key, value] of entries) map.set(key, value);
+}
 
 /** A sentence at the top of the page until somebody puts it away. */
 export interface Notice {
@@ -80,11 +84,13 @@ export class LabView {
   readonly since = new SvelteMap<string, number>();
   /** Counts log records per `machine/component`, so that an open log knows when to look again. */
   readonly logged = new SvelteMap<string, number>();
-  isAwaitingElection = $state(false);
+  readonly recording = new Recording();
+  /** This view shows a recorded moment: it has no lab, and `nowMs` is the time of then. */
+  isPast = false;
+  readonly until = new UntilNext(() => void this.setPaused(true));
   /** What follows from the last loss of etcd's leader; undefined until there was one. */
   story = $state.raw<FailoverStory | undefined>(undefined);
   #led: Leadership | undefined;
-  #termBefore = 0;
   #ids = 0;
   #looks = 0;
   #followed: Promise<void> | undefined;
@@ -97,7 +103,24 @@ export class LabView {
   );
   readonly #slowBatch = this.#withClock.batch(() => this.#show());
   readonly #ends: (() => void)[] = [];
-  readonly #lists = [this.pods, this.nodes, this.leases] as const;
+  readonly #workloads = WORKLOADS.map((plural) => new WatchedList<WorkloadObject>(`/apis/apps/v1/${plural}`, this));
+  readonly #lists = [this.pods, this.nodes, this.leases, ...this.#workloads] as const;
+
+  /** A view of the cluster as it was. It never changes. */
+  static at(moment: Moment): LabView {
+    const view = new LabView();
+    const { phase, spec, faults, happened, wallMs } = moment;
+    Object.assign(view, { isPast: true, phase, spec, faults, happened, nowMs: wallMs, time: { ...view.time, rate: 0, wallMs } });
+    fill(view.machines, moment.machines);
+    fill(view.since, moment.since);
+    fill(view.work.spans, moment.spans);
+    fill(view.work.decisions, moment.decisions);
+    for (const name of ['pods', 'nodes', 'leases'] as const) {
+      fill<KubeObject>(view[name].items, moment[name].items);
+      view[name].state = moment[name].state;
+    }
+    return view;
+  }
 
   /** Why the cluster is not there, or not ready; '' where nothing is wrong. */
   get problem(): string {
@@ -115,6 +138,7 @@ export class LabView {
       lab.on('machine', (machine) => this.#note(machine)),
       lab.on('span', (span) => {
         this.work.note(span);
+        this.until.hearSpan(span);
         this.#slowBatch.request();
       }),
       lab.on('log', ({ machine, component }) => {
@@ -123,12 +147,13 @@ export class LabView {
         this.#batch.request();
       }),
       lab.on('time', (time) => {
+        if (this.time.rate === 0 && time.rate > 0) this.until.reached = undefined;
         this.time = time;
         this.nowMs = time.wallMs;
         if (time.rate > 0) this.chosenRate = time.rate;
       }),
       lab.on('faults', (faults) => this.#takeFaults(faults)),
-      lab.on('raft', (raft) => this.#lookForElection(raft)),
+      lab.on('raft', ({ term }) => this.until.hearTerm(term)),
       lab.on('notice', ({ message, fact }) => this.notify(() => (fact ? labWords().told(fact, message) : message))),
       lab.on('error', ({ machine, message, fact }) =>
         this.notify(() => {
@@ -196,12 +221,20 @@ export class LabView {
     this.#changed.take();
     this.happened = [];
     this.work.clear();
+    this.recording.clear();
+    this.until.wait(undefined);
+    this.#tellOf(this.nodes, followNodes());
+    for (const list of this.#workloads) this.#tellOf(list, followRollouts());
     this.story = undefined;
     this.#led = undefined;
     this.faults = lab.faults.list();
     for (const list of this.#lists) list.start((input, init) => lab.fetch(input, init));
     void this.#readMachines(lab);
     void this.#follow(lab.ready);
+  }
+
+  #tellOf<T extends KubeObject>(list: WatchedList<T>, follower: Follower<T>): void {
+    list.onShown = () => this.#tell(follower(list.items));
   }
 
   async #readMachines(lab: Lab): Promise<void> {
@@ -229,10 +262,15 @@ export class LabView {
   #note(machine: MachineInfo): void {
     const before = this.#changed.get(machine.name) ?? this.machines.get(machine.name);
     this.#changed.set(machine.name, machine);
-    (differsOnlyInFigures(before, machine) ? this.#slowBatch : this.#batch).request();
+    if (differsOnlyInFigures(before, machine)) this.#slowBatch.request();
+    // A mark does not wait for the beat: at 60× that is half a minute, and a hidden page has none.
+    else if (this.phase !== 'booting' && happenings(before, machine).some(isMarked)) this.#show();
+    else this.#batch.request();
   }
 
   #tick(): void {
+    const isKnown = this.phase === 'ready' && this.#lists.every(({ state }) => state === 'watching');
+    if (isKnown && this.recording.moments.length === 0) this.#record([{ lane: 'cluster', said: ['ready'] }]);
     this.#followStory();
     const nowMs = this.lab?.time.now ?? 0;
     const isSameSecond = Math.floor(nowMs / 1_000) === Math.floor(this.nowMs / 1_000);
@@ -258,28 +296,46 @@ export class LabView {
     const wallMs = this.lab?.time.now ?? 0;
     const happened = facts.map((each) => ({ ...each, id: ++this.#ids, wallMs, isBoot: this.phase !== 'ready' }));
     this.happened = [...happened.reverse(), ...this.happened].slice(0, HAPPENINGS_MAX);
+    this.until.hearFacts(facts);
+    this.#record(facts.filter(isMarked));
+  }
+
+  #record(facts: readonly Fact[]): void {
+    const { phase } = this;
+    if (facts.length === 0 || phase === 'starting' || phase === 'booting') return;
+    // What was heard and waits for its beat belongs to the moment.
+    this.#show();
+    for (const list of [this.pods, this.nodes, this.leases]) list.catchUp();
+    const cluster = {
+      wallMs: this.lab?.time.now ?? 0,
+      phase,
+      spec: this.spec,
+      machines: [...this.machines],
+      faults: this.faults,
+      since: [...this.since],
+      happened: this.happened,
+      spans: [...this.work.spans],
+      decisions: [...this.work.decisions],
+      pods: recorded(this.pods),
+      nodes: recorded(this.nodes),
+      leases: recorded(this.leases),
+    };
+    for (const fact of facts) this.recording.add({ ...cluster, fact });
   }
 
   #takeFaults(faults: readonly LabFault[]): void {
     const names = [...this.machines.keys()];
-    this.#tell(faultChanges(toldFaults(names, this.faults), toldFaults(names, faults)));
+    const facts = faultChanges(toldFaults(names, this.faults), toldFaults(names, faults));
     this.faults = faults;
+    this.#tell(facts);
   }
 
-  /** Lets time run until a member of etcd begins a new term, and pauses it then; or gives up waiting. */
-  async awaitElection(isAwaiting: boolean): Promise<void> {
-    this.isAwaitingElection = isAwaiting;
-    this.#termBefore = Math.max(
-      0,
-      ...[...this.machines.values()].flatMap(({ components }) => components.map(({ raft }) => raft?.term ?? 0)),
-    );
-    if (isAwaiting && this.time.rate === 0) await this.setPaused(false);
-  }
-
-  #lookForElection({ term }: LabEvents['raft']): void {
-    if (!this.isAwaitingElection || term <= this.#termBefore) return;
-    this.isAwaitingElection = false;
-    void this.setPaused(true);
+  /** Lets time run until the next of its sort, and pauses it then. */
+  async runUntil(awaited: Awaitable): Promise<void> {
+    this.#show();
+    const terms = [...this.machines.values()].flatMap(({ components }) => components.map(({ raft }) => raft?.term ?? 0));
+    this.until.wait(awaited, Math.max(0, ...terms));
+    if (this.time.rate === 0) await this.setPaused(false);
   }
 
   #show(): void {

@@ -59,6 +59,8 @@ export class WatchedList<T extends KubeObject> {
   problemCode = $state(0);
   /** Nudges until the next try; 0 while there is none to wait for. */
   triesIn = $state(0);
+  /** Called each time that `items` was brought up to date. */
+  onShown: (() => void) | undefined;
   readonly #path: string;
   #abort: AbortController | undefined;
   #wake: (() => void) | undefined;
@@ -91,6 +93,11 @@ export class WatchedList<T extends KubeObject> {
     this.#wake?.();
     this.#batch.cancel();
     this.#changed.take();
+  }
+
+  /** Shows what was heard without waiting for the batch. */
+  catchUp(): void {
+    this.#show();
   }
 
   /** Something happened, or a second went by: a good time to try again. `atOnce` when the server is known to be back. */
@@ -176,5 +183,6 @@ export class WatchedList<T extends KubeObject> {
       if (item === undefined) this.items.delete(key);
       else if (this.items.get(key)?.metadata.resourceVersion !== item.metadata.resourceVersion) this.items.set(key, item);
     }
+    this.onShown?.();
   }
 }

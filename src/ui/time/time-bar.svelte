@@ -1,113 +1,109 @@
-<!-- The time bar: pause, step, speed as a ceiling with the true rate beside it, machines that hold time up, and the lab's clock. -->
+<!-- The time bar: its verbs, the true rate and the machines that hold time up, the marks, and the clock of what is shown. -->
 <script lang="ts">
   import { getViews } from '../context.ts';
+  import { timeWords } from '../language/en/time.ts';
   import { clockText, dateText, rateText } from '../words/lab-clock.ts';
+  import PastVerbs from './past-verbs.svelte';
   import TimeMarks from './time-marks.svelte';
-  import UntilElection from './until-election.svelte';
+  import TimeVerbs from './time-verbs.svelte';
 
-  const { lab, parameters } = getViews();
-  const speeds = [0.1, 0.5, 1, 5, 20, 60];
-  let isStepping = $state(false);
+  const { lab, page, parameters } = getViews();
+  const { recording } = lab;
+  const words = $derived(timeWords());
+  let bar: HTMLElement;
   const isPaused = $derived(lab.time.rate === 0);
-  const wholeSecond = $derived(new Date(Math.floor(lab.nowMs / 1_000) * 1_000).toISOString());
-  const choices = $derived(speeds.includes(lab.chosenRate) ? speeds : [...speeds, lab.chosenRate].sort((a, b) => a - b));
-  const isSlower = $derived(lab.time.mode === 'granted' && lab.time.rate > 1 && lab.time.trueRate < lab.time.rate * 0.9);
+  const shownMs = $derived(Math.floor((recording.shown?.wallMs ?? lab.nowMs) / 1_000) * 1_000);
+  const pace = $derived.by(() => {
+    const { mode, rate, trueRate } = lab.time;
+    if (isPaused && lab.until.reached) return words.next[lab.until.reached].reached;
+    if (isPaused) return parameters.readonly ? words.paused : '';
+    if (mode !== 'granted') return '';
+    if (lab.phase === 'booting') return words.fastest(rateText(trueRate));
+    return rate > 1 && trueRate < rate * 0.9 ? words.really(rateText(trueRate)) : '';
+  });
+  const told = $derived([pace, lab.time.stuck.length > 0 ? words.waitsFor(lab.time.stuck.join(', ')) : ''].filter(Boolean).join(' · '));
+  const pausedAt = $derived(isPaused && !recording.shown ? words.pausedAt(clockText(lab.nowMs)) : undefined);
 
-  async function tell(what: string, action: () => Promise<void> | undefined): Promise<void> {
-    try {
-      await action();
-    } catch (error) {
-      lab.notify(`${what}: ${error instanceof Error ? error.message : String(error)}`, 'bad');
-    }
+  // Only the map can show the past: whoever goes elsewhere is back in the present.
+  $effect(() => {
+    if (page.stage !== 'map' || page.isTerminalShown) recording.shown = undefined;
+  });
+
+  function comeBack(): void {
+    recording.shown = undefined;
+    bar.focus();
   }
 
-  async function step(ms: number): Promise<void> {
-    isStepping = true;
-    await tell('The step', () => lab.lab?.time.step(ms));
-    isStepping = false;
-  }
-
-  function choose(rate: number): void {
-    lab.chosenRate = rate;
-    if (!isPaused) void tell('Speed', () => lab.lab?.time.setRate(rate));
+  function takeKey(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && recording.shown) comeBack();
+    // On a control, Space is that control's.
+    if (event.key !== ' ' || event.target !== bar || event.repeat || parameters.readonly || recording.shown) return;
+    event.preventDefault();
+    void lab.setPaused(!isPaused);
   }
 </script>
 
-<section class="time" aria-label="Time" data-pane>
-  <button
-    type="button"
-    class="verb"
-    class:main={isPaused}
-    disabled={!lab.lab || parameters.readonly}
-    onclick={() => lab.setPaused(!isPaused)}
-  >
-    {#if isPaused}<span aria-hidden="true">▶</span> Go on{:else}<span aria-hidden="true">❚❚</span> Pause{/if}
-  </button>
-  <button type="button" class="verb step" disabled={!isPaused || isStepping || parameters.readonly} onclick={() => step(100)}
-    >Step 0.1 s</button
-  >
-  <button type="button" class="verb step" disabled={!isPaused || isStepping || parameters.readonly} onclick={() => step(1_000)}
-    >Step 1 s</button
-  >
-  <label>
-    <span class="visually-hidden">Speed</span>
-    <select
-      class="verb"
-      disabled={!lab.lab || parameters.readonly}
-      value={lab.chosenRate}
-      onchange={(event) => choose(Number(event.currentTarget.value))}
-    >
-      {#each choices as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
-    </select>
-  </label>
-  {#if !parameters.embed}<UntilElection />{/if}
-  <span class="true" role="status">
-    {#if isPaused}
-      {isStepping ? 'stepping …' : ''}
-    {:else if lab.phase === 'booting' && lab.time.mode === 'granted'}
-      as fast as it goes: {rateText(lab.time.trueRate)}
-    {:else if isSlower}
-      really {rateText(lab.time.trueRate)}
-    {/if}
-    {#if lab.time.stuck.length > 0}· waiting for {lab.time.stuck.join(', ')}{/if}
-  </span>
-  <TimeMarks />
-  {#if lab.lab}<time datetime={wholeSecond} title={dateText(lab.nowMs)}>{clockText(lab.nowMs)}</time>{/if}
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Space and Escape only add to the buttons) -->
+<section class="time" aria-label={words.title} title={pausedAt} tabindex="-1" data-pane bind:this={bar} onkeydown={takeKey}>
+  <div class="controls">
+    {#if recording.shown}<div><PastVerbs {comeBack} /></div>{/if}
+    <div class:absent={recording.shown}>
+      {#if !parameters.readonly}<TimeVerbs />{/if}
+      <span class="told" role="status">{told}<span class="visually-hidden">&nbsp;{pausedAt}</span></span>
+    </div>
+  </div>
+  <div class="strip"><TimeMarks /></div>
+  {#if lab.lab}<time datetime={new Date(shownMs).toISOString()} title={dateText(shownMs)}>{clockText(shownMs)}</time>{/if}
 </section>
 
 <style>
   .time {
+    position: relative;
     display: flex;
     align-items: center;
-    gap: var(--s2);
-    height: var(--time);
-    padding: 0 var(--s3);
+    gap: var(--s1);
+    min-height: var(--time);
+    padding: 3px var(--s3);
     border-top: 1px solid var(--line);
     background: var(--panel);
-    color: var(--ink-soft);
     white-space: nowrap;
+    outline-offset: -2px;
   }
-  button,
-  select {
+  .time :global(.verb) {
     min-height: 26px;
-    padding-block: 2px;
-    color: var(--ink);
+    padding: 2px var(--s2);
   }
-  select {
-    background: var(--panel);
+  .controls {
+    display: grid;
+    min-width: 0;
   }
-  .true {
+  .controls > div {
+    grid-area: 1 / 1;
+    display: flex;
+    align-items: center;
+    gap: var(--s1) 6px;
+    min-width: 0;
+  }
+  /* They keep their room, so that no mark moves away from under the pointer. */
+  .absent {
+    visibility: hidden;
+  }
+  .told {
     overflow: hidden;
     text-overflow: ellipsis;
+    color: var(--ink-soft);
     font-size: var(--text-small);
+  }
+  .strip {
+    flex: 1 0 24px;
   }
   time {
     font-variant-numeric: tabular-nums;
-    color: var(--ink);
   }
-  @container page (max-width: 899.98px) {
-    .step:disabled {
-      display: none;
+  @container page (max-width: 599.98px) {
+    .time,
+    .controls > div {
+      flex-wrap: wrap;
     }
   }
 </style>

@@ -1,67 +1,104 @@
-<!-- The last five lab minutes as a strip: what happened stands where it happened, in words as far as there is room. The panel tells all of it. -->
+<!-- The recorded moments as marks on a strip, in words as far as there is room. One stop for Tab; arrow keys go from mark to mark. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { getViews } from '../context.ts';
+  import { timeWords } from '../language/en/time.ts';
+  import { createTextWidth } from '../map/text-width.ts';
+  import type { Moment } from '../state/recording.svelte.ts';
+  import { factLabel } from '../words/happenings.ts';
   import { clockText } from '../words/lab-clock.ts';
-  import { factText } from '../words/happenings.ts';
-  import { LANES, placeOf, SPAN_MS } from './timeline.ts';
+  import { placeMarks } from './timeline.ts';
 
-  const { lab } = getViews();
-  /** Five minutes move by a pixel in some two seconds; the strip is drawn anew no more often. */
-  const MOVES_EVERY_MS = 2_000;
-  /** Less room than this holds no words. */
-  const WORDS_PX = 60;
+  /** Lab milliseconds: time alone draws the strip anew no more often. */
+  const MOVES_EVERY_MS = 10_000;
+  /** A mark's line, and the room before and behind its words. */
+  const AROUND_PX = 18;
 
-  let widthPx = $state(0);
+  const { lab, page, parameters } = getViews();
+  const { recording } = lab;
+  const textWidth = createTextWidth();
+  let strip: HTMLElement;
+  let stripPx = $state(0);
   const nowMs = $derived(Math.ceil(lab.nowMs / MOVES_EVERY_MS) * MOVES_EVERY_MS);
-  const placed = $derived(
-    lab.happened.flatMap((each) => {
-      const at = placeOf(each.wallMs, nowMs);
-      return at === undefined ? [] : [{ ...each, x: Math.round(at * widthPx) }];
+  const marks = $derived(
+    recording.moments.map((moment) => {
+      const label = factLabel(moment.fact);
+      return { moment, label, wallMs: moment.wallMs, labelPx: Math.ceil(textWidth(label)) + AROUND_PX };
     }),
   );
-  /** Newest first; components come and go too often for words. */
-  const marks = $derived(placed.filter(({ lane }) => lane !== 'component'));
-  const told = $derived(marks.map((mark, at) => ({ ...mark, text: factText(mark), roomPx: (marks[at - 1]?.x ?? widthPx) - mark.x - 4 })));
-  const words = $derived(
-    `The last ${SPAN_MS / 60_000} lab minutes: ${LANES.map((lane) => `${placed.filter((mark) => mark.lane === lane).length} ${lane} marks`).join(', ')}.`,
-  );
+  const chosen = $derived(recording.shown ? recording.moments.indexOf(recording.shown) : -1);
+  const placed = $derived(placeMarks(marks, stripPx, nowMs, chosen));
+
+  function show(moment: Moment): void {
+    if (page.stage !== 'map' || page.isTerminalShown) page.go('map');
+    recording.shown = moment;
+  }
+
+  async function move(event: KeyboardEvent, from: Moment): Promise<void> {
+    const at = recording.moments.indexOf(from);
+    const to = { ArrowLeft: at - 1, ArrowUp: at - 1, ArrowRight: at + 1, ArrowDown: at + 1, Home: 0, End: marks.length - 1 }[event.key];
+    if (to === undefined || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    show(recording.moments[to] ?? from);
+    await tick();
+    strip.querySelector<HTMLElement>('[aria-checked="true"]')?.focus();
+  }
 </script>
 
-<div class="past" role="img" aria-label={words} bind:clientWidth={widthPx}>
-  {#each told as { id, x, lane, text, wallMs, roomPx } (id)}
-    <span class={lane} style:left="{x}px" style:max-width="{Math.max(2, roomPx)}px" title="{clockText(wallMs)} {text}"
-      >{roomPx >= WORDS_PX ? text : ''}</span
-    >
+<div role="radiogroup" aria-label={timeWords().marks} bind:this={strip} bind:clientWidth={stripPx}>
+  {#each placed as { mark: { moment, label }, leftPx, widthPx, hasLabel } (moment)}
+    {@const name = `${clockText(moment.wallMs)} ${label}`}
+    <button
+      type="button"
+      role="radio"
+      class:fault={moment.fact.lane === 'fault' && !moment.fact.isOver}
+      aria-checked={moment === recording.shown}
+      aria-label={name}
+      title={name}
+      data-label={hasLabel ? label : ''}
+      tabindex={moment === (recording.shown ?? recording.moments.at(-1)) ? 0 : -1}
+      disabled={!parameters.panels.includes('map')}
+      style:left="{leftPx}px"
+      style:width="{widthPx}px"
+      onclick={() => show(moment)}
+      onkeydown={(event) => move(event, moment)}
+    ></button>
   {/each}
 </div>
 
 <style>
-  .past {
+  div {
     position: relative;
-    flex: 1 1 120px;
-    min-width: 40px;
-    height: 100%;
-    overflow: hidden;
-    font-size: var(--text-small);
+    height: 26px;
+    border-bottom: 1px solid var(--line);
   }
-  .past::before {
-    content: '';
+  button {
     position: absolute;
-    inset: auto 0 7px;
-    border-top: 1px solid var(--line);
-  }
-  span {
-    position: absolute;
-    top: 5px;
-    height: 24px;
-    padding-left: 7px;
+    height: 25px;
+    padding: 0 0 4px 6px;
+    border: 0;
     border-left: 2px solid var(--accent);
-    line-height: 15px;
+    border-radius: 0;
+    background: none;
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    text-align: left;
     white-space: nowrap;
     overflow: hidden;
-    text-overflow: ellipsis;
+  }
+  button::after {
+    content: attr(data-label);
   }
   .fault {
-    border-color: var(--warn);
+    border-left: 4px double var(--warn);
+  }
+  button:hover:not(:disabled),
+  button[aria-checked='true'] {
+    background: var(--accent-soft);
+    color: var(--ink);
+  }
+  button[aria-checked='true'] {
+    border-bottom: 3px solid var(--accent);
+    padding-bottom: 1px;
   }
 </style>

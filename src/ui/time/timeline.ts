@@ -1,14 +1,48 @@
-/** What happened in the last minutes, placed on the lanes of the time bar's strip. Pure. */
+/** Where marks stand on the time bar's strip: in their order, as near to their time as their neighbours allow, never on each other. Pure. */
 
-/** Lanes from top to bottom. */
-export const LANES = ['election', 'component', 'fault'] as const;
-/** election: a leader of etcd or a holder of a lease changed; component: one changed its state; fault: power, links, disks. */
-export type Lane = (typeof LANES)[number];
-/** How far back the strip looks, lab milliseconds. */
-export const SPAN_MS = 5 * 60_000;
+/** A mark without words is so wide, so that a finger hits it. */
+export const MARK_PX = 24;
+/** The strip stands for at least so many lab milliseconds: until they have passed, time moves no mark. */
+export const SPAN_MIN_MS = 5 * 60_000;
 
-/** Where something of a lab wall clock stands on the strip: 0 at its beginning, 1 now. Undefined where it is not on it. */
-export function placeOf(wallMs: number, nowMs: number): number | undefined {
-  const ageMs = nowMs - wallMs;
-  return ageMs < 0 || ageMs > SPAN_MS ? undefined : 1 - ageMs / SPAN_MS;
+interface Mark {
+  readonly wallMs: number;
+  /** How wide it is with its words. */
+  readonly labelPx: number;
+}
+
+interface Placed<T> {
+  readonly mark: T;
+  leftPx: number;
+  widthPx: number;
+  /** Words are whole or absent. */
+  hasLabel: boolean;
+}
+
+/** Places `marks` (oldest first). Where not all fit, the newest do, or those from the index `chosen` on. The newest get words first. */
+export function placeMarks<T extends Mark>(marks: readonly T[], stripPx: number, nowMs: number, chosen = -1): readonly Placed<T>[] {
+  const fitting = Math.min(marks.length, Math.floor(stripPx / MARK_PX));
+  const first = Math.min(marks.length - fitting, chosen < 0 ? Infinity : chosen);
+  const placed = marks.slice(first, first + fitting).map((mark) => ({ mark, leftPx: 0, widthPx: MARK_PX, hasLabel: false }));
+  let sparePx = stripPx - fitting * MARK_PX;
+  for (const each of placed.toReversed()) {
+    const morePx = Math.max(0, each.mark.labelPx - MARK_PX);
+    if (morePx > sparePx) continue;
+    sparePx -= morePx;
+    each.widthPx += morePx;
+    each.hasLabel = true;
+  }
+  const fromMs = placed[0]?.mark.wallMs ?? nowMs;
+  const pxPerMs = stripPx / Math.max(SPAN_MIN_MS, nowMs - fromMs);
+  let edgePx = 0;
+  for (const each of placed) {
+    each.leftPx = Math.max(edgePx, Math.round((each.mark.wallMs - fromMs) * pxPerMs));
+    edgePx = each.leftPx + each.widthPx;
+  }
+  edgePx = stripPx;
+  for (const each of placed.toReversed()) {
+    each.leftPx = Math.min(each.leftPx, edgePx - each.widthPx);
+    edgePx = each.leftPx;
+  }
+  return placed;
 }

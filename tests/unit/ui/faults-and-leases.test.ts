@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import type { LabFault } from '#lab';
 import { faultText, linkBetween, linkFaultWords, partitionGroups, toldFaults } from '../../../src/ui/words/fault-words.ts';
 import { electionLease, leaseSentence, nodeLease, type LeaseObject } from '../../../src/ui/words/leases.ts';
-import { placeOf, SPAN_MS } from '../../../src/ui/time/timeline.ts';
 import { factText, faultChanges } from '../../../src/ui/words/happenings.ts';
 import { evenNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../src/ui/words/topology.ts';
 
@@ -116,11 +115,6 @@ describe('what a topology costs and survives', () => {
 });
 
 describe('the strip of what happened', () => {
-  test('places what is young enough, from its beginning to now', () => {
-    expect([0, SPAN_MS / 2, SPAN_MS].map((ageMs) => placeOf(1_000_000 - ageMs, 1_000_000))).toEqual([1, 0.5, 0]);
-    expect([placeOf(1_000_001, 1_000_000), placeOf(999_999 - SPAN_MS, 1_000_000)]).toEqual([undefined, undefined]);
-  });
-
   test('tells which faults came, which are gone, and which became others', () => {
     const disk = (machine: string, fault: 'full' | 'slow'): LabFault => ({ kind: 'disk', machine, fault });
     const before = [...machines.slice(1).flatMap((other) => both('a', other)), disk('b', 'full'), disk('d', 'slow')];

@@ -33,5 +33,13 @@ export const happenings: Catalogue['happenings'] = {
   component: (component, machine, state) => `${component} auf ${machine} ${said(state)}`,
   elected: (machine, term) => `etcd auf ${machine} ist für Amtszeit ${term} zum Leader gewählt`,
   holdsLease: (component, machine) => `${component} auf ${machine} ist aktiv: Er hält die Lease`,
+  leads: (machine) => `${machine} führt etcd`,
+  active: (component, machine) => `${component} aktiv auf ${machine}`,
+  ready: () => 'Start beendet',
+  rollsOut: (name) => `Rollout von ${name} läuft`,
+  rolloutStuck: (name) => `Rollout von ${name} hängt`,
+  rolledOut: (name) => `Rollout von ${name} fertig`,
+  nodeReady: (node, isReady) => `${node} wird ${isReady ? 'Ready' : 'NotReady'}`,
+  cordoned: (node, isCordoned) => `${node} ${isCordoned ? 'gesperrt' : 'entsperrt'}`,
   noLonger: (fault) => `vorbei: ${fault}`,
 };

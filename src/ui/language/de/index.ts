@@ -16,6 +16,7 @@ import { states } from './states.ts';
 import { status } from './status.ts';
 import { terminal } from './terminal.ts';
 import { story } from './story.ts';
+import { time } from './time.ts';
 import { topology } from './topology.ts';
 import { trace } from './trace.ts';
 import { reasons } from './reasons.ts';
@@ -39,6 +40,7 @@ export const de: Catalogue = {
   status,
   terminal,
   story,
+  time,
   topology,
   trace,
   reasons,

@@ -9,6 +9,14 @@ export const english = {
   component: (component: string, machine: string, state: string) => `${component} on ${machine} is ${word(state)}`,
   elected: (machine: string, term: number) => `etcd on ${machine} is elected leader of term ${term}`,
   holdsLease: (component: string, machine: string) => `${component} on ${machine} is active: it holds the lease`,
+  leads: (machine: string) => `${machine} leads etcd`,
+  active: (component: string, machine: string) => `${component} active on ${machine}`,
+  ready: () => 'boot finished',
+  rollsOut: (name: string) => `${name} rolls out`,
+  rolloutStuck: (name: string) => `rollout of ${name} is stuck`,
+  rolledOut: (name: string) => `${name} rolled out`,
+  nodeReady: (node: string, isReady: boolean) => `${node} turns ${isReady ? 'Ready' : 'NotReady'}`,
+  cordoned: (node: string, isCordoned: boolean) => `${node} ${isCordoned ? 'cordoned' : 'uncordoned'}`,
   noLonger: (fault: string) => `no longer: ${fault}`,
 };
 

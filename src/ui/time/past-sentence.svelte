@@ -1,0 +1,32 @@
+<!-- Says above the map that it shows the past, and how much of that is kept. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { timeWords } from '../language/en/time.ts';
+  import { MOMENTS_MAX, OBJECTS_MAX } from '../state/recording.svelte.ts';
+  import { factText } from '../words/happenings.ts';
+  import { clockText, groupedNumber } from '../words/lab-clock.ts';
+
+  const { recording } = getViews().lab;
+</script>
+
+<div aria-live="polite">
+  {#if recording.shown}
+    <p>
+      <b>{timeWords().asItWas(clockText(recording.shown.wallMs), factText(recording.shown.fact))}</b>
+      <span>{timeWords().kept(MOMENTS_MAX, groupedNumber(OBJECTS_MAX))}</span>
+    </p>
+  {/if}
+</div>
+
+<style>
+  p {
+    margin: 0;
+    padding: var(--s1) var(--s3);
+    border-bottom: 1px solid var(--accent);
+    background: var(--accent-soft);
+  }
+  span {
+    display: block;
+    font-size: var(--text-small);
+  }
+</style>

@@ -1,0 +1,36 @@
+<!-- While the past is shown: back to now, and to the neighbouring marks, also those that the strip has no room for. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { timeWords } from '../language/en/time.ts';
+  import type { Moment } from '../state/recording.svelte.ts';
+
+  const { comeBack }: { comeBack: () => void } = $props();
+  const { recording } = getViews().lab;
+  const at = $derived(recording.moments.findIndex((moment) => moment === recording.shown));
+</script>
+
+{#snippet goTo(moment: Moment | undefined, name: string, sign: string)}
+  <button
+    type="button"
+    class="verb"
+    aria-label={name}
+    title={name}
+    aria-disabled={!moment}
+    onclick={() => moment && (recording.shown = moment)}>{sign}</button
+  >
+{/snippet}
+
+<button type="button" class="verb main" onclick={comeBack}>{timeWords().now}</button>
+{@render goTo(recording.moments[at - 1], timeWords().earlier, '←')}
+{@render goTo(recording.moments[at + 1], timeWords().later, '→')}
+<span>{at + 1}/{recording.moments.length}</span>
+
+<style>
+  [aria-disabled='true'] {
+    border-style: dashed;
+  }
+  span {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+</style>

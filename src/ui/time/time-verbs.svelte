@@ -1,0 +1,79 @@
+<!-- Pause, step, speed as a ceiling, and "until next". -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { labWords } from '../language/en/lab.ts';
+  import { timeWords } from '../language/en/time.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import { rateText } from '../words/lab-clock.ts';
+  import UntilNext from './until-next.svelte';
+
+  const SPEEDS = [0.1, 0.5, 1, 5, 20, 60];
+
+  const { lab, parameters } = getViews();
+  const words = $derived(timeWords());
+  let isStepping = $state(false);
+  const isPaused = $derived(lab.time.rate === 0);
+  const choices = $derived(SPEEDS.includes(lab.chosenRate) ? SPEEDS : [...SPEEDS, lab.chosenRate].sort((a, b) => a - b));
+
+  async function step(ms: number): Promise<void> {
+    // The button stays enabled meanwhile, or it would lose the keyboard.
+    if (isStepping) return;
+    isStepping = true;
+    lab.until.reached = undefined;
+    try {
+      await lab.lab?.time.step(ms);
+    } catch (error) {
+      lab.notify(() => labWords().time(reasonOf(error)), 'bad');
+    } finally {
+      isStepping = false;
+    }
+  }
+
+  function choose(rate: number): void {
+    lab.chosenRate = rate;
+    if (!isPaused) void lab.setPaused(false);
+  }
+</script>
+
+{#snippet stepBy(ms: number, text: string)}
+  <button
+    type="button"
+    class="verb step"
+    aria-label={words.step(words.seconds(ms))}
+    aria-disabled={isStepping || undefined}
+    disabled={!isPaused}
+    onclick={() => step(ms)}>{text}</button
+  >
+{/snippet}
+
+<button type="button" class="verb" class:main={isPaused} disabled={!lab.lab} onclick={() => lab.setPaused(!isPaused)}>
+  <span aria-hidden="true">{isPaused ? '▶' : '❚❚'}</span>
+  {isPaused ? words.goOn : words.pause}
+</button>
+{@render stepBy(100, words.step(words.seconds(100)))}
+{@render stepBy(1_000, words.seconds(1_000))}
+<select
+  class="verb"
+  aria-label={words.speed}
+  disabled={!lab.lab}
+  value={lab.chosenRate}
+  onchange={(event) => choose(Number(event.currentTarget.value))}
+>
+  {#each choices as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
+</select>
+{#if !parameters.embed}<UntilNext />{/if}
+
+<style>
+  select {
+    background: var(--panel);
+  }
+  [aria-disabled] {
+    border-style: dashed;
+    cursor: progress;
+  }
+  @container page (max-width: 899.98px) {
+    .step:disabled {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,17 @@
+<!-- Hands its children the views of one recorded moment. They have no lab, so nothing inside can ask or change the cluster of now. -->
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { getViews, setViews } from '../context.ts';
+  import { LabView } from '../state/lab-view.svelte.ts';
+  import { Messages } from '../state/messages.svelte.ts';
+  import type { Moment } from '../state/recording.svelte.ts';
+  import { RequestTrace } from '../state/request-trace.svelte.ts';
+
+  const { moment, children }: { moment: Moment; children: Snippet } = $props();
+  const present = getViews();
+  const lab = untrack(() => LabView.at(moment));
+  const parameters = { ...present.parameters, readonly: true };
+  setViews({ ...present, lab, parameters, trace: new RequestTrace(lab.batched), messages: new Messages(lab.batched) });
+</script>
+
+{@render children()}
