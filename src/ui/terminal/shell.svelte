@@ -11,7 +11,14 @@
   import { ShellSession } from './terminal-session.svelte.ts';
   import Transcript from './transcript.svelte';
 
-  const { isShown, isFirst, title, onFocus }: { isShown: boolean; isFirst: boolean; title: string; onFocus: () => void } = $props();
+  interface Props {
+    isShown: boolean;
+    isFirst: boolean;
+    title: string;
+    firstLine?: string;
+    onFocus: () => void;
+  }
+  const { isShown, isFirst, title, firstLine, onFocus }: Props = $props();
   const { lab, terminals, parameters } = getViews();
   const session = new ShellSession();
   const words = $derived(terminalWords());
