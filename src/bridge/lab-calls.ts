@@ -35,6 +35,7 @@ const calls: Readonly<Record<string, Call>> = {
   'machines.freeze': (lab, name: string, component?: string) => lab.machines.freeze(name, component),
   'machines.thaw': (lab, name: string, component?: string) => lab.machines.thaw(name, component),
   'machines.logs': (lab, name: string, component: string, tailLines?: number) => lab.machines.logs(name, component, tailLines),
+  'machines.inspect': (lab, name: string, component: string, question?: unknown) => lab.machines.inspect(name, component, question),
   'machines.counts': (lab, name: string) => lab.machines.counts(name),
   'network.partition': (lab, ...groups: string[][]) => lab.network.partition(...groups),
   'network.link': (lab, a: string, b: string, fault: Parameters<Lab['network']['link']>[2]) => lab.network.link(a, b, fault),

@@ -18,6 +18,7 @@ export function klogTelemetry(process: Process): Telemetry {
     span: (name, attributes, parent) => telemetry.span(name, attributes, parent),
     lifecycle: (component, state, facts) => telemetry.lifecycle(component, state, facts),
     facts: (facts) => telemetry.facts(facts),
+    onInspect: (answer) => telemetry.onInspect(answer),
     log(level, message) {
       const line = klogLine(level, process.clock.wallMs(), process.pid, process.name, message);
       process.stderr.write(line).catch(() => lost.add());

@@ -12,7 +12,10 @@ import { startSystemd, type Systemd, type Unit } from './systemd.ts';
 import type { Workstation } from './workstation.ts';
 
 /** The part of the management contract that is the same on every host; links, disk faults and time are the host's own. */
-export type MachineControl = Pick<management.MachineManagement, 'signal' | 'components' | 'counts' | 'logs' | 'clockSkew' | 'planChanged'> &
+export type MachineControl = Pick<
+  management.MachineManagement,
+  'signal' | 'components' | 'counts' | 'inspect' | 'logs' | 'clockSkew' | 'planChanged'
+> &
   Partial<Workstation>;
 
 function statusOf(machine: Machine): management.ComponentStatus[] {
@@ -115,6 +118,7 @@ export async function startMachineOf(kind: MachineKind, machine: Machine, boot: 
       await machine.files.sync();
     },
     components: () => Promise.resolve(statusOf(machine)),
+    inspect: (component, question) => Promise.resolve(machine.recorder.inspectors.get(component)?.(question)),
     counts: () => Promise.resolve({ ...machine.counts(), openFiles: 0 }),
     logs: (component, tailLines) => Promise.resolve(componentLog(machine, component, tailLines)),
     clockSkew(skewMs) {

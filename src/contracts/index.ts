@@ -1,5 +1,6 @@
 /** The front door of contracts: every wire of the cluster, types only. */
 export type * as etcd from './etcd.ts';
+export type * as etcdInside from './etcd-inside.ts';
 export type * as raftPeer from './raft-peer.ts';
 export type * as cri from './cri.ts';
 export type * as management from './management.ts';

@@ -114,6 +114,8 @@ export interface MachineManagement {
   signal(component: string | undefined, signal: 'KILL' | 'STOP' | 'CONT' | 'TERM' | 'START'): Promise<boolean>;
   components(): Promise<readonly ComponentStatus[]>;
   counts(): Promise<MachineCounts>;
+  /** What a running component answers about its inside; undefined where it tells nothing. */
+  inspect(component: string, question?: unknown): Promise<unknown>;
   /** Asks for a log of a component (journalctl, crictl logs) as recorded on this machine. */
   logs(component: string, tailLines: number): Promise<readonly string[]>;
 }

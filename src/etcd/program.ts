@@ -1,4 +1,5 @@
 /** The etcd program: reads its flags and certificates, opens its ports, runs one member until it is told to stop or removed. */
+import type { etcdInside } from '#contracts';
 import {
   createRpcClient,
   listenHttp,
@@ -16,12 +17,14 @@ import {
 } from '#host';
 import { parseEtcdFlags, type EtcdConfig, type TlsFiles } from './config.ts';
 import { urlTarget } from './identity.ts';
+import { insideOf } from './inside.ts';
 import type { EtcdMember } from './member.ts';
 import { logLine, withLogLines } from './log-lines.ts';
 import { raftIdOf } from './membership.ts';
 import { tellIdentity } from './metrics.ts';
 import { Callers } from './server/callers.ts';
 import type { ClusterSettings } from './server/cluster.ts';
+import { ClientRegister } from './server/client-register.ts';
 import { clientService } from './server/client-service.ts';
 import { serveHealth } from './server/health.ts';
 import { revokeExpired } from './server/lease.ts';
@@ -120,13 +123,18 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   const begun = deferred<RpcService>();
   const peerPort = peerServiceFrom(begun);
   const clients = waitingRoom();
+  const register = new ClientRegister();
   const listeners = [
     ...(await listenAll(process, config.listenPeerUrls, peerTls, config.peerTls.clientCertAuth, (connection) =>
       serveRpc(connection, peerPort),
     )),
-    ...(await listenAll(process, config.listenClientUrls, clientTls, config.clientTls.clientCertAuth, clients.accept)),
+    ...(await listenAll(process, config.listenClientUrls, clientTls, config.clientTls.clientCertAuth, (connection) => {
+      register.note(connection);
+      clients.accept(connection);
+    })),
   ];
-  const { member, published } = await startMember(process, config, dialOptions);
+  const started = await startMember(process, config, dialOptions);
+  const { member, published } = started;
   tellIdentity(telemetry.metrics, member.settings.memberId, ETCD_VERSION);
   const settings: ClusterSettings = {
     crypto: process.crypto,
@@ -134,6 +142,8 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
     leader: leaderClient(process, member, dialOptions),
   };
   const watch = new WatchServer(member, config.watchProgressNotifyMs);
+  const inside = { ...started, watch, register, snapshotCount: config.snapshotCount };
+  telemetry.onInspect((question) => insideOf(inside, question as etcdInside.Question | undefined));
   const callers = new Callers(member, config.clientTls.clientCertAuth);
   const onFault = (error: unknown): void =>
     telemetry.log('error', 'failed to serve a request', { error: error instanceof Error ? error.message : String(error) });

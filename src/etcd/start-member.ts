@@ -25,6 +25,9 @@ const PEER_CHECK_MS = 50;
 /** A member that runs, and what is still to be done to make it known. */
 export interface StartedMember {
   readonly member: EtcdMember;
+  /** What is on its disk: the log, and the snapshot. */
+  readonly mirror: Pick<RaftLogMirror, 'lastIndex' | 'term'>;
+  readonly loop: Pick<ReadyLoop, 'snapshotIndex'>;
   /** Resolves when the member has told its name and addresses to the cluster; from then on it serves clients. */
   readonly published: Promise<void>;
 }
@@ -212,5 +215,5 @@ export async function runMember(
   for (const peer of start.peers) transport.setPeer(peer.id, raftIdOf(peer.id), peer.peerUrls);
   lifecycle.recovered();
   member.start(() => adjustTicks(process, config, member));
-  return { member, published: publish(process, member) };
+  return { member, mirror, loop, published: publish(process, member) };
 }

@@ -198,6 +198,7 @@ class RunningLab implements Lab {
     freeze: (name, component) => this.#power.signal(name, component, 'STOP'),
     thaw: (name, component) => this.#power.signal(name, component, 'CONT'),
     logs: async (name, component, tailLines = 100) => this.#power.on(name).logs(component, tailLines),
+    inspect: async (name, component, question) => this.#power.on(name).inspect(component, question),
     counts: async (name) => this.#power.on(name).counts(),
   };
 

@@ -155,6 +155,8 @@ export interface Lab {
     thaw(name: string, component?: string): Promise<void>;
     /** The last log lines of a component, oldest first. */
     logs(name: string, component: string, tailLines?: number): Promise<readonly string[]>;
+    /** A look into a running component, at no cost in lab time; undefined where it tells nothing. `etcd` does: see `etcdInside`. */
+    inspect(name: string, component: string, question?: unknown): Promise<unknown>;
     /** What the processes of a machine hold, counted. */
     counts(name: string): Promise<management.MachineCounts>;
   };

@@ -87,6 +87,10 @@ export class WatchHub {
   get size(): number {
     return this.#all.size;
   }
+  /** The first key of each watcher's range. */
+  get keys(): string[] {
+    return [...this.#all].map(({ spec }) => spec.key);
+  }
   get slowCount(): number {
     let count = 0;
     for (const watcher of this.#all) if (!watcher.isSynced) count++;

@@ -275,6 +275,10 @@ export class WatchServer {
     metrics.slowWatchers.set(this.#hub.slowCount);
   }
 
+  get watchedKeys(): string[] {
+    return this.#hub.keys;
+  }
+
   stop(): void {
     for (const stop of this.#stops) stop();
     for (const stream of this.#streams) stream.fail(etcdError('stopped'));

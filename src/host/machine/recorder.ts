@@ -44,6 +44,8 @@ const JOURNAL_BOUND = 500;
 
 /** The recorder of one machine. */
 export interface Recorder {
+  /** Who answers questions about a component's inside, by its name. */
+  readonly inspectors: Map<string, (question: unknown) => unknown>;
   span(span: RecordedSpan): void;
   log(log: RecordedLog): void;
   lifecycle(component: string, state: string, facts: ComponentFacts | undefined): void;
@@ -84,6 +86,7 @@ export function createRecorder(nowMs: () => number): Recorder {
     return record;
   };
   const recorder: Recorder = {
+    inspectors: new Map(),
     span: (span) => keep(spans, span),
     log(log) {
       orders.set(log, said++);

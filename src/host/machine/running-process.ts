@@ -129,13 +129,17 @@ function guardChild(life: Life, child: Child, pid = child.pid): Child {
 
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-function createTelemetry(component: string, random: Random, recorder: Recorder, clock: Clock): Telemetry {
+function createTelemetry(component: string, random: Random, recorder: Recorder, clock: Clock, exit: Promise<unknown>): Telemetry {
   return {
     metrics: createMetrics(),
     log: (level, message, attributes) =>
       recorder.log({ component, level, message, atMs: clock.monotonicMs(), ...(attributes ? { attributes } : {}) }),
     lifecycle: (name, state, facts) => recorder.lifecycle(name, state, facts),
     facts: (facts) => recorder.facts(component, facts),
+    onInspect(answer) {
+      recorder.inspectors.set(component, answer);
+      void exit.then(() => recorder.inspectors.get(component) === answer && recorder.inspectors.delete(component));
+    },
     span(name, attributes = {}, parent): Span {
       const [, parentTrace, parentSpanId] = parent?.split('-') ?? [];
       const traceId = parentTrace ?? hex(random.bytes(16));
@@ -250,7 +254,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     clock,
     random,
     crypto: parts.crypto,
-    telemetry: createTelemetry(options.component ?? options.name, random.fork('spans'), recorder, clock),
+    telemetry: createTelemetry(options.component ?? options.name, random.fork('spans'), recorder, clock, exit),
     kernel: options.privileged ? guardKernel(life, parts.kernel) : undefined,
     declareUsage: (usage) => options.accounting?.used(pid, usage),
     onSignal: (name, handler) => void handlers.set(name, handler),

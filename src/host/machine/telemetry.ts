@@ -59,4 +59,6 @@ export interface Telemetry {
   lifecycle(component: string, state: string, facts?: ComponentFacts): void;
   /** Merges live facts into those of this process's own component. */
   facts(facts: ComponentFacts): void;
+  /** For what is too much to tell all the time: the lab may ask while the process lives. `answer` gives data and changes nothing. */
+  onInspect(answer: (question: unknown) => unknown): void;
 }

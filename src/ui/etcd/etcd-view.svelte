@@ -1,49 +1,77 @@
-<!-- The view of etcd: its members side by side, who may talk to it, and what it stores. -->
+<!-- The view of etcd: its members side by side, what it stores, who talks to it, and how it keeps house. -->
 <script lang="ts">
+  import './etcd-view.css';
   import { getViews } from '../context.ts';
+  import LookOnly from '../dashboard/look-only.svelte';
+  import Starting from '../dashboard/states/starting.svelte';
+  import { etcdWords } from '../language/en/etcd.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import { memberMachines } from '../words/etcd-reach.ts';
   import { componentSentence } from '../words/explanations.ts';
   import KeySpace from './key-space.svelte';
+  import Leases from './leases.svelte';
+  import Maintenance from './maintenance.svelte';
+  import { MemberInsides } from './member-insides.svelte.ts';
   import Members from './members.svelte';
+  import { bestFirst } from './side-by-side.ts';
+  import Watchers from './watchers.svelte';
   import WhoTalks from './who-talks.svelte';
 
-  const { lab } = getViews();
+  const { lab, parameters } = getViews();
+  const insides = new MemberInsides();
+  const best = $derived(bestFirst(insides.members)[0]);
+  const second = $derived(Math.floor(lab.nowMs / 1_000));
+  const isStarting = $derived(lab.phase === 'starting' || lab.phase === 'booting');
+
+  // Whenever a member tells of a change, and with the lab's clock, by which leases run out.
+  $effect(() => {
+    const names = memberMachines(lab.machines).flatMap(({ name, state }) => (state === 'running' || state === 'frozen' ? name : []));
+    if (lab.lab && second >= 0) void insides.look(lab.lab, names);
+  });
 </script>
 
 <section class="etcd-view" aria-label="etcd" data-pane>
   <h2>etcd</h2>
   <p class="lead">{componentSentence('etcd')}</p>
-  <Members />
-  <div class="columns">
-    {#if lab.phase === 'ready'}<KeySpace />{:else}<p class="soft">Its keys can be read once the cluster is ready.</p>{/if}
-    <WhoTalks />
-  </div>
+  {#if parameters.readonly}<LookOnly />{/if}
+  {#if isStarting}<Starting />{/if}
+  {#if insides.failure}<p class="bad">{etcdWords().members.notAsked(reasonOf(insides.failure))}</p>{/if}
+  {#if lab.lab && (best || !isStarting)}<Members insides={insides.members} indexes={insides.indexes} />{/if}
+  {#if lab.lab && !isStarting}
+    <div class="parts">
+      <div class="wide"><KeySpace /></div>
+      {#if best}
+        <WhoTalks insides={insides.members} />
+        <div class="pair"><Watchers insides={insides.members} /><Leases member={best} /></div>
+        <div class="pair"><Maintenance member={best} /></div>
+      {/if}
+    </div>
+  {/if}
 </section>
 
 <style>
-  .etcd-view {
-    flex: 1;
-    min-height: 0;
-    overflow: auto;
-    padding: var(--s3) var(--s5) var(--s5);
-    background: var(--panel);
-    container: etcd / inline-size;
-  }
   h2 {
     font-size: var(--text-title);
   }
   .lead {
-    margin: 2px 0 var(--s3);
     font-size: var(--text-read);
   }
-  .columns {
+  .parts,
+  .pair {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--s4) 32px;
+    align-content: start;
+    gap: var(--s5) 32px;
+  }
+  .parts {
     margin-top: var(--s4);
   }
+  .wide {
+    grid-column: 1 / -1;
+  }
   @container etcd (min-width: 900px) {
-    .columns {
-      grid-template-columns: minmax(0, 2.4fr) minmax(240px, 1fr);
+    .parts {
+      grid-template-columns: repeat(3, minmax(0, 1fr));
     }
   }
 </style>

@@ -1,118 +1,105 @@
-<!-- What is stored: the keys as a tree, and a key with its value, its revisions, and what the last write changed. -->
+<!-- What is stored, read by etcdctl: the keys as a tree, and beside it the one that is chosen. -->
 <script lang="ts">
   import { getViews } from '../context.ts';
-  import { keyAt, keysOf, lineOf, type StoredKey } from './etcdctl.ts';
-  import { branchesBelow, foldersOf } from './key-tree.ts';
+  import StateBox from '../dashboard/states/state-box.svelte';
+  import { dashboardWords } from '../language/en/dashboard.ts';
+  import { etcdWords } from '../language/en/etcd.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import TypeLine from '../panel/type-line.svelte';
+  import { etcdLeader } from '../words/cluster-summary.ts';
+  import { etcdReach } from '../words/etcd-reach.ts';
+  import { clockText } from '../words/lab-clock.ts';
+  import { bestEndpoint, keysOf, lineOf, type Source } from './etcdctl.ts';
+  import KeyBranches from './key-branches.svelte';
   import KeyValue from './key-value.svelte';
 
-  const { lab } = getViews();
-  let keys = $state.raw<readonly string[]>([]);
-  let path = $state('/registry/');
-  let shown = $state.raw<StoredKey>();
-  let problem = $state('');
-  const branches = $derived(branchesBelow(keys, path));
+  const { lab, page, parameters } = getViews();
+  const words = $derived(etcdWords().keys);
+  const broken = $derived(dashboardWords().broken);
+  let read = $state.raw<{ readonly keys: readonly string[]; readonly wallMs: number }>();
+  let failure = $state.raw<unknown>();
+  let isReading = $state(true);
+  let isCopyWanted = $state(false);
+  let chosen = $state<string>();
+  let turn = $state(0);
+  const hasQuorum = $derived(etcdReach(lab.machines, lab.faults).hasQuorum);
+  const endpoint = $derived(bestEndpoint(lab.machines, lab.faults));
+  const url = $derived(endpoint?.url);
+  const term = $derived(etcdLeader(lab.machines.values())?.term ?? 0);
+  /** Made anew, and so read anew, when the reader asks, another member has to answer, or quorum or leader comes or goes. */
+  const source: Source | undefined = $derived(
+    lab.lab && turn + term >= 0 ? { lab: lab.lab, url, isSerializable: !hasQuorum && isCopyWanted } : undefined,
+  );
 
-  async function ask(work: () => Promise<void>): Promise<void> {
-    problem = '';
-    try {
-      await work();
-    } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
-    }
+  async function readKeys(from: Source): Promise<void> {
+    isReading = true;
+    const [answer] = await Promise.allSettled([keysOf(from)]);
+    if (from !== source) return;
+    isReading = false;
+    failure = answer.status === 'rejected' ? answer.reason : undefined;
+    if (answer.status === 'fulfilled') read = { keys: answer.value, wallMs: from.lab.time.now };
   }
-  const readKeys = (): Promise<void> =>
-    ask(async () => {
-      if (lab.lab) keys = await keysOf(lab.lab);
-    });
-  const open = (key: string): Promise<void> =>
-    ask(async () => {
-      if (lab.lab) shown = await keyAt(lab.lab, key);
-    });
   $effect(() => {
-    void readKeys();
+    if (source) void readKeys(source);
   });
 </script>
 
-<div>
-  <h3>What it stores <button type="button" class="link" onclick={readKeys}>Read again</button></h3>
-  <p class="soft">{keys.length} keys. <code>{lineOf(`get ${path} --prefix --keys-only`)}</code></p>
-  <nav aria-label="Path">
-    {#each foldersOf(path) as folder (folder)}
-      <button type="button" class="link" aria-current={folder === path ? 'true' : undefined} onclick={() => (path = folder)}
-        >{folder === '/' ? '/' : `${folder.split('/').at(-2)}/`}</button
-      >
-    {/each}
-  </nav>
-  {#if problem}<p role="alert">{problem}</p>{/if}
-  <div class="both">
-    <ul aria-label="Keys below {path}">
-      {#each branches as { name, path: below, keys: count, isKey } (name)}
-        <li>
-          <button type="button" aria-pressed={shown?.key === below} onclick={() => (isKey ? open(below) : (path = below))}
-            >{name}{#if !isKey}&nbsp;<span class="soft">{count}</span>{/if}</button
-          >
-        </li>
-      {/each}
-    </ul>
-    {#if shown}{#key `${shown.key} ${shown.modRevision}`}<KeyValue stored={shown} onRead={() => open(shown!.key)} />{/key}{/if}
-  </div>
-</div>
+<section aria-label={words.title}>
+  <h3>{words.title}</h3>
+  <p class="soft">
+    {#if read}{words.read(read.keys.length, clockText(read.wallMs))}{/if}
+    <button type="button" class="link" onclick={() => turn++}>{words.again}</button>
+    <span role="status"
+      >{#if isReading}{lab.time.rate === 0 ? words.paused : words.reading}{/if}</span
+    >
+  </p>
+  {#if failure}
+    <StateBox title={words.notRead}>
+      <p>
+        {#if read}{broken.seenAt(clockText(read.wallMs))}{/if}
+        {#if !hasQuorum}{broken.noQuorum}{/if}
+      </p>
+      <code class="bad">{reasonOf(failure)}</code>
+      <div class="ways">
+        {#if parameters.panels.includes('map')}
+          <button type="button" class="verb main" onclick={() => page.go('map')}>{broken.showOnMap}</button>
+        {/if}
+        {#if !hasQuorum && endpoint && !isCopyWanted}
+          <button type="button" class="verb" onclick={() => (isCopyWanted = true)}>{words.readCopy(endpoint.machine)}</button>
+        {/if}
+      </div>
+    </StateBox>
+  {:else if source?.isSerializable && endpoint}
+    <p class="bad">{words.isCopy(endpoint.machine)}</p>
+  {/if}
+  {#if read?.keys.length === 0}
+    {@const line = lineOf('put /greeting 1')}
+    <StateBox title={words.empty}>
+      <p class="soft">{words.what}</p>
+      <code>{line}</code>
+      <TypeLine {line} text={dashboardWords().same.type} />
+    </StateBox>
+  {:else if read && source}
+    <div class="both">
+      <KeyBranches keys={read.keys} bind:chosen />
+      {#if chosen === undefined}<p class="soft">{words.what} {words.choose}</p>{:else}{#key chosen}<KeyValue
+            key={chosen}
+            {source}
+          />{/key}{/if}
+    </div>
+  {/if}
+</section>
 
 <style>
-  h3 {
-    margin: 0;
-    font-size: 15px;
-  }
-  h3 .link {
-    margin-left: 8px;
-    font-size: var(--text-small);
-    font-weight: 400;
-  }
-  code {
-    font: 12px var(--mono);
-    overflow-wrap: anywhere;
-  }
-  nav {
-    margin: 8px 0 4px;
-    font-family: var(--mono);
-  }
-  nav .link {
-    font: 13px var(--mono);
-  }
-  [aria-current] {
-    color: var(--ink);
-    text-decoration: none;
-  }
   .both {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(240px, 1fr));
-    gap: var(--s4);
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s3) 32px;
     align-items: start;
   }
-  ul {
-    list-style: none;
-    max-height: 420px;
-    margin: 0;
-    padding: 0;
-    overflow: auto;
-  }
-  li button {
-    width: 100%;
-    min-height: 25px;
-    padding: 2px 8px;
-    border: 0;
-    border-radius: var(--radius-cell);
-    background: none;
-    text-align: left;
-    font: 12.5px var(--mono);
-    overflow-wrap: anywhere;
-  }
-  li button:hover,
-  li button[aria-pressed='true'] {
-    background: var(--accent-soft);
-  }
-  [role='alert'] {
-    padding-left: 8px;
-    border-left: 3px solid var(--bad);
+  @container etcd (min-width: 700px) {
+    .both {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 2.1fr);
+    }
   }
 </style>

@@ -1,62 +1,69 @@
 <!-- A key: when it was made and written, its value, and what one write after the other changed, as long as etcd remembers. -->
 <script lang="ts">
-  import { diffLines } from 'diff';
-  import { getViews } from '../context.ts';
-  import { keyAt, type StoredKey } from './etcdctl.ts';
+  import { etcdWords } from '../language/en/etcd.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import { getOf, keyAt, lineOf, type Source, type StoredKey } from './etcdctl.ts';
+  import { changesBetween, pretty } from './value-changes.ts';
 
-  const { stored, onRead }: { stored: StoredKey; onRead: () => void } = $props();
-  const { lab } = getViews();
-  // svelte-ignore state_referenced_locally (another key, or another revision of it, has another component)
-  let revisions = $state.raw<readonly StoredKey[]>([stored]);
+  const { key, source }: { key: string; source: Source } = $props();
+  const words = $derived(etcdWords().key);
+  /** Newest first. */
+  let revisions = $state.raw<readonly StoredKey[]>([]);
   let problem = $state('');
-  const oldest = $derived(revisions.at(-1)!);
-  const now = $derived(revisions[0]!);
-  const changes = $derived(
-    revisions.slice(1).map((before, at) => ({
-      revision: revisions[at]!.modRevision,
-      parts: diffLines(pretty(before.value), pretty(revisions[at]!.value)).filter(({ added, removed }) => added || removed),
-    })),
-  );
+  let isReading = $state(true);
+  let readings = 0;
+  const now = $derived(revisions[0]);
+  const isCompacted = $derived(problem.includes('compacted'));
+  const hasOlder = $derived((revisions.at(-1)?.version ?? 0) > 1 && !isCompacted);
 
-  /** JSON is laid out; everything else stays as it is. */
-  function pretty(value: string): string {
-    try {
-      return `${JSON.stringify(JSON.parse(value), undefined, 2)}\n`;
-    } catch (error) {
-      if (error instanceof SyntaxError) return value;
-      throw error;
-    }
+  /** The revision before those that are known; where none is, the newest two. */
+  async function readBefore(known: readonly StoredKey[]): Promise<void> {
+    const reading = ++readings;
+    const oldest = known.at(-1);
+    isReading = true;
+    const [answer] = await Promise.allSettled([keyAt(source, key, oldest ? oldest.modRevision - 1 : 0)]);
+    if (reading !== readings) return;
+    isReading = false;
+    problem = answer.status === 'rejected' ? reasonOf(answer.reason) : '';
+    if (answer.status === 'rejected') return;
+    revisions = answer.value ? [...known, answer.value] : known;
+    if (!oldest && hasOlder) await readBefore(revisions);
   }
-
-  async function before(): Promise<void> {
-    problem = '';
-    try {
-      const older = lab.lab && (await keyAt(lab.lab, stored.key, oldest.modRevision - 1));
-      if (older) revisions = [...revisions, older];
-      else problem = 'Before that it was not there.';
-    } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
-    }
-  }
+  $effect(() => {
+    void readBefore([]);
+    return () => void readings++;
+  });
 </script>
 
-<article aria-label={stored.key}>
-  <h4>{stored.key}</h4>
-  <p class="soft">
-    made at revision {now.createRevision}, written {now.version}
-    {now.version === 1 ? 'time' : 'times'}, last at {now.modRevision}{#if now.lease}, gone with lease {now.lease}{/if}
-    <button type="button" class="link" onclick={onRead}>Read again</button>
-  </p>
-  {#each changes as { revision, parts } (revision)}
-    <p>Revision {revision} changed:</p>
-    <pre>{#each parts as { value, added }, at (at)}<span class={added ? 'added' : 'removed'}
-          >{value.replace(/^(?=.)/gm, added ? '+ ' : '− ')}</span
-        >{/each}</pre>
+<article aria-label={key}>
+  <h4>{key}</h4>
+  {#if now}
+    <p class="soft">
+      {words.made(now.createRevision, now.version, now.modRevision)}
+      {#if now.lease}{words.leased(now.lease)}{/if}
+    </p>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
+    <pre tabindex="0" role="group" aria-label={words.value}>{pretty(now.value)}</pre>
+    <code class="soft">{lineOf(getOf(key, source.isSerializable))}</code>
+  {/if}
+  {#each revisions.slice(1) as before, at (before.modRevision)}
+    {@const after = revisions[at]!}
+    {@const lines = changesBetween(before.value, after.value)}
+    <p>{lines.length > 0 ? words.changed(after.modRevision) : words.same(after.modRevision)}</p>
+    {#if lines.length > 0}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
+      <pre tabindex="0">{#each lines as line, row (row)}<span class:added={line.startsWith('+')} class:removed={line.startsWith('-')}
+            >{line}</span
+          >{/each}</pre>
+    {/if}
   {/each}
-  <button type="button" class="verb" disabled={oldest.version <= 1} onclick={before}>What did the write before change?</button>
-  {#if problem}<p role="status" class="soft">{problem}</p>{/if}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
-  <pre tabindex="0" aria-label="Value">{pretty(now.value)}</pre>
+  {#if hasOlder}<p><button type="button" class="verb" onclick={() => readBefore(revisions)}>{words.before}</button></p>{/if}
+  <p role="status" class="soft">
+    {#if isReading}{source.lab.time.rate === 0 ? etcdWords().keys.paused : etcdWords().keys.reading}
+    {:else if problem}{#if isCompacted}{words.compacted}{/if} <code class:bad={!isCompacted}>{problem}</code>
+    {:else if !now}{words.deleted}
+    {:else if !hasOlder}{words.first(now.createRevision)}{/if}
+  </p>
 </article>
 
 <style>
@@ -66,13 +73,16 @@
     overflow-wrap: anywhere;
   }
   pre {
-    max-height: 320px;
+    max-height: 230px;
     overflow: auto;
     margin: 6px 0;
     padding: 8px 10px;
     border-radius: var(--radius-small);
-    background: var(--sunk);
+    border: 1px solid var(--line);
     font: 12px / 1.5 var(--mono);
+  }
+  span {
+    display: block;
   }
   .added {
     color: var(--ok);

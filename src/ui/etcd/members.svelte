@@ -1,102 +1,114 @@
-<!-- The members side by side: role, term, how far each has come, what each has on disk. -->
+<!-- The members side by side: role, term, how far each has come, its log, what it has on disk. -->
 <script lang="ts">
-  import { componentOf } from '../words/cluster-summary.ts';
+  import type { etcdInside } from '#lab';
   import { getViews } from '../context.ts';
-  import { etcdReach, memberMachines, memberSight } from '../words/etcd-reach.ts';
+  import { etcdWords } from '../language/en/etcd.ts';
+  import { componentOf } from '../words/cluster-summary.ts';
+  import { etcdReach, memberMachines, reachOf } from '../words/etcd-reach.ts';
   import { groupedNumber } from '../words/lab-clock.ts';
-  import { lookOf, RAFT_MARKS } from '../words/state-words.ts';
-  import { statusOf, type MemberStatus } from './etcdctl.ts';
+  import { lookOf, RAFT_MARKS, roleWord } from '../words/state-words.ts';
+  import LogRows from './log-rows.svelte';
+  import type { Insides } from './side-by-side.ts';
 
-  /** How often sizes are asked for while somebody looks, lab milliseconds. */
-  const ASK_EVERY_MS = 10_000;
-
+  const { insides, indexes }: { insides: Insides; indexes: readonly number[] } = $props();
   const { lab, page } = getViews();
-  const members = $derived(memberMachines(lab.machines));
+  const words = $derived(etcdWords().members);
   const reach = $derived(etcdReach(lab.machines, lab.faults));
-  let statuses = $state.raw<readonly MemberStatus[]>([]);
-  const turn = $derived(Math.floor(lab.nowMs / ASK_EVERY_MS));
-
-  $effect(() => {
-    if (turn < 0 || lab.phase !== 'ready' || !lab.lab) return;
-    statusOf(lab.lab).then(
-      (told) => (statuses = told),
-      // Without a quorum nobody answers; the table says how the members do.
-      () => (statuses = []),
-    );
-  });
-  const sizeOf = (address: string): string => {
-    const size = statuses.find(({ Endpoint }) => Endpoint.includes(`//${address}:`))?.Status.dbSize;
-    return size === undefined ? '–' : `${(size / 1_048_576).toFixed(1)} MB`;
-  };
+  const columns = $derived(
+    memberMachines(lab.machines).map((machine) => ({
+      name: machine.name,
+      look: lookOf(machine.state === 'running' ? (componentOf(machine, 'etcd')?.state ?? 'absent') : machine.state),
+      reaches: reachOf(machine.name, lab.machines, lab.faults),
+    })),
+  );
+  const kibibytes = (bytes: number): string => groupedNumber(Math.ceil(bytes / 1_024));
+  const upTo = (index: number): string => (index > 0 ? words.upTo(groupedNumber(index)) : words.noneYet);
 </script>
 
-<p class:no={!reach.hasQuorum}>
-  {reach.together} of {reach.members}
-  {reach.members === 1 ? 'member answers' : 'members answer and reach each other'}; a quorum is {reach.quorum}.
-  {reach.hasQuorum ? `${reach.together - reach.quorum} more may go.` : 'Nothing can be written.'}
+{#snippet row(title: string, told: (member: etcdInside.Member) => string)}
+  <tr>
+    <th scope="row">{title}</th>
+    {#each columns as { name } (name)}
+      {@const member = insides.get(name)}
+      <td>{member ? told(member) : '–'}</td>
+    {/each}
+  </tr>
+{/snippet}
+
+<p class:bad={!reach.hasQuorum} role="status">
+  {words.reach(reach.together, reach.members, reach.quorum)}
+  {reach.hasQuorum ? words.mayGo(reach.together - reach.quorum) : words.noQuorum}
 </p>
 <div class="scroll">
-  <table>
-    <thead><tr><th>Member</th><th>Role</th><th>Term</th><th>Committed</th><th>Applied</th><th></th><th>On disk</th></tr></thead>
-    <tbody>
-      {#each members as machine (machine.name)}
-        {@const etcd = componentOf(machine, 'etcd')}
-        {@const look = lookOf(etcd?.state ?? (machine.state === 'running' ? 'absent' : machine.state))}
-        {@const sight = look.tone === 'serving' ? memberSight(machine.name, lab.machines) : undefined}
-        <tr class:leads={sight?.role === 'leader'}>
-          <td>
-            <button
-              type="button"
-              class="link"
-              onclick={() => {
-                page.go('map');
-                page.select({ kind: 'component', machine: machine.name, component: 'etcd' });
-              }}>{machine.name}</button
-            >
-          </td>
-          {#if sight}
-            <td>{RAFT_MARKS[sight.role]} {sight.role}</td>
-            <td>{sight.term}</td>
-            <td>{groupedNumber(sight.stored)}</td>
-            <td>{groupedNumber(Math.min(sight.stored, etcd?.raft?.applied ?? 0))}</td>
-            <td>{sight.role === 'leader' ? '' : sight.words}</td>
-            <td>{sizeOf(machine.address)}</td>
-          {:else}
-            <td colspan="6"><span aria-hidden="true">{look.mark}</span> {look.word}</td>
-          {/if}
-        </tr>
+  <table aria-label={words.title} style:--members={columns.length}>
+    <colgroup>
+      <col class="titles" />
+      {#each columns as { name, look } (name)}
+        <col class:leads={look.tone === 'serving' && insides.get(name)?.role === 'leader'} class:silent={look.tone !== 'serving'} />
       {/each}
+    </colgroup>
+    <thead>
+      <tr>
+        <th scope="col"><b>{words.title}</b></th>
+        {#each columns as { name, look, reaches } (name)}
+          <th scope="col">
+            <button type="button" class="link" onclick={() => page.select({ kind: 'component', machine: name, component: 'etcd' })}
+              >{name}</button
+            >
+            {#if look.tone !== 'serving'}
+              <b><span aria-hidden="true">{look.mark}</span>&nbsp;{look.word}</b>
+            {:else if reaches < reach.quorum}
+              <b>{words.reaches(reaches, reach.members)}</b>
+            {/if}
+          </th>
+        {/each}
+      </tr>
+    </thead>
+    <tbody>
+      {@render row(words.role, ({ role }) => `${RAFT_MARKS[role]} ${roleWord(role)}`)}
+      {@render row(words.term, ({ term }) => String(term))}
+      {@render row(words.commit, ({ commit }) => groupedNumber(commit))}
+      {@render row(words.applied, ({ applied }) => groupedNumber(applied))}
+    </tbody>
+    <LogRows {insides} {indexes} names={columns.map(({ name }) => name)} />
+    <tbody>
+      <tr><th scope="rowgroup" colspan={columns.length + 1}>{words.onDisk}</th></tr>
+      {@render row(words.wal, ({ walIndex }) => upTo(walIndex))}
+      {@render row(words.snapshot, ({ snapshotIndex }) => upTo(snapshotIndex))}
+      {@render row(words.database, ({ sizeBytes, sizeInUseBytes }) => words.size(kibibytes(sizeBytes), kibibytes(sizeInUseBytes)))}
     </tbody>
   </table>
 </div>
+<p class="soft">
+  {words.explained}
+  {#if insides.size < columns.length}{words.silent}{/if}
+</p>
 
 <style>
-  .no {
-    color: var(--bad);
-  }
   .scroll {
+    position: relative;
     overflow-x: auto;
   }
   table {
-    width: 100%;
-    margin-top: 6px;
-    border-collapse: collapse;
-    font-size: 13px;
-    font-variant-numeric: tabular-nums;
+    min-width: calc(96px + var(--members) * 78px);
   }
-  th {
-    text-align: left;
-    font-weight: 400;
-    font-size: var(--text-small);
-    color: var(--ink-soft);
+  .titles {
+    width: 96px;
   }
-  td,
-  th {
-    padding: 5px 14px 5px 8px;
-    border-bottom: 1px solid var(--line-soft);
-    white-space: nowrap;
-  }
-  .leads td {
+  .leads {
     background: var(--accent-soft);
+  }
+  .silent {
+    background: var(--sunk);
+  }
+  @container etcd (min-width: 600px) {
+    .titles {
+      width: 30%;
+    }
+  }
+  @container etcd (min-width: 1000px) {
+    .titles {
+      width: 44%;
+    }
   }
 </style>

@@ -1,6 +1,7 @@
 /** All texts of the page by region, as types: what a complete language has to say. English is the pattern. */
 import type { english as address } from './en/address.ts';
 import type { english as explanations } from './en/explanations.ts';
+import type { english as etcd } from './en/etcd.ts';
 import type { english as faults } from './en/faults.ts';
 import type { english as dashboard } from './en/dashboard.ts';
 import type { english as dashboardActions } from './en/dashboard-actions.ts';
@@ -26,6 +27,7 @@ import type { english as work } from './en/work.ts';
 export interface Catalogue {
   readonly address: typeof address;
   readonly explanations: typeof explanations;
+  readonly etcd: typeof etcd;
   readonly faults: typeof faults;
   readonly dashboard: typeof dashboard;
   readonly dashboardActions: typeof dashboardActions;

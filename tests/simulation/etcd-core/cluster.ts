@@ -289,6 +289,7 @@ export class Cluster {
       metrics: NO_METRICS,
       lifecycle: silence,
       facts: silence,
+      onInspect: silence,
     };
   }
 

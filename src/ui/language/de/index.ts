@@ -2,6 +2,7 @@
 import type { Catalogue } from '../catalogue.ts';
 import { address } from './address.ts';
 import { explanations } from './explanations.ts';
+import { etcd } from './etcd.ts';
 import { faults } from './faults.ts';
 import { dashboard } from './dashboard.ts';
 import { dashboardActions } from './dashboard-actions.ts';
@@ -26,6 +27,7 @@ import { work } from './work.ts';
 export const de: Catalogue = {
   address,
   explanations,
+  etcd,
   faults,
   dashboard,
   dashboardActions,

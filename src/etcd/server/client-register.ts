@@ -1,0 +1,29 @@
+/** Who is connected to the client port, and who was: what `ss` and the certificates would tell an administrator. */
+import type { etcdInside } from '#contracts';
+import type { Connection } from '#host';
+
+/** Beyond so many, those that have gone are forgotten, the oldest first. */
+const CLIENTS_KEPT = 32;
+
+export class ClientRegister {
+  readonly #clients = new Map<string, { address: string; commonName: string; connections: number }>();
+
+  /** Counts a connection until it ends. */
+  note(connection: Connection): void {
+    const { address, certificate } = connection.peer;
+    const commonName = certificate?.subject.commonName ?? '';
+    const name = `${address} ${commonName}`;
+    const client = this.#clients.get(name) ?? { address, commonName, connections: 0 };
+    this.#clients.set(name, client);
+    client.connections++;
+    connection.onEnd(() => void client.connections--);
+    for (const [old, { connections }] of this.#clients) {
+      if (this.#clients.size <= CLIENTS_KEPT) break;
+      if (connections === 0) this.#clients.delete(old);
+    }
+  }
+
+  list(): etcdInside.Client[] {
+    return [...this.#clients.values()].map((client) => ({ ...client }));
+  }
+}

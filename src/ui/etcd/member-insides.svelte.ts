@@ -1,0 +1,36 @@
+/** What the members tell of their insides, over the management channel: so also while time stands still, and without a quorum. */
+import type { etcdInside, Lab } from '#lab';
+import { asOneMoment, indexesToShow, type Insides } from './side-by-side.ts';
+
+async function ask(lab: Lab, machines: readonly string[], question: etcdInside.Question): Promise<Insides> {
+  const answers = await Promise.all(machines.map((name) => lab.machines.inspect(name, 'etcd', question)));
+  return new Map(machines.flatMap((name, at) => (answers[at] ? [[name, answers[at] as etcdInside.Member] as const] : [])));
+}
+
+/** The newest look at all members. */
+export class MemberInsides {
+  members = $state.raw<Insides>(new Map());
+  /** Of the entries that they have told, newest first. */
+  indexes = $state.raw<readonly number[]>([]);
+  /** Why the last look failed. */
+  failure = $state.raw<unknown>();
+  #begun = 0;
+  #shown = 0;
+
+  /** Looks anew. No look waits for another: a machine that loses its power may never answer. */
+  async look(lab: Lab, machines: readonly string[]): Promise<void> {
+    const look = ++this.#begun;
+    try {
+      const first = await ask(lab, machines, {});
+      const indexes = indexesToShow(first);
+      const second = await ask(lab, machines, { indexes });
+      if (look < this.#shown) return;
+      this.#shown = look;
+      this.members = asOneMoment(first, second);
+      this.indexes = indexes;
+      this.failure = undefined;
+    } catch (error) {
+      if (look === this.#begun) this.failure = error;
+    }
+  }
+}
