@@ -1,35 +1,118 @@
-/** Two clusters side by side in the real page: the same fault, two answers, and the reader's own cluster as it was. */
+/** Two clusters side by side in the real page: one clock, the same fault, two answers, and the reader's own cluster as it was. */
+import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { seriousViolations } from './axe.ts';
 import { browserPath } from './chromium.ts';
-import { openLab, SMALL, type LabPage } from './lab-page.ts';
+import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from './lab-page.ts';
 
 describe.skipIf(!browserPath)('comparing two shapes', () => {
   let opened: LabPage;
+  let ownWorkers: number;
+  let pausedAtMs: number;
+  const button = (name: string): Locator => opened.page.getByRole('button', { name, exact: true });
+  const region = (name: string): Locator => opened.page.getByRole('region', { name, exact: true });
+  const timeOf = async (side: string): Promise<number> => Date.parse((await region(side).locator('time').getAttribute('datetime'))!);
+  const ownRate = (): Promise<number> => opened.page.evaluate(() => lab.time.rate);
+  const bothEnded = (): Promise<boolean> => until('their workers end', () => opened.page.workers().length === ownWorkers);
+  async function pause(): Promise<number> {
+    await button('Pause').click();
+    await button('Go on').waitFor();
+    return timeOf('Left');
+  }
+
   beforeAll(async () => {
     opened = await openLab(`${SMALL}&ephemeral=1`);
+    opened.page.setDefaultTimeout(2 * PATIENCE_MS);
     await opened.ready();
+    await opened.sh('kubectl create configmap mine');
+    await opened.page.evaluate(() => lab.time.setRate(0.5));
+    ownWorkers = opened.page.workers().length;
+    await button('Cluster').click();
+    await button('Compare two shapes').click();
   });
   afterAll(() => opened?.close());
 
-  test('the same machine is switched off in both; one goes on and the other has no quorum', async () => {
+  test('what differs and what it costs can be read before anything starts', async () => {
+    const row = (name: string): Promise<string> => opened.page.getByRole('row', { name }).innerText();
+    expect(await region('Left').innerText()).toContain('keeps its own member of etcd');
+    expect(await region('Right').innerText()).toContain('etcd has machines of its own');
+    expect(await row('Cost in machines')).toMatch(/3.*6/s);
+    expect(await row('Lose two control planes')).toMatch(/no quorum.*one API server is enough/s);
+    await button('3 or 5 members').click();
+    expect(await row('Cost in machines')).toMatch(/3.*5/s);
+    expect(await seriousViolations(opened.page)).toEqual([]);
+  });
+
+  test('one clock keeps the time of both through boot, pause, step and speed', { timeout: 3 * PATIENCE_MS }, async () => {
     const { page } = opened;
-    await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-    await page.getByRole('button', { name: 'Compare two shapes' }).click();
-    await page.getByRole('combobox', { name: 'Left' }).selectOption({ label: '1 control plane, each with its own member of etcd' });
-    await page.getByRole('combobox', { name: 'Right' }).selectOption({ label: '2 control planes, each with its own member of etcd' });
-    await page.getByRole('cell', { name: 'no quorum: kubectl stops' }).first().waitFor();
-    await page.getByRole('button', { name: 'Start both' }).click();
-    const ask = page.getByRole('button', { name: 'Ask kubectl, in both' });
-    await expect.poll(async () => (await ask.count()) === 1 && (await ask.isEnabled()), { timeout: 90_000 }).toBe(true);
-    expect(await page.evaluate(() => lab.time.rate)).toBe(0);
-    await page.getByRole('checkbox', { name: 'control-plane-1' }).check();
-    await page.getByText('No quorum', { exact: true }).waitFor();
-    await ask.click();
-    await page.getByText('deployment.apps/shop-1 created').waitFor();
-    await page.getByText(/error: failed to create deployment/).waitFor();
-    await page.getByRole('button', { name: 'End both' }).click();
-    await expect.poll(() => page.evaluate(() => lab.time.rate)).toBe(1);
-    expect((await page.evaluate(() => lab.run('kubectl get nodes'))).exitCode).toBe(0);
+    await button('Stacked or external').click();
+    await region('Left').getByLabel('Control planes').selectOption('1');
+    await region('Right').getByLabel('Control planes').selectOption('2');
+    await region('Right').getByLabel('etcd hosts').selectOption('1');
+    await button('Start both').click();
+    await region('Time of both').waitFor();
+    pausedAtMs = await page.evaluate(() => lab.time.now);
+    const bootedMs = await pause();
+    expect(
+      page.workers().filter((worker) => /\/clock[^/]*$/.test(worker.url())),
+      'the own clock and one more',
+    ).toHaveLength(2);
+    expect(await timeOf('Right')).toBe(bootedMs);
+    await button('Step 1 s').dblclick();
+    await until('two steps', async () => (await timeOf('Left')) === bootedMs + 2_000);
+    expect(await timeOf('Right')).toBe(bootedMs + 2_000);
+    await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
+    await button('Go on').click();
+    for (const side of ['Left', 'Right']) await region(side).getByText('4 pods run').waitFor();
+    await until('time goes on', async () => (await timeOf('Right')) > bootedMs + 5_000);
+    expect(await pause()).toBe(await timeOf('Right'));
+  });
+
+  test('the same machine is switched off in both; one goes on, the other has no quorum and keeps its pods', async () => {
+    await opened.page.getByRole('checkbox', { name: 'control-plane-1' }).check();
+    await button('Go on').click();
+    await region('Left').getByText('0 of 1 member is no quorum').waitFor();
+    await region('Right').getByText('etcd is whole; 1 API server answers').waitFor();
+    const offMs = await timeOf('Right');
+    await until('the load balancer has checked', async () => (await timeOf('Right')) > offMs + 10_000);
+    await button('Ask kubectl, in both').click();
+    await region('Right').getByText('deployment.apps/shop-1 created').waitFor();
+    await region('Left').locator('.refused').waitFor();
+    await pause();
+    expect(await region('Left').innerText()).toContain('4 pods run');
+    expect(await opened.page.getByRole('banner').innerText()).toContain('Stacked: no quorum · External: works');
+    expect(await seriousViolations(opened.page)).toEqual([]);
+    await button('Switch all on').click();
+    await button('Go on').click();
+    await region('Left').getByText('kubectl goes on.').waitFor();
+  });
+
+  test('each side has a shell of its own', async () => {
+    await button('workstation, External').click();
+    await region('Terminals of both').locator('textarea:focus').waitFor({ state: 'attached' });
+    await opened.page.keyboard.insertText('kubectl delete deployment web');
+    await opened.page.keyboard.press('Enter');
+    await region('Right').getByText('1 pod runs').waitFor();
+    expect(await region('Left').innerText()).toContain('4 pods run');
+  });
+
+  test("the reader's own stood still, and goes on as it was", async () => {
+    expect(await opened.page.evaluate(() => lab.time.now)).toBe(pausedAtMs);
+    await button('End both').click();
+    await bothEnded();
+    expect(await ownRate()).toBe(0.5);
+    expect(await opened.sh('kubectl get configmap mine -o name; kubectl get deployments -o name')).toBe('configmap/mine\n');
+    expect(opened.errors).toEqual([]);
+  });
+
+  test('leaving while they start ends both, and a cluster that was paused stays so', async () => {
+    await opened.page.evaluate(() => lab.time.setRate(0));
+    await button('Start both').click();
+    await until('their workers begin', () => opened.page.workers().length > ownWorkers);
+    await opened.page.goBack();
+    await bothEnded();
+    expect(await ownRate()).toBe(0);
+    expect(await region('Time of both').count()).toBe(0);
     expect(opened.errors).toEqual([]);
   });
 });

@@ -1,97 +1,78 @@
-<!-- Two clusters of different shape, side by side, with the same faults. The reader's own is paused meanwhile, and kept. -->
+<!-- Two clusters of different shape, side by side, on one clock with the same faults. The reader's own is paused meanwhile, and kept. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { getViews } from '../context.ts';
-  import { shapeWords, SHAPES, steeringNames } from './cases.ts';
+  import { compareWords } from '../language/en/compare.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import ClockBar from './clock-bar.svelte';
   import { Comparison } from './comparison.svelte.ts';
+  import Controls from './controls.svelte';
   import CostTable from './cost-table.svelte';
-  import Switches from './switches.svelte';
+  import Shells from './shells.svelte';
   import Twin from './twin.svelte';
 
-  const { lab, openLab } = getViews();
-  const comparison = new Comparison(lab, openLab);
-  let chosen = $state([0, 1]);
-  const shapes = $derived(chosen.map((at) => SHAPES[at]!));
-  const isStarting = $derived(comparison.work === 'starting');
+  const { lab, page, parameters } = getViews();
+  const comparison = new Comparison(lab);
 
+  $effect(() => {
+    if (comparison.sides.length === 0) return;
+    page.compared = { status: () => comparison.status, foot };
+    return () => (page.compared = undefined);
+  });
   onDestroy(() => comparison.end());
 </script>
 
-<section class="compare" aria-label="Compare" data-pane>
+{#snippet foot()}
+  {#if comparison.sides[0]}<ClockBar {comparison} side={comparison.sides[0]} />{/if}
+  {#if parameters.panels.includes('terminal')}<Shells {comparison} />{/if}
+{/snippet}
+
+<section class="compare" aria-label={compareWords().label} data-pane>
   <header>
-    <h2>Stacked or external etcd?</h2>
-    <span class="soft">Two clusters, the same faults. Your own waits meanwhile, and is kept.</span>
+    <h2>{comparison.words.title}</h2>
+    <span class="soft">{compareWords().lead}</span>
   </header>
-  {#if comparison.labs.length === 0}
-    <div class="choice">
-      {#each chosen as at, side (side)}
-        <label
-          >{side === 0 ? 'Left' : 'Right'}
-          <select
-            class="verb"
-            disabled={isStarting}
-            value={at}
-            onchange={(event) => (chosen = chosen.with(side, Number(event.currentTarget.value)))}
-          >
-            {#each SHAPES as shape, index (index)}<option value={index}>{shapeWords(shape)}</option>{/each}
-          </select></label
-        >
-      {/each}
-      <button type="button" class="verb main" disabled={isStarting} onclick={() => comparison.start(shapes)}
-        >{isStarting ? 'They start …' : 'Start both'}</button
-      >
-    </div>
-  {:else}
-    <div class="twins">
-      <Twin lab={comparison.labs[0]!} answer={comparison.answers[0]} />
-      <Switches {comparison} machines={steeringNames(shapes)} />
-      <Twin lab={comparison.labs[1]!} answer={comparison.answers[1]} />
-    </div>
-  {/if}
-  {#if comparison.problem}<p role="alert">{comparison.problem}</p>{/if}
-  <CostTable {shapes} />
+  {#if comparison.failure !== undefined}<p role="alert">{reasonOf(comparison.failure)}</p>{/if}
+  <div class="twins">
+    <Controls {comparison} />
+    <Twin {comparison} at={0} />
+    <Twin {comparison} at={1} />
+  </div>
+  <CostTable shapes={comparison.shapes} names={comparison.words.names} />
 </section>
 
 <style>
   .compare {
+    position: relative;
     flex: 1;
     min-height: 0;
     overflow: auto;
-    padding: var(--s4) var(--s5) var(--s5);
-    container: compare / inline-size;
+    padding: var(--s3) min(var(--s5), 3%) var(--s1);
+    container: compare / size;
   }
   header {
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
     gap: 2px 14px;
-    margin-bottom: var(--s3);
+    margin-bottom: var(--s2);
   }
   h2 {
     font-size: var(--text-title);
   }
-  .choice {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: end;
-    gap: 10px 16px;
-  }
-  label {
-    display: grid;
-    gap: 2px;
-    font-size: var(--text-small);
-  }
-  select {
-    max-width: 100%;
-    background: var(--panel);
-  }
   .twins {
     display: grid;
-    gap: var(--s4);
+    gap: var(--s3) 20px;
+    grid-template: 'controls' 'left' 'right' / minmax(0, 1fr);
   }
-  @container compare (min-width: 860px) {
+  @container compare (min-width: 620px) {
     .twins {
-      grid-template-columns: minmax(0, 1fr) 176px minmax(0, 1fr);
+      grid-template: 'controls controls' 'left right' / minmax(0, 1fr) minmax(0, 1fr);
+    }
+  }
+  @container compare (min-width: 1000px) {
+    .twins {
+      grid-template: 'left controls right' / minmax(0, 1fr) 208px minmax(0, 1fr);
     }
   }
   [role='alert'] {

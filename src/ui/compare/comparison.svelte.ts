@@ -1,99 +1,131 @@
-/** Two clusters with the same faults, on clocks that go equally fast. The reader's own is paused as long as they run. */
-import type { ClusterSpec, Lab } from '#lab';
+/** Two clusters on one clock, with the same faults. The reader's own is paused as long as they run. */
+import type { OpenAside } from '../context.ts';
+import { compareWords } from '../language/en/compare.ts';
+import { reasonOf } from '../language/reason-of.ts';
 import type { LabView } from '../state/lab-view.svelte.ts';
-import type { ComparedShape } from './cases.ts';
+import type { ClusterStatus } from '../words/cluster-status.ts';
+import { pairWords, PAIRS, type Pair } from './shapes.ts';
+import { Side, type Verdict } from './side.svelte.ts';
 
-/** What kubectl said in one of them. */
-export interface Answer {
-  readonly text: string;
-  readonly isRefused: boolean;
+/** Something that happened, in the language of the moment. */
+interface Mark {
+  readonly wallMs: number;
+  readonly text: () => string;
 }
 
-type OpenLab = (specs: readonly Partial<ClusterSpec>[]) => Promise<readonly Lab[]>;
+const MARKS_MAX = 12;
+/** Each question makes another Deployment, so that none fails for its name. */
+const lineOf = (count: number): string => `kubectl create deployment shop-${count} --image=nginx`;
 
-/** One comparison. */
+/** One comparison after the other. */
 export class Comparison {
-  labs = $state.raw<readonly Lab[]>([]);
-  /** Machines that are off, in whichever cluster has them. */
+  shapes = $state.raw<Pair>(PAIRS.topology);
+  readonly words = $derived(pairWords(this.shapes));
+  phase = $state<'choosing' | 'starting' | 'running'>('choosing');
+  sides = $state.raw<readonly Side[]>([]);
+  /** Switches that are off, in whichever cluster has them. */
   off = $state.raw<readonly string[]>([]);
-  answers = $state.raw<readonly Answer[]>([]);
-  problem = $state('');
-  /** What it is busy with. */
-  work = $state<'' | 'starting' | 'switching' | 'asking'>('');
-  rate = $state(1);
+  /** Oldest first. */
+  marks = $state.raw<readonly Mark[]>([]);
+  failure = $state.raw<unknown>();
+  #asked = $state(0);
   readonly #own: LabView;
-  readonly #openLab: OpenLab | undefined;
-  #asked = 0;
-  #wasPaused = false;
+  /** Of the reader's own cluster, before it was paused. */
+  #ownRate = 0;
+  /** Raised by each end: what is still under way then belongs to nobody. */
+  #life = 0;
+  /** A machine is switched off only when it has finished coming on. */
+  #switching = Promise.resolve();
 
-  constructor(own: LabView, openLab: OpenLab | undefined) {
+  constructor(own: LabView) {
     this.#own = own;
-    this.#openLab = openLab;
   }
 
-  start(shapes: readonly ComparedShape[]): Promise<void> {
-    return this.#attempt('starting', async () => {
-      const openLab = this.#openLab;
-      if (!openLab) throw new Error('This page has no machines to spare.');
-      this.#wasPaused = this.#own.time.rate === 0;
-      await this.#own.setPaused(true);
-      this.labs = await openLab(shapes);
-      await Promise.all(this.labs.map(({ ready }) => ready));
+  /** What kubectl was asked, or will be. */
+  get line(): string {
+    const isNext = this.sides.every(({ answer }) => answer === 'unasked');
+    return lineOf(this.#asked + (isNext ? 1 : 0));
+  }
+
+  /** Both in the one line at the head of the page. */
+  get status(): ClusterStatus {
+    const { status, off } = compareWords();
+    const faults = this.off.length > 0 ? [off(this.off.join(', '))] : [];
+    const more = [...this.sides.map(({ verdict }, at) => this.#brief(at, verdict)), ...faults, status.kept];
+    if (faults.length > 0) return { light: 'limited', word: status.faults, more, faults };
+    return { light: this.sides.every(({ verdict }) => verdict === 'works') ? 'ok' : 'waits', word: status.whole, more, faults };
+  }
+
+  async start(open: OpenAside): Promise<void> {
+    const life = this.#life;
+    this.phase = 'starting';
+    await this.attempt(async () => {
+      this.#ownRate = this.#own.lab?.time.rate ?? 0;
+      await this.#own.lab?.time.setRate(0);
+      const labs = await open(this.shapes);
+      if (life !== this.#life) return labs.forEach((lab) => lab.close());
+      this.sides = labs.map((lab) => new Side(lab));
+      await Promise.all(this.sides.map((side) => side.settle()));
+      if (life === this.#life) this.phase = 'running';
+    });
+    if (life === this.#life && this.phase === 'starting') this.end();
+  }
+
+  /** In both clusters in one turn, so at one moment of their clock. */
+  power(switches: readonly string[], isOn: boolean): void {
+    const changed = switches.filter((name) => this.off.includes(name) === isOn);
+    if (changed.length === 0) return;
+    this.off = isOn ? this.off.filter((name) => !changed.includes(name)) : [...this.off, ...changed].sort();
+    this.#mark(() => compareWords()[isOn ? 'on' : 'off'](changed.join(', ')));
+    const { sides } = this;
+    this.#switching = this.#switching.then(async () => {
+      if (sides === this.sides) await this.attempt(() => Promise.all(sides.map((side) => side.power(changed, isOn))));
     });
   }
 
-  /** In every cluster that has such a machine. */
-  toggle(name: string): Promise<void> {
-    return this.#attempt('switching', async () => {
-      const isOff = this.off.includes(name);
-      this.off = isOff ? this.off.filter((each) => each !== name) : [...this.off, name];
-      for (const { machines } of this.labs) {
-        const has = (await machines.list()).some((machine) => machine.name === name);
-        if (has) await (isOff ? machines.powerOn(name) : machines.powerOff(name));
-      }
-    });
+  /** The same command in both; each answers when it can. */
+  async ask(): Promise<void> {
+    await this.#switching;
+    const line = lineOf(++this.#asked);
+    await this.attempt(() => Promise.all(this.sides.map((side) => side.ask(line))));
   }
 
-  /** The same command in both. */
-  ask(): Promise<void> {
-    return this.#attempt('asking', async () => {
-      const line = `kubectl create deployment shop-${++this.#asked} --image=nginx`;
-      this.answers = await Promise.all(
-        this.labs.map(async (lab) => {
-          const { stdout, stderr, exitCode } = await lab.run(line);
-          return { text: `$ ${line}\n${(stdout + stderr).trim()}`, isRefused: exitCode !== 0 };
-        }),
-      );
-    });
+  /** One side does better or worse from now on. */
+  markVerdict(at: number, verdict: Verdict): void {
+    this.#mark(() => this.#brief(at, verdict));
   }
 
-  setRate(rate: number): Promise<void> {
-    return this.#attempt(this.work, async () => {
-      this.rate = rate;
-      await Promise.all(this.labs.map(({ time }) => time.setRate(rate)));
-    });
-  }
-
-  /** Ends both, and lets the reader's own go on if it went before. */
+  /** Ends both, and lets the reader's own go on as fast as it went. */
   end(): void {
-    for (const lab of this.labs) lab.close();
-    if (this.labs.length > 0 && !this.#wasPaused) void this.#own.setPaused(false);
-    this.labs = [];
+    this.#life++;
+    for (const side of this.sides) side.close();
+    if (this.#ownRate > 0)
+      this.#own.lab?.time.setRate(this.#ownRate).catch((error: unknown) => this.#own.notify(() => reasonOf(error), 'bad'));
+    this.#ownRate = 0;
+    this.#asked = 0;
+    this.#switching = Promise.resolve();
+    this.phase = 'choosing';
+    this.sides = [];
     this.off = [];
-    this.answers = [];
-    this.rate = 1;
+    this.marks = [];
   }
 
-  async #attempt(work: Comparison['work'], action: () => Promise<void>): Promise<void> {
-    const before = this.work;
-    this.work = work;
-    this.problem = '';
+  /** Keeps what goes wrong to be shown, unless the end of both was the cause. */
+  async attempt(action: () => Promise<unknown>): Promise<void> {
+    const life = this.#life;
+    this.failure = undefined;
     try {
       await action();
     } catch (error) {
-      this.problem = error instanceof Error ? error.message : String(error);
-    } finally {
-      this.work = before === work ? before : '';
+      if (life === this.#life) this.failure = error;
     }
+  }
+
+  #brief(at: number, verdict: Verdict): string {
+    return `${this.words.names[at]}: ${compareWords().brief[verdict]}`;
+  }
+
+  #mark(text: Mark['text']): void {
+    this.marks = [...this.marks, { wallMs: this.sides[0]?.lab.time.now ?? 0, text }].slice(-MARKS_MAX);
   }
 }

@@ -1,52 +1,61 @@
-<!-- The faults for both clusters, the question to both, and their speed. -->
+<!-- The power switches of both clusters: one for each machine that steers, and one for a zone. -->
 <script lang="ts">
-  import { rateText } from '../words/lab-clock.ts';
+  import { compareWords } from '../language/en/compare.ts';
   import type { Comparison } from './comparison.svelte.ts';
+  import { FULLEST_ZONE, machinesOf, switchesOf, switchOf } from './shapes.ts';
 
-  const { comparison, machines }: { comparison: Comparison; machines: readonly string[] } = $props();
-  const RATES = [0, 0.1, 1, 5, 20];
+  const { comparison }: { comparison: Comparison } = $props();
+  const words = $derived(compareWords().switches);
+  const zone = $derived([...new Set(comparison.shapes.flatMap((shape) => machinesOf(shape).zone.map(switchOf)))]);
 </script>
 
+{#snippet box(label: string, names: readonly string[], note: string)}
+  <label>
+    <input
+      type="checkbox"
+      checked={names.every((name) => comparison.off.includes(name))}
+      disabled={comparison.phase !== 'running'}
+      onchange={(event) => comparison.power(names, !event.currentTarget.checked)}
+    />
+    <span>{label} <small class="soft">{note}</small></span>
+  </label>
+{/snippet}
+
 <div>
-  <h3>Switch off, in both</h3>
-  {#each machines as name (name)}
-    <label
-      ><input
-        type="checkbox"
-        checked={comparison.off.includes(name)}
-        disabled={comparison.work !== ''}
-        onchange={() => comparison.toggle(name)}
-      />
-      {name}</label
-    >
+  {#each switchesOf(comparison.shapes) as { name, only } (name)}
+    {@render box(name, [name], only === undefined ? '' : words.only(comparison.words.names[only]!))}
   {/each}
-  <button type="button" class="verb main" disabled={comparison.work !== ''} onclick={() => comparison.ask()}
-    >{comparison.work === 'asking' ? 'kubectl waits …' : 'Ask kubectl, in both'}</button
-  >
-  <label
-    >Speed <select class="verb" value={comparison.rate} onchange={(event) => comparison.setRate(Number(event.currentTarget.value))}>
-      {#each RATES as each (each)}<option value={each}>{each === 0 ? 'paused' : rateText(each)}</option>{/each}
-    </select></label
-  >
-  <button type="button" class="verb" onclick={() => comparison.end()}>End both</button>
+  {@render box(words.zone(FULLEST_ZONE), zone, words.zoneSpares)}
 </div>
 
 <style>
   div {
-    align-self: start;
-    display: grid;
+    flex-basis: 100%;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 14px;
+  }
+  label {
+    display: flex;
     gap: 7px;
-    padding: 12px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
-    font-size: 13px;
+    padding: 4px 0;
+    line-height: 17px;
   }
-  .verb {
-    white-space: normal;
-    background-color: var(--panel);
+  input {
+    flex: none;
+    width: 15px;
+    height: 15px;
+    margin: 1px 0;
+    accent-color: var(--accent);
   }
-  .verb.main:not(:disabled) {
-    background-color: var(--accent);
+  small {
+    display: inline-block;
+    font-size: var(--text-small);
+    line-height: 14px;
+  }
+  @container compare (min-width: 1000px) {
+    div {
+      display: grid;
+    }
   }
 </style>

@@ -1,95 +1,69 @@
-<!-- One of two clusters that are compared: its map, how it does, and what kubectl answers there. -->
+<!-- One side: what it is, its machines, and below them the choice of its shape or, once it runs, how it does. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte';
-  import type { Lab } from '#lab';
-  import { clusterStatus } from '../words/cluster-status.ts';
-  import { getViews, setViews } from '../context.ts';
-  import { memberMachines } from '../words/etcd-reach.ts';
-  import Map from '../map/map.svelte';
-  import { machineOfRole } from '../map/machine-rows.ts';
-  import { LabView } from '../state/lab-view.svelte.ts';
-  import { Messages } from '../state/messages.svelte.ts';
-  import { PageView } from '../state/page-view.svelte.ts';
-  import { RequestTrace } from '../state/request-trace.svelte.ts';
-  import { Terminals } from '../state/terminals.svelte.ts';
-  import { shapeWords } from './cases.ts';
-  import type { Answer } from './comparison.svelte.ts';
+  import { compareWords } from '../language/en/compare.ts';
+  import { topologyWords } from '../language/en/topology.ts';
+  import { clockText } from '../words/lab-clock.ts';
+  import { memberCount, quorumFacts } from '../words/topology.ts';
+  import type { Comparison } from './comparison.svelte.ts';
+  import Diagram from './diagram.svelte';
+  import Outcome from './outcome.svelte';
+  import ShapeChoice from './shape-choice.svelte';
+  import type { ComparedShape } from './shapes.ts';
 
-  const { lab, answer }: { lab: Lab; answer: Answer | undefined } = $props();
-  const outer = getViews();
-  const view = new LabView();
-  const page = new PageView();
-  const trace = new RequestTrace(view.batched);
-  const messages = new Messages(view.batched);
-  setViews({ lab: view, page, trace, messages, terminals: new Terminals(), parameters: { ...outer.parameters, readonly: true } });
-  // svelte-ignore state_referenced_locally (another lab has another twin)
-  const ends = [
-    trace.attach(lab, () => machineOfRole(view.machines.values(), 'load-balancer')?.name),
-    messages.attach(lab, view.machines, () => memberMachines(view.machines).map(({ name }) => name)),
-  ];
-  // svelte-ignore state_referenced_locally (another lab has another twin)
-  view.attach(lab);
-  messages.isWanted = () => view.phase === 'ready';
-  const status = $derived(
-    clusterStatus({
-      phase: view.phase,
-      machines: view.machines,
-      faults: view.faults,
-      nodes: [...view.nodes.items.values()],
-      isHeard: view.nodes.state !== 'broken',
-      isInMemory: false,
-    }),
-  );
+  const { comparison, at }: { comparison: Comparison; at: 0 | 1 } = $props();
+  const shape = $derived(comparison.shapes[at]);
+  const side = $derived(comparison.sides[at]);
+  const { quorum, members } = $derived(quorumFacts(memberCount(shape)));
+  /** Each side reads its own lab's time, both at the beat of the first. */
+  const nowMs = $derived(comparison.sides[0]?.view.nowMs && side?.lab.time.now);
 
-  onDestroy(() => {
-    view.detach();
-    for (const end of ends) end();
-  });
+  function choose(chosen: ComparedShape): void {
+    const [left, right] = comparison.shapes;
+    comparison.shapes = at === 0 ? [chosen, right] : [left, chosen];
+  }
 </script>
 
-<section aria-label={shapeWords(lab.spec)}>
-  <h3>{lab.spec.topology === 'stacked' ? 'Stacked' : 'External'}</h3>
-  <p class="soft">{shapeWords(lab.spec)}</p>
-  <div class="map"><Map /></div>
-  <p role="status" class={status.light}><b>{status.word}</b>{status.more.map((part) => ` · ${part}`).join('')}</p>
-  {#if answer}<pre class:refused={answer.isRefused}>{answer.text}</pre>{/if}
+<section class:right={at === 1} aria-label={at === 0 ? compareWords().sides.left : compareWords().sides.right}>
+  <header>
+    <h3>{comparison.words.names[at]}</h3>
+    {#if nowMs}<time class="soft" datetime={new Date(nowMs).toISOString()}>{clockText(nowMs)}</time>{/if}
+  </header>
+  <p class="soft">{topologyWords().places.are[shape.topology]}<br />{compareWords().quorum(quorum, members)}</p>
+  <Diagram {shape} {side} />
+  {#if side}
+    <Outcome {side} line={comparison.line} onverdict={(verdict) => comparison.markVerdict(at, verdict)} />
+  {:else if comparison.phase === 'choosing'}
+    <ShapeChoice {shape} onchange={choose} />
+  {/if}
 </section>
 
 <style>
   section {
-    min-width: 0;
+    grid-area: left;
+  }
+  .right {
+    grid-area: right;
+  }
+  header {
+    display: flex;
+    justify-content: space-between;
+    align-items: baseline;
   }
   h3 {
     font-size: 17px;
   }
-  .map {
-    display: flex;
-    height: 330px;
-    margin: 8px 0;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    overflow: hidden;
+  time {
+    font-size: var(--text-small);
+    font-variant-numeric: tabular-nums;
   }
   p {
-    overflow-wrap: anywhere;
+    font-size: 13px;
+    line-height: 17px;
   }
-  .bad b {
-    color: var(--bad);
-  }
-  .limited b {
-    color: var(--warn);
-  }
-  pre {
-    margin: 8px 0 0;
-    padding: 8px 12px;
-    border-radius: var(--radius-small);
-    background: var(--term);
-    color: var(--term-ink);
-    font: 12.5px / 1.5 var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .refused {
-    color: var(--term-bad);
+  /* Room for the longer text, so that both diagrams begin at one height. */
+  @container compare (620px <= width < 1150px) {
+    p {
+      min-height: 68px;
+    }
   }
 </style>

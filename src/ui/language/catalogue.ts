@@ -1,5 +1,6 @@
 /** All texts of the page by region, as types: what a complete language has to say. English is the pattern. */
 import type { english as address } from './en/address.ts';
+import type { english as compare } from './en/compare.ts';
 import type { english as explanations } from './en/explanations.ts';
 import type { english as etcd } from './en/etcd.ts';
 import type { english as faults } from './en/faults.ts';
@@ -26,6 +27,7 @@ import type { english as work } from './en/work.ts';
 /** Each region's texts. A missing one does not pass the type checker. */
 export interface Catalogue {
   readonly address: typeof address;
+  readonly compare: typeof compare;
   readonly explanations: typeof explanations;
   readonly etcd: typeof etcd;
   readonly faults: typeof faults;

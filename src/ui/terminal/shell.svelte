@@ -16,7 +16,7 @@
     isFirst: boolean;
     title: string;
     firstLine?: string;
-    onFocus: () => void;
+    onFocus?: () => void;
   }
   const { isShown, isFirst, title, firstLine, onFocus }: Props = $props();
   const { lab, terminals, parameters } = getViews();

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { CASES, shapeWords, steeringMachines, steeringNames, type ComparedShape } from '../../../src/ui/compare/cases.ts';
+import { casesOf, LOSSES } from '../../../src/ui/compare/cases.ts';
+import { machinesOf, PAIRS, pairWords, switchesOf, type ComparedShape } from '../../../src/ui/compare/shapes.ts';
 
 const shape = (topology: 'stacked' | 'external', controlPlanes: number, etcdMembers = controlPlanes): ComparedShape => ({
   topology,
@@ -9,27 +10,30 @@ const shape = (topology: 'stacked' | 'external', controlPlanes: number, etcdMemb
 });
 
 test.each([
-  ['three, stacked', shape('stacked', 3), 3, 'y n y n y'],
-  ['three, external', shape('external', 3), 6, 'y y y n y'],
-  ['five, stacked', shape('stacked', 5), 5, 'y y y y y'],
-  ['two, stacked', shape('stacked', 2), 2, 'n n n n n'],
-  ['one', shape('stacked', 1), 1, 'n n n n n'],
-  ['two with five hosts of etcd', shape('external', 2, 5), 7, 'y n y y y'],
-])('%s: machines, and what it survives', (_, compared, machines, survived) => {
-  expect(steeringMachines(compared)).toBe(machines);
-  expect(CASES.map(({ of }) => (of(compared).isSurvived ? 'y' : 'n')).join(' ')).toBe(survived);
+  ['three, stacked', shape('stacked', 3), 3, 'works noQuorum noQuorum works'],
+  ['three, external', shape('external', 3), 6, 'works oneServer noQuorum works'],
+  ['five, stacked', shape('stacked', 5), 5, 'works works works works'],
+  ['four, stacked', shape('stacked', 4), 4, 'works noQuorum noQuorum noQuorum'],
+  ['two, stacked', shape('stacked', 2), 2, 'noQuorum noQuorum noQuorum noQuorum'],
+  ['one', shape('stacked', 1), 1, 'noQuorum noQuorum noQuorum noQuorum'],
+  ['two with five hosts of etcd', shape('external', 2, 5), 7, 'works noServer works oneServer'],
+  ['one with three hosts of etcd', shape('external', 1, 3), 4, 'noServer noServer noQuorum noServer'],
+  ['three with one host of etcd', shape('external', 3, 1), 4, 'noQuorum oneServer noQuorum noQuorum'],
+])('%s: machines, and what it survives', (_, compared, machines, outcomes) => {
+  expect(machinesOf(compared).steering).toHaveLength(machines);
+  expect(LOSSES.map((loss) => casesOf(compared)[loss].outcome).join(' ')).toBe(outcomes);
 });
 
-test('shapes are told in words', () => {
-  expect(shapeWords(shape('external', 2, 5))).toBe('2 control planes, etcd on 5 machines of its own');
+test('sides are named by what differs', () => {
+  expect(pairWords(PAIRS.topology).names).toEqual(['Stacked', 'External']);
+  expect(pairWords(PAIRS.members).names).toEqual(['3 members', '5 members']);
+  expect(pairWords([shape('external', 2, 3), shape('external', 3)]).names).toEqual(['Left', 'Right']);
 });
 
-test('machines that can be switched off are named once, whichever shape has them', () => {
-  expect(steeringNames([shape('stacked', 2), shape('external', 1, 2)])).toEqual([
-    'control-plane',
-    'control-plane-1',
-    'control-plane-2',
-    'etcd-1',
-    'etcd-2',
+test('an only control plane shares the switch of the first, and a switch of one side says so', () => {
+  expect(switchesOf([shape('stacked', 2), shape('external', 1)])).toEqual([
+    { name: 'control-plane-1' },
+    { name: 'control-plane-2', only: 0 },
+    { name: 'etcd-1', only: 1 },
   ]);
 });

@@ -1,6 +1,7 @@
 /** Deutsch, nach Bereichen der Seite. */
 import type { Catalogue } from '../catalogue.ts';
 import { address } from './address.ts';
+import { compare } from './compare.ts';
 import { explanations } from './explanations.ts';
 import { etcd } from './etcd.ts';
 import { faults } from './faults.ts';
@@ -26,6 +27,7 @@ import { work } from './work.ts';
 
 export const de: Catalogue = {
   address,
+  compare,
   explanations,
   etcd,
   faults,

@@ -1,0 +1,92 @@
+<!-- The time bar of both. It speaks to one side only: the other has the same clock. -->
+<script lang="ts">
+  import { compareWords } from '../language/en/compare.ts';
+  import { clockText, rateText } from '../words/lab-clock.ts';
+  import type { Comparison } from './comparison.svelte.ts';
+  import type { Side } from './side.svelte.ts';
+
+  const { comparison, side }: { comparison: Comparison; side: Side } = $props();
+  const SPEEDS = [0.1, 0.5, 1, 5, 20, 60];
+  const STEP_MS = 1_000;
+  const words = $derived(compareWords().time);
+  const { lab, view } = $derived(side);
+  const isPaused = $derived(view.time.rate === 0);
+  const disabled = $derived(comparison.phase !== 'running');
+  const isStepping = $derived(isPaused && view.time.mode === 'granted');
+  let steps = Promise.resolve();
+
+  /** The clock takes one step at a time; those asked for meanwhile follow, unless time goes on. */
+  function step(): void {
+    const { time } = lab;
+    steps = steps.then(() => (time.rate === 0 ? comparison.attempt(() => time.step(STEP_MS)) : undefined));
+  }
+
+  function choose(rate: number): void {
+    view.chosenRate = rate;
+    if (!isPaused) void comparison.attempt(() => lab.time.setRate(rate));
+  }
+</script>
+
+<section class="time" aria-label={words.label} aria-busy={isStepping} data-pane>
+  <button type="button" class="verb" class:main={isPaused} {disabled} onclick={() => view.setPaused(!isPaused)}>
+    <span aria-hidden="true">{isPaused ? '▶' : '❚❚'}</span>
+    {isPaused ? words.goOn : words.pause}
+  </button>
+  <button type="button" class="verb" disabled={!isPaused} onclick={step}>{words.step}</button>
+  <select class="verb" aria-label={words.speed} {disabled} bind:value={() => view.chosenRate, choose}>
+    {#each SPEEDS as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
+  </select>
+  {#if view.time.rate > 1 && view.time.trueRate < view.time.rate * 0.9}<small class="soft"
+      >{words.really(rateText(view.time.trueRate))}</small
+    >{/if}
+  <ol class="soft" aria-label={words.marks}>
+    {#each comparison.marks.toReversed() as mark (mark)}<li>{clockText(mark.wallMs)} {mark.text()}</li>{/each}
+  </ol>
+  <time>{clockText(view.nowMs)}</time>
+</section>
+
+<style>
+  .time {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    height: var(--time);
+    padding: 0 var(--s3);
+    border-top: 1px solid var(--line);
+    background: var(--panel);
+    white-space: nowrap;
+    font-variant-numeric: tabular-nums;
+  }
+  .verb {
+    min-height: 26px;
+    padding-block: 2px;
+  }
+  select {
+    background: var(--panel);
+  }
+  /* The newest stands by the clock; those without room wrap out of sight. */
+  ol {
+    flex: 1;
+    display: flex;
+    flex-flow: row-reverse wrap;
+    height: 24px;
+    margin: 0;
+    padding: 0;
+    overflow: hidden;
+    list-style: none;
+    font-size: var(--text-small);
+    line-height: 24px;
+  }
+  li {
+    padding: 0 var(--s4) 0 7px;
+    border-left: 2px solid var(--warn);
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  @container page (max-width: 599.98px) {
+    ol,
+    time {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,85 @@
+<!-- The terminals of both, in place of the reader's own. A shell begins when its tab is first pressed; pressed again, it folds away. -->
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
+  import { getViews } from '../context.ts';
+  import { compareWords } from '../language/en/compare.ts';
+  import type { Comparison } from './comparison.svelte.ts';
+  import SideShell from './side-shell.svelte';
+
+  const { comparison }: { comparison: Comparison } = $props();
+  const { page } = getViews();
+  const words = $derived(compareWords().shells);
+  const titles = $derived(comparison.words.names.map(words.tab));
+  const begun = new SvelteSet<number>();
+  let chosen = $state<number>();
+  /** On a phone the terminal is a view of its own, which is never empty. */
+  const shown = $derived(chosen ?? (page.isTerminalShown ? 0 : undefined));
+
+  $effect(() => {
+    if (shown !== undefined) begun.add(shown);
+  });
+</script>
+
+<section class="terminal of-both" class:open={shown !== undefined} aria-label={words.label} data-pane>
+  <div>
+    {#each titles as title, at (at)}
+      <button type="button" aria-pressed={shown === at} onclick={() => (chosen = shown === at ? undefined : at)}
+        ><span aria-hidden="true">{shown === at ? '▾' : '▴'}</span> {title}</button
+      >
+    {/each}
+  </div>
+  <p class="visually-hidden">{words.leave}</p>
+  {#if shown !== undefined && comparison.sides[0]?.view.time.rate === 0}<p role="status">{compareWords().answer.paused}</p>{/if}
+  {#each comparison.sides as side, at (side)}
+    {#if begun.has(at)}<SideShell {side} title={titles[at]!} isShown={shown === at} />{/if}
+  {/each}
+</section>
+
+<style>
+  /* The reader's own shells live on out of sight, and keep the height that was chosen for them. */
+  :global(.page:has(> main > .of-both)) {
+    --terminal: auto !important;
+  }
+  .of-both ~ :global(.terminal) {
+    display: none !important;
+  }
+  section {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    overflow: hidden;
+    background: var(--term);
+    color: var(--term-ink);
+  }
+  div {
+    padding: 4px var(--s2) 0;
+    background: var(--term-bar);
+  }
+  button {
+    height: 26px;
+    padding: 0 10px;
+    border: 0;
+    border-radius: 6px 6px 0 0;
+    background: none;
+    color: var(--term-soft);
+    font-size: var(--text-small);
+  }
+  button:focus-visible {
+    outline-color: var(--term-ink);
+    outline-offset: -2px;
+  }
+  [aria-pressed='true'] {
+    background: var(--term);
+    color: var(--term-ink);
+  }
+  [role='status'] {
+    padding: 4px 14px 0;
+    font-size: var(--text-small);
+  }
+  @container page (min-width: 600px) {
+    .open {
+      height: 200px;
+    }
+  }
+</style>

@@ -1,0 +1,18 @@
+<!-- A shell on the workstation of one side. -->
+<script lang="ts">
+  import { getViews, setViews } from '../context.ts';
+  import { Terminals } from '../state/terminals.svelte.ts';
+  import Shell from '../terminal/shell.svelte';
+  import type { Side } from './side.svelte.ts';
+
+  const { side, title, isShown }: { side: Side; title: string; isShown: boolean } = $props();
+  const outer = getViews();
+  const terminals = new Terminals();
+  terminals.isKeyboardWanted = true;
+  terminals.isTranscript = outer.terminals.isTranscript;
+  terminals.isScreenReaderMode = outer.terminals.isScreenReaderMode;
+  // svelte-ignore state_referenced_locally (another side has another shell)
+  setViews({ ...outer, lab: side.view, terminals });
+</script>
+
+<Shell {isShown} isFirst {title} />
