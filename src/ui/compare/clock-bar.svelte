@@ -1,6 +1,7 @@
 <!-- The time bar of both. It speaks to one side only: the other has the same clock. -->
 <script lang="ts">
   import { compareWords } from '../language/en/compare.ts';
+  import { timeWords } from '../language/en/time.ts';
   import { clockText, rateText } from '../words/lab-clock.ts';
   import type { Comparison } from './comparison.svelte.ts';
   import type { Side } from './side.svelte.ts';
@@ -8,7 +9,7 @@
   const { comparison, side }: { comparison: Comparison; side: Side } = $props();
   const SPEEDS = [0.1, 0.5, 1, 5, 20, 60];
   const STEP_MS = 1_000;
-  const words = $derived(compareWords().time);
+  const words = $derived(timeWords());
   const { lab, view } = $derived(side);
   const isPaused = $derived(view.time.rate === 0);
   const disabled = $derived(comparison.phase !== 'running');
@@ -27,19 +28,19 @@
   }
 </script>
 
-<section class="time" aria-label={words.label} aria-busy={isStepping} data-pane>
+<section class="time" aria-label={compareWords().time.label} aria-busy={isStepping} data-pane>
   <button type="button" class="verb" class:main={isPaused} {disabled} onclick={() => view.setPaused(!isPaused)}>
     <span aria-hidden="true">{isPaused ? '▶' : '❚❚'}</span>
     {isPaused ? words.goOn : words.pause}
   </button>
-  <button type="button" class="verb" disabled={!isPaused} onclick={step}>{words.step}</button>
+  <button type="button" class="verb" disabled={!isPaused} onclick={step}>{words.step(words.seconds(STEP_MS))}</button>
   <select class="verb" aria-label={words.speed} {disabled} bind:value={() => view.chosenRate, choose}>
     {#each SPEEDS as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
   </select>
   {#if view.time.rate > 1 && view.time.trueRate < view.time.rate * 0.9}<small class="soft"
       >{words.really(rateText(view.time.trueRate))}</small
     >{/if}
-  <ol class="soft" aria-label={words.marks}>
+  <ol class="soft" aria-label={compareWords().time.marks}>
     {#each comparison.marks.toReversed() as mark (mark)}<li>{clockText(mark.wallMs)} {mark.text()}</li>{/each}
   </ol>
   <time>{clockText(view.nowMs)}</time>

@@ -47,11 +47,16 @@ export class Comparison {
     return lineOf(this.#asked + (isNext ? 1 : 0));
   }
 
+  /** How each does, in a word or two. */
+  get briefs(): readonly string[] {
+    return this.sides.map(({ verdict }, at) => this.#brief(at, verdict));
+  }
+
   /** Both in the one line at the head of the page. */
   get status(): ClusterStatus {
     const { status, off } = compareWords();
     const faults = this.off.length > 0 ? [off(this.off.join(', '))] : [];
-    const more = [...this.sides.map(({ verdict }, at) => this.#brief(at, verdict)), ...faults, status.kept];
+    const more = [...this.briefs, ...faults, status.kept];
     if (faults.length > 0) return { light: 'limited', word: status.faults, more, faults };
     return { light: this.sides.every(({ verdict }) => verdict === 'works') ? 'ok' : 'waits', word: status.whole, more, faults };
   }

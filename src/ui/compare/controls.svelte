@@ -43,6 +43,7 @@
   <button type="button" class="verb" class:main={isChoosing} disabled={isChoosing && hindrance !== undefined} onclick={startOrEnd}
     >{isChoosing ? choice.start : switches.end}</button
   >
+  {#if isRunning}<b>{comparison.briefs.join(' · ')}</b>{/if}
 </div>
 
 <style>
@@ -73,6 +74,10 @@
   @container compare (min-width: 1000px) {
     div {
       display: grid;
+    }
+    /* With this much room both verdicts are in sight anyway. */
+    b {
+      display: none;
     }
   }
 </style>

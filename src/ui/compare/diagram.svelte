@@ -70,4 +70,9 @@
   .planes {
     flex: 1;
   }
+  @container compare (max-width: 619.98px) {
+    .diagram {
+      min-height: 150px;
+    }
+  }
 </style>

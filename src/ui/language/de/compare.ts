@@ -12,7 +12,7 @@ export const compare: Catalogue['compare'] = {
   lead: 'Zwei Cluster, eine Uhr, dieselben Störungen.',
   sides: { left: 'Links', right: 'Rechts' },
   members: (count) => `${count} Member`,
-  quorum: (quorum, members) => `etcd speichert den Cluster. Nötig ist die Mehrheit (Quorum): ${quorum} von ${members}.`,
+  quorum: (quorum, members) => `etcd speichert den Cluster. Nötig ist die Mehrheit (Quorum): ${quorum}\u00a0von\u00a0${members}.`,
   choice: {
     title: 'Wähle zwei Formen',
     pairs: { topology: 'Stacked oder external', members: '3 oder 5 Member' },
@@ -78,14 +78,6 @@ export const compare: Catalogue['compare'] = {
       noServer: 'kein API-Server: kubectl steht',
     },
   },
-  time: {
-    label: 'Zeit beider Cluster',
-    pause: 'Anhalten',
-    goOn: 'Weiter',
-    step: 'Schritt 1 s',
-    speed: 'Tempo',
-    marks: 'Was geschah',
-    really: (rate) => `tatsächlich ${rate}`,
-  },
+  time: { label: 'Zeit beider Cluster', marks: 'Was geschah' },
   shells: { label: 'Terminals beider Cluster', tab: (side) => `Workstation, ${side}`, leave: 'F6 verlässt das Terminal.' },
 };

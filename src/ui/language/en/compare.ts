@@ -12,7 +12,8 @@ export const english = {
   lead: 'Two clusters, one clock, the same faults.',
   sides: { left: 'Left', right: 'Right' },
   members: (count: number) => counted(count, 'member', 'members'),
-  quorum: (quorum: number, members: number) => `etcd stores the cluster. Writes need a majority (quorum): ${quorum} of ${members}.`,
+  quorum: (quorum: number, members: number) =>
+    `etcd stores the cluster. Writes need a majority (quorum): ${quorum}\u00a0of\u00a0${members}.`,
   choice: {
     title: 'Choose two shapes',
     pairs: { topology: 'Stacked or external', members: '3 or 5 members' },
@@ -28,7 +29,7 @@ export const english = {
     title: 'Switch off, in both',
     only: (side: string) => `${side} only`,
     zone: (zone: string) => `${zone}, all of it`,
-    zoneSpares: 'but load balancer and workstation',
+    zoneSpares: 'except load balancer and workstation',
     allOn: 'Switch all on',
     ask: 'Ask kubectl, in both',
     end: 'End both',
@@ -74,15 +75,7 @@ export const english = {
       noServer: 'no API server: kubectl stops',
     },
   },
-  time: {
-    label: 'Time of both',
-    pause: 'Pause',
-    goOn: 'Go on',
-    step: 'Step 1 s',
-    speed: 'Speed',
-    marks: 'What happened',
-    really: (rate: string) => `really ${rate}`,
-  },
+  time: { label: 'Time of both', marks: 'What happened' },
   shells: { label: 'Terminals of both', tab: (side: string) => `workstation, ${side}`, leave: 'F6 leaves the terminal.' },
 };
 
