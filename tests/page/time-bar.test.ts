@@ -68,7 +68,7 @@ describe.skipIf(!browserPath)('the time bar', () => {
 
   test('is walked by keys, and Space pauses only there', async () => {
     await mark('worker-1 cordoned').press('Home');
-    await sentence().getByText('boot finished').waitFor();
+    await button('Earlier mark').and(page.locator('[aria-disabled=true]')).waitFor();
     await page.keyboard.press('Escape');
     await sentence().waitFor({ state: 'detached' });
     await page.keyboard.press('Space');
@@ -82,11 +82,11 @@ describe.skipIf(!browserPath)('the time bar', () => {
   });
 
   test('leaves the past for a view that cannot show it', async () => {
-    await mark('boot finished').click();
+    await mark('worker-1 cordoned').click();
     await page.locator('nav.rail').getByText('Dashboard').click();
     await button('Pause').waitFor();
-    expect(await status()).toContain('cordoned');
-    await mark('boot finished').click();
+    expect(await status()).not.toMatch(/At \d/);
+    await mark('worker-1 cordoned').click();
     await sentence().waitFor();
   });
 

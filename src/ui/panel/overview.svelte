@@ -20,10 +20,10 @@
 <h2>{panelWords().overview.title}</h2>
 <p class="soft">{panelWords().overview.select}</p>
 <FailoverInvitation />
-<p class="follow">
-  <button type="button" class="verb" onclick={() => page.open('requests')}>{panelWords().overview.follow}</button>
-  <span class="soft">{panelWords().overview.followWhere}</span>
-</p>
+{#if !lab.isPast}<p class="follow">
+    <button type="button" class="verb" onclick={() => page.open('requests')}>{panelWords().overview.follow}</button>
+    <span class="soft">{panelWords().overview.followWhere}</span>
+  </p>{/if}
 <h3>{panelWords().overview.happened}</h3>
 <div role="log" aria-label={panelWords().overview.happened} aria-live="polite">
   {#if lab.happened.length === 0}

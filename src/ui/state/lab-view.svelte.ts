@@ -91,6 +91,7 @@ export class LabView {
   /** What follows from the last loss of etcd's leader; undefined until there was one. */
   story = $state.raw<FailoverStory | undefined>(undefined);
   #led: Leadership | undefined;
+  #isBootMarked = false;
   #ids = 0;
   #looks = 0;
   #followed: Promise<void> | undefined;
@@ -222,6 +223,7 @@ export class LabView {
     this.happened = [];
     this.work.clear();
     this.recording.clear();
+    this.#isBootMarked = false;
     this.until.wait(undefined);
     this.#tellOf(this.nodes, followNodes());
     for (const list of this.#workloads) this.#tellOf(list, followRollouts());
@@ -253,6 +255,7 @@ export class LabView {
     try {
       await ready;
       if (this.#followed === ready) this.phase = 'ready';
+      this.#markBoot();
       for (const list of this.#lists) list.nudge(true);
     } catch (error) {
       if (this.#followed === ready) this.fail(error);
@@ -268,9 +271,15 @@ export class LabView {
     else this.#batch.request();
   }
 
+  /** Once the page has heard all of a cluster that is ready. */
+  #markBoot(): void {
+    if (this.#isBootMarked || this.phase !== 'ready' || this.#lists.some(({ state }) => state !== 'watching')) return;
+    this.#isBootMarked = true;
+    this.#record([{ lane: 'cluster', said: ['ready'] }]);
+  }
+
   #tick(): void {
-    const isKnown = this.phase === 'ready' && this.#lists.every(({ state }) => state === 'watching');
-    if (isKnown && this.recording.moments.length === 0) this.#record([{ lane: 'cluster', said: ['ready'] }]);
+    this.#markBoot();
     this.#followStory();
     const nowMs = this.lab?.time.now ?? 0;
     const isSameSecond = Math.floor(nowMs / 1_000) === Math.floor(this.nowMs / 1_000);

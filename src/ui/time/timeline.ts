@@ -4,6 +4,8 @@
 export const MARK_PX = 24;
 /** The strip stands for at least so many lab milliseconds: until they have passed, time moves no mark. */
 export const SPAN_MIN_MS = 5 * 60_000;
+/** So much of a crowded strip is kept for the words of the newest marks. */
+const WORDS_SHARE = 0.6;
 
 interface Mark {
   readonly wallMs: number;
@@ -21,7 +23,13 @@ interface Placed<T> {
 
 /** Places `marks` (oldest first). Where not all fit, the newest do, or those from the index `chosen` on. The newest get words first. */
 export function placeMarks<T extends Mark>(marks: readonly T[], stripPx: number, nowMs: number, chosen = -1): readonly Placed<T>[] {
-  const fitting = Math.min(marks.length, Math.floor(stripPx / MARK_PX));
+  let wordsPx = 0;
+  for (const { labelPx } of marks.toReversed()) {
+    const withItsPx = wordsPx + Math.max(0, labelPx - MARK_PX);
+    if (withItsPx > stripPx * WORDS_SHARE) break;
+    wordsPx = withItsPx;
+  }
+  const fitting = Math.min(marks.length, Math.floor((stripPx - wordsPx) / MARK_PX));
   const first = Math.min(marks.length - fitting, chosen < 0 ? Infinity : chosen);
   const placed = marks.slice(first, first + fitting).map((mark) => ({ mark, leftPx: 0, widthPx: MARK_PX, hasLabel: false }));
   let sparePx = stripPx - fitting * MARK_PX;

@@ -1,5 +1,5 @@
 /** What happened to the cluster, as facts that are remembered, and in words once they are shown. Pure. */
-import type { MachineInfo } from '#lab';
+import type { ComponentInfo, MachineInfo } from '#lab';
 import { happeningWords } from '../language/en/happenings.ts';
 import { inWords, type Said } from '../language/said.ts';
 import { componentOf, ownComponents } from './cluster-summary.ts';
@@ -43,6 +43,13 @@ export function factLabel(fact: Fact): string {
 
 const isOut = (state: string): boolean => ['failed', 'frozen', 'off'].includes(lookOf(state).tone);
 
+/** Exit codes of a program that was asked to end. */
+const ORDERLY_EXITS: readonly unknown[] = [0, 143];
+
+/** kube-proxy ends in order with each rollout of its DaemonSet. */
+const hasFault = ({ name, state, facts }: ComponentInfo): boolean =>
+  isOut(state) && !(name === 'kube-proxy' && state === 'exited' && ORDERLY_EXITS.includes(facts?.exitCode));
+
 /** What changed on a machine. */
 export function happenings(before: MachineInfo | undefined, after: MachineInfo): Fact[] {
   if (!before) return [];
@@ -57,7 +64,7 @@ export function happenings(before: MachineInfo | undefined, after: MachineInfo):
     const state = outerState(component.state);
     if (outerState(old?.state ?? 'absent') !== state) {
       // What goes with its whole machine is no fault of its own.
-      const lane = !isFault && old && isOut(old.state) !== isOut(state) ? 'fault' : 'component';
+      const lane = !isFault && old && hasFault(old) !== hasFault(component) ? 'fault' : 'component';
       if (old || lookOf(state).tone !== 'serving')
         facts.push({ lane, said: ['component', name, after.name, state], isOver: !isOut(state) });
     } else if (raft && raft.role !== old?.raft?.role && raft.role === 'leader')

@@ -24,6 +24,11 @@ describe('marks', () => {
     }
   });
 
+  test('keep the words of the newest on a crowded strip', () => {
+    const crowd = marksAt(...Array.from({ length: MOMENTS_MAX }, (_, at) => at));
+    expect(placeMarks(crowd, 450, 60).flatMap(({ hasLabel, mark }) => (hasLabel ? [mark.wallMs] : []))).toEqual([47, 48, 49]);
+  });
+
   test('give way from the oldest on, words first, but the chosen one stays', () => {
     const marks = marksAt(1, 2, 3);
     expect(placeMarks(marks, 160, 3).map(({ hasLabel }) => hasLabel)).toEqual([false, false, true]);
@@ -109,6 +114,14 @@ describe('until next', () => {
     expect(pause).not.toHaveBeenCalled();
     for (const state of ['failed', 'frozen']) until.hearFacts(happenings(kubelet('running'), kubelet(state)));
     expect(pause).toHaveBeenCalledOnce();
+  });
+
+  test('fault is a kube-proxy that is killed, not one that is replaced', () => {
+    const proxy = (state: string, exitCode = 0) => ({
+      ...kubelet(state),
+      components: [{ name: 'kube-proxy', state, facts: { exitCode } }],
+    });
+    expect([137, 0].map((code) => happenings(proxy('running'), proxy('exited', code))[0]?.lane)).toEqual(['fault', 'component']);
   });
 
   test('event pauses for one that is written, not for one that is read or refused', () => {
