@@ -382,6 +382,6 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.locator('.etcd').first().click();
     await page.getByText('Only to look at: nothing can be changed here.').waitFor();
     expect(await page.getByRole('button', { name: 'Kill' }).count()).toBe(0);
-    expect(await page.getByRole('button', { name: 'Pause' }).isDisabled()).toBe(true);
+    expect(await page.getByRole('button', { name: 'Pause' }).count()).toBe(0);
   });
 });
