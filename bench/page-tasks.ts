@@ -21,7 +21,9 @@ export async function pageTasksMs(page: Page, act: () => Promise<void>): Promise
     for (const event of value as unknown as TraceEvent[]) if (event.name === TASK || event.name === MARK) events.push(event);
   });
   const isLossy = new Promise((resolve) => session.once('Tracing.tracingComplete', ({ dataLossOccurred }) => resolve(dataLossOccurred)));
-  await session.send('Tracing.start', { traceConfig: { includedCategories: ['toplevel', 'blink.user_timing'], excludedCategories: ['*'] } });
+  await session.send('Tracing.start', {
+    traceConfig: { includedCategories: ['toplevel', 'blink.user_timing'], excludedCategories: ['*'] },
+  });
   await page.evaluate((name) => void performance.mark(name), MARK);
   await act();
   await session.send('Tracing.end');

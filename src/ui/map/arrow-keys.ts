@@ -1,4 +1,4 @@
-/** Arrow keys on the map: the focus moves to the nearest thing in that direction. Tab goes on in reading order. */
+/** Arrow keys on the map: the focus moves to the nearest thing in that direction. For Tab the map is one stop, its first thing. */
 
 const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
@@ -8,6 +8,8 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
 };
 /** How much more a step aside weighs than a step ahead. */
 const ASIDE_WEIGHT = 2.5;
+/** Left and right keep to their row for as long as it goes on. */
+const OFF_ROW_WEIGHT = 100;
 
 /** How far one stretch lies ahead of another: between their middles, so that what overlaps has an order too. */
 const between = (from: number, fromSize: number, to: number, toSize: number): number => to + toSize / 2 - (from + fromSize / 2);
@@ -17,6 +19,8 @@ const gap = (from: number, fromSize: number, to: number, toSize: number): number
 
 /** For `keydown` of the map's surface. */
 export function moveByArrow(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+  // The browser goes on from there, and so out of the map.
+  if (event.key === 'Tab' && event.shiftKey) event.currentTarget.querySelector('button')?.focus();
   const direction = DIRECTIONS[event.key];
   const from = event.target;
   if (!direction || !(from instanceof HTMLButtonElement) || event.ctrlKey || event.altKey || event.metaKey) return;
@@ -29,7 +33,7 @@ export function moveByArrow(event: KeyboardEvent & { currentTarget: HTMLElement 
     const there = button.getBoundingClientRect();
     const ahead = between(here.x, here.width, there.x, there.width) * stepX + between(here.y, here.height, there.y, there.height) * stepY;
     const aside = stepX === 0 ? gap(here.x, here.width, there.x, there.width) : gap(here.y, here.height, there.y, there.height);
-    const distance = ahead + aside * ASIDE_WEIGHT;
+    const distance = ahead + aside * (stepX === 0 ? ASIDE_WEIGHT : OFF_ROW_WEIGHT);
     if (ahead > 4 && distance < least) [nearest, least] = [button, distance];
   }
   if (!nearest) return;

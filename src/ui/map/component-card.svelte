@@ -31,6 +31,7 @@
 
 <button
   type="button"
+  tabindex="-1"
   class="component {look.tone}"
   class:agent={isAgent}
   class:loop={isLoop && !isSlim}
@@ -84,7 +85,7 @@
   }
   .loop {
     flex-direction: column;
-    padding-inline: 6px;
+    padding-inline: 5px 2px;
   }
   small {
     font-size: var(--text-small);

@@ -31,6 +31,7 @@
 
 <button
   type="button"
+  tabindex="-1"
   class="etcd {look.tone}"
   class:slim={isSlim}
   class:faded={trace.followed !== undefined && !trace.numbers.has(`${machine.name}/etcd`)}

@@ -29,7 +29,7 @@
     border-radius: 10px;
     background: var(--accent);
     color: var(--on-accent);
-    font: 600 11px / 20px var(--sans);
+    font: 600 12px / 20px var(--sans);
     font-variant-numeric: tabular-nums;
     text-align: center;
   }

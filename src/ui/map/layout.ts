@@ -53,6 +53,8 @@ export interface MapLayout extends Detail {
   readonly gapPx: number;
   /** Room to say at the map's edge what each kind of part is for. */
   readonly hasNotes: boolean;
+  /** Tiles have one line. */
+  readonly isFlat: boolean;
   /** Room for larger parts. */
   readonly isRoomy: boolean;
   /** Room for the long name on a part of half a card's width. */
@@ -73,15 +75,17 @@ const BUS = 30;
 const CARD_MIN = 196;
 const SLIM_MIN = 100;
 const CARD_MAX = 340;
-const TILE = { width: 96, height: 40, gap: 8 };
+const TILE = { width: 96, widest: 160, height: 40, gap: 8 };
 
 /** What the parts of a card take with the gap above them. */
 const PART = { frame: 35, api: 34, loops: 50, etcd: 34, log: 27, agents: 32, podLine: 26 };
-const SLIM = { frame: 32, part: 28, podLine: 22, fault: 20 };
+const SLIM = { frame: 32, part: 28, podLine: 26, fault: 20 };
 /** Roomy cards of two rows have so much more. */
 const ROOMY = 64;
 /** What a card takes of its width beside the names on two parts side by side. */
-const BESIDE_NAMES = 62;
+const BESIDE_NAMES = 48;
+/** So many lines of a worker's pods, a rollout and one owner more, stay for as long as the names of pods do. */
+const KEPT_POD_LINES = 3;
 
 const innerOf = (width: number): number => width - (width < PHONE_PX ? EDGES.phone : EDGES.wide);
 const columnsOf = (rows: readonly RowNeeds[]): number => Math.max(1, ...rows.map(({ machines }) => machines));
@@ -112,6 +116,13 @@ function rowForm(row: RowNeeds, width: number, isTiled: boolean): RowLayout['for
   return each(GAP.card) < CARD_MIN ? 'slim' : 'card';
 }
 
+const tileColumns = (inner: number): number => Math.max(1, Math.floor((inner + TILE.gap) / (TILE.width + TILE.gap)));
+
+function tiles({ machines }: RowNeeds, inner: number): RowLayout {
+  const sharePx = Math.floor((inner + TILE.gap) / Math.min(tileColumns(inner), machines)) - TILE.gap;
+  return { form: 'tile', widthPx: Math.max(TILE.width, Math.min(TILE.widest, sharePx)), podLines: 0 };
+}
+
 /** A layout at this detail; undefined where it is too high. */
 function tryLayout({ width, height }: Size, rows: readonly RowNeeds[], detail: Detail, tiledRows: number): MapLayout | undefined {
   const inner = innerOf(width);
@@ -122,39 +133,36 @@ function tryLayout({ width, height }: Size, rows: readonly RowNeeds[], detail: D
   const looks = forms.map((form) => (form === 'card' && isSlim ? 'slim' : form));
   const gapPx = isSlim ? GAP.slim : GAP.card;
   const columns = Math.max(Math.min(3, columnsOf(rows)), ...rows.map(({ machines }, at) => (looks[at] === 'tile' ? 1 : machines)));
-  const cardWidth = Math.min(CARD_MAX, Math.floor((inner - gapPx * (columns - 1)) / columns));
-  const tileColumns = Math.max(1, Math.floor((inner + TILE.gap) / (TILE.width + TILE.gap)));
+  const cardWidth = Math.min(Math.max(CARD_MAX, Math.floor(inner / 4)), Math.floor((inner - gapPx * (columns - 1)) / columns));
   const hasPods = (row: RowNeeds): boolean => detail.planePods || !isPlaneRow(row);
+  const keptLines = (row: RowNeeds): number =>
+    hasPods(row) ? Math.min(row.podLines, detail.podNames && !isPlaneRow(row) ? KEPT_POD_LINES : 1) : 0;
   const heights = rows.map((row, at) => {
     const look = looks[at]!;
-    if (look === 'tile') return Math.ceil(row.machines / tileColumns) * (TILE.height + TILE.gap) - TILE.gap;
-    return cardHeight(row, detail, look, hasPods(row) && row.podLines > 0 ? 1 : 0);
+    if (look === 'tile') return Math.ceil(row.machines / tileColumns(inner)) * (TILE.height + TILE.gap) - TILE.gap;
+    return cardHeight(row, detail, look, keptLines(row));
   });
   let spare = height - HEAD - FAN - BUS * (rows.length - 1) - heights.reduce((sum, each) => sum + each, 0);
   if (spare < 0) return undefined;
   const layouts = rows.map((row, at): RowLayout => {
     const look = looks[at]!;
-    if (look === 'tile')
-      return {
-        form: look,
-        widthPx: Math.min(160, Math.floor((inner + TILE.gap) / Math.min(tileColumns, row.machines)) - TILE.gap),
-        podLines: 0,
-      };
+    if (look === 'tile') return tiles(row, inner);
     if (!hasPods(row) || row.podLines === 0) return { form: look, widthPx: cardWidth, podLines: 0 };
     const line = look === 'slim' ? SLIM.podLine : PART.podLine;
-    const more = Math.min(row.podLines - 1, Math.floor(spare / line));
+    const more = Math.min(row.podLines - keptLines(row), Math.floor(spare / line));
     spare -= more * line;
-    return { form: look, widthPx: cardWidth, podLines: 1 + more };
+    return { form: look, widthPx: cardWidth, podLines: keptLines(row) + more };
   });
   const isRoomy = !isSlim && spare > ROOMY * 1.5;
   const hasNotes = isRoomy && detail.agents && !layouts.some(({ form }) => form !== 'card') && width >= 980;
-  return { ...detail, rows: layouts, gapPx, isRoomy, hasNotes, hasLongNames: false };
+  return { ...detail, rows: layouts, gapPx, isRoomy, hasNotes, isFlat: false, hasLongNames: false };
 }
 
 const least = (rows: readonly RowNeeds[], width: number): MapLayout => ({
   ...DETAILS.at(-1)!,
-  rows: rows.map(() => ({ form: 'tile', widthPx: Math.min(160, Math.max(80, innerOf(width))), podLines: 0 })),
+  rows: rows.map((row) => tiles(row, innerOf(width))),
   gapPx: GAP.slim,
+  isFlat: true,
   isRoomy: false,
   hasNotes: false,
   hasLongNames: false,
@@ -163,8 +171,8 @@ const least = (rows: readonly RowNeeds[], width: number): MapLayout => ({
 const fitsTwice = (cardPx: number, longNamePx: number): boolean => cardPx >= 2 * longNamePx + BESIDE_NAMES;
 
 /**
- * The most that fits; `longNamePx` is the width of the longest name on parts that share a line. With many machines on a small screen even
- * tiles may not fit: then the map scrolls.
+ * The most that fits; `longNamePx` is the width of the longest name on parts that share a line. With many machines on a small screen
+ * tiles are one line high.
  */
 export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {
   for (let tiledRows = 0; tiledRows <= rows.length; tiledRows++)
@@ -194,6 +202,7 @@ export function nearLayout({ width }: Size, rows: readonly RowNeeds[], longNameP
     ...DETAILS[0]!,
     rows: rows.map(({ podLines }) => ({ form: 'card', widthPx, podLines })),
     gapPx: GAP.card,
+    isFlat: false,
     isRoomy: false,
     hasNotes: false,
     hasLongNames: fitsTwice(widthPx, longNamePx),

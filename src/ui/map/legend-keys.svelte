@@ -38,7 +38,11 @@
     flex: 1 1 0;
     min-width: 0;
     display: flex;
+    /* What has no room goes to a second line, which is not seen. */
+    flex-wrap: wrap;
     gap: 14px;
+    height: 24px;
+    line-height: 24px;
     margin: 0;
     padding: 0;
     list-style: none;

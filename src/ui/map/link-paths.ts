@@ -8,6 +8,8 @@ export interface LinkPath extends Shape {
   readonly b: string;
   /** request: to an API server or to etcd; raft: between members. */
   readonly kind: 'request' | 'raft';
+  /** The end that sends messages; the other replies. */
+  readonly asker: string;
   /** From the leader of etcd. */
   readonly isLed: boolean;
   /** One end is not there to talk. */
@@ -48,6 +50,14 @@ const isRightmost = (box: Box, row: readonly Box[]): boolean => row.every((each)
 export const edgeOf = ({ boxes, marginPx }: Pick<LinkInput, 'boxes' | 'marginPx'>): number =>
   Math.max(...[...boxes.values()].map(right)) + marginPx;
 
+/** Where a member stands; on a machine without power, where it would. */
+function memberBox({ boxes, members }: LinkInput, name: string): Box | undefined {
+  const own = boxes.get(`etcd/${name}`);
+  const other = members.find((each) => boxes.has(`etcd/${each}`)) ?? '';
+  const [machine, beside, its] = [boxes.get(name), boxes.get(other), boxes.get(`etcd/${other}`)];
+  return own ?? (machine && beside && its && { ...its, x: its.x - beside.x + machine.x });
+}
+
 /** All links between boxes that are there. */
 export function linkPaths(input: LinkInput): LinkPath[] {
   const { boxes, isUp, faultOf, leader } = input;
@@ -65,7 +75,8 @@ export function linkPaths(input: LinkInput): LinkPath[] {
     const kind = key.startsWith('peer/') ? 'raft' : 'request';
     const isLed = kind === 'raft' && (a === leader || b === leader);
     const state = { isDead: !isUp(a) || !isUp(b), fault: fault?.words ?? '', isCut: fault?.isCut ?? false };
-    lines.push({ key, a, b, kind, isLed, ...draw(from, to), ...state });
+    const asker = key.startsWith('worker/') || (isLed && b === leader) ? b : a;
+    lines.push({ key, a, b, asker, kind, isLed, ...draw(from, to), ...state });
   };
   const balancer = boxes.get(input.loadBalancer);
   const planes = boxesOf(boxes, input.controlPlanes);
@@ -81,7 +92,7 @@ export function linkPaths(input: LinkInput): LinkPath[] {
       );
     const edgeX = edgeOf(input);
     const above = Math.max(bottom(balancer), ...[...planes, ...stores].map(bottom));
-    const busY = workers.length > 0 ? lineAbove(above, workers, 0.55) : 0;
+    const busY = workers.length > 0 ? lineAbove(above, workers, 0.6) : 0;
     for (const name of input.workers)
       add(`worker/${name}`, input.loadBalancer, name, [balancer, boxes.get(name)], (from, to) =>
         aroundTo(from, to, edgeX, busY, isLeftmost(to, workers)),
@@ -95,14 +106,21 @@ export function linkPaths(input: LinkInput): LinkPath[] {
           asOwn(downTo(from, to, storeY, false)),
         );
   }
-  const cards = new Map(input.members.map((name) => [name, boxes.get(`etcd/${name}`)] as const));
-  const belowY = input.members.length > 0 ? lowest(boxesOf(boxes, input.members)) + 10 : 0;
+  const cards = new Map(input.members.map((name) => [name, memberBox(input, name)] as const));
+  const belowY = input.members.length > 0 ? lowest(boxesOf(boxes, input.members)) + 8 : 0;
+  // Down the middle of the gap between two machines.
+  const [first, second] = cards.values();
+  const asidePx = first && second ? Math.round((second.x - right(first)) / 2) : 0;
+  // Between tiles on several lines there is no way for them.
+  if (new Set(boxesOf(boxes, input.members).map(({ y }) => y)).size > 1) return lines;
   input.members.forEach((name, at) => {
     input.members.slice(at + 1).forEach((other, between) => {
       const isNext = between === 0;
       // Every member talks to every other; drawn are the leader's links, and those side by side.
       if (!isNext && name !== leader && other !== leader && !faultOf(name, other)) return;
-      add(`peer/${name}/${other}`, name, other, [cards.get(name), cards.get(other)], (a, b) => betweenMembers(a, b, isNext, belowY));
+      add(`peer/${name}/${other}`, name, other, [cards.get(name), cards.get(other)], (a, b) =>
+        betweenMembers(a, b, isNext, belowY, asidePx),
+      );
     });
   });
   return lines;

@@ -32,8 +32,6 @@ interface Corner extends Point {
 }
 
 const RADIUS = 10;
-/** From a member's card to the line below the row. */
-const ASIDE = 18;
 
 /** In the middle of a pixel, so that a hairline is one. */
 const crisp = (value: number): number => Math.floor(value) + 0.5;
@@ -107,26 +105,26 @@ export function acrossTo(from: Box, to: Box): Shape {
   return asOwn({ path: `M${right(from)} ${y}L${left(to)} ${y}`, at: { x: crisp((right(from) + to.x) / 2), y } });
 }
 
-/** Between members side by side: straight. With others between them: below their row. */
-export function betweenMembers(a: Box, b: Box, isNext: boolean, belowY: number): Shape {
+/** Between members side by side: straight. With others between them: below their row, going down `asidePx` beside them. */
+export function betweenMembers(a: Box, b: Box, isNext: boolean, belowY: number, asidePx: number): Shape {
   const [near, far] = a.x <= b.x ? [a, b] : [b, a];
   const drawn = (points: readonly Point[], at: Point): Shape => asOwn({ path: bent(near === a ? points : points.toReversed()), at });
   const middle = crisp((right(near) + far.x) / 2);
   if (isNext) {
-    const y = crisp(near.y + Math.min(near.height, far.height) * 0.55);
+    const y = crisp(near.y + Math.min(near.height, far.height) * 0.4);
     const points = [
       { x: right(near), y },
       { x: left(far), y },
     ];
     return drawn(points, { x: middle, y });
   }
-  const y = crisp(near.y + near.height - 7);
+  const y = crisp(near.y + near.height - 5);
   const points = [
     { x: right(near), y },
-    { x: right(near) + ASIDE, y },
-    { x: right(near) + ASIDE, y: belowY },
-    { x: left(far) - ASIDE, y: belowY },
-    { x: left(far) - ASIDE, y },
+    { x: right(near) + asidePx, y },
+    { x: right(near) + asidePx, y: belowY },
+    { x: left(far) - asidePx, y: belowY },
+    { x: left(far) - asidePx, y },
     { x: left(far), y },
   ];
   return drawn(points, { x: middle, y: belowY });

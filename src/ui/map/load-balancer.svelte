@@ -19,6 +19,7 @@
 
 <button
   type="button"
+  tabindex="-1"
   class="balancer {look.tone}"
   class:hatched={look.tone !== 'serving' && look.tone !== 'waiting'}
   class:faded={trace.followed !== undefined && !trace.numbers.has(machine.name)}

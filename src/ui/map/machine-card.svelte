@@ -26,10 +26,10 @@
     width: number;
     hasNotes: boolean;
     hasLongNames: boolean;
+    textWidth: (text: string) => number;
   }
-  const { machine, boxes, owners, podLines, apart, detail, isSlim, width, hasNotes, hasLongNames }: Props = $props();
-  /** Edges of the card and the names of the owners. */
-  const AROUND_PODS_PX = 92;
+  const { machine, boxes, owners, podLines, apart, detail, isSlim, width, hasNotes, hasLongNames, textWidth }: Props = $props();
+  const EDGES_PX = { card: 22, slim: 14 };
 
   const { lab, page } = getViews();
   const look = $derived(lookOf(machine.state));
@@ -45,7 +45,7 @@
   aria-label={machine.name}
   class="machine {look.tone}"
   class:slim={isSlim}
-  class:cordoned={tag.isCordoned}
+  class:cordoned={node?.spec?.unschedulable}
   class:hatched={!isReporting || look.tone === 'frozen'}
   class:apart={apart.length > 0}
   data-thing="machine"
@@ -55,7 +55,16 @@
 >
   <MachineHead {machine} {tag} isNarrow={isSlim} />
   {#if isReporting}
-    <SteeringParts {machine} {boxes} {isSlim} {width} {hasNotes} hasLog={detail.log && !isSlim} {hasLongNames} />
+    <SteeringParts
+      {machine}
+      {boxes}
+      {isSlim}
+      {width}
+      {hasNotes}
+      hasLog={detail.log && !isSlim}
+      {hasLongNames}
+      isHeadFree={tag.tone === 'plain'}
+    />
     {#if hasAgents}<NodeAgents {machine} {hasNotes} />{/if}
     {#if podLines > 0}
       <div class="part">
@@ -65,7 +74,8 @@
           machine={machine.name}
           lines={podLines}
           hasNames={detail.podNames && !isSlim}
-          roomPx={width - (isSlim ? 78 : AROUND_PODS_PX)}
+          roomPx={width - EDGES_PX[isSlim ? 'slim' : 'card']}
+          {textWidth}
         />
       </div>
     {/if}

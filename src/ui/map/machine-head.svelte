@@ -13,6 +13,7 @@
 
 <button
   type="button"
+  tabindex="-1"
   class="title"
   class:narrow={isNarrow}
   aria-pressed={isSame(page.selection, selection)}

@@ -13,7 +13,6 @@ export interface MachineTag {
   /** What follows where there is room for it. */
   readonly more?: string;
   readonly tone: 'fault' | 'state' | 'note' | 'plain';
-  readonly isCordoned?: boolean;
 }
 
 const isIll = ({ state }: ComponentInfo): boolean => ['failed', 'frozen', 'off'].includes(lookOf(state).tone);
@@ -39,11 +38,11 @@ export function machineTag(
   const ill = isBrief ? ownComponents(machine).find(isIll) : undefined;
   if (ill) return fault(lookOf(ill.state).mark, `${shortName(ill.name)} ${lookOf(ill.state).word}`);
   const words = node ? nodeWords(node) : [];
-  if (words.includes('NotReady')) return fault('✕', 'NotReady');
+  const isSilent = node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'Unknown');
+  if (words.includes('NotReady')) return fault('✕', 'NotReady', isSilent ? tags.silent : '');
   const pressure = words.find((word) => word.endsWith('Pressure'));
   if (pressure) return fault('▲', pressure);
-  if (words.includes('SchedulingDisabled'))
-    return { mark: '⊘', words: tags.cordoned[0], more: tags.cordoned[1], tone: 'note', isCordoned: true };
+  if (words.includes('SchedulingDisabled')) return { mark: '⊘', words: tags.cordoned[0], more: tags.cordoned[1], tone: 'note' };
   if (words[0]) return { mark: '⊘', words: words[0], tone: 'note' };
   return { mark: '', words: machine.address, tone: 'plain' };
 }

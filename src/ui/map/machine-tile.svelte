@@ -18,8 +18,10 @@
     pods: readonly PodObject[];
     apart: readonly string[];
     width: number;
+    /** One line: the name and a mark. */
+    isFlat: boolean;
   }
-  const { machine, boxes, pods, apart, width }: Props = $props();
+  const { machine, boxes, pods, apart, width, isFlat }: Props = $props();
   const { lab, page, trace } = getViews();
   const look = $derived(lookOf(machine.state));
   const tag = $derived(machineTag(machine, lab.nodes.items.get(machine.name), lab.faults, apart, true));
@@ -44,7 +46,10 @@
 
 <button
   type="button"
+  tabindex="-1"
   class="tile {look.tone}"
+  class:flat={isFlat}
+  class:cordoned={lab.nodes.items.get(machine.name)?.spec?.unschedulable}
   class:acts={acting.length > 0}
   class:apart={apart.length > 0}
   class:hatched={look.tone !== 'serving' && look.tone !== 'waiting'}
@@ -62,7 +67,8 @@
   <HopBadge at={machine.name} isWhole />
   <b>{machine.name}</b><span class="visually-hidden">, {look.word},</span>
   <span class={tag.tone}
-    >{#if tag.tone !== 'plain'}<span aria-hidden="true">{`${tag.mark} `}</span>{/if}{words}</span
+    >{#if tag.tone !== 'plain'}<span aria-hidden="true">{`${tag.mark} `}</span>{/if}<span class:visually-hidden={isFlat}>{words}</span
+    ></span
   >
 </button>
 
@@ -73,7 +79,7 @@
     display: flex;
     flex-direction: column;
     height: 40px;
-    padding: 3px 8px;
+    padding: 3px 6px;
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
     background-color: var(--panel);
@@ -82,6 +88,12 @@
     line-height: 16px;
     color: var(--ink-soft);
   }
+  .flat {
+    flex-direction: row;
+    justify-content: space-between;
+    height: 24px;
+    padding-inline: 4px;
+  }
   b,
   span {
     overflow: hidden;
@@ -89,6 +101,7 @@
   }
   b {
     font-weight: 600;
+    letter-spacing: -0.04em;
     color: var(--ink);
   }
   .fault {
@@ -105,6 +118,7 @@
   .failed {
     border-color: var(--bad);
   }
+  .cordoned,
   .off,
   .frozen,
   .waiting {

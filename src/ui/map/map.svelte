@@ -8,12 +8,11 @@
   import { Boxes } from './boxes.svelte.ts';
   import { layoutFor, nearLayout } from './layout.ts';
   import Legend from './legend.svelte';
-  import Links from './links.svelte';
   import LoadBalancer from './load-balancer.svelte';
   import { machineOfRole, machineRows } from './machine-rows.ts';
   import { machineTag, type MachineTag } from './machine-tag.ts';
-  import { ownersOf } from './pod-owners.ts';
-  import { podsByNode } from './pods-by-node.ts';
+  import MenuHost from './menu-host.svelte';
+  import { placePods } from './placed-pods.svelte.ts';
   import { rowNeeds } from './row-needs.ts';
   import Row from './row.svelte';
   import { createTextWidth } from './text-width.ts';
@@ -24,14 +23,15 @@
   const boxes = new Boxes();
   const zoom = new Zoom();
   const textWidth = createTextWidth();
+  const placed = placePods(lab);
+  let frame = $state<HTMLElement>();
   let widthPx = $state(0);
   let heightPx = $state(0);
   const machines = $derived([...lab.machines.values()]);
   const rows = $derived(machineRows(machines));
   const balancer = $derived(machineOfRole(machines, 'load-balancer'));
   const station = $derived(machineOfRole(machines, 'workstation'));
-  const pods = $derived(podsByNode(lab.pods.items.values()));
-  const owners = $derived(new Map([...pods].map(([node, own]) => [node, ownersOf(own)] as const)));
+  const { pods, owners } = $derived(placed);
   /** Groups of machines that reach each other, the largest first. */
   const apart = $derived(partitionGroups([...lab.machines.keys()], lab.faults));
   const groupOf = (name: string): readonly string[] => apart.slice(1).find((group) => group.includes(name)) ?? [];
@@ -50,39 +50,28 @@
 </script>
 
 <section class="map" aria-label={mapWords().title} data-pane>
-  <!-- svelte-ignore a11y_no_static_element_interactions (arrow keys only add to Tab) -->
-  <div
-    class="frame"
-    class:near={zoom.isNear}
-    bind:clientWidth={widthPx}
-    bind:clientHeight={heightPx}
-    onkeydown={takeKey}
-    {@attach zoom.gestures}
-  >
+  <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
+  <div class="frame" bind:this={frame} bind:clientWidth={widthPx} bind:clientHeight={heightPx} onkeydown={takeKey} {@attach zoom.gestures}>
     <div class="sheet" class:notes={layout.hasNotes} class:roomy={layout.isRoomy} {@attach boxes.surface}>
-      <Links
-        {boxes}
-        {rows}
-        balancer={balancer?.name ?? ''}
-        station={station?.name ?? ''}
-        hasRaft={layout.raft}
-        marginPx={widthPx < 600 ? 9 : 16}
-        {groupOf}
-        {textWidth}
-      />
+      {#if balancer && station}
+        {#await import('./links.svelte') then { default: Links }}
+          <Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} />
+        {/await}
+      {/if}
       <div class="head">
         {#if station}<Workstation machine={station} {boxes} />{/if}
         {#if balancer}<LoadBalancer machine={balancer} {boxes} />{/if}
       </div>
       {#each rows as row, at (row.role)}
         <div class={at === 0 ? 'fan' : 'bus'}></div>
-        <Row {row} {boxes} {pods} {owners} {groupOf} {layout} sight={layout.rows[at]!} isNear={zoom.isNear} />
+        <Row {row} {boxes} {pods} {owners} {groupOf} {layout} sight={layout.rows[at]!} isNear={zoom.isNear} {textWidth} />
       {:else}
         <p class="empty">{mapWords().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
       {/each}
       <div class="foot"></div>
     </div>
   </div>
+  {#if frame}<MenuHost surface={frame} />{/if}
   <Legend {zoom} {pending} hasTiles={fitting.rows.some(({ form }) => form === 'tile')} />
 </section>
 
@@ -101,6 +90,7 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
+    user-select: none;
     touch-action: pan-x pan-y;
   }
   .sheet {

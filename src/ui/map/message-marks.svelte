@@ -1,6 +1,7 @@
-<!-- Messages on their way along the hairlines: a filled mark towards an API server, a ring back, larger for more frames. Their way is a list of transforms, which the browser plays without the page. -->
+<!-- Messages on their way along the hairlines: a dot for a message, a ring for its reply, larger for more frames. Their way is a list of transforms, which the browser plays without the page. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { getViews } from '../context.ts';
   import { TRAVEL_MS, type Mark } from '../state/messages.svelte.ts';
   import type { LinkPath } from './link-paths.ts';
@@ -13,8 +14,9 @@
   const STEPS = 14;
   /** So that one frame is a dot and a hundred are a larger one, and a thousand no ball. */
   const size = (frames: number): number => Math.round(6 + Math.min(8, Math.log2(frames + 1)));
-  /** Of a path that is drawn; boxes that move make others of them. */
-  const points = $derived(new Map(paths.map(({ path }) => [path, pointsAlong(path, STEPS)])));
+  /** For who wants no motion a message stands here, short of the middle, and its reply across from it. */
+  const STILL_STEP = 5;
+  const stillness = new MediaQuery('(prefers-reduced-motion: reduce)');
 
   /** What is sent over a cut link leaves, and does not arrive. */
   function isLost({ a, b }: LinkPath, isBack: boolean): boolean {
@@ -24,8 +26,9 @@
 
   function placesOf(path: string, { link: key, isBack }: Mark): Keyframe[] {
     const link = linkOf.get(key);
-    const along = (points.get(path) ?? []).map(({ x, y }) => ({ transform: `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)` }));
+    const along = pointsAlong(path, STEPS).map(({ x, y }) => ({ transform: `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)` }));
     const places = isBack ? along.toReversed() : along;
+    if (stillness.current) return [places[STILL_STEP]!, places[STILL_STEP]!];
     if (!link || !isLost(link, isBack)) return places;
     return places.slice(0, STEPS / 2).map((place, at, { length }) => (at === length - 1 ? { ...place, opacity: 0 } : place));
   }
@@ -42,12 +45,31 @@
       return () => motion.cancel();
     };
   }
+
+  /** Not in another view, behind the terminal, scrolled out of a course page or in a hidden tab. */
+  function whileSeen(element: HTMLElement): () => void {
+    let isInView = false;
+    const tell = (): void => messages.setSeen(isInView && !document.hidden);
+    const observer = new IntersectionObserver((entries) => {
+      isInView = entries.at(-1)!.isIntersecting;
+      tell();
+    });
+    observer.observe(element);
+    document.addEventListener('visibilitychange', tell);
+    return () => {
+      observer.disconnect();
+      document.removeEventListener('visibilitychange', tell);
+      untrack(() => messages.setSeen(false));
+    };
+  }
 </script>
 
-<div class="marks" aria-hidden="true">
+<div class="marks" aria-hidden="true" {@attach whileSeen}>
   {#each messages.marks as mark (mark.id)}
-    {@const path = linkOf.get(mark.link)?.path}
-    {#if path}<i class:back={mark.isBack} style:--size="{size(mark.frames)}px" {@attach travel(path, mark)}></i>{/if}
+    {@const link = linkOf.get(mark.link)}
+    {@const path = link?.path}
+    {#if path}<i class:reply={mark.isBack === (link?.asker === link?.a)} style:--size="{size(mark.frames)}px" {@attach travel(path, mark)}
+      ></i>{/if}
   {/each}
 </div>
 
@@ -55,6 +77,7 @@
   .marks {
     position: absolute;
     inset: 0;
+    z-index: 1;
     overflow: hidden;
     pointer-events: none;
   }
@@ -69,15 +92,10 @@
     background: var(--accent);
     will-change: transform;
   }
-  .back {
+  .reply {
     background: var(--bg);
   }
-  /* Who wants no motion sees the line itself while something is on it; a phone's map has no room for either. */
-  @media (prefers-reduced-motion: reduce) {
-    .marks {
-      display: none;
-    }
-  }
+  /* A phone's map has no room for them. */
   @container page (max-width: 599.98px) {
     .marks {
       display: none;

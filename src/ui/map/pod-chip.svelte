@@ -7,13 +7,14 @@
   import { podEnd } from './pod-owners.ts';
 
   const { pod, isSquare = false }: { pod: PodObject; isSquare?: boolean } = $props();
-  const { page, trace } = getViews();
+  const { page, trace, parameters } = getViews();
   const status = $derived(podStatusWord(pod));
   const selection = $derived({ kind: 'pod', key: keyOf(pod) } as const);
 </script>
 
 <button
   type="button"
+  tabindex="-1"
   class="pod {podTone(pod)}"
   class:ends={status === 'Terminating'}
   class:square={isSquare}
@@ -24,7 +25,7 @@
   data-pod={keyOf(pod)}
   aria-pressed={isSame(page.selection, selection)}
   aria-label={mapWords().pods.label(pod.metadata.name, pod.metadata.namespace ?? '', status)}
-  title="{pod.metadata.name}: {status}"
+  title={`${pod.metadata.name}: ${status}${parameters.readonly ? '' : `\n${mapWords().pods.menuHint}`}`}
   onclick={() => page.select(selection)}>{isSquare ? '' : podEnd(pod)}</button
 >
 

@@ -1,10 +1,11 @@
-<!-- The pods of a machine, a line for each owner and version: by the end of their names, as squares where those do not fit, else counted. -->
+<!-- The pods of a machine, a line for each owner and version: by the end of their names, as squares where those do not fit, with a count. -->
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { mapWords } from '../language/en/map.ts';
   import { conditionHolds, keyOf, type PodObject } from '../state/objects.ts';
   import PodChip from './pod-chip.svelte';
   import { podEnd, type PodOwner } from './pod-owners.ts';
+  import { namesPx, squaresIn } from './pod-room.ts';
 
   interface Props {
     owners: readonly PodOwner[];
@@ -12,54 +13,58 @@
     /** Lines that there is room for. */
     lines: number;
     hasNames: boolean;
-    /** Room for the pods of one line. */
+    /** The width of a line. */
     roomPx: number;
+    textWidth: (text: string) => number;
   }
-  const { owners, machine, lines, hasNames, roomPx }: Props = $props();
+  const { owners, machine, lines, hasNames, roomPx, textWidth }: Props = $props();
   const { lab, page } = getViews();
-  /** A letter in the map's fixed type, and the frame of a pod with the space after it. */
-  const LETTER_PX = 7;
-  const FRAME_PX = 18;
-  const SQUARE_PX = 17;
-
-  const shown = $derived(owners.length > lines ? owners.slice(0, Math.max(0, lines - 1)) : owners);
-  const rest = $derived(owners.slice(shown.length).flatMap(({ pods }) => pods));
-  const fits = (pods: readonly PodObject[]): boolean =>
-    hasNames && pods.reduce((sum, pod) => sum + podEnd(pod).length * LETTER_PX + FRAME_PX, 0) <= roomPx;
-  const readyOf = (pods: readonly PodObject[]): number => pods.filter(({ status }) => conditionHolds(status?.conditions, 'Ready')).length;
+  /** The column of the owners is at least so wide, and takes at most this share of a line. */
+  const COLUMN_PX = 66;
+  const COLUMN_SHARE = 0.6;
 
   const words = $derived(mapWords().pods);
-
-  function openAll(): void {
-    page.showKind('pods');
-    page.go('dashboard');
-  }
+  const shown = $derived(owners.length > lines ? owners.slice(0, Math.max(0, lines - 1)) : owners);
+  const rest = $derived(owners.slice(shown.length).flatMap(({ pods }) => pods));
+  const imageOf = ({ pods }: PodOwner): string => pods[0]?.spec.containers[0]?.image?.split('/').at(-1) ?? '';
+  const versionOf = (owner: PodOwner, hasImage: boolean): string =>
+    owner.version && ` ${words.versions[owner.version]}${hasImage ? ` ${imageOf(owner)}` : ''}`;
+  const isAlone = ({ name, pods }: PodOwner): boolean => pods.length === 1 && name === podEnd(pods[0]!);
+  const labelPx = (owner: PodOwner, hasImage: boolean): number =>
+    isAlone(owner) ? 0 : Math.ceil(textWidth(owner.name + versionOf(owner, hasImage))) + 1;
+  const columnPx = (hasImage: boolean): number => Math.max(COLUMN_PX, ...shown.map((owner) => labelPx(owner, hasImage)));
+  const widestPx = $derived(Math.max(COLUMN_PX, roomPx * COLUMN_SHARE));
+  const hasImages = $derived(hasNames && columnPx(true) <= Math.min(widestPx, ...shown.map(({ pods }) => roomPx - namesPx(pods))));
+  const sharedPx = $derived(columnPx(hasImages));
 </script>
 
+{#snippet chips(pods: readonly PodObject[], leftPx: number, isNamed: boolean)}
+  {@const seen = isNamed ? pods : squaresIn(pods, leftPx)}
+  {#each seen as pod (keyOf(pod))}<PodChip {pod} isSquare={!isNamed} />{/each}
+  {#if seen.length < pods.length}
+    {@const ready = pods.filter(({ status }) => conditionHolds(status?.conditions, 'Ready')).length}
+    {@const said = words.counted(ready, pods.length, machine)}
+    <button type="button" tabindex="-1" class="count" title={said} aria-label={said} onclick={() => page.showKind('pods', '')}
+      >{ready}/{pods.length}</button
+    >
+  {/if}
+{/snippet}
+
 <div class="pods" class:heard={lab.pods.state === 'broken'}>
-  {#each shown as { key, name, version, pods } (key)}
-    {@const isAlone = pods.length === 1 && name === podEnd(pods[0]!)}
+  {#each shown as owner (owner.key)}
+    {@const namePx = Math.min(widestPx, hasNames ? sharedPx : labelPx(owner, false))}
     <div class="owner">
-      {#if !isAlone}<span class="name" title={name}
-          >{name}{#if version}&nbsp;<i>{words.versions[version]}</i>{/if}</span
-        >{/if}
-      {#if isAlone || fits(pods)}
-        {#each pods as pod (keyOf(pod))}<PodChip {pod} />{/each}
-      {:else if pods.length * SQUARE_PX <= roomPx}
-        {#each pods as pod (keyOf(pod))}<PodChip {pod} isSquare />{/each}
-      {:else}
-        <button type="button" class="count" onclick={openAll}>{words.ready(readyOf(pods), pods.length)}</button>
+      {#if !isAlone(owner)}
+        <span class="name" class:spread={!hasNames} style:width="{namePx}px" title={owner.name + versionOf(owner, true)}
+          ><span>{owner.name}</span><i>{versionOf(owner, hasImages)}</i></span
+        >
       {/if}
+      {@render chips(owner.pods, roomPx - namePx, isAlone(owner) || (hasNames && namesPx(owner.pods) <= roomPx - namePx))}
     </div>
   {/each}
   {#if rest.length > 0}
-    <div class="owner">
-      <button type="button" class="count" onclick={openAll}
-        >{words[shown.length > 0 ? 'readyOfRest' : 'readyOfAll'](readyOf(rest), rest.length)}<span class="visually-hidden"
-          >{words.showAll(machine)}</span
-        ></button
-      >
-    </div>
+    {@const label = shown.length > 0 ? words.others : words.all}
+    <div class="owner"><i class:spread={!hasNames}>{label}</i>{@render chips(rest, roomPx - textWidth(label), false)}</div>
   {/if}
 </div>
 
@@ -79,17 +84,20 @@
     overflow: hidden;
   }
   .name {
-    flex: 0 0 66px;
+    display: flex;
     min-width: 0;
+  }
+  .spread {
+    margin-right: auto;
+  }
+  .name span {
     overflow: hidden;
     text-overflow: ellipsis;
   }
   i {
     color: var(--ink-soft);
     font-style: normal;
-  }
-  button {
-    color: inherit;
+    white-space: pre;
   }
   .count:focus-visible {
     outline-offset: -2px;

@@ -7,7 +7,7 @@ export interface PodOwner {
   readonly key: string;
   /** `web`; for a pod that nobody made, its own name. */
   readonly name: string;
-  /** new, old: where two versions stand side by side. */
+  /** new, old: where the cluster has pods of several versions. */
   readonly version: '' | 'new' | 'old';
   readonly pods: readonly PodObject[];
 }
@@ -15,10 +15,27 @@ export interface PodOwner {
 /** kube-proxy stands among the node's agents. */
 export const isProxy = ({ metadata }: PodObject): boolean => metadata.labels?.['k8s-app'] === 'kube-proxy';
 
-const madeBy = ({ metadata }: PodObject): string => {
+/** The ReplicaSet or ControllerRevision that holds a pod's template, as `namespace/name`; else what made it. */
+function templateOf({ metadata }: PodObject): string {
   const owner = metadata.ownerReferences?.[0];
-  return owner && owner.kind !== 'Node' ? `${owner.kind}/${owner.name}` : `Pod/${metadata.name}`;
-};
+  const hash = metadata.labels?.['controller-revision-hash'];
+  // A StatefulSet's label is the whole name of the revision, a DaemonSet's its end.
+  const revision = hash && owner?.kind === 'DaemonSet' ? `${owner.name}-${hash}` : hash;
+  return `${metadata.namespace}/${revision ?? owner?.name ?? metadata.name}`;
+}
+const workloadOf = (pod: PodObject): string => `${tileName(pod)} ${pod.metadata.namespace} ${pod.metadata.ownerReferences?.[0]?.kind}`;
+
+function grouped(pods: readonly PodObject[], keyOf: (pod: PodObject) => string): Map<string, PodObject[]> {
+  const groups = new Map<string, PodObject[]>();
+  for (const pod of pods) {
+    const key = keyOf(pod);
+    const group = groups.get(key) ?? [];
+    groups.set(key, group);
+    group.push(pod);
+  }
+  return groups;
+}
+
 const youngest = (pods: readonly PodObject[]): string =>
   pods.reduce((latest, { metadata }) => ((metadata.creationTimestamp ?? '') > latest ? (metadata.creationTimestamp ?? '') : latest), '');
 
@@ -27,18 +44,38 @@ export function podEnd({ metadata }: PodObject): string {
   return metadata.ownerReferences?.[0] ? metadata.name.slice(metadata.name.lastIndexOf('-') + 1) : metadata.name;
 }
 
-/** In the order of names; of two versions the newer first. */
-export function ownersOf(pods: readonly PodObject[]): readonly PodOwner[] {
-  const groups = new Map<string, PodObject[]>();
-  for (const pod of pods) {
-    if (isProxy(pod)) continue;
-    const key = `${pod.metadata.namespace}/${madeBy(pod)}`;
-    groups.set(key, [...(groups.get(key) ?? []), pod]);
+/**
+ * For each workload whose pods are of several templates, the newest of these. That is the highest revision, also after a roll back; until
+ * the revisions are known, the one with the youngest pod.
+ */
+export function rolloutsOf(pods: readonly PodObject[], revisionOf: (template: string) => number | undefined): ReadonlyMap<string, string> {
+  const rollouts = new Map<string, string>();
+  for (const [workload, own] of grouped(pods, workloadOf)) {
+    const templates = [...grouped(own, templateOf)];
+    if (templates.length < 2) continue;
+    const isKnown = templates.every(([template]) => revisionOf(template) !== undefined);
+    templates.sort(([a, ofA], [b, ofB]) => (isKnown ? revisionOf(b)! - revisionOf(a)! : youngest(ofA) < youngest(ofB) ? 1 : -1));
+    rollouts.set(workload, templates[0]![0]);
   }
-  const lines = [...groups].map(([key, own]) => ({ key, name: tileName(own[0]!), namespace: own[0]!.metadata.namespace, pods: own }));
-  lines.sort((a, b) => (a.name === b.name ? (youngest(a.pods) < youngest(b.pods) ? 1 : -1) : a.name < b.name ? -1 : 1));
-  return lines.map(({ key, name, namespace, pods: own }) => {
-    const versions = lines.filter((line) => line.name === name && line.namespace === namespace);
-    return { key, name, pods: own, version: versions.length < 2 ? '' : versions[0]!.key === key ? 'new' : 'old' };
-  });
+  return rollouts;
 }
+
+/** The pods of one node in the order of names; of two versions the newer first. */
+export function ownersOf(pods: readonly PodObject[], rollouts: ReadonlyMap<string, string>): readonly PodOwner[] {
+  const groups = grouped(
+    pods.filter((pod) => !isProxy(pod)),
+    (pod) => `${workloadOf(pod)} ${templateOf(pod)}`,
+  );
+  const lines = [...groups].map(([key, own]): PodOwner => {
+    const newest = rollouts.get(workloadOf(own[0]!));
+    return { key, name: tileName(own[0]!), pods: own, version: newest === undefined ? '' : newest === templateOf(own[0]!) ? 'new' : 'old' };
+  });
+  const placeOf = ({ key, version, pods: own }: PodOwner): string => `${workloadOf(own[0]!)} ${version} ${key}`;
+  return lines.sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+}
+
+/** The same of every node. */
+export const ownersByNode = (
+  pods: ReadonlyMap<string, readonly PodObject[]>,
+  rollouts: ReadonlyMap<string, string>,
+): ReadonlyMap<string, readonly PodOwner[]> => new Map([...pods].map(([node, own]) => [node, ownersOf(own, rollouts)]));

@@ -17,6 +17,7 @@
 
 <button
   type="button"
+  tabindex="-1"
   class:ill={!isWell}
   class:faded={trace.followed !== undefined}
   disabled={!pod}

@@ -20,14 +20,29 @@
     layout: MapLayout;
     sight: RowLayout;
     isNear: boolean;
+    textWidth: (text: string) => number;
   }
-  const { row, boxes, pods, owners, groupOf, layout, sight, isNear }: Props = $props();
+  const { row, boxes, pods, owners, groupOf, layout, sight, isNear, textWidth }: Props = $props();
 </script>
 
-<div class="row {sight.form}" class:wraps={isNear} role="group" aria-label={mapWords().rows[row.role]} style:--gap="{layout.gapPx}px">
+<div
+  class="row {sight.form}"
+  class:flat={layout.isFlat}
+  class:wraps={isNear}
+  role="group"
+  aria-label={mapWords().rows[row.role]}
+  style:--gap="{layout.gapPx}px"
+>
   {#each row.machines as machine, place (machine.name)}
     {#if sight.form === 'tile'}
-      <MachineTile {machine} {boxes} pods={pods.get(machine.name) ?? []} apart={groupOf(machine.name)} width={sight.widthPx} />
+      <MachineTile
+        {machine}
+        {boxes}
+        pods={pods.get(machine.name) ?? []}
+        apart={groupOf(machine.name)}
+        width={sight.widthPx}
+        isFlat={layout.isFlat}
+      />
     {:else}
       <MachineCard
         {machine}
@@ -39,6 +54,7 @@
         isSlim={sight.form === 'slim'}
         width={sight.widthPx}
         hasNotes={layout.hasNotes && place === 0}
+        {textWidth}
         hasLongNames={layout.hasLongNames}
       />
     {/if}
@@ -56,6 +72,9 @@
   .tile {
     flex-wrap: wrap;
     gap: 8px;
+  }
+  .flat {
+    row-gap: 2px;
   }
   .wraps {
     flex-wrap: wrap;

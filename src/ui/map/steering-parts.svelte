@@ -17,8 +17,12 @@
     hasNotes: boolean;
     hasLog: boolean;
     hasLongNames: boolean;
+    /** The machine's head says so little that a line can pass through its middle. */
+    isHeadFree: boolean;
   }
-  const { machine, boxes, isSlim, width, hasNotes, hasLog, hasLongNames }: Props = $props();
+  const { machine, boxes, isSlim, width, hasNotes, hasLog, hasLongNames, isHeadFree }: Props = $props();
+  /** In a narrower card the name reaches the middle. */
+  const PASSABLE_PX = 224;
   const { lab } = getViews();
   const names = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked'));
   const notes = $derived(mapWords().notes);
@@ -30,7 +34,9 @@
 {/snippet}
 
 {#if hasPlane}
-  <div class="part"><Note isShown={hasNotes} text={notes.apiServer} />{@render part('kube-apiserver')}</div>
+  <div class="part" class:asked={isHeadFree && width >= PASSABLE_PX}>
+    <Note isShown={hasNotes} text={notes.apiServer} />{@render part('kube-apiserver')}
+  </div>
   <div class="part loops" class:wired={!isSlim}>
     <Note isShown={hasNotes} text={notes.loops} />
     {@render part('kube-scheduler')}{@render part('kube-controller-manager')}
@@ -53,9 +59,10 @@
   }
   .wired {
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
-    gap: 12px;
+    gap: 8px;
   }
   /* Scheduler and controllers ask the API server, and it asks etcd: short lines between the parts. */
+  .asked::before,
   .wired::before,
   .store::before {
     content: '';
@@ -70,6 +77,12 @@
     width: 50%;
     height: 8px;
     border-right: var(--hair) solid var(--link);
+  }
+  .asked::before {
+    height: 32px;
+  }
+  :global(.roomy) .asked::before {
+    height: 38px;
   }
   :global(.roomy) .store::before {
     height: 70px;

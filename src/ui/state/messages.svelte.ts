@@ -1,6 +1,7 @@
 /**
  * Messages on their way, as few marks as tell it: the frames that machines counted since they last told, gathered per direction of a
  * hairline and shown at the page's beat. On a hairline that already has a mark under way the next waits; its count makes it larger.
+ * Dense traffic is a rate in place of marks. While no map is seen, nobody listens.
  */
 import type { Lab, MachineInfo } from '#lab';
 import { legsBetween, type Leg } from '../map/message-legs.ts';
@@ -18,6 +19,9 @@ const BURST_FRAMES = 60;
 const BURST_MS = 250;
 /** Marks at once: beyond that the map would be a snowstorm, and the page slow. */
 const MARKS_MAX = 40;
+/** From so many frames in a second of the reader's, both ways together, a link is dense. */
+const DENSE_PER_SECOND = 150;
+const SECOND_MS = 1_000;
 const BACK = '<';
 
 /** A mark on a hairline. */
@@ -33,11 +37,19 @@ export interface Mark {
 /** The messages of one page. */
 export class Messages {
   marks = $state.raw<readonly Mark[]>([]);
+  /** Frames a second on the links that are dense. */
+  dense = $state.raw<Readonly<Record<string, number>>>({});
   /** The reader may switch them off. */
   isOn = $state(true);
   /** Whether there is a map to show them on, and time for it: during a boot all time is the machines'. */
   isWanted = (): boolean => false;
   #ids = 0;
+  #isSeen = false;
+  #listen: (() => () => void) | undefined;
+  #endListening: (() => void) | undefined;
+  /** Frames per link since the meter was started. */
+  readonly #metered = new Gathered<number>();
+  #meter: number | undefined;
   /** Frames per direction of a hairline since they were last shown. */
   readonly #frames = new Gathered<number>();
   /** When a direction of a hairline was heard of last, real milliseconds, and its frames of late. */
@@ -54,25 +66,47 @@ export class Messages {
   /** Listens to this lab; gives the way to end it. */
   attach(lab: Pick<Lab, 'on'>, machines: ReadonlyMap<string, MachineInfo>, members: () => readonly string[]): () => void {
     // What one machine sent the other tells again as received.
-    const end = lab.on('traffic', ({ machine, peer, sent }) => {
-      if (sent > 0 && this.isOn && this.isWanted()) this.#count(legsBetween(machine, peer, { machines, members: members() }), sent);
-    });
+    this.#listen = () =>
+      lab.on('traffic', ({ machine, peer, sent }) => {
+        if (sent > 0 && this.isWanted()) this.#count(legsBetween(machine, peer, { machines, members: members() }), sent);
+      });
+    this.#beginAnew();
     return () => {
-      end();
-      this.#batch.cancel();
+      this.#listen = undefined;
+      this.#beginAnew();
     };
   }
 
   /** Shows messages, or no longer. */
   toggle(): void {
     this.isOn = !this.isOn;
-    this.#frames.take();
+    this.#beginAnew();
+  }
+
+  /** The map tells whether anybody can see it. */
+  setSeen(isSeen: boolean): void {
+    this.#isSeen = isSeen;
+    this.#beginAnew();
+  }
+
+  #beginAnew(): void {
+    this.#endListening?.();
+    this.#batch.cancel();
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    clearTimeout(this.#meter);
+    this.#meter = undefined;
+    for (const gathered of [this.#frames, this.#metered, this.#heard]) gathered.take();
+    this.marks = [];
+    this.dense = {};
+    this.#endListening = this.#isSeen && this.isOn ? this.#listen?.() : undefined;
   }
 
   #count(legs: readonly Leg[], frames: number): void {
     // eslint-disable-next-line no-restricted-globals -- the reader's clock: marks move at the reader's pace
     const nowMs = performance.now();
     for (const { link, isBack } of legs) {
+      this.#metered.set(link, (this.#metered.get(link) ?? 0) + frames);
+      if (link in this.dense) continue;
       const key = `${isBack ? BACK : ''}${link}`;
       this.#frames.set(key, (this.#frames.get(key) ?? 0) + frames);
       const before = this.#heard.get(key) ?? { atMs: -QUIET_MS, recent: 0 };
@@ -81,7 +115,22 @@ export class Messages {
       if (sinceMs >= QUIET_MS || recent >= BURST_FRAMES) this.#isUrgent = true;
       this.#heard.set(key, { atMs: nowMs, recent });
     }
+    this.#startMeter(nowMs);
     if (legs.length > 0 && this.#isPulseDue(nowMs)) this.#batch.request();
+  }
+
+  #startMeter(startMs: number): void {
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    this.#meter ??= setTimeout(() => this.#readMeter(startMs, performance.now()), SECOND_MS) as unknown as number;
+  }
+
+  #readMeter(startMs: number, nowMs: number): void {
+    this.#meter = undefined;
+    const rates = [...this.#metered.take()].map(([link, frames]) => [link, Math.round((frames * SECOND_MS) / (nowMs - startMs))] as const);
+    const dense = rates.filter(([, rate]) => rate >= DENSE_PER_SECOND);
+    if (dense.length + Object.keys(this.dense).length > 0) this.dense = Object.fromEntries(dense);
+    // Silence has to be noticed, too.
+    if (dense.length > 0) this.#startMeter(nowMs);
   }
 
   #isPulseDue(nowMs: number): boolean {

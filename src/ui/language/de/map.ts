@@ -25,6 +25,7 @@ export const map: Catalogue['map'] = {
     podsReady: (ready, all) => `${ready} von ${all} Pods`,
   },
   tags: {
+    silent: ': stumm',
     isolated: 'isoliert',
     apart: (others) => ['getrennt', ` mit ${others} weiteren`],
     cordoned: ['gesperrt', ': keine neuen Pods'],
@@ -47,10 +48,21 @@ export const map: Catalogue['map'] = {
   pods: {
     label: (name, namespace, status) => `Pod ${name} in ${namespace}, ${status}`,
     versions: { new: 'neu', old: 'alt' },
-    ready: (ready, all) => `${ready} von ${all} bereit`,
-    readyOfAll: (ready, all) => `${ready} von ${all} Pods bereit`,
-    readyOfRest: (ready, all) => `${ready} von ${all} weiteren Pods bereit`,
-    showAll: (machine) => ` auf ${machine}: im Dashboard zeigen`,
+    all: 'Pods',
+    others: 'weitere',
+    counted: (ready, all, machine) => `${ready}/${all} bereit auf ${machine}: Pods im Dashboard zeigen`,
+    menuHint: 'Aktionen: Rechtsklick, langes Drücken oder Umschalt+F10',
+  },
+  menu: {
+    label: (name) => `Aktionen für ${name}`,
+    explain: 'Erklären',
+    page: 'Im Dashboard öffnen',
+    logs: 'Log zeigen',
+    describe: 'Beschreiben',
+    shell: 'Shell darin öffnen',
+    evict: 'Räumen',
+    evicts: 'Wie bei kubectl drain: Ein PodDisruptionBudget kann ablehnen.',
+    remove: 'Löschen',
   },
   legend: {
     label: 'Legende',

@@ -25,6 +25,7 @@ export const english = {
     podsReady: (ready: number, all: number): string => `${ready} of ${all} pods`,
   },
   tags: {
+    silent: ': silent',
     isolated: 'isolated',
     apart: (others: number): readonly [string, string] => ['apart', ` with ${others} more`],
     cordoned: ['cordoned', ': no new pods'] as readonly [string, string],
@@ -48,11 +49,21 @@ export const english = {
   pods: {
     label: (name: string, namespace: string, status: string): string => `pod ${name} in ${namespace}, ${status}`,
     versions: { new: 'new', old: 'old' },
-    ready: (ready: number, all: number): string => `${ready} of ${all} ready`,
-    readyOfAll: (ready: number, all: number): string => `${ready} of ${all} pods ready`,
-    readyOfRest: (ready: number, all: number): string => `${ready} of ${all} more pods ready`,
-    /** Read behind a count. */
-    showAll: (machine: string): string => ` on ${machine}: show them in the dashboard`,
+    all: 'pods',
+    others: 'others',
+    counted: (ready: number, all: number, machine: string): string => `${ready}/${all} ready on ${machine}: show pods in the dashboard`,
+    menuHint: 'Actions: right click, long press or Shift+F10',
+  },
+  menu: {
+    label: (name: string): string => `Actions for ${name}`,
+    explain: 'Explain it',
+    page: 'Open in the dashboard',
+    logs: 'Show its log',
+    describe: 'Describe',
+    shell: 'Open a shell in it',
+    evict: 'Evict',
+    evicts: 'As kubectl drain does: a PodDisruptionBudget can refuse.',
+    remove: 'Delete',
   },
   legend: {
     label: 'Legend',

@@ -41,7 +41,7 @@ describe('the links of the map', () => {
     expect(paths.get('workstation')).toBe('M100.5 20.5L200.5 20.5');
     expect(paths.get('backend/cp-1')).toMatch(/^M250.5 40.5L250.5 70.5L.*L150.5 100.5$/);
     expect(paths.get('worker/worker-1')).toMatch(/^M300.5 20.5L\d+.5 20.5Q.*L250.5 300.5$/);
-    expect(paths.get('peer/cp-1/cp-2')).toBe('M200.5 132.5L300.5 132.5');
+    expect(paths.get('peer/cp-1/cp-2')).toBe('M200.5 126.5L300.5 126.5');
   });
 
   test('share a trunk, and have the last stretch to their machine alone', () => {
@@ -80,6 +80,15 @@ describe('the links of the map', () => {
       { key: 'peer/cp-1/cp-3', a: 'cp-1', b: 'cp-3', fault: 'cut', isCut: true },
     ]);
     expect(linkPaths({ ...input, boxes, members }).some(({ key }) => key === 'peer/cp-1/cp-3')).toBe(false);
+  });
+
+  test('know who asks: a worker the load balancer, the leader its follower', () => {
+    expect(linkPaths(input).map(({ asker }) => asker)).toEqual(['ws', 'lb', 'lb', 'worker-1', 'cp-2']);
+  });
+
+  test('of Raft still lead to a machine without power, which shows no member', () => {
+    const boxes = new Map([...input.boxes].filter(([name]) => name !== 'etcd/cp-1'));
+    expect(linkPaths({ ...input, boxes }).at(-1)).toEqual(linkPaths(input).at(-1));
   });
 
   test('are left out until both ends have been measured', () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { ownersOf, podEnd } from '../../../../src/ui/map/pod-owners.ts';
+import { ownersOf, podEnd, rolloutsOf } from '../../../../src/ui/map/pod-owners.ts';
+import { squaresIn } from '../../../../src/ui/map/pod-room.ts';
 import type { PodObject } from '../../../../src/ui/state/objects.ts';
 
 const pod = (name: string, owner?: readonly [kind: string, name: string], minute = 0): PodObject => ({
@@ -21,7 +22,7 @@ test('pods stand by what made them, a rollout on two lines, the newer version fi
     pod('db-0', ['StatefulSet', 'db']),
     pod('bare'),
   ];
-  expect(ownersOf(pods).map(({ name, version: which, pods: own }) => [name, which, own.map(podEnd).join(' ')])).toEqual([
+  expect(ownersOf(pods, rolloutsOf(pods, () => undefined)).map(({ name, version: which, pods: own }) => [name, which, own.map(podEnd).join(' ')])).toEqual([
     ['bare', '', 'bare'],
     ['db', '', '0'],
     ['web', 'new', 'bbbbb'],
@@ -31,5 +32,25 @@ test('pods stand by what made them, a rollout on two lines, the newer version fi
 
 test('kube-proxy stands among the agents, not here', () => {
   const proxy = pod('kube-proxy-abcde', ['DaemonSet', 'kube-proxy']);
-  expect(ownersOf([{ ...proxy, metadata: { ...proxy.metadata, labels: { 'k8s-app': 'kube-proxy' } } }])).toEqual([]);
+  expect(ownersOf([{ ...proxy, metadata: { ...proxy.metadata, labels: { 'k8s-app': 'kube-proxy' } } }], new Map())).toEqual([]);
+});
+
+test.each([
+  ['ReplicaSet', (hash: string) => pod('web-a', version(hash)), () => ({})],
+  ['StatefulSet', () => pod('web-0', ['StatefulSet', 'web']), (hash: string) => ({ 'controller-revision-hash': `web-${hash}` })],
+  ['DaemonSet', () => pod('web-a', ['DaemonSet', 'web']), (hash: string) => ({ 'controller-revision-hash': hash })],
+])('the highest revision of a %s is new, also on a node that has one version only', (_, made, labels) => {
+  const pods = ['777777', '999999'].map((hash) => ({ ...made(hash), metadata: { ...made(hash).metadata, labels: labels(hash) } }));
+  const versions = (newest: string) => {
+    const rollouts = rolloutsOf(pods, (template) => (template === `default/web-${newest}` ? 2 : 1));
+    return pods.map((each) => ownersOf([each], rollouts)[0]?.version);
+  };
+  expect(versions('777777')).toEqual(['new', 'old']);
+  expect(versions('999999')).toEqual(['old', 'new']);
+});
+
+test('of more pods than fit, those that fail keep their squares', () => {
+  const pods = [pod('a'), pod('b'), pod('c'), { ...pod('d'), status: { phase: 'Failed' } }];
+  expect(squaresIn(pods, 72)).toEqual(pods);
+  expect(squaresIn(pods, 60).map(podEnd)).toEqual(['d', 'a']);
 });

@@ -1,0 +1,41 @@
+/** The ways to ask a thing on the map for its menu: right click, the menu key or Shift+F10, and a long press. */
+import type { Attachment } from 'svelte/attachments';
+import { on } from 'svelte/events';
+
+/** Safari sends no `contextmenu` for a finger, so the press is timed here. */
+const LONG_PRESS_MS = 500;
+
+/** For the map's surface. `open` gets the element with `data-thing`. */
+export const menuGestures =
+  (open: (thing: HTMLElement) => void): Attachment<HTMLElement> =>
+  (surface) => {
+    let timer: number | undefined;
+    let isHeld = false;
+    const ask = (event: Event): boolean => {
+      const thing = (event.target as Element).closest<HTMLElement>('[data-thing]:not(:disabled)');
+      if (!thing) return false;
+      event.preventDefault();
+      open(thing);
+      return true;
+    };
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    const letGo = (): void => clearTimeout(timer);
+    const press = (event: PointerEvent): void => {
+      letGo();
+      isHeld = false;
+      if (event.pointerType === 'mouse' || !event.isPrimary) return;
+      // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+      timer = setTimeout(() => (isHeld = ask(event)), LONG_PRESS_MS) as unknown as number;
+    };
+    const ends = [
+      letGo,
+      on(surface, 'contextmenu', ask),
+      on(surface, 'keydown', (event) => event.key === 'F10' && event.shiftKey && ask(event)),
+      on(surface, 'pointerdown', press),
+      on(surface, 'pointerup', letGo),
+      on(surface, 'pointercancel', letGo),
+      // The finger that leaves after a long press is no click.
+      on(surface, 'touchend', (event) => isHeld && event.cancelable && event.preventDefault()),
+    ];
+    return () => ends.forEach((end) => end());
+  };

@@ -1,0 +1,15 @@
+<!-- Opens the menu of the thing on the map that is asked for it; its code comes then. Where nothing may be done there is none. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { menuGestures } from './menu-gestures.ts';
+
+  const { surface }: { surface: HTMLElement } = $props();
+  const { parameters } = getViews();
+  let asked = $state.raw<readonly HTMLElement[]>([]);
+
+  $effect(() => (parameters.readonly ? undefined : menuGestures((thing) => (asked = [thing]))(surface)));
+</script>
+
+{#each asked as thing (thing)}
+  {#await import('./action-menu.svelte') then { default: ActionMenu }}<ActionMenu {thing} close={() => (asked = [])} />{/await}
+{/each}

@@ -1,0 +1,65 @@
+/** What the menu of a thing on the map offers: for a pod what kubectl does with one, for machines and components their faults. */
+import type { Views } from '../context.ts';
+import { mapWords } from '../language/en/map.ts';
+import { askApi } from '../panel/api.ts';
+import { faultVerbs, type Verb } from '../panel/verb.ts';
+import type { PodObject } from '../state/objects.ts';
+import type { Selection } from '../state/page-view.svelte.ts';
+
+/** The name of a thing, and what can be done to it now. */
+interface Menu {
+  readonly name: string;
+  readonly verbs: readonly Verb[];
+}
+
+const way = (title: string, go: () => void, isPossible = true, does = ''): Verb => ({ title, does, isPossible, act: () => void go() });
+
+function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metadata, status }: PodObject): Verb[] {
+  const words = mapWords().menu;
+  const { name, namespace = 'default' } = metadata;
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
+  const named = namespace === 'default' ? name : `-n ${namespace} ${name}`;
+  const typed = (title: string, line: string, isPossible = true): Verb => {
+    const type = (): void => {
+      terminals.waitingLines = [line];
+      terminals.show();
+      page.isTerminalShown = true;
+    };
+    return way(title, type, isPossible && parameters.panels.includes('terminal'), line);
+  };
+  const ending = (title: string, does: string, at: string, init: RequestInit): Verb => ({
+    title,
+    does,
+    isDestructive: true,
+    isPossible: metadata.deletionTimestamp === undefined,
+    act: async () => void (lab && (await askApi(lab, at, init))),
+  });
+  const body = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } });
+  return [
+    way(words.page, () => page.showObject('pods', namespace, name), parameters.panels.includes('dashboard') && !parameters.embed),
+    typed(words.logs, `kubectl logs ${named} --tail=20`),
+    typed(words.describe, `kubectl describe pod ${named}`),
+    typed(words.shell, `kubectl exec -it ${named} -- sh`, status?.phase === 'Running'),
+    ending(words.evict, words.evicts, `${path}/eviction`, { method: 'POST', headers: { 'content-type': 'application/json' }, body }),
+    ending(words.remove, `kubectl delete pod ${named}`, path, { method: 'DELETE' }),
+  ];
+}
+
+/** The menu of the element with these `data-` attributes; undefined when the thing is gone. */
+export function menuOf(views: Views, { thing, machine = '', component = '', pod: key = '' }: DOMStringMap): Menu | undefined {
+  const { lab, page } = views;
+  const menu = (name: string, selection: Selection, verbs: readonly Verb[]): Menu => ({
+    name,
+    verbs: [way(mapWords().menu.explain, () => page.select(selection)), ...verbs.filter(({ isPossible }) => isPossible)],
+  });
+  if (thing === 'pod') {
+    const pod = lab.pods.items.get(key);
+    return pod && menu(pod.metadata.name, { kind: 'pod', key }, podVerbs(views, pod));
+  }
+  const info = lab.machines.get(machine);
+  if (!info) return undefined;
+  const seen = { lab: lab.lab, machine: info, machines: [...lab.machines.keys()], faults: lab.faults };
+  return thing === 'component'
+    ? menu(`${machine}/${component}`, { kind: 'component', machine, component }, faultVerbs('component', seen, component))
+    : menu(machine, { kind: 'machine', machine }, faultVerbs('machine', seen));
+}

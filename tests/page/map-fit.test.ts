@@ -1,0 +1,54 @@
+/** The map's layout is reckoned, not measured: here it is held against what a browser draws, over a lab of pretence. */
+import type { BrowserContext, Page } from 'playwright';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { browserPath, createProfile, type Profile } from './chromium.ts';
+import { servePretence } from './ui/serve.ts';
+
+const SIZES = [[360, 740], [800, 560], [1024, 768], [1280, 720], [1440, 900], [3840, 2160]] as const;
+
+/** In the page: how far the map scrolls, and the things that arrow keys do not lead to from its first. */
+async function flawsOf(frame: HTMLElement) {
+  for (let drawn = 0; drawn < 3; drawn++) await new Promise(requestAnimationFrame);
+  const things = [...frame.querySelectorAll<HTMLElement>('button:enabled')];
+  const reached = new Set(things.slice(0, 1));
+  for (const thing of reached)
+    for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'])
+      if (!thing.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true })))
+        reached.add(document.activeElement as HTMLElement);
+  return {
+    scrollsPx: Math.max(frame.scrollHeight - frame.clientHeight, frame.scrollWidth - frame.clientWidth),
+    unreached: things.filter((thing) => !reached.has(thing)).map((thing) => thing.ariaLabel ?? thing.textContent),
+  };
+}
+
+describe.skipIf(!browserPath)('the whole cluster fits, and arrow keys reach all of it', () => {
+  let served: Awaited<ReturnType<typeof servePretence>>;
+  let profile: Profile;
+  let context: BrowserContext;
+  let page: Page;
+
+  beforeAll(async () => {
+    served = await servePretence();
+    profile = await createProfile();
+    ({ context, page } = await profile.launch());
+  });
+  afterAll(async () => {
+    await context?.close();
+    await profile?.remove();
+    await served?.close();
+  });
+
+  test.each([
+    '?lang=de&fake-off=worker-2',
+    '?topology=external&embed',
+    '?controlPlanes=5&workers=5',
+    '?topology=external&controlPlanes=5&etcdMembers=5&workers=24',
+  ])('%s', async (query) => {
+    await page.goto(served.url + query);
+    await page.locator('[data-link]').first().waitFor({ state: 'attached' });
+    for (const [width, height] of SIZES) {
+      await page.setViewportSize({ width, height });
+      expect.soft(await page.locator('.map .frame').evaluate(flawsOf), `${width}×${height}`).toEqual({ scrollsPx: 0, unreached: [] });
+    }
+  });
+});

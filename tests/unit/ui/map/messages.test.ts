@@ -1,0 +1,44 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Lab, LabEvents } from '#lab';
+import { Messages } from '../../../../src/ui/state/messages.svelte.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+function twoMembers() {
+  type Listener = (traffic: LabEvents['traffic']) => void;
+  const listeners = new Set<Listener>();
+  const on = (_: string, listener: Listener) => {
+    listeners.add(listener);
+    return () => void listeners.delete(listener);
+  };
+  const messages = new Messages((flush) => ({ request: flush, cancel: () => undefined }));
+  messages.isWanted = () => true;
+  messages.attach({ on: on as Lab['on'] }, new Map(), () => ['a', 'b']);
+  const send = (sent: number) => listeners.forEach((listener) => listener({ machine: 'a', peer: 'b', sent, received: 0 }));
+  return { messages, listeners, send };
+}
+
+test('nobody listens to traffic unless the map is seen and messages are on', () => {
+  const { messages, listeners, send } = twoMembers();
+  expect(listeners.size).toBe(0);
+  messages.setSeen(true);
+  send(1);
+  expect(messages.marks).toHaveLength(1);
+  messages.setSeen(false);
+  expect([listeners.size, messages.marks]).toEqual([0, []]);
+  messages.toggle();
+  messages.setSeen(true);
+  expect(listeners.size).toBe(0);
+});
+
+test('dense traffic is a rate in place of marks, until it ends', () => {
+  const { messages, send } = twoMembers();
+  messages.setSeen(true);
+  send(400);
+  vi.advanceTimersByTime(1_000);
+  send(400);
+  expect([messages.dense, messages.marks]).toEqual([{ 'peer/a/b': 400 }, []]);
+  vi.advanceTimersByTime(2_000);
+  expect([messages.dense, vi.getTimerCount()]).toEqual([{}, 0]);
+});
