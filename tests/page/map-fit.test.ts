@@ -4,7 +4,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { browserPath, createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
-const SIZES = [[360, 740], [800, 560], [1024, 768], [1280, 720], [1440, 900], [3840, 2160]] as const;
+const SIZES = [
+  [360, 740],
+  [800, 560],
+  [1024, 768],
+  [1280, 720],
+  [1440, 900],
+  [3840, 2160],
+] as const;
 
 /** In the page: how far the map scrolls, and the things that arrow keys do not lead to from its first. */
 async function flawsOf(frame: HTMLElement) {

@@ -155,7 +155,8 @@ function tryLayout({ width, height }: Size, rows: readonly RowNeeds[], detail: D
   });
   const isRoomy = !isSlim && spare > ROOMY * 1.5;
   const hasNotes = isRoomy && detail.agents && !layouts.some(({ form }) => form !== 'card') && width >= 980;
-  return { ...detail, rows: layouts, gapPx, isRoomy, hasNotes, isFlat: false, hasLongNames: false };
+  const raft = detail.raft && !rows.some(({ hasEtcd }, at) => hasEtcd && looks[at] === 'tile');
+  return { ...detail, raft, rows: layouts, gapPx, isRoomy, hasNotes, isFlat: false, hasLongNames: false };
 }
 
 const least = (rows: readonly RowNeeds[], width: number): MapLayout => ({

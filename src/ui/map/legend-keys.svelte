@@ -15,7 +15,7 @@
   <li><span class="key raft"></span>{words.raft}</li>
   <li>
     <button type="button" aria-pressed={messages.isOn} title={words.showMessages} onclick={() => messages.toggle()}
-      ><span class="key dot"></span>{words.message}</button
+      ><span class="key dot"></span>{words.message} <span class="key dot ring"></span>{words.reply}</button
     >
   </li>
 </ul>
@@ -88,6 +88,10 @@
     height: 9px;
     border-radius: 50%;
     background: var(--accent);
+  }
+  .ring {
+    border: 1.5px solid var(--accent);
+    background: none;
   }
   @container page (max-width: 599.98px) {
     ul {

@@ -4,7 +4,7 @@
   import { mapWords } from '../language/en/map.ts';
   import { ofTheMoment } from '../language/languages.ts';
   import { PANELS } from '../panel/index.ts';
-  import type { PodObject } from '../state/objects.ts';
+  import { keyOf, type PodObject } from '../state/objects.ts';
   import LegendKeys from './legend-keys.svelte';
   import type { Zoom } from './zoom.svelte.ts';
 
@@ -22,8 +22,10 @@
     </p>
   {:else if pending.length > 0}
     <p class="wrong" role="status" title={names}>
-      <span aria-hidden="true">◌</span>
-      {words.legend.pending(pending.length, names)}
+      <button type="button" onclick={() => page.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
+        <span aria-hidden="true">◌</span>
+        {words.legend.pending(pending.length, names)}
+      </button>
     </p>
   {/if}
   <LegendKeys />
@@ -94,6 +96,14 @@
     overflow: hidden;
     text-overflow: ellipsis;
     color: var(--warn);
+  }
+  .wrong button {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    color: inherit;
+    outline-offset: -2px;
   }
   @container page (max-width: 599.98px) {
     .legend {

@@ -71,11 +71,11 @@
   }
   /* A double line: a wide one with the ground drawn over its middle. */
   .raft {
-    stroke-width: 4px;
+    stroke-width: 5px;
   }
   .core {
     stroke: var(--bg);
-    stroke-width: 2px;
+    stroke-width: 3px;
   }
   .led {
     stroke: var(--accent);

@@ -27,7 +27,7 @@ interface LinkInput {
   readonly controlPlanes: readonly string[];
   /** Machines that ask by way of the load balancer from below: workers. */
   readonly workers: readonly string[];
-  /** Machines with an etcd member, in the order of the map; none where Raft's links are not drawn. */
+  /** Machines with an etcd member, in the order of the map. */
   readonly members: readonly string[];
   /** etcd's hosts of their own: every API server talks to every one. */
   readonly stores: readonly string[];

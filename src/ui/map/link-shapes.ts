@@ -32,6 +32,8 @@ interface Corner extends Point {
 }
 
 const RADIUS = 10;
+/** Words on a branch stay near its box. */
+const WORDS_ABOVE = 16;
 
 /** In the middle of a pixel, so that a hairline is one. */
 const crisp = (value: number): number => Math.floor(value) + 0.5;
@@ -75,7 +77,7 @@ function branching(trunk: readonly Corner[], to: Box, lineY: number, isOuter: bo
     path: bent([...trunk, { ...turn, isSharp: !isOuter }, end]),
     trunk: bent([...trunk, turn]),
     branch: bent([turn, end]),
-    at: { x: end.x, y: crisp((lineY + to.y) / 2) + 4 },
+    at: { x: end.x, y: Math.max(crisp((lineY + to.y) / 2), end.y - WORDS_ABOVE) },
   };
 }
 

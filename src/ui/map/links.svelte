@@ -36,13 +36,13 @@
       workstation: station,
       controlPlanes: named('control-plane'),
       workers: named('worker'),
-      members: layout.raft ? members : [],
+      members,
       stores: named('etcd'),
       leader: etcdLeader(lab.machines.values())?.machine,
       marginPx,
       isUp: (name) => up.has(name),
       faultOf,
-    }),
+    }).filter(({ kind, fault }) => kind !== 'raft' || layout.raft || fault !== ''),
   );
   /** Of a machine that is cut off its own head says so. */
   const told = $derived(paths.filter(({ a, b, fault, isCut }) => fault !== '' && !(isCut && groupOf(a).length + groupOf(b).length > 0)));

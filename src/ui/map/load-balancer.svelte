@@ -45,6 +45,7 @@
   .balancer {
     position: relative;
     z-index: 1;
+    pointer-events: auto;
     display: flex;
     flex-direction: column;
     align-items: center;

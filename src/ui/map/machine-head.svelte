@@ -53,6 +53,7 @@
     box-shadow: inset 0 0 0 2px var(--accent);
   }
   .mark {
+    margin-right: 4px;
     flex: none;
   }
   b {

@@ -67,8 +67,9 @@
   <HopBadge at={machine.name} isWhole />
   <b>{machine.name}</b><span class="visually-hidden">, {look.word},</span>
   <span class={tag.tone}
-    >{#if tag.tone !== 'plain'}<span aria-hidden="true">{`${tag.mark} `}</span>{/if}<span class:visually-hidden={isFlat}>{words}</span
-    ></span
+    >{#if tag.tone !== 'plain'}<span aria-hidden="true">{`${tag.mark} `}</span>{:else if isFlat && acting.length > 0}<span
+        aria-hidden="true">{partSight(machine, 'etcd').acts ? '♛' : '●'}</span
+      >{/if}<span class:visually-hidden={isFlat}>{words}</span></span
   >
 </button>
 

@@ -12,6 +12,7 @@
   import { machineOfRole, machineRows } from './machine-rows.ts';
   import { machineTag, type MachineTag } from './machine-tag.ts';
   import MenuHost from './menu-host.svelte';
+  import NotLoaded from './not-loaded.svelte';
   import { placePods } from './placed-pods.svelte.ts';
   import { rowNeeds } from './row-needs.ts';
   import Row from './row.svelte';
@@ -56,7 +57,7 @@
       {#if balancer && station}
         {#await import('./links.svelte') then { default: Links }}
           <Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} />
-        {/await}
+        {:catch error}<NotLoaded {error} />{/await}
       {/if}
       <div class="head">
         {#if station}<Workstation machine={station} {boxes} />{/if}
@@ -109,6 +110,7 @@
     display: flex;
     justify-content: center;
     height: 38px;
+    pointer-events: none;
   }
   .fan {
     flex: 1 0 18px;

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { menuGestures } from './menu-gestures.ts';
+  import NotLoaded from './not-loaded.svelte';
 
   const { surface }: { surface: HTMLElement } = $props();
   const { parameters } = getViews();
@@ -11,5 +12,7 @@
 </script>
 
 {#each asked as thing (thing)}
-  {#await import('./action-menu.svelte') then { default: ActionMenu }}<ActionMenu {thing} close={() => (asked = [])} />{/await}
+  {#await import('./action-menu.svelte') then { default: ActionMenu }}
+    <ActionMenu {thing} close={() => (asked = [])} />
+  {:catch error}<NotLoaded {error} />{/await}
 {/each}

@@ -34,6 +34,7 @@
 {/snippet}
 
 {#if hasPlane}
+  {#if !isSlim && !names.includes('etcd')}<div class="outward"></div>{/if}
   <div class="part" class:asked={isHeadFree && width >= PASSABLE_PX}>
     <Note isShown={hasNotes} text={notes.apiServer} />{@render part('kube-apiserver')}
   </div>
@@ -52,6 +53,12 @@
 <style>
   .part {
     position: relative;
+  }
+  /* From the API server to the machine's foot, where the links to etcd's own hosts begin. */
+  .outward {
+    position: absolute;
+    inset: 50px auto -1px 50%;
+    border-left: var(--hair) solid var(--link);
   }
   .loops {
     display: grid;

@@ -39,6 +39,7 @@
     position: absolute;
     left: 0;
     z-index: 1;
+    pointer-events: auto;
     display: flex;
     flex-direction: column;
     align-items: center;

@@ -72,6 +72,7 @@ export const map: Catalogue['map'] = {
     requests: 'Anfragen',
     raft: 'Raft, kopiert Einträge',
     message: 'Nachricht',
+    reply: 'Antwort',
     showMessages: 'Nachrichten unterwegs zeigen',
     unheard: 'Der API-Server antwortet nicht; du siehst die Pods, wie er sie zuletzt gemeldet hat.',
     pending: (count, names) => `${count === 1 ? '1 Pod ist' : `${count} Pods sind`} noch auf keinem Node: ${names}`,

@@ -73,6 +73,7 @@ export const english = {
     requests: 'requests',
     raft: 'Raft, copies writes',
     message: 'message',
+    reply: 'reply',
     showMessages: 'Show messages on their way',
     unheard: 'The API server does not answer; pods are shown as last heard.',
     pending: (count: number, names: string): string => `${count === 1 ? '1 pod is' : `${count} pods are`} on no node yet: ${names}`,

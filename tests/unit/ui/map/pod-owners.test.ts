@@ -22,7 +22,12 @@ test('pods stand by what made them, a rollout on two lines, the newer version fi
     pod('db-0', ['StatefulSet', 'db']),
     pod('bare'),
   ];
-  expect(ownersOf(pods, rolloutsOf(pods, () => undefined)).map(({ name, version: which, pods: own }) => [name, which, own.map(podEnd).join(' ')])).toEqual([
+  expect(
+    ownersOf(
+      pods,
+      rolloutsOf(pods, () => undefined),
+    ).map(({ name, version: which, pods: own }) => [name, which, own.map(podEnd).join(' ')]),
+  ).toEqual([
     ['bare', '', 'bare'],
     ['db', '', '0'],
     ['web', 'new', 'bbbbb'],
@@ -50,7 +55,7 @@ test.each([
 });
 
 test('of more pods than fit, those that fail keep their squares', () => {
-  const pods = [pod('a'), pod('b'), pod('c'), { ...pod('d'), status: { phase: 'Failed' } }];
+  const pods = ['a', 'b', 'c', 'd'].map((name) => ({ ...pod(name), status: { phase: name === 'd' ? 'Failed' : 'Pending' } }));
   expect(squaresIn(pods, 72)).toEqual(pods);
   expect(squaresIn(pods, 60).map(podEnd)).toEqual(['d', 'a']);
 });
