@@ -7,7 +7,7 @@
   /** Of one folder; the search finds the others. */
   const SHOWN_MAX = 200;
 
-  let { keys, chosen = $bindable() }: { keys: readonly string[]; chosen: string | undefined } = $props();
+  const { keys, chosen, onChoose }: { keys: readonly string[]; chosen: string | undefined; onChoose: (key: string) => void } = $props();
   const words = $derived(etcdWords().keys);
   const open = new SvelteSet(foldersOf('/registry/'));
   let search = $state('');
@@ -23,7 +23,7 @@
     {#each branches.slice(0, SHOWN_MAX) as { name, path, keys: count, isKey } (name)}
       <li>
         {#if isKey}
-          <button type="button" aria-pressed={chosen === path} onclick={() => (chosen = path)}>{name || path}</button>
+          <button type="button" aria-pressed={chosen === path} onclick={() => onChoose(path)}>{name || path}</button>
         {:else}
           <button type="button" aria-expanded={open.has(path)} onclick={() => open.delete(path) || open.add(path)}>
             <span aria-hidden="true">{open.has(path) ? '▾' : '▸'}</span>

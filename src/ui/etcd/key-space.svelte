@@ -81,7 +81,7 @@
     </StateBox>
   {:else if read && source}
     <div class="both">
-      <KeyBranches keys={read.keys} bind:chosen />
+      <KeyBranches keys={read.keys} {chosen} onChoose={(key) => (chosen = key)} />
       {#if chosen === undefined}<p class="soft">{words.what} {words.choose}</p>{:else}{#key chosen}<KeyValue
             key={chosen}
             {source}

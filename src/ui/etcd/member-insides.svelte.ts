@@ -7,9 +7,11 @@ async function ask(lab: Lab, machines: readonly string[], question: etcdInside.Q
   return new Map(machines.flatMap((name, at) => (answers[at] ? [[name, answers[at] as etcdInside.Member] as const] : [])));
 }
 
+const nobody = (): Insides => new Map();
+
 /** The newest look at all members. */
 export class MemberInsides {
-  members = $state.raw<Insides>(new Map());
+  members = $state.raw<Insides>(nobody());
   /** Of the entries that they have told, newest first. */
   indexes = $state.raw<readonly number[]>([]);
   /** Why the last look failed. */

@@ -48,7 +48,7 @@
     top: 0;
     left: 0;
     right: 0;
-    height: 4px;
+    height: 6px;
     cursor: row-resize;
     touch-action: none;
   }
