@@ -18,9 +18,6 @@ export interface Loss {
 
 type Shape = Pick<ClusterSpec, 'topology' | 'controlPlanes' | 'etcdMembers' | 'workers'>;
 
-/** `3 workers`. */
-export const counted = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
-
 /** Members of etcd, in either topology. */
 export const memberCount = ({ topology, controlPlanes, etcdMembers }: Shape): number =>
   topology === 'stacked' ? controlPlanes : etcdMembers;
