@@ -33,6 +33,12 @@ describe.skipIf(!browserPath)('the map', () => {
     await page.getByText('Started container nginx').first().waitFor();
   });
 
+  test('opens a shell in a pod in a tab of its own', async () => {
+    await pod().click({ button: 'right' });
+    await item('Open a shell').click();
+    await page.locator('.xterm').nth(1).getByText('kubectl exec -it web-').first().waitFor();
+  });
+
   test('opens it by a long press, and tells why an eviction is refused', async () => {
     await tab.sh('kubectl create poddisruptionbudget web --selector=app=web --min-available=2');
     await pod().hover();

@@ -34,6 +34,8 @@ interface Corner extends Point {
 const RADIUS = 10;
 /** Words on a branch stay near its box. */
 const WORDS_ABOVE = 16;
+/** In a narrower gap words would cover names: they go below the row. */
+const WORDS_WIDE = 48;
 
 /** In the middle of a pixel, so that a hairline is one. */
 const crisp = (value: number): number => Math.floor(value) + 0.5;
@@ -118,7 +120,7 @@ export function betweenMembers(a: Box, b: Box, isNext: boolean, belowY: number, 
       { x: right(near), y },
       { x: left(far), y },
     ];
-    return drawn(points, { x: middle, y });
+    return drawn(points, { x: middle, y: far.x - right(near) < WORDS_WIDE ? belowY : y });
   }
   const y = crisp(near.y + near.height - 5);
   const points = [

@@ -19,10 +19,10 @@ function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metada
   const { name, namespace = 'default' } = metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
   const named = namespace === 'default' ? name : `-n ${namespace} ${name}`;
-  const typed = (title: string, line: string, isPossible = true): Verb => {
+  const typed = (title: string, line: string, { isPossible = true, hasOwnTab = false } = {}): Verb => {
     const type = (): void => {
-      terminals.waitingLines = [line];
       terminals.show();
+      if (!hasOwnTab || !terminals.addFor(name, line)) terminals.waitingLines = [line];
       page.isTerminalShown = true;
     };
     return way(title, type, isPossible && parameters.panels.includes('terminal'), line);
@@ -39,7 +39,7 @@ function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metada
     way(words.page, () => page.showObject('pods', namespace, name), parameters.panels.includes('dashboard') && !parameters.embed),
     typed(words.logs, `kubectl logs ${named} --tail=20`),
     typed(words.describe, `kubectl describe pod ${named}`),
-    typed(words.shell, `kubectl exec -it ${named} -- sh`, status?.phase === 'Running'),
+    typed(words.shell, `kubectl exec -it ${named} -- sh`, { isPossible: status?.phase === 'Running', hasOwnTab: true }),
     ending(words.evict, words.evicts, `${path}/eviction`, { method: 'POST', headers: { 'content-type': 'application/json' }, body }),
     ending(words.remove, `kubectl delete pod ${named}`, path, { method: 'DELETE' }),
   ];

@@ -27,7 +27,6 @@
     padding: 2px 8px;
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
-    background: var(--panel);
     line-height: 18px;
     white-space: nowrap;
   }

@@ -54,10 +54,19 @@
   .part {
     position: relative;
   }
-  /* From the API server to the machine's foot, where the links to etcd's own hosts begin. */
+  /* From the API server, past all other parts, to the machine's foot, where the links to etcd's own hosts begin. */
   .outward {
     position: absolute;
-    inset: 50px auto -1px 50%;
+    inset: 48px 4px 4px 50%;
+    border: var(--hair) solid var(--link);
+    border-left: 0;
+    border-radius: 0 4px 8px 0;
+  }
+  .outward::after {
+    content: '';
+    position: absolute;
+    top: 100%;
+    height: 6px;
     border-left: var(--hair) solid var(--link);
   }
   .loops {
