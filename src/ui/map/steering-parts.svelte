@@ -86,6 +86,7 @@
     left: 50%;
     bottom: 100%;
     height: 58px;
+    pointer-events: none;
     border-left: var(--hair) solid var(--link);
   }
   .wired::before {
