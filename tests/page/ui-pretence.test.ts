@@ -344,7 +344,7 @@ describe.skipIf(!browserPath)('the page', () => {
     const table = page.getByRole('region', { name: 'Pods' });
     const names = () => table.locator('.name').allTextContents();
     await table.getByText('crash-7f9c6d5b8-q2xkd').waitFor();
-    expect(await table.locator('thead').textContent()).toMatch(/^Namespace ↑NameReadyStatusRestartsAge$/);
+    expect(await table.locator('thead').textContent()).toMatch(/^NameNamespace ↑ReadyStatusRestartsAgeNode$/);
     expect(await table.getByText('✕ CrashLoopBackOff').count()).toBe(1);
     expect(await seriousViolations(page)).toEqual([]);
     await table.getByRole('button', { name: 'Restarts' }).click();
@@ -360,7 +360,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.getByLabel('Namespace', { exact: true }).selectOption('default');
     await page.getByLabel('wide').check();
     await table.getByRole('button', { name: 'Node' }).waitFor();
-    await table.getByRole('button', { name: 'web-7f9c6d5b8-0mxkq' }).click();
+    await table.getByRole('button', { name: 'web-7f9c6d5b8-0mxkq', exact: true }).click();
     await page.getByRole('heading', { name: 'web-7f9c6d5b8-0mxkq' }).waitFor();
     await page.getByText('Successfully assigned default/web to worker-1').waitFor();
     expect(await seriousViolations(page)).toEqual([]);

@@ -43,6 +43,11 @@ export class Api {
     return lab.fetch(input, { ...init, headers: Object.fromEntries(headers) });
   };
 
+  /** A line of kubectl in the name of whom one chose. */
+  asUser(line: string): string {
+    return this.user === '' ? line : line.replace(/(?<=^|; )kubectl /g, `kubectl --as=${this.user} `);
+  }
+
   async #ask(path: string, init: RequestInit): Promise<string> {
     const response = await this.fetch(path, init);
     if (!response.ok) throw await refusalOf(response);

@@ -5,6 +5,8 @@
   import type { KubeObject } from '../state/objects.ts';
   import { WatchedList } from '../state/watched-list.svelte.ts';
   import { getDashboard } from './context.ts';
+  import { Api } from './api.svelte.ts';
+  import { follow } from './follow.svelte.ts';
 
   const ADMINISTRATOR = 'kubernetes-admin';
   const { lab } = getViews();
@@ -12,19 +14,15 @@
   const accounts = new WatchedList<KubeObject>('/api/v1/serviceaccounts', lab);
   const users = $derived(
     [...accounts.items.values()]
-      .filter(({ metadata }) => metadata.namespace !== 'kube-system')
+      .sort((a, b) => Number(a.metadata.namespace === 'kube-system') - Number(b.metadata.namespace === 'kube-system'))
       .map(({ metadata }) => ({
         name: `${metadata.namespace}/${metadata.name}`,
         user: `system:serviceaccount:${metadata.namespace}:${metadata.name}`,
       })),
   );
 
-  $effect(() => {
-    const { lab: running } = lab;
-    if (!running) return;
-    accounts.start((input, init) => running.fetch(input, init));
-    return () => accounts.stop();
-  });
+  // As the administrator, whoever is chosen: there has to be a way on from an account that may list nothing.
+  follow(() => accounts, new Api(() => lab.lab));
 </script>
 
 <label

@@ -1,8 +1,10 @@
 /** What the parts of the dashboard share. */
 import { createContext } from 'svelte';
-import type { KubeObject } from '../state/objects.ts';
+import type { KubeObject, PodObject } from '../state/objects.ts';
 import type { Api } from './api.svelte.ts';
 import type { Resource } from './resources.ts';
+import type { WatchedList } from '../state/watched-list.svelte.ts';
+import type { Deed } from './deed.svelte.ts';
 
 /** The object of a page with its place in the API. */
 export interface ShownObject {
@@ -25,6 +27,14 @@ export interface AnyObject extends KubeObject {
 /** One dashboard. */
 export interface DashboardContext {
   readonly api: Api;
+  /** What was last done on this page. */
+  readonly deed: Deed;
+  /** The pods that its user may see: at least those of the namespace that is looked at. */
+  pods(): WatchedList<PodObject>;
+  /** The plural of a kind in addresses, of a defined one too. */
+  pluralOf(kind: string): string;
+  /** Runs a line in a terminal tab of its own. */
+  openTab(title: string, line: string): void;
   /** Types a line into the terminal, and shows it. */
   type(line: string): void;
 }

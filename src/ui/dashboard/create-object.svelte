@@ -1,10 +1,13 @@
 <!-- A new object from YAML: the API server checks it before it is made. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import { listPath, type Resource } from './resources.ts';
   import { skeletonOf } from './skeletons.ts';
   import YamlEditor from './yaml-editor.svelte';
+  import { getDashboard } from './context.ts';
+  import type { Deed } from './deed.svelte.ts';
 
   interface Props {
     resource: Resource;
@@ -14,19 +17,31 @@
   const { resource, namespace, onDone }: Props = $props();
   const { page } = getViews();
 
-  function open(answer: string): void {
-    const name = /^ {2}name: (.+)$/m.exec(answer)?.[1];
+  const { deed } = getDashboard();
+
+  async function open(answer: string, { line, requests }: Deed): Promise<void> {
+    const name = /^ {2}name: "?(.+?)"?$/m.exec(answer)?.[1];
     onDone();
     if (name) page.showObject(resource.plural, resource.isNamespaced ? namespace : '', name);
+    // The new page begins with an empty record.
+    await tick();
+    deed.note(line, requests);
   }
 </script>
 
 <section aria-label={dashboardWords().list.newObject(resource.kind)}>
-  <YamlEditor text={skeletonOf(resource, namespace)} path={listPath(resource, namespace)} isNew isReadonly={false} onDone={open} />
+  <YamlEditor
+    text={skeletonOf(resource, namespace)}
+    path={listPath(resource, namespace)}
+    isNew
+    line="kubectl create -f {resource.kind.toLowerCase()}.yaml"
+    onDone={open}
+  />
 </section>
 
 <style>
   section {
+    overflow: auto;
     padding: 10px 16px;
     border-bottom: 1px solid var(--line);
   }

@@ -1,6 +1,5 @@
 <!-- The dashboard: what the API server serves, as any client may read and change it. A list of a kind, or the page of one object. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte';
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import { WatchedList } from '../state/watched-list.svelte.ts';
@@ -10,8 +9,11 @@
   import ListPage from './list-page.svelte';
   import ObjectPage from './object-page.svelte';
   import Overview from './overview.svelte';
-  import { definedResource, OVERVIEW, resourceOf, type Definition } from './resources.ts';
+  import { definedResource, LOGS, OVERVIEW, pluralOf, resourceOf, type Definition } from './resources.ts';
   import Search from './search.svelte';
+  import type { PodObject } from '../state/objects.ts';
+  import { Deed } from './deed.svelte.ts';
+  import { follow } from './follow.svelte.ts';
 
   const { lab, page, terminals } = getViews();
   const api = new Api(() => lab.lab);
@@ -20,21 +22,40 @@
   const sight = $derived(page.dashboard);
   const resource = $derived(resourceOf(sight.plural, defined));
 
+  const deed = new Deed(api);
+  const podsPath = $derived(
+    sight.namespace === '' || sight.plural === OVERVIEW ? '/api/v1/pods' : `/api/v1/namespaces/${sight.namespace}/pods`,
+  );
+  /** The page watches all pods as the administrator anyway; anybody else has to ask. */
+  const ownPods = $derived(api.user === '' ? undefined : new WatchedList<PodObject>(podsPath, lab));
+  const place = $derived(JSON.stringify([api.user, sight.plural, sight.namespace, sight.name]));
+
+  function showTerminal(): void {
+    terminals.show();
+    page.isTerminalShown = true;
+  }
+
   setDashboard({
     api,
+    deed,
+    pods: () => ownPods ?? lab.pods,
+    pluralOf: (kind) => defined.find((each) => each.kind === kind)?.plural ?? pluralOf(kind),
+    openTab(title, line) {
+      if (terminals.addFor(title, api.asUser(line))) showTerminal();
+      else lab.notify(dashboardWords().same.noTab);
+    },
     type(line) {
-      terminals.waitingLines = [line];
-      terminals.show();
-      page.isTerminalShown = true;
+      terminals.waitingLines = [api.asUser(line)];
+      terminals.shown = terminals.tabs[0]!.id;
+      showTerminal();
     },
   });
+  // Which kinds there are is no secret: discovery tells everybody.
+  follow(() => definitions, new Api(() => lab.lab));
+  follow(() => ownPods, api);
   $effect(() => {
-    if (lab.lab) definitions.start(api.fetch);
+    if (place) deed.note();
   });
-  $effect(() => {
-    if (lab.nowMs >= 0) definitions.nudge();
-  });
-  onDestroy(() => definitions.stop());
 </script>
 
 <section class="dashboard" aria-label={dashboardWords().label} data-pane>
@@ -42,12 +63,14 @@
   {#key api.user}
     {#if sight.plural === OVERVIEW}
       <Overview />
+    {:else if sight.plural === LOGS}
+      {#await import('./logs-page.svelte') then { default: LogsPage }}<LogsPage />{/await}
     {:else if !resource}
       <p class="soft">{dashboardWords().noKind(sight.plural)}</p>
     {:else if sight.name === ''}
       {#key sight.plural}<ListPage {resource} />{/key}
     {:else}
-      {#key JSON.stringify(sight)}<ObjectPage {resource} namespace={sight.namespace} name={sight.name} />{/key}
+      {#key place}<ObjectPage {resource} namespace={resource.isNamespaced ? sight.namespace : ''} name={sight.name} />{/key}
     {/if}
   {/key}
 </section>

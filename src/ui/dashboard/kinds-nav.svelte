@@ -3,12 +3,11 @@
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import AskAs from './ask-as.svelte';
-  import { OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
+  import { LOGS, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
 
   const { current, defined, onSearch }: { current: string; defined: readonly Resource[]; onSearch: () => void } = $props();
   const { page } = getViews();
-  const custom = $derived<readonly ResourceGroup[]>(defined.length > 0 ? [{ name: 'custom', resources: defined }] : []);
-  const groups = $derived([...RESOURCE_GROUPS, ...custom]);
+  const groups = $derived<readonly ResourceGroup[]>([...RESOURCE_GROUPS, { name: 'custom', resources: defined }]);
   /** As the reader left them; the others are open where most of the work is, and where one stands. */
   let chosen = $state.raw<Readonly<Partial<Record<ResourceGroup['name'], boolean>>>>({});
   const isOpen = ({ name, resources }: ResourceGroup): boolean =>
@@ -31,6 +30,7 @@
     onchange={(event) => page.showKind(event.currentTarget.value)}
   >
     <option value={OVERVIEW}>{dashboardWords().nav.overview}</option>
+    <option value={LOGS}>{dashboardWords().nav.logs}</option>
     {#each groups as { name, resources } (name)}
       <optgroup label={dashboardWords().groups[name]}>
         {#each resources as { kind, plural } (plural)}<option value={plural}>{severalOf(kind)}</option>{/each}
@@ -47,7 +47,11 @@
       {#if isOpen(group)}
         <ul>
           {#if group.name === 'cluster'}{@render place(OVERVIEW, dashboardWords().nav.overview)}{/if}
-          {#each group.resources as { kind, plural } (plural)}{@render place(plural, severalOf(kind))}{/each}
+          {#each group.resources as { kind, plural } (plural)}{@render place(plural, severalOf(kind))}{:else}{@render place(
+              'customresourcedefinitions',
+              dashboardWords().nav.define,
+            )}{/each}
+          {#if group.name === 'cluster'}{@render place(LOGS, dashboardWords().nav.logs)}{/if}
         </ul>
       {/if}
     {/each}

@@ -1,11 +1,16 @@
 <!-- The objects of one kind, as a table of the API server's own making that follows a watch. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
-  import type { KubeObject } from '../state/objects.ts';
   import { WatchedList } from '../state/watched-list.svelte.ts';
-  import { getDashboard } from './context.ts';
+  import ColumnChoice from './column-choice.svelte';
+  import { follow } from './follow.svelte.ts';
+  import ListFoot from './list-foot.svelte';
+  import NamespaceChoice from './namespace-choice.svelte';
+  import { accessTo, refusalsOf } from './permission.svelte.ts';
+  import Refusals from './refusals.svelte';
+  import { placed } from './table-columns.ts';
   import { listPath, severalOf, type Resource } from './resources.ts';
   import ResourceTable from './resource-table.svelte';
   import Broken from './states/broken.svelte';
@@ -13,65 +18,67 @@
   import Starting from './states/starting.svelte';
   import { tableForm, type Column, type TableRow } from './table-rows.ts';
 
+  /** Of a row's tick and menu, and the scroll bar. */
+  const EDGES_PX = 76;
+
   const { resource }: { resource: Resource } = $props();
   const { lab, page, parameters } = getViews();
-  const { api } = getDashboard();
   const namespace = $derived(page.dashboard.namespace);
-  const namespaces = new WatchedList<KubeObject>('/api/v1/namespaces', lab);
   let columns = $state.raw<readonly Column[]>([]);
   let filter = $state('');
   let isWide = $state(false);
   let isMaking = $state(false);
-  const list = $derived(
-    new WatchedList<TableRow>(listPath(resource, namespace), { form: tableForm((found) => (columns = found)), batched: lab.batched }),
+  let widthPx = $state(0);
+  let field = $state<HTMLElement>();
+  let foot = $state<ReturnType<typeof ListFoot>>();
+  const chosen = $state<Record<string, boolean>>({});
+  const selected = new SvelteSet<string>();
+  const form = tableForm(
+    (found) => (columns = found),
+    () => lab.lab?.time.now,
   );
-  const names = $derived([...namespaces.items.keys()].sort());
+  const path = $derived(listPath(resource, namespace));
+  const list = $derived(new WatchedList<TableRow>(path, { form, batched: lab.batched }));
+  const rows = $derived([...list.items.values()]);
+  const hasNamespaces = $derived(resource.isNamespaced && namespace === '');
+  const all = $derived(placed(columns, rows, { roomPx: widthPx - EDGES_PX, hasNamespaces, isWide, chosen }));
+  const shown = $derived(all.filter(({ isShown }) => isShown));
+  const refusals = refusalsOf(() => [accessTo({ resource, namespace: namespace || 'default' }, 'create')]);
   const flag = $derived(resource.isNamespaced ? (namespace === '' ? ' -A' : ` -n ${namespace}`) : '');
 
-  $effect(() => {
-    const following = list;
-    if (!lab.lab) return;
-    following.start(api.fetch);
-    return () => following.stop();
-  });
-  $effect(() => {
-    if (lab.lab) namespaces.start(api.fetch);
-  });
-  // A server that was away is asked again now and then.
-  $effect(() => {
-    if (Math.floor(lab.nowMs / 1_000) >= 0) for (const each of [list, namespaces]) each.nudge();
-  });
-  onDestroy(() => namespaces.stop());
+  follow(() => list);
+
+  /** `/` goes to the filter, while the keyboard is in the dashboard and writes nothing. */
+  function takeKey(event: KeyboardEvent): void {
+    if (event.key !== '/' || !document.activeElement?.matches('.dashboard :not(textarea, select, [type=search])')) return;
+    event.preventDefault();
+    field?.focus();
+  }
 </script>
 
-<div class="main">
+<svelte:window onkeydown={takeKey} />
+
+<div class="main" bind:clientWidth={widthPx}>
   <div class="tools">
     <h2>{severalOf(resource.kind)}</h2>
-    {#if resource.isNamespaced}
-      <select
-        class="verb"
-        aria-label={dashboardWords().list.namespace}
-        value={namespace}
-        onchange={(event) => page.showKind(resource.plural, event.currentTarget.value)}
-      >
-        <option value="">{dashboardWords().list.allNamespaces}</option>
-        {#each names as name (name)}<option value={name}>{name}</option>{/each}
-      </select>
-    {/if}
+    {#if resource.isNamespaced}<NamespaceChoice />{/if}
     <input
       class="verb"
       type="search"
       placeholder={dashboardWords().list.filter}
       aria-label={dashboardWords().list.filterRows}
       bind:value={filter}
+      bind:this={field}
     />
     <label><input type="checkbox" bind:checked={isWide} /> {dashboardWords().list.wide}</label>
+    <ColumnChoice columns={all} onChoose={(name, isShown) => (chosen[name] = isShown)} />
     {#if !parameters.readonly}
-      <button type="button" class="verb" aria-pressed={isMaking} onclick={() => (isMaking = !isMaking)}
+      <button type="button" class="verb" disabled={refusals().some(Boolean)} aria-pressed={isMaking} onclick={() => (isMaking = !isMaking)}
         >{dashboardWords().list.create}</button
       >
     {/if}
     <code>kubectl get {resource.plural}{flag}{isWide ? ' -o wide' : ''}</code>
+    <Refusals refusals={refusals()} />
   </div>
   {#if isMaking}
     {#await import('./create-object.svelte') then { default: CreateObject }}
@@ -82,14 +89,7 @@
     <Broken {list} />
   {/if}
   {#if list.items.size > 0}
-    <ResourceTable {resource} {columns} {filter} {isWide} rows={list.items} hasNamespaces={resource.isNamespaced && namespace === ''}>
-      {#snippet noneMatches(rows)}
-        <p role="status">
-          {dashboardWords().list.noneMatches(rows)}
-          <button type="button" class="link" onclick={() => (filter = '')}>{dashboardWords().list.showAll}</button>
-        </p>
-      {/snippet}
-    </ResourceTable>
+    <ResourceTable {resource} {columns} {shown} {rows} {selected} bind:filter onMenu={(row, button) => foot?.open(row, button)} />
   {:else if list.state === 'watching'}
     <Empty {resource} {namespace} />
   {:else if lab.phase === 'booting' || lab.phase === 'starting'}
@@ -97,6 +97,7 @@
   {:else if list.problem === ''}
     <p role="status">{dashboardWords().asking}</p>
   {/if}
+  <ListFoot {resource} {rows} {selected} bind:this={foot} />
 </div>
 
 <style>
@@ -117,9 +118,10 @@
   h2 {
     margin-right: 4px;
   }
-  .tools .verb {
-    background: var(--panel);
-    max-width: 100%;
+  input.verb {
+    flex: 1 1 80px;
+    min-width: 0;
+    max-width: 220px;
   }
   code {
     margin-left: auto;

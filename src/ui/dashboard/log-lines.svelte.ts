@@ -3,6 +3,7 @@ import type { Lab } from '#lab';
 import { chunksOf } from '../state/body-chunks.ts';
 import type { Batched, FrameBatch } from '../state/frame-batch.ts';
 import { refusalOf } from '../state/refusal.ts';
+import type { PodObject } from '../state/objects.ts';
 
 /** A line with what wrote it. */
 export interface LogLine {
@@ -18,6 +19,21 @@ export interface LogSource {
   readonly pod: string;
   /** Undefined: the only container. */
   readonly container?: string;
+  /** Differs for each run of the container: a log ends with its run. */
+  readonly run?: string;
+}
+
+/** The container of that name, or ('') the one that kubectl would take; undefined where the pod has none such. */
+export function sourceOf({ metadata, spec, status }: PodObject, wanted: string): LogSource | undefined {
+  const container = wanted || (metadata.annotations?.['kubectl.kubernetes.io/default-container'] ?? spec.containers[0]?.name);
+  if (![...spec.containers, ...(spec.initContainers ?? [])].some(({ name }) => name === container)) return undefined;
+  const told = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])].find(({ name }) => name === container);
+  return {
+    namespace: metadata.namespace ?? '',
+    pod: metadata.name,
+    container,
+    run: `${told?.restartCount} ${Object.keys(told?.state ?? {}).join()}`,
+  };
 }
 
 const LINES_MAX = 1_000;

@@ -11,6 +11,7 @@
 <style>
   button {
     font: inherit;
+    white-space: inherit;
     text-align: left;
     overflow-wrap: anywhere;
   }

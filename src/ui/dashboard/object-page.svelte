@@ -10,29 +10,23 @@
   import ActionBar from './actions/action-bar.svelte';
   import { getDashboard, type AnyObject } from './context.ts';
   import { partsFor } from './details/index.ts';
-  import { listPath, severalOf, type Resource } from './resources.ts';
+  import { severalOf, watchPath, type Resource } from './resources.ts';
   import RolloutBar from './rollout-bar.svelte';
   import { lookingLine, stateSentence } from './state-sentence.ts';
   import Broken from './states/broken.svelte';
+  import DeedLines from './deed-lines.svelte';
+  import { follow } from './follow.svelte.ts';
 
   const { resource, namespace, name }: { resource: Resource; namespace: string; name: string } = $props();
   const { lab, page } = getViews();
-  const { api } = getDashboard();
-  const found = $derived(
-    new WatchedList<AnyObject>(`${listPath(resource, namespace)}?fieldSelector=${encodeURIComponent(`metadata.name=${name}`)}`, lab),
-  );
+  const { deed } = getDashboard();
+  const path = $derived(watchPath(resource, namespace, name));
+  const found = $derived(new WatchedList<AnyObject>(path, lab));
   const object = $derived([...found.items.values()][0]);
   const shown = $derived(object && { resource, namespace, name, object });
   const state = $derived(shown && stateSentence(shown));
 
-  $effect(() => {
-    const following = found;
-    if (lab.lab) following.start(api.fetch);
-    return () => following.stop();
-  });
-  $effect(() => {
-    if (lab.nowMs >= 0) found.nudge();
-  });
+  follow(() => found);
 </script>
 
 <article class="object" aria-label="{resource.kind} {name}">
@@ -45,7 +39,8 @@
     <h2>{name}</h2>
     {#if state}<span class={state.tone}><Marked text={state.text} /></span>{/if}
     {#if state?.rollout}<RolloutBar rollout={state.rollout} />{/if}
-    {#if shown}<ActionBar {shown} idleLine={lookingLine(shown)} />{/if}
+    {#if shown}<ActionBar {shown} />{/if}
+    <DeedLines {deed} idleLine={shown && lookingLine(shown)} />
   </header>
   {#if found.problem !== ''}<Broken list={found} />{/if}
   {#if !shown}
@@ -57,10 +52,10 @@
     <div class="columns">
       {#each ['main', 'side'] as const as place (place)}
         <div class={place}>
-          {#each partsFor(resource.kind, place) as { name: part, component: Part, note } (part)}
-            <section aria-label={objectWords().parts[part]}>
-              <h3>{objectWords().parts[part]} <small>{note?.(shown)}</small></h3>
-              <Part {shown} />
+          {#each partsFor(shown, place) as part (part)}
+            <section aria-label={part.title()}>
+              <h3>{part.title()} <small>{part.note?.(shown)}</small></h3>
+              {#await part.load() then { default: Part }}<Part {shown} />{/await}
             </section>
           {/each}
         </div>

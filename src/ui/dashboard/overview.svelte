@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { objectWords } from '../language/en/dashboard-objects.ts';
-  import { keyOf, nodeWords, type EventObject } from '../state/objects.ts';
+  import { keyOf, nodeWords, type EventObject, type NodeObject } from '../state/objects.ts';
   import { WatchedList } from '../state/watched-list.svelte.ts';
   import { readyNodes } from '../words/cluster-summary.ts';
   import { ageText } from '../words/lab-clock.ts';
@@ -12,12 +12,17 @@
   import { listPath, resourceOf, severalOf } from './resources.ts';
   import { podCounts } from './state-sentence.ts';
   import { statusLook } from './table-rows.ts';
+  import KindLink from './details/kind-link.svelte';
+  import { follow } from './follow.svelte.ts';
+  import Gauges from './gauges.svelte';
+  import Broken from './states/broken.svelte';
+  import Starting from './states/starting.svelte';
 
   type Warning = EventObject & { readonly involvedObject?: { readonly kind?: string; readonly name?: string } };
   const SHOWN = 12;
 
   const { lab, page } = getViews();
-  const { api } = getDashboard();
+  const { pods } = getDashboard();
   const workloads = ['deployments', 'statefulsets', 'daemonsets']
     .flatMap((plural) => resourceOf(plural) ?? [])
     .map((resource) => ({
@@ -25,7 +30,8 @@
       list: new WatchedList<AnyObject>(listPath(resource, ''), lab),
     }));
   const events = new WatchedList<Warning>('/api/v1/events?fieldSelector=type%3DWarning', lab);
-  const nodes = $derived([...lab.nodes.items.values()]);
+  const nodeList = new WatchedList<NodeObject>('/api/v1/nodes', lab);
+  const nodes = $derived([...nodeList.items.values()]);
   const ready = $derived(readyNodes(nodes));
   const lacking = $derived(
     workloads.flatMap(({ resource, list }) =>
@@ -35,24 +41,25 @@
       }),
     ),
   );
-  const statuses = $derived(statusCounts(lab.pods.items.values()));
+  const statuses = $derived(statusCounts(pods().items.values()));
   const timeOf = ({ lastTimestamp, eventTime, metadata }: Warning): number =>
     Date.parse(lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? '');
   const warnings = $derived([...events.items.values()].sort((a, b) => timeOf(b) - timeOf(a)).slice(0, SHOWN));
 
-  $effect(() => {
-    if (!lab.lab) return;
-    const lists = [...workloads.map(({ list }) => list), events];
-    for (const list of lists) list.start(api.fetch);
-    return () => lists.forEach((list) => list.stop());
-  });
+  const lists = [...workloads.map(({ list }) => list), events, nodeList];
+  const broken = $derived(lists.find(({ problem }) => problem !== ''));
+  /** All is well only where one has looked. */
+  const isKnown = $derived(workloads.every(({ list }) => list.state === 'watching'));
+  for (const list of lists) follow(() => list);
 </script>
 
 <article class="object" aria-label={objectWords().overview.title}>
   <h2>{objectWords().overview.title}</h2>
+  {#if lab.phase === 'booting'}<Starting />{:else if broken}<Broken list={broken} />{/if}
+  <Gauges {nodes} pods={[...pods().items.values()]} />
   <section>
     <h3><button type="button" class="link" onclick={() => page.showKind('nodes')}>{severalOf('Node')}</button></h3>
-    <p>{objectWords().overview.nodes(ready.ready, ready.all)}</p>
+    <p>{nodeList.state === 'waiting' ? '–' : objectWords().overview.nodes(ready.ready, ready.all)}</p>
     {#each nodes.filter((node) => nodeWords(node).length > 0) as node (node.metadata.name)}
       <p><ObjectLink plural="nodes" namespace="" name={node.metadata.name} /> {nodeWords(node).join(', ')}</p>
     {/each}
@@ -62,7 +69,7 @@
     <p>
       {#each statuses as [word, count] (word)}
         <span class="status"><span class={statusLook(word).tone} aria-hidden="true">{statusLook(word).mark}</span> {count} {word}</span>
-      {:else}{objectWords().noneYet}{/each}
+      {:else}{pods().problem || objectWords().noneYet}{/each}
     </p>
   </section>
   <section>
@@ -73,17 +80,20 @@
         <ObjectLink plural={resource.plural} namespace={object.metadata.namespace ?? ''} name={object.metadata.name} />
         <span class="soft">{counts}</span>
       </p>
-    {:else}<p class="soft">{objectWords().overview.allWell}</p>{/each}
+    {:else}<p class="soft">{isKnown ? objectWords().overview.allWell : '–'}</p>{/each}
   </section>
   <section>
     <h3>{objectWords().overview.warnings}</h3>
     {#each warnings as event (keyOf(event))}
       <p>
         <span class="soft">{objectWords().ago(ageText(lab.nowMs - timeOf(event)))}</span>
-        {event.involvedObject?.kind}
-        {event.involvedObject?.name}: {event.reason}. <span class="soft">{event.message}</span>
+        <KindLink
+          kind={event.involvedObject?.kind ?? ''}
+          namespace={event.metadata.namespace ?? ''}
+          name={event.involvedObject?.name ?? ''}
+        />: {event.reason}. <span class="soft">{event.message}</span>
       </p>
-    {:else}<p class="soft">{objectWords().overview.noWarnings}</p>{/each}
+    {:else}<p class="soft">{events.state === 'watching' ? objectWords().overview.noWarnings : '–'}</p>{/each}
   </section>
 </article>
 

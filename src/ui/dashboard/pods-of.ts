@@ -11,13 +11,15 @@ export interface PodVersion {
   readonly pods: readonly PodObject[];
 }
 
-/** The pods of a workload, a Service or a Node, in the order of names. */
+/** The pods of a workload, a Service, a Node or a Namespace (without a name: all), in the order of names. */
 export function podsOf({ resource, namespace, name, object }: ShownObject, pods: Iterable<PodObject>): readonly PodObject[] {
   const all = [...pods].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   if (resource.kind === 'Pod') return all.filter(({ metadata }) => metadata.namespace === namespace && metadata.name === name);
+  if (resource.kind === 'Namespace') return all.filter(({ metadata }) => name === '' || metadata.namespace === name);
   if (resource.kind === 'Node') return all.filter(({ spec }) => spec.nodeName === name);
   const selector = object.spec?.selector as LabelSelector | Readonly<Record<string, string>> | undefined;
-  if (!selector) return [];
+  // A claim selects volumes, and a defined kind may mean anything by the word.
+  if (!selector || resource.kind === 'PersistentVolumeClaim' || resource.plural.includes('.')) return [];
   const isPlain = resource.kind === 'Service' || resource.kind === 'ReplicationController';
   const chosen = isPlain ? selectorFromMap(selector as Record<string, string>) : selectorFromLabelSelector(selector as LabelSelector);
   return all.filter(({ metadata }) => metadata.namespace === namespace && chosen.matches(metadata.labels));

@@ -1,38 +1,43 @@
-<!-- One table: the server's columns, sorted by any of them; the name of a row opens its details. Rows change in place, so the focus stays where it is. -->
+<!-- One table: the server's columns, sorted by any of them. Scroll, ticks and focus stay where they are while rows change. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import type { SvelteSet } from 'svelte/reactivity';
   import { getViews } from '../context.ts';
-  import { keyOf } from '../state/objects.ts';
+  import { dashboardWords } from '../language/en/dashboard.ts';
   import { severalOf, type Resource } from './resources.ts';
+  import { RowWindow } from './row-window.svelte.ts';
   import SortHead from './sort-head.svelte';
-  import { arranged, cellText, statusLook, type Column, type Order, type TableRow } from './table-rows.ts';
+  import type { PlacedColumn } from './table-columns.ts';
+  import Row from './table-row.svelte';
+  import { arranged, idOf, type Column, type Order, type TableRow } from './table-rows.ts';
 
   interface Props {
     resource: Resource;
     columns: readonly Column[];
-    rows: ReadonlyMap<string, TableRow>;
+    shown: readonly PlacedColumn[];
+    rows: readonly TableRow[];
     filter: string;
-    isWide: boolean;
-    hasNamespaces: boolean;
-    /** Instead of the rows, where the filter leaves none of so many. */
-    noneMatches: Snippet<[rows: number]>;
+    selected: SvelteSet<string>;
+    onMenu: (row: TableRow, button: HTMLElement) => void;
   }
-  const { resource, columns, rows, filter, isWide, hasNamespaces, noneMatches }: Props = $props();
-  /** Every row is as high, so only those in sight and a few around them are drawn. */
-  const ROW_PX = 30;
-  const AROUND = 12;
-
-  const { lab, page } = getViews();
-  let order = $state.raw<Order>({ column: 'Namespace', isDown: false });
-  const shown = $derived(columns.map((column, index) => ({ column, index })).filter(({ column }) => isWide || column.priority === 0));
-  const matching = $derived(arranged(rows.values(), columns, filter, order));
-  let scrolledPx = $state(0);
-  let heightPx = $state(0);
-  const first = $derived(Math.max(0, Math.floor(scrolledPx / ROW_PX) - AROUND));
-  const last = $derived(Math.min(matching.length, Math.ceil((scrolledPx + heightPx) / ROW_PX) + AROUND));
+  let { resource, columns, shown, rows, filter = $bindable(), selected, onMenu }: Props = $props();
+  const { parameters } = getViews();
+  let chosen = $state.raw<Order>();
+  const order = $derived(chosen ?? { column: resource.kind === 'Event' ? 'Last Seen' : 'Namespace', isDown: false });
+  const sorting = $derived({ order, keys: new WeakMap<TableRow, string>() });
+  const matching = $derived(arranged(rows, columns, filter, sorting.order, sorting.keys));
+  const sight = new RowWindow(
+    () => matching,
+    () => JSON.stringify([order, filter]),
+  );
+  const hasAll = $derived(selected.size >= matching.length && matching.every((row) => selected.has(idOf(row))));
 
   function sortBy(column: string): void {
-    order = { column, isDown: order.column === column && !order.isDown };
+    chosen = { column, isDown: order.column === column && !order.isDown };
+  }
+
+  function selectAll(): void {
+    if (hasAll) selected.clear();
+    else for (const row of matching) selected.add(idOf(row));
   }
 </script>
 
@@ -42,44 +47,39 @@
   role="region"
   aria-label={severalOf(resource.kind)}
   tabindex="0"
-  bind:clientHeight={heightPx}
-  onscroll={(event) => (scrolledPx = event.currentTarget.scrollTop)}
+  bind:this={sight.box}
+  bind:clientHeight={sight.heightPx}
+  onscroll={(event) => (sight.scrolledPx = event.currentTarget.scrollTop)}
 >
   {#if matching.length > 0}
-    <table aria-rowcount={matching.length}>
+    <table aria-rowcount={matching.length + 1}>
+      <colgroup>
+        {#if !parameters.readonly}<col />{/if}
+        {#each shown as { index, widthPx } (index)}<col style:width="{widthPx}px" />{/each}
+        {#if !parameters.readonly}<col />{/if}
+      </colgroup>
       <thead>
-        <tr>
-          {#if hasNamespaces}<SortHead column="Namespace" {order} onSort={sortBy} />{/if}
-          {#each shown as { column } (column.name)}<SortHead column={column.name} {order} onSort={sortBy} />{/each}
+        <tr aria-rowindex="1">
+          {#if !parameters.readonly}<td
+              ><input type="checkbox" aria-label={dashboardWords().list.selectAll} checked={hasAll} onchange={selectAll} /></td
+            >{/if}
+          {#each shown as { name, index } (index)}<SortHead column={name} {order} onSort={sortBy} />{/each}
+          {#if !parameters.readonly}<td></td>{/if}
         </tr>
       </thead>
       <tbody>
-        {#if first > 0}<tr aria-hidden="true" style:height="{first * ROW_PX}px"></tr>{/if}
-        {#each matching.slice(first, last) as row (keyOf(row))}
-          <tr>
-            {#if hasNamespaces}<td>{row.metadata.namespace}</td>{/if}
-            {#each shown as { column, index }, place (column.name)}
-              {@const words = cellText(column, index, row, lab.nowMs)}
-              <td>
-                {#if place === 0 || column.name === 'Name'}
-                  <button
-                    type="button"
-                    class="name"
-                    onclick={() => page.showObject(resource.plural, row.metadata.namespace ?? '', row.metadata.name)}
-                    >{words || row.metadata.name}</button
-                  >
-                {:else if column.name === 'Status'}
-                  <span class={statusLook(words).tone}><span aria-hidden="true">{statusLook(words).mark}</span> {words}</span>
-                {:else}{words}{/if}
-              </td>
-            {/each}
-          </tr>
+        {#each sight.drawn as { row, at, gapPx } (idOf(row))}
+          {#if gapPx > 0}<tr aria-hidden="true" style:height="{gapPx}px"></tr>{/if}
+          <Row plural={resource.plural} {row} {at} columns={shown} {selected} {onMenu} onFocus={() => (sight.focusedId = idOf(row))} />
         {/each}
-        {#if last < matching.length}<tr aria-hidden="true" style:height="{(matching.length - last) * ROW_PX}px"></tr>{/if}
+        <tr aria-hidden="true" style:height="{sight.restPx}px"></tr>
       </tbody>
     </table>
   {:else}
-    {@render noneMatches(rows.size)}
+    <p role="status" class="soft">
+      {dashboardWords().list.noneMatches(rows.length)}
+      <button type="button" class="link" onclick={() => (filter = '')}>{dashboardWords().list.showAll}</button>
+    </p>
   {/if}
 </div>
 
@@ -88,12 +88,18 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
+    overflow-anchor: none;
+    scroll-padding-top: 32px;
   }
   table {
     width: 100%;
-    border-collapse: collapse;
+    table-layout: fixed;
+    border-spacing: 0;
     font-size: 13px;
     font-variant-numeric: tabular-nums;
+  }
+  col {
+    width: 30px;
   }
   thead {
     position: sticky;
@@ -101,37 +107,10 @@
     background: var(--panel);
   }
   td {
-    padding: 0 12px;
-    height: 30px;
     border-bottom: 1px solid var(--line-soft);
-    text-align: left;
-    white-space: nowrap;
-    max-width: 420px;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    text-align: center;
   }
-  .name {
-    border: 0;
-    background: none;
-    padding: 4px 0;
-    min-height: 24px;
-    font-weight: 600;
-    font-size: 12px;
-  }
-  .name {
-    color: var(--accent);
-    text-decoration: underline;
-    max-width: 100%;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .ok span {
-    color: var(--ok);
-  }
-  .waiting span {
-    color: var(--warn);
-  }
-  .bad {
-    color: var(--bad);
+  p {
+    padding: 12px 16px;
   }
 </style>

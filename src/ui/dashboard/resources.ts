@@ -33,6 +33,9 @@ const rbacOfCluster = of('/apis/rbac.authorization.k8s.io/v1', false);
 /** The page over all kinds, where the address has a kind. */
 export const OVERVIEW = 'overview';
 
+/** The page with the logs of a namespace. */
+export const LOGS = 'logs';
+
 /** All groups, in the order of the navigation. */
 export const RESOURCE_GROUPS: readonly ResourceGroup[] = [
   { name: 'cluster', resources: [coreOfCluster('Node', 'nodes'), coreOfCluster('Namespace', 'namespaces'), core('Event', 'events')] },
@@ -94,7 +97,8 @@ export const RESOURCE_GROUPS: readonly ResourceGroup[] = [
 const ALL = RESOURCE_GROUPS.flatMap(({ resources }) => resources);
 
 /** The plural of a kind, as in paths. */
-export const pluralOf = (kind: string): string => ALL.find((resource) => resource.kind === kind)?.plural ?? severalOf(kind).toLowerCase();
+export const pluralOf = (kind: string): string =>
+  ALL.find((resource) => resource.kind.toLowerCase() === kind.toLowerCase())?.plural ?? severalOf(kind).toLowerCase();
 
 /** A CustomResourceDefinition, as far as it says where its objects are. */
 export interface Definition extends KubeObject {
@@ -123,7 +127,7 @@ export function resourceOf(plural: string, defined: readonly Resource[] = []): R
 }
 
 /** As in paths: a defined kind without its group. */
-const pathName = ({ plural }: Resource): string => plural.split('.')[0]!;
+export const pathName = ({ plural }: Resource): string => plural.split('.')[0]!;
 
 /** Where the objects of a kind are listed: of one namespace, or of all (''). */
 export function listPath(resource: Resource, namespace: string): string {
@@ -141,5 +145,9 @@ export const namespaceFlag = ({ isNamespaced }: Resource, namespace: string): st
 /** The heading over several objects of a kind: `Pods`, `Ingresses`, `NetworkPolicies`. */
 export function severalOf(kind: string): string {
   if (kind.endsWith('s')) return `${kind}es`;
-  return kind.endsWith('y') ? `${kind.slice(0, -1)}ies` : `${kind}s`;
+  return /[^aeiou]y$/.test(kind) ? `${kind.slice(0, -1)}ies` : `${kind}s`;
 }
+
+/** The list that has one object alone: how a single one is watched. */
+export const watchPath = (resource: Resource, namespace: string, name: string): string =>
+  `${listPath(resource, namespace)}?fieldSelector=${encodeURIComponent(`metadata.name=${name}`)}`;

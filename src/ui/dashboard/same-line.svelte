@@ -3,28 +3,25 @@
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import { getDashboard } from './context.ts';
+  import CopyButton from './copy-button.svelte';
 
-  const { line, request = '' }: { line: string; request?: string } = $props();
-  const { lab, parameters } = getViews();
-  const { type } = getDashboard();
+  const REQUESTS_SHOWN = 4;
 
-  async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(line);
-    } catch (error) {
-      lab.notify(dashboardWords().same.noClipboard(error instanceof Error ? error.message : String(error)));
-    }
-  }
+  const { line, requests = [] }: { line: string; requests?: readonly string[] } = $props();
+  const { parameters } = getViews();
+  const { api, type } = getDashboard();
+  const whole = $derived(api.asUser(line));
 </script>
 
 <p class="same" role="status">
   <span class="soft">{dashboardWords().same.label}</span>
-  <code>{line}</code>
-  {#if request}<span class="soft request">{request}</span>{/if}
-  <button type="button" class="link" onclick={copy}>{dashboardWords().same.copy}</button>
+  <code>{whole}</code>
+  <CopyButton text={whole} />
   {#if parameters.panels.includes('terminal')}
     <button type="button" class="link" onclick={() => type(line)}>{dashboardWords().same.type}</button>
   {/if}
+  {#each requests.slice(0, REQUESTS_SHOWN) as request, at (at)}<code class="soft request">{request}</code>{/each}
+  {#if requests.length > REQUESTS_SHOWN}<span class="soft">{dashboardWords().same.more(requests.length - REQUESTS_SHOWN)}</span>{/if}
 </p>
 
 <style>
@@ -40,21 +37,15 @@
     font-size: 13px;
   }
   code {
+    margin-right: auto;
     font: 12.5px var(--mono);
     overflow-wrap: anywhere;
   }
   .request {
-    overflow-wrap: anywhere;
+    flex-basis: 100%;
   }
-  .link {
+  .same :global(.link:not(:hover)) {
     color: var(--ink-soft);
     text-decoration: none;
-  }
-  .link:hover {
-    color: var(--accent);
-  }
-  .request + .link,
-  code + .link {
-    margin-left: auto;
   }
 </style>

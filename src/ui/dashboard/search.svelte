@@ -9,7 +9,7 @@
 
   const SHOWN = 12;
   /** What changes too often to be looked for. */
-  const LEFT_OUT = ['events', 'leases', 'endpointslices', 'clusterroles', 'clusterrolebindings'];
+  const LEFT_OUT = ['events'];
 
   const { defined, onClose }: { defined: readonly Resource[]; onClose: () => void } = $props();
   const { lab, page } = getViews();

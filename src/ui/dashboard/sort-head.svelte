@@ -14,7 +14,7 @@
 
 <style>
   th {
-    padding: 0 12px;
+    padding: 0 8px;
     height: 30px;
     border-bottom: 1px solid var(--line-soft);
     text-align: left;

@@ -14,6 +14,8 @@ export interface Column {
 /** A row, with what is known of its object. */
 export interface TableRow extends KubeObject {
   readonly cells: readonly unknown[];
+  /** The lab's time when it came: the ages in its cells are of then. */
+  readonly heardMs?: number;
 }
 
 interface TableBody {
@@ -22,27 +24,34 @@ interface TableBody {
   readonly rows?: readonly { readonly cells: readonly unknown[]; readonly object: { readonly metadata: KubeObject['metadata'] } }[];
 }
 
-const rowsOf = (body: unknown): TableRow[] =>
-  ((body as TableBody).rows ?? []).map(({ cells, object }) => ({ metadata: object.metadata, cells }));
+const rowsOf = (body: unknown, heardMs?: number): TableRow[] =>
+  ((body as TableBody).rows ?? []).map(({ cells, object }) => ({ metadata: object.metadata, cells, heardMs }));
 
 /** How a list is asked for and read as a Table; `onColumns` hears of its columns. */
-export function tableForm(onColumns: (columns: readonly Column[]) => void): ListForm<TableRow> {
+export function tableForm(onColumns: (columns: readonly Column[]) => void, nowMs?: () => number | undefined): ListForm<TableRow> {
   return {
     accept: 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json',
     items(body) {
       const { columnDefinitions } = body as TableBody;
       if (columnDefinitions) onColumns(columnDefinitions);
-      return rowsOf(body);
+      return rowsOf(body, nowMs?.());
     },
-    changed: rowsOf,
+    changed: (body) => rowsOf(body, nowMs?.()),
   };
 }
 
+const AGEING_COLUMNS = /^(Last Seen|First Seen|Last Schedule)$/;
+const AGE = /(?:\d+[smhd])+/;
+const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const msOf = (age: string): number =>
+  [...age.matchAll(/(\d+)([smhd])/g)].reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit!]!, 0);
+
 /** What a cell shows: ages go on by themselves, everything else is as the server said. */
-export function cellText(column: Column, index: number, { cells, metadata }: TableRow, nowMs: number): string {
+export function cellText(column: Column, index: number, { cells, metadata, heardMs }: TableRow, nowMs: number): string {
   if (column.name === 'Age' && metadata.creationTimestamp) return ageText(nowMs - Date.parse(metadata.creationTimestamp));
-  const cell = cells[index];
-  return cell === undefined || cell === null || cell === '' ? '' : String(cell);
+  const text = String(cells[index] ?? '');
+  if (heardMs === undefined || !(column.name === 'Restarts' || AGEING_COLUMNS.test(column.name))) return text;
+  return text.replace(AGE, (age) => ageText(msOf(age) + Math.max(0, nowMs - heardMs)));
 }
 
 /** Tone and mark of a status, beside its word. */
@@ -59,36 +68,45 @@ export interface Order {
   readonly isDown: boolean;
 }
 
-/** Numbers as numbers, names as a person counts them. */
-function compare(a: string, b: string): number {
-  const [partsA, partsB] = [a.split(/(\d+)/), b.split(/(\d+)/)];
-  for (let at = 0; at < Math.min(partsA.length, partsB.length); at++) {
-    const [x = '', y = ''] = [partsA[at], partsB[at]];
-    if (x === y) continue;
-    return /^\d/.test(x) && /^\d/.test(y) ? Number(x) - Number(y) : x < y ? -1 : 1;
-  }
-  return partsA.length - partsB.length;
-}
+/** Text that sorts numbers as numbers, and names as a person counts them. */
+const sortable = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(16, '0'));
 
 function keyFor(columns: readonly Column[], { column }: Order): (row: TableRow) => string {
   if (column === 'Namespace') return ({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`;
   // The youngest first, as an age that grows; for the rest of a second their order does not matter.
   if (column === 'Age') return ({ metadata }) => String(Number.MAX_SAFE_INTEGER - Date.parse(metadata.creationTimestamp ?? ''));
   const index = columns.findIndex(({ name }) => name === column);
+  if (AGEING_COLUMNS.test(column))
+    return ({ cells, heardMs = 0 }) => String(Number.MAX_SAFE_INTEGER - Math.round(heardMs) + msOf(String(cells[index])));
   return ({ cells, metadata }) => String(cells[index] ?? metadata.name);
 }
 
-/** The rows in which every word of `filter` occurs, in order. */
-export function arranged(rows: Iterable<TableRow>, columns: readonly Column[], filter: string, order: Order): TableRow[] {
+/** The rows in which every word of `filter` occurs (`app=web`: as a label), in order. `keys` remembers their places in this order. */
+export function arranged(
+  rows: Iterable<TableRow>,
+  columns: readonly Column[],
+  filter: string,
+  order: Order,
+  keys = new WeakMap<TableRow, string>(),
+): TableRow[] {
   const words = filter
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '');
   const key = keyFor(columns, order);
   const matching = [...rows].filter(({ cells, metadata }) => {
+    if (words.length === 0) return true;
+    const labels = Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=').toLowerCase());
     const text = `${metadata.namespace ?? ''} ${cells.join(' ')}`.toLowerCase();
-    return words.every((word) => text.includes(word));
+    return words.every((word) => text.includes(word) || labels.includes(word));
   });
   const sign = order.isDown ? -1 : 1;
-  return matching.sort((a, b) => sign * compare(key(a), key(b)) || compare(a.metadata.name, b.metadata.name));
+  for (const row of matching) if (!keys.has(row)) keys.set(row, sortable(`${key(row)}\n${row.metadata.name}`));
+  return matching
+    .map((row) => ({ row, place: keys.get(row)! }))
+    .sort((a, b) => (a.place < b.place ? -sign : a.place > b.place ? sign : 0))
+    .map(({ row }) => row);
 }
+
+/** What a tick holds on to: a new object of the same name is another one. */
+export const idOf = ({ metadata }: TableRow): string => metadata.uid ?? metadata.name;

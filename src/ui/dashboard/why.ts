@@ -1,14 +1,15 @@
 /** Why an object is as it is: the chain of causes in words, each with what it leads to. Pure. */
 import { objectWords } from '../language/en/dashboard-objects.ts';
-import type { EventObject, PodObject } from '../state/objects.ts';
+import { isMirrorPod, podStatusWord, podTone, type Condition, type EventObject, type PodObject } from '../state/objects.ts';
 import type { ShownObject } from './context.ts';
+import type { Container } from './container-facts.ts';
 
 /** One link of the chain. */
 export interface Cause {
   /** The sentence, with the name of the object that it leads to where it belongs. */
   readonly say: (name: string) => string;
   /** That object. */
-  readonly to?: { readonly kind: string; readonly name: string };
+  readonly to?: { readonly kind: string; readonly name: string; readonly namespace?: string };
 }
 
 interface ManagedField {
@@ -17,6 +18,12 @@ interface ManagedField {
   readonly subresource?: string;
   readonly time?: string;
 }
+
+/** Of the pods that hold their owner back; the others are in its table. */
+const PODS_TOLD = 3;
+
+const fieldsOf = ({ metadata }: { readonly metadata: object }): readonly ManagedField[] =>
+  (metadata as { readonly managedFields?: readonly ManagedField[] }).managedFields ?? [];
 
 const last = (events: readonly EventObject[], reason: RegExp): EventObject | undefined =>
   events.filter((event) => reason.test(event.reason ?? '')).at(-1);
@@ -40,29 +47,71 @@ function containerCauses({ name, state, lastState }: NonNullable<NonNullable<Pod
 function podCauses(pod: PodObject, events: readonly EventObject[]): readonly Cause[] {
   const words = objectWords().why;
   const { nodeName } = pod.spec;
+  // Who makes a pod with a nodeName is noted as its writer; the scheduler's binding is not.
+  const isScheduled = !JSON.stringify(fieldsOf(pod)).includes('"f:nodeName"');
+  const probed = (pod.spec.containers as readonly Container[]).flatMap(({ name, readinessProbe }) => {
+    const status = pod.status?.containerStatuses?.find((each) => each.name === name);
+    return readinessProbe && status?.state?.running ? [{ say: () => words.probed(name, status.ready) }] : [];
+  });
+  const hasRestarted = pod.status?.containerStatuses?.some(({ restartCount }) => restartCount > 0);
   const isReady = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
   return [
     ...(nodeName
-      ? [{ say: words.placed, to: { kind: 'Node', name: nodeName } }]
+      ? [{ say: isMirrorPod(pod) ? words.static : isScheduled ? words.placed : words.bound, to: { kind: 'Node', name: nodeName } }]
       : told(last(events, /^FailedScheduling$/), words.scheduler)),
     ...[...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])].flatMap(containerCauses),
-    ...(isReady ? [] : told(last(events, /^(Unhealthy|FailedMount|FailedCreatePodSandBox)$/), words.kubelet)),
+    ...probed,
+    ...(isReady && !hasRestarted ? [] : told(last(events, /^(Unhealthy|FailedMount|FailedCreatePodSandBox)$/), words.kubelet)),
   ];
 }
 
 /** Who wrote it last, as the API server keeps it: not its status, which others report. */
 function lastWriter(object: ShownObject['object']): readonly Cause[] {
-  const fields = (object.metadata as { readonly managedFields?: readonly ManagedField[] }).managedFields ?? [];
-  const newest = fields.filter(({ subresource }) => subresource !== 'status').sort((a, b) => ((a.time ?? '') < (b.time ?? '') ? 1 : -1))[0];
+  const newest = fieldsOf(object)
+    .filter(({ subresource }) => subresource !== 'status')
+    .sort((a, b) => ((a.time ?? '') < (b.time ?? '') ? 1 : -1))[0];
   const { manager, time = '' } = newest ?? {};
   return manager ? [{ say: () => objectWords().why.lastWriter(manager, time.slice(11, 19)) }] : [];
 }
 
-/** Who made it, what keeps it from its work, who wrote it last. */
-export function causesOf({ resource, object }: ShownObject, events: readonly EventObject[]): readonly Cause[] {
-  const owners = (object.metadata.ownerReferences ?? []).map(({ kind, name }) => ({ say: objectWords().why.owner, to: { kind, name } }));
+const isAmiss = ({ type, status }: Condition): boolean =>
+  /Pressure$|Fail|Unavailable$/.test(type)
+    ? status === 'True'
+    : /^(Ready|Available|Progressing|ScalingActive)$/.test(type) && status !== 'True';
+
+/** Conditions that are not as they should be, and pods of it that do not work. */
+function hindrances({ status }: ShownObject['object'], pods: readonly PodObject[]): readonly Cause[] {
+  const conditions = Array.isArray(status?.conditions) ? (status.conditions as readonly Condition[]) : [];
+  return [
+    ...conditions.filter(isAmiss).map((each) => ({ say: () => `${each.type}=${each.status}: ${each.message ?? each.reason ?? ''}` })),
+    ...pods
+      .filter((pod) => ['bad', 'waiting'].includes(podTone(pod)))
+      .slice(0, PODS_TOLD)
+      .map((pod) => ({
+        say: (name: string) => objectWords().why.notReady(name, podStatusWord(pod)),
+        to: { kind: 'Pod', name: pod.metadata.name, namespace: pod.metadata.namespace },
+      })),
+  ];
+}
+
+/** Who made it and who made its `owner`, what keeps it or its `pods` from their work, who wrote it last. */
+export function causesOf(
+  { resource, object }: ShownObject,
+  events: readonly EventObject[],
+  pods: readonly PodObject[] = [],
+  owner?: ShownObject['object'],
+): readonly Cause[] {
+  const words = objectWords().why;
+  const owners = [
+    ...(object.metadata.ownerReferences ?? []).map((to) => ({ say: words.owner, to })),
+    ...(owner?.metadata.ownerReferences ?? []).map((to) => ({ say: words.ownersOwner, to })),
+  ];
+  const { deletionTimestamp, finalizers = [] } = object.metadata as { deletionTimestamp?: string; finalizers?: readonly string[] };
+  const held = deletionTimestamp && finalizers.length > 0 ? [{ say: () => words.held(finalizers.join(', ')) }] : [];
   const warnings = events.filter(({ type }) => type === 'Warning');
   const kept =
-    resource.kind === 'Pod' ? podCauses(object as unknown as PodObject, events) : told(last(warnings, /./), (message) => message);
-  return [...owners, ...kept, ...lastWriter(object)];
+    resource.kind === 'Pod'
+      ? podCauses(object as unknown as PodObject, events)
+      : [...hindrances(object, pods), ...told(last(warnings, /./), (message) => message)];
+  return [...owners, ...kept, ...held, ...lastWriter(object)];
 }

@@ -3,88 +3,84 @@
   import { diffLines } from 'diff';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import { getDashboard } from './context.ts';
+  import { Refusal } from '../state/refusal.ts';
+  import DeedLines from './deed-lines.svelte';
+  import { Deed } from './deed.svelte.ts';
+  import { withoutManagedFields } from './yaml-text.ts';
 
   interface Props {
     text: string;
     /** Of the object, or of the list it is to be made in. */
     path: string;
     isNew?: boolean;
-    isReadonly: boolean;
-    onDone?: (answer: string) => void;
+    /** The same in kubectl. */
+    line: string;
+    onDone?: (answer: string, deed: Deed) => void;
   }
-  const { text, path, isNew = false, isReadonly, onDone }: Props = $props();
+  const { text, path, isNew = false, line, onDone }: Props = $props();
   const { api } = getDashboard();
   let draft = $state<string>();
   let checked = $state<string>();
-  let problem = $state('');
-  let told = $state('');
-  let isBusy = $state(false);
-  const changes = $derived(
-    checked === undefined ? [] : diffLines(isNew ? '' : text, checked).filter(({ added, removed }) => added || removed),
-  );
+  const deed = new Deed(api);
+  const isBusy = $derived(deed.isBusy);
+  /** What was there when the draft was checked. */
+  let before = $state('');
+  const isConflict = $derived(!isNew && deed.problem instanceof Refusal && deed.problem.code === 409);
+  const changes = $derived(checked === undefined ? [] : diffLines(before, checked).filter(({ added, removed }) => added || removed));
 
   async function send(isTry: boolean): Promise<void> {
-    isBusy = true;
-    problem = '';
-    told = '';
+    checked = undefined;
+    before = isNew ? '' : text;
     const type = 'application/yaml';
-    try {
-      const answer = await api.send({
+    await deed.perform(line, async (client) => {
+      const answer = await client.send({
         method: isNew ? 'POST' : 'PUT',
         path: `${path}?fieldValidation=Strict${isTry ? '&dryRun=All' : ''}`,
         body: draft ?? text,
         type,
         accept: type,
       });
-      checked = isTry ? answer : undefined;
-      if (isTry) return;
+      checked = isTry ? withoutManagedFields(answer) : undefined;
+      if (isTry) return '';
       draft = undefined;
-      told = dashboardWords().yaml.stored;
-      onDone?.(answer);
-    } catch (error) {
-      checked = undefined;
-      problem = error instanceof Error ? error.message : String(error);
-    } finally {
-      isBusy = false;
-    }
+      onDone?.(answer, deed);
+      return dashboardWords().yaml.stored;
+    });
   }
 </script>
 
 <textarea
   spellcheck="false"
   aria-label={dashboardWords().yaml.label}
-  readonly={isReadonly}
   value={draft ?? text}
   oninput={(event) => {
     draft = event.currentTarget.value;
     checked = undefined;
   }}></textarea>
-{#if !isReadonly}
-  <div class="tools">
-    <button type="button" class="verb" disabled={isBusy || (draft === undefined && !isNew)} onclick={() => send(true)}
-      >{dashboardWords().yaml.check}</button
-    >
-    <button type="button" class="verb main" disabled={isBusy || checked === undefined} onclick={() => send(false)}
-      >{isNew ? dashboardWords().yaml.create : dashboardWords().yaml.replace}</button
-    >
-    {#if draft !== undefined}<button type="button" class="verb" onclick={() => ((draft = undefined), (checked = undefined))}
-        >{dashboardWords().yaml.discard}</button
-      >{/if}
-    <span class="soft" role="status">{told}</span>
-  </div>
-{/if}
-{#if problem}<p role="alert">{problem}</p>{/if}
+<div class="tools">
+  <button type="button" class="verb" disabled={isBusy || (draft === undefined && !isNew)} onclick={() => send(true)}
+    >{dashboardWords().yaml.check}</button
+  >
+  <button type="button" class="verb main" disabled={isBusy || checked === undefined} onclick={() => send(false)}
+    >{isNew ? dashboardWords().yaml.create : dashboardWords().yaml.replace}</button
+  >
+  {#if draft !== undefined}<button type="button" class="verb" onclick={() => ((draft = undefined), (checked = undefined), deed.note())}
+      >{dashboardWords().yaml.discard}</button
+    >{/if}
+</div>
 {#if checked !== undefined}
   <p class="soft">{changes.length === 0 ? dashboardWords().yaml.noChange : dashboardWords().yaml.changes}</p>
   <pre>{#each changes as { value, added }, at (at)}<span class={added ? 'added' : 'removed'}
         >{value.replace(/^(?=.)/gm, added ? '+ ' : '− ')}</span
       >{/each}</pre>
 {/if}
+{#if isConflict}<p>{dashboardWords().yaml.conflict}</p>{/if}
+<DeedLines {deed} />
 
 <style>
   textarea {
     width: 100%;
-    height: 340px;
+    height: min(340px, 40vh);
     padding: 8px 10px;
     border: 1px solid var(--line);
     border-radius: var(--radius-small);

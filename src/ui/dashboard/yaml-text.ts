@@ -10,3 +10,6 @@ export function keyParts(line: string): readonly [before: string, key: string, r
   const found = /^(\s*(?:- )*)([^\s:'"#-][^:'"]*|"[^"]*"|'[^']*')(:(?: .*)?)$/.exec(line);
   return found ? [found[1]!, found[2]!, found[3]!] : [line, '', ''];
 }
+
+/** Without what the cluster reports of it. */
+export const withoutStatus = (yaml: string): string => yaml.replace(/^status:.*\n?(?: .*\n?|\n)*/m, '');

@@ -83,6 +83,7 @@ export class WatchedList<T extends KubeObject> {
     this.stop();
     this.items.clear();
     this.state = 'waiting';
+    this.problem = '';
     this.#abort = new AbortController();
     void this.#run(fetch, this.#abort.signal);
   }

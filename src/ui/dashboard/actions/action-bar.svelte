@@ -5,89 +5,76 @@
   import { actionWords } from '../../language/en/dashboard-actions.ts';
   import { getDashboard, type ShownObject } from '../context.ts';
   import LookOnly from '../look-only.svelte';
-  import SameLine from '../same-line.svelte';
+  import { accessTo, refusalsOf } from '../permission.svelte.ts';
+  import Refusals from '../refusals.svelte';
   import type { Action } from './action.ts';
   import { actionsFor } from './index.ts';
 
-  /** `idleLine` stands there until something is done. */
-  const { shown, idleLine = '' }: { shown: ShownObject; idleLine?: string } = $props();
+  const { shown }: { shown: ShownObject } = $props();
   const { lab, parameters } = getViews();
-  const { api, type } = getDashboard();
+  const { deed, openTab } = getDashboard();
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
   const actions = $derived(
     actionsFor(shown.resource.kind).filter((action) => (action.act || hasTerminal) && (action.isPossible?.(shown) ?? true)),
   );
   let asking = $state.raw<Action>();
   let value = $state(0);
-  let isBusy = $state(false);
-  let told = $state('');
-  let problem = $state('');
-  let line = $state('');
   let field = $state<HTMLElement>();
-  /** What is not allowed. */
-  let refused = $state.raw<readonly Action[]>([]);
+  let group = $state<HTMLElement>();
+  const refusals = refusalsOf(() => actions.map((action) => ({ ...accessTo(shown, 'get'), ...action.needs(shown) })));
 
-  async function review(): Promise<void> {
-    const { resource, namespace, name } = shown;
-    const group = resource.root.startsWith('/apis/') ? (resource.root.split('/')[2] ?? '') : '';
-    const answers = await Promise.all(
-      actions.map(async (action) => {
-        const isAllowed = await api.may({ group, resource: resource.plural, namespace, name, ...action.needs(shown) });
-        return isAllowed ? [] : [action];
-      }),
-    );
-    refused = answers.flat();
-  }
   $effect(() => {
-    review().catch((error: unknown) => (problem = error instanceof Error ? error.message : String(error)));
+    if (asking) deed.note(asking.line(shown, value ?? 0));
   });
 
   async function begin(action: Action): Promise<void> {
-    problem = '';
-    told = '';
+    if (deed.isBusy) return;
     const question = action.question?.(shown);
-    if (!question) return act(action, lab.nowMs);
-    asking = action;
+    asking = question && action;
+    if (!question) return act(action, lab.lab?.time.now ?? lab.nowMs);
     value = question.value ?? 0;
     await tick();
     field?.focus();
   }
 
+  /** The keyboard goes back to the button that asked. */
+  function endAsking(): void {
+    if (asking) group?.querySelectorAll('button')[actions.indexOf(asking)]?.focus();
+    asking = undefined;
+    deed.note();
+  }
+
   async function act(action: Action, chosen: number): Promise<void> {
-    line = action.line(shown, chosen);
-    if (!action.act) return type(line);
-    isBusy = true;
-    try {
-      const wanted = action.act(shown, chosen, api);
-      if (wanted instanceof Promise) told = await wanted;
-      else {
-        await api.send(wanted);
-        told = `${wanted.method} ${wanted.path}`;
-      }
-      asking = undefined;
-    } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
-    } finally {
-      isBusy = false;
+    const line = action.line(shown, chosen);
+    endAsking();
+    if (!action.act) {
+      deed.note(line, action.request ? [action.request(shown)] : []);
+      return openTab(shown.name, line);
     }
+    await deed.perform(line, async (client) => {
+      const wanted = await action.act?.(shown, chosen, client);
+      return typeof wanted === 'object' ? void (await client.send(wanted)) : wanted;
+    });
   }
 </script>
 
 {#if parameters.readonly}
   <div class="actions"><LookOnly /></div>
 {:else}
-  <div class="actions" role="group" aria-label={actionWords().label}>
-    {#each actions as action (action)}
+  <div class="actions" role="group" aria-label={actionWords().label} bind:this={group}>
+    <!-- By place, so that the focus stays where Cordon becomes Uncordon. -->
+    {#each actions as action, at (at)}
       <button
         type="button"
         class="verb"
         class:destructive={action.isDestructive}
-        disabled={isBusy || refused.includes(action)}
-        title={refused.includes(action) ? actionWords().mayNot(api.user) : action.line(shown, value)}
+        disabled={refusals()[at] !== undefined}
+        title={refusals()[at]}
         onclick={() => begin(action)}>{action.title()}</button
       >
     {/each}
   </div>
+  <Refusals refusals={refusals()} />
   {#if asking}
     {@const question = asking.question?.(shown)}
     <form
@@ -98,20 +85,14 @@
     >
       {#if question?.value === undefined}
         <span>{question?.text}</span>
-        <button type="submit" class="verb destructive" disabled={isBusy} bind:this={field}
-          >{actionWords().confirm(asking.title(), shown.name)}</button
-        >
+        <button type="submit" class="verb destructive" bind:this={field}>{actionWords().confirm(asking.title(), shown.name)}</button>
       {:else}
         <label>{question.text} <input class="verb" type="number" min="0" max="5000" required bind:this={field} bind:value /></label>
-        <button type="submit" class="verb main" disabled={isBusy}>{asking.title()}</button>
+        <button type="submit" class="verb main">{asking.title()}</button>
       {/if}
-      <button type="button" class="verb" onclick={() => (asking = undefined)}>{actionWords().keep}</button>
+      <button type="button" class="verb" onclick={endAsking}>{actionWords().keep}</button>
     </form>
   {/if}
-{/if}
-{#if problem}<p role="alert">{problem}</p>{/if}
-{#if told || asking || idleLine}
-  <SameLine line={asking ? asking.line(shown, value) : told ? line : idleLine} request={told} />
 {/if}
 
 <style>
@@ -125,11 +106,8 @@
   .actions {
     margin-left: auto;
   }
-  form,
-  [role='alert'] {
-    flex: 1 1 100%;
-  }
   form {
+    flex: 1 1 100%;
     padding: 8px 12px;
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
@@ -137,10 +115,5 @@
   input {
     width: 84px;
     background: var(--panel);
-  }
-  [role='alert'] {
-    padding-left: 8px;
-    border-left: 3px solid var(--bad);
-    overflow-wrap: anywhere;
   }
 </style>

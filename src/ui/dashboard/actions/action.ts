@@ -1,7 +1,8 @@
 /** What can be done to an object in the dashboard: the request it makes, the same in kubectl, and who may. */
-import type { Api, Access, Send } from '../api.svelte.ts';
+import type { Access, Send } from '../api.svelte.ts';
 import type { ShownObject } from '../context.ts';
 import { namespaceFlag } from '../resources.ts';
+import type { Client } from '../deed.svelte.ts';
 
 /** What an action asks for before it acts. */
 export interface Question {
@@ -22,8 +23,10 @@ export interface Action {
   question?(shown: ShownObject): Question;
   /** The same in kubectl. */
   line(shown: ShownObject, value: number): string;
-  /** The request; or work of several, which tells what it did. Undefined: the line itself is typed into the terminal. */
-  act?(shown: ShownObject, value: number, api: Api): Send | Promise<string>;
+  /** The request; or work of several, which tells what it did. Undefined: the line itself runs in a terminal tab. */
+  act?(shown: ShownObject, value: number, api: Client): Send | Promise<string>;
+  /** What kubectl asks for, where it does the work. */
+  request?(shown: ShownObject): string;
   /** What the API server has to allow. */
   needs(shown: ShownObject): Partial<Access> & { readonly verb: string };
 }

@@ -2,6 +2,14 @@
 import { actionWords } from '../../language/en/dashboard-actions.ts';
 import { objectPath } from '../resources.ts';
 import { flagOf, nameOf, type Action } from './action.ts';
+import type { Send } from '../api.svelte.ts';
+
+/** The request that kubectl delete makes. */
+export const deletion = (path: string): Send => ({
+  method: 'DELETE',
+  path,
+  body: { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' },
+});
 
 /** Deletes it, and what belongs to it. */
 export const remove: Action = {
@@ -14,10 +22,6 @@ export const remove: Action = {
     return { text: actionWords().deletePodAsks(name, owner ? `${owner.kind} ${owner.name}` : '') };
   },
   line: (shown) => `kubectl delete ${nameOf(shown)}${flagOf(shown)}`,
-  act: ({ resource, namespace, name }) => ({
-    method: 'DELETE',
-    path: objectPath(resource, namespace, name),
-    body: { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' },
-  }),
+  act: ({ resource, namespace, name }) => deletion(objectPath(resource, namespace, name)),
   needs: () => ({ verb: 'delete' }),
 };

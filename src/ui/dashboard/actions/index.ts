@@ -5,7 +5,8 @@ import { cordon, drain, uncordon } from './nodes.ts';
 import { logs, shell } from './pods.ts';
 import { pause, restart, resume, rollBack, runNow, scale, suspend, unsuspend } from './workloads.ts';
 
-const ACTIONS: readonly Action[] = [
+/** All of them; the page test tries each. */
+export const ACTIONS: readonly Action[] = [
   scale,
   restart,
   pause,

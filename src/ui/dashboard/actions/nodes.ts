@@ -1,7 +1,7 @@
 /** Cordon, uncordon and drain a node. */
 import { actionWords } from '../../language/en/dashboard-actions.ts';
 import type { PodObject } from '../../state/objects.ts';
-import type { Api } from '../api.svelte.ts';
+import type { Client } from '../deed.svelte.ts';
 import type { ShownObject } from '../context.ts';
 import type { Action } from './action.ts';
 
@@ -30,7 +30,7 @@ export const uncordon: Action = {
 };
 
 /** Asks for the eviction of every pod that a drain moves; budgets may refuse some. */
-async function evictAll(shown: ShownObject, api: Api): Promise<string> {
+async function evictAll(shown: ShownObject, api: Client): Promise<string> {
   const { method, path, body } = setUnschedulable(shown, true);
   await api.send({ method, path, body });
   const { items } = await api.read<{ items: PodObject[] }>(`/api/v1/pods?fieldSelector=spec.nodeName%3D${shown.name}`);
@@ -63,5 +63,5 @@ export const drain: Action = {
   question: ({ name }) => ({ text: actionWords().drainAsks(name) }),
   line: ({ name }) => `kubectl drain ${name} --ignore-daemonsets --delete-emptydir-data --force`,
   act: (shown, _value, api) => evictAll(shown, api),
-  needs: () => ({ verb: 'create', group: '', resource: 'pods', subresource: 'eviction' }),
+  needs: () => ({ verb: 'create', group: '', resource: 'pods', subresource: 'eviction', name: undefined }),
 };

@@ -1,4 +1,4 @@
-/** What one looks for in a pod with kubectl: typed into the terminal, where it goes on. */
+/** What one looks for in a pod with kubectl: in a terminal tab of its own, where it goes on. */
 import { actionWords } from '../../language/en/dashboard-actions.ts';
 import type { PodObject } from '../../state/objects.ts';
 import { flagOf, type Action } from './action.ts';
@@ -7,7 +7,8 @@ import { flagOf, type Action } from './action.ts';
 export const logs: Action = {
   title: () => actionWords().logs,
   kinds: ['Pod'],
-  line: (shown) => `kubectl logs ${shown.name}${flagOf(shown)} --all-containers --tail=20`,
+  line: (shown) => `kubectl logs ${shown.name}${flagOf(shown)} --all-containers --tail=20 -f`,
+  request: ({ namespace, name }) => `GET /api/v1/namespaces/${namespace}/pods/${name}/log`,
   needs: () => ({ verb: 'get', subresource: 'log' }),
 };
 
@@ -17,5 +18,6 @@ export const shell: Action = {
   kinds: ['Pod'],
   isPossible: ({ object }) => (object as unknown as PodObject).status?.containerStatuses?.some(({ state }) => state?.running) ?? false,
   line: (shown) => `kubectl exec -it ${shown.name}${flagOf(shown)} -- sh`,
+  request: ({ namespace, name }) => `GET /api/v1/namespaces/${namespace}/pods/${name}/exec`,
   needs: () => ({ verb: 'create', subresource: 'exec' }),
 };

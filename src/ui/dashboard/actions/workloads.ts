@@ -23,6 +23,8 @@ export const scale: Action = {
 export const restart: Action = {
   title: () => actionWords().restart,
   kinds: ['Deployment', 'StatefulSet', 'DaemonSet'],
+  // kubectl neither restarts nor rolls back what is paused.
+  isPossible: ({ object }) => object.spec?.paused !== true,
   line: (shown) => `kubectl rollout restart ${nameOf(shown)}${flagOf(shown)}`,
   act: (shown, nowMs) => {
     const annotations = { 'kubectl.kubernetes.io/restartedAt': new Date(nowMs).toISOString().replace(/\.\d+Z$/, 'Z') };
@@ -55,7 +57,8 @@ export const resume: Action = {
 export const rollBack: Action = {
   title: () => actionWords().rollBack,
   kinds: ['Deployment'],
-  isPossible: ({ object }) => Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0) > 1,
+  isPossible: ({ object }) =>
+    object.spec?.paused !== true && Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0) > 1,
   line: (shown) => `kubectl rollout undo ${nameOf(shown)}${flagOf(shown)}`,
   async act(shown, _value, api) {
     const { items } = await api.read<{ items: AnyObject[] }>(`/apis/apps/v1/namespaces/${shown.namespace}/replicasets`);
@@ -87,12 +90,15 @@ export const unsuspend: Action = {
   needs: () => patches,
 };
 
+/** Another one each time, and no longer than a label may be. */
+const jobName = (cronJob: string, nowMs: number): string => `${cronJob.slice(0, 45)}-by-hand-${Math.floor(nowMs).toString(36)}`;
+
 /** A Job of the CronJob's template, now. */
 export const runNow: Action = {
   title: () => actionWords().runNow,
   kinds: ['CronJob'],
-  line: (shown) => `kubectl create job ${shown.name}-by-hand --from=${nameOf(shown)}${flagOf(shown)}`,
-  act: ({ object, name, namespace }) => {
+  line: (shown, nowMs) => `kubectl create job ${jobName(shown.name, nowMs)} --from=${nameOf(shown)}${flagOf(shown)}`,
+  act: ({ object, name, namespace }, nowMs) => {
     const template = object.spec?.jobTemplate as { metadata?: { labels?: object; annotations?: object }; spec: object };
     return {
       method: 'POST',
@@ -101,7 +107,7 @@ export const runNow: Action = {
         apiVersion: 'batch/v1',
         kind: 'Job',
         metadata: {
-          name: `${name}-by-hand`,
+          name: jobName(name, nowMs),
           labels: template.metadata?.labels,
           annotations: { ...template.metadata?.annotations, 'cronjob.kubernetes.io/instantiate': 'manual' },
           ownerReferences: [{ apiVersion: 'batch/v1', kind: 'CronJob', name, uid: object.metadata.uid, controller: true }],
@@ -110,5 +116,5 @@ export const runNow: Action = {
       },
     };
   },
-  needs: () => ({ verb: 'create', group: 'batch', resource: 'jobs' }),
+  needs: () => ({ verb: 'create', group: 'batch', resource: 'jobs', name: undefined }),
 };

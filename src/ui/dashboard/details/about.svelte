@@ -6,15 +6,15 @@
   import { ageText } from '../../words/lab-clock.ts';
   import Facts from '../../panel/facts.svelte';
   import { WatchedList } from '../../state/watched-list.svelte.ts';
-  import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
+  import { type AnyObject, type ShownObject } from '../context.ts';
   import { factsOf } from '../facts-of.ts';
   import Linked from '../linked.svelte';
   import ObjectLink from '../object-link.svelte';
-  import { pluralOf } from '../resources.ts';
+  import KindLink from './kind-link.svelte';
+  import { follow } from '../follow.svelte.ts';
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
-  const { api } = getDashboard();
   const { metadata } = $derived(shown.object);
   const created = $derived(metadata.creationTimestamp);
   const labels = $derived(Object.entries(metadata.labels ?? {}));
@@ -34,12 +34,7 @@
     }),
   );
 
-  $effect(() => {
-    const following = services;
-    if (!lab.lab || !hasPods) return;
-    following.start(api.fetch);
-    return () => following.stop();
-  });
+  follow(() => (hasPods ? services : undefined));
 </script>
 
 <Facts
@@ -48,8 +43,7 @@
 {#each metadata.ownerReferences ?? [] as { kind, name } (`${kind}/${name}`)}
   <p>
     <Linked say={objectWords().about.madeBy}>
-      {kind}
-      <ObjectLink plural={pluralOf(kind)} namespace={kind === 'Node' ? '' : shown.namespace} {name} />
+      <KindLink {kind} namespace={shown.namespace} {name} />
     </Linked>
   </p>
 {/each}

@@ -3,15 +3,21 @@
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import type { Condition } from '../../state/objects.ts';
   import type { ShownObject } from '../context.ts';
+  import { getViews } from '../../context.ts';
+  import { ageText } from '../../words/lab-clock.ts';
 
   const { shown }: { shown: ShownObject } = $props();
-  const conditions = $derived((shown.object.status?.conditions as readonly Condition[] | undefined) ?? []);
+  const { lab } = getViews();
+  const conditions = $derived(
+    (shown.object.status?.conditions as readonly (Condition & { lastTransitionTime?: string })[] | undefined) ?? [],
+  );
 </script>
 
-{#each conditions as { type, status, reason, message } (type)}
+{#each conditions as { type, status, reason, message, lastTransitionTime } (type)}
   <p>
     <b>{type}</b>
     {status}{reason ? `: ${reason}` : ''}
+    {#if lastTransitionTime}· {objectWords().ago(ageText(lab.nowMs - Date.parse(lastTransitionTime)))}{/if}
     {#if message}<span class="soft">{message}</span>{/if}
   </p>
 {:else}

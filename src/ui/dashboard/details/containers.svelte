@@ -4,11 +4,16 @@
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import type { PodObject } from '../../state/objects.ts';
   import { getDashboard, type ShownObject } from '../context.ts';
+  import Facts from '../../panel/facts.svelte';
+  import { ageText } from '../../words/lab-clock.ts';
+  import { containerFacts } from '../container-facts.ts';
+  import { accessTo, refusalsOf } from '../permission.svelte.ts';
 
   const columns = ['name', 'image', 'state', 'restarts', 'before'] as const;
   const { shown }: { shown: ShownObject } = $props();
-  const { parameters } = getViews();
-  const { type } = getDashboard();
+  const { lab, parameters } = getViews();
+  const { openTab } = getDashboard();
+  const refusals = refusalsOf(() => [{ ...accessTo(shown, 'create'), subresource: 'exec' }]);
   const pod = $derived(shown.object as unknown as PodObject);
   const statuses = $derived([...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]);
   const isInit = (name: string): boolean => pod.spec.initContainers?.some((each) => each.name === name) ?? false;
@@ -16,6 +21,7 @@
 
   function stateWords(state: (typeof statuses)[number]['state']): string {
     const words = objectWords().containers;
+    if (state?.running?.startedAt) return `${words.running}, ${ageText(lab.nowMs - Date.parse(state.running.startedAt))}`;
     if (state?.running) return words.running;
     const ended = state?.terminated;
     if (ended) return words.ended(ended.reason, ended.exitCode);
@@ -32,7 +38,8 @@
       </tr>
     </thead>
     <tbody>
-      {#each [...(pod.spec.initContainers ?? []), ...pod.spec.containers] as { name, image } (name)}
+      {#each [...(pod.spec.initContainers ?? []), ...pod.spec.containers] as container (container.name)}
+        {@const { name, image } = container}
         {@const status = statuses.find((each) => each.name === name)}
         <tr>
           <td>{isInit(name) ? objectWords().containers.init(name) : name}</td>
@@ -42,12 +49,18 @@
           <td>{status?.lastState?.terminated ? stateWords(status.lastState) : '–'}</td>
           <td>
             {#if status?.state?.running && !parameters.readonly && parameters.panels.includes('terminal')}
-              <button type="button" class="link" onclick={() => type(`kubectl exec -it ${shown.name}${flag} -c ${name} -- sh`)}
+              <button
+                type="button"
+                class="link"
+                disabled={refusals().some(Boolean)}
+                title={refusals()[0]}
+                onclick={() => openTab(shown.name, `kubectl exec -it ${shown.name}${flag} -c ${name} -- sh`)}
                 >{objectWords().containers.shell}</button
               >
             {/if}
           </td>
         </tr>
+        <tr><td colspan="6"><Facts facts={containerFacts(container)} /></td></tr>
       {/each}
     </tbody>
   </table>

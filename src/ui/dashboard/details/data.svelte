@@ -2,6 +2,7 @@
 <script lang="ts">
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import type { ShownObject } from '../context.ts';
+  import CopyButton from '../copy-button.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const isSecret = $derived(shown.resource.kind === 'Secret');
@@ -25,6 +26,7 @@
         >{revealed.includes(key) ? objectWords().data.hide : objectWords().data.show}</button
       >
     {/if}
+    <CopyButton text={isSecret ? plain(value) : value} />
     <pre>{!isSecret ? value : revealed.includes(key) ? plain(value) : '••••••••'}</pre>
   </div>
 {:else}
@@ -35,6 +37,10 @@
   .entry {
     padding: 6px 0;
     border-top: 1px solid var(--line-soft);
+  }
+  .entry :global(.link) {
+    min-height: 24px;
+    margin-left: 8px;
   }
   pre {
     max-height: 240px;

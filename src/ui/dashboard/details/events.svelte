@@ -7,6 +7,7 @@
   import { WatchedList } from '../../state/watched-list.svelte.ts';
   import { getDashboard, type ShownObject } from '../context.ts';
   import { podsOf } from '../pods-of.ts';
+  import { follow } from '../follow.svelte.ts';
 
   interface SeenEvent extends EventObject {
     readonly involvedObject?: { readonly kind?: string; readonly name?: string; readonly uid?: string };
@@ -18,10 +19,10 @@
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
-  const { api } = getDashboard();
+  const { pods } = getDashboard();
   const path = $derived(shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`);
   const events = $derived(new WatchedList<SeenEvent>(path, lab));
-  const own = $derived(podsOf(shown, lab.pods.items.values()));
+  const own = $derived(podsOf(shown, pods().items.values()));
   const isWorkload = $derived(!['Pod', 'Node'].includes(shown.resource.kind) && own.length > 0);
   let hasPods = $state(false);
   const names = $derived(new Set([shown.name, ...(hasPods && isWorkload ? own.map(({ metadata }) => metadata.name) : [])]));
@@ -38,16 +39,12 @@
   );
   let hasAll = $state(false);
 
-  $effect(() => {
-    const following = events;
-    if (lab.lab) following.start(api.fetch);
-    return () => following.stop();
-  });
+  follow(() => events);
 </script>
 
 {#if isWorkload}<label class="more"><input type="checkbox" bind:checked={hasPods} /> {objectWords().events.ofPods}</label>{/if}
 {#if told.length === 0}
-  <p class="soft">{events.state === 'broken' ? events.problem : objectWords().events.none}</p>
+  <p class="soft">{events.problem || objectWords().events.none}</p>
 {:else}
   <div class="scroll">
     <table>
@@ -73,6 +70,9 @@
     margin-top: -26px;
     font-size: var(--text-small);
     color: var(--ink-soft);
+  }
+  td:last-child {
+    overflow-wrap: anywhere;
   }
   td:first-child {
     white-space: nowrap;

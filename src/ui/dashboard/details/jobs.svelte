@@ -4,12 +4,12 @@
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import { ageText } from '../../words/lab-clock.ts';
   import { WatchedList } from '../../state/watched-list.svelte.ts';
-  import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
+  import { type AnyObject, type ShownObject } from '../context.ts';
   import ObjectLink from '../object-link.svelte';
+  import { follow } from '../follow.svelte.ts';
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
-  const { api } = getDashboard();
   /** Text, which is the same however often the object changes: the watch goes on. */
   const path = $derived(`/apis/batch/v1/namespaces/${shown.namespace}/jobs`);
   const jobs = $derived(new WatchedList<AnyObject>(path, lab));
@@ -19,11 +19,7 @@
       .sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? 1 : -1)),
   );
 
-  $effect(() => {
-    const following = jobs;
-    if (lab.lab) following.start(api.fetch);
-    return () => following.stop();
-  });
+  follow(() => jobs);
 </script>
 
 {#each own as { metadata, status } (metadata.name)}

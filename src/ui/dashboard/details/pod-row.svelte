@@ -21,7 +21,7 @@
 </script>
 
 <tr>
-  <td><ObjectLink plural="pods" namespace={metadata.namespace ?? ''} name={metadata.name} /></td>
+  <td class="mono"><ObjectLink plural="pods" namespace={metadata.namespace ?? ''} name={metadata.name} /></td>
   <td>{readyText(pod)}</td>
   <td><span class={look.tone} aria-hidden="true">{look.mark}</span> {word}</td>
   <td>{restarts}</td>
@@ -70,6 +70,7 @@
     background: var(--accent-soft);
   }
   div {
+    white-space: normal;
     display: flex;
     flex-wrap: wrap;
     gap: 6px;

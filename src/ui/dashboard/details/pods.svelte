@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getViews } from '../../context.ts';
   import { objectWords } from '../../language/en/dashboard-objects.ts';
-  import type { ShownObject } from '../context.ts';
+  import { getDashboard, type ShownObject } from '../context.ts';
   import Linked from '../linked.svelte';
   import ObjectLink from '../object-link.svelte';
   import { podsOf, versionsOf } from '../pods-of.ts';
@@ -13,8 +13,9 @@
   const columns = ['name', 'ready', 'status', 'restarts', 'node', 'ip', 'age'] as const;
 
   const { shown }: { shown: ShownObject } = $props();
-  const { lab, page } = getViews();
-  const own = $derived(podsOf(shown, lab.pods.items.values()));
+  const { page } = getViews();
+  const dashboard = getDashboard();
+  const own = $derived(podsOf(shown, dashboard.pods().items.values()));
   /** Only a Deployment has several at a time. */
   const versions = $derived(
     shown.resource.kind === 'Deployment' ? versionsOf(own) : own.length > 0 ? [{ owner: '', image: '', pods: own }] : [],
@@ -23,10 +24,10 @@
 </script>
 
 {#if versions.length === 0}
-  <p class="soft">{objectWords().pods.none(wanted)}</p>
+  <p class="soft">{dashboard.pods().problem || objectWords().pods.none(wanted)}</p>
 {:else}
   <div class="scroll">
-    <table>
+    <table style:white-space="nowrap">
       <thead>
         <tr>
           {#each columns as column (column)}<th>{objectWords().columns[column]}</th>{/each}

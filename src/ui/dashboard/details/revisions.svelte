@@ -8,7 +8,10 @@
   import { namespaceFlag } from '../resources.ts';
   import { revisionsOf, rollBackTo, type Revision } from '../revisions-of.ts';
   import { stateSentence } from '../state-sentence.ts';
-  import SameLine from '../same-line.svelte';
+  import DeedLines from '../deed-lines.svelte';
+  import { follow } from '../follow.svelte.ts';
+  import { Deed } from '../deed.svelte.ts';
+  import { accessTo, refusalsOf } from '../permission.svelte.ts';
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab, parameters } = getViews();
@@ -18,23 +21,14 @@
   const sets = $derived(new WatchedList<AnyObject>(path, lab));
   const revisions = $derived(revisionsOf(shown.name, sets.items.values()));
   const isRolling = $derived(stateSentence(shown)?.rollout !== undefined);
-  let done = $state('');
-  let problem = $state('');
+  const deed = new Deed(api);
+  const refusals = refusalsOf(() => [accessTo(shown, 'patch')]);
 
-  $effect(() => {
-    const following = sets;
-    if (lab.lab) following.start(api.fetch);
-    return () => following.stop();
-  });
+  follow(() => sets);
 
   async function rollBack(revision: Revision): Promise<void> {
-    problem = '';
-    try {
-      await api.send(rollBackTo(revision, shown));
-      done = `kubectl rollout undo deployment/${shown.name} --to-revision=${revision.number}${namespaceFlag(shown.resource, shown.namespace)}`;
-    } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
-    }
+    const line = `kubectl rollout undo deployment/${shown.name} --to-revision=${revision.number}${namespaceFlag(shown.resource, shown.namespace)}`;
+    await deed.perform(line, async (client) => void (await client.send(rollBackTo(revision, shown))));
   }
 </script>
 
@@ -47,8 +41,8 @@
         <td class="soft">{objectWords().ago(ageText(lab.nowMs - Date.parse(revision.set.metadata.creationTimestamp ?? '')))}</td>
         <td>
           {#if at === 0}{isRolling ? objectWords().revisions.rolling : objectWords().revisions.now}
-          {:else if !parameters.readonly}
-            <button type="button" class="link" onclick={() => rollBack(revision)}
+          {:else if !parameters.readonly && shown.object.spec?.paused !== true}
+            <button type="button" class="link" disabled={refusals().some(Boolean)} title={refusals()[0]} onclick={() => rollBack(revision)}
               >{objectWords().revisions.rollBack(revision.number)}</button
             >
           {/if}
@@ -57,5 +51,5 @@
     {/each}
   </tbody>
 </table>
-{#if problem}<p role="alert">{problem}</p>{/if}
-{#if done}<SameLine line={done} />{/if}
+{#if sets.problem}<p class="soft">{sets.problem}</p>{/if}
+<DeedLines {deed} />

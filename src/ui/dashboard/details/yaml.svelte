@@ -4,7 +4,11 @@
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import { getDashboard, type ShownObject } from '../context.ts';
   import { objectPath } from '../resources.ts';
-  import { keyParts, withoutManagedFields } from '../yaml-text.ts';
+  import { keyParts, withoutManagedFields, withoutStatus } from '../yaml-text.ts';
+  import { dashboardWords } from '../../language/en/dashboard.ts';
+  import { flagOf, nameOf } from '../actions/action.ts';
+  import { accessTo, refusalsOf } from '../permission.svelte.ts';
+  import Refusals from '../refusals.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const { parameters } = getViews();
@@ -16,6 +20,9 @@
   let isAsked = $state(false);
   let isEditing = $state(false);
   let text = $state('');
+  let hasStatus = $state(false);
+  const lines = $derived((hasStatus ? text : withoutStatus(text)).trimEnd().split('\n'));
+  const refusals = refusalsOf(() => [accessTo(shown, 'update')]);
   let problem = $state('');
 
   async function read(from: string): Promise<void> {
@@ -34,26 +41,37 @@
 {#if isHidden && !isAsked}
   <button type="button" class="link" onclick={() => (isAsked = true)}>{objectWords().yaml.show}</button>
 {:else if !parameters.readonly}
-  <button type="button" class="link edit" aria-expanded={isEditing} onclick={() => (isEditing = !isEditing)}
-    >{isEditing ? objectWords().yaml.close : objectWords().yaml.edit}</button
+  <button
+    type="button"
+    class="link edit"
+    disabled={refusals().some(Boolean)}
+    aria-expanded={isEditing}
+    onclick={() => (isEditing = !isEditing)}>{isEditing ? objectWords().yaml.close : objectWords().yaml.edit}</button
   >
 {/if}
+<Refusals refusals={refusals()} />
 {#if problem}<p role="alert">{problem}</p>{/if}
 {#if text !== '' && isEditing}
   {#await import('../yaml-editor.svelte') then { default: YamlEditor }}
-    <YamlEditor {text} {path} isReadonly={false} />
+    <YamlEditor {text} {path} line="kubectl edit {nameOf(shown)}{flagOf(shown)}" />
   {/await}
 {:else if text !== ''}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
-  <pre tabindex="0">{#each text.trimEnd().split('\n') as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span
-          >{key}</span
+  <pre tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
         >{rest}</div>{/each}</pre>
+  {#if shown.object.status}<label class="soft"><input type="checkbox" bind:checked={hasStatus} /> {dashboardWords().yaml.withStatus}</label
+    >{/if}
 {/if}
 
 <style>
   .edit {
     float: right;
     margin-top: -26px;
+    font-size: var(--text-small);
+  }
+  label {
+    display: block;
+    margin-top: 8px;
     font-size: var(--text-small);
   }
   pre {

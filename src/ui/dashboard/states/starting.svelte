@@ -4,6 +4,7 @@
   import { dashboardWords } from '../../language/en/dashboard.ts';
   import { etcdLeader, healthyBackends, readyNodes } from '../../words/cluster-summary.ts';
   import StateBox from './state-box.svelte';
+  import { podTone } from '../../state/objects.ts';
 
   const { lab } = getViews();
   const steps = $derived.by(() => {
@@ -11,6 +12,7 @@
     const hasLeader = etcdLeader(lab.machines.values()) !== undefined;
     const servers = healthyBackends(lab.machines.values());
     const nodes = readyNodes(lab.nodes.items.values());
+    const hasDns = [...lab.pods.items.values()].some((pod) => pod.metadata.labels?.['k8s-app'] === 'kube-dns' && podTone(pod) === 'ready');
     return [
       { name: words.etcd, told: hasLeader ? words.hasLeader : words.elects, isDone: hasLeader },
       {
@@ -19,6 +21,7 @@
         isDone: servers.all > 0 && servers.healthy === servers.all,
       },
       { name: words.nodes, told: words.nodesReady(nodes.ready, nodes.all), isDone: nodes.all > 0 && nodes.ready === nodes.all },
+      { name: 'DNS', told: words.dns(hasDns), isDone: hasDns },
     ];
   });
 </script>

@@ -4,7 +4,12 @@ import type { Catalogue } from '../catalogue.ts';
 export const dashboardActions: Catalogue['dashboardActions'] = {
   label: 'Aktionen',
   keep: 'Behalten',
-  mayNot: (user) => `${user} darf das hier nicht`,
+  mayNot: (access) => `Keine Rolle erlaubt „${access}“.`,
+  greyed: (user, reasons) => `Ausgegraut für ${user}: ${reasons}`,
+  selected: (count) => `${count} ausgewählt`,
+  deselect: 'Auswahl aufheben',
+  deleteSeveral: (count) => `${count} löschen, mit allem, was dazugehört`,
+  deleted: (count, all) => `${count} von ${all} gelöscht.`,
   confirm: (action, name) => `${name}: ${action}`,
   scale: 'Skalieren',
   scalePods: 'Pods',

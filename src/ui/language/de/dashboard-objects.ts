@@ -10,6 +10,7 @@ export const dashboardObjects: Catalogue['dashboardObjects'] = {
   noneYet: 'Noch keine.',
   ago: (age) => `vor ${age}`,
   parts: {
+    grants: 'Was es erlaubt',
     pods: 'Pods',
     jobs: 'Jobs',
     containers: 'Container',
@@ -68,6 +69,10 @@ export const dashboardObjects: Catalogue['dashboardObjects'] = {
     none: 'Der API-Server hat keine mehr: Er behält sie eine Stunde lang.',
   },
   logs: {
+    mainContainer: 'Hauptcontainer',
+    times: 'Zeiten',
+    wrap: 'Zeilen umbrechen',
+    download: 'Herunterladen',
     count: (shown, all) =>
       all <= 1 ? 'das Neueste unten' : shown < all ? `${shown} von ${all} Pods, das Neueste unten` : `alle ${all} Pods, das Neueste unten`,
     pod: 'Pod',
@@ -122,6 +127,14 @@ export const dashboardObjects: Catalogue['dashboardObjects'] = {
   revisions: { now: 'jetzt', rolling: 'wird ausgerollt', rollBack: (revision) => `Zurück zu ${revision}` },
   yaml: { edit: 'Bearbeiten', show: 'Zeigen, mit den Werten', close: 'Schließen' },
   why: {
+    ownersOwner: (owner) => `Und das gehört zu ${owner}.`,
+    static: (node) => `Das Kubelet von ${node} startet es aus einer Datei; kein Scheduler wurde gefragt.`,
+    bound: (node) => `Seine Spec nennt ${node}; kein Scheduler wurde gefragt.`,
+    probed: (container, isReady) => `${container} besteht seine Readiness-Probe${isReady ? '' : ' nicht'}.`,
+    notReady: (pod, status) => `${pod} ist nicht bereit: ${status}`,
+    held: (finalizers) => `Es wird gelöscht und wartet auf seine Finalizer: ${finalizers}`,
+    nothing: 'Es gehört niemandem, und wer es geschrieben hat, ist nicht vermerkt.',
+    verdict: 'Das Urteil des Schedulers über jeden Node',
     owner: (owner) => `Es gehört zu ${owner}.`,
     placed: (node) => `Der Scheduler hat es auf ${node} eingeplant.`,
     scheduler: (message) => `Der Scheduler: ${message}`,
@@ -131,6 +144,11 @@ export const dashboardObjects: Catalogue['dashboardObjects'] = {
     lastWriter: (who, time) => `Zuletzt geschrieben von ${who}, ${time}`,
   },
   overview: {
+    nodesReady: 'Nodes bereit',
+    podsReady: 'Pods bereit',
+    cpu: 'CPU angefordert',
+    memory: 'Speicher angefordert',
+    share: (part, all) => `${part} von ${all}`,
     title: 'Überblick',
     nodes: (ready, all) => `${ready} von ${all} Ready`,
     workloads: 'Workloads, denen etwas fehlt',

@@ -9,6 +9,8 @@ export const dashboard: Catalogue['dashboard'] = {
   wholeLab: 'Das ganze Lab öffnen',
   asking: 'Der API-Server wird gefragt …',
   nav: {
+    logs: 'Logs',
+    define: 'Noch keine: definieren',
     label: 'Arten',
     kind: 'Art',
     find: 'Alles finden',
@@ -38,6 +40,10 @@ export const dashboard: Catalogue['dashboard'] = {
     object: (kind, namespace) => (namespace === '' ? kind : `${kind} in ${namespace}`),
   },
   list: {
+    columns: 'Spalten',
+    selectAll: 'Alle Zeilen auswählen',
+    select: (name) => `${name} auswählen`,
+    actions: (name) => `Aktionen: ${name}`,
     namespace: 'Namespace',
     allNamespaces: 'alle Namespaces',
     filter: 'Filtern',
@@ -54,6 +60,7 @@ export const dashboard: Catalogue['dashboard'] = {
     allNamespaces: 'Alle Namespaces',
   },
   starting: {
+    dns: (isReady) => (isReady ? 'bereit' : 'wartet auf einen Node'),
     title: 'Der Cluster startet',
     etcd: 'etcd',
     hasLeader: 'hat einen Leader',
@@ -74,6 +81,8 @@ export const dashboard: Catalogue['dashboard'] = {
     triesIn: (seconds) => `neuer Versuch in ${seconds} s`,
   },
   yaml: {
+    withStatus: 'mit Status',
+    conflict: '409 Conflict: Jemand hat es inzwischen geändert, deine resourceVersion ist also alt. Verwerfen holt die neue Fassung.',
     label: 'YAML',
     check: 'Prüfen',
     create: 'Anlegen',
@@ -84,6 +93,8 @@ export const dashboard: Catalogue['dashboard'] = {
     changes: 'Das würde sich ändern:',
   },
   same: {
+    more: (count) => `und ${count} mehr`,
+    noTab: 'Im Terminal ist kein Platz für noch einen Tab. Schließe zuerst einen.',
     label: 'Dasselbe mit kubectl',
     copy: 'Kopieren',
     type: 'Ins Terminal tippen',

@@ -4,7 +4,12 @@ import { wordsOf } from '../spoken.svelte.ts';
 export const english = {
   label: 'Actions',
   keep: 'Keep it',
-  mayNot: (user: string) => `${user} may not do this here`,
+  mayNot: (access: string) => `No role allows “${access}”.`,
+  greyed: (user: string, reasons: string) => `Greyed for ${user}: ${reasons}`,
+  selected: (count: number) => `${count} selected`,
+  deselect: 'Select none',
+  deleteSeveral: (count: number) => `Delete ${count}, and what belongs to ${count === 1 ? 'it' : 'them'}`,
+  deleted: (count: number, all: number) => `${count} of ${all} deleted.`,
   /** On the button that goes through with it. */
   confirm: (action: string, name: string) => `${action} ${name}`,
   scale: 'Scale',

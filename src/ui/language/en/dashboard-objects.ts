@@ -10,6 +10,7 @@ export const english = {
   noneYet: 'None yet.',
   ago: (age: string) => `${age} ago`,
   parts: {
+    grants: 'What it grants',
     pods: 'Pods',
     jobs: 'Jobs',
     containers: 'Containers',
@@ -59,7 +60,7 @@ export const english = {
     shell: 'Shell',
   },
   data: {
-    notEncrypted: 'Its values are base64, not encrypted: who may read the Secret can read them.',
+    notEncrypted: 'Its values are base64, not encryption: who may read the Secret can read them.',
     show: 'Show',
     hide: 'Hide',
   },
@@ -69,6 +70,10 @@ export const english = {
     none: 'None that the API server still has: it keeps them for an hour.',
   },
   logs: {
+    mainContainer: 'main container',
+    times: 'times',
+    wrap: 'wrap lines',
+    download: 'Download',
     count: (shown: number, all: number) =>
       all <= 1 ? 'newest last' : shown < all ? `${shown} of ${all} pods, newest last` : `all ${all} pods, newest last`,
     pod: 'Pod',
@@ -121,6 +126,14 @@ export const english = {
   revisions: { now: 'now', rolling: 'rolling out', rollBack: (revision: number) => `Roll back to ${revision}` },
   yaml: { edit: 'Edit', show: 'Show, with its values', close: 'Close' },
   why: {
+    ownersOwner: (owner: string) => `And that because of ${owner}.`,
+    static: (node: string) => `The kubelet of ${node} runs it from a file; no scheduler was asked.`,
+    bound: (node: string) => `Its spec names ${node}; no scheduler was asked.`,
+    probed: (container: string, isReady: boolean) => `${container} ${isReady ? 'passes' : 'does not pass'} its readiness probe.`,
+    notReady: (pod: string, status: string) => `${pod} is not ready: ${status}`,
+    held: (finalizers: string) => `It is being deleted, and waits for its finalizers: ${finalizers}`,
+    nothing: 'It has no owner, and no writer is noted.',
+    verdict: 'The scheduler’s verdict on each node',
     owner: (owner: string) => `It is there because of ${owner}.`,
     placed: (node: string) => `The scheduler put it on ${node}.`,
     scheduler: (message: string) => `The scheduler: ${message}`,
@@ -131,6 +144,11 @@ export const english = {
     lastWriter: (who: string, time: string) => `Last written by ${who}, ${time}`,
   },
   overview: {
+    nodesReady: 'Nodes Ready',
+    podsReady: 'Pods ready',
+    cpu: 'CPU requested',
+    memory: 'Memory requested',
+    share: (part: string, all: string) => `${part} of ${all}`,
     title: 'Overview',
     nodes: (ready: number, all: number) => `${ready} of ${all} Ready`,
     workloads: 'Workloads not as wanted',

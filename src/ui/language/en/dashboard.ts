@@ -9,6 +9,8 @@ export const english = {
   wholeLab: 'Open the whole lab',
   asking: 'Asking the API server …',
   nav: {
+    logs: 'Logs',
+    define: 'None yet: define one',
     label: 'Kinds',
     kind: 'Kind',
     find: 'Find anything',
@@ -39,6 +41,10 @@ export const english = {
     object: (kind: string, namespace: string) => (namespace === '' ? kind : `${kind} in ${namespace}`),
   },
   list: {
+    columns: 'Columns',
+    selectAll: 'Select all rows',
+    select: (name: string) => `Select ${name}`,
+    actions: (name: string) => `Actions: ${name}`,
     namespace: 'Namespace',
     allNamespaces: 'all namespaces',
     filter: 'Filter',
@@ -54,6 +60,7 @@ export const english = {
     allNamespaces: 'All namespaces',
   },
   starting: {
+    dns: (isReady: boolean): string => (isReady ? 'ready' : 'waits for a node'),
     title: 'The cluster starts',
     etcd: 'etcd',
     hasLeader: 'has a leader',
@@ -74,6 +81,8 @@ export const english = {
     triesIn: (seconds: number) => `tries again in ${seconds} s`,
   },
   yaml: {
+    withStatus: 'with its status',
+    conflict: '409 Conflict: somebody wrote it since you began, so your resourceVersion is old. Discard gives you the new version.',
     label: 'YAML',
     check: 'Check',
     create: 'Create',
@@ -84,6 +93,8 @@ export const english = {
     changes: 'What would change:',
   },
   same: {
+    more: (count: number) => `and ${count} more`,
+    noTab: 'The terminal has no room for another tab. Close one first.',
     label: 'The same with kubectl',
     copy: 'Copy',
     type: 'Type it into the terminal',

@@ -1,0 +1,46 @@
+<!-- The rows that are ticked, and their deletion. -->
+<script lang="ts">
+  import { actionWords } from '../../language/en/dashboard-actions.ts';
+  import type { KubeObject } from '../../state/objects.ts';
+  import { getDashboard } from '../context.ts';
+  import { accessTo, refusalsOf } from '../permission.svelte.ts';
+  import Refusals from '../refusals.svelte';
+  import { namespaceFlag, objectPath, type Resource } from '../resources.ts';
+  import { deletion } from './general.ts';
+
+  const { resource, rows, onDone }: { resource: Resource; rows: readonly KubeObject[]; onDone: () => void } = $props();
+  const { deed } = getDashboard();
+  const objects = $derived(rows.map(({ metadata: { namespace = '', name } }) => ({ namespace, name })));
+  const namespaces = $derived([...new Set(objects.map(({ namespace }) => namespace))]);
+  const refusals = refusalsOf(() => namespaces.map((namespace) => accessTo({ resource, namespace }, 'delete')));
+  let isAsking = $state(false);
+
+  function lineFor(namespace: string): string {
+    const names = objects.filter((each) => each.namespace === namespace).map(({ name }) => name);
+    return `kubectl delete ${resource.plural} ${names.join(' ')}${namespaceFlag(resource, namespace)}`;
+  }
+
+  function remove(): void {
+    const paths = objects.map(({ namespace, name }) => objectPath(resource, namespace, name));
+    void deed.perform(namespaces.map(lineFor).join('; '), async (client) => {
+      const problems: string[] = [];
+      for (const path of paths) await client.send(deletion(path)).catch((error: Error) => problems.push(error.message));
+      const told = actionWords().deleted(paths.length - problems.length, paths.length);
+      if (problems.length > 0) throw new Error(`${told} ${actionWords().refused(problems.join('; '))}`);
+      return told;
+    });
+    onDone();
+  }
+</script>
+
+<b role="status">{actionWords().selected(rows.length)}</b>
+<button
+  type="button"
+  class="verb destructive"
+  aria-expanded={isAsking}
+  disabled={refusals().some(Boolean)}
+  onclick={() => (isAsking = !isAsking)}>{actionWords().delete}</button
+>
+{#if isAsking}<button type="button" class="verb destructive" onclick={remove}>{actionWords().deleteSeveral(rows.length)}</button>{/if}
+<button type="button" class="verb" onclick={onDone}>{actionWords().deselect}</button>
+<Refusals refusals={refusals()} />

@@ -1,0 +1,18 @@
+<!-- Puts a text on the clipboard. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { dashboardWords } from '../language/en/dashboard.ts';
+
+  const { text }: { text: string } = $props();
+  const { lab } = getViews();
+
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(text);
+    } catch (error) {
+      lab.notify(dashboardWords().same.noClipboard(error instanceof Error ? error.message : String(error)));
+    }
+  }
+</script>
+
+<button type="button" class="link" onclick={copy}>{dashboardWords().same.copy}</button>

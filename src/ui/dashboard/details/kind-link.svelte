@@ -1,0 +1,11 @@
+<!-- An object by kind and name, as references name it. -->
+<script lang="ts">
+  import { getDashboard } from '../context.ts';
+  import ObjectLink from '../object-link.svelte';
+
+  const { kind, namespace, name }: { kind: string; namespace: string; name: string } = $props();
+  const { pluralOf } = getDashboard();
+</script>
+
+{kind}
+<ObjectLink plural={pluralOf(kind)} {namespace} {name} />

@@ -1,0 +1,57 @@
+<!-- The scheduler's verdict on a pod, by node and plugin. No API serves it: the page has it from the scheduler's trace. -->
+<script lang="ts">
+  import { getViews } from '../../context.ts';
+  import { objectWords } from '../../language/en/dashboard-objects.ts';
+  import { reasonWords } from '../../language/en/reasons.ts';
+  import { verdictOf } from '../../words/work-words.ts';
+  import Linked from '../linked.svelte';
+  import ObjectLink from '../object-link.svelte';
+
+  type Score = { readonly name: string; readonly total: number; readonly byPlugin?: Readonly<Record<string, number>> };
+
+  const { uid }: { uid: string } = $props();
+  const { lab } = getViews();
+  const verdict = $derived(verdictOf(lab.work.decisions.get(uid)));
+  const scores = $derived<Score[]>([...(verdict?.scores ?? [])].sort((a, b) => b.total - a.total));
+  const words = $derived(reasonWords().pod);
+  const shares = ({ byPlugin = {} }: Score): string =>
+    Object.entries(byPlugin)
+      .map((pair) => pair.join(' '))
+      .join(', ');
+</script>
+
+{#snippet node(name: string, say: (name: string) => string)}
+  <Linked {say}><ObjectLink plural="nodes" namespace="" {name} /></Linked>
+{/snippet}
+
+{#if verdict}
+  <details open>
+    <summary>{objectWords().why.verdict}</summary>
+    <ul>
+      {#each scores as score (score.name)}
+        <li>
+          {@render node(score.name, (name) => (scores.length === 1 ? `${name}: ${words.onlyChoice}` : words.scored(name, score.total)))}
+          <div class="soft">{shares(score)}</div>
+        </li>
+      {/each}
+      {#each Object.entries(verdict.rejected) as [name, { plugin, reasons }] (name)}
+        <li>{@render node(name, (link) => words.refused(link, plugin, reasons.join(', ')))}</li>
+      {/each}
+    </ul>
+  </details>
+{/if}
+
+<style>
+  details {
+    margin-top: 6px;
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  summary {
+    min-height: 24px;
+  }
+  ul {
+    margin: 0;
+    padding-left: 18px;
+  }
+</style>

@@ -1,0 +1,49 @@
+<!-- Below a table, so that no row moves: what can be done to the ticked rows or to one, and what was done. -->
+<script lang="ts">
+  import type { SvelteSet } from 'svelte/reactivity';
+  import RowActions from './actions/row-actions.svelte';
+  import SelectionBar from './actions/selection-bar.svelte';
+  import { getDashboard } from './context.ts';
+  import DeedLines from './deed-lines.svelte';
+  import type { Resource } from './resources.ts';
+  import { idOf, type TableRow } from './table-rows.ts';
+
+  const { resource, rows, selected }: { resource: Resource; rows: readonly TableRow[]; selected: SvelteSet<string> } = $props();
+  const { deed } = getDashboard();
+  let menu = $state.raw<{ id: string; button: HTMLElement }>();
+  const opened = $derived(menu && rows.find((row) => idOf(row) === menu?.id)?.metadata);
+  const ids = $derived(new Set(selected));
+  const ticked = $derived(rows.filter((row) => ids.has(idOf(row))));
+
+  /** Shows the actions of a row; `button` gets the keyboard back. */
+  export function open(row: TableRow, button: HTMLElement): void {
+    deed.note();
+    menu = { id: idOf(row), button };
+  }
+
+  function close(): void {
+    menu?.button.focus();
+    menu = undefined;
+  }
+</script>
+
+{#if ticked.length > 0}<div><SelectionBar {resource} rows={ticked} onDone={() => selected.clear()} /></div>{/if}
+{#if opened || deed.line}
+  <div>
+    {#if opened}{#key menu}<RowActions {resource} namespace={opened.namespace ?? ''} name={opened.name} onClose={close} />{/key}{/if}
+    <DeedLines {deed} />
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 8px;
+    max-height: 50%;
+    overflow: auto;
+    padding: 8px 16px;
+    border-top: 1px solid var(--line);
+  }
+</style>

@@ -1,0 +1,59 @@
+/** The rows of a long table that are drawn: those in sight, a few around them, and the one with the focus. */
+import { tick, untrack } from 'svelte';
+import { idOf, type TableRow } from './table-rows.ts';
+
+/** Every row is as high. */
+const ROW_PX = 30;
+const AROUND = 8;
+
+/** Keeps the reader's place while rows come, go and change. Made while a component begins. */
+export class RowWindow {
+  box = $state<HTMLElement>();
+  scrolledPx = $state(0);
+  heightPx = $state(0);
+  focusedId = $state('');
+  #rows = $state.raw<readonly TableRow[]>([]);
+  #view = '';
+  readonly #focused = $derived(this.focusedId === '' ? -1 : this.#rows.findIndex((row) => idOf(row) === this.focusedId));
+
+  /** Each with the room of the rows that are left out before it. */
+  readonly drawn = $derived.by(() => {
+    const last = Math.min(this.#rows.length, Math.ceil((this.scrolledPx + this.heightPx) / ROW_PX) + AROUND);
+    const first = Math.max(0, last - Math.ceil(this.heightPx / ROW_PX) - 2 * AROUND);
+    const places = Array.from({ length: last - first }, (_, at) => first + at);
+    if (this.#focused >= last) places.push(this.#focused);
+    else if (this.#focused >= 0 && this.#focused < first) places.unshift(this.#focused);
+    return places.map((at, index) => ({ at, row: this.#rows[at]!, gapPx: (at - (places[index - 1] ?? -1) - 1) * ROW_PX }));
+  });
+  /** The room of those after the last. */
+  readonly restPx = $derived((this.#rows.length - (this.drawn.at(-1)?.at ?? -1) - 1) * ROW_PX);
+
+  /** When `view` changes (another order, another filter), the table begins at its top. */
+  constructor(rows: () => readonly TableRow[], view: () => string) {
+    $effect.pre(() => {
+      const now = [rows(), view()] as const;
+      untrack(() => void this.#take(...now));
+    });
+  }
+
+  async #take(rows: readonly TableRow[], view: string): Promise<void> {
+    const { box } = this;
+    const focused = document.activeElement;
+    const beforePx = box?.scrollTop ?? 0;
+    const wantedPx = view === this.#view && beforePx > 0 ? beforePx + this.#shift(rows, Math.floor(beforePx / ROW_PX)) * ROW_PX : 0;
+    this.#rows = rows;
+    this.#view = view;
+    this.scrolledPx = wantedPx;
+    await tick();
+    if (box && wantedPx !== beforePx) box.scrollTop = wantedPx;
+    // An element that is moved loses the focus; one that is gone leaves it to the table.
+    if (focused instanceof HTMLElement && focused !== document.body && document.activeElement === document.body)
+      (focused.isConnected ? focused : box)?.focus({ preventScroll: true });
+  }
+
+  /** By how many places the first row in sight that has not changed itself has moved. */
+  #shift(rows: readonly TableRow[], top: number): number {
+    const anchor = this.#rows.slice(top, top + 4 * AROUND).find((row) => rows.includes(row));
+    return anchor ? rows.indexOf(anchor) - this.#rows.indexOf(anchor) : 0;
+  }
+}

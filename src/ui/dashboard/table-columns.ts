@@ -1,0 +1,51 @@
+/** Which columns of a table fit, and how wide each is: by all rows, so that nothing moves while one scrolls. Pure. */
+import type { Column, TableRow } from './table-rows.ts';
+
+/** A column with its room. */
+export interface PlacedColumn extends Column {
+  /** Among a row's cells; -1 for the namespace, which is none of the server's. */
+  readonly index: number;
+  readonly widthPx: number;
+  readonly isShown: boolean;
+}
+
+/** What the reader has, and wants. */
+interface Wishes {
+  readonly roomPx: number;
+  readonly hasNamespaces: boolean;
+  /** All columns, whether they fit or not. */
+  readonly isWide: boolean;
+  readonly chosen: Readonly<Record<string, boolean>>;
+}
+
+const [LETTER_PX, PADDING_PX, LETTERS_MAX] = [7.3, 20, 48];
+/** They give way last; the first column never does. */
+const NEEDED = ['Status', 'Reason', 'Object', 'Message', 'Ready', 'Namespace', 'Age'];
+/** Of the wide columns, what is shown wherever there is room. */
+const WELCOME = ['Node', 'IP', 'Internal-IP', 'Images'];
+
+const rankOf = ({ name, index }: { name: string; index: number }): number =>
+  index === 0 ? -1 : NEEDED.includes(name) ? NEEDED.indexOf(name) : NEEDED.length + 1 + WELCOME.indexOf(name);
+
+/** Every column, the name first. */
+export function placed(columns: readonly Column[], rows: readonly TableRow[], wishes: Wishes): readonly PlacedColumn[] {
+  const { roomPx, hasNamespaces, isWide, chosen } = wishes;
+  const all = columns.map((column, index) => ({ ...column, index, widthPx: 0, isShown: false }));
+  if (hasNamespaces) all.splice(1, 0, { name: 'Namespace', type: 'string', priority: 0, index: -1, widthPx: 0, isShown: false });
+  let leftPx = roomPx;
+  for (const column of [...all].sort((a, b) => rankOf(a) - rankOf(b))) {
+    const { name, index, priority } = column;
+    const longest = rows.reduce(
+      (most, { cells, metadata }) => Math.max(most, String(index < 0 ? metadata.namespace : cells[index]).length),
+      0,
+    );
+    // A head has its arrow, a status its mark.
+    const letters = Math.min(LETTERS_MAX, Math.max(name.length + 2, longest + (name === 'Status' ? 2 : 0)));
+    const mostPx = isWide ? Infinity : roomPx * (index === 0 ? 0.6 : 0.4);
+    column.widthPx = Math.floor(Math.min(letters * LETTER_PX + PADDING_PX, mostPx));
+    const fits = (priority === 0 || WELCOME.includes(name)) && column.widthPx <= leftPx;
+    column.isShown = index === 0 || (chosen[name] ?? (isWide || fits));
+    if (column.isShown) leftPx -= column.widthPx;
+  }
+  return all;
+}

@@ -1,0 +1,107 @@
+<!-- A row of a table: its tick, its cells with their links, and the way to its actions. -->
+<script lang="ts">
+  import type { SvelteSet } from 'svelte/reactivity';
+  import { getViews } from '../context.ts';
+  import { dashboardWords } from '../language/en/dashboard.ts';
+  import { getDashboard } from './context.ts';
+  import type { PlacedColumn } from './table-columns.ts';
+  import { cellText, idOf, statusLook, type TableRow } from './table-rows.ts';
+
+  interface Props {
+    plural: string;
+    row: TableRow;
+    at: number;
+    columns: readonly PlacedColumn[];
+    selected: SvelteSet<string>;
+    onFocus: () => void;
+    onMenu: (row: TableRow, button: HTMLElement) => void;
+  }
+  const { plural, row, at, columns, selected, onFocus, onMenu }: Props = $props();
+  const { lab, page, parameters } = getViews();
+  const { pluralOf } = getDashboard();
+  const { name, namespace = '' } = $derived(row.metadata);
+  const isSelected = $derived(selected.has(idOf(row)));
+</script>
+
+<tr aria-rowindex={at + 2} class:selected={isSelected} onfocusin={onFocus}>
+  {#if !parameters.readonly}
+    <td class="edge"
+      ><label
+        ><input
+          type="checkbox"
+          aria-label={dashboardWords().list.select(name)}
+          checked={isSelected}
+          onchange={() => selected.delete(idOf(row)) || selected.add(idOf(row))}
+        /></label
+      ></td
+    >
+  {/if}
+  {#each columns as column (column.index)}
+    {@const words = column.index < 0 ? namespace : cellText(column, column.index, row, lab.nowMs)}
+    <td title={words}>
+      {#if column.index === 0 || column.name === 'Name'}
+        <button type="button" class="link name" onclick={() => page.showObject(plural, namespace, name)}>{words || name}</button>
+      {:else if plural === 'pods' && column.name === 'Node' && words !== '<none>'}
+        <button type="button" class="link" onclick={() => page.showObject('nodes', namespace, words)}>{words}</button>
+      {:else if plural === 'events' && column.name === 'Object'}
+        {@const [kind = '', object = ''] = words.split('/')}
+        <button type="button" class="link" onclick={() => page.showObject(pluralOf(kind), namespace, object)}>{words}</button>
+      {:else if column.name === 'Status'}
+        <span class={statusLook(words).tone}><span aria-hidden="true">{statusLook(words).mark}</span> {words}</span>
+      {:else}{words}{/if}
+    </td>
+  {/each}
+  {#if !parameters.readonly}
+    <td class="edge"
+      ><button type="button" aria-label={dashboardWords().list.actions(name)} onclick={(event) => onMenu(row, event.currentTarget)}
+        >⋯</button
+      ></td
+    >
+  {/if}
+</tr>
+
+<style>
+  td {
+    height: 30px;
+    padding: 0 8px;
+    box-shadow: inset 0 -1px var(--line-soft);
+  }
+  td,
+  .link {
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .link {
+    display: block;
+    max-width: 100%;
+    height: 24px;
+  }
+  .name {
+    font: 12px var(--mono);
+  }
+  .edge {
+    padding: 0;
+  }
+  .edge > * {
+    display: grid;
+    place-items: center;
+    width: 100%;
+    height: 28px;
+    border: 0;
+    background: none;
+    outline-offset: -2px;
+  }
+  .selected {
+    background: var(--accent-soft);
+  }
+  .ok span {
+    color: var(--ok);
+  }
+  .waiting span {
+    color: var(--warn);
+  }
+  .bad {
+    color: var(--bad);
+  }
+</style>
