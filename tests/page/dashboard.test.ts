@@ -1,12 +1,33 @@
 /** The dashboard over a real cluster: every action, each checked by kubectl; logs, revisions, YAML, search, and who may what. */
+import { readFile } from 'node:fs/promises';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { ACTIONS } from '../../src/ui/dashboard/actions/index.ts';
+import { seriousViolations } from './axe.ts';
 import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
 import { serveLab } from './serve.ts';
 
 const ACCOUNT = `
 kubectl create serviceaccount viewer
 kubectl create clusterrolebinding viewer --clusterrole=view --serviceaccount=default:viewer`;
+
+/** The line and the request of each action. */
+const SAME: Readonly<Record<string, RegExp>> = {
+  Scale: /kubectl scale deployment\/web --replicas=3.*PATCH \S+\/web\/scale/s,
+  Restart: /kubectl rollout restart deployment\/web.*PATCH \S+\/deployments\/web/s,
+  'Pause the rollout': /kubectl rollout pause .*PATCH \S+\/web/s,
+  'Resume the rollout': /kubectl rollout resume .*PATCH \S+\/web/s,
+  'Roll back': /kubectl rollout undo .*PATCH \S+\/web/s,
+  'Run now': /kubectl create job .*POST \S+\/jobs/s,
+  Suspend: /kubectl patch .*true.*PATCH \S+\/example/s,
+  'Go on': /kubectl patch .*false.*PATCH \S+\/example/s,
+  Cordon: /kubectl cordon .*PATCH \S+\/worker-1/s,
+  Uncordon: /kubectl uncordon .*PATCH \S+\/worker-1/s,
+  Drain: /kubectl drain .*PATCH \S+\/worker-1.*POST \S+\/eviction/s,
+  Logs: /kubectl logs .*GET \S+\/log/s,
+  Shell: /kubectl exec .*GET \S+\/exec/s,
+  Delete: /kubectl delete .*DELETE \/api/s,
+};
 
 describe.skipIf(!browserPath)('the dashboard', () => {
   let served: Awaited<ReturnType<typeof serveLab>>;
@@ -21,7 +42,18 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     return stdout;
   }
   const open = (hash: string) => page.evaluate((wanted) => void (location.hash = wanted), hash);
-  const act = (name: string) => page.getByRole('group', { name: 'Actions' }).getByRole('button', { name, exact: true }).click();
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const expectField = (object: string, path: string) => expect.poll(() => kubectl(`get ${object} -o jsonpath={${path}}`));
+  /** Titles of the actions that were clicked and showed their request. */
+  const tried = new Set<string>();
+
+  /** Clicks an action and answers its question; it has to show the same in kubectl, and the call that it made. */
+  async function act(name: string, answer?: () => Promise<void>): Promise<void> {
+    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name, exact: true }).click();
+    await answer?.();
+    await expect.poll(() => page.locator('.same').first().textContent()).toMatch(SAME[name]!);
+    tried.add(name);
+  }
   const region = (name: string) => page.getByRole('region', { name, exact: true });
 
   beforeAll(async () => {
@@ -44,19 +76,37 @@ describe.skipIf(!browserPath)('the dashboard', () => {
 
   test('scales, and says the same in kubectl', async () => {
     await open('#dashboard/deployments/default/web');
-    await act('Scale');
-    await page.getByRole('spinbutton', { name: 'Pods' }).fill('3');
-    await page.getByText('kubectl scale deployment/web --replicas=3').waitFor();
-    await page.getByRole('spinbutton', { name: 'Pods' }).press('Enter');
+    await act('Scale', async () => {
+      await page.getByRole('spinbutton', { name: 'Pods' }).fill('3');
+      await page.getByText('kubectl scale deployment/web --replicas=3').waitFor();
+      await page.getByRole('spinbutton', { name: 'Pods' }).press('Enter');
+    });
     await page.getByText('3 of 3 pods ready').waitFor();
-    expect(await region('Pods').getByRole('row').count()).toBe(4);
+    await expect.poll(() => region('Pods').getByRole('row').count()).toBe(4);
+  });
+
+  test('is told apart from kubectl and curl at the API server', async () => {
+    const agents = await page.evaluateHandle(() => {
+      const seen = new Set<string>();
+      lab.on('span', ({ component, attributes }) => {
+        if (component === 'kube-apiserver' && attributes['url.path'] === '/api/v1/namespaces/kube-public/limitranges')
+          seen.add(String(attributes['user_agent.original']).split('/')[0]!);
+      });
+      return seen;
+    });
+    await open('#dashboard/limitranges/kube-public');
+    await kubectl('get limitranges -n kube-public -o name');
+    await page.evaluate(() => lab.run('curl -k https://10.0.0.10:6443/api/v1/namespaces/kube-public/limitranges'));
+    await expect.poll(() => agents.evaluate((seen) => [...seen].sort())).toEqual(['curl', 'dashboard', 'kubectl']);
   });
 
   test('restarts, pauses, resumes and rolls back, and shows pods by revision meanwhile', async () => {
+    await open('#dashboard/deployments/default/web');
     await act('Restart');
     await expect.poll(() => kubectl('rollout history deployment/web')).toMatch(/^2 /m);
     await kubectl('rollout status deployment/web');
     await act('Pause the rollout');
+    await expectField('deployment/web', '.spec.paused').toBe('true');
     await act('Resume the rollout');
     await page.getByRole('button', { name: 'Pause the rollout' }).waitFor();
     await kubectl('set image deployment/web nginx=nginx:1.999');
@@ -64,10 +114,18 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await region('Pods')
       .getByText(/ErrImagePull|ImagePullBackOff/)
       .waitFor();
+    await region('Why?')
+      .getByText(/is not ready: (ErrImagePull|ImagePullBackOff)/)
+      .waitFor();
     await region('Revisions').getByRole('button', { name: 'Roll back to 2' }).click();
     await region('Revisions').getByText('kubectl rollout undo deployment/web --to-revision=2').waitFor();
     await kubectl('rollout status deployment/web');
     expect(await kubectl('get deployment web -o jsonpath={.spec.template.spec.containers[0].image}')).toBe('nginx:1.25');
+    await kubectl('set image deployment/web nginx=nginx:1.998');
+    await region('Pods').getByText('nginx:1.998, new, from').waitFor();
+    await act('Roll back');
+    await expectField('deployment/web', '.spec.template.spec.containers[0].image').toBe('nginx:1.25');
+    await kubectl('rollout status deployment/web');
   });
 
   test('follows the logs of all pods, and finds lines', async () => {
@@ -76,6 +134,10 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await page.getByLabel('Find in the logs').fill('no such words');
     await log.getByText('No line has these words.').waitFor();
     await page.getByLabel('Find in the logs').fill('');
+    await log.getByText('ready for start up').first().waitFor();
+    const [file] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
+    expect(await readFile(await file.path(), 'utf8')).toMatch(/ web-.*ready for start up/);
+    expect(await seriousViolations(page)).toEqual([]);
   });
 
   test('edits YAML: checks, shows what would change, stores, and tells a conflict in the server’s words', async () => {
@@ -90,10 +152,96 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await change('replicas: many', 'replicas: 2');
     await yaml.getByRole('button', { name: 'Check' }).click();
     await yaml.getByText('+   replicas: 2').waitFor();
+    expect(await yaml.locator('pre').textContent()).not.toContain('managedFields');
     await kubectl('annotate deployment web somebody=else');
     await yaml.getByRole('button', { name: 'Replace' }).click();
     await yaml.getByText(/the object has been modified; please apply your changes to the latest version and try again/).waitFor();
+    await yaml.getByText('409 Conflict').waitFor();
     await yaml.getByRole('button', { name: 'Discard' }).click();
+    const version = () => kubectl('get deployment web -o jsonpath={.metadata.resourceVersion}');
+    await kubectl('rollout status deployment/web');
+    await expect.poll(async () => (await field.inputValue()).includes(`resourceVersion: "${await version()}"`)).toBe(true);
+    await change('somebody: else', 'somebody: me');
+    await button('Check').click();
+    await button('Replace').click();
+    await yaml.getByText('Stored.').waitFor();
+    await yaml.getByText('PUT /apis/apps/v1/namespaces/default/deployments/web').waitFor();
+    expect(await kubectl('get deployment web -o yaml')).toContain('somebody: me');
+  });
+
+  test('says why a pod is there: its owners, and the verdict on each node by plugin', async () => {
+    await button('app=web').click();
+    await expect.poll(() => page.getByLabel('Filter the rows').inputValue()).toBe('app=web');
+    await expect.poll(() => region('Pods').locator('.name').count()).toBe(3);
+    await region('Pods').getByRole('button', { name: /^web-/ }).first().click();
+    const why = () => expect.poll(async () => (await region('Why?').innerText()).replace(/\s+/g, ' '));
+    await why().toMatch(/because of ReplicaSet web-.*because of Deployment web.*The scheduler put it on Node worker-/);
+    await why().toMatch(/worker-1: \d+ points.*NodeResourcesFit \d+.*control-plane: no, .*\(TaintToleration\)/);
+    expect(await seriousViolations(page)).toEqual([]);
+  });
+
+  test('opens logs and a shell in terminal tabs of their own', async () => {
+    const screen = page.locator('.shell:not(.hidden) .xterm-rows');
+    await act('Logs');
+    await screen
+      .getByText(/start worker process|ready for start up/)
+      .first()
+      .waitFor();
+    await act('Shell');
+    await expect.poll(() => screen.innerText()).toMatch(/#\s*$/);
+    await page.keyboard.type('echo in-$(hostname)\n');
+    await screen.getByText('in-web-').waitFor();
+    expect(await page.locator('.shell').count()).toBe(3);
+  });
+
+  test('shows the log of another container, of the run before, and of the last minute', async () => {
+    const container = (name: string, script: string) => ({
+      name,
+      image: 'busybox',
+      command: ['sh', '-c', script],
+      volumeMounts: [{ name: 'kept', mountPath: '/kept' }],
+    });
+    const spec = {
+      nodeName: 'worker-2',
+      volumes: [{ name: 'kept', emptyDir: {} }],
+      initContainers: [container('prepare', 'echo prepared')],
+      containers: [container('twice', 'if [ -f /kept/ran ]; then echo second; sleep 9999; else touch /kept/ran; echo first; fi')],
+    };
+    await open('#dashboard/pods/default/twice');
+    await kubectl(`run twice --image=busybox --overrides='${JSON.stringify({ spec })}'`);
+    const log = page.getByRole('log', { name: 'Logs' });
+    await log.getByText('second').waitFor();
+    await region('Why?').getByText('no scheduler was asked').waitFor();
+    await page.getByLabel('before the restart').check();
+    await log.getByText('first').waitFor();
+    await page.getByLabel('before the restart').uncheck();
+    await page.getByLabel('Container', { exact: true }).selectOption('prepare');
+    await log.getByText('prepared').waitFor();
+    const asked = await page.evaluateHandle(() => {
+      const [paths, fetch] = [[] as string[], lab.fetch];
+      Object.assign(lab, { fetch: (path: string, init?: RequestInit) => (paths.push(path), fetch(path, init)) });
+      return paths;
+    });
+    await page.getByLabel('Since').selectOption('last minute');
+    await expect.poll(() => asked.evaluate((paths) => paths.join())).toContain('container=prepare&sinceSeconds=60');
+    await open('#dashboard/logs/default');
+    await log.getByText('second').waitFor();
+    await log.getByText('ready for start up').first().waitFor();
+  });
+
+  test('deletes from the menu of a row, and the rows that are ticked', async () => {
+    for (const name of ['one', 'two', 'three', 'four']) await kubectl(`create configmap ${name}`);
+    await open('#dashboard/configmaps/default');
+    await button('Actions: one').click();
+    await act('Delete', () => button('Delete one').click());
+    await button('Actions: one').waitFor({ state: 'detached' });
+    await page.getByLabel('Select two').check();
+    await page.getByLabel('Select three').check();
+    await button('Delete').click();
+    await button('Delete 2, and what belongs to them').click();
+    await page.getByText('2 of 2 deleted.').waitFor();
+    await page.getByText('kubectl delete configmaps three two').waitFor();
+    await expectField('configmaps', '.items[*].metadata.name').toBe('four kube-root-ca.crt');
   });
 
   test('cordons, drains and uncordons a node', async () => {
@@ -101,8 +249,8 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await act('Cordon');
     await page.getByText('SchedulingDisabled').first().waitFor();
     await act('Uncordon');
-    await act('Drain');
-    await page.getByRole('button', { name: 'Drain worker-1' }).click();
+    await expectField('node/worker-1', '.spec.unschedulable').toBe('');
+    await act('Drain', () => button('Drain worker-1').click());
     await page.getByText(/evicted; pods of DaemonSets stay/).waitFor();
     await expect.poll(() => kubectl('get pods -o wide')).not.toContain('worker-1');
     await act('Uncordon');
@@ -116,12 +264,16 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await form.getByText('+ kind: CronJob').waitFor();
     await form.getByRole('button', { name: 'Create' }).click();
     await page.getByRole('heading', { name: 'example' }).waitFor();
+    await page.getByText('POST /apis/batch/v1/namespaces/default/cronjobs').waitFor();
     await act('Run now');
     await region('Jobs').getByRole('button', { name: 'example-by-hand' }).waitFor();
+    await act('Run now');
+    await region('Jobs').getByRole('button', { name: 'example-by-hand' }).nth(1).waitFor();
     await act('Suspend');
+    await expectField('cronjob/example', '.spec.suspend').toBe('true');
     await act('Go on');
-    await act('Delete');
-    await page.getByRole('button', { name: 'Delete example' }).click();
+    await expectField('cronjob/example', '.spec.suspend').toBe('false');
+    await act('Delete', () => button('Delete example').click());
     await page.getByText('It does not exist any more.').waitFor();
   });
 
@@ -131,7 +283,7 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await region('Data').getByText('••••••••').waitFor();
     await region('Data').getByRole('button', { name: 'Show' }).click();
     await region('Data').getByText('s3cret').waitFor();
-    await region('Data').getByText('base64, not encrypted').waitFor();
+    await region('Data').getByText('base64, not encryption').waitFor();
   });
 
   test('greys what a service account may not do, with the reason', async () => {
@@ -139,7 +291,13 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await page.getByLabel('Ask as').selectOption({ label: 'default/viewer' });
     const remove = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Delete' });
     await expect.poll(() => remove.isDisabled()).toBe(true);
-    expect(await remove.getAttribute('title')).toBe('system:serviceaccount:default:viewer may not do this here');
+    await page.getByText(/Greyed for system:serviceaccount:default:viewer: .*No role allows “delete deployments”/).waitFor();
+    await page.getByText('kubectl --as=system:serviceaccount:default:viewer ').waitFor();
+    for (const name of ['Edit', 'Roll back to 1']) await expect.poll(() => button(name).isDisabled()).toBe(true);
+    await kubectl('create role reader --verb=get,list,watch --resource=deployments');
+    await kubectl('create rolebinding reader --role=reader --serviceaccount=default:default');
+    await page.getByLabel('Ask as').selectOption({ label: 'default/default' });
+    await region('Pods').getByText('pods is forbidden').waitFor();
     await page.getByLabel('Ask as').selectOption({ label: 'kubernetes-admin' });
     await expect.poll(() => remove.isDisabled()).toBe(false);
   });
@@ -161,11 +319,16 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await kinds.getByRole('button', { name: 'Custom resources' }).click();
     await kinds.getByRole('button', { name: 'Boats' }).click();
     await page.getByRole('heading', { name: 'No Boats in default' }).waitFor();
+    await button('Map').click();
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Find anything' }).fill('web deployment');
     await page.getByRole('option', { name: 'web Deployment in default' }).waitFor();
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'web', exact: true }).waitFor();
     expect(errors).toEqual([]);
+  });
+
+  test('has no action that was not tried above', () => {
+    expect([...tried].sort()).toEqual(ACTIONS.map((action) => action.title()).sort());
   });
 });

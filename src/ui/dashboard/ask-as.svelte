@@ -47,9 +47,10 @@
     background: var(--panel);
     color: var(--ink);
   }
-  @media (max-width: 899.98px) {
+  @container page (max-width: 899.98px) {
     label {
-      flex: 1 1 160px;
+      flex: 1;
+      min-width: 0;
     }
   }
 </style>

@@ -1,5 +1,6 @@
 <!-- The dashboard: what the API server serves, as any client may read and change it. A list of a kind, or the page of one object. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import { WatchedList } from '../state/watched-list.svelte.ts';
@@ -22,6 +23,8 @@
   const sight = $derived(page.dashboard);
   const resource = $derived(resourceOf(sight.plural, defined));
 
+  const filter = $state({ words: '' });
+  const plural = $derived(sight.plural);
   const deed = new Deed(api);
   const podsPath = $derived(
     sight.namespace === '' || sight.plural === OVERVIEW ? '/api/v1/pods' : `/api/v1/namespaces/${sight.namespace}/pods`,
@@ -38,11 +41,17 @@
   setDashboard({
     api,
     deed,
+    filter,
+    async showPods(namespace, labels) {
+      page.showKind('pods', namespace);
+      await tick();
+      filter.words = labels;
+    },
     pods: () => ownPods ?? lab.pods,
     pluralOf: (kind) => defined.find((each) => each.kind === kind)?.plural ?? pluralOf(kind),
     openTab(title, line) {
-      if (terminals.addFor(title, api.asUser(line))) showTerminal();
-      else lab.notify(dashboardWords().same.noTab);
+      showTerminal();
+      if (!terminals.addFor(title, api.asUser(line))) lab.notify(dashboardWords().same.noTab);
     },
     type(line) {
       terminals.waitingLines = [api.asUser(line)];
@@ -55,6 +64,9 @@
   follow(() => ownPods, api);
   $effect(() => {
     if (place) deed.note();
+  });
+  $effect.pre(() => {
+    if (plural) filter.words = '';
   });
 </script>
 

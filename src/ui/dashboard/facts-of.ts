@@ -44,7 +44,6 @@ const FACTS: Readonly<Record<string, (spec: Record_, status: Record_) => readonl
   Service: (spec) => [
     ['type', text(spec.type)],
     ['address', text(spec.clusterIP)],
-    ['selects', pairs(spec.selector)],
     [
       'ports',
       (spec.ports as readonly Record_[] | undefined)
@@ -75,7 +74,7 @@ const FACTS: Readonly<Record<string, (spec: Record_, status: Record_) => readonl
   ],
 };
 
-/** Of a workload: image, selector, strategy; of the others, what is theirs. With their names in the reader's language. */
+/** Of a workload: image and strategy; of the others, what is theirs. With their names in the reader's language. */
 export function factsOf({ resource, object }: ShownObject): readonly (readonly [name: string, value: string | undefined])[] {
   const [spec, status] = [record(object.spec), record(object.status)];
   const own = FACTS[resource.kind]?.(spec, status) ?? [];
@@ -83,7 +82,6 @@ export function factsOf({ resource, object }: ShownObject): readonly (readonly [
     ['kind', resource.kind],
     ...own,
     ['image', resource.kind === 'Pod' || spec.template || spec.jobTemplate ? imagesOf(spec) : undefined],
-    ['selects', resource.kind === 'Service' ? undefined : pairs(record(spec.selector).matchLabels)],
     ['strategy', strategyText(spec.strategy ?? spec.updateStrategy)],
     ['type', text(object.type)],
   ];
@@ -91,3 +89,7 @@ export function factsOf({ resource, object }: ShownObject): readonly (readonly [
     .filter(([name], at) => facts.findIndex(([other]) => other === name) === at)
     .map(([name, value]) => [objectWords().facts[name], value]);
 }
+
+/** The labels by which it selects: `app=web, tier=front`. */
+export const selectorOf = ({ resource, object }: ShownObject): string | undefined =>
+  pairs(resource.kind === 'Service' ? object.spec?.selector : record(object.spec?.selector).matchLabels);

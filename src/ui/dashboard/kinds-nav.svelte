@@ -70,6 +70,7 @@
     background: var(--bg);
   }
   .search {
+    align-items: center;
     display: flex;
     justify-content: space-between;
     color: var(--ink-soft);
@@ -134,11 +135,14 @@
       border: 0;
       background: none;
     }
-    .groups {
+    .groups,
+    kbd {
       display: none;
     }
     .narrow {
       display: block;
+      flex: 1;
+      min-width: 0;
     }
   }
 </style>

@@ -17,6 +17,7 @@
   import Empty from './states/empty.svelte';
   import Starting from './states/starting.svelte';
   import { tableForm, type Column, type TableRow } from './table-rows.ts';
+  import { getDashboard } from './context.ts';
 
   /** Of a row's tick and menu, and the scroll bar. */
   const EDGES_PX = 76;
@@ -25,7 +26,7 @@
   const { lab, page, parameters } = getViews();
   const namespace = $derived(page.dashboard.namespace);
   let columns = $state.raw<readonly Column[]>([]);
-  let filter = $state('');
+  const { filter } = getDashboard();
   let isWide = $state(false);
   let isMaking = $state(false);
   let widthPx = $state(0);
@@ -67,7 +68,7 @@
       type="search"
       placeholder={dashboardWords().list.filter}
       aria-label={dashboardWords().list.filterRows}
-      bind:value={filter}
+      bind:value={filter.words}
       bind:this={field}
     />
     <label><input type="checkbox" bind:checked={isWide} /> {dashboardWords().list.wide}</label>
@@ -89,7 +90,15 @@
     <Broken {list} />
   {/if}
   {#if list.items.size > 0}
-    <ResourceTable {resource} {columns} {shown} {rows} {selected} bind:filter onMenu={(row, button) => foot?.open(row, button)} />
+    <ResourceTable
+      {resource}
+      {columns}
+      {shown}
+      {rows}
+      {selected}
+      bind:filter={filter.words}
+      onMenu={(row, button) => foot?.open(row, button)}
+    />
   {:else if list.state === 'watching'}
     <Empty {resource} {namespace} />
   {:else if lab.phase === 'booting' || lab.phase === 'starting'}

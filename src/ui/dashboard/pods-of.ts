@@ -26,14 +26,9 @@ export function podsOf({ resource, namespace, name, object }: ShownObject, pods:
 }
 
 const imagesOf = ({ spec }: PodObject): string => spec.containers.map(({ image }) => image ?? '').join(', ');
-const newest = (pods: readonly PodObject[]): string =>
-  pods
-    .map(({ metadata }) => metadata.creationTimestamp ?? '')
-    .sort()
-    .at(-1) ?? '';
 
-/** By version, the newest first. */
-export function versionsOf(pods: readonly PodObject[]): readonly PodVersion[] {
+/** By version, the newest first: `sets` are the names of the ReplicaSets in that order. The age of pods would mislead after a roll back. */
+export function versionsOf(pods: readonly PodObject[], sets: readonly string[]): readonly PodVersion[] {
   const groups = new Map<string, PodObject[]>();
   for (const pod of pods) {
     const owner = pod.metadata.ownerReferences?.find(({ kind }) => kind === 'ReplicaSet')?.name ?? '';
@@ -41,7 +36,7 @@ export function versionsOf(pods: readonly PodObject[]): readonly PodVersion[] {
   }
   return [...groups]
     .map(([owner, own]) => ({ owner, image: imagesOf(own[0]!), pods: own }))
-    .sort((a, b) => (newest(a.pods) < newest(b.pods) ? 1 : -1));
+    .sort((a, b) => sets.indexOf(a.owner) - sets.indexOf(b.owner));
 }
 
 /** How many pods have each status, the most frequent first. */

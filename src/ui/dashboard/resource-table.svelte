@@ -4,7 +4,7 @@
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import { severalOf, type Resource } from './resources.ts';
-  import { RowWindow } from './row-window.svelte.ts';
+  import { ROW_PX, RowWindow } from './row-window.svelte.ts';
   import SortHead from './sort-head.svelte';
   import type { PlacedColumn } from './table-columns.ts';
   import Row from './table-row.svelte';
@@ -29,6 +29,8 @@
     () => matching,
     () => JSON.stringify([order, filter]),
   );
+  const edge = $derived(parameters.readonly ? '' : '30px');
+  const tracks = $derived(shown.map(({ widthPx }) => `minmax(${widthPx}px, ${widthPx}fr)`).join(' '));
   const hasAll = $derived(selected.size >= matching.length && matching.every((row) => selected.has(idOf(row))));
 
   function sortBy(column: string): void {
@@ -52,12 +54,7 @@
   onscroll={(event) => (sight.scrolledPx = event.currentTarget.scrollTop)}
 >
   {#if matching.length > 0}
-    <table aria-rowcount={matching.length + 1}>
-      <colgroup>
-        {#if !parameters.readonly}<col />{/if}
-        {#each shown as { index, widthPx } (index)}<col style:width="{widthPx}px" />{/each}
-        {#if !parameters.readonly}<col />{/if}
-      </colgroup>
+    <table aria-rowcount={matching.length + 1} style:--tracks="{edge} {tracks} {edge}">
       <thead>
         <tr aria-rowindex="1">
           {#if !parameters.readonly}<td
@@ -67,12 +64,10 @@
           {#if !parameters.readonly}<td></td>{/if}
         </tr>
       </thead>
-      <tbody>
-        {#each sight.drawn as { row, at, gapPx } (idOf(row))}
-          {#if gapPx > 0}<tr aria-hidden="true" style:height="{gapPx}px"></tr>{/if}
+      <tbody style:height="{matching.length * ROW_PX}px">
+        {#each sight.drawn as { row, at } (idOf(row))}
           <Row plural={resource.plural} {row} {at} columns={shown} {selected} {onMenu} onFocus={() => (sight.focusedId = idOf(row))} />
         {/each}
-        <tr aria-hidden="true" style:height="{sight.restPx}px"></tr>
       </tbody>
     </table>
   {:else}
@@ -88,27 +83,34 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
+    contain: strict;
+    background: var(--panel);
     overflow-anchor: none;
     scroll-padding-top: 32px;
   }
   table {
-    width: 100%;
-    table-layout: fixed;
-    border-spacing: 0;
+    display: grid;
+    min-width: min-content;
     font-size: 13px;
     font-variant-numeric: tabular-nums;
   }
-  col {
-    width: 30px;
+  tbody {
+    position: relative;
+  }
+  tr {
+    display: grid;
+    grid-template-columns: var(--tracks);
   }
   thead {
+    z-index: 1;
     position: sticky;
     top: 0;
     background: var(--panel);
   }
   td {
     border-bottom: 1px solid var(--line-soft);
-    text-align: center;
+    display: grid;
+    place-items: center;
   }
   p {
     padding: 12px 16px;

@@ -3,7 +3,7 @@ import { tick, untrack } from 'svelte';
 import { idOf, type TableRow } from './table-rows.ts';
 
 /** Every row is as high. */
-const ROW_PX = 30;
+export const ROW_PX = 30;
 const AROUND = 8;
 
 /** Keeps the reader's place while rows come, go and change. Made while a component begins. */
@@ -16,17 +16,17 @@ export class RowWindow {
   #view = '';
   readonly #focused = $derived(this.focusedId === '' ? -1 : this.#rows.findIndex((row) => idOf(row) === this.focusedId));
 
-  /** Each with the room of the rows that are left out before it. */
+  readonly #end = $derived(Math.ceil((this.scrolledPx + this.heightPx) / ROW_PX) + AROUND);
+
+  /** Each with its place among all. */
   readonly drawn = $derived.by(() => {
-    const last = Math.min(this.#rows.length, Math.ceil((this.scrolledPx + this.heightPx) / ROW_PX) + AROUND);
+    const last = Math.min(this.#rows.length, this.#end);
     const first = Math.max(0, last - Math.ceil(this.heightPx / ROW_PX) - 2 * AROUND);
     const places = Array.from({ length: last - first }, (_, at) => first + at);
     if (this.#focused >= last) places.push(this.#focused);
     else if (this.#focused >= 0 && this.#focused < first) places.unshift(this.#focused);
-    return places.map((at, index) => ({ at, row: this.#rows[at]!, gapPx: (at - (places[index - 1] ?? -1) - 1) * ROW_PX }));
+    return places.map((at) => ({ at, row: this.#rows[at]! }));
   });
-  /** The room of those after the last. */
-  readonly restPx = $derived((this.#rows.length - (this.drawn.at(-1)?.at ?? -1) - 1) * ROW_PX);
 
   /** When `view` changes (another order, another filter), the table begins at its top. */
   constructor(rows: () => readonly TableRow[], view: () => string) {

@@ -14,6 +14,7 @@
 
 <style>
   th {
+    display: flex;
     padding: 0 8px;
     height: 30px;
     border-bottom: 1px solid var(--line-soft);

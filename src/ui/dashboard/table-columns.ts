@@ -20,7 +20,9 @@ interface Wishes {
 
 const [LETTER_PX, PADDING_PX, LETTERS_MAX] = [7.3, 20, 48];
 /** They give way last; the first column never does. */
-const NEEDED = ['Status', 'Reason', 'Object', 'Message', 'Ready', 'Namespace', 'Age'];
+const NEEDED = ['Status', 'Message', 'Object', 'Reason', 'Type', 'Ready', 'Namespace', 'Age'];
+/** Of the room at most, so that an event has its message beside them. */
+const SHARES: Readonly<Record<string, number>> = { Object: 0.23, Reason: 0.16 };
 /** Of the wide columns, what is shown wherever there is room. */
 const WELCOME = ['Node', 'IP', 'Internal-IP', 'Images'];
 
@@ -41,7 +43,7 @@ export function placed(columns: readonly Column[], rows: readonly TableRow[], wi
     );
     // A head has its arrow, a status its mark.
     const letters = Math.min(LETTERS_MAX, Math.max(name.length + 2, longest + (name === 'Status' ? 2 : 0)));
-    const mostPx = isWide ? Infinity : roomPx * (index === 0 ? 0.6 : 0.4);
+    const mostPx = isWide ? Infinity : roomPx * (index === 0 ? 0.6 : (SHARES[name] ?? 0.4));
     column.widthPx = Math.floor(Math.min(letters * LETTER_PX + PADDING_PX, mostPx));
     const fits = (priority === 0 || WELCOME.includes(name)) && column.widthPx <= leftPx;
     column.isShown = index === 0 || (chosen[name] ?? (isWide || fits));

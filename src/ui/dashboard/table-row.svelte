@@ -6,6 +6,7 @@
   import { getDashboard } from './context.ts';
   import type { PlacedColumn } from './table-columns.ts';
   import { cellText, idOf, statusLook, type TableRow } from './table-rows.ts';
+  import { ROW_PX } from './row-window.svelte.ts';
 
   interface Props {
     plural: string;
@@ -23,7 +24,7 @@
   const isSelected = $derived(selected.has(idOf(row)));
 </script>
 
-<tr aria-rowindex={at + 2} class:selected={isSelected} onfocusin={onFocus}>
+<tr style:top="{at * ROW_PX}px" aria-rowindex={at + 2} class:selected={isSelected} onfocusin={onFocus}>
   {#if !parameters.readonly}
     <td class="edge"
       ><label
@@ -61,10 +62,19 @@
 </tr>
 
 <style>
-  td {
+  /* Each row is laid out alone: in a table's own layout one new row costs as much as all. */
+  tr {
+    position: absolute;
+    display: grid;
+    grid-template-columns: var(--tracks);
+    align-items: center;
+    width: 100%;
     height: 30px;
+    border-bottom: 1px solid var(--line-soft);
+    contain: strict;
+  }
+  td {
     padding: 0 8px;
-    box-shadow: inset 0 -1px var(--line-soft);
   }
   td,
   .link {
@@ -75,6 +85,7 @@
   .link {
     display: block;
     max-width: 100%;
+    outline-offset: -2px;
     height: 24px;
   }
   .name {

@@ -6,8 +6,8 @@
   import { ageText } from '../../words/lab-clock.ts';
   import Facts from '../../panel/facts.svelte';
   import { WatchedList } from '../../state/watched-list.svelte.ts';
-  import { type AnyObject, type ShownObject } from '../context.ts';
-  import { factsOf } from '../facts-of.ts';
+  import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
+  import { factsOf, selectorOf } from '../facts-of.ts';
   import Linked from '../linked.svelte';
   import ObjectLink from '../object-link.svelte';
   import KindLink from './kind-link.svelte';
@@ -16,6 +16,8 @@
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
   const { metadata } = $derived(shown.object);
+  const { showPods } = getDashboard();
+  const selector = $derived(selectorOf(shown));
   const created = $derived(metadata.creationTimestamp);
   const labels = $derived(Object.entries(metadata.labels ?? {}));
   /** Of the pods: its own labels, or those of the template that it makes them from. */
@@ -40,6 +42,14 @@
 <Facts
   facts={[...factsOf(shown), [objectWords().facts.age, created === undefined ? undefined : ageText(lab.nowMs - Date.parse(created))]]}
 />
+{#if selector}<p>
+    {objectWords().facts.selects}
+    {#if shown.resource.kind === 'PersistentVolumeClaim'}{selector}{:else}<button
+        type="button"
+        class="link"
+        onclick={() => showPods(shown.namespace, selector.replaceAll(',', ''))}>{selector}</button
+      >{/if}
+  </p>{/if}
 {#each metadata.ownerReferences ?? [] as { kind, name } (`${kind}/${name}`)}
   <p>
     <Linked say={objectWords().about.madeBy}>
@@ -61,6 +71,10 @@
 {/if}
 
 <style>
+  p {
+    min-height: 24px;
+    font-size: 13px;
+  }
   .labels {
     display: flex;
     flex-wrap: wrap;

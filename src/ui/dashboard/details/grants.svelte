@@ -20,15 +20,23 @@
   <p><KindLink kind={roleRef.kind} name={roleRef.name} namespace={shown.namespace} /></p>
   <ul>
     {#each subjects ?? [] as { kind, name, namespace }, at (at)}
-      <li>{#if kind === 'ServiceAccount'}<KindLink {kind} {name} namespace={namespace ?? shown.namespace} />{:else}{kind} {name}{/if}</li>
+      <li>
+        {#if kind === 'ServiceAccount'}<KindLink {kind} {name} namespace={namespace ?? shown.namespace} />{:else}{kind} {name}{/if}
+      </li>
     {/each}
   </ul>
 {:else if rules?.length}
   <table style:overflow-wrap="anywhere" style:table-layout="fixed">
-    <thead><tr>{#each fields as field (field)}<th>{field}</th>{/each}</tr></thead>
+    <thead
+      ><tr
+        >{#each fields as field (field)}<th>{field}</th>{/each}</tr
+      ></thead
+    >
     <tbody>
       {#each rules as rule, at (at)}
-        <tr>{#each fields as field (field)}<td>{rule[field]?.map((word) => word || '""').join(', ')}</td>{/each}</tr>
+        <tr
+          >{#each fields as field (field)}<td>{rule[field]?.map((word) => word || '""').join(', ')}</td>{/each}</tr
+        >
       {/each}
     </tbody>
   </table>

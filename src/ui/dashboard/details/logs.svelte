@@ -101,7 +101,7 @@
     background: var(--panel);
   }
   [type='search'] {
-    flex: 1 1 140px;
+    flex: 1 1 110px;
     min-width: 0;
   }
   .count {
@@ -110,6 +110,6 @@
     font-size: var(--text-small);
   }
   select {
-    max-width: 170px;
+    max-width: 156px;
   }
 </style>

@@ -2,25 +2,30 @@
 <script lang="ts">
   import { getViews } from '../../context.ts';
   import { objectWords } from '../../language/en/dashboard-objects.ts';
-  import { getDashboard, type ShownObject } from '../context.ts';
+  import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
   import Linked from '../linked.svelte';
   import ObjectLink from '../object-link.svelte';
   import { podsOf, versionsOf } from '../pods-of.ts';
   import PodRow from './pod-row.svelte';
+  import { WatchedList } from '../../state/watched-list.svelte.ts';
+  import { follow } from '../follow.svelte.ts';
+  import { revisionsOf } from '../revisions-of.ts';
 
   /** Of one version; the others are in the table of pods. */
   const SHOWN_MAX = 30;
   const columns = ['name', 'ready', 'status', 'restarts', 'node', 'ip', 'age'] as const;
 
   const { shown }: { shown: ShownObject } = $props();
-  const { page } = getViews();
+  const { lab, page } = getViews();
   const dashboard = getDashboard();
   const own = $derived(podsOf(shown, dashboard.pods().items.values()));
+  const path = $derived(shown.resource.kind === 'Deployment' && `/apis/apps/v1/namespaces/${shown.namespace}/replicasets`);
+  const sets = $derived(path ? new WatchedList<AnyObject>(path, lab) : undefined);
+  const names = $derived(revisionsOf(shown.name, sets?.items.values() ?? []).map(({ set }) => set.metadata.name));
   /** Only a Deployment has several at a time. */
-  const versions = $derived(
-    shown.resource.kind === 'Deployment' ? versionsOf(own) : own.length > 0 ? [{ owner: '', image: '', pods: own }] : [],
-  );
+  const versions = $derived(sets ? versionsOf(own, names) : own.length > 0 ? [{ owner: '', image: '', pods: own }] : []);
   const wanted = $derived(Number(shown.object.spec?.replicas ?? 0));
+  follow(() => sets);
 </script>
 
 {#if versions.length === 0}
@@ -34,13 +39,13 @@
           <th></th>
         </tr>
       </thead>
-      {#each versions as { owner, image, pods }, at (owner)}
+      {#each versions as { owner, image, pods } (owner)}
         <tbody>
-          {#if versions.length > 1}
+          {#if versions.length > 1 && names.length > 0}
             <tr class="version">
               <th colspan="8"
                 >{image}<span class="soft"
-                  >, <Linked say={(name) => objectWords().pods.version(at === 0, owner && name)}
+                  >, <Linked say={(name) => objectWords().pods.version(owner === names[0], owner && name)}
                     ><ObjectLink plural="replicasets" namespace={shown.namespace} name={owner} /></Linked
                   ></span
                 ></th
