@@ -124,6 +124,22 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await table().getByRole('button', { name: 'worker-1' }).waitFor();
   });
 
+  test('asks again for a part of a page that the API server did not answer', async () => {
+    const mend = await page.evaluateHandle(() => {
+      const { fetch } = lab;
+      Object.assign(lab, {
+        fetch: (path: string, init?: RequestInit) =>
+          path.includes('/events') ? Promise.reject(new Error('connection refused')) : fetch(path, init),
+      });
+      location.hash = '#dashboard/pods/default/web-7f9c6d5b8-0mxkq';
+      return () => void Object.assign(lab, { fetch });
+    });
+    const events = page.getByRole('region', { name: 'Events' });
+    await events.getByText('connection refused').waitFor();
+    await mend.evaluate((each) => each());
+    await expect.poll(() => page.evaluate(() => lab.time.step(1_000)).then(() => events.innerText())).toContain('Successfully assigned');
+  });
+
   test('takes a new part of an object’s page as one file and one line', async () => {
     await page.evaluate(() => void (location.hash = '#dashboard/pods/default/web-7f9c6d5b8-0mxkq'));
     await page.getByRole('region', { name: 'Greeting' }).getByText('Hello, web-7f9c6d5b8-0mxkq').waitFor();

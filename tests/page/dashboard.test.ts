@@ -183,10 +183,7 @@ describe.skipIf(!browserPath)('the dashboard', () => {
   test('opens logs and a shell in terminal tabs of their own', async () => {
     const screen = page.locator('.shell:not(.hidden) .xterm-rows');
     await act('Logs');
-    await screen
-      .getByText(/start worker process|ready for start up/)
-      .first()
-      .waitFor();
+    await screen.getByText('ready for start up').first().waitFor();
     await act('Shell');
     await expect.poll(() => screen.innerText()).toMatch(/#\s*$/);
     await page.keyboard.type('echo in-$(hostname)\n');

@@ -55,7 +55,6 @@
     },
     type(line) {
       terminals.waitingLines = [api.asUser(line)];
-      terminals.shown = terminals.tabs[0]!.id;
       showTerminal();
     },
   });

@@ -90,15 +90,7 @@
     <Broken {list} />
   {/if}
   {#if list.items.size > 0}
-    <ResourceTable
-      {resource}
-      {columns}
-      {shown}
-      {rows}
-      {selected}
-      bind:filter={filter.words}
-      onMenu={(row, button) => foot?.open(row, button)}
-    />
+    <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => foot?.open(row, button)} />
   {:else if list.state === 'watching'}
     <Empty {resource} {namespace} />
   {:else if lab.phase === 'booting' || lab.phase === 'starting'}

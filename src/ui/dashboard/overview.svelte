@@ -36,8 +36,10 @@
   const lacking = $derived(
     workloads.flatMap(({ resource, list }) =>
       [...list.items.values()].flatMap((object) => {
-        const { wanted, available } = podCounts(object);
-        return available < wanted ? [{ resource, object, counts: objectWords().pods.counts(wanted, available, 0) }] : [];
+        const { wanted, available, all } = podCounts(object);
+        return available < wanted || all > wanted
+          ? [{ resource, object, counts: objectWords().pods.counts(wanted, available, all - wanted) }]
+          : [];
       }),
     ),
   );

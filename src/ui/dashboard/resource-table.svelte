@@ -9,25 +9,26 @@
   import type { PlacedColumn } from './table-columns.ts';
   import Row from './table-row.svelte';
   import { arranged, idOf, type Column, type Order, type TableRow } from './table-rows.ts';
+  import { getDashboard } from './context.ts';
 
   interface Props {
     resource: Resource;
     columns: readonly Column[];
     shown: readonly PlacedColumn[];
     rows: readonly TableRow[];
-    filter: string;
     selected: SvelteSet<string>;
     onMenu: (row: TableRow, button: HTMLElement) => void;
   }
-  let { resource, columns, shown, rows, filter = $bindable(), selected, onMenu }: Props = $props();
+  const { resource, columns, shown, rows, selected, onMenu }: Props = $props();
   const { parameters } = getViews();
+  const { filter } = getDashboard();
   let chosen = $state.raw<Order>();
   const order = $derived(chosen ?? { column: resource.kind === 'Event' ? 'Last Seen' : 'Namespace', isDown: false });
   const sorting = $derived({ order, keys: new WeakMap<TableRow, string>() });
-  const matching = $derived(arranged(rows, columns, filter, sorting.order, sorting.keys));
+  const matching = $derived(arranged(rows, columns, filter.words, sorting.order, sorting.keys));
   const sight = new RowWindow(
     () => matching,
-    () => JSON.stringify([order, filter]),
+    () => JSON.stringify([order, filter.words]),
   );
   const edge = $derived(parameters.readonly ? '' : '30px');
   const tracks = $derived(shown.map(({ widthPx }) => `minmax(${widthPx}px, ${widthPx}fr)`).join(' '));
@@ -73,7 +74,7 @@
   {:else}
     <p role="status" class="soft">
       {dashboardWords().list.noneMatches(rows.length)}
-      <button type="button" class="link" onclick={() => (filter = '')}>{dashboardWords().list.showAll}</button>
+      <button type="button" class="link" onclick={() => (filter.words = '')}>{dashboardWords().list.showAll}</button>
     </p>
   {/if}
 </div>

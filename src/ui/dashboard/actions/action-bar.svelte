@@ -49,7 +49,7 @@
     endAsking();
     if (!action.act) {
       deed.note(line, action.request ? [action.request(shown)] : []);
-      return openTab(shown.name, line);
+      return openTab(`${action.title()} ${shown.name}`, line);
     }
     await deed.perform(line, async (client) => {
       const wanted = await action.act?.(shown, chosen, client);
