@@ -15,6 +15,7 @@
   import type { PodObject } from '../state/objects.ts';
   import { Deed } from './deed.svelte.ts';
   import { follow } from './follow.svelte.ts';
+  import NotLoaded from './states/not-loaded.svelte';
 
   const { lab, page, terminals } = getViews();
   const api = new Api(() => lab.lab);
@@ -75,7 +76,7 @@
     {#if sight.plural === OVERVIEW}
       <Overview />
     {:else if sight.plural === LOGS}
-      {#await import('./logs-page.svelte') then { default: LogsPage }}<LogsPage />{/await}
+      {#await import('./logs-page.svelte') then { default: LogsPage }}<LogsPage />{:catch error}<NotLoaded {error} />{/await}
     {:else if !resource}
       <p class="soft">{dashboardWords().noKind(sight.plural)}</p>
     {:else if sight.name === ''}

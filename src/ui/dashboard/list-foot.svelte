@@ -8,22 +8,27 @@
   import type { Resource } from './resources.ts';
   import { idOf, type TableRow } from './table-rows.ts';
 
-  const { resource, rows, selected }: { resource: Resource; rows: readonly TableRow[]; selected: SvelteSet<string> } = $props();
+  interface Props {
+    resource: Resource;
+    rows: readonly TableRow[];
+    selected: SvelteSet<string>;
+    /** The row whose actions are shown; `button` gets the keyboard back. */
+    menu?: { row: TableRow; button: HTMLElement };
+    onClose: () => void;
+  }
+  const { resource, rows, selected, menu, onClose }: Props = $props();
   const { deed } = getDashboard();
-  let menu = $state.raw<{ id: string; button: HTMLElement }>();
-  const opened = $derived(menu && rows.find((row) => idOf(row) === menu?.id)?.metadata);
+  const opened = $derived(menu && rows.find((row) => idOf(row) === idOf(menu.row))?.metadata);
   const ids = $derived(new Set(selected));
   const ticked = $derived(rows.filter((row) => ids.has(idOf(row))));
 
-  /** Shows the actions of a row; `button` gets the keyboard back. */
-  export function open(row: TableRow, button: HTMLElement): void {
-    deed.note();
-    menu = { id: idOf(row), button };
-  }
+  $effect(() => {
+    if (menu) deed.note();
+  });
 
   function close(): void {
     menu?.button.focus();
-    menu = undefined;
+    onClose();
   }
 </script>
 

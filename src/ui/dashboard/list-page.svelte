@@ -18,6 +18,7 @@
   import Starting from './states/starting.svelte';
   import { tableForm, type Column, type TableRow } from './table-rows.ts';
   import { getDashboard } from './context.ts';
+  import NotLoaded from './states/not-loaded.svelte';
 
   /** Of a row's tick and menu, and the scroll bar. */
   const EDGES_PX = 76;
@@ -31,7 +32,7 @@
   let isMaking = $state(false);
   let widthPx = $state(0);
   let field = $state<HTMLElement>();
-  let foot = $state<ReturnType<typeof ListFoot>>();
+  let menu = $state.raw<{ row: TableRow; button: HTMLElement }>();
   const chosen = $state<Record<string, boolean>>({});
   const selected = new SvelteSet<string>();
   const form = tableForm(
@@ -51,7 +52,8 @@
 
   /** `/` goes to the filter, while the keyboard is in the dashboard and writes nothing. */
   function takeKey(event: KeyboardEvent): void {
-    if (event.key !== '/' || !document.activeElement?.matches('.dashboard :not(textarea, select, [type=search])')) return;
+    const focused = document.activeElement;
+    if (event.key !== '/' || !focused?.closest('.dashboard') || focused === field || focused instanceof HTMLTextAreaElement) return;
     event.preventDefault();
     field?.focus();
   }
@@ -84,13 +86,13 @@
   {#if isMaking}
     {#await import('./create-object.svelte') then { default: CreateObject }}
       <CreateObject {resource} namespace={namespace || 'default'} onDone={() => (isMaking = false)} />
-    {/await}
+    {:catch error}<NotLoaded {error} />{/await}
   {/if}
   {#if list.problem !== '' && lab.phase !== 'booting'}
     <Broken {list} />
   {/if}
   {#if list.items.size > 0}
-    <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => foot?.open(row, button)} />
+    <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => (menu = { row, button })} />
   {:else if list.state === 'watching'}
     <Empty {resource} {namespace} />
   {:else if lab.phase === 'booting' || lab.phase === 'starting'}
@@ -98,7 +100,7 @@
   {:else if list.problem === ''}
     <p role="status">{dashboardWords().asking}</p>
   {/if}
-  <ListFoot {resource} {rows} {selected} bind:this={foot} />
+  <ListFoot {resource} {rows} {selected} {menu} onClose={() => (menu = undefined)} />
 </div>
 
 <style>

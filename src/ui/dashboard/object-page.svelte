@@ -16,6 +16,7 @@
   import Broken from './states/broken.svelte';
   import DeedLines from './deed-lines.svelte';
   import { follow } from './follow.svelte.ts';
+  import NotLoaded from './states/not-loaded.svelte';
 
   const { resource, namespace, name }: { resource: Resource; namespace: string; name: string } = $props();
   const { lab, page } = getViews();
@@ -55,7 +56,7 @@
           {#each partsFor(shown, place) as part (part)}
             <section aria-label={part.title()}>
               <h3>{part.title()} <small>{part.note?.(shown)}</small></h3>
-              {#await part.load() then { default: Part }}<Part {shown} />{/await}
+              {#await part.load() then { default: Part }}<Part {shown} />{:catch error}<NotLoaded {error} />{/await}
             </section>
           {/each}
         </div>

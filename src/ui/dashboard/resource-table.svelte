@@ -23,7 +23,8 @@
   const { parameters } = getViews();
   const { filter } = getDashboard();
   let chosen = $state.raw<Order>();
-  const order = $derived(chosen ?? { column: resource.kind === 'Event' ? 'Last Seen' : 'Namespace', isDown: false });
+  /** Events begin with when they were last seen. */
+  const order = $derived(chosen ?? { column: resource.kind === 'Event' ? (columns[0]?.name ?? '') : 'Namespace', isDown: false });
   const sorting = $derived({ order, keys: new WeakMap<TableRow, string>() });
   const matching = $derived(arranged(rows, columns, filter.words, sorting.order, sorting.keys));
   const sight = new RowWindow(

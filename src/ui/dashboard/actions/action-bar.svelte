@@ -69,6 +69,7 @@
         class="verb"
         class:destructive={action.isDestructive}
         disabled={refusals()[at] !== undefined}
+        aria-disabled={deed.isBusy}
         title={refusals()[at]}
         onclick={() => begin(action)}>{action.title()}</button
       >

@@ -9,6 +9,7 @@
   import { flagOf, nameOf } from '../actions/action.ts';
   import { accessTo, refusalsOf } from '../permission.svelte.ts';
   import Refusals from '../refusals.svelte';
+  import NotLoaded from '../states/not-loaded.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const { parameters } = getViews();
@@ -54,7 +55,7 @@
 {#if text !== '' && isEditing}
   {#await import('../yaml-editor.svelte') then { default: YamlEditor }}
     <YamlEditor {text} {path} line="kubectl edit {nameOf(shown)}{flagOf(shown)}" />
-  {/await}
+  {:catch error}<NotLoaded {error} />{/await}
 {:else if text !== ''}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
   <pre tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
