@@ -54,7 +54,7 @@ export const tour = [
     async go(page) {
       await goTo(page, 'Dashboard');
       await page.getByRole('button', { name: 'Deployments' }).click();
-      await page.getByRole('region', { name: 'Deployments' }).getByRole('button', { name: 'web' }).click();
+      await page.getByRole('region', { name: 'Deployments' }).getByRole('button', { name: 'web', exact: true }).click();
       await page.getByText('Scaled up replica set').first().waitFor();
     },
   },
