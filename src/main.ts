@@ -1,7 +1,7 @@
 /** Starts the page: paints it first, then builds the data centre of workers, and gives the lab to the page and to `window.lab`. */
 import { attachBridge } from '#bridge';
 import type { Ownership, SharedClock, WorkerEntry } from '#host/browser';
-import type { ClusterSpec, Lab, LabStore, StoredLab } from '#lab';
+import type { ClusterSpec, Lab, LabStore, LessonOptions, StoredLab } from '#lab';
 import { FIRST_CLUSTER, mountPage, readParameters, speakFirst, type PageParameters } from '#ui';
 
 declare global {
@@ -16,6 +16,12 @@ const HEAD_START_MS = 60_000;
 
 /** The database of what the data centre itself remembers, beside those of its machines. */
 const DATA_CENTRE = 'data-centre';
+
+/** Where the learner's progress is kept. */
+const PROGRESS = 'tabernetes-progress';
+
+/** The checks of a lesson look at the cluster no more often. */
+const CHECKS_EVERY_MS = 25;
 
 /** The expressions are written out because the build finds workers by them. */
 function startWorker(entry: WorkerEntry, name: string): Worker {
@@ -56,6 +62,7 @@ interface MadeLab {
   readonly storage: 'indexeddb' | 'memory';
   readonly store?: LabStore;
   readonly rate?: number;
+  readonly lessons?: LessonOptions;
   readonly clock?: SharedClock;
   readonly realWallMs?: () => number;
 }
@@ -84,6 +91,29 @@ async function makeLab(made: MadeLab): Promise<Lab> {
   });
 }
 
+/** The lessons, fetched when they are first asked for. */
+function lessonsOf({ lesson, step }: PageParameters, page: Page): LessonOptions {
+  return {
+    async load(room) {
+      const { Course } = await import('#lessons');
+      const course = new Course({
+        room,
+        realWallMs,
+        language: document.documentElement.lang,
+        store: { read: () => localStorage.getItem(PROGRESS), write: (text) => localStorage.setItem(PROGRESS, text) },
+        openLab: (spec) => makeLab({ spec, cluster: 'lesson', storage: 'memory' }),
+        // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+        schedule: (callback) => void setTimeout(callback, CHECKS_EVERY_MS),
+      });
+      page.teach(course);
+      return course;
+    },
+    ...(lesson === undefined
+      ? {}
+      : { first: { id: lesson, step, onRefused: (error) => page.notify(error instanceof Error ? error.message : String(error)) } }),
+  };
+}
+
 async function buildLab(parameters: PageParameters, page: Page): Promise<Lab> {
   let store: LabStore | undefined;
   if (!parameters.ephemeral) {
@@ -98,6 +128,7 @@ async function buildLab(parameters: PageParameters, page: Page): Promise<Lab> {
     cluster: parameters.cluster,
     storage: store ? 'indexeddb' : 'memory',
     rate: parameters.speed,
+    lessons: lessonsOf(parameters, page),
     ...(store ? { store } : {}),
   });
 }

@@ -3,6 +3,7 @@
  * public contract. It decides nothing about Kubernetes; it is the hand on the power switches.
  */
 import { addMachine, removeMachine, type Hands } from './add-and-remove.ts';
+import { lessonsFrom, withLessons } from './classroom.ts';
 import { planMachines, whySpecInvalid, type PlannedMachine } from './cluster-spec.ts';
 import { createConnections } from './connections.ts';
 import { createEvents, tellWork } from './events.ts';
@@ -168,6 +169,7 @@ class RunningLab implements Lab {
   readonly disk: Lab['disk'];
   readonly faults: Lab['faults'];
   readonly fetch: Lab['fetch'];
+  readonly lessons = lessonsFrom(() => Promise.reject(new Error('this lab was made without lessons')));
   readonly run: Lab['run'] = (line, options) => this.#terminals.run(line, options);
   readonly terminal: Lab['terminal'] = (size, onOutput, onExit) => this.#terminals.open(size, onOutput, onExit);
   readonly connect: Lab['connect'] = createConnections(() => this.#power.workstation());
@@ -264,6 +266,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   const stored = await options.store.load();
   const createdWallMs = Math.ceil(freshWallMs(options));
   const lab = new RunningLab(options, stored ?? { format: 1, spec, createdWallMs, lastWallMs: createdWallMs, machines: {}, links: {} });
+  if (options.lessons) return withLessons(lab, () => lab.boot(), options.lessons);
   lab.boot();
   return lab;
 }

@@ -2,6 +2,8 @@
 export type { etcdInside } from '#contracts';
 export { createLab } from './create-lab.ts';
 export { DEFAULT_SPEC, MAX_MACHINES, planAddition, planMachines, whyNotAdded, type ClusterSpec, type MachineRole } from './cluster-spec.ts';
+export type { Classroom, LessonOptions } from './classroom.ts';
+export type { Lessons } from './lessons.ts';
 export type { LabFact } from './facts.ts';
 export { memoryStore, type LabStore, type StoredLab } from './lab-store.ts';
 export type { ComponentInfo, Lab, LabEvents, LabFault, MachineInfo, RunOutput, TerminalSession } from './lab.ts';

@@ -1,5 +1,6 @@
 /** What a lab is made from, and how a spec is completed. */
 import type { management, workstation } from '#contracts';
+import type { LessonOptions } from './classroom.ts';
 import { DEFAULT_SPEC } from './cluster-spec.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import type { Lab } from './lab.ts';
@@ -26,6 +27,8 @@ export interface LabOptions {
   readonly assets?: Readonly<Record<string, string>>;
   /** `lab.fetch` over the workstation that is on; from `#lab/fetch`, which stands on the platform's Request and Response. */
   readonly fetchThrough: (workstation: () => workstation.WorkstationManagement) => Lab['fetch'];
+  /** Without them `lab.lessons` rejects. */
+  readonly lessons?: LessonOptions;
   readonly paused?: boolean;
   readonly rate?: number;
 }

@@ -2,6 +2,7 @@
 import type { management } from '#contracts';
 import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
 import type { LabFact } from './facts.ts';
+import type { LessonEvent, Lessons } from './lessons.ts';
 import type { TopologyFacts } from './topology.ts';
 
 /** A component of a machine as the lab shows it. */
@@ -102,10 +103,11 @@ export interface LabEvents {
   /** `message` is a whole sentence; `fact` the same as data, where the lab has it so. */
   readonly notice: { readonly message: string; readonly fact?: LabFact };
   readonly error: { readonly machine?: string; readonly message: string; readonly fact?: LabFact };
-  /** Another cluster began (reset). */
+  /** Another cluster began (reset), or a lesson has brought its own or given the learner's back. */
   readonly cluster: ClusterSpec;
   /** All faults of links and disks that there are now. */
   readonly faults: readonly LabFault[];
+  readonly lesson: LessonEvent;
 }
 
 /** A lab: one cluster, its machines, its time. */
@@ -188,6 +190,7 @@ export interface Lab {
     step(ms: number): Promise<void>;
     readonly trueRate: number;
   };
+  readonly lessons: Lessons;
   dial(machine: string, port: number): Promise<unknown>;
   reset(spec?: Partial<ClusterSpec>): Promise<void>;
   on<E extends keyof LabEvents>(type: E, listener: (event: LabEvents[E]) => void): () => void;

@@ -2,6 +2,7 @@
 import { mount, unmount } from 'svelte';
 import type { Lab } from '#lab';
 import type { OpenAside } from './context.ts';
+import type { Course } from '#lessons';
 import Page from './page.svelte';
 import { memberMachines } from './words/etcd-reach.ts';
 import { keptChoice } from './frame/kept-choices.ts';
@@ -22,6 +23,8 @@ export { FIRST_CLUSTER, readParameters, type PageParameters } from './parameters
 interface MountedPage {
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
   attach(lab: Lab): void;
+  /** Shows the lessons of this course. */
+  teach(course: Course): void;
   /** Says that no lab could be made, and why. */
   fail(error: unknown): void;
   /** Says something at the top until the reader puts it away: a text as it came, or what it takes from the words of the moment. */
@@ -61,6 +64,9 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
       page.isInMemory = attached.storage === 'memory';
       tellOfOtherShape(attached, lab, parameters);
       void applyWhenReady(attached, lab, terminals, parameters);
+    },
+    teach(course) {
+      page.course = course;
     },
     fail: (error) => lab.fail(error),
     notify: (said) => lab.notify(typeof said === 'string' ? said : () => said(labWords())),

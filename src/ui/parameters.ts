@@ -34,6 +34,9 @@ const SPEED_RANGE = { least: 0.05, most: 60 } as const;
 export interface PageParameters {
   /** Only what the address named; FIRST_CLUSTER and the lab fill in the rest. */
   readonly spec: Partial<ClusterSpec>;
+  /** The lesson to begin with, and its step from 1; without a step it goes on where the learner was. */
+  readonly lesson: string | undefined;
+  readonly step: number | undefined;
   /** Stop time once the cluster is ready. */
   readonly paused: boolean;
   readonly panels: readonly Panel[];
@@ -60,6 +63,8 @@ export interface PageParameters {
   readonly notices: readonly string[];
 }
 
+/** More than any lesson has. */
+const STEPS_MAX = 99;
 const TRUE_WORDS = ['', '1', 'true', 'yes'];
 const FALSE_WORDS = ['0', 'false', 'no'];
 const CLUSTER_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
@@ -189,6 +194,8 @@ export function readParameters(search: string): PageParameters {
   const read = createReader(new URLSearchParams(search));
   return {
     spec: readSpec(read),
+    lesson: read.text('lesson') ?? undefined,
+    step: read.number('step', 1, STEPS_MAX, ({ nothing }) => nothing),
     paused: read.flag('paused'),
     panels: readPanels(read),
     language: read.choice('lang', Object.keys(LANGUAGES) as Language[], ({ language }) => language),

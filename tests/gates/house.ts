@@ -42,8 +42,8 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   'lab/watch': ['apimachinery'],
   lessons: ['lab', 'lab/watch', 'apimachinery', 'lifecycle'],
   bridge: ['lab', 'host'],
-  ui: ['lab', 'lab/faults', 'apimachinery'],
-  main: ['lab', 'lab/fetch', 'ui', 'bridge', 'host/browser'],
+  ui: ['lab', 'lessons', 'lab/faults', 'apimachinery'],
+  main: ['lab', 'lessons', 'lab/fetch', 'ui', 'bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts'],
 };
 

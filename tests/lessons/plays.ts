@@ -37,14 +37,16 @@ async function withLearner(lesson: Lesson, step: number, play: (learner: Learner
 export async function testLesson(id: string): Promise<void> {
   const lesson = (await lessonOf(id))!;
   it('can be passed, and not without doing anything', () => withLearner(lesson, 0, playThrough));
+  // One cluster for the second ways of all steps, one for their third.
+  for (let way = 1; lesson.steps.some(({ solutions }) => solutions[way]); way++) {
+    const steps = lesson.steps.slice(0, lesson.steps.findLastIndex(({ solutions }) => solutions[way]) + 1);
+    it(`can be passed in another way, number ${way + 1}`, () =>
+      withLearner(lesson, 0, async ({ session, settle }) => {
+        for (const { title, solutions } of steps) await settle(session.solve(solutions[way] ? way : 0), title);
+        expect(session.state.passed).toHaveLength(steps.length);
+      }));
+  }
   lesson.steps.forEach((step, at) => {
-    step.solutions.slice(1).forEach((_solution, index) => {
-      it(`"${step.title}" has another way, number ${index + 2}`, () =>
-        withLearner(lesson, at, async ({ session, settle }) => {
-          await settle(session.solve(index + 1), 'the other way');
-          expect(session.state.passed).toHaveLength(at + 1);
-        }));
-    });
     step.tricks.forEach((trick, index) => {
       it(`"${step.title}" does not take trick ${index + 1}`, () =>
         withLearner(lesson, at, async ({ session, student, settle }) => {

@@ -86,6 +86,7 @@ export class Observer {
         this.#led = [...this.#led, { machine, term, seconds: this.seconds }];
       }),
       lab.on('span', (span) => this.#take(span, onChange)),
+      lab.on('cluster', () => this.#machines.clear()),
       lab.on('faults', onChange),
       lab.on('time', onChange),
     );

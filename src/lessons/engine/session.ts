@@ -5,11 +5,12 @@
 import type { Lab } from '#lab';
 import { lessonMachine, startActor } from '#lifecycle';
 import type { Lesson, Play, Step, Template } from '../file/lesson.ts';
-import { CheckRun, type CheckState } from './check-run.ts';
+import { CheckRun } from './check-run.ts';
 import { Observer } from './observer.ts';
-import { outcomesOf, whyNoAnswer, type Answer, type Outcome } from './outcomes.ts';
+import { outcomesOf, whyNoAnswer, type Answer } from './outcomes.ts';
 import { doPlay, type Hands } from './play.ts';
-import { textOf, type Values } from './values.ts';
+import type { PassedStep, SessionState } from './session-state.ts';
+import { shownIn, textOf, type Values } from './values.ts';
 
 /** Lab time in which the checks of a step have to follow its solution. */
 const SOLVED_WITHIN_MS = 10 * 60 * 1_000;
@@ -17,42 +18,24 @@ const SOLVED_WITHIN_MS = 10 * 60 * 1_000;
 /** Lab time in which the API server has to tell what there is when a lesson begins. */
 const LISTED_WITHIN_MS = 10 * 1_000;
 
-/** A step that has passed. */
-export interface PassedStep {
-  readonly answer?: Answer;
-  readonly outcomes: readonly Outcome[];
-  readonly checks: readonly string[];
-  /** Lab seconds from its beginning. */
-  readonly seconds: number;
-}
+/** How fast time goes while nobody is meant to watch. */
+const PREPARING_RATE = 10;
 
-/** What has to be kept of a lesson so that it goes on where it was. */
-export interface KeptLesson {
-  readonly id: string;
-  readonly isPrepared: boolean;
-  readonly passed: readonly PassedStep[];
-}
-
-/** A lesson as it stands. */
-export interface SessionState {
-  readonly phase: 'preparing' | 'working' | 'finished' | 'failed';
-  /** Why it cannot begin. */
-  readonly problem: string;
-  /** The open step, from 0; the number of steps when all are done. */
-  readonly step: number;
-  readonly passed: readonly PassedStep[];
-  /** Of the open step. */
-  readonly answer?: Answer;
-  readonly isActing: boolean;
-  readonly hasActed: boolean;
-  readonly checks: readonly CheckState[];
-}
+/** The answers of a solution are not the learner's. */
+const skipped = ({ answer: _answer, ...played }: PassedStep): PassedStep => ({
+  ...played,
+  outcomes: played.outcomes.map((outcome) => ({ ...outcome, said: '', isRight: false })),
+  isSkipped: true,
+});
 
 /** What a session is made from. */
 export interface SessionOptions {
   readonly lab: Lab;
   readonly lesson: Lesson;
-  readonly kept?: KeptLesson;
+  /** What the lesson's expressions know as `seed`. Default 0. */
+  readonly seed?: number;
+  /** The step to begin at, from 0: those before it are played by their solutions. `passed`: what the learner did in them. */
+  readonly from?: { readonly step: number; readonly passed: readonly PassedStep[] };
   /** After each change of the state; `check` names one that has just passed. */
   onChange(check?: string): void;
   /** Calls back soon, once for many changes. */
@@ -68,8 +51,8 @@ export class LessonSession {
   readonly #waiting = new Set<() => void>();
   #phase: SessionState['phase'] = 'preparing';
   #problem = '';
-  #passed: readonly PassedStep[];
-  #isPrepared: boolean;
+  #passed: readonly PassedStep[] = [];
+  #forwardSinceMs: number | undefined;
   #checks: readonly CheckRun[] = [];
   #answer: Answer | undefined;
   #isActing = false;
@@ -82,8 +65,6 @@ export class LessonSession {
   constructor(options: SessionOptions) {
     this.#options = options;
     this.lesson = options.lesson;
-    this.#passed = options.kept?.passed ?? [];
-    this.#isPrepared = options.kept?.isPrepared ?? false;
     this.#observer = new Observer(options.lab, () => this.#heard());
     this.#life = startActor(lessonMachine, {
       // No state of a lesson ends by itself.
@@ -97,13 +78,20 @@ export class LessonSession {
 
   /** The value of a name in an expression of the lesson. */
   readonly values: Values = (name) => {
+    if (name === 'seed') return this.#options.seed ?? 0;
     if (name !== 'guess') return this.#observer.value(name);
     const steps = this.lesson.steps.map(({ guess }, index) => [guess?.id ?? '', this.#passed[index]?.answer ?? '']);
     return Object.fromEntries([...steps, [this.#step?.guess?.id ?? '', this.#answer ?? '']]) as unknown;
   };
 
-  /** The text of a template now. */
-  readonly textOf = (template: Template): string | undefined => textOf(template, this.values);
+  /** The text of a template now; in a `step` that has passed, as it was then. Undefined while one of its values is not to be had. */
+  readonly textOf = (template: Template, step = this.#passed.length): string | undefined => {
+    const shown = this.#passed[step]?.shown ?? {};
+    return textOf(
+      template.map((part) => (typeof part === 'string' ? part : (shown[part.text] ?? part))),
+      this.values,
+    );
+  };
 
   get state(): SessionState {
     return {
@@ -114,12 +102,9 @@ export class LessonSession {
       ...(this.#answer === undefined ? {} : { answer: this.#answer }),
       isActing: this.#isActing,
       hasActed: this.#hasActed,
+      ...(this.#forwardSinceMs === undefined ? {} : { forwardSinceMs: this.#forwardSinceMs }),
       checks: this.#checks.map((run) => run.state),
     };
-  }
-
-  get kept(): KeptLesson {
-    return { id: this.lesson.id, isPrepared: this.#isPrepared, passed: this.#passed };
   }
 
   get #step(): Step | undefined {
@@ -130,14 +115,8 @@ export class LessonSession {
   async begin(): Promise<void> {
     this.#life.send({ type: 'BEGIN' });
     try {
-      await this.#options.lab.ready;
-      const all = this.lesson.steps.flatMap(({ checks, guess, act }) => JSON.stringify([checks, guess, act?.plays]));
-      this.#observer.follow(all);
-      if (!this.#isPrepared) for (const play of this.lesson.setup) await this.#do(play, 'lesson');
-      this.#isPrepared = true;
-      await this.#listed();
-      await this.#open();
-      this.#life.send({ type: this.#step ? 'PREPARED' : 'FINISHED' });
+      await this.#prepare();
+      if (!this.#isClosed) this.#life.send({ type: 'PREPARED' });
     } catch (error) {
       if (this.#isClosed) return;
       this.#problem = error instanceof Error ? error.message : String(error);
@@ -145,6 +124,24 @@ export class LessonSession {
       throw error;
     } finally {
       this.#options.onChange();
+    }
+  }
+
+  async #prepare(): Promise<void> {
+    const { lab, from } = this.#options;
+    await lab.ready;
+    const { steps, setup } = this.lesson;
+    this.#observer.follow(steps.map((step) => JSON.stringify([step.checks, step.guess, step.act?.plays, shownIn(step)])));
+    await lab.time.setRate(PREPARING_RATE);
+    try {
+      await this.#observer.begin();
+      for (const play of setup) await this.#do(play, 'lesson');
+      await this.#listed();
+      await this.#open();
+      while (this.#passed.length < (from?.step ?? 0)) await this.solve();
+      this.#passed = this.#passed.map((played, at) => from?.passed[at] ?? skipped(played));
+    } finally {
+      if (!this.#isClosed) await lab.time.setRate(1);
     }
   }
 
@@ -183,7 +180,7 @@ export class LessonSession {
   #look(): void {
     if (this.#isClosed) return;
     for (const wake of [...this.#waiting]) wake();
-    if (this.#isBetween || this.#phase !== 'working') return;
+    if (this.#isBetween) return;
     const before = this.#checks.map((run) => run.state);
     const done = (id: string | undefined): boolean => id === undefined || this.#checks.some(({ state }) => state.id === id && state.passed);
     for (const run of this.#checks) if (done(run.check.after)) run.look(this.values, this.#observer.seconds, () => this.#heard());
@@ -204,6 +201,7 @@ export class LessonSession {
         outcomes: step.guess ? outcomesOf(step.guess, this.#answer, this.textOf) : [],
         checks: step.checks.map(({ id }) => id),
         seconds: Math.round(this.#observer.seconds),
+        shown: Object.fromEntries(shownIn(step).map((value) => [value.text, this.textOf([value]) ?? '…'])),
       },
     ];
     this.#life.send({ type: this.#step ? 'PASSED' : 'FINISHED' });
@@ -224,7 +222,7 @@ export class LessonSession {
   /** Goes on from a step without checks. */
   next(): Promise<void> {
     if (this.#checks.length > 0) return Promise.reject(new Error('this step ends when its checks have passed'));
-    if (this.#phase === 'working' && !this.#isBetween) this.#pass();
+    if (!this.#isBetween) this.#pass();
     return this.#until(() => !this.#isBetween);
   }
 
@@ -233,13 +231,15 @@ export class LessonSession {
     const act = this.#step?.act;
     if (!act) throw new Error('this step has no button');
     if (this.#isActing) return;
+    const at = this.#passed.length;
     this.#isActing = true;
     this.#options.onChange();
     try {
       for (const play of act.plays) await this.#do(play, 'lesson');
-      this.#hasActed = true;
+      // Its checks may have passed meanwhile, and the next step has a button of its own.
+      if (at === this.#passed.length) this.#hasActed = true;
     } finally {
-      this.#isActing = false;
+      if (at === this.#passed.length) this.#isActing = false;
       this.#options.onChange();
     }
   }
@@ -264,15 +264,22 @@ export class LessonSession {
     }
   }
 
-  #do(play: Play, session: string): Promise<void> {
+  async #do(play: Play, session: string): Promise<void> {
+    if (this.#isClosed) throw new Error('the lesson was closed');
     if (play.do === 'act') return this.act();
     if (play.do === 'guess') return this.guess(play.answer);
     const hands: Hands = { lab: this.#options.lab, values: this.values, session, until: (isSo) => this.#until(isSo) };
-    return doPlay(play, hands);
+    if (play.do !== 'wait') return doPlay(play, hands);
+    this.#forwardSinceMs = hands.lab.time.now;
+    this.#options.onChange();
+    await doPlay(play, hands).finally(() => {
+      this.#forwardSinceMs = undefined;
+      this.#options.onChange();
+    });
   }
 
   #until(isSo: () => boolean): Promise<void> {
-    if (isSo()) return Promise.resolve();
+    if (this.#isClosed || isSo()) return Promise.resolve();
     return new Promise((resolve) => {
       const wake = (): void => {
         if (!isSo() && !this.#isClosed) return;

@@ -45,3 +45,11 @@ export function textOf(template: Template, values: Values): string | undefined {
   }
   return text;
 }
+
+/** The expressions whose values a piece of a lesson shows to its reader. */
+export function shownIn(piece: unknown): CelProgram[] {
+  if (typeof piece !== 'object' || piece === null || 'evaluate' in piece) return [];
+  if ('kind' in piece && 'text' in piece && Array.isArray(piece.text))
+    return (piece.text as Template).filter((part) => typeof part !== 'string');
+  return Object.values(piece).flatMap(shownIn);
+}

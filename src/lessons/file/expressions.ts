@@ -18,6 +18,7 @@ const FACTS = [
   'before',
   'guess',
   'seconds',
+  'seed',
   'printed',
 ] as const;
 

@@ -90,6 +90,8 @@ export interface Hint {
 export interface Step {
   readonly title: string;
   readonly text: readonly Block[];
+  /** How many blocks of the text stand before the guess, and how many before the button. */
+  readonly before: { readonly guess: number; readonly act: number };
   readonly guess?: Guess;
   readonly act?: { readonly says: readonly Inline[]; readonly plays: readonly Play[] };
   readonly checks: readonly Check[];

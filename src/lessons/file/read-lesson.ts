@@ -7,7 +7,7 @@ import { readGuess } from './guesses.ts';
 import { LessonError } from './lesson-error.ts';
 import { PARTS, type Check, type Lesson, type LessonHead, type Step } from './lesson.ts';
 import { readDuration, readPlays } from './plays.ts';
-import { readHead, readSections, type Fenced, type Section } from './sections.ts';
+import { blocksBefore, readHead, readSections, type Fenced, type Section } from './sections.ts';
 
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const SPEC = [
@@ -80,6 +80,7 @@ function stepOf({ title, place, text, hints, why, fenced }: Section): Step {
   return {
     title,
     text,
+    before: blocksBefore({ text, fenced }),
     ...(guess ? { guess: readGuess(guess) } : {}),
     ...(act && button
       ? { act: { says: readLine(act.need(button, 'says').text(), act.place), plays: readPlays(act.need(button, 'do')) } }

@@ -3,7 +3,7 @@ import type { Tokens } from 'marked';
 import { readBlocks, readLine, tokensOf } from './blocks.ts';
 import { readFields, type Field } from './fields.ts';
 import { LessonError, type Place } from './lesson-error.ts';
-import type { Block, Hint } from './lesson.ts';
+import type { Block, Hint, Step } from './lesson.ts';
 
 /** Blocks that hold fields instead of text. */
 const FENCED = ['guess', 'act', 'checks', 'solution', 'trick'] as const;
@@ -17,7 +17,14 @@ export interface Section {
   readonly text: readonly Block[];
   readonly hints: readonly Hint[];
   readonly why: readonly Block[];
-  readonly fenced: readonly { readonly name: Fenced; readonly field: Field }[];
+  readonly fenced: readonly { readonly name: Fenced; readonly field: Field; readonly blocksBefore: number }[];
+}
+
+/** Where guess and button stand in the text of a step; at its end where there is none. */
+export function blocksBefore({ text, fenced }: Pick<Section, 'text' | 'fenced'>): Step['before'] {
+  const before = (name: Fenced): number | undefined => fenced.find((each) => each.name === name)?.blocksBefore;
+  const act = before('act') ?? text.length;
+  return { guess: Math.min(before('guess') ?? act, act), act };
 }
 
 /** A file in its parts. */
@@ -42,7 +49,7 @@ interface Draft {
   readonly text: Block[];
   readonly hints: { readonly title: Hint['title']; readonly text: Block[] }[];
   readonly why: Block[];
-  readonly fenced: { readonly name: Fenced; readonly field: Field }[];
+  readonly fenced: { readonly name: Fenced; readonly field: Field; readonly blocksBefore: number }[];
 }
 
 /** Where the text below a heading of the third level goes. */
@@ -76,7 +83,8 @@ export function readSections(text: string, file: string): Sections {
     const { lang, text: code } = token.type === 'code' ? (token as Tokens.Code) : { lang: undefined, text: '' };
     const name = FENCED.find((each) => each === lang);
     if (heading) open = openPart(heading.text, draft, place);
-    else if (name) draft.fenced.push({ name, field: readFields(code, { file, line: place.line + 1 }, name) });
+    else if (name)
+      draft.fenced.push({ name, blocksBefore: draft.text.length, field: readFields(code, { file, line: place.line + 1 }, name) });
     else open.push(...readBlocks({ token, place }));
   }
   if (steps.length === 0) throw new LessonError({ file, line: 1 }, 'a lesson has at least one step ("## …")');

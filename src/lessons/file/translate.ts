@@ -2,7 +2,7 @@
 import { readLine } from './blocks.ts';
 import type { Field } from './fields.ts';
 import type { Check, Choice, Guess, Inline, Lesson, LessonHead, Step } from './lesson.ts';
-import { readHead, readSections, type Section } from './sections.ts';
+import { blocksBefore, readHead, readSections, type Section } from './sections.ts';
 
 const HEAD = ['title', 'question'] as const;
 
@@ -51,6 +51,7 @@ function stepIn(step: Step, { title, place, text, hints, why, fenced }: Section,
     ...step,
     title,
     text,
+    before: blocksBefore({ text, fenced }),
     hints,
     why,
     ...(step.guess && guess ? { guess: guessIn(step.guess, guess) } : {}),

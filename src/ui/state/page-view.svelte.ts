@@ -1,5 +1,6 @@
 /** What the reader looks at: the view, the thing that is selected, the panel beside it, the terminal's height. Nothing of it is the cluster's. */
 import type { Snippet } from 'svelte';
+import type { Course } from '#lessons';
 import type { Looks, Theme } from '../parameters.ts';
 import type { ClusterStatus } from '../words/cluster-status.ts';
 
@@ -59,6 +60,9 @@ export class PageView {
   elsewhere = $state.raw<Elsewhere | undefined>(undefined);
   /** Set while two clusters are compared: their status line, and what stands in place of time bar and terminal. */
   compared = $state.raw<{ readonly status: () => ClusterStatus; readonly foot: Snippet }>();
+
+  /** There once anybody has asked `lab.lessons`. */
+  course = $state.raw<Course | undefined>();
 
   /** Explains a thing. */
   select(selection: Selection): void {

@@ -9,6 +9,7 @@ import {
   type MachineInfo,
   type MachineRole,
 } from '#lab';
+import { lessonsFrom } from '../../../src/lab/classroom.ts';
 
 /** How the pretended lab begins. */
 export interface FakeOptions {
@@ -253,6 +254,7 @@ export function createFakeLab(options: FakeOptions): Lab {
     error: new Set(),
     cluster: new Set(),
     faults: new Set(),
+    lesson: new Set(),
   };
   const machines = new Map(machinesOf(options).map((machine) => [machine.name, machine]));
   let rate = 1;
@@ -384,6 +386,7 @@ export function createFakeLab(options: FakeOptions): Lab {
       },
     },
     connect: () => Promise.reject(new Error('there is nothing to connect to')),
+    lessons: lessonsFrom(() => Promise.reject(new Error('a lab of pretence has no lessons'))),
     dial: () => Promise.reject(new Error('there is nothing to dial')),
     reset: (spec) => {
       Object.assign(asked, spec);

@@ -1,0 +1,125 @@
+/**
+ * A lab in which lessons are held. It stays the same object for page, bridge and scripts, and acts on the cluster that is in front:
+ * the learner's own, or that of the open lesson, while the own one is paused.
+ */
+import { createEvents } from './events.ts';
+import type { Lab, LabEvents } from './lab.ts';
+import type { LessonEvent, Lessons } from './lessons.ts';
+
+/** What lessons may do with the lab. */
+export interface Classroom {
+  /** Puts a lesson's cluster in front, or the learner's own again. A lesson's cluster that leaves the front is ended. */
+  show(lab: Lab | undefined): Promise<void>;
+  tell(event: LessonEvent): void;
+}
+
+/** The lessons of a lab. */
+export interface LessonOptions {
+  /** Called when they are first asked for. */
+  load(room: Classroom): Promise<Lessons>;
+  /** The lesson to begin with. The learner's own cluster boots only when it is closed, or cannot be opened. */
+  readonly first?: { readonly id: string; readonly step?: number | undefined; onRefused(error: unknown): void };
+}
+
+/** Lessons that are asked for at each call. */
+export function lessonsFrom(load: () => Promise<Lessons>): Lessons {
+  return {
+    list: async () => (await load()).list(),
+    open: async (id, step) => (await load()).open(id, step),
+    state: async () => (await load()).state(),
+    guess: async (answer) => (await load()).guess(answer),
+    act: async () => (await load()).act(),
+    next: async () => (await load()).next(),
+    reset: async () => (await load()).reset(),
+    close: async () => (await load()).close(),
+  };
+}
+
+/** An object with the members of `present()`, each looked up when it is used: who keeps `lab.run` in a variable follows to the next cluster, too. */
+function following<T extends object>(present: () => T): T {
+  const first = present();
+  const inherited = Object.getPrototypeOf(first) as object;
+  const names = [...Object.keys(first), ...(inherited === Object.prototype ? [] : Object.getOwnPropertyNames(inherited))];
+  const memberOf = (name: string): PropertyDescriptor => {
+    const now = (): unknown => Reflect.get(present(), name);
+    if (typeof now() !== 'function') return { get: now };
+    return { writable: true, value: (...args: unknown[]): unknown => Reflect.apply(now() as () => unknown, present(), args) };
+  };
+  const members = names
+    .filter((name) => name !== 'constructor')
+    .map((name) => [name, { ...memberOf(name), enumerable: true, configurable: true }] as const);
+  return Object.defineProperties({}, Object.fromEntries(members)) as T;
+}
+
+/** Gives `own`, which has not booted, its lessons. Resolves when the cluster in front begins to boot. */
+export async function withLessons(own: Lab, boot: () => void, { load, first }: LessonOptions): Promise<Lab> {
+  const events = createEvents();
+  /** What somebody listens to, and how to stop hearing it of the cluster in front. */
+  const heard = new Map<keyof LabEvents, () => void>();
+  let front = own;
+  let ownRate = own.time.rate;
+  let isBooted = false;
+  let isClosed = false;
+  const bootOwn = (): void => {
+    if (!isBooted) boot();
+    isBooted = true;
+  };
+  const hear = (type: keyof LabEvents): void => {
+    heard.get(type)?.();
+    heard.set(
+      type,
+      front.on(type, (event) => events.emit(type, event)),
+    );
+  };
+  async function show(lab: Lab | undefined): Promise<void> {
+    if (isClosed) return lab?.close();
+    const left = front;
+    front = lab ?? own;
+    if (front === left) return;
+    for (const type of [...heard.keys()]) hear(type);
+    if (left === own) ownRate = own.time.rate;
+    else left.close();
+    const paced = own.time.setRate(front === own ? ownRate : 0);
+    if (front === own) bootOwn();
+    events.emit('cluster', front.spec);
+    events.emit('faults', front.faults.list());
+    await paced;
+  }
+  let loading: Promise<Lessons> | undefined;
+  const lessons = lessonsFrom(
+    () =>
+      (loading ??= load({ show, tell: (event) => events.emit('lesson', event) }).catch((error: unknown) => {
+        loading = undefined;
+        throw error;
+      })),
+  );
+  const lasting: Partial<Lab> = {
+    cluster: own.cluster,
+    storage: own.storage,
+    machines: following(() => front.machines),
+    network: following(() => front.network),
+    disk: following(() => front.disk),
+    faults: following(() => front.faults),
+    time: following(() => front.time),
+    lessons,
+    on(type, listener) {
+      if (!heard.has(type)) hear(type);
+      return events.on(type, listener);
+    },
+    close() {
+      isClosed = true;
+      if (front !== own) front.close();
+      own.close();
+    },
+  };
+  if (first)
+    await new Promise((inFront) => {
+      events.on('cluster', inFront);
+      void lessons.open(first.id, first.step).catch(first.onRefused).then(inFront);
+    });
+  if (front === own) bootOwn();
+  return Object.defineProperties(
+    following(() => front),
+    Object.getOwnPropertyDescriptors(lasting),
+  );
+}

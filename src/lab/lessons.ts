@@ -1,0 +1,49 @@
+/** The lessons as scripts and course pages see them. Types only. Steps count from 1. */
+
+/** A lesson of the path. */
+interface LessonListed {
+  readonly id: string;
+  readonly number: number;
+  readonly title: string;
+  readonly minutes: number;
+  readonly part: string;
+}
+
+/** The open lesson as it stands. */
+interface LessonState {
+  readonly id: string;
+  /** The open step; the last one when all are done. */
+  readonly step: number;
+  /** Of all steps. Passed: by the cluster's state, never by typed text. */
+  readonly checks: readonly { readonly id: string; readonly passed: boolean }[];
+  readonly done: boolean;
+}
+
+/** A step has opened, a `check` of it has passed, or the lesson is done. */
+export interface LessonEvent {
+  readonly id: string;
+  readonly step: number;
+  readonly check?: string;
+  readonly done: boolean;
+}
+
+/** `lab.lessons`. What needs an open lesson rejects without one, and waits for one that is being prepared. */
+export interface Lessons {
+  list(): Promise<LessonListed[]>;
+  /**
+   * Brings the cluster that the lesson needs, and resolves when it can begin. Without `step` it goes on where the learner was; the steps
+   * before are played by their solutions. From then on all of the lab acts on that cluster; the learner's own is paused and kept.
+   */
+  open(id: string, step?: number): Promise<void>;
+  state(): Promise<LessonState>;
+  /** Answers the question of the open step; a step without checks ends with it. Act and checks need no guess here. */
+  guess(answer: string | number | readonly string[]): Promise<void>;
+  /** Presses the button of the open step. */
+  act(): Promise<void>;
+  /** Goes on from a step without checks. */
+  next(): Promise<void>;
+  /** The first step again, on a new cluster. */
+  reset(): Promise<void>;
+  /** Back to the learner's own cluster, as it was. */
+  close(): Promise<void>;
+}
