@@ -30,7 +30,7 @@ export default defineConfig({
         entryFileNames: 'page/[name]-[hash].js',
         chunkFileNames: 'page/[name]-[hash].js',
         // What the first paint needs is one file: many small ones compress worse.
-        codeSplitting: { groups: [{ name: 'first-paint', tags: ['$initial'] }] },
+        codeSplitting: { groups: [{ name: 'index', tags: ['$initial'] }] },
       },
     },
   },

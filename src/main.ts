@@ -203,7 +203,9 @@ function begin(page: Page, opening: Promise<void>): void {
 addEventListener('pageshow', ({ persisted }) => {
   if (persisted) location.reload();
 });
-const unspoken = await speakFirst(parameters.language);
-const page = mountPage(place, parameters, openAside);
-if (unspoken) page.notify(unspoken);
-begin(page, open(page));
+// Not awaited at the top: a language's texts import this file's chunk, and each would wait for the other.
+void speakFirst(parameters.language).then((unspoken) => {
+  const page = mountPage(place, parameters, openAside);
+  if (unspoken) page.notify(unspoken);
+  begin(page, open(page));
+});

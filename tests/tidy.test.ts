@@ -10,7 +10,7 @@ import { registryProblems } from './gates/registries.ts';
 import { sizeProblems, waiverProblems, type Waiver } from './gates/size.ts';
 import { listFiles, readSources, readText } from './gates/source.ts';
 import { stateProblems } from './gates/state.ts';
-import { textProblems, type OldTexts } from './gates/texts.ts';
+import { textProblems } from './gates/texts.ts';
 import { exportProblems, rightProblems } from './gates/unused.ts';
 import { lockProblems, wordProblems } from './gates/words.ts';
 
@@ -70,7 +70,7 @@ describe('the house', () => {
 
   test('what a reader of the page sees stands in the catalogue of languages', () => {
     const page = house.filter(({ path }) => path.startsWith('src/ui/') && !path.startsWith('src/ui/language/'));
-    expect(textProblems(page, JSON.parse(readText('tests/gates/texts.json')) as OldTexts)).toEqual([]);
+    expect(textProblems(page)).toEqual([]);
   });
 
   test('no text names what only its makers know, a package registry, or a loose end', () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from './source.ts';
 import { textProblems } from './texts.ts';
 
-const problems = (path: string, text: string) => textProblems([parse(path, text)], {});
+const problems = (path: string, text: string) => textProblems([parse(path, text)]);
 
 test.each([
   ['words between tags', '<p>Nothing yet.</p>'],
@@ -38,10 +38,4 @@ test.each([
 test('command lines, manifests and errors of the impossible are innocent', () => {
   const lines = ["run('kubectl get pods')", "query('(prefers-color-scheme: dark)')", "throw new Error('there is no place')"];
   expect(problems('src/ui/a.ts', lines.join(';\n'))).toEqual([]);
-});
-
-test('a file on the list is excused until it is done, and then has to leave it', () => {
-  const old = { 'src/ui': ['a.svelte'] };
-  expect(textProblems([parse('src/ui/a.svelte', '<p>Nothing</p>')], old)).toEqual([]);
-  expect(textProblems([parse('src/ui/a.svelte', '<p>{nothing}</p>')], old).join()).toContain('take it off the list');
 });

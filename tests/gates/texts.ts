@@ -1,13 +1,10 @@
 /**
  * What a reader sees stands in the catalogue (`src/ui/language`), so that it exists in every language. Found are words between tags, in
- * attributes that are shown or read aloud, and whole phrases in scripts. `texts.json` lists the files that still hold some.
+ * attributes that are shown or read aloud, and whole phrases in scripts.
  */
 import { parse as parseComponent } from 'svelte/compiler';
 import ts from 'typescript';
 import { at, type SourceFile } from './source.ts';
-
-/** Files with texts of their own, by folder. The list only ever shrinks. */
-export type OldTexts = Readonly<Record<string, readonly string[]>>;
 
 /** Names of real things and units, which are the same in every language. */
 const names: readonly string[] = ['API', 'etcd', 'etcdctl', 'IP', 'JSON', 'kubectl', 'Kubernetes', 'ms', 'Raft', 'Taber', 'netes', 'YAML'];
@@ -87,14 +84,6 @@ function textsOf(file: SourceFile): string[] {
   return [...told.map(([text, start]) => `${file.path}:${line(start)}: "${text.trim().replace(/\s+/g, ' ')}"`), ...phrasesOf(file)];
 }
 
-/** Texts outside the catalogue in files that are not on the list, and entries of the list that are done. */
-export function textProblems(files: readonly SourceFile[], old: OldTexts): string[] {
-  const listed = Object.entries(old).flatMap(([folder, inside]) => inside.map((name) => `${folder}/${name}`));
-  const withTexts = new Map(files.map((file) => [file.path, textsOf(file)] as const).filter(([, texts]) => texts.length > 0));
-  return [
-    ...[...withTexts].flatMap(([path, texts]) =>
-      listed.includes(path) ? [] : texts.map((text) => `${text} belongs into src/ui/language`),
-    ),
-    ...listed.filter((path) => !withTexts.has(path)).map((path) => `tests/gates/texts.json: ${path} is done; take it off the list`),
-  ];
-}
+/** Texts outside the catalogue. */
+export const textProblems = (files: readonly SourceFile[]): string[] =>
+  files.flatMap(textsOf).map((text) => `${text} belongs into src/ui/language`);

@@ -70,4 +70,16 @@ describe.skipIf(!browserPath)('a first visit', () => {
     for (const cost of [/Costs 3 machines/, /Costs 6 machines/]) expect(await inPanel(cost)).toContain('besides load balancer');
     expect(visit.errors).toEqual([]);
   });
+
+  test('is told what became of its pods', async () => {
+    await visit.page.locator('aside').getByRole('button').first().press('Escape');
+    await visit.sh('kubectl delete pod other --now');
+    const told = visit.page.getByRole('log', { name: 'What just happened' });
+    await expect.poll(() => told.textContent()).toMatch(/pod other: deleted.*pod [^:]*: Ready/s);
+  });
+
+  test('can begin in German', async () => {
+    await visit.open('?lang=de');
+    expect(await visit.page.locator('nav.rail').textContent()).toContain('Hilfe');
+  });
 });

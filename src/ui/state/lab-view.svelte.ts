@@ -8,7 +8,7 @@ import { differsOnlyInFigures, readyNodeNames } from '../words/cluster-summary.t
 import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../story/failover-story.ts';
 import type { LeaseObject } from '../words/leases.ts';
 import { faultChanges, happenings, isMarked, type Fact, type Happening } from '../words/happenings.ts';
-import { followNodes, followRollouts, type Follower, type WorkloadObject } from '../words/object-changes.ts';
+import { followNodes, followPods, followRollouts, type Follower, type WorkloadObject } from '../words/object-changes.ts';
 import { toldFaults } from '../words/fault-words.ts';
 import { labWords } from '../language/en/lab.ts';
 import { reasonOf } from '../language/reason-of.ts';
@@ -226,13 +226,16 @@ export class LabView {
     this.#isBootMarked = false;
     this.until.wait(undefined);
     this.#tellOf(this.nodes, followNodes());
+    this.#tellOf(this.pods, followPods());
     for (const list of this.#workloads) this.#tellOf(list, followRollouts());
     this.story = undefined;
     this.#led = undefined;
     this.faults = lab.faults.list();
     for (const list of this.#lists) list.start((input, init) => lab.fetch(input, init));
     void this.#readMachines(lab);
-    void this.#follow(lab.ready);
+    this.phase = 'booting';
+    // A lab tells of a new cluster just before it boots it: `ready` is the new one's a moment later.
+    void Promise.resolve().then(() => this.#follow(lab.ready));
   }
 
   #tellOf<T extends KubeObject>(list: WatchedList<T>, follower: Follower<T>): void {
@@ -250,7 +253,6 @@ export class LabView {
   /** Follows the present cluster until it is ready; an older one's end is nobody's business any more. */
   async #follow(ready: Promise<void>): Promise<void> {
     this.#followed = ready;
-    this.phase = 'booting';
     this.#failure = undefined;
     try {
       await ready;

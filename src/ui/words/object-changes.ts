@@ -1,5 +1,14 @@
-/** What happened to workloads and nodes between two looks at their lists: rollouts, cordons, readiness. The first look tells nothing. */
-import { conditionHolds, type Condition, type KubeObject, type NodeObject } from '../state/objects.ts';
+/** What happened to workloads, pods and nodes between two looks at their lists: rollouts, cordons, readiness. The first look tells nothing. */
+import {
+  conditionHolds,
+  isMirrorPod,
+  podStatusWord,
+  podTone,
+  type Condition,
+  type KubeObject,
+  type NodeObject,
+  type PodObject,
+} from '../state/objects.ts';
 import type { Fact } from './happenings.ts';
 
 type Count = 'replicas' | 'updatedReplicas' | 'availableReplicas' | 'desiredNumberScheduled' | 'updatedNumberScheduled' | 'numberAvailable';
@@ -72,5 +81,28 @@ export function followNodes(): Follower<NodeObject> {
     }
     before = new Map(items);
     return facts;
+  };
+}
+
+/** Pods that become ready, fail or go. Those of which the same is to be said are one sentence; a static pod is told as its component. */
+export function followPods(): Follower<PodObject> {
+  let before: ReadonlyMap<string, PodObject> | undefined;
+  return (items) => {
+    const alike = new Map<string, { readonly name: string; count: number }>();
+    const note = (pod: PodObject, what: string): void => {
+      if (isMirrorPod(pod)) return;
+      const group = alike.get(what) ?? { name: pod.metadata.name, count: 0 };
+      group.count++;
+      alike.set(what, group);
+    };
+    for (const [key, pod] of before ? items : []) {
+      const old = before?.get(key);
+      if (old === pod || pod.metadata.deletionTimestamp) continue;
+      const tone = podTone(pod);
+      if (tone !== 'waiting' && (!old || tone !== podTone(old))) note(pod, tone === 'ready' ? 'Ready' : podStatusWord(pod));
+    }
+    for (const [key, pod] of before ?? []) if (!items.has(key)) note(pod, '');
+    before = new Map(items);
+    return [...alike].map(([what, { name, count }]) => ({ lane: 'component', said: ['pods', name, count - 1, what] }));
   };
 }

@@ -41,5 +41,6 @@ export const happenings: Catalogue['happenings'] = {
   rolledOut: (name) => `Rollout von ${name} fertig`,
   nodeReady: (node, isReady) => `${node} wird ${isReady ? 'Ready' : 'NotReady'}`,
   cordoned: (node, isCordoned) => `${node} ${isCordoned ? 'gesperrt' : 'entsperrt'}`,
+  pods: (name, more, status) => `Pod ${name}${more > 0 ? ` und ${more} mehr` : ''}: ${status || 'gelöscht'}`,
   noLonger: (fault) => `vorbei: ${fault}`,
 };

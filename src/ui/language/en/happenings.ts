@@ -17,6 +17,8 @@ export const english = {
   rolledOut: (name: string) => `${name} rolled out`,
   nodeReady: (node: string, isReady: boolean) => `${node} turns ${isReady ? 'Ready' : 'NotReady'}`,
   cordoned: (node: string, isCordoned: boolean) => `${node} ${isCordoned ? 'cordoned' : 'uncordoned'}`,
+  /** `status`: as kubectl prints it; empty for pods that are no more. */
+  pods: (name: string, more: number, status: string) => `pod ${name}${more > 0 ? ` and ${more} more` : ''}: ${status || 'deleted'}`,
   noLonger: (fault: string) => `no longer: ${fault}`,
 };
 
