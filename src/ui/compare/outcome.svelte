@@ -29,6 +29,7 @@
     <p class="none">{answer === 'waits' && view.time.rate === 0 ? words.answer.paused : words.answer[answer]}</p>
   {:else}
     <p class:refused={answer.exitCode !== 0} lang="en">{answer.stdout}{answer.stderr}</p>
+    {#if answer.exitCode !== 0 && verdict === 'works'}<p class="none">{words.answer.again}</p>{/if}
   {/if}
 </div>
 {#each view.notices.filter(({ tone }) => tone === 'bad') as { id, text } (id)}<p role="alert">{text}</p>{/each}

@@ -53,7 +53,12 @@ export const compare: Catalogue['compare'] = {
     noServer: () => 'etcd hat sein Quorum, aber kein API-Server ist bereit.',
   },
   brief: { starts: 'startet', works: 'läuft', noLeader: 'kein Leader', noQuorum: 'kein Quorum', noServer: 'kein API-Server' },
-  answer: { unasked: 'Noch nicht gefragt.', waits: 'kubectl wartet …', paused: 'Die Zeit steht: Die Antwort kommt, wenn sie weiterläuft.' },
+  answer: {
+    again: 'Ein Cluster bemerkt eine Änderung erst nach einigen Sekunden. Frag noch einmal.',
+    unasked: 'Noch nicht gefragt.',
+    waits: 'kubectl wartet …',
+    paused: 'Die Zeit steht: Die Antwort kommt, wenn sie weiterläuft.',
+  },
   status: {
     whole: 'Zwei Cluster, eine Uhr',
     faults: 'Dieselben Störungen in beiden',

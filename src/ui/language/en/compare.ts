@@ -54,7 +54,12 @@ export const english = {
     noServer: () => 'etcd has its quorum, but no API server is ready.',
   },
   brief: { starts: 'starts', works: 'works', noLeader: 'no leader', noQuorum: 'no quorum', noServer: 'no API server' },
-  answer: { unasked: 'Not asked yet.', waits: 'kubectl waits …', paused: 'Time is paused: the answer comes when it goes on.' },
+  answer: {
+    again: 'A cluster takes some seconds to notice a change. Ask again.',
+    unasked: 'Not asked yet.',
+    waits: 'kubectl waits …',
+    paused: 'Time is paused: the answer comes when it goes on.',
+  },
   status: { whole: 'Two clusters, one clock', faults: 'The same faults in both', kept: 'your own is paused and kept' },
   off: (names: string) => `${names} off`,
   on: (names: string) => `${names} on`,
