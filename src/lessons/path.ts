@@ -4,8 +4,9 @@ export const PATH: readonly string[] = [
   'who-is-who',
   'follow-one-request',
   'scheduler-writes-a-name',
-  'node-goes-silent',
   // High availability
   'kill-the-etcd-leader',
+  // Nodes and network
+  'node-goes-silent',
   'down-to-the-container',
 ];

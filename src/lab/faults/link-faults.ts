@@ -7,13 +7,10 @@ export type LinkSettings = Extract<LabFault, { kind: 'link' }>['fault'];
 
 const namesOf = async (lab: Lab): Promise<string[]> => (await lab.machines.list()).map(({ name }) => name);
 
-/** Sets both directions of the link to `other`, or of every link of the machine. One after the other: each call builds on what is stored. */
+/** Sets both directions of the link to `other`, or of every link of the machine. All at once, so that no half of it is told as a fault of its own. */
 export async function setLinks(lab: Lab, { machine, other }: FaultPlace, settings: LinkSettings): Promise<void> {
-  for (const end of other === undefined ? await namesOf(lab) : [other]) {
-    if (end === machine) continue;
-    await lab.network.link(machine, end, settings);
-    await lab.network.link(end, machine, settings);
-  }
+  const ends = (other === undefined ? await namesOf(lab) : [other]).filter((end) => end !== machine);
+  await Promise.all(ends.flatMap((end) => [lab.network.link(machine, end, settings), lab.network.link(end, machine, settings)]));
 }
 
 /** Cuts machines off from all others, the workstation among them. They go on reaching each other. */
@@ -37,8 +34,8 @@ export const healLinks: FaultAct = {
   },
   isPossible: (sight) => linksOf(sight).length > 0,
   async act(lab, { machine, other }) {
-    for (const each of lab.faults.list())
-      if (each.kind === 'link' && [each.from, each.to].includes(machine) && (other === undefined || [each.from, each.to].includes(other)))
-        await lab.network.link(each.from, each.to, {});
+    const links = lab.faults.list().filter((each) => each.kind === 'link');
+    const meant = links.filter(({ from, to }) => [machine, other ?? machine].every((end) => end === from || end === to));
+    await Promise.all(meant.map(({ from, to }) => lab.network.link(from, to, {})));
   },
 };
