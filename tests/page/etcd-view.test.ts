@@ -96,8 +96,8 @@ describe.skipIf(!browserPath)('the view of etcd', () => {
 
   test('stacked, read-only, in German and on a phone it fits and offers no command', async () => {
     await open.page.setViewportSize({ width: 360, height: 740 });
-    // A read-only page offers no `window.lab` to wait for.
-    await open.page.goto(`${open.url}?cluster=small&controlPlanes=1&workers=1&readonly=1&lang=de#etcd`);
+    await open.open('?cluster=small&controlPlanes=1&workers=1&readonly=1&lang=de#etcd');
+    await open.ready();
     await says('Wer mit etcd sprechen darf').toMatch(/(control-plane\S*) spricht mit dem etcd auf \1 /);
     await says('Was es speichert').toContain('registry/');
     expect(await part('Compaction').getByRole('button').count()).toBe(0);
