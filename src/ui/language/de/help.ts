@@ -6,7 +6,7 @@ export const help: Catalogue['help'] = {
   what: 'Jede Maschine, die du siehst, läuft für sich, in diesem Browser: Nichts wird irgendwohin gesendet. Tippe kubectl wie überall sonst. Klicke auf eine Maschine oder einen Teil von ihr: Du erfährst, was das ist und mit wem es spricht, und kannst es kaputt machen. Was du kaputt machst, lässt sich wieder beheben.',
   begin:
     'Probiere `kubectl create deployment web --image=nginx --replicas=3`, schalte dann einen Worker aus und sieh nach, wohin seine Pods gehen. Dateien und Übungen liegen im Home-Verzeichnis: `ls`.',
-  madeBy: 'Die Texte des Labors und ihre deutsche Übersetzung stammen von einem Sprachmodell.',
+  madeBy: 'Die Texte des Labs und ihre deutsche Übersetzung stammen von einem Sprachmodell.',
   keysTitle: 'Tasten',
   keys: {
     regions: { key: 'F6, Umschalt F6', does: 'von Bereich zu Bereich, auch aus dem Terminal heraus' },
