@@ -101,6 +101,14 @@ export class ObjectLists {
     for (const { resolve } of due) resolve();
   }
 
+  /** Ends these lists and gives empty ones that follow the same kinds: versions of one cluster mean nothing to the next. */
+  anew(): ObjectLists {
+    this.close();
+    const next = new ObjectLists(this.#lab, this.#onChange);
+    for (const plural of this.#lists.keys()) next.follow(plural);
+    return next;
+  }
+
   close(): void {
     this.#aborter.abort();
     for (const { resolve } of this.#waiting.splice(0)) resolve();

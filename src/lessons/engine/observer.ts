@@ -56,7 +56,7 @@ const push = <T>(kept: T[], item: T): void => {
 /** Watches one cluster. */
 export class Observer {
   readonly #lab: Lab;
-  readonly #lists: ObjectLists;
+  #lists: ObjectLists;
   readonly #ends: (() => void)[] = [];
   readonly #machines = new Map<string, MachineFact>();
   #requests: SeenRequest[] = [];
@@ -86,7 +86,12 @@ export class Observer {
         this.#led = [...this.#led, { machine, term, seconds: this.seconds }];
       }),
       lab.on('span', (span) => this.#take(span, onChange)),
-      lab.on('cluster', () => this.#machines.clear()),
+      lab.on('cluster', () => {
+        this.#machines.clear();
+        this.#lists = this.#lists.anew();
+        // A new cluster has a new clock, which may be behind the old one.
+        this.#countFromNow();
+      }),
       lab.on('faults', onChange),
       lab.on('time', onChange),
     );
@@ -126,6 +131,10 @@ export class Observer {
       requests: this.#requests,
       commands: this.#commands,
     };
+    this.#countFromNow();
+  }
+
+  #countFromNow(): void {
     this.#sinceMs = this.#lab.time.now;
     this.#requests = [];
     this.#commands = [];

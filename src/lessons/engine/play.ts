@@ -36,8 +36,8 @@ async function forward({ lab, values, until }: Hands, play: Extract<Play, { do: 
   }
 }
 
-/** Does one thing. Rejects with a sentence where it cannot be done. `guess` and `act` are the session's own. */
-export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' }>, hands: Hands): Promise<void> {
+/** Does one thing. Rejects with a sentence where it cannot be done. `guess`, `act` and `cluster` are the session's own. */
+export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluster' }>, hands: Hands): Promise<void> {
   const { lab, values, session } = hands;
   switch (play.do) {
     case 'run': {

@@ -2,7 +2,7 @@
  * A lesson on its cluster: prepares it, opens one step after the other, and lets the checks tick by themselves from what the cluster tells.
  * It shows nothing; whoever shows it asks for its state after each change.
  */
-import type { Lab } from '#lab';
+import type { ClusterSpec, Lab } from '#lab';
 import { lessonMachine, startActor } from '#lifecycle';
 import type { Lesson, Play, Step, Template } from '../file/lesson.ts';
 import { CheckRun } from './check-run.ts';
@@ -59,6 +59,7 @@ export class LessonSession {
   #hasActed = false;
   /** Between two steps nothing counts. */
   #isBetween = true;
+  #isRebuilding = false;
   #isScheduled = false;
   #isClosed = false;
 
@@ -180,7 +181,7 @@ export class LessonSession {
   #look(): void {
     if (this.#isClosed) return;
     for (const wake of [...this.#waiting]) wake();
-    if (this.#isBetween) return;
+    if (this.#isBetween || this.#isRebuilding) return;
     const before = this.#checks.map((run) => run.state);
     const done = (id: string | undefined): boolean => id === undefined || this.#checks.some(({ state }) => state.id === id && state.passed);
     for (const run of this.#checks) if (done(run.check.after)) run.look(this.values, this.#observer.seconds, () => this.#heard());
@@ -268,6 +269,7 @@ export class LessonSession {
     if (this.#isClosed) throw new Error('the lesson was closed');
     if (play.do === 'act') return this.act();
     if (play.do === 'guess') return this.guess(play.answer);
+    if (play.do === 'cluster') return this.#rebuild(play.spec);
     const hands: Hands = { lab: this.#options.lab, values: this.values, session, until: (isSo) => this.#until(isSo) };
     if (play.do !== 'wait') return doPlay(play, hands);
     this.#forwardSinceMs = hands.lab.time.now;
@@ -276,6 +278,21 @@ export class LessonSession {
       this.#forwardSinceMs = undefined;
       this.#options.onChange();
     });
+  }
+
+  /** The open step goes on with another cluster. Its boot is nobody's work, so no check looks at it. */
+  async #rebuild(spec: Partial<ClusterSpec>): Promise<void> {
+    const { lab } = this.#options;
+    this.#isRebuilding = true;
+    try {
+      await lab.reset(spec);
+      await this.#listed();
+      await this.#observer.begin();
+      this.#checks = this.#checks.map((run) => (run.state.passed ? run : new CheckRun(run.check, lab)));
+    } finally {
+      this.#isRebuilding = false;
+      this.#heard();
+    }
   }
 
   #until(isSo: () => boolean): Promise<void> {

@@ -40,6 +40,8 @@ export type Play =
       readonly contentType: string;
       readonly agent?: string;
     }
+  /** Deletes the cluster and boots another; what `spec` leaves out stays as it was. */
+  | { readonly do: 'cluster'; readonly spec: Partial<ClusterSpec> }
   | { readonly do: 'guess'; readonly answer: string | number | readonly string[] }
   /** Presses the step's button. */
   | { readonly do: 'act' };

@@ -1,9 +1,28 @@
 /** Reads what is done to the cluster: the items of `act`, `solution`, `trick` and of the head's `setup`. */
+import type { ClusterSpec } from '#lab';
 import type { Field } from './fields.ts';
 import { readExpression, readTemplate } from './expressions.ts';
 import type { Play } from './lesson.ts';
 
 const WAIT_MAX_MS = 60 * 60 * 1_000;
+const SPEC = [
+  'topology',
+  'controlPlanes',
+  'workers',
+  'etcdMembers',
+  'addons',
+  'zones',
+  'seed',
+  'cloudProvider',
+  'etcd',
+  'extraArgs',
+] as const;
+
+/** The shape of a cluster, as `lab.reset` takes it. */
+export function readCluster(field: Field): Partial<ClusterSpec> {
+  field.fields(...SPEC);
+  return field.data() as Partial<ClusterSpec>;
+}
 
 /** `30s`, `5m`, `250ms`. */
 export function readDuration(field: Field): number {
@@ -46,6 +65,7 @@ function readPlay(field: Field): Play {
   if (names.includes('fault')) return readFault('fault', field);
   if (names.includes('end')) return readFault('end', field);
   if (names.includes('request')) return readRequest(field);
+  if (names.includes('cluster')) return { do: 'cluster', spec: readCluster(field.need(field.fields('cluster'), 'cluster')) };
   if (names.includes('run')) {
     const fields = field.fields('run', 'may-fail');
     return { do: 'run', line: template(field.need(fields, 'run')), mayFail: fields['may-fail']?.text() === 'true' };
@@ -59,7 +79,7 @@ function readPlay(field: Field): Play {
     return { do: 'guess', answer: guess.isList ? guess.list().map((each) => each.text()) : guess.isNumber ? guess.number() : guess.text() };
   }
   return field.fail(
-    `"${names.join(', ')}" is nothing that can be done: there are a line to run, run, fault, end, wait, request, guess and act`,
+    `"${names.join(', ')}" is nothing that can be done: there are a line to run, run, fault, end, wait, request, cluster, guess and act`,
   );
 }
 

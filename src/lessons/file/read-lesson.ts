@@ -1,27 +1,14 @@
 /** Reads a lesson's file: Markdown with fields. Everything is checked here, so that a lesson that opens can be played. */
-import type { ClusterSpec } from '#lab';
 import { readLine } from './blocks.ts';
 import { readExpression, readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
 import { readGuess } from './guesses.ts';
 import { LessonError } from './lesson-error.ts';
 import { PARTS, type Check, type Lesson, type LessonHead, type Step } from './lesson.ts';
-import { readDuration, readPlays } from './plays.ts';
+import { readCluster, readDuration, readPlays } from './plays.ts';
 import { blocksBefore, readHead, readSections, type Fenced, type Section } from './sections.ts';
 
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
-const SPEC = [
-  'topology',
-  'controlPlanes',
-  'workers',
-  'etcdMembers',
-  'addons',
-  'zones',
-  'seed',
-  'cloudProvider',
-  'etcd',
-  'extraArgs',
-] as const;
 const HEAD = ['id', 'number', 'title', 'question', 'minutes', 'part', 'core', 'about', 'cluster', 'setup', 'covers'] as const;
 
 function headOf(head: Field): LessonHead {
@@ -100,10 +87,9 @@ export const readLessonHead = (text: string, file: string): LessonHead => headOf
 export function readLesson(text: string, file: string): Lesson {
   const { head, steps } = readSections(text, file);
   const fields = head.fields(...HEAD);
-  fields.cluster?.fields(...SPEC);
   return {
     ...headOf(head),
-    cluster: (fields.cluster?.data() ?? {}) as Partial<ClusterSpec>,
+    cluster: fields.cluster ? readCluster(fields.cluster) : {},
     setup: fields.setup ? readPlays(fields.setup) : [],
     covers: fields.covers?.list().map((each) => each.text()) ?? [],
     steps: steps.map(stepOf),
