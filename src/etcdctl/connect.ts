@@ -4,6 +4,7 @@ import { FileError, localAddressOf, type Certificate, type Identity, type Proces
 import { resolvePath } from '#shell';
 import { CommandError, EXIT } from './command.ts';
 import type { GivenFlags } from './flags.ts';
+import { toldClient } from './told.ts';
 
 /** etcd's client port where an endpoint names none. */
 const CLIENT_PORT = 2379;
@@ -14,6 +15,8 @@ export interface ConnectSettings {
   readonly user: Credentials | undefined;
   /** Speak TLS to endpoints without a scheme, also where no certificates are named. */
   readonly isSecure: boolean;
+  /** Whether calls become spans. */
+  readonly isTold?: boolean;
   readonly limits: Pick<EtcdClientOptions, 'dialTimeoutMs' | 'keepAliveMs' | 'keepAliveTimeoutMs' | 'timeoutMs'>;
 }
 
@@ -54,7 +57,7 @@ function readTls(process: Process, flags: GivenFlags): Tls {
 }
 
 /** Makes them from `--cacert`, `--cert` and `--key`. Throws CommandError where a file or an endpoint is no good. */
-export function clientsOf(process: Process, flags: GivenFlags, { endpoints, user, isSecure, limits }: ConnectSettings): Clients {
+export function clientsOf(process: Process, flags: GivenFlags, { endpoints, user, isSecure, isTold, limits }: ConnectSettings): Clients {
   const { network, clock, random } = process;
   const tls = readTls(process, flags);
   const scheme = isSecure || tls.identity !== undefined || tls.rootCas !== undefined ? 'https' : 'http';
@@ -68,7 +71,8 @@ export function clientsOf(process: Process, flags: GivenFlags, { endpoints, user
     const present = made.get(name);
     if (present) return present;
     const options = { ...tls, ...(user ? { user } : {}), ...limits, network, clock, random: random.fork(`etcdctl/${name}`) };
-    const client = createEtcdClient({ ...options, endpoints: targets.map(urlOf) });
+    const plain = createEtcdClient({ ...options, endpoints: targets.map(urlOf) });
+    const client = isTold ? toldClient(plain, process.telemetry) : plain;
     made.set(name, client);
     return client;
   };

@@ -114,6 +114,7 @@ async function runCommand(process: Process, programs: Programs, command: Command
     endpoints,
     user: await givenUser(process, flags),
     isSecure: !flags.switch('insecure-transport'),
+    isTold: true,
     limits: {
       dialTimeoutMs: flags.duration('dial-timeout'),
       keepAliveMs: flags.duration('keepalive-time'),

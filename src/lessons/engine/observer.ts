@@ -3,6 +3,7 @@
  * the step began. Fed by the lab's events and by watches; it asks nothing in a loop.
  */
 import type { Lab, LabEvents, MachineInfo } from '#lab';
+import { etcdCallOf, type SeenEtcdCall } from './etcd-calls.ts';
 import { ObjectLists, type Gone, type Seen } from './object-lists.ts';
 import { commandOf, fetchOf, requestOf, type SeenCommand, type SeenFetch, type SeenRequest } from './requests.ts';
 import { RESOURCES } from './resources.ts';
@@ -62,6 +63,7 @@ export class Observer {
   #requests: SeenRequest[] = [];
   #commands: SeenCommand[] = [];
   #fetches: SeenFetch[] = [];
+  #etcdCalls: SeenEtcdCall[] = [];
   #spans: LabEvents['span'][] = [];
   #led: EtcdFact['led'] = [];
   #goneBefore: readonly Gone[] = [];
@@ -107,6 +109,8 @@ export class Observer {
     if (command) push(this.#commands, command);
     const fetched = fetchOf(span, this.#sinceMs);
     if (fetched) push(this.#fetches, fetched);
+    const call = etcdCallOf(span, this.#sinceMs);
+    if (call) push(this.#etcdCalls, call);
     onChange();
   }
 
@@ -139,6 +143,7 @@ export class Observer {
     this.#requests = [];
     this.#commands = [];
     this.#fetches = [];
+    this.#etcdCalls = [];
     this.#spans = [];
     this.#led = [];
     this.#goneBefore = this.#lists.gone;
@@ -178,6 +183,8 @@ export class Observer {
         return this.#commands;
       case 'fetches':
         return this.#fetches;
+      case 'etcdctl':
+        return this.#etcdCalls;
       case 'spans':
         return this.#spans;
       case 'gone':

@@ -12,6 +12,7 @@ const FACTS = [
   'requests',
   'commands',
   'fetches',
+  'etcdctl',
   'spans',
   'gone',
   'faults',

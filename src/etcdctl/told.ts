@@ -1,0 +1,62 @@
+/** What etcdctl asks of etcd, as spans. The client tells it, because only the client knows of calls that no member answered. */
+import type { etcd } from '#contracts';
+import type { EtcdClient } from '#etcd/client';
+import type { Attributes, Telemetry } from '#host';
+
+/** Calls of one client that are told: `check perf` makes thousands. */
+const TOLD_MAX = 20;
+/** Enough of a value to see whether it is encrypted, and by which key. */
+const VALUE_START_LENGTH = 32;
+
+const asked = ({ key = '', rangeEnd = '', revision = 0, serializable, keysOnly, countOnly }: Partial<etcd.RangeRequest>): Attributes => ({
+  'etcd.request.key': key,
+  'etcd.request.range_end': rangeEnd,
+  'etcd.request.revision': revision,
+  'etcd.request.serializable': serializable === true,
+  'etcd.request.keys_only': keysOnly === true || countOnly === true,
+});
+
+const found = ({ count, kvs: [first] }: etcd.RangeResponse): Attributes => ({
+  'etcd.response.count': count,
+  'etcd.response.version': first?.version ?? 0,
+  'etcd.response.value_start': first?.value.slice(0, VALUE_START_LENGTH) ?? '',
+});
+
+/** `client` with a span for each call on keys, members and the database, named as etcd's method. */
+export function toldClient(client: EtcdClient, telemetry: Telemetry): EtcdClient {
+  let calls = 0;
+  const told =
+    <Request extends object, Options, Response>(
+      method: string,
+      call: (request: Request, options?: Options) => Promise<Response>,
+      answered?: (response: Response) => Attributes,
+    ) =>
+    async (request: Request, options?: Options): Promise<Response> => {
+      if (++calls > TOLD_MAX) return call(request, options);
+      const span = telemetry.span('etcdctl', { 'rpc.method': method, ...asked(request) });
+      try {
+        const response = await call(request, options);
+        span.end(answered?.(response));
+        return response;
+      } catch (error) {
+        span.end({ 'error.message': error instanceof Error ? error.message : String(error) });
+        throw error;
+      }
+    };
+  return {
+    ...client,
+    range: told('Range', client.range, found),
+    put: told('Put', client.put),
+    deleteRange: told('DeleteRange', client.deleteRange),
+    txn: told('Txn', client.txn),
+    compact: told('Compact', client.compact),
+    watch: told('Watch', client.watch.bind(client)),
+    memberList: told('MemberList', client.memberList),
+    memberAdd: told('MemberAdd', client.memberAdd),
+    memberRemove: told('MemberRemove', client.memberRemove),
+    moveLeader: told('MoveLeader', client.moveLeader),
+    alarm: told('Alarm', client.alarm),
+    defragment: told('Defragment', client.defragment),
+    status: told('Status', client.status, ({ dbSize }) => ({ 'etcd.response.db_size': dbSize })),
+  };
+}
