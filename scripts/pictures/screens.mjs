@@ -46,11 +46,8 @@ export const screens = [
     name: 'compare',
     async go(page) {
       await show(page, 'compare');
-      await page
-        .locator('.stage')
-        .getByText(/^Works/)
-        .nth(1)
-        .waitFor();
+      await page.getByRole('button', { name: 'Start both' }).click();
+      await page.getByText('4 pods run').nth(1).waitFor();
     },
   },
   {

@@ -1,6 +1,6 @@
 /** A data centre without machines behind it: notes what the lab asks of it, boots when the test says so, and has a clock that the test turns. */
 import type { management } from '#contracts';
-import { createLab, memoryStore, type Lab, type LabStore } from '#lab';
+import { createLab, memoryStore, type Lab, type LabStore, type LessonOptions } from '#lab';
 
 /** One power-on, under way until it is ended. */
 export interface AskedBoot {
@@ -87,9 +87,11 @@ export function fakeDataCentre(): FakeDataCentre {
 export async function openFake({
   store = memoryStore(),
   realWallMs = () => 1_000_000,
+  lessons,
   prepare = () => undefined,
 }: {
   store?: LabStore;
+  lessons?: LessonOptions;
   realWallMs?: () => number;
   /** Called before the machines boot. */
   prepare?: (dataCentre: FakeDataCentre) => void;
@@ -99,6 +101,7 @@ export async function openFake({
   const lab = await createLab({
     dataCentre,
     store,
+    ...(lessons ? { lessons } : {}),
     cluster: 'fake',
     version: 'test',
     storage: 'memory',
