@@ -24,6 +24,7 @@ export class CheckRun {
   readonly check: Check;
   readonly #lab: Lab;
   #state: CheckState;
+  #passedAt: number | undefined;
   #trueSince: number | undefined;
   #printed: { readonly out: string; readonly code: number } | undefined;
   #probedAt = Number.NEGATIVE_INFINITY;
@@ -39,6 +40,11 @@ export class CheckRun {
     return this.#state;
   }
 
+  /** Lab seconds of its step at which it passed. */
+  get passedAt(): number | undefined {
+    return this.#passedAt;
+  }
+
   /** Looks again; `onProbed` is called when a line has printed something new. */
   look(values: Values, seconds: number, onProbed: () => void): void {
     const { check } = this;
@@ -50,6 +56,7 @@ export class CheckRun {
     const isNow = 'value' in found && found.value === true;
     this.#trueSince = isNow ? (this.#trueSince ?? seconds) : undefined;
     const passed = this.#trueSince !== undefined && (seconds - this.#trueSince) * 1_000 >= check.holdsMs;
+    if (passed) this.#passedAt = seconds;
     this.#become({ passed, value: 'value' in found ? shown(found.value) : found.problem });
   }
 

@@ -80,6 +80,8 @@ export class LessonSession {
   /** The value of a name in an expression of the lesson. */
   readonly values: Values = (name) => {
     if (name === 'seed') return this.#options.seed ?? 0;
+    if (name === 'ticked')
+      return Object.fromEntries(this.#checks.filter((run) => run.state.passed).map((run) => [run.check.id, run.passedAt]));
     if (name !== 'guess') return this.#observer.value(name);
     const steps = this.lesson.steps.map(({ guess }, index) => [guess?.id ?? '', this.#passed[index]?.answer ?? '']);
     return Object.fromEntries([...steps, [this.#step?.guess?.id ?? '', this.#answer ?? '']]) as unknown;

@@ -19,6 +19,7 @@ const FACTS = [
   'before',
   'guess',
   'seconds',
+  'ticked',
   'seed',
   'printed',
 ] as const;
