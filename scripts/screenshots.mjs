@@ -16,7 +16,7 @@ import { serveFolder } from './static-server.mjs';
 
 const { values } = parseArgs({ options: { only: { type: 'string' }, out: { type: 'string' }, screens: { type: 'boolean' } } });
 const out = values.out ?? join(root, values.screens ? 'test-results/screens' : 'docs/pictures');
-const PATIENCE_MS = 60_000;
+const PATIENCE_MS = 180_000;
 
 /** Time for the page to lay itself out anew and for its motion to end. */
 const SETTLE_MS = 600;

@@ -20,7 +20,7 @@
   let failure = $state.raw<unknown>();
   let isReading = $state(true);
   let isCopyWanted = $state(false);
-  let chosen = $state<string>();
+  const chosen = $derived(page.etcdKey);
   let turn = $state(0);
   const hasQuorum = $derived(etcdReach(lab.machines, lab.faults).hasQuorum);
   const endpoint = $derived(bestEndpoint(lab.machines, lab.faults));
@@ -81,7 +81,7 @@
     </StateBox>
   {:else if read && source}
     <div class="both">
-      <KeyBranches keys={read.keys} {chosen} onChoose={(key) => (chosen = key)} />
+      <KeyBranches keys={read.keys} {chosen} onChoose={(key) => (page.etcdKey = key)} />
       {#if chosen === undefined}<p class="soft">{words.what} {words.choose}</p>{:else}{#key chosen}<KeyValue
             key={chosen}
             {source}

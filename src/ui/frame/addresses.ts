@@ -8,6 +8,7 @@ export interface Sight {
   readonly panel: Panel;
   readonly selection: Selection | undefined;
   readonly dashboard: DashboardSight;
+  readonly etcdKey?: string | undefined;
 }
 
 const join = (...parts: readonly string[]): string => parts.map(encodeURIComponent).join('/');
@@ -46,7 +47,9 @@ const placeOf = ({ plural, namespace, name }: DashboardSight): readonly string[]
 ];
 
 /** `#map`, `#map/machine/worker-1/kubelet`, `#map/faults`, `#dashboard/deployments/default/web`. */
-export function addressOf({ stage, panel, selection, dashboard }: Sight): string {
+export function addressOf({ stage, panel, selection, dashboard, etcdKey }: Sight): string {
+  if (stage === 'etcd' && etcdKey !== undefined && panel === 'selected' && !selection)
+    return `#${join('etcd', 'key', ...etcdKey.split('/'))}`;
   if (stage === 'dashboard') return `#${join(...placeOf(dashboard))}`;
   return `#${join(stage, ...(panel === 'selected' ? selectionParts(selection) : [panel]))}`;
 }
@@ -69,5 +72,6 @@ export function sightFrom(hash: string): Sight | undefined {
   const rest = parts.slice(1);
   const panel = PANELS.find(({ name }) => name === rest[0])?.name ?? 'selected';
   const selection = panel === 'selected' ? selectionFrom(rest) : undefined;
-  return { stage, panel, selection, dashboard: { plural: 'pods', namespace: '', name: '' } };
+  const etcdKey = stage === 'etcd' && rest[0] === 'key' ? rest.slice(1).join('/') : undefined;
+  return { stage, panel, selection, etcdKey, dashboard: { plural: 'pods', namespace: '', name: '' } };
 }

@@ -1,17 +1,18 @@
 /** Keeps the address and the view in step: what the reader opens can be gone back from. An embedded page adds nothing to its host's history. */
-import { addressOf, sightFrom } from './addresses.ts';
+import { addressOf, sightFrom, type Sight } from './addresses.ts';
 import type { PageView } from '../state/page-view.svelte.ts';
 
 /** Follows the view; for a component that lives as long as the page. */
 export function keepHistory(page: PageView, isEmbedded: boolean): void {
   /** What an address without a view means: what the page began with. */
-  const home = { stage: page.stage, panel: page.panel, selection: page.selection, dashboard: page.dashboard };
+  const home: Sight = { stage: page.stage, panel: page.panel, selection: page.selection, dashboard: page.dashboard };
   const read = (): void => {
     const sight = sightFrom(location.hash) ?? home;
     page.stage = sight.stage;
     page.panel = sight.panel;
     page.selection = sight.selection;
     if (sight.stage === 'dashboard') page.dashboard = sight.dashboard;
+    page.etcdKey = sight.etcdKey;
     page.isPanelOpen = sight.selection || sight.panel !== 'selected' ? true : undefined;
   };
   read();

@@ -8,7 +8,7 @@
   const label = $derived(title ?? panelWords().breakIt);
 </script>
 
-<section aria-label={label}>
+<section aria-label={label} data-breaks tabindex="-1">
   <h3>{label}</h3>
   {#if sentence}<p class="soft">{sentence}</p>{/if}
   <Verbs {verbs} label={panelWords().verbsOf(label)} />

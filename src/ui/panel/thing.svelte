@@ -1,6 +1,7 @@
 <!-- Any thing in the panel: its name and where it is, one sentence on what it is, why it is as it is, all else. What every thing has stands here once. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { panelWords } from '../language/en/panel.ts';
   import { reasonWords } from '../language/en/reasons.ts';
 
   interface Props {
@@ -12,10 +13,17 @@
     children: Snippet;
   }
   const { name, place, sentence, why = '', children }: Props = $props();
+
+  function goToVerbs({ currentTarget }: { currentTarget: HTMLElement }): void {
+    const verbs = currentTarget.closest('aside')?.querySelector<HTMLElement>('[data-breaks]');
+    verbs?.focus();
+    verbs?.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
 <h2>{name} <span>{@render place?.()}</span></h2>
 {#if sentence}<p class="lead">{sentence}</p>{/if}
+<button type="button" class="verb" onclick={goToVerbs}>{panelWords().breakIt} ↓</button>
 {#if why}<p class="why"><b>{reasonWords().why}</b> {why}</p>{/if}
 {@render children()}
 
@@ -36,5 +44,15 @@
     margin: 0 0 12px;
     font-size: 13px;
     overflow-wrap: anywhere;
+  }
+  button {
+    display: none;
+  }
+  /* A phone's sheet shows little more than the first sentence. */
+  @container page (max-width: 599.98px) {
+    :global(aside:has([data-breaks] button)) button {
+      display: block;
+      margin-bottom: 12px;
+    }
   }
 </style>

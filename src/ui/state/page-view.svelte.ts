@@ -51,6 +51,8 @@ export class PageView {
   dashboard = $state.raw<DashboardSight>({ plural: 'pods', namespace: '', name: '' });
   /** The dashboard's search is open. */
   isSearching = $state(false);
+  /** The key that the view of etcd shows. */
+  etcdKey = $state<string | undefined>();
   theme = $state<Theme>('auto');
   /** Undefined: as the system prefers. */
   looks = $state<Looks | undefined>();

@@ -12,6 +12,7 @@ const sight = (more: Partial<Sight>): Sight => ({
 test.each([
   ['#map', sight({})],
   ['#help', sight({ stage: 'help' })],
+  ['#etcd/key//registry/a%20b', sight({ stage: 'etcd', etcdKey: '/registry/a b' })],
   ['#map/faults', sight({ panel: 'faults' })],
   ['#map/machine/worker-1', sight({ selection: { kind: 'machine', machine: 'worker-1' } })],
   ['#map/machine/cp-1/etcd', sight({ selection: { kind: 'component', machine: 'cp-1', component: 'etcd' } })],
