@@ -1,7 +1,16 @@
 /** The front door of the lab: createLab, the public contract, and the arithmetic of clusters. */
 export type { etcdInside } from '#contracts';
 export { createLab } from './create-lab.ts';
-export { DEFAULT_SPEC, MAX_MACHINES, planAddition, planMachines, whyNotAdded, type ClusterSpec, type MachineRole } from './cluster-spec.ts';
+export {
+  DEFAULT_SPEC,
+  MAX_MACHINES,
+  planAddition,
+  planMachines,
+  whyNotAdded,
+  whySpecInvalid,
+  type ClusterSpec,
+  type MachineRole,
+} from './cluster-spec.ts';
 export type { Classroom, LessonOptions } from './classroom.ts';
 export type { Lessons } from './lessons.ts';
 export type { LabFact } from './facts.ts';

@@ -40,7 +40,7 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   'lab/faults': [],
   'lab/fetch': ['contracts'],
   'lab/watch': ['apimachinery'],
-  lessons: ['lab', 'lab/watch', 'apimachinery', 'lifecycle'],
+  lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   bridge: ['lab', 'host'],
   ui: ['lab', 'lessons', 'lab/faults', 'apimachinery'],
   main: ['lab', 'lessons', 'lab/fetch', 'ui', 'bridge', 'host/browser'],

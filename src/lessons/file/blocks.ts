@@ -4,6 +4,7 @@
  */
 import { lexer, type Token, type Tokens } from 'marked';
 import { readTemplate } from './expressions.ts';
+import { demandReadable } from './file-text.ts';
 import { LessonError, type Place } from './lesson-error.ts';
 import type { Block, Inline } from './lesson.ts';
 
@@ -102,6 +103,7 @@ export const readBlocks = ({ token, place }: { readonly token: Token; readonly p
 
 /** One line of Markdown: what a check or a choice says. */
 export function readLine(text: string, place: Place): Inline[] {
+  demandReadable({ text, place });
   const [first, second] = lexer(text).filter(({ type }) => type !== 'space');
   if (second) throw new LessonError(place, `"${text.slice(0, 40)}" has to be one line`);
   return first ? inlineOf({ ...first, type: 'text' } as Token, place) : [];

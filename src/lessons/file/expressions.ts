@@ -26,8 +26,12 @@ const FACTS = [
 
 const KNOWN = [...FACTS, ...RESOURCES.keys()];
 
+/** A longer chain of operators could exhaust the stack. */
+const LETTERS_MAX = 5_000;
+
 /** Reads an expression; a wrong one is told with its place. */
 export function readExpression(text: string, place: Place): CelProgram {
+  if (text.length > LETTERS_MAX) throw new LessonError(place, `an expression has at most ${LETTERS_MAX} letters`);
   try {
     return compileCel(text.trim(), KNOWN);
   } catch (error) {

@@ -1,5 +1,5 @@
 /** Reads YAML field by field, so that whatever is missing, unknown or of the wrong type is told with its line. */
-import { isMap, isScalar, isSeq, LineCounter, parseDocument, type Document, type Node, type Pair, type Scalar } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, visit, type Document, type Node, type Pair, type Scalar } from 'yaml';
 import { LessonError, type Place } from './lesson-error.ts';
 
 /** Where the text of a block begins. */
@@ -65,7 +65,8 @@ export class Field {
   }
 
   number(least = Number.NEGATIVE_INFINITY): number {
-    if (isScalar(this.#node) && typeof this.#node.value === 'number' && this.#node.value >= least) return this.#node.value;
+    if (isScalar(this.#node) && typeof this.#node.value === 'number' && Number.isFinite(this.#node.value) && this.#node.value >= least)
+      return this.#node.value;
     return this.fail(`${this.name} has to be a number${Number.isFinite(least) ? ` of at least ${least}` : ''}`);
   }
 
@@ -103,15 +104,47 @@ export class Field {
   }
 }
 
+/** Deeper than any manifest. */
+const DEPTH_MAX = 60;
+
+/** Aliases let a few lines stand for gigabytes. Keys are compared here because the parser takes time by the square of their number. */
+function demandPlain(source: Source): void {
+  const fail = (node: unknown, reason: string): never => new Field(node as Node, source, '', 0).fail(reason);
+  visit(source.document, {
+    Node(_key, node, above) {
+      if (isAlias(node)) fail(node, `a lesson has no aliases (*${node.source}): write the value out, or put the text between quotes`);
+      if (above.length > DEPTH_MAX) fail(node, 'these fields are nested too deeply');
+      const names = new Set<string>();
+      for (const { key } of isMap(node) ? node.items : []) {
+        if (!isScalar(key)) return fail(node, 'a text that begins with {{ stands between quotes');
+        if (names.has(String(key.value))) fail(key, `"${String(key.value)}" stands here twice`);
+        names.add(String(key.value));
+      }
+      return undefined;
+    },
+  });
+}
+
+function parsed(text: string, place: Place, lineCounter: LineCounter): Document {
+  try {
+    return parseDocument(text, { lineCounter, logLevel: 'silent', uniqueKeys: false, prettyErrors: false });
+  } catch (error) {
+    // Mistakes are listed in the document; the parser throws when its stack is exhausted.
+    throw new LessonError(place, `these fields cannot be read: ${String(error)}`);
+  }
+}
+
 /** Reads a text as YAML. `place` is where its first line stands; `name` is what a reader calls the block. */
 export function readFields(text: string, place: Place, name: string): Field {
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, logLevel: 'silent' });
+  const document = parsed(text, place, lines);
   const [wrong] = document.errors;
   if (wrong)
     throw new LessonError(
-      { file: place.file, line: place.line + (wrong.linePos?.[0].line ?? 1) - 1 },
-      `this is no YAML: ${wrong.message.split('\n')[0]!.replace(/ at line \d+, column \d+:?$/, '')}`,
+      { file: place.file, line: place.line + lines.linePos(wrong.pos[0]).line - 1 },
+      `this is no YAML: ${wrong.message.split('\n')[0]!}`,
     );
-  return new Field(document.contents, { document, place, lines }, name, 0);
+  const source = { document, place, lines };
+  demandPlain(source);
+  return new Field(document.contents, source, name, 0);
 }

@@ -1,28 +1,11 @@
 /** Reads what is done to the cluster: the items of `act`, `solution`, `trick` and of the head's `setup`. */
-import type { ClusterSpec } from '#lab';
+import { faults } from '#lab/faults';
+import { readCluster } from './cluster.ts';
 import type { Field } from './fields.ts';
 import { readExpression, readTemplate } from './expressions.ts';
 import type { Play } from './lesson.ts';
 
 const WAIT_MAX_MS = 60 * 60 * 1_000;
-const SPEC = [
-  'topology',
-  'controlPlanes',
-  'workers',
-  'etcdMembers',
-  'addons',
-  'zones',
-  'seed',
-  'cloudProvider',
-  'etcd',
-  'extraArgs',
-] as const;
-
-/** The shape of a cluster, as `lab.reset` takes it. */
-export function readCluster(field: Field): Partial<ClusterSpec> {
-  field.fields(...SPEC);
-  return field.data() as Partial<ClusterSpec>;
-}
 
 /** `30s`, `5m`, `250ms`. */
 export function readDuration(field: Field): number {
@@ -35,9 +18,14 @@ const template = (field: Field) => readTemplate(field.text(), field.place);
 
 function readFault(kind: 'fault' | 'end', field: Field): Play {
   const fields = field.fields(kind, 'machine', 'component', 'other');
+  const name = field.need(fields, kind).text();
+  const fault = faults.find((each) => each.name === name);
+  if (!fault) return field.fail(`there is no fault "${name}"; there are ${faults.map((each) => each.name).join(', ')}`);
+  if (fault.of === 'component' && !fields.component) field.fail(`${name} befalls a component: name it beside the machine`);
+  if (kind === 'end' && !fault.remedy) field.fail(`${name} is over at once: there is nothing to end`);
   return {
     do: kind,
-    name: field.need(fields, kind).text(),
+    name,
     machine: template(field.need(fields, 'machine')),
     ...(fields.component ? { component: fields.component.text() } : {}),
     ...(fields.other ? { other: template(fields.other) } : {}),

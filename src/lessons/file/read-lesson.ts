@@ -1,11 +1,12 @@
 /** Reads a lesson's file: Markdown with fields. Everything is checked here, so that a lesson that opens can be played. */
 import { readLine } from './blocks.ts';
+import { readCluster } from './cluster.ts';
 import { readExpression, readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
 import { readGuess } from './guesses.ts';
 import { LessonError } from './lesson-error.ts';
 import { PARTS, type Check, type Lesson, type LessonHead, type Step } from './lesson.ts';
-import { readCluster, readDuration, readPlays } from './plays.ts';
+import { readDuration, readPlays } from './plays.ts';
 import { blocksBefore, readHead, readSections, type Fenced, type Section } from './sections.ts';
 
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;

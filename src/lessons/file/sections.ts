@@ -2,6 +2,7 @@
 import type { Tokens } from 'marked';
 import { readBlocks, readLine, tokensOf } from './blocks.ts';
 import { readFields, type Field } from './fields.ts';
+import { demandReadable, splitFile } from './file-text.ts';
 import { LessonError, type Place } from './lesson-error.ts';
 import type { Block, Hint, Step } from './lesson.ts';
 
@@ -33,14 +34,18 @@ export interface Sections {
   readonly steps: readonly Section[];
 }
 
-/** Longer than any lesson; a larger file is none. */
-const LETTERS_MAX = 200_000;
-
 /** The fields at the head, alone: all that the path needs of a lesson. */
 export function readHead(text: string, file: string): Field {
-  const [, head] = /^---\r?\n([\s\S]*?)\r?\n---\r?\n/.exec(text.slice(0, LETTERS_MAX)) ?? [];
-  if (head === undefined) throw new LessonError({ file, line: 1 }, 'a lesson begins with its fields between two lines of ---');
-  return readFields(head, { file, line: 2 }, 'the head');
+  const { head } = splitFile(text, file);
+  return readFields(head.text, head.place, 'the head');
+}
+
+/** The block of fields that a fence opens. One that is nearly named so would be shown to the learner as a sample, answers and all. */
+function fencedAs(language: string | undefined, place: Place): Fenced | undefined {
+  const stem = (word: string): string => word.toLowerCase().replace(/(?:es|s)*:?$/, '');
+  const name = FENCED.find((each) => stem(each) === stem(language?.slice(0, 20) ?? ''));
+  if (name && name !== language) throw new LessonError(place, `this block is called "${name}", not "${language}"`);
+  return name;
 }
 
 interface Draft {
@@ -64,13 +69,12 @@ function openPart(heading: string, draft: Draft, place: Place): Block[] {
 
 /** The whole file. Throws LessonError. */
 export function readSections(text: string, file: string): Sections {
-  if (text.length > LETTERS_MAX)
-    throw new LessonError({ file, line: 1 }, `a lesson has at most ${LETTERS_MAX} letters, not ${text.length}`);
   const head = readHead(text, file);
-  const from = /^---\r?\n[\s\S]*?\r?\n---\r?\n/.exec(text)![0];
+  const { body } = splitFile(text, file);
+  demandReadable(body);
   const steps: Draft[] = [];
   let open: Block[] | undefined;
-  for (const { token, place } of tokensOf(text.slice(from.length), { file, line: from.split('\n').length })) {
+  for (const { token, place } of tokensOf(body.text, body.place)) {
     if (token.type === 'space') continue;
     const heading = token.type === 'heading' ? (token as Tokens.Heading) : undefined;
     if (heading?.depth === 2) {
@@ -81,7 +85,7 @@ export function readSections(text: string, file: string): Sections {
     const draft = steps.at(-1);
     if (!draft || !open) throw new LessonError(place, 'text stands below the title of a step ("## …")');
     const { lang, text: code } = token.type === 'code' ? (token as Tokens.Code) : { lang: undefined, text: '' };
-    const name = FENCED.find((each) => each === lang);
+    const name = fencedAs(lang, place);
     if (heading) open = openPart(heading.text, draft, place);
     else if (name)
       draft.fenced.push({ name, blocksBefore: draft.text.length, field: readFields(code, { file, line: place.line + 1 }, name) });

@@ -18,6 +18,11 @@ there:
 - kubectl run web --image=nginx
 \`\`\``;
 
+const withHead = (lines: string): string => `---\nid: one\ntitle: One\nminutes: 5\n${lines}\n---\n## A\n`;
+const withText = (text: string): string => `${HEAD}\n## A\n\n${text}\n`;
+const withBody = (body: string): string => withHead(`setup: { request: POST /api, body: ${body} }`);
+const LAUGHS = Array.from({ length: 12 }, (_, at) => `&a${at + 1} [${`*a${at}, `.repeat(9)}]`).join(', ');
+
 const refusal = (text: string): string => {
   try {
     readLesson(text, 'one.md');
@@ -43,6 +48,16 @@ describe('a lesson file', () => {
       ],
     });
     expect(steps[0]!.checks.map(({ id }) => id)).toEqual(['there']);
+  });
+
+  it.each<[string, (text: string) => string]>([
+    ['a byte order mark and CRLF', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`],
+    ['CR alone', (text) => text.replaceAll('\n', '\r')],
+    ['blanks behind the dashes', (text) => text.replaceAll('---', '--- ')],
+  ])('is the same with %s, and so are the lines of its mistakes', (_what, saved) => {
+    const read = (text: string): string => JSON.stringify(readLesson(text, 'one.md'));
+    expect(read(saved(withText(CHECKS)))).toBe(read(withText(CHECKS)));
+    expect(refusal(saved(withText(CHECKS.replace('pods', 'podz'))))).toContain('one.md, line 12: ');
   });
 
   it.each([
@@ -75,6 +90,31 @@ describe('a lesson file', () => {
       `${HEAD}\n## A\n\n\`\`\`guess\nchoices: { a: A, b: B }\ntruth: c\n\`\`\`\n`,
       'one.md, line 11: "c" is none of the choices (a, b)',
     ],
+    ['an unknown fault', withHead('setup: { fault: fire, machine: a }'), 'one.md, line 5: there is no fault "fire"; there are power-off'],
+    ['a fault without its component', withHead('setup: { fault: stop, machine: a }'), 'one.md, line 5: stop befalls a component'],
+    [
+      'an impossible cluster',
+      withHead('cluster:\n  workers: 1\n  controlPlanes: 0'),
+      'one.md, line 7: there can be no such cluster: controlPlanes: 0',
+    ],
+    [
+      'too many machines later on',
+      withHead('setup: { cluster: { workers: 30 } }'),
+      'one.md, line 5: there can be no such cluster: a lab of 33',
+    ],
+    ['a heartbeat of no time', withHead('cluster: { etcd: { heartbeatMs: 0 } }'), 'one.md, line 5: heartbeatMs has to be a number'],
+    ['a field twice', withHead('title: Two'), 'one.md, line 5: "title" stands here twice'],
+    ['a value without quotes', withHead('setup: {{ etcd.leader }}'), 'one.md, line 5: a text that begins with {{ stands between quotes'],
+    ['a misspelt block', withText(CHECKS.replace('checks', 'check')), 'one.md, line 9: this block is called "checks", not "check"'],
+    ['a block without end', withText(`~~~sh\nls\n\n${CHECKS}`), 'one.md, line 9: this block has no end'],
+    ['another encoding', withText('Gr\uFFFDn'), 'one.md, line 9: this is no text in UTF-8'],
+    ['aliases that multiply', withBody(`[&a0 ha, ${LAUGHS}]`), 'one.md, line 5: a lesson has no aliases (*a0)'],
+    ['an alias of itself', withBody('&a [*a]'), 'one.md, line 5: a lesson has no aliases (*a)'],
+    ['lists in lists', withBody('['.repeat(20_000) + ']'.repeat(20_000)), 'one.md, line 5: '],
+    ['dashes after dashes', withHead(`setup:\n${'- '.repeat(20_000)}a\nnumber: 1`), 'one.md, line '],
+    ['quotes in quotes', withText('>'.repeat(4_000)), 'one.md, line 9: a paragraph has at most'],
+    ['stars without end', withText('*a '.repeat(60_000)), 'one.md, line 9: a paragraph has at most'],
+    ['an expression without end', withText(CHECKS.replace('> 0', '+ 1'.repeat(50_000))), 'one.md, line 12: an expression has at most'],
   ])('is refused for %s', (_what, text, sentence) => {
     expect(refusal(text).slice(0, sentence.length)).toBe(sentence);
   });

@@ -1,0 +1,28 @@
+/** Reads the shape of a lesson's cluster, and refuses one that the lab could not build. */
+import { DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#lab';
+import type { Field } from './fields.ts';
+
+const SPEC = [
+  'topology',
+  'controlPlanes',
+  'workers',
+  'etcdMembers',
+  'addons',
+  'zones',
+  'seed',
+  'cloudProvider',
+  'etcd',
+  'extraArgs',
+] as const;
+
+/** The shape of a cluster, as `lab.reset` takes it. */
+export function readCluster(field: Field): Partial<ClusterSpec> {
+  const fields = field.fields<string>(...SPEC);
+  for (const addon of fields.addons?.list() ?? []) addon.text();
+  for (const setting of Object.values(fields.etcd?.fields(...Object.keys(DEFAULT_SPEC.etcd)) ?? {})) setting?.number(1);
+  const flagsOf = (flags: Field) => Object.fromEntries(flags.entries().map(([name, value]) => [name, value.text()]));
+  const extraArgs = fields.extraArgs?.entries().map(([component, flags]) => [component, flagsOf(flags)] as const);
+  const spec = { ...(field.data() as Partial<ClusterSpec>), ...(extraArgs ? { extraArgs: Object.fromEntries(extraArgs) } : {}) };
+  const [wrong] = whySpecInvalid({ ...DEFAULT_SPEC, ...spec });
+  return wrong === undefined ? spec : (fields[wrong.split(':')[0]!] ?? field).fail(`there can be no such cluster: ${wrong}`);
+}

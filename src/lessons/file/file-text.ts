@@ -1,0 +1,58 @@
+/** A lesson's file before it is parsed: as any editor saves it, and within bounds that keep the parsers quick. */
+import { LessonError, type Place } from './lesson-error.ts';
+
+/** Longer than any lesson; a larger file is none. */
+const LETTERS_MAX = 200_000;
+/** Of a paragraph, a list or a table. Markdown's parser takes time by the square of both. */
+const PARAGRAPH_LETTERS_MAX = 5_000;
+const PARAGRAPH_MARKS_MAX = 150;
+
+/** The line on which a text ends. */
+const lastLine = (text: string): number => text.split('\n').length;
+
+/** A piece of the file, and where it begins. */
+interface Piece {
+  readonly text: string;
+  readonly place: Place;
+}
+
+/** The fields between the two lines of `---`, and all below. Throws LessonError. */
+export function splitFile(saved: string, file: string): { readonly head: Piece; readonly body: Piece } {
+  if (saved.length > LETTERS_MAX)
+    throw new LessonError({ file, line: 1 }, `a lesson has at most ${LETTERS_MAX} letters, not ${saved.length}`);
+  const text = saved.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  const unread = text.search(/[\0\uFFFD]/);
+  if (unread >= 0)
+    throw new LessonError({ file, line: lastLine(text.slice(0, unread)) }, 'this is no text in UTF-8: save the file as UTF-8');
+  const lines = text.split('\n');
+  const first = lines.findIndex((line) => line.trim() !== '');
+  const last = lines.findIndex((line, at) => at > first && line.trimEnd() === '---');
+  if (lines[first]?.trimEnd() !== '---' || last < 0)
+    throw new LessonError({ file, line: 1 }, 'a lesson begins with its fields between two lines of ---');
+  const piece = (from: number, to?: number): Piece => ({ text: lines.slice(from, to).join('\n'), place: { file, line: from + 1 } });
+  return { head: piece(first + 1, last), body: piece(last + 1) };
+}
+
+/** Refuses a paragraph that nobody would read, and a block that never ends and would swallow the steps below it. */
+export function demandReadable({ text, place }: Piece): void {
+  const fail = (at: number, reason: string): never => {
+    throw new LessonError({ file: place.file, line: place.line + at }, reason);
+  };
+  let open: { readonly fence: string; readonly at: number } | undefined;
+  let letters = 0;
+  let marks = 0;
+  for (const [at, line] of text.split('\n').entries()) {
+    const [, fence, name = ''] = /^ {0,3}(`{3,}|~{3,})([^`~]*)$/.exec(line) ?? [];
+    if (open) {
+      if (!fence?.startsWith(open.fence)) continue;
+      if (name.trim() !== '') break;
+      open = undefined;
+    } else if (fence) open = { fence, at };
+    const isBetween = fence !== undefined || /^ *$/.test(line);
+    letters = isBetween ? 0 : letters + line.length;
+    marks = isBetween ? 0 : marks + (line.match(/[*_~[<>]|[-+] |\d[.)] /g)?.length ?? 0);
+    if (letters > PARAGRAPH_LETTERS_MAX || marks > PARAGRAPH_MARKS_MAX)
+      fail(at, `a paragraph has at most ${PARAGRAPH_LETTERS_MAX} letters and ${PARAGRAPH_MARKS_MAX} marks of Markdown: divide it`);
+  }
+  if (open) fail(open.at, `this block has no end: close it with ${open.fence.slice(0, 9)}`);
+}

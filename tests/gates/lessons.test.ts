@@ -1,0 +1,38 @@
+/** The gate for lessons and their languages: those of the lab pass, planted gaps are caught. */
+import { expect, test } from 'vitest';
+import { PATH } from '../../src/lessons/path.ts';
+import { LANGUAGES } from '../../src/ui/language/languages.ts';
+import { lessonProblems } from './lessons.ts';
+import { listFiles, readText } from './source.ts';
+
+test('every lesson is in the path, and complete in every language of the page', () => {
+  const paths = listFiles('src/lessons').filter((path) => path.endsWith('.md'));
+  const files = new Map(paths.map((path) => [path.replace('src/lessons/', ''), readText(path)]));
+  const others = Object.keys(LANGUAGES).filter((language) => language !== 'en');
+  expect(lessonProblems(files, PATH, others)).toEqual([]);
+}, 60_000);
+
+const STEP = '## A\n\n{{ etcd.leader }}\n\n```sh\nkubectl get pods\n```\n';
+const ENGLISH = `---\nid: one\ntitle: One\nminutes: 1\n---\n${STEP}\n### Why\n\nSo.\n`;
+const GERMAN = `---\ntitle: Eins\n---\n${STEP}\n### Why\n\nDarum.\n`;
+const problems = (others: Record<string, string>, path = ['one']) =>
+  lessonProblems(new Map(Object.entries({ 'one/lesson.md': ENGLISH, ...others })), path, ['de']);
+
+test.each([
+  ['another command', GERMAN.replace('pods', 'nodes'), 'has the command "kubectl get nodes" where English has "kubectl get pods"'],
+  ['a command more', `${GERMAN}\n\`\`\`sh\nls\n\`\`\``, 'has the command "ls" where English has ""'],
+  ['a value left out', GERMAN.replace('{{ etcd.leader }}', 'Er'), 'has the value "" where English has "etcd.leader"'],
+  ['a step more', `${GERMAN}\n## B\n`, 'the lesson has 1 steps, its translation 2'],
+  ['no text', GERMAN.replace(STEP, '## A\n'), 'step 1 has no text'],
+  ['no why', GERMAN.replace('Darum.', ''), 'has not the hints and the why'],
+])('a translation with %s is caught', (_what, text, said) => {
+  expect(problems({ 'de/one.md': text })).toEqual([expect.stringContaining(said)]);
+});
+
+test('files and path have to agree', () => {
+  const complete = { 'de/one.md': GERMAN };
+  expect(problems(complete)).toEqual([]);
+  expect(problems({ 'de/two.md': GERMAN })).toEqual(['de/two.md has no lesson', 'de/one.md is missing']);
+  expect(problems(complete, ['two'])).toEqual(['one is not in path.ts', 'path.ts names two, which has no lesson.md']);
+  expect(problems(complete, ['one', 'one'])).toEqual(['path.ts names one twice']);
+});
