@@ -2,7 +2,7 @@
  * The Markdown of a lesson as data: paragraphs, lists, tables, commands. Whatever is not of these is refused, so that no text of a lesson
  * ever becomes HTML. `[words](#etcd)` leads to a thing of the lab; `{{ … }}` shows a value of the cluster.
  */
-import { lexer, type Token, type Tokens } from 'marked';
+import { lexer, Lexer, type Token, type Tokens } from 'marked';
 import { readTemplate } from './expressions.ts';
 import { demandReadable } from './file-text.ts';
 import { LessonError, type Place } from './lesson-error.ts';
@@ -59,7 +59,8 @@ function inlinesOf(tokens: readonly Token[], place: Place): Inline[] {
 
 function listItem({ tokens }: Tokens.ListItem, place: Place): Inline[] {
   const [first, second] = tokens.filter(({ type }) => type !== 'space');
-  if (second) throw new LessonError(place, 'an item of a list holds one paragraph');
+  if (second || (first && first.type !== 'text' && first.type !== 'paragraph'))
+    throw new LessonError(place, 'an item of a list holds one paragraph');
   return first ? inlineOf({ ...first, type: 'text' } as Token, place) : [];
 }
 
@@ -104,7 +105,6 @@ export const readBlocks = ({ token, place }: { readonly token: Token; readonly p
 /** One line of Markdown: what a check or a choice says. */
 export function readLine(text: string, place: Place): Inline[] {
   demandReadable({ text, place });
-  const [first, second] = lexer(text).filter(({ type }) => type !== 'space');
-  if (second) throw new LessonError(place, `"${text.slice(0, 40)}" has to be one line`);
-  return first ? inlineOf({ ...first, type: 'text' } as Token, place) : [];
+  if (/\n\s*\n/.test(text.trim())) throw new LessonError(place, `"${text.slice(0, 40)}" has to be one line`);
+  return inlinesOf(Lexer.lexInline(text.trim()), place);
 }

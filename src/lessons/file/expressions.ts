@@ -43,6 +43,6 @@ export function readExpression(text: string, place: Place): CelProgram {
 
 /** Reads text in which `{{ … }}` stands for a value. */
 export function readTemplate(text: string, place: Place): Template {
-  const parts = text.split(/\{\{(.*?)\}\}/s);
+  const parts = text.split(/\{\{((?:(?!\{\{).)*?)\}\}/s);
   return parts.flatMap((part, index): Template => (index % 2 === 1 ? [readExpression(part, place)] : part === '' ? [] : [part]));
 }

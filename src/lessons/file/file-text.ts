@@ -20,7 +20,11 @@ interface Piece {
 export function splitFile(saved: string, file: string): { readonly head: Piece; readonly body: Piece } {
   if (saved.length > LETTERS_MAX)
     throw new LessonError({ file, line: 1 }, `a lesson has at most ${LETTERS_MAX} letters, not ${saved.length}`);
-  const text = saved.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  // Text that was copied from a web page has no-break spaces, which neither YAML nor a shell takes for blanks.
+  const text = saved
+    .replace(/^\uFEFF/, '')
+    .replace(/\r\n?/g, '\n')
+    .replaceAll('\u00A0', ' ');
   const unread = text.search(/[\0\uFFFD]/);
   if (unread >= 0)
     throw new LessonError({ file, line: lastLine(text.slice(0, unread)) }, 'this is no text in UTF-8: save the file as UTF-8');

@@ -50,8 +50,14 @@ describe('a lesson file', () => {
     expect(steps[0]!.checks.map(({ id }) => id)).toEqual(['there']);
   });
 
+  it.each(['1. First', '- 1', '---', '> 5'])('lets a check say "%s"', (says) => {
+    const { steps } = readLesson(withText(CHECKS.replace('It is there', `"${says}"`)), 'one.md');
+    expect(steps[0]!.checks[0]!.says).toEqual([{ kind: 'text', text: [says] }]);
+  });
+
   it.each<[string, (text: string) => string]>([
     ['a byte order mark and CRLF', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`],
+    ['no-break spaces', (text) => text.replaceAll(' ', '\u00A0')],
     ['CR alone', (text) => text.replaceAll('\n', '\r')],
     ['blanks behind the dashes', (text) => text.replaceAll('---', '--- ')],
   ])('is the same with %s, and so are the lines of its mistakes', (_what, saved) => {
@@ -103,6 +109,7 @@ describe('a lesson file', () => {
       'one.md, line 5: there can be no such cluster: a lab of 33',
     ],
     ['a heartbeat of no time', withHead('cluster: { etcd: { heartbeatMs: 0 } }'), 'one.md, line 5: heartbeatMs has to be a number'],
+    ['a list in a list', withText('- - a'), 'one.md, line 9: an item of a list holds one paragraph'],
     ['a field twice', withHead('title: Two'), 'one.md, line 5: "title" stands here twice'],
     ['a value without quotes', withHead('setup: {{ etcd.leader }}'), 'one.md, line 5: a text that begins with {{ stands between quotes'],
     ['a misspelt block', withText(CHECKS.replace('checks', 'check')), 'one.md, line 9: this block is called "checks", not "check"'],
