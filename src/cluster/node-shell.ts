@@ -15,6 +15,19 @@ const KUBELET: ComponentManual = {
   flags: kubeletFlags,
 };
 
+/** The tools with which an administrator examines a machine. */
+const EXAMINING = 'systemctl journalctl crictl kubeadm openssl iptables iptables-save ps ss df ls cat less head tail grep vi'.split(' ');
+const TOLD_LETTERS_MAX = 200;
+
+/** Tells the trace that a tool runs. At its start, for one that follows a log ends only by a signal. */
+const traced =
+  (program: Program): Program =>
+  (process) => {
+    const line = [process.name, ...process.argv].join(' ').slice(0, TOLD_LETTERS_MAX);
+    process.telemetry.span('exec', { 'process.command_line': line }).end();
+    return program(process);
+  };
+
 /** The programs of a machine's shell; `more` are those that only its role has. */
 export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Program> = new Map()): Programs {
   const programs = genericPrograms();
@@ -26,6 +39,7 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   programs.set('kubeadm', packaged('kubeadm', kubeadmWith(node.services)));
   programs.set('kubectl', packaged('kubectl', kubectl));
   programs.set('k', packaged('kubectl', kubectl));
+  for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));
   programs.set('ssh', ssh);
   programs.set('sudo', sudo(programs));
   for (const name of ['sh', 'bash']) programs.set(name, shell({ programs }));

@@ -22,12 +22,12 @@ export async function lessonHeads(language = 'en'): Promise<readonly LessonHead[
   });
 }
 
-/** A whole lesson; undefined where there is none of that name. */
-export async function lessonOf(id: string, language = 'en'): Promise<Lesson | undefined> {
+/** A whole lesson, as it is for a seed; undefined where there is none of that name. */
+export async function lessonOf(id: string, language = 'en', seed = 0): Promise<Lesson | undefined> {
   const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);
   const text = texts.get(id);
   if (text === undefined) return undefined;
-  const lesson = readLesson(text, fileOf(id));
+  const lesson = readLesson(text, fileOf(id), seed);
   const translation = others?.get(id);
   return translation === undefined ? lesson : translateLesson(lesson, translation, fileOf(id, language));
 }

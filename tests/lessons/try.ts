@@ -1,7 +1,7 @@
 /**
  * Plays one lesson and prints what its checks see: an author's quickest look.
  *
- *   node scripts/run.mjs tests/lessons/try.ts <lesson> [--language de] [--step 2] [--solution 2] [--trick 1] [--type "kubectl get pods"]
+ *   node scripts/run.mjs tests/lessons/try.ts <lesson> [--language de] [--variant name] [--step 2] [--solution 2] [--trick 1] [--type "kubectl get pods"]
  *
  * Without `--step` every step is passed by its first solution. With it, the steps before are, then the asked solution or trick is played.
  */
@@ -13,13 +13,17 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     language: { type: 'string', default: 'en' },
+    variant: { type: 'string' },
     step: { type: 'string' },
     solution: { type: 'string', default: '1' },
     trick: { type: 'string' },
     type: { type: 'string', multiple: true, default: [] },
   },
 });
-const lesson = await lessonOf(positionals[0] ?? '', values.language);
+const [id = ''] = positionals;
+const seed = values.variant === undefined ? 0 : ((await lessonOf(id))?.variant?.ids ?? []).indexOf(values.variant);
+if (seed < 0) throw new Error(`"${id}" has no variant "${values.variant}"`);
+const lesson = await lessonOf(id, values.language, seed);
 if (!lesson) throw new Error(`there is no lesson "${positionals[0]}"`);
 const learner = await beginLesson(lesson);
 const { session, student, settle } = learner;

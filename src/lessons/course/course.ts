@@ -70,7 +70,7 @@ export class Course implements Lessons {
     this.#language = language;
     const present = this.#present;
     if (!present) return;
-    const lesson = await this.#lessonOf(present.lesson.id);
+    const lesson = await this.#lessonOf(present.lesson.id, present.seed);
     if (present.session !== this.#present?.session || language !== this.#language) return;
     this.#present = { ...present, lesson };
     this.#changed();
@@ -130,8 +130,8 @@ export class Course implements Lessons {
     await shown;
   }
 
-  async #lessonOf(id: string): Promise<Lesson> {
-    const lesson = await lessonOf(id, this.#language);
+  async #lessonOf(id: string, seed = 0): Promise<Lesson> {
+    const lesson = await lessonOf(id, this.#language, seed);
     if (!lesson) throw new Error(`there is no lesson "${String(id).slice(0, 80)}"`);
     return lesson;
   }
@@ -140,17 +140,19 @@ export class Course implements Lessons {
   async #open(id: string, step: number | undefined): Promise<void> {
     const { openLab, room, schedule, realWallMs } = this.#options;
     const wish = ++this.#wishes;
-    const lesson = await this.#lessonOf(id);
+    const kept = this.progress.lessons.get(id);
+    const lastSeed = kept?.seed ?? Math.floor(realWallMs()) % 1_000_000;
+    const last = await this.#lessonOf(id, lastSeed);
+    const goesOn = kept !== undefined && kept.passed.length < last.steps.length && step !== 1;
+    const seed = kept && !goesOn ? lastSeed + 1 : lastSeed;
+    const lesson = last.variant && seed !== lastSeed ? await this.#lessonOf(id, seed) : last;
     const { length } = lesson.steps;
     if (step !== undefined && !(Number.isInteger(step) && step >= 1 && step <= length))
       throw new RangeError(`the lesson "${id}" has the steps 1 to ${length}, not ${step}`);
     const lab = await openLab(lesson.cluster);
     if (wish !== this.#wishes) return lab.close();
     this.#leave();
-    const kept = this.progress.lessons.get(lesson.id);
-    const goesOn = kept !== undefined && kept.passed.length < length && step !== 1;
     const passed = goesOn ? kept.passed : [];
-    const seed = goesOn ? kept.seed : kept ? kept.seed + 1 : Math.floor(realWallMs()) % 1_000_000;
     const from = { step: step === undefined ? passed.length : step - 1, passed };
     const session: LessonSession = new LessonSession({
       lab,

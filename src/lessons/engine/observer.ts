@@ -4,6 +4,7 @@
  */
 import type { Lab, LabEvents, MachineInfo } from '#lab';
 import { etcdCallOf, type SeenEtcdCall } from './etcd-calls.ts';
+import { lookOf } from './looks.ts';
 import { ObjectLists, type Gone, type Seen } from './object-lists.ts';
 import { commandOf, fetchOf, requestOf, type SeenCommand, type SeenFetch, type SeenRequest } from './requests.ts';
 import { RESOURCES } from './resources.ts';
@@ -64,6 +65,7 @@ export class Observer {
   #commands: SeenCommand[] = [];
   #fetches: SeenFetch[] = [];
   #etcdCalls: SeenEtcdCall[] = [];
+  #looks: string[] = [];
   #spans: LabEvents['span'][] = [];
   #led: EtcdFact['led'] = [];
   #goneBefore: readonly Gone[] = [];
@@ -105,6 +107,8 @@ export class Observer {
     push(this.#spans, span);
     const request = requestOf(span, this.#sinceMs);
     if (request) push(this.#requests, request);
+    const look = lookOf(span, request);
+    if (look !== undefined && !this.#looks.includes(look)) push(this.#looks, look);
     const command = commandOf(span, this.#sinceMs);
     if (command) push(this.#commands, command);
     const fetched = fetchOf(span, this.#sinceMs);
@@ -144,6 +148,7 @@ export class Observer {
     this.#commands = [];
     this.#fetches = [];
     this.#etcdCalls = [];
+    this.#looks = [];
     this.#spans = [];
     this.#led = [];
     this.#goneBefore = this.#lists.gone;
@@ -185,6 +190,8 @@ export class Observer {
         return this.#fetches;
       case 'etcdctl':
         return this.#etcdCalls;
+      case 'looks':
+        return this.#looks;
       case 'spans':
         return this.#spans;
       case 'gone':

@@ -218,6 +218,10 @@ export class LessonSession {
     const why = question ? whyNoAnswer(question, answer) : 'this step asks nothing';
     if (why !== undefined) return Promise.reject(new Error(why));
     this.#answer = answer;
+    // What a wrong answer has spoiled, another answer may put right.
+    const isRefused = ({ state, check }: CheckRun): boolean => state.isSpoiled && /\bguess\b/.test(check.never?.text ?? '');
+    this.#checks = this.#checks.map((run) => (isRefused(run) ? new CheckRun(run.check, this.#options.lab) : run));
+    this.#heard();
     this.#options.onChange();
     return Promise.resolve();
   }

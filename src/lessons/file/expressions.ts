@@ -13,6 +13,7 @@ const FACTS = [
   'commands',
   'fetches',
   'etcdctl',
+  'looks',
   'spans',
   'gone',
   'faults',

@@ -2,7 +2,7 @@
 import { LessonError, type Place } from './lesson-error.ts';
 
 /** Longer than any lesson; a larger file is none. */
-const LETTERS_MAX = 200_000;
+export const LETTERS_MAX = 200_000;
 /** Of a paragraph, a list or a table. Markdown's parser takes time by the square of both. */
 const PARAGRAPH_LETTERS_MAX = 5_000;
 const PARAGRAPH_MARKS_MAX = 150;

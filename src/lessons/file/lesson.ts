@@ -126,6 +126,14 @@ export interface LessonHead {
   readonly about: readonly string[];
 }
 
+/** The variant of a file that a seed chose. */
+export interface Variant {
+  readonly id: string;
+  /** All of the file, in the order of the seeds from 0. */
+  readonly ids: readonly string[];
+  readonly values: Readonly<Record<string, unknown>>;
+}
+
 /** A whole lesson. */
 export interface Lesson extends LessonHead {
   readonly cluster: Partial<ClusterSpec>;
@@ -134,4 +142,6 @@ export interface Lesson extends LessonHead {
   /** Statements of the chapter that it shows, by their ids. */
   readonly covers: readonly string[];
   readonly steps: readonly Step[];
+  /** Not for the learner's eyes: it may be the answer. */
+  readonly variant?: Variant;
 }

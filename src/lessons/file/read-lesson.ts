@@ -8,6 +8,7 @@ import { LessonError } from './lesson-error.ts';
 import { PARTS, type Check, type Lesson, type LessonHead, type Step } from './lesson.ts';
 import { readDuration, readPlays } from './plays.ts';
 import { blocksBefore, readHead, readSections, type Fenced, type Section } from './sections.ts';
+import { readVariant } from './variants.ts';
 
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const HEAD = ['id', 'number', 'title', 'question', 'minutes', 'part', 'core', 'about', 'cluster', 'setup', 'covers'] as const;
@@ -84,8 +85,12 @@ function stepOf({ title, place, text, hints, why, fenced }: Section): Step {
 /** What the path shows of a lesson; cheap, for only the head of the file is read. Throws LessonError. */
 export const readLessonHead = (text: string, file: string): LessonHead => headOf(readHead(text, file));
 
-/** The whole lesson. Throws LessonError with file, line and a sentence. */
-export function readLesson(text: string, file: string): Lesson {
+/** The whole lesson; of a file with variants, the one of this seed. Throws LessonError with file, line and a sentence. */
+export function readLesson(text: string, file: string, seed = 0): Lesson {
+  return readVariant(text, file, seed, (plain) => readPlain(plain, file));
+}
+
+function readPlain(text: string, file: string): Lesson {
   const { head, steps } = readSections(text, file);
   const fields = head.fields(...HEAD);
   return {

@@ -3,6 +3,7 @@ import { readLine } from './blocks.ts';
 import type { Field } from './fields.ts';
 import type { Check, Choice, Guess, Inline, Lesson, LessonHead, Step } from './lesson.ts';
 import { blocksBefore, readHead, readSections, type Section } from './sections.ts';
+import { readTranslatedVariant } from './variants.ts';
 
 const HEAD = ['title', 'question'] as const;
 
@@ -73,6 +74,10 @@ export function translateHead<Head extends LessonHead>(lesson: Head, text: strin
 
 /** The lesson in the words of a translation. Throws LessonError for one that does not fit. */
 export function translateLesson(lesson: Lesson, text: string, file: string): Lesson {
+  return readTranslatedVariant(text, file, lesson.variant, (plain) => translatePlain(lesson, plain, file));
+}
+
+function translatePlain(lesson: Lesson, text: string, file: string): Lesson {
   const { head, steps } = readSections(text, file);
   if (steps.length !== lesson.steps.length) head.fail(`the lesson has ${lesson.steps.length} steps, its translation ${steps.length}`);
   return { ...translateHead(lesson, text, file), steps: lesson.steps.map((step, index) => stepIn(step, steps[index]!, head)) };

@@ -1,0 +1,13 @@
+/** What people have looked at, as the trace tells it: objects that an API server gave them, and tools that ran on a machine. */
+import type { LabEvents } from '#lab';
+import type { SeenRequest } from './requests.ts';
+
+const READS = ['get', 'list', 'watch'];
+
+/** `pods/log default/web`, `nodes /`, `worker-1 journalctl -u kubelet`; undefined where a span tells of something else. */
+export function lookOf({ machine, attributes }: LabEvents['span'], request: SeenRequest | undefined): string | undefined {
+  const line = attributes['process.command_line'];
+  if (line !== undefined) return `${machine} ${String(line)}`;
+  if (!request?.resource || request.code !== 200 || !READS.includes(request.verb) || request.user.startsWith('system:')) return undefined;
+  return `${request.resource} ${request.namespace}/${request.name}`;
+}

@@ -1,0 +1,120 @@
+/**
+ * One file, many lessons: the block `variants` gives values by name, the seed chooses a variant, and its values take the places of
+ * `[[name]]` before the file is read. Whoever plays or shows the lesson sees a plain one.
+ */
+import { readFields, type Field } from './fields.ts';
+import { LessonError } from './lesson-error.ts';
+import type { Variant } from './lesson.ts';
+import { LETTERS_MAX } from './file-text.ts';
+
+/** The entry whose values hold for each variant that has none of that name. */
+const ALL = 'all';
+const BLOCK = /^```variants\r?\n([\s\S]*?)^```\r?$/m;
+/** With the quotes around it, where there are some. */
+const PLACEHOLDER = /(["']?)\[\[([a-z][a-z0-9-]*)\]\]\1/;
+/** More than any lesson needs; values that name each other would never end. */
+const REPLACEMENTS_MAX = 1_000;
+
+/** `line` is missing in a value that comes from another file. */
+type Values = ReadonlyMap<string, { readonly data: unknown; readonly line?: number }>;
+
+/** A line to read, and the line of the file that a mistake in it is told with. */
+interface Line {
+  readonly text: string;
+  readonly line: number;
+}
+
+interface Split {
+  /** The file without the block. */
+  readonly lines: readonly Line[];
+  readonly block: Field;
+}
+
+function split(text: string, file: string): Split | undefined {
+  const found = text.length > LETTERS_MAX ? null : BLOCK.exec(text);
+  if (!found) return undefined;
+  const first = text.slice(0, found.index).split('\n').length;
+  const lines = text.split(/\r?\n/).map((each, at) => ({ text: each, line: at + 1 }));
+  lines.splice(first - 1, found[0].split('\n').length);
+  return { lines, block: readFields(found[1]!, { file, line: first + 1 }, 'variants') };
+}
+
+const variantsOf = (block: Field): [string, Field][] => block.entries().filter(([id]) => id !== ALL);
+
+/** The values of one variant. What any other lacks is told now, not to the learner who draws it. */
+function valuesOf(block: Field, id: string): Values {
+  const entries = new Map(block.entries().map(([name, field]) => [name, field.entries()]));
+  const fieldsOf = (variant: string): [string, Field][] => [...(entries.get(ALL) ?? []), ...(entries.get(variant) ?? [])];
+  const names = new Set([...entries.values()].flat().map(([name]) => name));
+  for (const [variant, field] of variantsOf(block)) {
+    const fields = Object.fromEntries(fieldsOf(variant));
+    for (const name of names) field.need(fields, name);
+  }
+  return new Map(fieldsOf(id).map(([name, field]) => [name, { data: field.data(), line: field.place.line }]));
+}
+
+function filled(lines: readonly Line[], values: Values, file: string): Line[] {
+  let replacements = 0;
+  let letters = 0;
+  const fill = ({ text, line }: Line): Line[] => {
+    const found = PLACEHOLDER.exec(text);
+    if (!found) return text.split('\n').map((each) => ({ text: each, line }));
+    const [whole, quote, name = ''] = found;
+    const value = values.get(name);
+    if (!value) throw new LessonError({ file, line }, `no variant has a value "${name}"`);
+    return [value.data].flat().flatMap((item) => {
+      const written = typeof item === 'string' && !quote ? item : JSON.stringify(item ?? null);
+      const next = text.slice(0, found.index) + written + text.slice(found.index + whole.length);
+      letters += next.length;
+      if (++replacements > REPLACEMENTS_MAX || letters > LETTERS_MAX)
+        throw new LessonError({ file, line }, `"${name}" makes the lesson too long; does a value name itself?`);
+      return fill({ text: next, line: value.line ?? line });
+    });
+  };
+  return lines.flatMap(fill);
+}
+
+function readLines<T>(lines: readonly Line[], file: string, read: (text: string) => T): T {
+  try {
+    return read(lines.map(({ text }) => text).join('\n'));
+  } catch (error) {
+    if (!(error instanceof LessonError)) throw error;
+    throw new LessonError({ file, line: lines[error.place.line - 1]?.line ?? 1 }, error.reason);
+  }
+}
+
+/** FNV-1a: an order in which neighbours of the file do not follow each other. */
+const rankOf = (id: string): number =>
+  new TextEncoder().encode(id).reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193) >>> 0, 0x811c9dc5);
+
+/**
+ * Reads a lesson's text as it is for a seed. The variants stand in one shuffled ring, so that from any seed on each comes once before the
+ * first comes again. Throws LessonError.
+ */
+export function readVariant<T extends object>(
+  text: string,
+  file: string,
+  seed: number,
+  read: (text: string) => T,
+): T & { readonly variant?: Variant } {
+  const parts = split(text, file);
+  if (!parts) return read(text);
+  const ids = variantsOf(parts.block)
+    .map(([id]) => id)
+    .sort((one, other) => rankOf(one) - rankOf(other));
+  const id = ids.at(seed % ids.length) ?? parts.block.fail('there is no variant in this block');
+  const values = valuesOf(parts.block, id);
+  const variant = { id, ids, values: Object.fromEntries([...values].map(([name, { data }]) => [name, data])) };
+  return { ...readLines(filled(parts.lines, values, file), file, read), variant };
+}
+
+/** Reads a translation for the variant of its lesson. Values that it does not give, such as commands, are the lesson's. */
+export function readTranslatedVariant<T>(text: string, file: string, variant: Variant | undefined, read: (text: string) => T): T {
+  if (!variant) return read(text);
+  const parts = split(text, file);
+  if (!parts) throw new LessonError({ file, line: 1 }, 'the lesson has a block "variants", its translation has none');
+  const fields = parts.block.fields(ALL, ...variant.ids);
+  for (const id of variant.ids) parts.block.need(fields, id);
+  const original = Object.entries(variant.values).map(([name, data]) => [name, { data }] as const);
+  return readLines(filled(parts.lines, new Map([...original, ...valuesOf(parts.block, variant.id)]), file), file, read);
+}
