@@ -5,3 +5,8 @@ export { LessonError } from './file/lesson-error.ts';
 export { readLesson } from './file/read-lesson.ts';
 export { LessonSession } from './engine/session.ts';
 export type { Lesson } from './file/lesson.ts';
+export type { OpenLesson } from './course/course.ts';
+export type { LessonProgress } from './course/progress.ts';
+export type { Answer } from './engine/outcomes.ts';
+export type { SessionState } from './engine/session-state.ts';
+export type { Block, Guess, Inline, LessonHead, Part, Step, Template } from './file/lesson.ts';

@@ -5,6 +5,7 @@ import type { OpenAside } from './context.ts';
 import type { Course } from '#lessons';
 import Page from './page.svelte';
 import { memberMachines } from './words/etcd-reach.ts';
+import { followCourse } from './frame/follow-course.svelte.ts';
 import { keptChoice } from './frame/kept-choices.ts';
 import { addressWords } from './language/en/address.ts';
 import { labWords } from './language/en/lab.ts';
@@ -45,7 +46,8 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
   page.theme = parameters.theme === 'auto' ? (keptChoice('theme', THEMES) ?? 'auto') : parameters.theme;
   page.looks = parameters.looks ?? keptChoice('looks', LOOKS);
   const { panels } = parameters;
-  page.stage = panels.includes('dashboard') && !panels.includes('map') ? 'dashboard' : 'map';
+  page.home = panels.includes('dashboard') && !panels.includes('map') ? 'dashboard' : 'map';
+  page.stage = panels.includes('lesson') && !panels.includes(page.home) ? 'learn' : page.home;
   for (const at of parameters.notices.keys()) lab.notify(() => parameters.notices[at] ?? '');
   messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
   const ends: (() => void)[] = [];
@@ -62,11 +64,11 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
       );
       lab.attach(attached);
       page.isInMemory = attached.storage === 'memory';
-      tellOfOtherShape(attached, lab, parameters);
+      if (!page.lesson) tellOfOtherShape(attached, lab, parameters);
       void applyWhenReady(attached, lab, terminals, parameters);
     },
     teach(course) {
-      page.course = course;
+      ends.push(followCourse(course, { lab, page, terminals }));
     },
     fail: (error) => lab.fail(error),
     notify: (said) => lab.notify(typeof said === 'string' ? said : () => said(labWords())),
@@ -99,6 +101,8 @@ async function applyWhenReady(lab: Lab, view: LabView, terminals: Terminals, par
   );
   // The page says by itself what keeps the cluster from being ready.
   if (!isReady) return;
+  // A lesson sets the pace until it is prepared, and says by itself why it is not.
+  if (parameters.lesson !== undefined) await Promise.allSettled([lab.lessons.state()]);
   try {
     if (parameters.paused) await lab.time.setRate(0);
     else if (parameters.speed !== lab.time.rate) await lab.time.setRate(parameters.speed);

@@ -24,17 +24,24 @@
   import TopBar from './frame/top-bar.svelte';
 
   const LATE_VIEWS = {
+    learn: () => import('./learn/path.svelte'),
     dashboard: () => import('./dashboard/dashboard.svelte'),
     etcd: () => import('./etcd/etcd-view.svelte'),
     compare: () => import('./compare/compare-view.svelte'),
     help: () => import('./help/help.svelte'),
   };
 
+  const loadLesson = () => import('./learn/lesson-pane.svelte');
+
   const { views }: { views: Views } = $props();
   // svelte-ignore state_referenced_locally (the views of a page never change)
   setViews(views);
   const { page, terminals, parameters } = $derived(views);
-  const hasStage = $derived(parameters.panels.includes('map') || parameters.panels.includes('dashboard'));
+  const hasLab = $derived(parameters.panels.includes('map') || parameters.panels.includes('dashboard'));
+  const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
+  /** Each has a cluster of its own, so views begin anew with it. */
+  const session = $derived(page.lesson?.session);
+  const hasLesson = $derived(session !== undefined && parameters.panels.includes('lesson'));
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
 
   // svelte-ignore state_referenced_locally (the views of a page never change)
@@ -54,6 +61,10 @@
   class="page"
   class:embed={parameters.embed}
   class:whole={page.stage !== 'map'}
+  class:on-path={page.stage === 'learn'}
+  class:learning={hasLesson && page.stage !== 'learn'}
+  class:lesson-shown={page.isLessonShown}
+  class:lesson-alone={!hasLab && page.stage === 'map'}
   class:no-stage={!hasStage}
   class:no-terminal={!hasTerminal}
   class:panel-open={page.isPanelOpen === true}
@@ -69,11 +80,12 @@
     {#if !parameters.embed}<Rail />{/if}
     <main>
       <h1 class="visually-hidden">{frameWords().title}</h1>
+      {#if hasLesson}{#key session}<Late load={loadLesson} />{/key}{/if}
       <div class="stage">
         <Notices />
         {#if page.stage !== 'map'}
-          {#key page.stage}<Late load={LATE_VIEWS[page.stage]} />{/key}
-        {:else if hasStage}
+          {#key session}{#key page.stage}<Late load={LATE_VIEWS[page.stage]} />{/key}{/key}
+        {:else if hasLab}
           <PastSentence />
           <ThenOrNow><FailoverInvitation isBrief /><Map /></ThenOrNow>
         {/if}

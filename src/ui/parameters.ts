@@ -12,7 +12,7 @@ const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'f
 type Panel = (typeof PANELS)[number];
 
 /** Panels that stand. */
-const BUILT_PANELS: readonly Panel[] = ['map', 'terminal', 'dashboard'];
+const BUILT_PANELS: readonly Panel[] = ['map', 'terminal', 'dashboard', 'lesson'];
 
 /** `auto`: as the reader chose before, or as the system has it. */
 export const THEMES = ['auto', 'light', 'dark'] as const;

@@ -76,6 +76,13 @@ export class Course implements Lessons {
     this.#changed();
   }
 
+  /** Forgets all progress; the open lesson, which would write its own again, is closed. */
+  async forget(): Promise<void> {
+    await this.close();
+    this.progress.forget();
+    this.#changed();
+  }
+
   /** The path, in the language of the moment. */
   heads(): Promise<readonly LessonHead[]> {
     return lessonHeads(this.#language);

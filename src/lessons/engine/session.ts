@@ -110,6 +110,11 @@ export class LessonSession {
     };
   }
 
+  /** The step that it opens with, from 0. */
+  get firstStep(): number {
+    return this.#options.from?.step ?? 0;
+  }
+
   get #step(): Step | undefined {
     return this.lesson.steps[this.#passed.length];
   }
@@ -224,6 +229,12 @@ export class LessonSession {
     this.#heard();
     this.#options.onChange();
     return Promise.resolve();
+  }
+
+  /** Leaves the question of the open step unanswered again. */
+  takeBack(): void {
+    this.#answer = undefined;
+    this.#options.onChange();
   }
 
   /** Goes on from a step without checks. */

@@ -41,7 +41,7 @@
   {#if lab.phase === 'failed'}
     <div class="notice bad" role="alert">
       <p><Marked text={words.notReady(lab.problem)} /></p>
-      {#if lab.lab && !parameters.readonly}
+      {#if lab.lab && !parameters.readonly && !page.lesson}
         {#if isAsking}
           <p>{words.allDeleted}</p>
           <button type="button" class="verb destructive" disabled={isResetting} onclick={startAnew}>{words.deleteIt}</button>

@@ -8,6 +8,7 @@ export function keepHistory(page: PageView, isEmbedded: boolean): void {
   const home: Sight = { stage: page.stage, panel: page.panel, selection: page.selection, dashboard: page.dashboard };
   const read = (): void => {
     const sight = sightFrom(location.hash) ?? home;
+    if (sight.stage !== page.stage) page.isLessonShown = page.stage === 'learn';
     page.stage = sight.stage;
     page.panel = sight.panel;
     page.selection = sight.selection;

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { frameWords } from '../language/en/frame.ts';
-  import { HELP, TERMINAL_ICON, viewsOf } from './view-links.ts';
+  import { TERMINAL_ICON, viewsOf } from './view-links.ts';
   import ViewIcon from './view-icon.svelte';
 
   const { page, parameters } = getViews();
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
-  const views = $derived([...viewsOf(parameters), ...(parameters.embed ? [] : [HELP])]);
+  const views = $derived(viewsOf(parameters));
 </script>
 
 {#if views.length + (hasTerminal ? 1 : 0) > 1}
@@ -15,8 +15,8 @@
     {#each views as { stage, icon } (stage)}
       <button
         type="button"
-        aria-current={!page.isTerminalShown && page.stage === stage ? 'page' : undefined}
-        onclick={() => page.go(stage)}
+        aria-current={!page.isTerminalShown && page.current === stage ? 'page' : undefined}
+        onclick={() => page.choose(stage)}
       >
         <ViewIcon path={icon} />
         {frameWords().views[stage]}

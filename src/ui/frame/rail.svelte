@@ -10,7 +10,7 @@
 </script>
 
 {#snippet link({ stage, icon }: ViewLink)}
-  <button type="button" aria-current={page.stage === stage ? 'page' : undefined} onclick={() => page.go(stage)}>
+  <button type="button" aria-current={page.current === stage ? 'page' : undefined} onclick={() => page.choose(stage)}>
     <ViewIcon path={icon} />
     {frameWords().views[stage]}
   </button>

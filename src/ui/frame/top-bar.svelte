@@ -27,7 +27,7 @@
     <div class="brand">Taber<span>netes</span></div>
     <button type="button" class="verb cluster" disabled={page.elsewhere !== undefined} onclick={() => page.open('cluster')}>
       <span class="word">{words.cluster}</span>
-      {parameters.cluster}
+      {page.lesson ? words.ofLesson(page.lesson.lesson.title) : parameters.cluster}
     </button>
   {/if}
   <p class="status" role="status">
@@ -42,7 +42,11 @@
   {#if !page.elsewhere}
     <button type="button" class="link simulated" onclick={() => page.go('help')}>{words.simulated}</button>
   {/if}
-  {#if !parameters.embed}<LooksMenu />{/if}
+  {#if !parameters.embed}
+    <button type="button" class="verb help" aria-label={frameWords().views.help} title={words.simulated} onclick={() => page.go('help')}
+      >?</button
+    >
+    <LooksMenu />{/if}
 </header>
 
 <style>
@@ -105,6 +109,15 @@
   .simulated {
     font-size: var(--text-small);
     color: var(--ink-soft);
+  }
+  .help {
+    display: none;
+  }
+  /* Where there is no rail. */
+  @container page (max-width: 599.98px) or ((max-width: 899.98px) and (min-height: 800px)) {
+    .help {
+      display: block;
+    }
   }
   @container page (max-width: 899.98px) {
     .word {

@@ -11,6 +11,7 @@ import type { english as frame } from './en/frame.ts';
 import type { english as happenings } from './en/happenings.ts';
 import type { english as help } from './en/help.ts';
 import type { english as lab } from './en/lab.ts';
+import type { english as learn } from './en/learn.ts';
 import type { english as map } from './en/map.ts';
 import type { english as panel } from './en/panel.ts';
 import type { english as states } from './en/states.ts';
@@ -38,6 +39,7 @@ export interface Catalogue {
   readonly happenings: typeof happenings;
   readonly help: typeof help;
   readonly lab: typeof lab;
+  readonly learn: typeof learn;
   readonly map: typeof map;
   readonly panel: typeof panel;
   readonly states: typeof states;

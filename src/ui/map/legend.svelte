@@ -3,6 +3,7 @@
   import { getViews } from '../context.ts';
   import { mapWords } from '../language/en/map.ts';
   import { ofTheMoment } from '../language/languages.ts';
+  import StartLearning from '../learn/start-learning.svelte';
   import { PANELS } from '../panel/index.ts';
   import { keyOf, type PodObject } from '../state/objects.ts';
   import LegendKeys from './legend-keys.svelte';
@@ -29,6 +30,7 @@
     </p>
   {/if}
   <LegendKeys />
+  <StartLearning isBrief />
   {#if hasTiles || zoom.isNear}
     <div class="zoom" role="group" aria-label={words.zoom.label}>
       <button
@@ -49,7 +51,7 @@
     </div>
     <span class="visually-hidden" role="status">{zoom.isNear ? words.zoom.isNear : words.zoom.isWhole}</span>
   {/if}
-  {#if page.isPanelOpen === false}
+  {#if page.isPanelOpen === false || (page.lesson && !page.isPanelOpen)}
     <div class="panels" role="group" aria-label={words.closedPanels}>
       {#each PANELS as { name, title } (name)}<button type="button" onclick={() => page.open(name)}>{ofTheMoment(title)}</button>{/each}
     </div>

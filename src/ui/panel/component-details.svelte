@@ -11,6 +11,7 @@
   import { whyComponent } from '../words/reasons.ts';
   import { componentWords, lookOf, RAFT_MARKS, roleWord } from '../words/state-words.ts';
   import { withoutComponent } from '../words/without.ts';
+  import LessonAbout from '../learn/lesson-about.svelte';
   import BreakIt from './break-it.svelte';
   import ComponentLog from './component-log.svelte';
   import EtcdFacts from './etcd-facts.svelte';
@@ -71,6 +72,7 @@
   <TalksTo {machine} {name} />
   <News machine={machine.name} {name} />
   <BreakIt {verbs} sentence={withoutComponent(name, machine.name, { machines: lab.machines, faults: lab.faults })} />
+  <LessonAbout thing={name} />
   <Facts {facts} />
   {#if name === 'etcd'}<EtcdFacts {machine} />{/if}
   {#if raft?.role === 'leader' && look.tone === 'serving'}<MoveLeadership {machine} />{/if}

@@ -11,6 +11,7 @@
   import { whyMachine } from '../words/reasons.ts';
   import { componentWords, lookOf } from '../words/state-words.ts';
   import { withoutMachine } from '../words/without.ts';
+  import LessonAbout from '../learn/lesson-about.svelte';
   import BreakIt from './break-it.svelte';
   import Facts from './facts.svelte';
   import LinksOf from './links-of.svelte';
@@ -46,6 +47,7 @@
     verbs={faultVerbs('machine', seen)}
     sentence={isOn ? withoutMachine(machine, { machines: lab.machines, faults: lab.faults }) : kept}
   />
+  <LessonAbout thing={machine.roles[0] ?? ''} />
   {#if ownComponents(machine).length > 0}
     <h3>{words.machine.runs}</h3>
     <ul>

@@ -4,6 +4,7 @@
   import FailoverInvitation from '../story/failover-invitation.svelte';
   import { factText } from '../words/happenings.ts';
   import { clockText } from '../words/lab-clock.ts';
+  import StartLearning from '../learn/start-learning.svelte';
   import { panelWords } from '../language/en/panel.ts';
 
   const SHOWN = 40;
@@ -19,6 +20,7 @@
 
 <h2>{panelWords().overview.title}</h2>
 <p class="soft">{panelWords().overview.select}</p>
+<StartLearning />
 <FailoverInvitation />
 {#if !lab.isPast}<p class="follow">
     <button type="button" class="verb" onclick={() => page.open('requests')}>{panelWords().overview.follow}</button>

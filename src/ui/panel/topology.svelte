@@ -8,7 +8,7 @@
   import Facts from './facts.svelte';
   import NewCluster from './new-cluster.svelte';
 
-  const { lab, parameters } = getViews();
+  const { lab, page, parameters } = getViews();
   const words = $derived(panelWords());
   const spec = $derived(lab.spec);
   const quorum = $derived(spec && quorumFacts(memberCount(spec)));
@@ -28,7 +28,7 @@
   );
 </script>
 
-<h2>{words.cluster.title(parameters.cluster)}</h2>
+<h2>{words.cluster.title(page.lesson?.lesson.id ?? parameters.cluster)}</h2>
 {#if spec}
   <p class="soft">{topologyText(spec)}</p>
   <EtcdPlaces {spec} />
@@ -44,7 +44,7 @@
       </li>
     {/each}
   </ul>
-  {#if lab.lab && !parameters.readonly}
+  {#if lab.lab && !parameters.readonly && !page.lesson}
     <h3>{words.cluster.another}</h3>
     {#key spec}<NewCluster present={spec} />{/key}
   {/if}

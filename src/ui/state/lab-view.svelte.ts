@@ -131,10 +131,6 @@ export class LabView {
   /** Shows this lab from now on. */
   attach(lab: Lab): void {
     this.lab = lab;
-    this.spec = lab.spec;
-    this.nowMs = lab.time.now;
-    this.time = { ...this.time, rate: lab.time.rate };
-    if (lab.time.rate > 0) this.chosenRate = lab.time.rate;
     this.#ends.push(
       lab.on('machine', (machine) => this.#note(machine)),
       lab.on('span', (span) => {
@@ -217,6 +213,9 @@ export class LabView {
     const { lab } = this;
     if (!lab) return;
     this.spec = spec;
+    this.nowMs = lab.time.now;
+    this.time = { ...this.time, rate: lab.time.rate };
+    if (lab.time.rate > 0) this.chosenRate = lab.time.rate;
     this.machines.clear();
     this.since.clear();
     this.#changed.take();
@@ -244,7 +243,10 @@ export class LabView {
 
   async #readMachines(lab: Lab): Promise<void> {
     try {
-      for (const machine of await lab.machines.list()) if (!this.#changed.has(machine.name)) this.#note(machine);
+      const { spec } = this;
+      const machines = await lab.machines.list();
+      if (spec !== this.spec) return;
+      for (const machine of machines) if (!this.#changed.has(machine.name)) this.#note(machine);
     } catch (error) {
       this.notify(() => labWords().machinesUnknown(reasonOf(error)), 'bad');
     }

@@ -1,6 +1,6 @@
 /** What the reader looks at: the view, the thing that is selected, the panel beside it, the terminal's height. Nothing of it is the cluster's. */
 import type { Snippet } from 'svelte';
-import type { Course } from '#lessons';
+import type { Course, OpenLesson } from '#lessons';
 import type { Looks, Theme } from '../parameters.ts';
 import type { ClusterStatus } from '../words/cluster-status.ts';
 
@@ -20,7 +20,7 @@ export interface DashboardSight {
 }
 
 /** What fills the stage. */
-export const STAGES = ['map', 'dashboard', 'etcd', 'compare', 'help'] as const;
+export const STAGES = ['learn', 'map', 'dashboard', 'etcd', 'compare', 'help'] as const;
 /** One of them. */
 export type Stage = (typeof STAGES)[number];
 
@@ -66,6 +66,31 @@ export class PageView {
   /** There once anybody has asked `lab.lessons`. */
   course = $state.raw<Course | undefined>();
 
+  /** Counts the changes of the course: who reads it follows them. */
+  courseChanges = $state(0);
+  lesson = $state.raw<OpenLesson | undefined>();
+  /** Where lesson and stage do not fit side by side, the lesson takes the place of the stage. */
+  isLessonShown = $state(false);
+  /** What stands beside a lesson at first. */
+  home: Stage = 'map';
+
+  /** The view that rail and tabs mark. */
+  get current(): Stage {
+    return this.isLessonShown && this.lesson ? 'learn' : this.stage;
+  }
+
+  /** Comes back to the open lesson. */
+  showLesson(): void {
+    this.go(this.stage === 'learn' || this.stage === 'help' ? this.home : this.stage);
+    this.isLessonShown = true;
+  }
+
+  /** By rail or tab: Learn leads to the open lesson first, and from there to the path. */
+  choose(stage: Stage): void {
+    if (stage === 'learn' && this.lesson && (!this.isLessonShown || this.isTerminalShown)) this.showLesson();
+    else this.go(stage);
+  }
+
   /** Explains a thing. */
   select(selection: Selection): void {
     this.selection = selection;
@@ -95,6 +120,7 @@ export class PageView {
   go(stage: Stage): void {
     if (stage !== this.stage) this.selection = undefined;
     this.stage = stage;
+    this.isLessonShown = false;
     this.isTerminalShown = false;
     this.isPanelOpen = undefined;
   }

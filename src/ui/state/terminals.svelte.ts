@@ -34,9 +34,31 @@ export class Terminals {
   isScreenReaderMode = $state(false);
   /** A new shell takes the keyboard, and so does the one that is shown after another was closed. */
   isKeyboardWanted = $state(false);
+  /** Text for the prompt of the shell that is shown; Enter is the reader's. */
+  offered = $state<string>();
+  /** The shells of the reader's own cluster, out of sight while a lesson is open. */
+  aside = $state.raw<readonly TerminalTab[]>([]);
+  /** A lesson's first shell counts downwards, so that the numbers in titles have no gaps. */
+  #lessonIds = 0;
   #ids = 1;
   /** It grows by itself once; after that only the reader changes it. */
   #mayGrow = true;
+
+  /** A lesson's cluster has come to the front, with one fresh shell; or the reader's own, with those it had. */
+  changeCluster(isLesson: boolean): void {
+    const own = this.aside.length > 0 ? this.aside : this.tabs;
+    this.aside = isLesson ? own : [];
+    this.tabs = isLesson ? [{ id: --this.#lessonIds, title: 'workstation' }] : own;
+    this.shown = this.tabs[0]?.id ?? 0;
+    this.offered = undefined;
+  }
+
+  /** Types text without sending it, and hands over the keyboard. */
+  offer(text: string): void {
+    if (this.heightPx === undefined || this.isHidden) this.heightPx = SHOWN_PX;
+    this.offered = text;
+    this.isKeyboardWanted = true;
+  }
 
   add(): void {
     if (this.tabs.length >= TERMINALS_MAX) return;

@@ -12,6 +12,8 @@ const TRANSCRIPT_LINES = 500;
 /** A screen in the page. */
 export interface Screen {
   readonly size: { readonly columns: number; readonly rows: number };
+  /** The program has asked for pastes in brackets, as a shell does at its prompt. */
+  readonly takesPastes: boolean;
   /** Resolves when the text is on screen. */
   write(data: string): Promise<void>;
   focus(): void;
@@ -135,6 +137,9 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
   return {
     get size() {
       return { columns: terminal.cols, rows: terminal.rows };
+    },
+    get takesPastes() {
+      return terminal.modes.bracketedPasteMode;
     },
     write: (data) =>
       new Promise((resolve) =>

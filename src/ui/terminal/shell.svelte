@@ -14,11 +14,13 @@
   interface Props {
     isShown: boolean;
     isFirst: boolean;
+    /** Its cluster is not the one in front. */
+    isAside?: boolean;
     title: string;
     firstLine?: string;
     onFocus?: () => void;
   }
-  const { isShown, isFirst, title, firstLine, onFocus }: Props = $props();
+  const { isShown, isFirst, isAside = false, title, firstLine, onFocus }: Props = $props();
   const { lab, terminals, parameters } = getViews();
   const session = new ShellSession();
   const words = $derived(terminalWords());
@@ -45,7 +47,11 @@
     session.focus();
   }
 
+  /** Until the page has heard of its workstation again. */
+  let isAway = false;
   $effect(() => {
+    isAway = isAside || (isAway && !station);
+    if (isAway) return;
     if (isReachable && session.state === 'waiting' && lab.lab) void session.open(lab.lab);
     if (!isReachable && session.state === 'open') session.end(() => terminalWords().station.gone);
     // A machine that comes back brings a fresh shell.
@@ -67,6 +73,11 @@
   $effect(() => {
     if (session.state === 'open') untrack(() => firstLine && session.type(`${firstLine}\r`));
   });
+  $effect(() => {
+    if (!isShown || terminals.offered === undefined || session.state !== 'open' || !session.isAtPrompt) return;
+    session.replaceLine(terminals.offered);
+    terminals.offered = undefined;
+  });
   onDestroy(() => session.close());
 </script>
 
@@ -79,9 +90,11 @@
     <p role="status">
       {textOf(session.problem)} <button type="button" onclick={openAgain}>{words.openAgain}</button>
     </p>
+  {:else if terminals.offered !== undefined && !session.isAtPrompt}
+    <p role="status">{words.offerWaits}</p>
   {/if}
   <div class="screen" class:hidden={terminals.isTranscript} {@attach screen}></div>
-  {#if terminals.isTranscript}<Transcript {session} {title} />{/if}
+  {#if terminals.isTranscript && !isAside}<Transcript {session} {title} />{/if}
   {#if !parameters.readonly}<HelperRow {session} />{/if}
 </div>
 

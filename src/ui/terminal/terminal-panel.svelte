@@ -57,8 +57,9 @@
     </p>
   {/if}
   <p class="visually-hidden">{words.wayOut}</p>
-  {#each terminals.tabs as tab (tab.id)}
+  {#each [...terminals.tabs, ...terminals.aside] as tab (tab.id)}
     <Shell
+      isAside={terminals.aside.includes(tab)}
       firstLine={tab.line}
       isShown={tab.id === terminals.shown}
       isFirst={tab.id === terminals.tabs[0]?.id}

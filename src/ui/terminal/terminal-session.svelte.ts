@@ -18,6 +18,8 @@ export class ShellSession {
   lines = $state.raw<readonly string[]>([]);
   /** The helper row's Ctrl waits for its letter. */
   isControlHeld = $state(false);
+  /** A shell waits for its next line. */
+  isAtPrompt = $state(false);
   #screen: Screen | undefined;
   #terminal: LabTerminal | undefined;
   #isClosed = false;
@@ -53,12 +55,14 @@ export class ShellSession {
     if (!screen || this.state === 'open') return;
     const opening = ++this.#opening;
     this.state = 'open';
+    this.isAtPrompt = false;
     this.problem = '';
     // A new shell begins on a line of its own.
     if (opening > 1) await screen.write('\r\n');
     const show = async (data: string): Promise<void> => {
       if (this.#isClosed || opening !== this.#opening) return;
       await screen.write(data);
+      this.isAtPrompt = screen.takesPastes;
       this.#batch.request();
     };
     try {
@@ -89,6 +93,12 @@ export class ShellSession {
     const letters = held ? withControl(data) : data;
     if (this.#terminal) this.#terminal.write(letters);
     else if (this.#opening <= 1 && this.#typedAhead.length + letters.length <= TYPED_AHEAD_MAX) this.#typedAhead += letters;
+  }
+
+  /** Ctrl-E, Ctrl-U and a paste: its line ends run nothing, and it holds no other control letters. */
+  replaceLine(text: string): void {
+    this.isControlHeld = false;
+    this.type(`\x05\x15\x1b[200~${text.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~`);
   }
 
   /** Whether a shell takes letters now. */

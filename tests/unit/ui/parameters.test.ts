@@ -8,7 +8,7 @@ describe('the address', () => {
     expect(readParameters('')).toEqual({
       spec: {},
       paused: false,
-      panels: ['map', 'terminal', 'dashboard'],
+      panels: ['map', 'terminal', 'dashboard', 'lesson'],
       theme: 'auto',
       embed: false,
       readonly: false,
@@ -65,7 +65,7 @@ describe('the address', () => {
     ['paused=perhaps', { paused: false }],
     ['run=%%%', { run: [] }],
     [`run=${Buffer.from([0xff, 0xfe]).toString('base64url')}`, { run: [] }],
-    ['panels=basement', { panels: ['map', 'terminal', 'dashboard'] }],
+    ['panels=basement', { panels: ['map', 'terminal', 'dashboard', 'lesson'] }],
     ['panels=map,etcd', { panels: ['map'] }],
   ])('%s gets a visible notice', (query, expected) => {
     const parameters = readParameters(query);

@@ -3,12 +3,20 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const frame: Catalogue['frame'] = {
   title: 'Tabernetes, ein Kubernetes-Cluster in diesem Tab',
-  views: { map: 'Karte', dashboard: 'Dashboard', etcd: 'etcd', help: 'Hilfe', terminal: 'Terminal', label: 'Ansichten' },
+  views: { learn: 'Lernen', map: 'Karte', dashboard: 'Dashboard', etcd: 'etcd', help: 'Hilfe', terminal: 'Terminal', label: 'Ansichten' },
   head: {
     cluster: 'Cluster:',
+    ofLesson: (title) => `Lektion „${title}“`,
     elsewhere: 'In einem anderen Tab',
     readonly: 'nur ansehen',
     simulated: 'Simuliertes Kubernetes 1.33',
+  },
+  lessons: {
+    start: 'Lektion 1 beginnen',
+    goOn: 'Weiterlernen',
+    about: 'Die Lektion dazu',
+    invitation: 'Neu bei Kubernetes? Kurze Lektionen führen dich durch einen Cluster wie diesen.',
+    notOpened: (reason) => `Die Lektion ließ sich nicht öffnen: ${reason}`,
   },
   panel: {
     label: 'Neben der Ansicht',

@@ -12,6 +12,7 @@ import { frame } from './frame.ts';
 import { happenings } from './happenings.ts';
 import { help } from './help.ts';
 import { lab } from './lab.ts';
+import { learn } from './learn.ts';
 import { map } from './map.ts';
 import { panel } from './panel.ts';
 import { states } from './states.ts';
@@ -38,6 +39,7 @@ export const de: Catalogue = {
   happenings,
   help,
   lab,
+  learn,
   map,
   panel,
   states,

@@ -3,12 +3,20 @@ import { wordsOf } from '../spoken.svelte.ts';
 
 export const english = {
   title: 'Tabernetes, a Kubernetes cluster in this tab',
-  views: { map: 'Map', dashboard: 'Dashboard', etcd: 'etcd', help: 'Help', terminal: 'Terminal', label: 'Views' },
+  views: { learn: 'Learn', map: 'Map', dashboard: 'Dashboard', etcd: 'etcd', help: 'Help', terminal: 'Terminal', label: 'Views' },
   head: {
     cluster: 'Cluster:',
+    ofLesson: (title: string) => `lesson “${title}”`,
     elsewhere: 'In another tab',
     readonly: 'look only',
     simulated: 'Simulated Kubernetes 1.33',
+  },
+  lessons: {
+    start: 'Start lesson 1',
+    goOn: 'Go on learning',
+    about: 'The lesson about it',
+    invitation: 'New to Kubernetes? Short lessons lead you through a cluster like this one.',
+    notOpened: (reason: string) => `The lesson could not be opened: ${reason}`,
   },
   panel: {
     label: 'Beside the view',

@@ -1,0 +1,57 @@
+/** Keeps the page in step with the course, whoever opens or closes a lesson: view, shells, notices, address and language. */
+import type { Course } from '#lessons';
+import type { Views } from '../context.ts';
+import { frameWords } from '../language/en/frame.ts';
+import { reasonOf } from '../language/reason-of.ts';
+import { spokenLanguage } from '../language/spoken.svelte.ts';
+import type { Notice } from '../state/lab-view.svelte.ts';
+import { keepChoice } from './kept-choices.ts';
+
+/** The step leaves the address once progress knows it. */
+function writeAddress({ present }: Course): void {
+  const address = new URL(location.href);
+  const query = address.searchParams;
+  const id = present?.lesson.id ?? null;
+  if (query.get('lesson') === id && (!query.has('step') || present?.session.state.phase === 'preparing')) return;
+  query.delete('step');
+  if (id === null) query.delete('lesson');
+  else query.set('lesson', id);
+  history.replaceState(history.state, '', address);
+}
+
+/** Gives what ends it. */
+export function followCourse(course: Course, { lab, page, terminals }: Pick<Views, 'lab' | 'page' | 'terminals'>): () => void {
+  let ownNotices: readonly Notice[] = [];
+  function changeCluster(isLesson: boolean): void {
+    terminals.changeCluster(isLesson);
+    // What is said and selected before there is any cluster comes from the address.
+    if (lab.lab) {
+      if (!page.lesson) ownNotices = lab.notices;
+      lab.notices = isLesson ? [] : ownNotices;
+      page.deselect();
+      if (isLesson) page.go(page.home);
+    }
+    if (!isLesson) return;
+    page.showLesson();
+    keepChoice('lessons', 'begun');
+  }
+  function follow(): void {
+    const { present } = course;
+    if (present?.session !== page.lesson?.session) changeCluster(present !== undefined);
+    page.lesson = present;
+    page.courseChanges++;
+    writeAddress(course);
+  }
+  page.course = course;
+  const unsubscribe = course.subscribe(follow);
+  addEventListener('popstate', follow);
+  return $effect.root(() => {
+    $effect(() => {
+      course.speak(spokenLanguage()).catch((error: unknown) => lab.notify(() => frameWords().notLoaded(reasonOf(error)), 'bad'));
+    });
+    return () => {
+      unsubscribe();
+      removeEventListener('popstate', follow);
+    };
+  });
+}

@@ -1,0 +1,66 @@
+<!-- Text of step `at`: paragraphs, lists, tables, samples and commands. -->
+<script lang="ts">
+  import type { Block } from '#lessons';
+  import Command from './command.svelte';
+  import Line from './line.svelte';
+
+  interface Props {
+    blocks: readonly Block[];
+    at: number;
+    /** Its commands wait for the guess. */
+    isWaiting?: boolean;
+    onTyped?: () => void;
+  }
+  const { blocks, at, isWaiting = false, onTyped }: Props = $props();
+</script>
+
+{#each blocks as block, index (index)}
+  {#if block.kind === 'paragraph'}
+    <p class="read"><Line parts={block.parts} {at} /></p>
+  {:else if block.kind === 'list'}
+    <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="read list">
+      {#each block.items as parts, item (item)}<li><Line {parts} {at} /></li>{/each}
+    </svelte:element>
+  {:else if block.kind === 'table'}
+    <table>
+      <thead
+        ><tr
+          >{#each block.head as parts, cell (cell)}<th><Line {parts} {at} /></th>{/each}</tr
+        ></thead
+      >
+      <tbody>
+        {#each block.rows as cells, row (row)}<tr
+            >{#each cells as parts, cell (cell)}<td><Line {parts} {at} /></td>{/each}</tr
+          >{/each}
+      </tbody>
+    </table>
+  {:else if block.kind === 'commands'}
+    <Command template={block.text} {at} {isWaiting} {onTyped} />
+  {:else}
+    <pre class="lesson-code">{block.text}</pre>
+  {/if}
+{/each}
+
+<style>
+  .read {
+    margin: var(--s2) 0;
+    font-size: var(--text-read);
+  }
+  .list {
+    padding-left: 20px;
+  }
+  table {
+    width: 100%;
+    margin: var(--s2) 0;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    min-width: 5em;
+    padding: var(--s1) 6px var(--s1) 0;
+    border-bottom: 1px solid var(--line-soft);
+    text-align: left;
+    vertical-align: top;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,66 @@
+<!-- Lines for the terminal. One click types them; Enter is the learner's. -->
+<script lang="ts">
+  import type { Template } from '#lessons';
+  import { getViews } from '../context.ts';
+  import { learnWords } from '../language/en/learn.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+
+  const { template, at, isWaiting, onTyped }: { template: Template; at: number; isWaiting: boolean; onTyped: (() => void) | undefined } =
+    $props();
+  const { parameters } = getViews();
+  const view = getLesson();
+  const words = $derived(learnWords().step);
+  const text = $derived(view.text(template, at).trimEnd());
+  let isTyped = $state(false);
+
+  async function type(): Promise<void> {
+    isTyped = true;
+    onTyped?.();
+    await view.type(text);
+  }
+</script>
+
+{#if parameters.readonly || !parameters.panels.includes('terminal')}
+  <pre class="lesson-code">{text}</pre>
+{:else}
+  <button
+    type="button"
+    class="lesson-code"
+    disabled={isWaiting || !view.isPrepared || view.wholeText(template, at) === undefined}
+    onclick={type}
+  >
+    <code>{text}</code>
+    <span>{isWaiting ? words.guessFirst : isTyped ? words.typed : words.type}</span>
+  </button>
+{/if}
+
+<style>
+  button {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 2px var(--s3);
+    width: 100%;
+    border: 1px solid var(--line-control);
+    text-align: left;
+    user-select: text;
+  }
+  button:hover:enabled {
+    border-color: var(--accent);
+  }
+  button:disabled {
+    border-style: dashed;
+  }
+  code {
+    font: inherit;
+  }
+  span {
+    margin-left: auto;
+    font: 600 var(--text-small) var(--sans);
+    color: var(--accent);
+  }
+  :disabled span {
+    font-weight: 400;
+    color: var(--ink-soft);
+  }
+</style>

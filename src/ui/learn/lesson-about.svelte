@@ -1,0 +1,23 @@
+<!-- In a panel: the way to the lesson about a component, or about machines of a role. It lures nobody out of an open lesson. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { frameWords } from '../language/en/frame.ts';
+  import { LESSONS_ABOUT } from './lessons-about.ts';
+  import { openLesson } from './open-lesson.ts';
+
+  const { thing }: { thing: string } = $props();
+  const views = getViews();
+  const id = $derived(LESSONS_ABOUT[thing]);
+</script>
+
+{#if id && views.lab.lab && !views.page.lesson && views.parameters.panels.includes('lesson')}
+  <button type="button" class="link" onclick={() => openLesson(views, id)}>{frameWords().lessons.about}</button>
+{/if}
+
+<style>
+  button {
+    display: block;
+    min-height: 24px;
+    margin-bottom: 10px;
+  }
+</style>

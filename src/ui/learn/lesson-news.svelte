@@ -1,0 +1,39 @@
+<!-- What has just passed: said to screen readers wherever the learner is, and on a phone shown beside the way back to the lesson. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { learnWords } from '../language/en/learn.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Line from './line.svelte';
+
+  const { page } = getViews();
+  const view = getLesson();
+  const words = $derived(learnWords());
+  const { steps } = $derived(view.lesson);
+  const checks = $derived(steps[view.at]?.checks.filter((_, index) => view.now.checks[index]?.passed) ?? []);
+  /** The step that the learner has last had in front. */
+  let seenAt = $state(view.at);
+  $effect(() => {
+    if (page.isLessonShown && !page.isTerminalShown) seenAt = view.at;
+  });
+  const passed = $derived(view.at > view.session.firstStep ? words.step.passed(steps[view.at - 1]?.title ?? '') : '');
+  const place = $derived(view.at < steps.length ? words.step.of(view.at + 1, steps.length) : words.end.title);
+</script>
+
+<div class="visually-hidden" aria-live="polite">
+  {#if view.isPrepared}
+    {#key view.at}<p>{passed} {place}</p>{/key}
+    {#each checks as check (check.id)}<p>{words.step.checks.passed} <Line parts={check.says} at={view.at} isPlain /></p>{/each}
+  {/if}
+</div>
+<div class="lesson-back">
+  <button type="button" class="verb" class:main={seenAt < view.at && view.mayLead} onclick={() => page.showLesson()}
+    ><span aria-hidden="true">‹</span> {words.lesson.back}</button
+  >
+  <p>{seenAt < view.at ? `✓ ${passed}` : place}</p>
+</div>
+
+<style>
+  button {
+    min-height: 36px;
+  }
+</style>

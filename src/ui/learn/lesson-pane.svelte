@@ -1,0 +1,88 @@
+<!-- The open lesson, left of the lab or in its place. Made anew for each session. -->
+<script lang="ts">
+  import './learn.css';
+  import { getViews } from '../context.ts';
+  import { frameWords } from '../language/en/frame.ts';
+  import { learnWords } from '../language/en/learn.ts';
+  import ClusterStrip from './cluster-strip.svelte';
+  import LessonEnd from './lesson-end.svelte';
+  import LessonHead from './lesson-head.svelte';
+  import LessonNews from './lesson-news.svelte';
+  import { LessonView, setLesson } from './lesson-view.svelte.ts';
+  import { openLesson } from './open-lesson.ts';
+  import { PathView } from './path-view.svelte.ts';
+  import Steps from './steps.svelte';
+  import { thingAt } from './things.ts';
+
+  const views = getViews();
+  const { page, parameters } = views;
+  const view = setLesson(new LessonView(views, page.lesson!));
+  const path = new PathView(views);
+  const words = $derived(learnWords().lesson);
+
+  const point = ({ target }: Event): void => void (view.pointed = thingAt(target));
+
+  function closePanel({ key }: KeyboardEvent): void {
+    if (key === 'Escape' && page.isPanelOpen) page.deselect();
+  }
+
+  async function leave(): Promise<void> {
+    page.go('learn');
+    await page.course?.close();
+  }
+</script>
+
+<svelte:document onpointerover={point} onfocusin={point} />
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the panel's button) -->
+<section class="lesson-pane" aria-label={words.label} data-pane data-phase={view.now.phase} onkeydown={closePanel}>
+  {#if parameters.panels.includes('map')}<ClusterStrip />{/if}
+  <div class="text">
+    <LessonHead {path} />
+    {#if parameters.readonly}<p class="soft">{frameWords().panel.readOnly}</p>{/if}
+    <Steps />
+    {#if view.now.phase === 'finished'}<LessonEnd {path} />{/if}
+    <footer>
+      {#if !parameters.readonly}<button type="button" class="verb" onclick={() => openLesson(views, view.lesson.id, 1)}
+          >{words.reset}</button
+        >{/if}
+      <button type="button" class="verb" onclick={leave}>{words.leave}</button>
+      <p class="soft">{words.own}</p>
+    </footer>
+    {#if view.now.phase === 'preparing'}
+      <p class="lesson-note calm" role="status">
+        {view.at > 0 ? words.replaying(Math.min(view.now.step + 1, view.at), view.at) : words.preparing}
+      </p>
+    {/if}
+  </div>
+</section>
+<LessonNews />
+
+<style>
+  .text {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+    padding: var(--s2) max(18px, 50% - 340px);
+    overflow: auto;
+    overflow-wrap: break-word;
+  }
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    margin-top: var(--s4);
+    padding: var(--s3) 0;
+    border-top: 1px solid var(--line-soft);
+    font-size: var(--text-small);
+  }
+  footer p {
+    width: 100%;
+  }
+  /* At the foot, so that no line moves under the reader's eyes when it goes. */
+  .calm {
+    position: sticky;
+    bottom: 0;
+  }
+</style>

@@ -1,0 +1,15 @@
+/** Which lesson a panel leads to. Written out, so that a panel need not fetch the lessons; a test holds it against them. */
+
+/** By component, or by the role of a machine. */
+export const LESSONS_ABOUT: Readonly<Record<string, string>> = {
+  workstation: 'follow-one-request',
+  'load-balancer': 'follow-one-request',
+  'control-plane': 'who-is-who',
+  worker: 'node-goes-silent',
+  'kube-apiserver': 'follow-one-request',
+  etcd: 'kill-the-etcd-leader',
+  'kube-scheduler': 'scheduler-writes-a-name',
+  'kube-controller-manager': 'who-is-who',
+  kubelet: 'node-goes-silent',
+  containerd: 'down-to-the-container',
+};

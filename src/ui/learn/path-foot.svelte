@@ -1,0 +1,43 @@
+<!-- Below the path: who wrote the lessons, what is kept of the learner, and how to have it forgotten. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { learnWords } from '../language/en/learn.ts';
+  import type { PathView } from './path-view.svelte.ts';
+
+  const { path }: { path: PathView } = $props();
+  const { page, parameters } = getViews();
+  const words = $derived(learnWords().path);
+  const minutes = $derived(Math.round(path.begun.reduce((sum, { spentMs }) => sum + spentMs, 0) / 60_000));
+  let isAsking = $state(false);
+
+  async function forget(): Promise<void> {
+    isAsking = false;
+    await page.course?.forget();
+  }
+</script>
+
+<footer>
+  <p class="soft">{words.made} {minutes > 0 ? words.spent(minutes) : ''} {path.problem ? '' : words.kept}</p>
+  {#if page.lesson}<button type="button" class="verb" onclick={() => page.course?.close()}>{learnWords().lesson.leave}</button>{/if}
+  {#if !parameters.readonly && (path.begun.length > 0 || path.problem)}
+    <button type="button" class="verb" onclick={() => (isAsking = !isAsking)}>{isAsking ? words.keepIt : words.forget}</button>
+    {#if isAsking}
+      <button type="button" class="verb destructive" onclick={forget}>{words.forgetIt}</button>
+      <p role="alert">{words.forgetMeans}</p>
+    {/if}
+  {/if}
+</footer>
+
+<style>
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s4) 0;
+    border-top: 1px solid var(--line);
+  }
+  .soft {
+    width: 100%;
+  }
+</style>

@@ -1,0 +1,72 @@
+/** The path as the page shows it: the lessons in the language of the moment, and how far the learner has come. */
+import { lessonHeads, type LessonHead, type LessonProgress } from '#lessons';
+import type { Views } from '../context.ts';
+import { spokenLanguage } from '../language/spoken.svelte.ts';
+
+/** Lives as long as the component that makes it. */
+export class PathView {
+  readonly #views: Views;
+  heads = $state.raw<readonly LessonHead[]>([]);
+  /** Why there are none. */
+  failure = $state.raw<unknown>();
+  readonly parts = $derived(this.heads.map(({ part }) => part).filter((part, at, all) => all.indexOf(part) === at));
+  readonly core = $derived(
+    this.parts.flatMap((part) => this.heads.filter((head) => head.part === part && head.core).sort((a, b) => a.core! - b.core!)),
+  );
+  readonly deeper = $derived(this.heads.filter(({ core }) => !core));
+
+  constructor(views: Views) {
+    this.#views = views;
+    $effect(() => {
+      if (views.lab.lab) void this.#load(spokenLanguage());
+    });
+  }
+
+  async #load(language: string): Promise<void> {
+    const { lab, page } = this.#views;
+    try {
+      // Asking the lab brings the course, and the progress with it.
+      if (!page.course) return void (await lab.lab?.lessons.list());
+      const heads = await lessonHeads(language);
+      if (language === spokenLanguage()) this.heads = heads;
+    } catch (error) {
+      this.failure = error;
+    }
+  }
+
+  get #progress() {
+    void this.#views.page.courseChanges;
+    return this.#views.page.course?.progress;
+  }
+
+  /** Why progress is not stored; empty while it is. */
+  get problem(): string {
+    return this.#progress?.problem ?? '';
+  }
+
+  /** Of the lessons that were begun. */
+  get begun(): readonly LessonProgress[] {
+    return [...(this.#progress?.lessons.values() ?? [])];
+  }
+
+  progressOf(id: string): LessonProgress | undefined {
+    return this.#progress?.lessons.get(id);
+  }
+
+  isDone(id: string): boolean {
+    return this.progressOf(id)?.isDone === true;
+  }
+
+  /** Among the core lessons, from 1; 0 for any other. */
+  placeOf(id: string): number {
+    return this.core.findIndex((head) => head.id === id) + 1;
+  }
+
+  /** The lesson that was worked on last, or the first one behind it that is not done; core lessons before deeper ones. */
+  get next(): LessonHead | undefined {
+    const lastMs = Math.max(...this.begun.map(({ atMs }) => atMs));
+    const isLast = ({ id }: LessonHead): boolean => this.progressOf(id)?.atMs === lastMs;
+    const behind = this.core.slice(this.core.findIndex(isLast) + 1);
+    return [...this.heads.filter(isLast), ...behind, ...this.core, ...this.deeper].find(({ id }) => !this.isDone(id));
+  }
+}

@@ -1,0 +1,86 @@
+<!-- The path of lessons: one button to begin or go on, and the parts with their lessons. -->
+<script lang="ts">
+  import './learn.css';
+  import { getViews } from '../context.ts';
+  import { frameWords } from '../language/en/frame.ts';
+  import { learnWords } from '../language/en/learn.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import { openLesson } from './open-lesson.ts';
+  import PathFoot from './path-foot.svelte';
+  import PathPart from './path-part.svelte';
+  import { PathView } from './path-view.svelte.ts';
+
+  const views = getViews();
+  const path = new PathView(views);
+  const words = $derived(learnWords().path);
+  const left = $derived(path.core.filter(({ id }) => !path.isDone(id)));
+  const minutes = $derived(left.reduce((sum, head) => sum + head.minutes, 0));
+  const next = $derived(path.next);
+</script>
+
+<section class="path" aria-label={frameWords().views.learn} data-pane>
+  <header>
+    <div class="lead">
+      <h2>{words.title}</h2>
+      {#if path.heads.length > 0}
+        <p class="soft">{words.lead(path.core.length)} {words.standing(path.core.length - left.length, minutes)}</p>
+      {:else if path.failure === undefined}<p class="soft" role="status">{words.loading}</p>{/if}
+    </div>
+    {#if next}
+      {@const place = path.placeOf(next.id)}
+      <div class="start">
+        <p class="soft">{words.next(next.title, next.minutes)}</p>
+        <button type="button" class="verb main" onclick={() => openLesson(views, next.id)}>
+          {path.begun.length === 0 ? frameWords().lessons.start : place ? words.goOnWith(place) : frameWords().lessons.goOn}
+        </button>
+      </div>
+    {:else if path.heads.length > 0}<p>✓ {words.allDone}</p>{/if}
+  </header>
+  {#if path.failure !== undefined}<p class="lesson-note" role="alert">{frameWords().notLoaded(reasonOf(path.failure))}</p>{/if}
+  {#if path.problem}<p class="lesson-note" role="status">{learnWords().notKept(path.problem)}</p>{/if}
+  {#each path.parts as part (part)}<PathPart {path} {part} />{/each}
+  {#if path.heads.length > 0}<PathFoot {path} />{/if}
+</section>
+
+<style>
+  .path {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    padding: var(--s5) max(min(var(--s6), 4.5%), 50% - 660px);
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: end;
+    gap: var(--s3) var(--s5);
+    padding-bottom: 18px;
+  }
+  h2 {
+    margin-bottom: var(--s2);
+    font-size: 26px;
+    font-weight: 700;
+    letter-spacing: -0.02em;
+  }
+  .lead {
+    flex: 1 1 320px;
+    font-size: var(--text-read);
+  }
+  .start {
+    text-align: right;
+  }
+  button {
+    min-height: 44px;
+    margin-top: var(--s1);
+    padding: 0 20px;
+    font-size: var(--text-read);
+  }
+  @container page (max-width: 599.98px) {
+    .start,
+    button {
+      width: 100%;
+      text-align: center;
+    }
+  }
+</style>
