@@ -6,6 +6,11 @@ export const PATH: readonly string[] = [
   'scheduler-writes-a-name',
   // High availability
   'kill-the-etcd-leader',
+  'three-meanings-of-leader',
+  'stacked-or-external',
+  'kill-an-api-server',
+  'who-manages-the-cluster',
+  'snapshot-and-restore',
   // Nodes and network
   'node-goes-silent',
   'down-to-the-container',
