@@ -4,6 +4,7 @@ export const PATH: readonly string[] = [
   'who-is-who',
   'follow-one-request',
   'scheduler-writes-a-name',
+  'who-makes-the-pods',
   // High availability
   'kill-the-etcd-leader',
   'three-meanings-of-leader',
