@@ -9,6 +9,7 @@ export function keepHistory(page: PageView, isEmbedded: boolean): void {
   const read = (): void => {
     const sight = sightFrom(location.hash) ?? home;
     if (sight.stage !== page.stage) page.isLessonShown = page.stage === 'learn';
+    if (sight.stage === 'learn') page.isTerminalShown = false;
     page.stage = sight.stage;
     page.panel = sight.panel;
     page.selection = sight.selection;

@@ -15,11 +15,16 @@
   const standings = $derived(
     view.isPrepared ? view.now.checks.map(({ passed, isSpoiled }) => (passed ? 'passed' : isSpoiled ? 'spoiled' : 'open')) : [],
   );
+  /** Another answer puts right what an answer has spoiled. */
+  const isByAnswer = $derived(
+    step.checks.every(({ never }, index) => standings[index] !== 'spoiled' || /\bguess\b/.test(never?.text ?? '')),
+  );
+  const standingOf = (index: number): keyof typeof MARKS => standings[index] ?? 'open';
 </script>
 
 <ul aria-label={words.checks.label}>
   {#each step.checks as check, index (check.id)}
-    {@const standing = standings[index] ?? 'open'}
+    {@const standing = standingOf(index)}
     <li class={standing}>
       <span class="mark" aria-hidden="true">{MARKS[standing]}</span>
       <span><span class="visually-hidden">{words.checks[standing]}</span> <Line parts={check.says} {at} /></span>
@@ -27,8 +32,9 @@
   {/each}
 </ul>
 {#if standings.includes('spoiled')}
-  <p class="lesson-note" role="alert">{words.spoiled}</p>
-  {#if !parameters.readonly}<button type="button" class="verb lesson-verb" class:main={view.mayLead} onclick={again}>{words.again}</button
+  <p class="lesson-note" role="alert">{isByAnswer ? words.refused : words.spoiled}</p>
+  {#if !parameters.readonly && !isByAnswer}<button type="button" class="verb lesson-verb" class:main={view.mayLead} onclick={again}
+      >{words.again}</button
     >{/if}
 {/if}
 

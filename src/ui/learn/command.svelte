@@ -20,6 +20,8 @@
   }
 </script>
 
+<svelte:document onkeydowncapture={({ key }) => (isTyped &&= key !== 'Enter')} />
+
 {#if parameters.readonly || !parameters.panels.includes('terminal')}
   <pre class="lesson-code">{text}</pre>
 {:else}
@@ -29,7 +31,9 @@
     disabled={isWaiting || !view.isPrepared || view.wholeText(template, at) === undefined}
     onclick={type}
   >
-    <code>{text}</code>
+    <code
+      >{#each text.split(/(\s+)/) as piece, index (index)}{#if index % 2 === 0}<kbd>{piece}</kbd>{:else}{piece}{/if}{/each}</code
+    >
     <span>{isWaiting ? words.guessFirst : isTyped ? words.typed : words.type}</span>
   </button>
 {/if}
@@ -50,6 +54,11 @@
   }
   button:disabled {
     border-style: dashed;
+  }
+  /* A line breaks between words, not behind the dashes of a flag. */
+  kbd {
+    display: inline-block;
+    font: inherit;
   }
   code {
     font: inherit;

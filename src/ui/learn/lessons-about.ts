@@ -1,5 +1,8 @@
 /** Which lesson a panel leads to. Written out, so that a panel need not fetch the lessons; a test holds it against them. */
 
+/** Where the path begins. */
+export const FIRST_LESSON = 'who-is-who';
+
 /** By component, or by the role of a machine. */
 export const LESSONS_ABOUT: Readonly<Record<string, string>> = {
   workstation: 'follow-one-request',

@@ -3,9 +3,6 @@ import type { Views } from '../context.ts';
 import { frameWords } from '../language/en/frame.ts';
 import { reasonOf } from '../language/reason-of.ts';
 
-/** Where the path begins. */
-export const FIRST_LESSON = 'who-is-who';
-
 /** Without a step it goes on where the learner was. What goes wrong is said in the page. */
 export async function openLesson({ lab, page }: Views, id: string, step?: number): Promise<void> {
   const hasFailed = (): boolean => page.lesson?.lesson.id === id && page.lesson.session.state.phase === 'failed';

@@ -23,7 +23,11 @@
   const isWaiting = $derived(step.guess !== undefined && answer === undefined);
   const isReady = $derived(view.isPrepared && !isWaiting && !now.isActing);
   /** An answer that a check still waits for has to stay open to another try. */
-  const isJudged = $derived(step.checks.some(({ when }, index) => /\bguess\b/.test(when.text) && !now.checks[index]?.passed));
+  const isJudged = $derived(
+    step.checks.some(
+      ({ when, never }, index) => [when, never].some((each) => /\bguess\b/.test(each?.text ?? '')) && !now.checks[index]?.passed,
+    ),
+  );
   const isFixed = $derived(
     !isWaiting && !isJudged && (hasTyped || now.isActing || now.hasActed || now.checks.some(({ passed }) => passed)),
   );

@@ -54,8 +54,8 @@
   }
   button {
     flex: 1;
-    margin: 0 12px 0 -10px;
-    padding: 6px 9px;
+    margin: 0 10px 0 -10px;
+    padding: 6px 4px 6px 9px;
     border: 1px solid transparent;
     border-radius: var(--radius-small);
     background: none;

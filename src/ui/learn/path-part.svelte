@@ -32,7 +32,7 @@
     display: grid;
     grid-template-columns: 170px minmax(0, 1fr);
     gap: var(--s2) 18px;
-    padding: 14px 0 8px;
+    padding: 12px 0 6px;
     border-top: 1px solid var(--line);
   }
   h3 {

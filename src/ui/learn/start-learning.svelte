@@ -3,7 +3,8 @@
   import { getViews } from '../context.ts';
   import { keptChoice } from '../frame/kept-choices.ts';
   import { frameWords } from '../language/en/frame.ts';
-  import { FIRST_LESSON, openLesson } from './open-lesson.ts';
+  import { FIRST_LESSON } from './lessons-about.ts';
+  import { openLesson } from './open-lesson.ts';
 
   const { isBrief = false }: { isBrief?: boolean } = $props();
   const views = getViews();

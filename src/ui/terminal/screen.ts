@@ -16,6 +16,8 @@ export interface Screen {
   readonly takesPastes: boolean;
   /** Resolves when the text is on screen. */
   write(data: string): Promise<void>;
+  /** Takes the size of its element now, without waiting for the next frame. */
+  fit(): void;
   focus(): void;
   setScreenReaderMode(isOn: boolean): void;
   setReadonly(isReadonly: boolean): void;
@@ -122,9 +124,10 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
   attachKeys(terminal, listener);
   terminal.onData((data) => listener.onInput(data));
   terminal.onResize(({ cols, rows }) => listener.onResize(cols, rows));
-  const resize = createFrameBatch(() => {
+  const fitNow = (): void => {
     if (element.clientWidth > 0 && element.clientHeight > 0) fit.fit();
-  });
+  };
+  const resize = createFrameBatch(fitNow);
   const observer = new ResizeObserver(() => resize.request());
   observer.observe(element);
   const follow = (): void => {
@@ -133,8 +136,9 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
     resize.request();
   };
   document.addEventListener(LOOKS_CHANGED, follow);
-  if (element.clientWidth > 0 && element.clientHeight > 0) fit.fit();
+  fitNow();
   return {
+    fit: fitNow,
     get size() {
       return { columns: terminal.cols, rows: terminal.rows };
     },

@@ -61,6 +61,7 @@ export const learn: Catalogue['learn'] = {
     reread: 'Der Text des Schritts',
     checks: { label: 'Prüfungen', passed: 'Erfüllt:', open: 'Offen:', spoiled: 'Verfehlt:' },
     spoiled: 'Es ist etwas geschehen, das dieser Schritt ausschließt. Bring es in Ordnung und beginne den Schritt neu.',
+    refused: 'Diese Antwort trifft nicht zu. Sieh noch einmal nach und gib eine andere.',
     again: 'Schritt neu beginnen',
   },
   guess: {

@@ -61,6 +61,7 @@ export const english = {
     reread: 'The step’s text',
     checks: { label: 'Checks', passed: 'Passed:', open: 'Open:', spoiled: 'Spoiled:' },
     spoiled: 'Something happened that this step rules out. Put it right, then begin the step again.',
+    refused: 'That answer does not hold. Look again, then give another.',
     again: 'Begin the step again',
   },
   guess: {
