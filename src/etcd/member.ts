@@ -3,7 +3,7 @@
  * propose, change the membership, wait for a linearizable read. After etcd's EtcdServer and raftNode.
  */
 import type { etcd, raftPeer } from '#contracts';
-import type { Clock, Random, Telemetry } from '#host';
+import type { Clock, Random, RpcCall, Telemetry } from '#host';
 import type { Message, RaftNode, ReadState, Ready } from '#raft';
 import { SimpleTokens } from './auth/simple-tokens.ts';
 import { timeoutCause } from './connectivity.ts';
@@ -161,7 +161,7 @@ export class EtcdMember {
   // ── what can be asked ───────────────────────────────────────────────────────────────────────────────────────────
 
   /** Brings a request through the log; resolves with its response as applied here. Rejects with RpcError. */
-  async propose<Response>(request: NewRequest, traceparent?: string): Promise<Response> {
+  async propose<Response>(request: NewRequest, { traceparent, signal }: Partial<RpcCall> = {}): Promise<Response> {
     if (this.#isStopped) throw etcdError('stopped');
     const { commit, applied } = this.#raft.view();
     if (commit > applied + APPLY_GAP_MAX) throw etcdError('tooManyRequests');
@@ -170,7 +170,7 @@ export class EtcdMember {
     const data = encodeRequest({ trace: span?.traceparent, id, ...request } as LogRequest);
     if (isLongerThan(data, this.settings.maxRequestBytes)) throw etcdError('requestTooLarge');
     this.metrics.proposalsPending.set(this.#proposals.pendingCount + 1);
-    const answer = this.#proposals.propose(id, this.clock.monotonicMs(), () => this.#raft.propose(data));
+    const answer = this.#proposals.propose(id, this.clock.monotonicMs(), () => this.#raft.propose(data), signal);
     this.#loop.wake();
     try {
       return (await answer) as Response;

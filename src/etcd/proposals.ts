@@ -34,12 +34,18 @@ export class Proposals {
     return this.#waiters.size;
   }
 
-  /** Submits a request; settles with what `settle` or `expire` make of it. Rejects with RpcError. */
-  propose(id: string, nowMs: number, submit: Submit): Promise<unknown> {
+  /** Submits a request; settles with what `settle` or `expire` make of it. `signal`: its caller has given up. Rejects with RpcError. */
+  propose(id: string, nowMs: number, submit: Submit, signal?: AbortSignal): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#waiters.set(id, { resolve, reject, sinceMs: nowMs, deadlineMs: nowMs + this.#timeoutMs });
       this.#submit(id, submit);
+      if (this.#withoutLeader.has(id)) signal?.addEventListener('abort', () => this.#withdraw(id));
     });
+  }
+
+  /** What still waits for a leader goes with its caller. What the core has taken cannot be called back. */
+  #withdraw(id: string): void {
+    if (this.#withoutLeader.has(id)) this.settle(id, undefined, new RpcError('Canceled', 'context canceled'));
   }
 
   #submit(id: string, submit: Submit): void {

@@ -28,14 +28,14 @@ export function toldClient(client: EtcdClient, telemetry: Telemetry): EtcdClient
   const told =
     <Request extends object, Options, Response>(
       method: string,
-      call: (request: Request, options?: Options) => Promise<Response>,
+      call: (request: Request, options?: Options, traceparent?: string) => Promise<Response>,
       answered?: (response: Response) => Attributes,
     ) =>
     async (request: Request, options?: Options): Promise<Response> => {
       if (++calls > TOLD_MAX) return call(request, options);
       const span = telemetry.span('etcdctl', { 'rpc.method': method, ...asked(request) });
       try {
-        const response = await call(request, options);
+        const response = await call(request, options, span.traceparent);
         span.end(answered?.(response));
         return response;
       } catch (error) {
@@ -46,7 +46,10 @@ export function toldClient(client: EtcdClient, telemetry: Telemetry): EtcdClient
   return {
     ...client,
     range: told('Range', client.range, found),
-    put: told('Put', client.put),
+    // A put is followed into the log of each member.
+    put: told('Put', (request: etcd.PutRequest, options?: Parameters<EtcdClient['put']>[1], traceparent?: string) =>
+      client.put(request, traceparent === undefined ? options : { ...options, traceparent }),
+    ),
     deleteRange: told('DeleteRange', client.deleteRange),
     txn: told('Txn', client.txn),
     compact: told('Compact', client.compact),

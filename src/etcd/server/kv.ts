@@ -30,23 +30,23 @@ export function kvMethods(member: EtcdMember) {
     },
     async 'KV/Put'(request: etcd.PutRequest, call: GuardedCall): Promise<etcd.PutResponse> {
       checkPutRequest(request);
-      return proposeWithinQuota(member, from({ put: request }, call), call.traceparent);
+      return proposeWithinQuota(member, from({ put: request }, call), call);
     },
     async 'KV/DeleteRange'(request: etcd.DeleteRangeRequest, call: GuardedCall): Promise<etcd.DeleteRangeResponse> {
       checkDeleteRequest(request);
-      return member.propose(from({ deleteRange: request }, call), call.traceparent);
+      return member.propose(from({ deleteRange: request }, call), call);
     },
     async 'KV/Txn'(request: etcd.TxnRequest, call: GuardedCall): Promise<etcd.TxnResponse> {
       checkTxnRequest(request);
       member.metrics.txns.add();
-      if (txnWrites(request)) return proposeWithinQuota(member, from({ txn: request }, call), call.traceparent);
+      if (txnWrites(request)) return proposeWithinQuota(member, from({ txn: request }, call), call);
       if (!isSerializable(request)) await member.linearize();
       if (member.state.auth.isEnabled) checkTxnPermitted(member.state, call.caller, request);
       const { store, lessor } = member.state;
       return applyTxn({ store, lessor }, request, (revision) => member.headerAt(revision));
     },
     async 'KV/Compact'(request: etcd.CompactionRequest, call: GuardedCall): Promise<etcd.CompactionResponse> {
-      return member.propose({ compaction: { revision: request.revision } }, call.traceparent);
+      return member.propose({ compaction: { revision: request.revision } }, call);
     },
   };
 }

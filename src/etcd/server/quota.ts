@@ -1,4 +1,5 @@
 /** The database quota: a write that would pass it raises the NOSPACE alarm, under which the cluster takes nothing but reads and deletions until it is disarmed. */
+import type { RpcCall } from '#host';
 import { etcdError, isEtcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { requestCost } from '../mvcc/request-cost.ts';
@@ -18,14 +19,14 @@ async function raiseNoSpace(member: EtcdMember): Promise<void> {
 }
 
 /** Proposes a write that may let the database grow; one that does not fit raises the alarm and throws `noSpace`. */
-export async function proposeWithinQuota<Response>(member: EtcdMember, request: NewRequest, traceparent?: string): Promise<Response> {
+export async function proposeWithinQuota<Response>(member: EtcdMember, request: NewRequest, call?: RpcCall): Promise<Response> {
   const cost = requestCost(request);
   if (cost > 0 && member.state.store.size + cost >= member.settings.quotaBytes) {
     await raiseNoSpace(member);
     throw etcdError('noSpace');
   }
   try {
-    return await member.propose<Response>(request, traceparent);
+    return await member.propose<Response>(request, call);
   } catch (error) {
     if (isEtcdError(error, 'noSpace')) await raiseNoSpace(member);
     throw error;

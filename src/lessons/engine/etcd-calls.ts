@@ -24,6 +24,9 @@ export interface SeenEtcdCall {
   /** Where it was asked. */
   readonly machine: string;
   readonly seconds: number;
+  readonly ms: number;
+  /** The same as that of the spans in which members tell of a Put. */
+  readonly traceId: string;
 }
 
 /** The call that a span tells of; undefined where it tells of something else. */
@@ -45,5 +48,7 @@ export function etcdCallOf(span: LabEvents['span'], sinceMs: number): SeenEtcdCa
     size: number('etcd.response.db_size'),
     machine: span.machine,
     seconds: (span.wallMs + span.endMs - span.startMs - sinceMs) / 1_000,
+    ms: span.endMs - span.startMs,
+    traceId: span.traceId,
   };
 }

@@ -33,6 +33,8 @@ interface EtcdFact {
   readonly running: number;
   /** Leaders elected since the step began, in their order. */
   readonly led: readonly { readonly machine: string; readonly term: number; readonly seconds: number }[];
+  /** How many members served from which second of the step until which; the last stretch has not ended. */
+  readonly served: readonly { readonly running: number; readonly from: number; readonly until: number }[];
 }
 
 /** What was when the step began; `requests`, `commands` and `etcd.led` are those of the step before. */
@@ -68,6 +70,7 @@ export class Observer {
   #looks: string[] = [];
   #spans: LabEvents['span'][] = [];
   #led: EtcdFact['led'] = [];
+  #served: EtcdFact['served'][number][] = [];
   #goneBefore: readonly Gone[] = [];
   #before: Before | undefined;
   #sinceMs: number;
@@ -83,6 +86,7 @@ export class Observer {
     this.#ends.push(
       lab.on('machine', (machine) => {
         this.#machines.set(machine.name, factOf(machine));
+        this.#noteServing();
         onChange();
       }),
       lab.on('raft', ({ machine, role, term }) => {
@@ -151,7 +155,17 @@ export class Observer {
     this.#looks = [];
     this.#spans = [];
     this.#led = [];
+    this.#served = [];
+    this.#noteServing();
     this.#goneBefore = this.#lists.gone;
+  }
+
+  #noteServing(): void {
+    const { running } = this.#etcd();
+    const last = this.#served.at(-1);
+    if (last?.running === running) return;
+    if (last) this.#served.splice(-1, 1, { ...last, until: this.seconds });
+    push(this.#served, { running, from: this.seconds, until: Number.MAX_SAFE_INTEGER });
   }
 
   #etcd(): EtcdFact {
@@ -165,7 +179,7 @@ export class Observer {
     const term = Math.max(0, ...serving.map((member) => member.term));
     // Who was cut off may still take itself for the leader of an older term.
     const leader = serving.find((member) => member.role === 'leader' && member.term === term);
-    return { leader: leader?.machine ?? '', term, members, running: serving.length, led: this.#led };
+    return { leader: leader?.machine ?? '', term, members, running: serving.length, led: this.#led, served: this.#served };
   }
 
   /** Whether each kind that is followed was listed once. */

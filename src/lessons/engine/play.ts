@@ -36,6 +36,9 @@ async function forward({ lab, values, until }: Hands, play: Extract<Play, { do: 
   }
 }
 
+const isRunning = async (lab: Lab, machine: string): Promise<boolean> =>
+  (await lab.machines.list()).some(({ name, state }) => name === machine && state === 'running');
+
 /** Does one thing. Rejects with a sentence where it cannot be done. `guess`, `act` and `cluster` are the session's own. */
 export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluster' }>, hands: Hands): Promise<void> {
   const { lab, values, session } = hands;
@@ -53,6 +56,8 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
         ...(play.component ? { component: play.component } : {}),
         ...(play.other ? { other: filled(play.other, values) } : {}),
       };
+      // A learner may have switched it on already, and the rest of the button's work still has to be done.
+      if (play.do === 'end' && play.name === 'power-off' && (await isRunning(lab, place.machine))) return;
       await (play.do === 'fault' ? lab.faults.begin(play.name, place) : lab.faults.end(play.name, place));
       return;
     }

@@ -57,6 +57,19 @@ describe('a cluster of three members', () => {
     expect(new Set(await hashes(cluster, [1, 2, 3])).size).toBe(1);
   });
 
+  it('forgets a write whose caller gave up while there was no leader', async () => {
+    const cluster = await createEtcdCluster(3, 'given up');
+    await cluster.leader();
+    await putMany(cluster, [1], 0, 1);
+    cluster.simulation.powerOff('etcd-2');
+    cluster.simulation.powerOff('etcd-3');
+    await cluster.simulation.run(3_000);
+    await expect(cluster.settle(cluster.client(1).put({ key: 'late', value: 'y' }, { timeoutMs: 200 }))).rejects.toThrow(/deadline/);
+    await cluster.start(2);
+    await putMany(cluster, [1], 1, 1);
+    expect((await cluster.settle(cluster.client(1).range({ key: 'late' }))).count).toBe(0);
+  });
+
   it('refuses writes and linearizable reads without a quorum, answers local reads, and heals', async () => {
     const cluster = await createEtcdCluster(3, 'quorum');
     await cluster.leader();
