@@ -12,6 +12,11 @@ export const PATH: readonly string[] = [
   'kill-an-api-server',
   'who-manages-the-cluster',
   'snapshot-and-restore',
+  'lose-quorum',
+  'quorum-arithmetic',
+  'partition-the-leader',
+  'split-vote',
+  'slow-disk',
   // Nodes and network
   'node-goes-silent',
   'down-to-the-container',
