@@ -2,7 +2,7 @@
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
 import type { LinkFrame } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
-import type { BrowserDiskFault } from './disk-fault.ts';
+import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
 import { openIndexedDbDisk, type BrowserDisk } from './indexeddb-disk.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
 import { createTimeDriver } from './time-driver.ts';
@@ -100,6 +100,7 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   const driver = createTimeDriver(() => machine, options.bootedLabMs);
   const assets = new Map<string, Promise<string>>();
   const turn = messageTurn();
+  let isDiskSlow = false;
   const atTheRightTime = (callback: () => void) => (): void => {
     driver.onWork();
     callback();
@@ -108,6 +109,7 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     turn: (callback) => turn(atTheRightTime(callback)),
     soon: (callback) => queueMicrotask(atTheRightTime(callback)),
     disk,
+    writeDelayMs: () => (isDiskSlow ? SLOW_MS : 0),
     transmit: links.send,
     requestLink: options.requestLink,
     asset(name) {
@@ -145,6 +147,9 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
       machine.queue.look();
     },
     attachTime: (port) => driver.attach(port),
-    setDiskFault: (fault) => disk.setFault(fault),
+    setDiskFault(fault) {
+      isDiskSlow = fault === 'slow';
+      disk.setFault(fault);
+    },
   };
 }

@@ -4,11 +4,11 @@ import { DiskError } from '../storage/disk.ts';
 /** The faults of a disk. */
 export type BrowserDiskFault = 'none' | 'full' | 'slow' | 'read-only' | 'corrupt-tail';
 
-const SLOW_MS = 400;
+/** Lab time that each write to a slow disk waits. */
+export const SLOW_MS = 400;
 
-/** Resolves when a write may begin. Rejects where the fault refuses it. */
-export async function admitWrite(fault: BrowserDiskFault): Promise<void> {
+/** Throws DiskError where the fault refuses a write. */
+export function admitWrite(fault: BrowserDiskFault): void {
   if (fault === 'full') throw new DiskError('full', 'no space left on device');
   if (fault === 'read-only') throw new DiskError('read-only', 'read-only file system');
-  if (fault === 'slow') await new Promise((resolve) => setTimeout(resolve, SLOW_MS));
 }

@@ -114,7 +114,7 @@ export async function openIndexedDbDisk(cluster: string, machine: string, onLost
    * transaction is committed at once, without waiting to hear of each request, and any request that fails aborts it with its reason.
    */
   const write = async (name: 'log' | 'records', act: (store: IDBObjectStore) => unknown): Promise<void> => {
-    await admitWrite(fault);
+    admitWrite(fault);
     return new Promise((resolve, reject) => {
       try {
         const transaction = unwrap(database).transaction([name, 'fence'], 'readwrite', { durability: 'strict' });

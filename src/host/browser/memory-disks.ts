@@ -111,7 +111,7 @@ export function connectMemoryDisk(port: MessagePort): BrowserDisk {
       port.postMessage({ id, operation, args } satisfies Request);
     });
   const write = async <O extends Operation>(operation: O, ...args: Parameters<Platter[O]>): Promise<void> => {
-    await admitWrite(fault);
+    admitWrite(fault);
     await ask(operation, ...args);
   };
   const disk: Disk = {

@@ -10,6 +10,8 @@ export interface MachineBody {
   /** A microtask at whose beginning the machine's clock is right; given where the clock runs by itself. */
   readonly soon?: Turn;
   readonly disk: Disk;
+  /** Lab time that a write has to wait now, for a disk that knows no lab time itself. */
+  readonly writeDelayMs?: () => number;
   /** Puts a frame on the link to the machine at `address`; returns false if there is no link (yet): the card keeps the frame and asks for one. */
   transmit(address: Address, frame: LinkFrame): boolean;
   /** Asks the data centre for a link; `machine.link` is called when it is there. */

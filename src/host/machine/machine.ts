@@ -4,7 +4,7 @@
  */
 import { countedAs, countingDisk, type CountedDisk } from '../storage/counted-disk.ts';
 import type { Crypto } from '../crypto/crypto.ts';
-import type { Disk } from '../storage/disk.ts';
+import { withDelayedWrites } from '../storage/delayed-writes.ts';
 import { createDurableFiles, WRITE_BACK_MS, type DurableFiles } from '../storage/file-persistence.ts';
 import { createFileTree } from '../storage/file-tree.ts';
 import type { Files } from '../storage/files.ts';
@@ -115,12 +115,10 @@ interface Parts {
 }
 
 /** The disk as the machine's processes have it: counted, and with logs that wait for no fsync. */
-function diskOf(body: Disk, queue: RunQueue, timers: TimerHeap): CountedDisk {
-  const counted = countingDisk(body, () => queue.look());
-  return countedAs(
-    counted,
-    withWriteBack(counted, (ms, run) => void timers.set(ms, () => queue.enqueue(run))),
-  );
+function diskOf({ disk, writeDelayMs }: MachineBody, queue: RunQueue, timers: TimerHeap): CountedDisk {
+  const counted = countingDisk(disk, () => queue.look());
+  const after = (ms: number, run: () => void): void => void timers.set(ms, () => queue.enqueue(run));
+  return countedAs(counted, withWriteBack(writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted, after));
 }
 
 function createKernel(
@@ -198,7 +196,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const random = seededRandom(`${options.seed}/${options.name}/${options.incarnation}`);
   const crypto = createCrypto(random.fork('crypto'));
   const timersTold = tellingTimers(timers, () => body.onTimerSet());
-  const disk = diskOf(body.disk, queue, timersTold);
+  const disk = diskOf(body, queue, timersTold);
   const durable = createDurableFiles(disk, wallMs, () => {
     // A failed write-back is told to whoever syncs; the paths stay dirty and are tried again with the next change.
     timersTold.set(WRITE_BACK_MS, () => void durable.flush().catch((error: unknown) => recorder.fault(error)));
