@@ -7,12 +7,12 @@ export const PATH: readonly string[] = [
   'who-makes-the-pods',
   // High availability
   'kill-the-etcd-leader',
+  'lose-quorum',
   'three-meanings-of-leader',
   'stacked-or-external',
   'kill-an-api-server',
   'who-manages-the-cluster',
   'snapshot-and-restore',
-  'lose-quorum',
   'quorum-arithmetic',
   'partition-the-leader',
   'split-vote',
