@@ -20,4 +20,5 @@ export const PATH: readonly string[] = [
   // Nodes and network
   'node-goes-silent',
   'down-to-the-container',
+  'find-the-fault',
 ];

@@ -64,3 +64,14 @@ export interface Disk {
   /** Deletes a log or a record set with all it holds. */
   remove(name: string): Promise<void>;
 }
+
+/** A disk tells how full it is only by refusing to write: this writes to `probe`. Rejects where the disk has another fault. */
+export async function hasRoom(probe: Records): Promise<boolean> {
+  try {
+    await probe.put({ room: '' });
+    return true;
+  } catch (error) {
+    if (error instanceof DiskError && error.code === 'full') return false;
+    throw error;
+  }
+}

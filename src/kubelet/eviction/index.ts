@@ -1,6 +1,6 @@
 /** The eviction manager: looks at memory and disk every ten seconds, sets the node's pressure conditions, and evicts one pod at a time until there is room. */
 import type { Pod } from '#api';
-import { DiskError } from '#host';
+import { hasRoom } from '#host';
 import type { KubeletContext } from '../context.ts';
 import { LABEL_CONTAINER_NAME, LABEL_POD_UID } from '../cri-client.ts';
 import { systemMemoryBytes } from '../stats.ts';
@@ -53,20 +53,10 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
   let conditions: readonly string[] = [];
   const nodeSubject = { reference: { kind: 'Node', name: settings.nodeName, uid: settings.nodeName, apiVersion: 'v1' } };
 
-  /** A disk tells how full it is only by refusing to write. */
-  const hasRoom = async (): Promise<boolean> => {
-    try {
-      await probe.put({ room: '' });
-      return true;
-    } catch (error) {
-      if (error instanceof DiskError && error.code === 'full') return false;
-      throw error;
-    }
-  };
   const look = async (): Promise<{ available: Availability; usageOf: (pod: Pod) => ContainerUsage[] }> => {
     const stats = await cri.listStats();
     const used = stats.reduce((sum, { memoryWorkingSetBytes }) => sum + memoryWorkingSetBytes, systemMemoryBytes);
-    const diskBytes = (await hasRoom()) ? Math.floor(facts.storageBytes * DISK_FREE_SHARE) : 0;
+    const diskBytes = (await hasRoom(probe)) ? Math.floor(facts.storageBytes * DISK_FREE_SHARE) : 0;
     return {
       available: { memoryBytes: facts.memoryBytes - used, diskBytes },
       usageOf: (pod) =>

@@ -2,12 +2,15 @@
 import type { LabEvents } from '#lab';
 import type { SeenRequest } from './requests.ts';
 
-const READS = ['get', 'list', 'watch'];
+/** A watch follows a list, and renews itself while nobody looks. */
+const READS = ['get', 'list'];
+/** The users of the cluster's own programs. */
+const PROGRAMS = /^system:|^node-network$/;
 
 /** `pods/log default/web`, `nodes /`, `worker-1 journalctl -u kubelet`; undefined where a span tells of something else. */
 export function lookOf({ machine, attributes }: LabEvents['span'], request: SeenRequest | undefined): string | undefined {
   const line = attributes['process.command_line'];
   if (line !== undefined) return `${machine} ${String(line)}`;
-  if (!request?.resource || request.code !== 200 || !READS.includes(request.verb) || request.user.startsWith('system:')) return undefined;
+  if (!request?.resource || request.code !== 200 || !READS.includes(request.verb) || PROGRAMS.test(request.user)) return undefined;
   return `${request.resource} ${request.namespace}/${request.name}`;
 }

@@ -16,8 +16,8 @@ interface Piece {
   readonly place: Place;
 }
 
-/** The fields between the two lines of `---`, and all below. Throws LessonError. */
-export function splitFile(saved: string, file: string): { readonly head: Piece; readonly body: Piece } {
+/** The text of a file, whatever editor has saved it. Throws LessonError. */
+export function plainText(saved: string, file: string): string {
   if (saved.length > LETTERS_MAX)
     throw new LessonError({ file, line: 1 }, `a lesson has at most ${LETTERS_MAX} letters, not ${saved.length}`);
   // Text that was copied from a web page has no-break spaces, which neither YAML nor a shell takes for blanks.
@@ -28,7 +28,12 @@ export function splitFile(saved: string, file: string): { readonly head: Piece; 
   const unread = text.search(/[\0\uFFFD]/);
   if (unread >= 0)
     throw new LessonError({ file, line: lastLine(text.slice(0, unread)) }, 'this is no text in UTF-8: save the file as UTF-8');
-  const lines = text.split('\n');
+  return text;
+}
+
+/** The fields between the two lines of `---`, and all below. Throws LessonError. */
+export function splitFile(saved: string, file: string): { readonly head: Piece; readonly body: Piece } {
+  const lines = plainText(saved, file).split('\n');
   const first = lines.findIndex((line) => line.trim() !== '');
   const last = lines.findIndex((line, at) => at > first && line.trimEnd() === '---');
   if (lines[first]?.trimEnd() !== '---' || last < 0)

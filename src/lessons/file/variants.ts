@@ -5,11 +5,11 @@
 import { readFields, type Field } from './fields.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Variant } from './lesson.ts';
-import { LETTERS_MAX } from './file-text.ts';
+import { LETTERS_MAX, plainText } from './file-text.ts';
 
 /** The entry whose values hold for each variant that has none of that name. */
 const ALL = 'all';
-const BLOCK = /^```variants\r?\n([\s\S]*?)^```\r?$/m;
+const BLOCK = /^```variants *\n([\s\S]*?)^``` *$/m;
 /** With the quotes around it, where there are some. */
 const PLACEHOLDER = /(["']?)\[\[([a-z][a-z0-9-]*)\]\]\1/;
 /** More than any lesson needs; values that name each other would never end. */
@@ -30,11 +30,12 @@ interface Split {
   readonly block: Field;
 }
 
-function split(text: string, file: string): Split | undefined {
-  const found = text.length > LETTERS_MAX ? null : BLOCK.exec(text);
+function split(saved: string, file: string): Split | undefined {
+  const text = plainText(saved, file);
+  const found = BLOCK.exec(text);
   if (!found) return undefined;
   const first = text.slice(0, found.index).split('\n').length;
-  const lines = text.split(/\r?\n/).map((each, at) => ({ text: each, line: at + 1 }));
+  const lines = text.split('\n').map((each, at) => ({ text: each, line: at + 1 }));
   lines.splice(first - 1, found[0].split('\n').length);
   return { lines, block: readFields(found[1]!, { file, line: first + 1 }, 'variants') };
 }

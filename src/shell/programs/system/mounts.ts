@@ -1,5 +1,5 @@
 /** mount, umount, mountpoint and df, over /proc/mounts. Volumes are mounted by the runtime: here one only looks. */
-import type { Process } from '#host';
+import { DiskError, hasRoom, type Process } from '#host';
 import { applet, UsageError, type Tool } from '../../applet.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { humanSize } from '../files/attributes.ts';
@@ -78,7 +78,18 @@ interface Row {
   readonly used: number;
 }
 
-function rowsOf(process: Tool, operands: readonly string[], isAll: boolean): Row[] {
+async function isDiskFull({ disk }: Tool): Promise<boolean> {
+  try {
+    return !(await hasRoom(disk.records('df-room')));
+  } catch (error) {
+    // One that is read-only or damaged still has its room.
+    if (error instanceof DiskError) return false;
+    throw error;
+  }
+}
+
+async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean): Promise<Row[]> {
+  const isFull = await isDiskFull(process);
   const mounts = mountsOf(process);
   const shown = mounts.filter(({ type }) => isAll || !/^(proc|sysfs|devpts|mqueue|cgroup2?)$/.test(type));
   const longest = (path: string): MountLine | undefined =>
@@ -90,7 +101,9 @@ function rowsOf(process: Tool, operands: readonly string[], isAll: boolean): Row
   const disk = process.kernel?.facts.storageBytes ?? DISK_BYTES;
   return wanted.map((line) => {
     const content = process.files.stat(line.path)?.kind === 'directory' ? usedBytes(process, line.path, mounted) : 0;
-    return line.type === 'tmpfs' ? { line, size: TMPFS_BYTES, used: content } : { line, size: disk, used: SYSTEM_BYTES + content };
+    return line.type === 'tmpfs'
+      ? { line, size: TMPFS_BYTES, used: content }
+      : { line, size: disk, used: isFull ? disk : SYSTEM_BYTES + content };
   });
 }
 
@@ -101,7 +114,7 @@ export const df = applet(
     const missing = options.operands.filter((operand) => !process.files.stat(resolvePath(process.cwd, operand)));
     for (const operand of missing)
       await process.stderr.write(`df: ${operand}: ${process.isBusybox ? "can't find mount point" : 'No such file or directory'}\n`);
-    const rows = rowsOf(
+    const rows = await rowsOf(
       process,
       options.operands.filter((operand) => !missing.includes(operand)),
       options.has('a'),
