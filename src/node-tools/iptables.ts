@@ -123,12 +123,12 @@ function entryRule(crypto: Crypto, { comment: name, protocol, address, port }: S
 }
 
 /** The chain of a Service that is reached from outside: the client's address is replaced, so that the answer comes back this way. */
-function externalChain(crypto: Crypto, { comment: name, protocol }: ServiceRule): Rule[] {
+function externalChain(crypto: Crypto, { comment: name, protocol, masquerades }: ServiceRule): Rule[] {
   const proto = protocol.toLowerCase();
   const chain = chainName(crypto, 'KUBE-EXT-', name, proto);
   const text = `masquerade traffic for ${name} external destinations`;
   return [
-    { chain, match: comment(text), target: MASQUERADE, listed: `/* ${text} */` },
+    ...(masquerades ? [{ chain, match: comment(text), target: MASQUERADE, listed: `/* ${text} */` }] : []),
     { chain, match: '', target: chainName(crypto, 'KUBE-SVC-', name, proto), listed: '' },
   ];
 }

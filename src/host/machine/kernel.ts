@@ -37,6 +37,8 @@ export interface ServiceRule {
   readonly withoutBackends: 'reject' | 'drop';
   /** Same client, same backend for that long (session affinity); 0 is off. */
   readonly affinityMs: number;
+  /** The backend sees this machine as the client (SNAT). */
+  readonly masquerades?: true;
   /** It leads a port of the machine to a pod of it: the portmap plug-in's, not kube-proxy's. */
   readonly isHostPort?: true;
   /** `namespace/service:port`, shown by iptables-save and traces. */

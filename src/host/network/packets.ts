@@ -23,6 +23,8 @@ export type Packet =
       readonly t: 'syn';
       readonly from: EndId;
       readonly source: Endpoint;
+      /** The machine that has put its address in place of the source's. */
+      readonly mask?: Address;
       readonly destination: Endpoint;
       readonly loopback?: true;
       readonly hello?: ClientHello;
@@ -36,7 +38,13 @@ export type Packet =
   | { readonly t: 'alert'; readonly to: EndId; readonly message: string }
   | { readonly t: 'refused'; readonly to: EndId }
   | { readonly t: 'unreachable'; readonly to: EndId }
-  | { readonly t: 'hand-over'; readonly to: EndId; readonly destination: Endpoint; readonly via: Address | undefined }
+  | {
+      readonly t: 'hand-over';
+      readonly to: EndId;
+      readonly destination: Endpoint;
+      readonly via: Address | undefined;
+      readonly mask?: Address;
+    }
   | { readonly t: 'data'; readonly to: EndId; readonly from: EndId; readonly message: Message }
   | { readonly t: 'credit'; readonly to: EndId; readonly count: number }
   | { readonly t: 'fin'; readonly to: EndId }

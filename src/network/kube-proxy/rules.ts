@@ -78,10 +78,15 @@ function rulesOfPort(service: Service, port: ServicePort, slices: readonly Endpo
     comment,
   });
   const isLocalOutside = spec.externalTrafficPolicy === 'Local';
+  // The answer of a pod on another node has to come back by this one.
+  const outside = (address: string, portNumber: number): ServiceRule => ({
+    ...rule(address, portNumber, isLocalOutside),
+    ...(isLocalOutside ? {} : { masquerades: true }),
+  });
   const rules = [rule(spec.clusterIP!, port.port, spec.internalTrafficPolicy === 'Local')];
-  for (const address of spec.externalIPs ?? []) rules.push(rule(address, port.port, isLocalOutside));
-  for (const { ip } of service.status?.loadBalancer?.ingress ?? []) if (ip) rules.push(rule(ip, port.port, isLocalOutside));
-  if (port.nodePort) rules.push(rule('node', port.nodePort, isLocalOutside));
+  for (const address of spec.externalIPs ?? []) rules.push(outside(address, port.port));
+  for (const { ip } of service.status?.loadBalancer?.ingress ?? []) if (ip) rules.push(outside(ip, port.port));
+  if (port.nodePort) rules.push(outside('node', port.nodePort));
   return rules;
 }
 

@@ -77,6 +77,16 @@ describe('service rules', () => {
     expect(plan(serviceOf(spec), [sliceOf([endpoint('10.244.2.2', 'n2')])])[1]).toMatchObject({ backends: [], withoutBackends: 'drop' });
   });
 
+  it('masquerade what comes to a node port, unless the policy is Local', () => {
+    const ports = [{ name: 'http', port: 80, nodePort: 30080, protocol: 'TCP' }];
+    const masked = (externalTrafficPolicy: string) =>
+      plan(serviceOf({ type: 'NodePort', externalTrafficPolicy, ports }), both)
+        .filter(({ masquerades }) => masquerades)
+        .map(({ address }) => address);
+    expect(masked('Cluster')).toEqual(['node']);
+    expect(masked('Local')).toEqual([]);
+  });
+
   it('keep a client at its backend for the affinity time', () => {
     expect(plan(serviceOf({ sessionAffinity: 'ClientIP' }), both)[0]?.affinityMs).toBe(10_800_000);
   });

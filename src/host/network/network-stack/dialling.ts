@@ -206,8 +206,9 @@ export function createDiallers(parts: StackParts): Diallers {
       if (way === 'none') return fail(packet.to, new NetworkError('EHOSTUNREACH', 'connect: no route to host'));
       const machine = way === parts.address ? undefined : way;
       const hello = dial.hello ? { hello: dial.hello } : {};
+      const mask = packet.mask ? { mask: packet.mask } : {};
       if (packet.via === undefined) dial.handedOver = { to: packet.destination.address, by: from };
-      transmit(machine, { t: 'syn', from: packet.to, source: dial.local, destination: packet.destination, ...hello });
+      transmit(machine, { t: 'syn', from: packet.to, source: dial.local, destination: packet.destination, ...hello, ...mask });
     },
     fail,
     onRefused(id) {

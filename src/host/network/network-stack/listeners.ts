@@ -16,7 +16,7 @@ type Syn = Extract<Packet, { t: 'syn' }>;
 /** A handshake half done: our certificate is out, the client's is awaited. */
 interface Accepting {
   readonly listener: BoundListener;
-  readonly syn: Pick<Syn, 'from' | 'source' | 'destination'>;
+  readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination'>;
   readonly hello: ClientHello;
   readonly answer: ServerHello;
 }
@@ -31,11 +31,16 @@ export interface Listeners {
 }
 
 /** Where a rewritten destination is: its client dials there itself, because bytes do not pass through the machine that rewrites. */
-function sendOn({ namespaces, transmit, address }: StackParts, machine: Address | undefined, from: EndId, destination: Endpoint): void {
+function sendOn({ namespaces, rules, transmit, address }: StackParts, machine: Address | undefined, syn: Syn, destination: Endpoint): void {
+  const { from } = syn;
+  const mask = rules.maskFor(syn.destination);
   const via = namespaces.routeTo(destination.address);
   if (via === 'none') transmit(machine, { t: 'unreachable', to: from });
-  else transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address });
+  else transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address, ...(mask ? { mask } : {}) });
 }
+
+/** The client as policies see it: a machine filters before it masquerades, so only the mask of another one counts. */
+const filteredAs = ({ address }: StackParts, { source, mask }: Syn): Address => (mask && mask !== address ? mask : source.address);
 
 /** A load balancer's listener: chooses a backend for the client, which dials it. */
 function handOver({ transmit }: StackParts, listener: BoundListener, machine: Address | undefined, packet: Syn): void {
@@ -96,7 +101,7 @@ export function createListeners(parts: StackParts): Listeners {
     client?: ServerSession,
   ): void => {
     const problem = client?.problem === undefined ? {} : { certificateProblem: client.problem };
-    const peer: Peer = { ...syn.source, certificate: client?.certificate, ...problem };
+    const peer: Peer = { address: syn.mask ?? syn.source.address, port: syn.source.port, certificate: client?.certificate, ...problem };
     const namespace = namespaces.at(syn.destination.address)?.name ?? 'host';
     const end = connections.establish({ id, remoteId: syn.from, machine, life: listener.life, local: syn.destination, peer, namespace });
     listener.accept(end.connection);
@@ -147,10 +152,11 @@ export function createListeners(parts: StackParts): Listeners {
       const rewritten = machine === undefined ? destination : rules.rewrite(destination, 'TCP', source.address);
       if (rewritten === 'drop') return;
       if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
-      if (rewritten !== destination) return sendOn(parts, machine, from, rewritten);
+      if (rewritten !== destination) return sendOn(parts, machine, packet, rewritten);
       if (!namespaces.at(destination.address)) return transmit(machine, { t: 'unreachable', to: from });
       const mayCome = (): boolean =>
-        packet.loopback === true || parts.traffic.allows('ingress', destination.address, source.address, destination.port, 'TCP');
+        packet.loopback === true ||
+        parts.traffic.allows('ingress', destination.address, filteredAs(parts, packet), destination.port, 'TCP');
       if (mayCome()) return deliver(machine, packet);
       parts.traffic.repeat(() => {
         if (!mayCome()) return false;

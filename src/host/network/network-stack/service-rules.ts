@@ -1,6 +1,6 @@
 /**
  * Address rewriting: what kube-proxy programs as iptables or nftables rules. A destination that a rule names becomes one of its backends,
- * chosen by chance or by the client's affinity. Models DNAT of the `nat` table; leaves out masquerading.
+ * chosen by chance or by the client's affinity. Models DNAT of the `nat` table, and masquerading of connections.
  */
 import type { Backend, ServiceRule } from '../../machine/kernel.ts';
 import type { Address } from '../network.ts';
@@ -17,6 +17,8 @@ type Protocol = 'TCP' | 'UDP';
 export interface ServiceRules {
   /** Where a packet of `client` goes: the destination itself where no rule names it. */
   rewrite(destination: Endpoint, protocol: Protocol, client: Address): Endpoint | 'reject' | 'drop';
+  /** The address that the backend sees in place of the client's, where the rule for a connection to `destination` masquerades. */
+  maskFor(destination: Endpoint): Address | undefined;
   /** Replaces all rules of `owner`. */
   set(owner: string, rules: readonly ServiceRule[]): void;
   list(): readonly ServiceRule[];
@@ -48,6 +50,7 @@ export function createServiceRules(machineAddress: Address, timers: TimerHeap, r
       }
       return backend;
     },
+    maskFor: (destination) => (ruleFor(destination, 'TCP')?.masquerades ? machineAddress : undefined),
     set(owner, rules) {
       if (rules.length > 0) tables.set(owner, rules);
       else tables.delete(owner);
