@@ -29,6 +29,8 @@ export interface RequestClients {
   readonly kept: RestClient;
   /** The client for a request with these headers (names in lower case); `release` when it is over. */
   take(headers: HeaderPairs): { readonly client: RestClient; release(): void };
+  /** The server was not believed: where the kubeconfig names other authorities by now (after `kubeadm init`), later requests go by it. */
+  followNewCluster(): void;
 }
 
 interface OwnClient {
@@ -37,13 +39,16 @@ interface OwnClient {
   stopIdle?: () => void;
 }
 
-/** No client yet; `config` is asked when the first is needed. */
+const authoritiesOf = ({ rootCas = [] }: RestConfig): string => rootCas.map(({ der }) => der.join()).join(' ');
+
+/** No client yet. What `config` says for the first is kept, so that the page still sees when the student changes context. */
 export function createRequestClients({ files, network, clock }: Process, config: () => RestConfig): RequestClients {
   const clients = new Map<string, OwnClient>();
+  let loaded: RestConfig | undefined;
   const clientFor = (key: string, isBare: boolean): OwnClient => {
     const known = clients.get(key);
     if (known) return known;
-    const whole = config();
+    const whole = (loaded ??= config());
     // With credentials of its own a request goes without certificate, which would be believed before its token.
     const { identity: _, ...bare } = whole;
     const made: OwnClient = {
@@ -62,6 +67,16 @@ export function createRequestClients({ files, network, clock }: Process, config:
   return {
     get kept() {
       return clientFor('admin', false).client;
+    },
+    followNewCluster() {
+      const current = config();
+      if (!loaded || authoritiesOf(current) === authoritiesOf(loaded)) return;
+      loaded = current;
+      for (const { client, stopIdle } of clients.values()) {
+        stopIdle?.();
+        client.close();
+      }
+      clients.clear();
     },
     take(headers) {
       const isBare = header(headers, 'authorization') !== undefined;
@@ -105,6 +120,9 @@ export function createFetches(
         if (response.status === 101) upgraded.set(id, response.duplex);
         onHead({ status: response.status, headers: response.headers });
         for await (const chunk of response.chunks()) await onChunk(chunk);
+      } catch (error) {
+        if (error instanceof Error && error.message.includes('x509:')) clients.followNewCluster();
+        throw error;
       } finally {
         fetches.delete(id);
         upgraded.delete(id);

@@ -189,8 +189,7 @@ export async function createWorkstation(init: Process): Promise<Workstation> {
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
   keepHome(init);
   provideSamples(files, HOME);
-  const loaded: { config?: RestConfig } = {};
-  const config = (): RestConfig => (loaded.config ??= loadKubeconfig(files, `${HOME}/.kube/config`, crypto));
+  const config = (): RestConfig => loadKubeconfig(files, `${HOME}/.kube/config`, crypto);
   const clients = createRequestClients(init, config);
   return {
     ...createRuns(init),
