@@ -29,6 +29,7 @@ export class CheckRun {
   #printed: { readonly out: string; readonly code: number } | undefined;
   #probedAt = Number.NEGATIVE_INFINITY;
   #isProbing = false;
+  #openAt = 0;
 
   constructor(check: Check, lab: Lab) {
     this.check = check;
@@ -45,6 +46,11 @@ export class CheckRun {
     return this.#passedAt;
   }
 
+  /** When it was last seen not to be true, in seconds of the step: what came earlier came before it. */
+  get openAt(): number {
+    return this.#openAt;
+  }
+
   /** Looks again; `onProbed` is called when a line has printed something new. */
   look(values: Values, seconds: number, onProbed: () => void): void {
     const { check } = this;
@@ -54,6 +60,7 @@ export class CheckRun {
     if (check.never && isTrue(check.never, known)) return this.#become({ isSpoiled: true });
     const found = valueOf(check.when, known);
     const isNow = 'value' in found && found.value === true;
+    if (!isNow) this.#openAt = seconds;
     this.#trueSince = isNow ? (this.#trueSince ?? seconds) : undefined;
     const passed = this.#trueSince !== undefined && (seconds - this.#trueSince) * 1_000 >= check.holdsMs;
     if (passed) this.#passedAt = seconds;

@@ -190,8 +190,12 @@ export class LessonSession {
     for (const wake of [...this.#waiting]) wake();
     if (this.#isBetween || this.#isRebuilding) return;
     const before = this.#checks.map((run) => run.state);
-    const done = (id: string | undefined): boolean => id === undefined || this.#checks.some(({ state }) => state.id === id && state.passed);
-    for (const run of this.#checks) if (done(run.check.after)) run.look(this.values, this.#observer.seconds, () => this.#heard());
+    for (const run of this.#checks) {
+      const first = this.#checks.find(({ check }) => check.id === run.check.after);
+      if (first && !first.state.passed) continue;
+      const values: Values = (name) => (name === 'since' ? (first?.openAt ?? 0) : this.values(name));
+      run.look(values, this.#observer.seconds, () => this.#heard());
+    }
     this.#checks.forEach(({ state }, index) => {
       if (state !== before[index]) this.#options.onChange(state.passed ? state.id : undefined);
     });

@@ -20,6 +20,7 @@ const FACTS = [
   'before',
   'guess',
   'seconds',
+  'since',
   'ticked',
   'seed',
   'printed',
