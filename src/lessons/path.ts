@@ -21,4 +21,10 @@ export const PATH: readonly string[] = [
   'node-goes-silent',
   'down-to-the-container',
   'find-the-fault',
+  'service-is-a-rule',
+  'dns-is-an-add-on',
+  'static-pods',
+  'four-networking-problems',
+  'one-pod-two-containers',
+  'joining-by-hand',
 ];
