@@ -20,6 +20,7 @@ async function runEditor(session: Session, path: string): Promise<void> {
   const { process } = session;
   const command = process.env.KUBE_EDITOR || process.env.EDITOR || 'vi';
   const programs = genericPrograms();
+  if (session.program) programs.set('kubectl', session.program);
   const sh = shell({ programs });
   for (const name of ['sh', 'bash']) programs.set(name, sh);
   const child = process.spawn(sh, {

@@ -65,7 +65,7 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
     await process.stderr.write(`error: required flag(s) ${unset.sort().join(', ')} not set\n`);
     return 1;
   }
-  const session = openSession(process, withoutOwn(parsed.flags, command));
+  const session = openSession(process, withoutOwn(parsed.flags, command), kubectl);
   let exitCode = 1;
   try {
     if (parsed.flags.on('match-server-version')) await requireSameVersion(session);

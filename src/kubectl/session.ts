@@ -1,6 +1,6 @@
 /** What a run of kubectl works with: its process, its configuration, a client that tells warnings, and discovery. */
 import { restClient, restConfigOf, statusErrorOf, type RawRequest, type RestClient, type RestConfig } from '#client';
-import { header, type HttpResponse, type Process } from '#host';
+import { header, type HttpResponse, type Process, type Program } from '#host';
 import { failure, isStatus, parseJson, StatusError } from '#apimachinery';
 import { createDiscovery, type Discovery } from './discovery.ts';
 import { CommandError } from './errors.ts';
@@ -25,6 +25,8 @@ export interface ApiRequest {
 /** One run of kubectl. */
 export interface Session {
   readonly process: Process;
+  /** kubectl itself, for an editor that calls it. Completion starts no editor and has none. */
+  readonly program?: Program | undefined;
   readonly config: RestConfig;
   readonly client: RestClient;
   /** The namespace of the command: flag, context, or default. */
@@ -102,7 +104,7 @@ export async function refusalOf(response: HttpResponse, request?: Pick<RawReques
 }
 
 /** Opens a session, which is a span of its own: what it sends can be followed through the cluster. Throws an Error with client-go's text where the configuration cannot be used. */
-export function openSession(process: Process, flags: Flags): Session {
+export function openSession(process: Process, flags: Flags, program?: Program): Session {
   let made: { config: RestConfig; client: RestClient } | undefined;
   const connect = (): { config: RestConfig; client: RestClient } => {
     if (made) return made;
@@ -131,6 +133,7 @@ export function openSession(process: Process, flags: Flags): Session {
   const told = new Set<string>();
   const session: Session = {
     process,
+    program,
     get config() {
       return connect().config;
     },
