@@ -113,6 +113,8 @@ export interface Exchange {
   readonly trace?: Trace;
   /** Hears of the object that the request wrote, for its span. */
   wrote?(object: KubeObject): void;
+  /** Hears that a watch began too far back, for its span: the answer's own status is 200. */
+  watchExpired?(): void;
   /** The whole body; throws 413 beyond the limit. */
   readBody(): Promise<string>;
   /** The body as it comes, whatever it is, for those who pass it on. */

@@ -132,6 +132,7 @@ function createCore(options: ApiServerOptions): Core {
 
 /** What a request's span is told as the stages find it out. */
 interface Told {
+  isWatchExpired?: boolean;
   user?: User;
   written?: KubeObject;
   readonly trace?: Trace;
@@ -163,6 +164,7 @@ async function runChain(
       warnings,
       ...(trace ? { trace } : {}),
       wrote: (object) => (told.written = object),
+      watchExpired: () => (told.isWatchExpired = true),
       readBody: () => readLimitedBody(request),
       chunks: () => request.chunks(),
     };
@@ -206,6 +208,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       'http.response.status_code': answer.status,
       'enduser.id': told.user?.name ?? '',
       ...(told.written ? objectAttributes(told.written) : {}),
+      ...(told.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
     });
     core.serverMetrics.request(info, answer.status, (core.clock.monotonicMs() - startedMs) / 1000);
     const whole = withCommonHeaders(answer, auditId, told.user ? flowHeaders(info, told.user) : [], warnings);

@@ -173,7 +173,10 @@ export async function watchObjects(core: Core, exchange: Exchange, kind: Kind, r
   await cache.waitFor(resourceVersion === '' ? await core.store.currentRevision() : 0);
   const from = isFromNow ? cache.revision : Number(resourceVersion);
   const past = isFromNow ? initialChanges(core, kind, selection) : cache.since(from);
-  if (!past) return answer(errorLine(expired(`too old resource version: ${resourceVersion} (${cache.revision})`)));
+  if (!past) {
+    exchange.watchExpired?.();
+    return answer(errorLine(expired(`too old resource version: ${resourceVersion} (${cache.revision})`)));
+  }
   const stream = new WatchStream(core, cache, kind, selection, render, isFromNow ? 0 : from);
   for (const change of past) {
     if (isFromNow) stream.onInitial(change);
