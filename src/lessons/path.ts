@@ -17,6 +17,14 @@ export const PATH: readonly string[] = [
   'partition-the-leader',
   'split-vote',
   'slow-disk',
+  'three-doors',
+  'who-may-talk-to-etcd',
+  'read-execute-save',
+  'what-is-in-the-store',
+  'secrets-are-base64',
+  // High availability
+  'kill-the-etcd-leader',
+  'nothing-is-overwritten',
   // Nodes and network
   'node-goes-silent',
   'down-to-the-container',
