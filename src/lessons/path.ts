@@ -5,6 +5,11 @@ export const PATH: readonly string[] = [
   'follow-one-request',
   'scheduler-writes-a-name',
   'who-makes-the-pods',
+  'three-doors',
+  'who-may-talk-to-etcd',
+  'read-execute-save',
+  'what-is-in-the-store',
+  'secrets-are-base64',
   // High availability
   'kill-the-etcd-leader',
   'lose-quorum',
@@ -17,13 +22,6 @@ export const PATH: readonly string[] = [
   'partition-the-leader',
   'split-vote',
   'slow-disk',
-  'three-doors',
-  'who-may-talk-to-etcd',
-  'read-execute-save',
-  'what-is-in-the-store',
-  'secrets-are-base64',
-  // High availability
-  'kill-the-etcd-leader',
   'nothing-is-overwritten',
   // Nodes and network
   'node-goes-silent',
