@@ -6,7 +6,7 @@ import { randomUid, type Flags, type Process, type Telemetry } from '#host';
 import { servingIdentity, serveComponent, type ComponentServerOptions } from './component-server.ts';
 import { eventRecorder } from './event-recorder.ts';
 import { klogTelemetry } from './klog.ts';
-import { loadKubeconfig, type RestConfig } from './kubeconfig.ts';
+import { inClusterConfig, loadKubeconfig, type RestConfig } from './kubeconfig.ts';
 import { leaderElect } from './leader-election.ts';
 import { RELEASE, releaseOf } from './release.ts';
 import { restClient, type RestClient } from './rest-client.ts';
@@ -132,10 +132,10 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {
     const path = flags.get('kubeconfig');
-    if (!path)
+    if (!path && !process.env['KUBERNETES_SERVICE_HOST'])
       throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
     const configAt = kubeconfigsOf(process);
-    const config = configAt(path);
+    const config = path ? configAt(path) : inClusterConfig(process.files, process.env, process.crypto);
     const { network, clock, files } = process;
     const clientFor = (suffix: string): RestClient =>
       restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, suffix, releaseOf(process)) });

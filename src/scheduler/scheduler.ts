@@ -4,9 +4,10 @@ import { deepEqual, objectKey } from '#apimachinery';
 import { informerFactory, resources, seriesEventRecorder, type InformerFactory, type RestClient } from '#client';
 import type { Clock, Random, Telemetry } from '#host';
 import { isTerminal, schedulerCache, type SchedulerCache } from './cache.ts';
+import type { ProfileConfiguration } from './configuration.ts';
 import { createNominator, type Nominator } from './nominator.ts';
 import { plugins } from './plugins/index.ts';
-import { createProfile } from './profile.ts';
+import { createProfile, type Profile } from './profile.ts';
 import { schedulingQueue, type SchedulingQueue } from './queue.ts';
 import { storageOf } from './storage.ts';
 import { scheduleOne, type SchedulerState } from './scheduling-cycle.ts';
@@ -20,22 +21,24 @@ export interface SchedulerOptions {
   readonly random: Random;
   readonly telemetry: Telemetry;
   readonly hostname: string;
-  /** Pods with another spec.schedulerName are left alone. */
-  readonly schedulerName?: string;
+  /** Pods whose spec.schedulerName is none of these are left alone. Default: `default-scheduler` with all plugins. */
+  readonly profiles?: readonly ProfileConfiguration[];
 }
 
 const SECONDS_BUCKETS: readonly number[] = [
   0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.024, 2.048, 4.096, 8.192, 16.384,
 ];
 
+const schedulerNameOf = (pod: Pod): string => pod.spec?.schedulerName || 'default-scheduler';
+
 function watchPods(
   informers: InformerFactory,
-  schedulerName: string,
+  schedulerNames: readonly string[],
   cache: SchedulerCache,
   queue: SchedulingQueue,
   nominator: Nominator,
 ): void {
-  const isOurs = (pod: Pod): boolean => (pod.spec?.schedulerName || 'default-scheduler') === schedulerName && !isTerminal(pod);
+  const isOurs = (pod: Pod): boolean => schedulerNames.includes(schedulerNameOf(pod)) && !isTerminal(pod);
   const isAssigned = (pod: Pod): boolean => Boolean(pod.spec?.nodeName);
   const assign = (pod: Pod): void => {
     cache.setPod(pod);
@@ -133,60 +136,58 @@ function metricsOf({ metrics }: Telemetry): SchedulerState['metrics'] {
 
 /** Starts scheduling until the signal aborts. Resolves when informers have synced and the loop runs. */
 export async function startScheduler(options: SchedulerOptions, signal: AbortSignal): Promise<void> {
-  const { client, clock, random, telemetry, schedulerName = 'default-scheduler' } = options;
+  const { client, clock, random, telemetry, profiles = [{ schedulerName: 'default-scheduler', plugins }] } = options;
   const informers = informerFactory({ client, clock, random, telemetry });
   const cache = schedulerCache();
   const nominator = createNominator();
-  const events = seriesEventRecorder({
-    client: options.eventClient ?? client,
-    clock,
-    telemetry,
-    component: schedulerName,
-    host: options.hostname,
-  });
   const pods = informers.informer(resources.pods).lister;
-  const profile = createProfile(schedulerName, plugins, {
-    client,
-    nodes: () => cache.nodes(),
-    services: informers.informer(resources.services).lister,
-    replicasets: informers.informer(resources.replicasets).lister,
-    namespaces: informers.informer(resources.namespaces).lister,
-    budgets: informers.informer(resources.poddisruptionbudgets).lister,
-    nominated: (nodeName) => nominator.podsFor(nodeName),
-    storage: storageOf(informers, clock, (event) => queue.moveOn(event)),
-    preempted: (victim, by, nodeName) =>
-      events.event(victim, by, 'Normal', 'Preempted', 'Preempting', `Preempted by pod ${by.metadata.uid ?? ''} on node ${nodeName}`),
-  });
+  const metrics = metricsOf(telemetry);
+  const currentPod = (pod: Pod): Pod | undefined => {
+    const current = pods.get(objectKey(pod));
+    return current?.metadata.uid === pod.metadata.uid ? current : undefined;
+  };
+  // Profiles share cache and queue, so that they never give the same room away twice.
+  const states = new Map<string, SchedulerState>();
+  const stateOf = (pod: Pod): SchedulerState => states.get(schedulerNameOf(pod))!;
+  const firstProfile = (): Profile => states.get(profiles[0]!.schedulerName)!.profile;
   const depth = telemetry.metrics.gauge('scheduler_pending_pods', 'Number of pending pods, by the queue type.', ['queue']);
   const queue = schedulingQueue({
     clock,
-    compare: (a, b) => profile.compare(a, b),
-    preEnqueue: (pod) => profile.preEnqueue(pod),
-    interestsOf: (plugin) => profile.interestsOf(plugin),
+    compare: (a, b) => firstProfile().compare(a, b),
+    preEnqueue: (pod) => stateOf(pod).profile.preEnqueue(pod),
+    interestsOf: (plugin) => firstProfile().interestsOf(plugin),
     onDepth: (name, count) => depth.set(count, name),
   });
-  const state: SchedulerState = {
-    client,
-    clock,
-    random,
-    telemetry,
-    events,
-    cache,
-    queue,
-    nominator,
-    profile,
-    currentPod: (pod) => {
-      const current = pods.get(objectKey(pod));
-      return current?.metadata.uid === pod.metadata.uid ? current : undefined;
-    },
-    metrics: metricsOf(telemetry),
-  };
+  const storage = storageOf(informers, clock, (event) => queue.moveOn(event));
+  for (const { schedulerName, plugins: registry } of profiles) {
+    const events = seriesEventRecorder({
+      client: options.eventClient ?? client,
+      clock,
+      telemetry,
+      component: schedulerName,
+      host: options.hostname,
+    });
+    const profile = createProfile(schedulerName, registry, {
+      client,
+      nodes: () => cache.nodes(),
+      services: informers.informer(resources.services).lister,
+      replicasets: informers.informer(resources.replicasets).lister,
+      namespaces: informers.informer(resources.namespaces).lister,
+      budgets: informers.informer(resources.poddisruptionbudgets).lister,
+      nominated: (nodeName) => nominator.podsFor(nodeName),
+      storage,
+      preempted: (victim, by, nodeName) =>
+        events.event(victim, by, 'Normal', 'Preempted', 'Preempting', `Preempted by pod ${by.metadata.uid ?? ''} on node ${nodeName}`),
+    });
+    states.set(schedulerName, { client, clock, random, telemetry, events, cache, queue, nominator, profile, currentPod, metrics });
+  }
   watchNodes(informers, cache, queue);
-  watchPods(informers, schedulerName, cache, queue, nominator);
+  watchPods(informers, [...states.keys()], cache, queue, nominator);
   informers.start(signal);
   signal.addEventListener('abort', () => queue.close(), { once: true });
   await informers.synced();
   void (async () => {
-    for (let queued = await queue.pop(); queued && !signal.aborted; queued = await queue.pop()) await scheduleOne(state, queued);
+    for (let queued = await queue.pop(); queued && !signal.aborted; queued = await queue.pop())
+      await scheduleOne(stateOf(queued.pod), queued);
   })();
 }

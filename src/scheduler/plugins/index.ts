@@ -25,7 +25,7 @@ export const plugins: readonly PluginRegistration[] = Object.freeze([
   { name: 'TaintToleration', weight: 3, build: taintToleration },
   { name: 'NodeAffinity', weight: 2, build: nodeAffinity },
   { name: 'NodePorts', build: nodePorts },
-  { name: 'NodeResourcesFit', weight: 1, build: nodeResourcesFit },
+  { name: 'NodeResourcesFit', weight: 1, build: () => nodeResourcesFit('LeastAllocated') },
   { name: 'VolumeBinding', build: volumeBinding },
   { name: 'PodTopologySpread', weight: 2, build: podTopologySpread },
   { name: 'InterPodAffinity', weight: 2, build: interPodAffinity },

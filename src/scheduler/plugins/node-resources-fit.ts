@@ -33,8 +33,8 @@ function insufficientResources(
 
 const requestsOf = (state: CycleState): Resources => state.get(NAME) as Resources;
 
-/** The plugin. */
-export function nodeResourcesFit(): Plugin {
+/** The plugin. With MostAllocated the fuller node scores higher. */
+export function nodeResourcesFit(strategy: 'LeastAllocated' | 'MostAllocated'): Plugin {
   return {
     name: NAME,
     interests: [
@@ -65,7 +65,8 @@ export function nodeResourcesFit(): Plugin {
         const allocatable = node.allocatable[name] ?? 0;
         if (allocatable === 0) continue;
         const requested = (node.nonZeroRequested[name] ?? 0) + (requests[name] ?? 0);
-        sum += requested > allocatable ? 0 : Math.floor(((allocatable - requested) * MAX_NODE_SCORE) / allocatable);
+        const taken = Math.min(requested, allocatable);
+        sum += Math.floor(((strategy === 'MostAllocated' ? taken : allocatable - taken) * MAX_NODE_SCORE) / allocatable);
         weights++;
       }
       return weights === 0 ? 0 : Math.floor(sum / weights);

@@ -1,0 +1,152 @@
+/**
+ * The file of `--config`, a KubeSchedulerConfiguration: kubeconfig, leader election, and profiles with their plugins. Of the plugins'
+ * arguments only NodeResourcesFit's kind of scoring has an effect; what has none is named, so that the scheduler can warn.
+ */
+import { readYaml } from '#client';
+import type { Plugin, PluginRegistration } from './framework.ts';
+import { plugins } from './plugins/index.ts';
+import { nodeResourcesFit } from './plugins/node-resources-fit.ts';
+
+/** A name that pods ask for, and the plugins that then work. */
+export interface ProfileConfiguration {
+  readonly schedulerName: string;
+  readonly plugins: readonly PluginRegistration[];
+}
+
+/** What the file says. */
+export interface Configuration {
+  /** At least one. */
+  readonly profiles: readonly ProfileConfiguration[];
+  /** Empty: the service account of its pod. */
+  readonly kubeconfig: string;
+  /** `leaderElection` as the flags that say the same. */
+  readonly electionFlags: readonly string[];
+  /** Paths of fields without effect. */
+  readonly ignored: readonly string[];
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const ELECTION_FLAGS: Readonly<Record<string, string>> = {
+  leaderElect: 'leader-elect',
+  leaseDuration: 'leader-elect-lease-duration',
+  renewDeadline: 'leader-elect-renew-deadline',
+  retryPeriod: 'leader-elect-retry-period',
+  resourceName: 'leader-elect-resource-name',
+  resourceNamespace: 'leader-elect-resource-namespace',
+};
+
+/** Extension points. A plugin has a method of the same name for each, but `compare` for queueSort. */
+const POINTS: readonly string[] =
+  'preEnqueue queueSort preFilter filter postFilter preScore score reserve permit preBind bind postBind'.split(' ');
+
+function listAt(value: unknown, path: string): readonly unknown[] {
+  if (!Array.isArray(value ?? [])) throw new Error(`${path}: must be a list`);
+  return (value ?? []) as unknown[];
+}
+
+/** The fields of an object; those that are not `known` are added to `ignored`. */
+function fieldsAt(value: unknown, path: string, known: readonly string[], ignored: string[]): Fields {
+  const fields = value ?? {};
+  if (typeof fields !== 'object' || Array.isArray(fields)) throw new Error(`${path || 'the configuration'}: must be an object`);
+  for (const name of Object.keys(fields)) if (!known.includes(name)) ignored.push(path ? `${path}.${name}` : name);
+  return fields as Fields;
+}
+
+function textAt(value: unknown, path: string): string {
+  const text = value ?? '';
+  if (typeof text !== 'string') throw new Error(`${path}: must be a string`);
+  return text;
+}
+
+/** The registry with the arguments of `pluginConfig`. */
+function withArguments(value: unknown, path: string, ignored: string[]): readonly PluginRegistration[] {
+  let registry = plugins;
+  for (const [at, entry] of listAt(value, path).entries()) {
+    const { name, args } = fieldsAt(entry, `${path}[${at}]`, ['name', 'args'], ignored);
+    if (name !== 'NodeResourcesFit') {
+      ignored.push(`${path}[${at}]`);
+      continue;
+    }
+    const here = `${path}[${at}].args`;
+    const { scoringStrategy } = fieldsAt(args, here, ['apiVersion', 'kind', 'scoringStrategy'], ignored);
+    const { type = 'LeastAllocated' } = fieldsAt(scoringStrategy, `${here}.scoringStrategy`, ['type'], ignored);
+    if (type !== 'LeastAllocated' && type !== 'MostAllocated')
+      throw new Error(
+        `${here}.scoringStrategy.type: Unsupported value: ${JSON.stringify(type)}: supported values: "LeastAllocated", "MostAllocated"`,
+      );
+    registry = registry.map((each) => (each.name === name ? { ...each, build: () => nodeResourcesFit(type) } : each));
+  }
+  return registry;
+}
+
+/** What is switched on and off at one extension point. */
+function switchesAt(value: unknown, path: string, ignored: string[]): Record<'enabled' | 'disabled', readonly Fields[]> {
+  const fields = fieldsAt(value, path, ['enabled', 'disabled'], ignored);
+  const read = (list: string): Fields[] =>
+    listAt(fields[list], `${path}.${list}`).map((each, at) => fieldsAt(each, `${path}.${list}[${at}]`, ['name', 'weight'], ignored));
+  const enabled = read('enabled');
+  for (const { name, weight = 1 } of enabled) {
+    if (!plugins.some((plugin) => plugin.name === name)) throw new Error(`${path}: plugin ${JSON.stringify(name)} does not exist`);
+    if (!Number.isInteger(weight)) throw new Error(`${path}: a weight must be a whole number`);
+  }
+  return { enabled, disabled: read('disabled') };
+}
+
+/** The registry with the switches of `plugins`: those of an extension point go before those of multiPoint. */
+function withSwitches(registry: readonly PluginRegistration[], value: unknown, path: string, ignored: string[]): PluginRegistration[] {
+  const points = ['multiPoint', ...POINTS];
+  const fields = fieldsAt(value, path, points, ignored);
+  const switches = new Map(points.map((point) => [point, switchesAt(fields[point], `${path}.${point}`, ignored)]));
+  return registry.map(({ name, weight = 1, build }) => {
+    const enabledAt = (point: string): Fields | undefined => switches.get(point)!.enabled.find((each) => each['name'] === name);
+    const isOn = (point: string, otherwise: boolean): boolean =>
+      enabledAt(point) !== undefined ||
+      (otherwise && !switches.get(point)!.disabled.some((each) => each['name'] === name || each['name'] === '*'));
+    const off = POINTS.filter((point) => !isOn(point, isOn('multiPoint', true))).map((point) =>
+      point === 'queueSort' ? 'compare' : point,
+    );
+    const scoring = enabledAt('score') ?? enabledAt('multiPoint');
+    return {
+      name,
+      weight: scoring ? Number(scoring['weight']) || 1 : weight,
+      build: (handle): Plugin => ({ ...build(handle), ...Object.fromEntries(off.map((method) => [method, undefined])) }),
+    };
+  });
+}
+
+function profilesOf(value: unknown, ignored: string[]): ProfileConfiguration[] {
+  const given = listAt(value, 'profiles');
+  const names = new Set<string>();
+  return (given.length > 0 ? given : [{}]).map((profile, at) => {
+    const path = `profiles[${at}]`;
+    const fields = fieldsAt(profile, path, ['schedulerName', 'plugins', 'pluginConfig'], ignored);
+    const schedulerName = textAt(fields['schedulerName'] ?? (given.length > 1 ? '' : 'default-scheduler'), `${path}.schedulerName`);
+    if (schedulerName === '') throw new Error(`${path}.schedulerName: Required value`);
+    if (names.has(schedulerName)) throw new Error(`${path}.schedulerName: Duplicate value: "${schedulerName}"`);
+    names.add(schedulerName);
+    const registry = withArguments(fields['pluginConfig'], `${path}.pluginConfig`, ignored);
+    return { schedulerName, plugins: withSwitches(registry, fields['plugins'], `${path}.plugins`, ignored) };
+  });
+}
+
+/** Reads the file's text. Throws an Error that names the wrong field. */
+export function readConfiguration(text: string): Configuration {
+  const ignored: string[] = [];
+  const fields = fieldsAt(readYaml(text), '', ['apiVersion', 'kind', 'clientConnection', 'leaderElection', 'profiles'], ignored);
+  const [kind, version] = [textAt(fields['kind'], 'kind'), textAt(fields['apiVersion'], 'apiVersion')];
+  if (kind !== 'KubeSchedulerConfiguration' || version !== 'kubescheduler.config.k8s.io/v1')
+    throw new Error(`no kind "${kind}" is registered for version "${version}"`);
+  const { kubeconfig } = fieldsAt(fields['clientConnection'], 'clientConnection', ['kubeconfig'], ignored);
+  const election = fieldsAt(fields['leaderElection'], 'leaderElection', Object.keys(ELECTION_FLAGS), ignored);
+  return {
+    profiles: profilesOf(fields['profiles'], ignored),
+    kubeconfig: textAt(kubeconfig, 'clientConnection.kubeconfig'),
+    electionFlags: Object.entries(ELECTION_FLAGS).flatMap(([name, flag]) => {
+      const value = election[name];
+      const word = typeof value === 'boolean' ? String(value) : textAt(value, `leaderElection.${name}`);
+      return word === '' ? [] : [`--${flag}=${word}`];
+    }),
+    ignored,
+  };
+}
