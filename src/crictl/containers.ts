@@ -203,11 +203,9 @@ const remove: CrictlCommand = async (process, runtime, argv) => {
   }
 };
 
-const PULL_TIMEOUT_MS = 600_000;
-
 const pull: CrictlCommand = async (process, runtime, argv) => {
   const [image] = ids(argv, 'IMAGE');
-  const { imageRef } = await runtime.call<{ imageRef: string }>('Image/PullImage', { image }, PULL_TIMEOUT_MS);
+  const imageRef = await runtime.pull(image!);
   await process.stdout.write(`Image is up to date for ${imageRef}\n`);
 };
 

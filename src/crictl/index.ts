@@ -1,9 +1,10 @@
-/** The front door of crictl: the client of this machine's container runtime. Left out: create, run and runp from files, attach, port-forward, events. */
+/** The front door of crictl: the client of this machine's container runtime. Left out: attach, port-forward, events. */
 import type { Program } from '#host';
 import { UsageError } from '#shell';
 import { containerCommands } from './containers.ts';
 import { images, pods, ps, stats, type CrictlCommand } from './lists.ts';
 import { createRuntime, CrictlError } from './runtime-client.ts';
+import { startingCommands } from './starting.ts';
 
 const commands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
   ps,
@@ -13,6 +14,7 @@ const commands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
   img: images,
   stats,
   ...containerCommands,
+  ...startingCommands,
 });
 
 const help = (): string =>

@@ -4,6 +4,7 @@ import { createRpcClient, NetworkError, RpcError, type Process, type RpcClient }
 
 const CRI_PORT: cri.Port = 10010;
 const TIMEOUT_MS = 10_000;
+const PULL_TIMEOUT_MS = 600_000;
 const SOCKET = 'unix:///run/containerd/containerd.sock';
 
 /** Ends crictl with `FATA[0000] text` and 1. */
@@ -16,6 +17,8 @@ export interface Runtime {
   containers(filter?: cri.ContainerFilter): Promise<readonly cri.Container[]>;
   sandboxes(filter?: cri.PodSandboxFilter): Promise<readonly cri.PodSandbox[]>;
   images(): Promise<readonly cri.Image[]>;
+  /** Fetches an image; answers its reference. */
+  pull(image: string): Promise<string>;
   /** The one container whose id begins with `prefix`. */
   container(prefix: string): Promise<cri.Container>;
   sandbox(prefix: string): Promise<cri.PodSandbox>;
@@ -55,6 +58,7 @@ export function createRuntime({ network, clock }: Process): Runtime {
     containers: async (filter = {}) => (await call<{ containers: cri.Container[] }>('Runtime/ListContainers', filter)).containers,
     sandboxes: async (filter = {}) => (await call<{ items: cri.PodSandbox[] }>('Runtime/ListPodSandbox', filter)).items,
     images: async () => (await call<{ images: cri.Image[] }>('Image/ListImages', {})).images,
+    pull: async (image) => (await call<{ imageRef: string }>('Image/PullImage', { image }, PULL_TIMEOUT_MS)).imageRef,
     container: async (prefix) => onlyOne(await runtime.containers(), prefix, 'container'),
     sandbox: async (prefix) => onlyOne(await runtime.sandboxes(), prefix, 'sandbox'),
   };

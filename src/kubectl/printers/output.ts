@@ -102,6 +102,8 @@ function columnsPrinter(spec: string, noHeaders: boolean): ObjectPrinter {
     return { header: column.slice(0, colon), path: parseJsonPath(relaxedJsonPath(column.slice(colon + 1))) };
   });
   const cell = (value: unknown): string => (value === null || value === undefined ? '<none>' : goText(value));
+  // A watch prints many times, under one head.
+  let needsHeaders = !noHeaders;
   return {
     isColumns: true,
     text(object) {
@@ -114,7 +116,8 @@ function columnsPrinter(spec: string, noHeaders: boolean): ObjectPrinter {
           })
           .join('\t'),
       );
-      if (!noHeaders) rows.unshift(columns.map(({ header }) => header).join('\t'));
+      if (needsHeaders) rows.unshift(columns.map(({ header }) => header).join('\t'));
+      needsHeaders = false;
       return `${alignTabs(rows.join('\n'), tableLayout)}\n`;
     },
   };

@@ -1,0 +1,139 @@
+/** crictl runp, create, start and run: sandboxes and containers from JSON files, without a kubelet. */
+import type { cri } from '#contracts';
+import type { Process } from '#host';
+import { readOptions, resolvePath } from '#shell';
+import type { CrictlCommand } from './lists.ts';
+import { CrictlError, type Runtime } from './runtime-client.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+/** The fields of CRI's PodSandboxConfig and ContainerConfig that have an effect. */
+interface ConfigFile {
+  readonly metadata?: Partial<cri.PodSandboxMetadata>;
+  readonly labels?: Texts;
+  readonly annotations?: Texts;
+  readonly hostname?: string;
+  readonly image?: { readonly image?: string };
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly envs?: cri.ContainerConfig['env'];
+  readonly working_dir?: string;
+  readonly log_path?: string;
+}
+
+const isText = (value: unknown): boolean => typeof value === 'string';
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isTexts = (value: unknown): boolean => isObject(value) && Object.values(value).every(isText);
+const isWords = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+
+const FORMS: Readonly<Record<keyof ConfigFile, (value: unknown) => boolean>> = {
+  metadata: (value) =>
+    isObject(value) && Object.entries(value).every(([name, each]) => (name === 'attempt' ? Number.isInteger(each) : isText(each))),
+  labels: isTexts,
+  annotations: isTexts,
+  hostname: isText,
+  image: isTexts,
+  command: isWords,
+  args: isWords,
+  envs: (value) => Array.isArray(value) && value.every((each) => isObject(each) && isText(each['key']) && isText(each['value'])),
+  working_dir: isText,
+  log_path: isText,
+};
+
+async function readConfig({ files, cwd, stderr }: Process, path: string): Promise<ConfigFile> {
+  const full = resolvePath(cwd, path);
+  if (files.stat(full)?.kind !== 'file') throw new CrictlError(`config at ${path} not found`);
+  let config: unknown;
+  try {
+    config = JSON.parse(files.readText(full));
+  } catch (error) {
+    throw new CrictlError(`config at ${path} is no JSON: ${String(error)}`);
+  }
+  if (!isObject(config)) throw new CrictlError(`config at ${path} is no JSON object`);
+  for (const [name, value] of Object.entries(config)) {
+    if (!Object.hasOwn(FORMS, name)) await stderr.write(`Warning: "${name}" in ${path} has no effect in this lab\n`);
+    else if (!FORMS[name as keyof ConfigFile](value)) throw new CrictlError(`config at ${path}: cannot unmarshal field "${name}"`);
+  }
+  return config;
+}
+
+async function sandboxConfig(process: Process, path: string): Promise<cri.PodSandboxConfig> {
+  const { metadata = {}, labels = {}, annotations = {}, hostname = process.hostname } = await readConfig(process, path);
+  const { name, namespace, uid, attempt = 0 } = metadata;
+  if (!name || !namespace || !uid) throw new CrictlError('name, namespace or uid is not in metadata');
+  const network = { hostname, hostNetwork: false, dnsServers: [], dnsSearches: [], dnsOptions: [] };
+  return { metadata: { name, namespace, uid, attempt }, labels, annotations, ...network };
+}
+
+async function containerConfig(process: Process, path: string): Promise<cri.ContainerConfig> {
+  const file = await readConfig(process, path);
+  if (!file.metadata?.name) throw new CrictlError('name is not in metadata');
+  if (!file.image?.image) throw new CrictlError('image cannot be empty');
+  return {
+    metadata: { name: file.metadata.name, attempt: file.metadata.attempt ?? 0 },
+    image: file.image.image,
+    command: file.command ?? [],
+    args: file.args ?? [],
+    workingDir: file.working_dir ?? '',
+    env: file.envs ?? [],
+    labels: file.labels ?? {},
+    annotations: file.annotations ?? {},
+    logPath: file.log_path ?? '',
+    mounts: [],
+    stdin: false,
+    tty: false,
+    privileged: false,
+    cpuRequestMillis: 0,
+    cpuLimitMillis: 0,
+    memoryLimitBytes: 0,
+  };
+}
+
+/** The operands of a command, one for each of `names`. */
+function operandsOf(argv: readonly string[], ...names: readonly string[]): readonly string[] {
+  const { operands } = readOptions(argv, {});
+  if (operands.length !== names.length) throw new CrictlError(`expected arguments: ${names.join(' ')}`);
+  return operands;
+}
+
+const runSandbox = async (runtime: Runtime, config: cri.PodSandboxConfig): Promise<string> =>
+  (await runtime.call<cri.PodSandboxReference>('Runtime/RunPodSandbox', { config })).podSandboxId;
+
+const createContainer = async (runtime: Runtime, podSandboxId: string, config: cri.ContainerConfig): Promise<string> =>
+  (await runtime.call<cri.ContainerReference>('Runtime/CreateContainer', { podSandboxId, config })).containerId;
+
+const runp: CrictlCommand = async (process, runtime, argv) => {
+  const [path] = operandsOf(argv, 'pod-config.json');
+  await process.stdout.write(`${await runSandbox(runtime, await sandboxConfig(process, path!))}\n`);
+};
+
+const create: CrictlCommand = async (process, runtime, argv) => {
+  const [prefix, containerPath, sandboxPath] = operandsOf(argv, 'POD', 'container-config.json', 'pod-config.json');
+  const config = await containerConfig(process, containerPath!);
+  // Only checked: this runtime remembers the configuration of its sandboxes.
+  await sandboxConfig(process, sandboxPath!);
+  const { id } = await runtime.sandbox(prefix!);
+  await process.stdout.write(`${await createContainer(runtime, id, config)}\n`);
+};
+
+const start: CrictlCommand = async (process, runtime, argv) => {
+  const { operands } = readOptions(argv, {});
+  if (operands.length === 0) throw new CrictlError('ID cannot be empty');
+  for (const prefix of operands) {
+    await runtime.call('Runtime/StartContainer', { containerId: (await runtime.container(prefix)).id });
+    await process.stdout.write(`${prefix}\n`);
+  }
+};
+
+const run: CrictlCommand = async (process, runtime, argv) => {
+  const [containerPath, sandboxPath] = operandsOf(argv, 'container-config.json', 'pod-config.json');
+  const config = await containerConfig(process, containerPath!);
+  const podSandboxId = await runSandbox(runtime, await sandboxConfig(process, sandboxPath!));
+  await runtime.pull(config.image);
+  const containerId = await createContainer(runtime, podSandboxId, config);
+  await runtime.call('Runtime/StartContainer', { containerId });
+  await process.stdout.write(`${containerId}\n`);
+};
+
+/** The commands by their names. */
+export const startingCommands: Readonly<Record<string, CrictlCommand>> = Object.freeze({ runp, create, start, run });
