@@ -10,6 +10,11 @@ export const PATH: readonly string[] = [
   'read-execute-save',
   'what-is-in-the-store',
   'secrets-are-base64',
+  'no-scheduler',
+  'filter-and-score',
+  'race-of-loops',
+  'two-schedulers',
+  'kubernetes-by-hand',
   // High availability
   'kill-the-etcd-leader',
   'lose-quorum',
