@@ -104,6 +104,12 @@ describe.skipIf(!browserPath)('the path, played in the page', () => {
     LESSON_LIMIT_MS,
   );
 
+  test('a lesson that is done keeps its results when it is only opened again', async () => {
+    const { id } = core[0]!;
+    await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
+    expect(await course.evaluate(({ progress }, wanted) => progress.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
+  });
+
   test('all are ticked, and the own cluster, which was left while it booted, gets ready', async () => {
     await open.page.getByRole('button', { name: 'Leave the lesson' }).click();
     await open.ready();

@@ -223,7 +223,9 @@ export class Course implements Lessons {
     const atMs = this.#options.realWallMs();
     const spentMs = (kept?.spentMs ?? 0) + Math.max(0, Math.min(atMs - this.#seenMs, AWAY_AFTER_MS));
     this.#seenMs = atMs;
-    this.progress.keep(lesson.id, { seed, passed, isDone: kept?.isDone === true || phase === 'finished', spentMs, atMs });
+    // A reload at the end must not cost the results: they stay until a step of the new attempt has passed. Variants need their new seed.
+    const attempt = passed.length === 0 && !lesson.variant && kept?.passed.length === lesson.steps.length ? kept : { seed, passed };
+    this.progress.keep(lesson.id, { ...attempt, isDone: kept?.isDone === true || phase === 'finished', spentMs, atMs });
   }
 
   #changed(): void {

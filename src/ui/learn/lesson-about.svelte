@@ -7,7 +7,7 @@
 
   const { thing }: { thing: string } = $props();
   const views = getViews();
-  const id = $derived(LESSONS_ABOUT[thing]);
+  const id = $derived(Object.hasOwn(LESSONS_ABOUT, thing) ? LESSONS_ABOUT[thing] : undefined);
 </script>
 
 {#if id && views.lab.lab && !views.page.lesson && views.parameters.panels.includes('lesson')}

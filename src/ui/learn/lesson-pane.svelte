@@ -1,6 +1,7 @@
 <!-- The open lesson, left of the lab or in its place. Made anew for each session. -->
 <script lang="ts">
   import './learn.css';
+  import { tick } from 'svelte';
   import { getViews } from '../context.ts';
   import { frameWords } from '../language/en/frame.ts';
   import { learnWords } from '../language/en/learn.ts';
@@ -28,6 +29,8 @@
 
   async function leave(): Promise<void> {
     page.go('learn');
+    // A comparison gives its pace back to the cluster that it took it from.
+    await tick();
     await page.course?.close();
   }
 </script>

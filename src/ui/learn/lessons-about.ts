@@ -12,7 +12,9 @@ export const LESSONS_ABOUT: Readonly<Record<string, string>> = {
   'kube-apiserver': 'follow-one-request',
   etcd: 'kill-the-etcd-leader',
   'kube-scheduler': 'scheduler-writes-a-name',
-  'kube-controller-manager': 'who-is-who',
+  'kube-controller-manager': 'who-makes-the-pods',
   kubelet: 'node-goes-silent',
   containerd: 'down-to-the-container',
+  'kube-proxy': 'service-is-a-rule',
+  'coredns': 'dns-is-an-add-on',
 };

@@ -4,9 +4,10 @@
   import { panelWords } from '../language/en/panel.ts';
   import { podSentence } from '../words/explanations.ts';
   import { ageText } from '../words/lab-clock.ts';
-  import { conditionHolds, podStatusWord, readyText, type ContainerStatus, type PodObject } from '../state/objects.ts';
+  import { tileName, conditionHolds, podStatusWord, readyText, type ContainerStatus, type PodObject } from '../state/objects.ts';
   import { withoutPod } from '../words/without.ts';
   import { askApi } from './api.ts';
+  import LessonAbout from '../learn/lesson-about.svelte';
   import BreakIt from './break-it.svelte';
   import Facts from './facts.svelte';
   import LogTail from './log-tail.svelte';
@@ -75,6 +76,7 @@
       },
     ]}
   />
+  {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
   <Facts {facts} />
   <p><button type="button" class="link" onclick={() => page.showObject('pods', namespace, name)}>{words.pod.page}</button></p>
   <PodEvents {pod} />

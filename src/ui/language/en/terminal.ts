@@ -17,7 +17,7 @@ export const english = {
   loading: 'The terminal is being loaded …',
   noClipboard: 'The browser does not let the page write to the clipboard.',
   ended: (exitCode: number) => `The shell has ended with exit code ${exitCode}.`,
-  offerWaits: 'The line is typed when this command has ended. Ctrl-C ends it now.',
+  offerWaits: 'The line is typed when this command has ended. End it with Ctrl-C, or open a new shell.',
   openAgain: 'Open a new shell',
   station: {
     none: (reason: string) => `There is no workstation: ${reason}`,
