@@ -32,7 +32,9 @@
     onclick={type}
   >
     <code
-      >{#each text.split(/(\s+)/) as piece, index (index)}{#if index % 2 === 0}<kbd>{piece}</kbd>{:else}{piece}{/if}{/each}</code
+      >{#each text.split('\n') as line, row (row)}<samp
+          >{#each line.split(/(\s+)/) as piece, index (index)}{#if index % 2 === 0}<kbd>{piece}</kbd>{:else}{piece}{/if}{/each}</samp
+        >{/each}</code
     >
     <span>{isWaiting ? words.guessFirst : isTyped ? words.typed : words.type}</span>
   </button>
@@ -57,7 +59,14 @@
   }
   /* A line breaks between words, not behind the dashes of a flag. */
   kbd {
+    text-indent: 0;
     display: inline-block;
+    font: inherit;
+  }
+  samp {
+    display: block;
+    padding-left: 2ch;
+    text-indent: -2ch;
     font: inherit;
   }
   code {

@@ -16,5 +16,5 @@ export const LESSONS_ABOUT: Readonly<Record<string, string>> = {
   kubelet: 'node-goes-silent',
   containerd: 'down-to-the-container',
   'kube-proxy': 'service-is-a-rule',
-  'coredns': 'dns-is-an-add-on',
+  coredns: 'dns-is-an-add-on',
 };

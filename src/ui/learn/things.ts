@@ -30,7 +30,10 @@ export function means(target: string, thing: Thing | undefined): boolean {
 
 /** Highlights what a target means; gives what ends that. */
 export function light(target: string): () => void {
-  const lit = [...document.querySelectorAll('[data-thing]')].filter((element) => means(target, thingAt(element)));
+  const meant = (name: string): Element[] => [...document.querySelectorAll('[data-thing]')].filter((each) => means(name, thingAt(each)));
+  const exact = meant(target);
+  // A map that is short of room leaves out node agents: their machine stands for them.
+  const lit = exact.length > 0 ? exact : meant(target.split('/')[0]!);
   for (const element of lit) element.setAttribute('data-lit', '');
   return () => lit.forEach((element) => element.removeAttribute('data-lit'));
 }
