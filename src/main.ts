@@ -2,7 +2,7 @@
 import { attachBridge } from '#bridge';
 import type { Ownership, SharedClock, WorkerEntry } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions, StoredLab } from '#lab';
-import { FIRST_CLUSTER, mountPage, readParameters, speakFirst, type PageParameters } from '#ui';
+import { FIRST_CLUSTER, mountPage, ownText, readParameters, speakFirst, type PageParameters } from '#ui';
 
 declare global {
   interface Window {
@@ -98,6 +98,7 @@ function lessonsOf({ lesson, step }: PageParameters, page: Page): LessonOptions 
       const { Course } = await import('#lessons');
       const course = new Course({
         room,
+        ownText,
         realWallMs,
         language: document.documentElement.lang,
         store: { read: () => localStorage.getItem(PROGRESS), write: (text) => localStorage.setItem(PROGRESS, text) },

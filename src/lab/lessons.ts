@@ -33,6 +33,7 @@ export interface Lessons {
   /**
    * Brings the cluster that the lesson needs, and resolves when it can begin. Without `step` it goes on where the learner was; the steps
    * before are played by their solutions. From then on all of the lab acts on that cluster; the learner's own is paused and kept.
+   * `id` may be the address of a lesson's file on the lab's own site: `my/lesson.md`.
    */
   open(id: string, step?: number): Promise<void>;
   state(): Promise<LessonState>;

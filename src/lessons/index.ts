@@ -1,5 +1,7 @@
 /** The front door of the lessons: those of the lab, the reader of lesson files, and the session that plays one on a cluster. */
-export { Course } from './course/course.ts';
+export { Course, isOwnLesson } from './course/course.ts';
+export { resultsText } from './course/results.ts';
+export { tryExpression } from './course/try-expression.ts';
 export { lessonHeads, lessonOf } from './library.ts';
 export { LessonError } from './file/lesson-error.ts';
 export { readLesson } from './file/read-lesson.ts';

@@ -20,6 +20,9 @@ import { Terminals } from './state/terminals.svelte.ts';
 export { speakFirst } from './frame/first-language.ts';
 export { FIRST_CLUSTER, readParameters, type PageParameters } from './parameters.ts';
 
+/** The text of a teacher's own lesson, by its address on this site or as the file that was chosen. Rejects with a sentence. */
+export const ownText = async (id: string): Promise<string> => (await import('./teach/own-lessons.ts')).ownText(id);
+
 /** A page on screen. */
 interface MountedPage {
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */

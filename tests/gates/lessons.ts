@@ -24,17 +24,19 @@ function differences(step: Step, told: Step): string[] {
   return lacksText ? ['has no text'] : others;
 }
 
-function problemsOf(id: string, files: ReadonlyMap<string, string>, languages: readonly string[]): string[] {
+function problemsOf(id: string, files: ReadonlyMap<string, string>, languages: readonly string[], seed = 0): string[] {
   try {
-    const lesson = readLesson(files.get(`${id}/lesson.md`)!, `${id}/lesson.md`);
+    const lesson = readLesson(files.get(`${id}/lesson.md`)!, `${id}/lesson.md`, seed);
     if (lesson.id !== id) return [`${id}/lesson.md calls itself "${lesson.id}"`];
-    return languages.flatMap((language) => {
+    const problems = languages.flatMap((language) => {
       const file = `${language}/${id}.md`;
       const text = files.get(file);
       if (text === undefined) return `${file} is missing`;
       const { steps } = translateLesson(lesson, text, file);
       return steps.flatMap((told, at) => differences(lesson.steps[at]!, told).map((said) => `${file}: step ${at + 1} ${said}`));
     });
+    const hasMoreVariants = seed + 1 < (lesson.variant?.ids.length ?? 0);
+    return problems.length === 0 && hasMoreVariants ? problemsOf(id, files, languages, seed + 1) : problems;
   } catch (error) {
     if (error instanceof LessonError) return [error.message];
     throw error;

@@ -6,11 +6,15 @@ import type { Classroom, ClusterSpec, Lab, Lessons } from '#lab';
 import type { Answer } from '../engine/outcomes.ts';
 import { LessonSession } from '../engine/session.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
+import { readLesson } from '../file/read-lesson.ts';
 import { lessonHeads, lessonOf } from '../library.ts';
 import { Progress, type ProgressStore } from './progress.ts';
 
 /** Who does nothing for longer is away. */
 const AWAY_AFTER_MS = 5 * 60_000;
+
+/** Whether an id is an address or stands for a file, and so names no lesson of the lab. */
+export const isOwnLesson = (id: string): boolean => /[./:]/.test(id);
 
 /** What a course is made from. */
 export interface CourseOptions {
@@ -20,6 +24,8 @@ export interface CourseOptions {
   readonly language: string;
   /** A cluster that is stored nowhere. */
   openLab(spec: Partial<ClusterSpec>): Promise<Lab>;
+  /** The text of a teacher's own lesson; rejects with a sentence. */
+  readonly ownText?: (id: string) => Promise<string>;
   /** Calls back soon. */
   schedule(callback: () => void): void;
   realWallMs(): number;
@@ -69,8 +75,8 @@ export class Course implements Lessons {
   async speak(language: string): Promise<void> {
     this.#language = language;
     const present = this.#present;
-    if (!present) return;
-    const lesson = await this.#lessonOf(present.lesson.id, present.seed);
+    if (!present || isOwnLesson(present.lesson.id)) return;
+    const lesson = await this.lesson(present.lesson.id, present.seed);
     if (present.session !== this.#present?.session || language !== this.#language) return;
     this.#present = { ...present, lesson };
     this.#changed();
@@ -137,7 +143,10 @@ export class Course implements Lessons {
     await shown;
   }
 
-  async #lessonOf(id: string, seed = 0): Promise<Lesson> {
+  /** A lesson without its cluster. A teacher's own is read anew, and goes by where it comes from: so it shares no other's progress. */
+  async lesson(id: string, seed = 0): Promise<Lesson> {
+    const { ownText } = this.#options;
+    if (ownText && isOwnLesson(id)) return { ...readLesson(await ownText(id), id, seed), id };
     const lesson = await lessonOf(id, this.#language, seed);
     if (!lesson) throw new Error(`there is no lesson "${String(id).slice(0, 80)}"`);
     return lesson;
@@ -149,10 +158,10 @@ export class Course implements Lessons {
     const wish = ++this.#wishes;
     const kept = this.progress.lessons.get(id);
     const lastSeed = kept?.seed ?? Math.floor(realWallMs()) % 1_000_000;
-    const last = await this.#lessonOf(id, lastSeed);
+    const last = await this.lesson(id, lastSeed);
     const goesOn = kept !== undefined && kept.passed.length < last.steps.length && step !== 1;
     const seed = kept && !goesOn ? lastSeed + 1 : lastSeed;
-    const lesson = last.variant && seed !== lastSeed ? await this.#lessonOf(id, seed) : last;
+    const lesson = last.variant && seed !== lastSeed ? await this.lesson(id, seed) : last;
     const { length } = lesson.steps;
     if (step !== undefined && !(Number.isInteger(step) && step >= 1 && step <= length))
       throw new RangeError(`the lesson "${id}" has the steps 1 to ${length}, not ${step}`);

@@ -60,6 +60,8 @@ export class LessonSession {
   /** Between two steps nothing counts. */
   #isBetween = true;
   #isRebuilding = false;
+  /** The step whose solution was asked for. */
+  #skippedAt = -1;
   #isScheduled = false;
   #isClosed = false;
 
@@ -216,6 +218,7 @@ export class LessonSession {
         shown: Object.fromEntries(shownIn(step).map((value) => [value.text, this.textOf([value]) ?? '…'])),
       },
     ];
+    this.#passed = this.#passed.map((played, at) => (at === this.#skippedAt ? skipped(played) : played));
     this.#life.send({ type: this.#step ? 'PASSED' : 'FINISHED' });
     this.#checks = [];
     void this.#open().then(() => this.#options.onChange());
@@ -284,6 +287,12 @@ export class LessonSession {
       const open = this.#checks.filter(({ state }) => !state.passed).map(({ state }) => `${state.id} (${state.value})`);
       throw new Error(`the solution of "${step.title}" leaves checks open: ${open.join(', ')}`);
     }
+  }
+
+  /** Solves the open step for the learner, and remembers that it was not their work. */
+  skip(): Promise<void> {
+    this.#skippedAt = this.#passed.length;
+    return this.solve();
   }
 
   async #do(play: Play, session: string): Promise<void> {

@@ -16,6 +16,7 @@ import type { english as map } from './en/map.ts';
 import type { english as panel } from './en/panel.ts';
 import type { english as states } from './en/states.ts';
 import type { english as status } from './en/status.ts';
+import type { english as teach } from './en/teach.ts';
 import type { english as terminal } from './en/terminal.ts';
 import type { english as story } from './en/story.ts';
 import type { english as time } from './en/time.ts';
@@ -44,6 +45,7 @@ export interface Catalogue {
   readonly panel: typeof panel;
   readonly states: typeof states;
   readonly status: typeof status;
+  readonly teach: typeof teach;
   readonly terminal: typeof terminal;
   readonly story: typeof story;
   readonly time: typeof time;

@@ -3,6 +3,7 @@
   import type { Block } from '#lessons';
   import Command from './command.svelte';
   import Line from './line.svelte';
+  import { getPaper } from './on-paper.ts';
 
   interface Props {
     blocks: readonly Block[];
@@ -12,6 +13,7 @@
     onTyped?: () => void;
   }
   const { blocks, at, isWaiting = false, onTyped }: Props = $props();
+  const paper = getPaper();
 </script>
 
 {#each blocks as block, index (index)}
@@ -34,6 +36,8 @@
           >{/each}
       </tbody>
     </table>
+  {:else if block.kind === 'commands' && paper}
+    <pre class="lesson-code">{paper.text(block.text, at)}</pre>
   {:else if block.kind === 'commands'}
     <Command template={block.text} {at} {isWaiting} {onTyped} />
   {:else}

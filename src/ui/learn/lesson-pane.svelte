@@ -5,6 +5,7 @@
   import { getViews } from '../context.ts';
   import { frameWords } from '../language/en/frame.ts';
   import { learnWords } from '../language/en/learn.ts';
+  import TeachDoors from '../teach/teach-doors.svelte';
   import ClusterStrip from './cluster-strip.svelte';
   import LessonEnd from './lesson-end.svelte';
   import LessonHead from './lesson-head.svelte';
@@ -52,6 +53,7 @@
       <button type="button" class="verb" onclick={leave}>{words.leave}</button>
       <p class="soft">{words.own}</p>
     </footer>
+    <TeachDoors isInLesson />
     {#if view.now.phase === 'preparing'}
       <p class="lesson-note calm" role="status">
         {view.at > 0 ? words.replaying(Math.min(view.now.step + 1, view.at), view.at) : words.preparing}

@@ -5,6 +5,7 @@
   import { frameWords } from '../language/en/frame.ts';
   import { learnWords } from '../language/en/learn.ts';
   import { reasonOf } from '../language/reason-of.ts';
+  import TeachDoors from '../teach/teach-doors.svelte';
   import { openLesson } from './open-lesson.ts';
   import PathFoot from './path-foot.svelte';
   import PathPart from './path-part.svelte';
@@ -39,7 +40,7 @@
   {#if path.failure !== undefined}<p class="lesson-note" role="alert">{frameWords().notLoaded(reasonOf(path.failure))}</p>{/if}
   {#if path.problem}<p class="lesson-note" role="status">{learnWords().notKept(path.problem)}</p>{/if}
   {#each path.parts as part (part)}<PathPart {path} {part} />{/each}
-  {#if path.heads.length > 0}<PathFoot {path} />{/if}
+  {#if path.heads.length > 0}<PathFoot {path} /><TeachDoors />{/if}
 </section>
 
 <style>

@@ -71,6 +71,8 @@ export class PageView {
   lesson = $state.raw<OpenLesson | undefined>();
   /** Where lesson and stage do not fit side by side, the lesson takes the place of the stage. */
   isLessonShown = $state(false);
+  /** The author's tools are open below the lesson, and stay so when its file is read again. */
+  isAuthoring = $state(false);
   /** What stands beside a lesson at first. */
   home: Stage = 'map';
 

@@ -1,5 +1,6 @@
 <!-- Lines of logs: with or without times, wrapped or not, and as a file. -->
 <script lang="ts">
+  import { saveFile } from '../../frame/save-file.ts';
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import type { LogLine } from '../log-lines.svelte.ts';
 
@@ -25,9 +26,10 @@
   const headOf = ({ time, pod }: LogLine): string => `${hasTimes ? `${time.slice(11, 19)}  ` : ''}${hasPods ? `${short(pod)}  ` : ''}`;
 
   function download(): void {
-    const href = URL.createObjectURL(new Blob(lines.map(({ time, pod, text }) => `${time} ${pod} ${text}\n`)));
-    Object.assign(document.createElement('a'), { href, download: `${name}.log` }).click();
-    URL.revokeObjectURL(href);
+    saveFile(
+      `${name}.log`,
+      lines.map(({ time, pod, text }) => `${time} ${pod} ${text}\n`),
+    );
   }
 </script>
 

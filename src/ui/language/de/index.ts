@@ -17,6 +17,7 @@ import { map } from './map.ts';
 import { panel } from './panel.ts';
 import { states } from './states.ts';
 import { status } from './status.ts';
+import { teach } from './teach.ts';
 import { terminal } from './terminal.ts';
 import { story } from './story.ts';
 import { time } from './time.ts';
@@ -44,6 +45,7 @@ export const de: Catalogue = {
   panel,
   states,
   status,
+  teach,
   terminal,
   story,
   time,

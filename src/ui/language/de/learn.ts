@@ -28,6 +28,8 @@ export const learn: Catalogue['learn'] = {
     availability: { title: 'Hochverfügbarkeit', lead: 'Was der Cluster übersteht, und warum.' },
     nodes: { title: 'Nodes und Netz', lead: 'Wo deine Programme laufen.' },
   },
+  handIn: 'Ergebnisse abgeben',
+  forTeachers: 'Für Lehrende',
   notKept: (reason) => `Dein Fortschritt lässt sich nicht speichern. Er bleibt, bis du die Seite schließt: ${reason}`,
   lesson: {
     label: 'Lektion',

@@ -28,6 +28,8 @@ export const english = {
     availability: { title: 'High availability', lead: 'What the cluster survives, and why.' },
     nodes: { title: 'Nodes and network', lead: 'Where your programs run.' },
   },
+  handIn: 'Hand in results',
+  forTeachers: 'For teachers',
   notKept: (reason: string) => `Your progress cannot be stored. It lasts until this page closes: ${reason}`,
   lesson: {
     label: 'Lesson',

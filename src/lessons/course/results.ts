@@ -1,0 +1,31 @@
+/** What a learner hands in: the newest attempt at each lesson that was begun. Pure. docs/TEACHING.md explains the fields. */
+import type { LessonHead } from '../file/lesson.ts';
+import type { LessonProgress } from './progress.ts';
+
+function resultOf({ seed, passed, isDone, spentMs, atMs }: LessonProgress) {
+  const guessed = passed.flatMap(({ outcomes }) => outcomes).filter(({ said }) => said !== '');
+  const stepsSkipped = passed.filter(({ isSkipped }) => isSkipped).length;
+  return {
+    seed,
+    reachedEnd: isDone,
+    stepsPassed: passed.length - stepsSkipped,
+    stepsSkipped,
+    guesses: guessed.length,
+    guessesRight: guessed.filter(({ isRight }) => isRight).length,
+    realSeconds: Math.round(spentMs / 1_000),
+    lastAt: new Date(atMs).toJSON(),
+    steps: passed.map(({ isSkipped = false, outcomes, checks, seconds }, at) => ({
+      step: at + 1,
+      skipped: isSkipped,
+      guesses: outcomes.map(({ row, said, truth, isRight }) => ({ ...(row === '' ? {} : { row }), said, truth, right: isRight })),
+      checks: isSkipped ? [] : checks,
+      labSeconds: seconds,
+    })),
+  };
+}
+
+/** The text of the file, JSON. Lessons that are not among `heads` go without a title. */
+export function resultsText(name: string, progress: ReadonlyMap<string, LessonProgress>, heads: readonly LessonHead[]): string {
+  const lessons = [...progress].map(([id, kept]) => ({ id, title: heads.find((head) => head.id === id)?.title, ...resultOf(kept) }));
+  return `${JSON.stringify({ format: 1, name, lessons }, undefined, 2)}\n`;
+}

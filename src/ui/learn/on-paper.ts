@@ -1,0 +1,18 @@
+/** The text of a lesson where there is no cluster and nothing to click: values are blanks. */
+import { getContext, setContext } from 'svelte';
+import type { Template } from '#lessons';
+
+interface Paper {
+  text(template: Template, step: number): string;
+}
+
+const KEY = 'paper';
+const BLANK = '________';
+
+/** For a component and all below it. */
+export function putOnPaper(): void {
+  setContext<Paper>(KEY, { text: (template) => template.map((part) => (typeof part === 'string' ? part : BLANK)).join('') });
+}
+
+/** Undefined beside a cluster. */
+export const getPaper = (): Paper | undefined => getContext(KEY);

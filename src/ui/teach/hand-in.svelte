@@ -1,0 +1,26 @@
+<!-- Saves the learner's results as a file. The name goes into the file and is kept nowhere. -->
+<script lang="ts">
+  import { resultsText } from '#lessons';
+  import { getViews } from '../context.ts';
+  import { saveFile } from '../frame/save-file.ts';
+  import { teachWords } from '../language/en/teach.ts';
+  import { Wish } from './wish.svelte.ts';
+
+  const course = getViews().page.course!;
+  const words = $derived(teachWords().results);
+  const wish = new Wish();
+  let name = $state('');
+
+  function save(event: SubmitEvent): void {
+    event.preventDefault();
+    const file = ['results', ...(name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [])].join('-');
+    void wish.run(async () => saveFile(`${file}.json`, [resultsText(name.trim(), course.progress.lessons, await course.heads())]));
+  }
+</script>
+
+<p class="soft">{words.holds}</p>
+<form class="controls" onsubmit={save}>
+  <label>{words.name}<input bind:value={name} maxlength="60" autocomplete="name" /></label>
+  <button type="submit" class="verb">{words.save}</button>
+</form>
+{#if wish.problem}<p class="lesson-note" role="alert">{wish.problem}</p>{/if}

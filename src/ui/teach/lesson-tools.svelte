@@ -1,0 +1,72 @@
+<!-- For authors, below the open lesson: what its checks see, its solution, its file read again, and the lesson on paper. -->
+<script lang="ts">
+  import { isOwnLesson, tryExpression } from '#lessons';
+  import { getViews } from '../context.ts';
+  import { teachWords } from '../language/en/teach.ts';
+  import { getLesson } from '../learn/lesson-view.svelte.ts';
+  import FileButton from './file-button.svelte';
+  import { FROM_FILE, keepFile } from './own-lessons.ts';
+  import PaperButtons from './paper-buttons.svelte';
+  import { Wish } from './wish.svelte.ts';
+  import { checkText } from './written.ts';
+
+  const EXAMPLE = 'pods.map(p, p.metadata.name)';
+
+  const { page, lab } = getViews();
+  const course = page.course!;
+  const { seed } = page.lesson!;
+  const view = getLesson();
+  const { id } = view.lesson;
+  const words = $derived(teachWords());
+  const isWorking = $derived(view.now.phase === 'working');
+  const checks = $derived(isWorking ? (view.lesson.steps[view.at]?.checks ?? []) : []);
+  const solving = new Wish();
+  const reading = new Wish();
+  let expression = $state('');
+  const tried = $derived.by(() => {
+    void lab.nowMs;
+    return view.isPrepared && expression.trim() !== '' ? tryExpression(expression, view.session.values) : '';
+  });
+
+  /** At the step that is being worked on, where the file still has it. */
+  async function readAgain(read: string): Promise<void> {
+    const { steps } = await course.lesson(read, seed);
+    await course.open(read, read === id ? Math.min(view.at + 1, steps.length) : undefined);
+  }
+</script>
+
+<h3>{words.author.title}</h3>
+{#each checks as check, index (check.id)}
+  {@const now = view.now.checks[index]}
+  <div class="lesson-row" data-check={check.id}><b>{check.id}</b> <samp>{now?.isSpoiled ? 'never: true' : now?.value || '…'}</samp></div>
+  <pre class="lesson-code">{checkText(check)}</pre>
+{:else}<p class="soft">{words.author.none}</p>{/each}
+<label>{words.author.expression}<input bind:value={expression} placeholder={EXAMPLE} autocapitalize="off" spellcheck="false" /></label>
+{#if tried}<pre class="lesson-code" data-tried>{tried}</pre>{/if}
+<div class="controls">
+  <button type="button" class="verb" disabled={!isWorking || solving.isBusy} onclick={() => solving.run(() => view.session.skip())}
+    >{words.author.solve}</button
+  >
+  <p class="soft">{words.author.solveMeans}</p>
+</div>
+{#each [solving, reading] as wish (wish)}
+  {#if wish.problem}<p class="lesson-note" role="alert">{wish.problem}</p>{/if}
+{/each}
+<div class="controls">
+  {#if id.startsWith(FROM_FILE)}
+    <FileButton says="{words.own.again} …" onChosen={(file) => reading.run(async () => readAgain(await keepFile(file)))} />
+  {:else if isOwnLesson(id)}
+    <button type="button" class="verb" onclick={() => reading.run(() => readAgain(id))}>{words.own.again}</button>
+  {/if}
+  <PaperButtons {id} {seed} />
+</div>
+
+<style>
+  samp {
+    font-family: var(--mono);
+    overflow-wrap: anywhere;
+  }
+  .lesson-row + pre {
+    margin-top: 0;
+  }
+</style>

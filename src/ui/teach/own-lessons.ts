@@ -1,0 +1,52 @@
+/** Where the text of a teacher's own lesson comes from: an address on this site, or a file that was chosen and is kept as long as the tab. */
+import { readLesson } from '#lessons';
+import { teachWords } from '../language/en/teach.ts';
+import { reasonOf } from '../language/reason-of.ts';
+
+/** How the id of a lesson from a file begins. */
+export const FROM_FILE = 'file:';
+const BYTES_MAX = 1_000_000;
+const FETCHED_WITHIN_MS = 20_000;
+
+const keyOf = (id: string): string => `tabernetes-lesson-${id}`;
+
+async function textOf(content: Blob, file: string): Promise<string> {
+  if (content.size > BYTES_MAX) throw new Error(teachWords().own.tooLarge(file));
+  return content.text();
+}
+
+async function fetched(address: string): Promise<Blob> {
+  const words = teachWords().own;
+  const url = URL.canParse(address, location.href) ? new URL(address, location.href) : undefined;
+  const named = address.slice(0, 120);
+  if (url?.origin !== location.origin) throw new Error(words.otherSite(named));
+  if (!/\.md$/i.test(url.pathname)) throw new Error(words.noMarkdown(named));
+  try {
+    // The mode holds for redirects, too.
+    const response = await fetch(url, { mode: 'same-origin', cache: 'no-cache', signal: AbortSignal.timeout(FETCHED_WITHIN_MS) });
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    return await response.blob();
+  } catch (cause) {
+    throw new Error(words.notFetched(named, reasonOf(cause)), { cause });
+  }
+}
+
+/** The text of the lesson with this id, as it is now. Rejects with a sentence. */
+export async function ownText(id: string): Promise<string> {
+  if (!id.startsWith(FROM_FILE)) return textOf(await fetched(id), id);
+  const text = sessionStorage.getItem(keyOf(id));
+  if (text === null) throw new Error(teachWords().own.notHere(id.slice(FROM_FILE.length, 120)));
+  return text;
+}
+
+/** Keeps a file that is a lesson, and gives the id that opens it. A broken one rejects, and leaves what was kept. */
+export async function keepFile(file: File): Promise<string> {
+  const text = await textOf(file, file.name);
+  const id = FROM_FILE + readLesson(text, file.name).id;
+  try {
+    sessionStorage.setItem(keyOf(id), text);
+  } catch (cause) {
+    throw new Error(teachWords().own.notKept(reasonOf(cause)), { cause });
+  }
+  return id;
+}

@@ -1,0 +1,42 @@
+<!-- A question on paper: boxes to tick or to number, or a line. The key fills them in, and names choices by their ids, as results do. -->
+<script lang="ts">
+  import type { Guess, Template } from '#lessons';
+  import { learnWords } from '../language/en/learn.ts';
+  import { teachWords } from '../language/en/teach.ts';
+  import Line from '../learn/line.svelte';
+  import { templateText } from './written.ts';
+
+  const { guess, at, isKey }: { guess: Guess; at: number; isKey: boolean } = $props();
+  const words = $derived(teachWords().paper);
+  const unit = $derived(guess.kind === 'number' ? guess.unit : '');
+  const isLive = (truth: Template): boolean => truth.some((part) => typeof part !== 'string');
+  const markOf = (id: string, truth: Template): string =>
+    guess.kind === 'order' ? String(truth.indexOf(id) + 1) : templateText(truth) === id ? '✓' : '';
+</script>
+
+{#snippet answer(truth: Template)}
+  {#if 'choices' in guess}
+    <div class:across={guess.kind === 'rows'}>
+      {#each guess.choices as { id, says } (id)}
+        <p class="choice">
+          <b class="box">{isKey ? markOf(id, truth) : ''}</b>
+          <span
+            ><Line parts={says} {at} />
+            {#if isKey}<code class="soft">({id})</code>{/if}</span
+          >
+        </p>
+      {/each}
+    </div>
+  {:else if !isKey}<p class="ruled soft">{learnWords().guess.label} {unit && `(${unit})`}</p>
+  {:else if !isLive(truth)}<p>{words.answer} <b>{templateText(truth)} {unit}</b></p>{/if}
+  {#if isKey && isLive(truth)}<p>{words.answer} <em>{words.live}</em></p>{/if}
+{/snippet}
+
+<div class="together guess">
+  {#if guess.ask.length > 0}<p><b><Line parts={guess.ask} {at} /></b></p>{/if}
+  {#if guess.kind === 'order' && !isKey}<p class="soft">{words.order}</p>{/if}
+  {#if guess.kind === 'rows'}
+    {#each guess.rows as row (row.id)}<p><Line parts={row.says} {at} /></p>
+      {@render answer(row.truth)}{/each}
+  {:else}{@render answer(guess.truth)}{/if}
+</div>

@@ -1,0 +1,29 @@
+<!-- The first solution of a step, as a person would do it. -->
+<script lang="ts">
+  import { faults } from '#lab/faults';
+  import type { Step } from '#lessons';
+  import { teachWords } from '../language/en/teach.ts';
+  import { ofTheMoment } from '../language/languages.ts';
+  import Line from '../learn/line.svelte';
+  import { ageText } from '../words/lab-clock.ts';
+  import { templateText } from './written.ts';
+
+  const { step, at }: { step: Step; at: number } = $props();
+  const words = $derived(teachWords().paper);
+</script>
+
+{#each step.solutions[0] ?? [] as play, index (index)}
+  {#if play.do === 'run'}<pre class="lesson-code">{templateText(play.line)}</pre>
+  {:else if play.do === 'request'}<pre class="lesson-code">{[play.method, templateText(play.path), JSON.stringify(play.body)].join(
+        ' ',
+      )}</pre>
+  {:else if play.do === 'act'}<p>{words.press} <Line parts={step.act?.says ?? []} {at} /></p>
+  {:else if play.do === 'wait'}<p>{(play.until ? words.waitAtMost : words.wait)(ageText(play.ms))}</p>
+  {:else if play.do === 'guess'}<p>{words.answer} <code>{[play.answer].flat().join(', ')}</code></p>
+  {:else if play.do === 'cluster'}<p>{words.cluster} <code>{JSON.stringify(play.spec)}</code></p>
+  {:else}
+    {@const fault = faults.find(({ name }) => name === play.name)!}
+    {@const place = [templateText(play.machine), play.component, play.other && templateText(play.other)]}
+    <p>{ofTheMoment((play.do === 'end' ? fault.remedy! : fault).words).title}: <code>{place.filter(Boolean).join(', ')}</code></p>
+  {/if}
+{/each}

@@ -1,0 +1,44 @@
+<!-- A step on paper. The worksheet leaves room to write; the key has hints, solution and why in its place. -->
+<script lang="ts">
+  import type { Step } from '#lessons';
+  import { learnWords } from '../language/en/learn.ts';
+  import { teachWords } from '../language/en/teach.ts';
+  import Blocks from '../learn/blocks.svelte';
+  import Line from '../learn/line.svelte';
+  import PaperGuess from './paper-guess.svelte';
+  import PaperSolution from './paper-solution.svelte';
+
+  const { step, at, isKey }: { step: Step; at: number; isKey: boolean } = $props();
+  const words = $derived(teachWords().paper);
+</script>
+
+<h3>{at + 1}. {step.title}</h3>
+<Blocks blocks={step.text.slice(0, step.before.guess)} {at} />
+{#if step.guess}<PaperGuess guess={step.guess} {at} {isKey} />{/if}
+<Blocks blocks={step.text.slice(step.before.guess, step.before.act)} {at} />
+{#if step.act}<p>{words.press} <b><Line parts={step.act.says} {at} /></b></p>{/if}
+<Blocks blocks={step.text.slice(step.before.act)} {at} />
+<!-- What the checks say may give the answer away. -->
+{#each isKey || !step.guess ? step.checks : [] as check (check.id)}
+  <p class="choice">
+    <span class="box round"></span><span
+      ><Line parts={check.says} {at} />
+      {#if isKey}<code class="soft">({check.id})</code>{/if}</span
+    >
+  </p>
+{/each}
+{#if isKey}
+  {#each step.hints as hint, index (index)}
+    <h4>{learnWords().step.hint} <Line parts={hint.title} {at} /></h4>
+    <Blocks blocks={hint.text} {at} />
+  {/each}
+  {#if step.solutions[0]?.some((play) => play.do !== 'act')}<h4>{words.solution}</h4>
+    <PaperSolution {step} {at} />{/if}
+  {#if step.why.length > 0}<h4>{learnWords().guess.why}</h4>
+    <Blocks blocks={step.why} {at} />{/if}
+{:else if step.why.length > 0}
+  <div class="together">
+    <p class="ruled soft">{words.seen}</p>
+    <p class="ruled"></p>
+  </div>
+{/if}

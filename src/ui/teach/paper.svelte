@@ -1,0 +1,44 @@
+<!-- A lesson as it is printed: a worksheet to fill in, or the answer key. It needs no cluster. -->
+<script lang="ts">
+  import './paper.css';
+  import { isOwnLesson, type Course } from '#lessons';
+  import { learnWords } from '../language/en/learn.ts';
+  import { teachWords } from '../language/en/teach.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import { putOnPaper } from '../learn/on-paper.ts';
+  import PaperStep from './paper-step.svelte';
+
+  const { course, id, seed, isKey, onclose }: { course: Course; id: string; seed: number; isKey: boolean; onclose: () => void } = $props();
+  const words = $derived(teachWords().paper);
+  const kind = $derived(isKey ? words.key : words.sheet);
+  let chosenSeed = $derived(seed);
+  let dialog: HTMLDialogElement;
+  let hasVariants = $state(false);
+  const reading = $derived(read(Math.abs(Math.trunc(chosenSeed))));
+  putOnPaper();
+  $effect(() => dialog.showModal());
+
+  async function read(ofSeed: number) {
+    const lesson = await course.lesson(id, ofSeed);
+    hasVariants = lesson.variant !== undefined;
+    return lesson;
+  }
+</script>
+
+<dialog class="paper" aria-label={kind} bind:this={dialog} {onclose}>
+  <div class="bar">
+    {#if hasVariants}<label>{words.seed} <input type="number" min="0" bind:value={chosenSeed} /></label>{/if}
+    <button type="button" class="verb main" onclick={() => print()}>{words.print}</button>
+    <button type="button" class="verb" onclick={() => dialog.close()}>{words.close}</button>
+  </div>
+  {#await reading then lesson}
+    <p class="soft">{kind} · {learnWords().path.minutes(lesson.minutes)}{hasVariants ? ` · ${words.seed} ${chosenSeed ?? 0}` : ''}</p>
+    <h2>{lesson.title}</h2>
+    <p>{lesson.question}</p>
+    {#if !isKey}<p class="ruled who"><span>{words.name}</span><span>{words.date}</span></p>{/if}
+    {#each lesson.steps as step, at (at)}<PaperStep {step} {at} {isKey} />{/each}
+    <p class="soft foot">{words.blanks} {isOwnLesson(id) ? '' : learnWords().path.made}</p>
+  {:catch error}
+    <p role="alert">{reasonOf(error)}</p>
+  {/await}
+</dialog>

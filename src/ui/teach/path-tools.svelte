@@ -1,0 +1,45 @@
+<!-- For teachers, below the path: any lesson on paper, and a lesson of their own. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { teachWords } from '../language/en/teach.ts';
+  import { FIRST_LESSON } from '../learn/open-lesson.ts';
+  import { PathView } from '../learn/path-view.svelte.ts';
+  import FileButton from './file-button.svelte';
+  import { keepFile } from './own-lessons.ts';
+  import PaperButtons from './paper-buttons.svelte';
+  import { Wish } from './wish.svelte.ts';
+
+  const EXAMPLE = 'my/lesson.md';
+
+  const views = getViews();
+  const course = views.page.course!;
+  const path = new PathView(views);
+  const words = $derived(teachWords());
+  const wish = new Wish();
+  let id = $state(FIRST_LESSON);
+  let address = $state('');
+
+  function open(event: SubmitEvent): void {
+    event.preventDefault();
+    void wish.run(() => course.open(address.trim()));
+  }
+</script>
+
+<h3>{words.paper.title}</h3>
+<div class="controls">
+  <label>
+    {words.paper.lesson}
+    <select bind:value={id}>
+      {#each [...path.core, ...path.deeper] as head (head.id)}<option value={head.id}>{head.title}</option>{/each}
+    </select>
+  </label>
+  <PaperButtons {id} seed={0} />
+</div>
+<h3>{words.own.title}</h3>
+<p class="soft">{words.own.lead}</p>
+{#if wish.problem}<p class="lesson-note" role="alert">{wish.problem}</p>{/if}
+<form class="controls" onsubmit={open}>
+  <FileButton says={words.own.file} onChosen={(file) => wish.run(async () => course.open(await keepFile(file)))} />
+  <label>{words.own.address}<input bind:value={address} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" /></label>
+  <button type="submit" class="verb">{words.own.open}</button>
+</form>

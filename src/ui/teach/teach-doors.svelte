@@ -1,0 +1,67 @@
+<!-- Below the path and below a lesson: results to hand in, and the teacher's tools. Each is fetched when it is opened. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import Late from '../frame/late.svelte';
+  import { learnWords } from '../language/en/learn.ts';
+
+  const { isInLesson = false }: { isInLesson?: boolean } = $props();
+  const { page, parameters } = getViews();
+  const loadResults = () => import('./hand-in.svelte');
+  const loadTools = () => (isInLesson ? import('./lesson-tools.svelte') : import('./path-tools.svelte'));
+  let isHandingIn = $state(false);
+  let isTeaching = $derived(isInLesson && page.isAuthoring);
+
+  function setTeaching(isOpen: boolean): void {
+    if (isInLesson) page.isAuthoring = isOpen;
+    else isTeaching = isOpen;
+  }
+</script>
+
+{#if !parameters.readonly}
+  <div class="teach">
+    <details class="lesson-more" bind:open={isHandingIn}>
+      <summary>{learnWords().handIn}</summary>
+      {#if isHandingIn}<Late load={loadResults} />{/if}
+    </details>
+    {#if !parameters.embed}
+      <details class="lesson-more" bind:open={() => isTeaching, setTeaching}>
+        <summary>{learnWords().forTeachers}</summary>
+        {#if isTeaching}<Late load={loadTools} />{/if}
+      </details>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .teach {
+    margin-top: var(--s3);
+  }
+  .teach :global {
+    h3 {
+      margin: var(--s3) 0 var(--s1);
+    }
+    .controls {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: end;
+      gap: var(--s2);
+      margin: var(--s2) 0;
+    }
+    label {
+      display: grid;
+      gap: 2px;
+      flex: 0 1 300px;
+      min-width: 0;
+    }
+    input,
+    select {
+      width: 100%;
+      min-width: 0;
+      min-height: 28px;
+      padding: 3px var(--s2);
+      border: 1px solid var(--line-control);
+      border-radius: var(--radius-small);
+      background: var(--panel);
+    }
+  }
+</style>

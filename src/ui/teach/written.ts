@@ -1,0 +1,23 @@
+/** Parts of a lesson as its file has them, for those who may see how it works. */
+import type { Step, Template } from '#lessons';
+
+/** With its expressions in place of their values. */
+export const templateText = (template: Template): string =>
+  template
+    .map((part) => (typeof part === 'string' ? part : `{{ ${part.text} }}`))
+    .join('')
+    .trimEnd();
+
+/** All fields of a check that decide whether it passes. */
+export function checkText({ after, probe, when, never, holdsMs }: Step['checks'][number]): string {
+  const fields = {
+    after,
+    probe: probe && templateText(probe),
+    when: when.text,
+    never: never?.text,
+    holds: holdsMs && `${holdsMs / 1_000}s`,
+  };
+  return Object.entries(fields)
+    .flatMap(([name, value]) => (value ? `${name}: ${value}` : []))
+    .join('\n');
+}
