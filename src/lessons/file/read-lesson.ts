@@ -82,6 +82,16 @@ function stepOf({ title, place, text, hints, why, fenced }: Section): Step {
   };
 }
 
+/** Events, results and `lab.lessons.state()` name a check without its step. */
+function demandUniqueChecks(steps: readonly Section[]): void {
+  const lines = new Map<string, number>();
+  const blocks = steps.flatMap(({ fenced }) => fenced.filter(({ name }) => name === 'checks'));
+  for (const [id, check] of blocks.flatMap(({ field }) => field.entries())) {
+    if (lines.has(id)) check.fail(`there is a check "${id}" already, in line ${lines.get(id)}`);
+    lines.set(id, check.place.line);
+  }
+}
+
 /** What the path shows of a lesson; cheap, for only the head of the file is read. Throws LessonError. */
 export const readLessonHead = (text: string, file: string): LessonHead => headOf(readHead(text, file));
 
@@ -92,6 +102,7 @@ export function readLesson(text: string, file: string, seed = 0): Lesson {
 
 function readPlain(text: string, file: string): Lesson {
   const { head, steps } = readSections(text, file);
+  demandUniqueChecks(steps);
   const fields = head.fields(...HEAD);
   return {
     ...headOf(head),

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { teachWords } from '../language/en/teach.ts';
-  import { FIRST_LESSON } from '../learn/open-lesson.ts';
   import { PathView } from '../learn/path-view.svelte.ts';
   import FileButton from './file-button.svelte';
   import { keepFile } from './own-lessons.ts';
@@ -16,7 +15,7 @@
   const path = new PathView(views);
   const words = $derived(teachWords());
   const wish = new Wish();
-  let id = $state(FIRST_LESSON);
+  let id = $derived(path.core[0]?.id ?? '');
   let address = $state('');
 
   function open(event: SubmitEvent): void {

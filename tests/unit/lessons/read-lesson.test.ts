@@ -110,6 +110,7 @@ describe('a lesson file', () => {
     ],
     ['a heartbeat of no time', withHead('cluster: { etcd: { heartbeatMs: 0 } }'), 'one.md, line 5: heartbeatMs has to be a number'],
     ['a list in a list', withText('- - a'), 'one.md, line 9: an item of a list holds one paragraph'],
+    ['one name for two checks', withText(`${CHECKS}\n## B\n${CHECKS}`), 'one.md, line 20: there is a check "there" already, in line 11'],
     ['a field twice', withHead('title: Two'), 'one.md, line 5: "title" stands here twice'],
     ['a value without quotes', withHead('setup: {{ etcd.leader }}'), 'one.md, line 5: a text that begins with {{ stands between quotes'],
     ['a misspelt block', withText(CHECKS.replace('checks', 'check')), 'one.md, line 9: this block is called "checks", not "check"'],
