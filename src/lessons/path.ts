@@ -31,11 +31,11 @@ export const PATH: readonly string[] = [
   // Nodes and network
   'node-goes-silent',
   'down-to-the-container',
-  'find-the-fault',
   'service-is-a-rule',
   'dns-is-an-add-on',
   'static-pods',
   'four-networking-problems',
   'one-pod-two-containers',
   'joining-by-hand',
+  'find-the-fault',
 ];

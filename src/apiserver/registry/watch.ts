@@ -175,7 +175,7 @@ export async function watchObjects(core: Core, exchange: Exchange, kind: Kind, r
   const past = isFromNow ? initialChanges(core, kind, selection) : cache.since(from);
   if (!past) {
     exchange.watchExpired?.();
-    return answer(errorLine(expired(`too old resource version: ${resourceVersion} (${cache.revision})`)));
+    return answer(errorLine(expired(`too old resource version: ${resourceVersion} (${cache.floor})`)));
   }
   const stream = new WatchStream(core, cache, kind, selection, render, isFromNow ? 0 : from);
   for (const change of past) {

@@ -34,6 +34,8 @@ export interface WatchCache {
   waitFor(revision: number): Promise<void>;
   /** Changes after a revision; undefined when it is too old. */
   since(revision: number): Change[] | undefined;
+  /** The oldest revision that a watch may start after. */
+  readonly floor: number;
   addWatcher(watcher: Watcher): void;
   removeWatcher(watcher: Watcher): void;
   readonly watcherCount: number;
@@ -176,6 +178,9 @@ class Cache implements WatchCache {
   }
   since(revision: number): Change[] | undefined {
     return this.ring.since(revision);
+  }
+  get floor(): number {
+    return this.ring.floor;
   }
   addWatcher(watcher: Watcher): void {
     this.watchers.add(watcher);

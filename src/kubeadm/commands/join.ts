@@ -28,6 +28,8 @@ function preflight({ files }: Process, isControlPlane: boolean): void {
 
 function targetOf(flags: Flags): JoinTarget {
   const endpoint = flags.args[1];
+  if (flags.get('discovery-file') !== undefined)
+    throw new CommandError('--discovery-file is not simulated: join with --token and --discovery-token-ca-cert-hash');
   const token = flags.get('token') ?? flags.get('discovery-token') ?? '';
   if (endpoint === undefined || !/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
     throw new CommandError('discovery.bootstrapToken.token: Invalid value: "": the bootstrap token is invalid');

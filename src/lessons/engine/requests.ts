@@ -51,7 +51,7 @@ const text = ({ attributes }: Span, name: string): string => String(attributes[n
 const number = ({ attributes }: Span, name: string): number => Number(attributes[name] ?? 0);
 
 /** Clients that only watch for the page: what they ask is nobody's work. */
-const WATCHERS = ['tabernetes', 'tabernetes-lesson'];
+const WATCHERS = ['tabernetes-page', 'tabernetes-lesson'];
 
 /** The request that a span tells of; undefined where it tells of something else. */
 export function requestOf(span: Span, sinceMs: number): SeenRequest | undefined {

@@ -27,6 +27,9 @@ interface ListBody<T> {
 /** The server has forgotten where the watch stood; the list has to be read anew. */
 class Expired extends Error {}
 
+/** What the page reads by itself is nobody's work: under this name the checks of lessons pass it by. */
+export const AS_THE_PAGE = { 'x-user-agent': 'tabernetes-page' } as const;
+
 /** How a list is asked for, and how objects are found in its answer and in a watch event. */
 export interface ListForm<T> {
   readonly accept: string;
@@ -141,7 +144,7 @@ export class WatchedList<T extends KubeObject> {
   }
 
   async #list(fetch: Lab['fetch'], signal: AbortSignal): Promise<string> {
-    const response = await fetch(this.#path, { signal, headers: { accept: this.#form.accept } });
+    const response = await fetch(this.#path, { signal, headers: { ...AS_THE_PAGE, accept: this.#form.accept } });
     if (!response.ok) throw await refusalOf(response);
     const body = (await response.json()) as ListBody<T>;
     const items = this.#form.items(body);
@@ -162,7 +165,7 @@ export class WatchedList<T extends KubeObject> {
       `${this.#path}${this.#path.includes('?') ? '&' : '?'}watch=1&allowWatchBookmarks=true&resourceVersion=${from}`,
       {
         signal,
-        headers: { accept: this.#form.accept },
+        headers: { ...AS_THE_PAGE, accept: this.#form.accept },
       },
     );
     if (response.status === 410) throw new Expired('expired');
