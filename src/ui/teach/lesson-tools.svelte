@@ -38,7 +38,9 @@
 <h3>{words.author.title}</h3>
 {#each checks as check, index (check.id)}
   {@const now = view.now.checks[index]}
-  <div class="lesson-row" data-check={check.id}><b>{check.id}</b> <samp>{now?.isSpoiled ? 'never: true' : now?.value || '…'}</samp></div>
+  <div class="lesson-row" data-check={check.id}>
+    <b>{check.id}</b> <samp>{now?.isSpoiled ? words.author.spoiled : now?.value || '…'}</samp>
+  </div>
   <pre class="lesson-code">{checkText(check)}</pre>
 {:else}<p class="soft">{words.author.none}</p>{/each}
 <label>{words.author.expression}<input bind:value={expression} placeholder={EXAMPLE} autocapitalize="off" spellcheck="false" /></label>

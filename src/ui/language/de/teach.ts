@@ -25,6 +25,7 @@ export const teach: Catalogue['teach'] = {
   author: {
     title: 'Was die Prüfungen sehen',
     none: 'Keine Prüfung ist offen.',
+    spoiled: 'ihr „never“ ist eingetreten',
     expression: 'Einen Ausdruck ausprobieren',
     solve: 'Lösung abspielen',
     solveMeans: 'In den Ergebnissen gilt der Schritt dann als übersprungen.',

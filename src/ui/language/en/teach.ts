@@ -25,6 +25,7 @@ export const english = {
   author: {
     title: 'What the checks see',
     none: 'No check is open.',
+    spoiled: 'its "never" came true',
     expression: 'Try an expression',
     solve: 'Play the solution',
     solveMeans: 'The results then mark this step as skipped.',
