@@ -8,7 +8,7 @@ export const fullDisk: Fault = {
     told: { en: 'disk full', de: 'Platte voll' },
     words: {
       en: { title: 'Fill its disk', does: 'Every write fails: no space left on device.' },
-      de: { title: 'Platte füllen', does: 'Jedes Schreiben scheitert: no space left on device.' },
+      de: { title: 'Platte füllen', does: 'Jeder Schreibvorgang scheitert: no space left on device.' },
     },
   }),
   draw: drawnDisk('full'),

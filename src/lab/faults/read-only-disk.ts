@@ -7,6 +7,6 @@ export const readOnlyDisk: Fault = diskFault('read-only', {
   told: { en: 'disk read-only', de: 'Platte schreibgeschützt' },
   words: {
     en: { title: 'Make its disk read-only', does: 'Every write fails: read-only file system.' },
-    de: { title: 'Platte schreibschützen', does: 'Jedes Schreiben scheitert: read-only file system.' },
+    de: { title: 'Platte schreibschützen', does: 'Jeder Schreibvorgang scheitert: read-only file system.' },
   },
 });

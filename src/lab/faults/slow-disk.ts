@@ -8,7 +8,7 @@ export const slowDisk: Fault = {
     told: { en: 'disk slow', de: 'Platte langsam' },
     words: {
       en: { title: 'Slow its disk', does: 'Every write to the disk takes much longer: etcd waits for its log.' },
-      de: { title: 'Platte bremsen', does: 'Jedes Schreiben dauert viel länger: etcd wartet auf sein Log.' },
+      de: { title: 'Platte bremsen', does: 'Jeder Schreibvorgang dauert viel länger: etcd wartet auf sein Log.' },
     },
   }),
   draw: drawnDisk('slow'),

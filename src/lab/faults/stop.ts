@@ -7,7 +7,7 @@ export const stop: Fault = {
   of: 'component',
   words: {
     en: { title: 'Stop', does: 'SIGTERM: it may end in order.' },
-    de: { title: 'Beenden', does: 'SIGTERM: Der Prozess darf aufräumen und endet dann.' },
+    de: { title: 'Stoppen', does: 'SIGTERM: Der Prozess darf aufräumen und endet dann.' },
   },
   isDestructive: true,
   isPossible: (sight) => lives(sight) && !isFrozen(sight),
@@ -15,7 +15,7 @@ export const stop: Fault = {
   remedy: {
     words: {
       en: { title: 'Start', does: 'Starts what was stopped.' },
-      de: { title: 'Starten', does: 'Startet, was beendet wurde.' },
+      de: { title: 'Starten', does: 'Startet, was gestoppt wurde.' },
     },
     isPossible: (sight) => sight.component !== undefined && !lives(sight),
     act: (lab, { machine, component = '' }) => lab.machines.start(machine, component),

@@ -45,7 +45,7 @@ test('what is remembered is said in the language of the moment, whatever was spo
     'etcd auf a ist für Amtszeit 2 zum Leader gewählt',
     'b ist aus',
     'c: Platte langsam',
-    expect.stringMatching(/^a hat keinen Strom mehr; .* Die anderen 2 Member hören keinen Herzschlag/),
+    expect.stringMatching(/^a hat keinen Strom mehr; .* Die anderen 2 Mitglieder hören keinen Herzschlag/),
   ]);
   expect(linkFaultWords({ latencyMs: 300, loss: 0.3 })).toBe('+300 ms, 30 % verloren');
 });

@@ -6,16 +6,16 @@ export const compare: Catalogue['compare'] = {
   label: 'Vergleich',
   titles: {
     topology: 'etcd: stacked oder external?',
-    members: (left, right) => `${left} oder ${right} Member von etcd?`,
+    members: (left, right) => `${left} oder ${right} Mitglieder von etcd?`,
     other: 'Zwei Formen nebeneinander',
   },
   lead: 'Zwei Cluster, eine Uhr, dieselben Störungen.',
   sides: { left: 'Links', right: 'Rechts' },
-  members: (count) => `${count} Member`,
+  members: (count) => counted(count, 'Mitglied', 'Mitglieder'),
   quorum: (quorum, members) => `etcd speichert den Cluster. Nötig ist die Mehrheit (Quorum): ${quorum}\u00a0von\u00a0${members}.`,
   choice: {
     title: 'Wähle zwei Formen',
-    pairs: { topology: 'Stacked oder external', members: '3 oder 5 Member' },
+    pairs: { topology: 'Stacked oder external', members: '3 oder 5 Mitglieder' },
     topology: 'etcd',
     controlPlanes: 'Control Planes',
     etcdMembers: 'etcd-Maschinen',
@@ -47,9 +47,9 @@ export const compare: Catalogue['compare'] = {
   because: {
     starts: () => '',
     works: (answering, members, servers) =>
-      `${answering === members ? 'etcd ist vollzählig' : `${answering} von ${members} Membern sind ein Quorum`}; ${counted(servers, 'API-Server antwortet', 'API-Server antworten')}.`,
+      `${answering === members ? 'etcd ist vollzählig' : `${answering} von ${members} Mitgliedern sind ein Quorum`}; ${counted(servers, 'API-Server antwortet', 'API-Server antworten')}.`,
     noLeader: () => 'etcd wählt einen Leader.',
-    noQuorum: (answering, members) => `${answering} von ${counted(members, 'Member', 'Membern')} ist kein Quorum.`,
+    noQuorum: (answering, members) => `${answering} von ${counted(members, 'Mitglied', 'Mitgliedern')} ist kein Quorum.`,
     noServer: () => 'etcd hat sein Quorum, aber kein API-Server ist bereit.',
   },
   brief: { starts: 'startet', works: 'läuft', noLeader: 'kein Leader', noQuorum: 'kein Quorum', noServer: 'kein API-Server' },

@@ -5,14 +5,14 @@ import { counted } from '../counted.ts';
 export const etcd: Catalogue['etcd'] = {
   more: (count) => `und noch ${count}`,
   members: {
-    title: 'Member',
+    title: 'Mitglieder',
     reach: (together, members, quorum) =>
-      `${together} von ${counted(members, 'Member', 'Membern')} ${together === 1 ? 'antwortet' : 'antworten und erreichen einander'}; das Quorum ist ${quorum}.`,
-    mayGo: (count) => (count === 0 ? 'Keiner darf mehr ausfallen.' : `Noch ${counted(count, 'darf', 'dürfen')} ausfallen.`),
+      `${together} von ${counted(members, 'Mitglied', 'Mitgliedern')} ${together === 1 ? 'antwortet' : 'antworten und erreichen einander'}; das Quorum ist ${quorum}.`,
+    mayGo: (count) => (count === 0 ? 'Keines darf mehr ausfallen.' : `Noch ${counted(count, 'darf', 'dürfen')} ausfallen.`),
     noQuorum: 'Nichts lässt sich schreiben.',
     reaches: (count, members) => `erreicht ${count} von ${members}`,
     role: 'Rolle',
-    term: 'Term',
+    term: 'Amtszeit',
     commit: 'Commit-Index',
     applied: 'Applied-Index',
     onDisk: 'Auf der Platte',
@@ -23,24 +23,24 @@ export const etcd: Catalogue['etcd'] = {
     noneYet: 'noch nicht',
     size: (all, used) => `${all} KiB, ${used} belegt`,
     explained:
-      'Mit jeder Wahl beginnt ein Term. Ein Eintrag ist committed, wenn sein Leader weiß, dass ein Quorum ihn auf der Platte hat; dann wendet ihn jeder Member auf seine Schlüssel an (applied).',
-    silent: 'Ein Member, der nicht läuft, gibt keine Auskunft; was auf seiner Platte steht, bleibt dort.',
-    notAsked: (reason) => `Die Member ließen sich nicht fragen, darum kann dies veraltet sein: ${reason}`,
+      'Mit jeder Wahl beginnt eine Amtszeit (term). Ein Eintrag ist committed, wenn sein Leader weiß, dass ein Quorum ihn auf der Platte hat; dann wendet ihn jedes Mitglied auf seine Schlüssel an (applied).',
+    silent: 'Ein Mitglied, das nicht läuft, gibt keine Auskunft; was auf seiner Platte steht, bleibt dort.',
+    notAsked: (reason) => `Die Mitglieder ließen sich nicht fragen, darum kann dies veraltet sein: ${reason}`,
   },
   log: {
     title: 'Log, neuester Eintrag zuerst',
-    term: (term) => `Term ${term}`,
+    term: (term) => `Amtszeit ${term}`,
     newLeader: '(leer: ein neuer Leader beginnt)',
     differs: 'anderer Eintrag',
     held: { committed: 'committed', written: 'nur notiert', received: 'nur im RAM', inSnapshot: 'im Snapshot', missing: 'fehlt' },
   },
   keys: {
     title: 'Was es speichert',
-    what: 'Jedes Objekt des Clusters ist ein Schlüssel unter /registry/. Jedes Schreiben ergibt eine neue Revision.',
-    choose: 'Wähle einen Schlüssel: Du siehst seinen Wert und was jedes Schreiben geändert hat.',
+    what: 'Jedes Objekt des Clusters ist ein Schlüssel unter /registry/. Jeder Schreibvorgang ergibt eine neue Revision.',
+    choose: 'Wähle einen Schlüssel: Du siehst seinen Wert und was jeder Schreibvorgang geändert hat.',
     read: (count, time) => `${count} Schlüssel, gelesen um ${time}.`,
     again: 'Neu lesen',
-    reading: 'etcdctl fragt einen Member …',
+    reading: 'etcdctl fragt ein Mitglied …',
     paused: 'Die Zeit steht: etcd antwortet, wenn sie weiterläuft.',
     notRead: 'Die Schlüssel lassen sich nicht lesen',
     readCopy: (member) => `Die Kopie von ${member} lesen`,
@@ -55,7 +55,7 @@ export const etcd: Catalogue['etcd'] = {
     leased: (lease) => `Er verschwindet mit der Lease ${lease}.`,
     changed: (revision) => `Revision ${revision} hat geändert:`,
     same: (revision) => `Revision ${revision} hat denselben Wert noch einmal geschrieben.`,
-    before: 'Was hat das Schreiben davor geändert?',
+    before: 'Was hat der Schreibvorgang davor geändert?',
     first: (revision) => `Seine Geschichte beginnt mit Revision ${revision}.`,
     compacted: 'Die Compaction hat die älteren Revisionen entfernt.',
     deleted: 'Dieser Schlüssel wurde gelöscht.',
@@ -68,7 +68,7 @@ export const etcd: Catalogue['etcd'] = {
     noCertificate: 'ohne Zertifikat',
     nobody: 'Bisher niemand.',
     others:
-      'Von Kubernetes tun das nur die API-Server: Scheduler, Controller, Kubelets und kubectl fragen einen von ihnen. Auf der Workstation ist es etcdctl, mit dem diese Seite die Schlüssel liest. Die Member sprechen über einen eigenen Port miteinander.',
+      'Von Kubernetes tun das nur die API-Server: Scheduler, Controller, Kubelets und kubectl fragen einen von ihnen. Auf der Workstation ist es etcdctl, mit dem diese Seite die Schlüssel liest. Die Mitglieder sprechen über einen eigenen Port miteinander.',
   },
   watchers: {
     title: 'Watcher',
@@ -97,7 +97,7 @@ export const etcd: Catalogue['etcd'] = {
   snapshots: {
     title: 'Snapshots',
     what: (entries) =>
-      `Alle ${entries} Einträge schreibt ein Member seinen ganzen Zustand auf und kürzt sein Log. Wer zu weit zurückliegt, bekommt einen Snapshot vom Leader. Ein Backup ist ein Snapshot, den du selbst speicherst.`,
+      `Alle ${entries} Einträge schreibt ein Mitglied seinen ganzen Zustand auf und kürzt sein Log. Wer zu weit zurückliegt, bekommt einen Snapshot vom Leader. Ein Backup ist ein Snapshot, den du selbst speicherst.`,
     next: (index) => `Der nächste ist nach Eintrag ${index} fällig.`,
     save: 'Snapshot speichern',
   },

@@ -7,7 +7,7 @@ export const map: Catalogue['map'] = {
     failed: 'Keine Maschine läuft, denn das Lab ließ sich nicht aufbauen.',
     waiting: 'Noch hat sich keine Maschine gemeldet.',
   },
-  rows: { 'control-plane': 'Control Plane', etcd: 'Hosts für etcd', worker: 'Worker' },
+  rows: { 'control-plane': 'Control Plane', etcd: 'etcd-Maschinen', worker: 'Worker' },
   notes: {
     apiServer: 'Alle fragen hier, und nur hier',
     loops: 'Je einer handelt, die anderen warten',
@@ -32,7 +32,7 @@ export const map: Catalogue['map'] = {
   },
   parts: {
     on: (machine) => ` auf ${machine},`,
-    controllerManager: 'Controller Manager',
+    controllerManager: 'Controller-Manager',
     lease: 'Seine Lease: So lange bleibt er der aktive, wenn niemand von ihm hört',
     unsafe: 'unsicher',
     unsafeMeans: '--unsafe-no-fsync: Ein Stromausfall kostet bestätigte Schreibvorgänge',
@@ -60,7 +60,7 @@ export const map: Catalogue['map'] = {
     logs: 'Log zeigen',
     describe: 'Beschreiben',
     shell: 'Shell darin öffnen',
-    evict: 'Räumen',
+    evict: 'Verdrängen',
     evicts: 'Wie bei kubectl drain: Ein PodDisruptionBudget kann ablehnen.',
     remove: 'Löschen',
   },

@@ -1,4 +1,4 @@
-/** Zustände von Maschinen, Komponenten und Membern von etcd, in einem Wort oder zweien. */
+/** Zustände von Maschinen, Komponenten und Mitgliedern von etcd, in einem Wort oder zweien. */
 import type { Catalogue } from '../catalogue.ts';
 
 export const states: Catalogue['states'] = {

@@ -15,7 +15,7 @@ export const status: Catalogue['status'] = {
   noLeader: 'Kein etcd-Leader',
   notReady: 'Nicht bereit',
   membersAnswer: (answering, members) =>
-    answering === 1 ? `1 von ${members} etcd-Membern antwortet` : `${answering} von ${members} etcd-Membern antworten`,
+    answering === 1 ? `1 von ${members} etcd-Mitgliedern antwortet` : `${answering} von ${members} etcd-Mitgliedern antworten`,
   nodes: (ready, all, isHeard, cordoned) =>
     `${ready} von ${all} Nodes Ready${isHeard ? '' : ' (zuletzt gehört)'}${cordonedWords(cordoned)}`,
   leads: (machine) => `${machine} führt etcd`,

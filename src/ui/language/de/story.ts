@@ -3,12 +3,12 @@ import type { Catalogue } from '../catalogue.ts';
 
 const seconds = (ms: number): string => (Math.max(0, ms) / 1_000).toFixed(1).replace('.', ',');
 const tooFew = (together: number, members: number, quorum: number): string =>
-  `${together} von ${members} Membern ${together === 1 ? 'kann' : 'können'} zusammenarbeiten, weniger als das Quorum von ${quorum}: Niemand kann gewählt werden, und nichts wird geschrieben, bis ein weiterer zurück ist.`;
+  `${together} von ${members} Mitgliedern ${together === 1 ? 'kann' : 'können'} zusammenarbeiten, weniger als das Quorum von ${quorum}: Niemand kann gewählt werden, und nichts wird geschrieben, bis ein weiteres zurück ist.`;
 
 const lost = {
   power: (machine: string, term: number) => `${machine} hat keinen Strom mehr; dort war der etcd-Leader der Amtszeit ${term}.`,
   links: (machine: string, term: number) =>
-    `${machine}, etcd-Leader der Amtszeit ${term}, erreicht kein Quorum mehr: Er kann nichts festschreiben und tritt zurück, sobald er es merkt.`,
+    `${machine}, etcd-Leader der Amtszeit ${term}, erreicht kein Quorum mehr: Er kann nichts mehr bestätigen und tritt zurück, sobald er es merkt.`,
   process: (machine: string, term: number) => `etcd auf ${machine} läuft nicht weiter; es war Leader der Amtszeit ${term}.`,
   others: (machine: string, term: number) => `${machine} war etcd-Leader der Amtszeit ${term}, und von den anderen sind zu wenige übrig.`,
 };
@@ -16,21 +16,22 @@ const returns = {
   power: (machine: string) => `${machine} hat wieder Strom und startet mit dem, was gespeichert war.`,
   links: (machine: string) => `${machine} erreicht die anderen wieder.`,
   process: (machine: string) => `etcd auf ${machine} läuft wieder.`,
-  others: () => 'Genug Member sind zurück.',
+  others: () => 'Genug Mitglieder sind zurück.',
 };
 
 export const story: Catalogue['story'] = {
   sentences: {
     lost: (loss, machine, term) => lost[loss](machine, term),
     returns: (loss, machine) => returns[loss](machine),
-    waits: (others) => `Die anderen ${others} Member hören keinen Herzschlag mehr und warten, bis ihre Wahlfrist abläuft: 1 bis 2\u00a0s.`,
+    waits: (others) =>
+      `Die anderen ${others} Mitglieder hören keinen Herzschlag mehr und warten, bis ihre Wahlfrist abläuft: 1 bis 2\u00a0s.`,
     tooFew,
     quorumLost: (together, members, quorum) => `Das Quorum ist verloren: ${tooFew(together, members, quorum)}`,
     quorumBack: (together, members) =>
-      `${together} von ${members} Membern können wieder zusammenarbeiten: ein Quorum, das einen Leader wählt.`,
+      `${together} von ${members} Mitgliedern können wieder zusammenarbeiten: ein Quorum, das einen Leader wählt.`,
     asks: (machine) => `${machine} hat lange genug gewartet und bittet die anderen um ihre Stimmen.`,
     elected: (machine, term, afterMs, together, members) =>
-      `${machine} ist zum Leader der Amtszeit ${term} gewählt, ${seconds(afterMs)}\u00a0s nach dem Verlust. ${together} von ${members} Membern sind ein Quorum: Nichts Festgeschriebenes ist verloren, und Schreiben geht weiter.`,
+      `${machine} ist zum Leader der Amtszeit ${term} gewählt, ${seconds(afterMs)}\u00a0s nach dem Verlust. ${together} von ${members} Mitgliedern sind ein Quorum: Nichts Bestätigtes ist verloren, und Schreiben geht weiter.`,
     backends: (healthy, all) => `Der Load Balancer schickt Anfragen an ${healthy} von ${all} API-Servern: kubectl arbeitet weiter.`,
     leaseTaken: (component, machine) =>
       `Die Lease von ${component} war abgelaufen; der Standby auf ${machine} hat sie übernommen und handelt jetzt.`,

@@ -17,7 +17,7 @@ export const terminal: Catalogue['terminal'] = {
   loading: 'Das Terminal wird geladen …',
   noClipboard: 'Der Browser lässt die Seite nicht in die Zwischenablage schreiben.',
   ended: (exitCode) => `Die Shell wurde mit Exit-Code ${exitCode} beendet.`,
-  offerWaits: 'Die Zeile wird getippt, sobald dieser Befehl zu Ende ist. Beende ihn mit Strg-C, oder öffne eine neue Shell.',
+  offerWaits: 'Die Zeile wird getippt, sobald dieser Befehl zu Ende ist. Beende ihn mit Strg+C, oder öffne eine neue Shell.',
   openAgain: 'Neue Shell öffnen',
   station: {
     none: (reason) => `Es gibt keine Workstation: ${reason}`,

@@ -18,7 +18,7 @@ export const time: Catalogue['time'] = {
   next: {
     election: {
       title: 'Bis zur nächsten Wahl',
-      means: 'Die Zeit hält an, wenn ein Member von etcd eine neue Amtszeit beginnt. Schalte dafür den Leader aus oder isoliere ihn.',
+      means: 'Die Zeit hält an, wenn ein Mitglied von etcd eine neue Amtszeit beginnt. Schalte dafür den Leader aus oder isoliere ihn.',
       waiting: 'Bis zur Wahl',
       reached: 'Eine neue Amtszeit begann',
     },

@@ -5,14 +5,14 @@ const balancer = 'Niemand findet einen API-Server: kubectl bekommt keine Antwort
 
 export const without: Catalogue['without'] = {
   member: {
-    only: 'Er ist der einzige Member von etcd: Der API-Server antwortet nicht mehr. Pods laufen weiter.',
+    only: 'Es ist das einzige Mitglied von etcd: Der API-Server antwortet nicht mehr. Pods laufen weiter.',
     noQuorum: (together, members, quorum) =>
-      `Schon jetzt fehlt das Quorum: ${together} von ${members} Membern ${together === 1 ? 'arbeitet' : 'arbeiten'} zusammen, nötig sind ${quorum}. Nichts kann geändert werden, bis ein weiterer zurück ist. Pods laufen weiter.`,
+      `Schon jetzt fehlt das Quorum: ${together} von ${members} Mitgliedern ${together === 1 ? 'arbeitet' : 'arbeiten'} zusammen, nötig sind ${quorum}. Nichts kann geändert werden, bis ein weiteres zurück ist. Pods laufen weiter.`,
     tooFew: (left, members, quorum) =>
-      `${left} von ${members} Membern ${left === 1 ? 'bliebe' : 'blieben'} übrig, weniger als die ${quorum} eines Quorums: Nichts kann mehr geändert werden. Pods laufen weiter.`,
+      `${left} von ${members} Mitgliedern ${left === 1 ? 'bliebe' : 'blieben'} übrig, weniger als die ${quorum} eines Quorums: Nichts kann mehr geändert werden. Pods laufen weiter.`,
     leader: (left) => `Die anderen ${left} wählen binnen etwa 2\u00a0s einen neuen Leader. Deine Pods merken nichts.`,
     follower: (left, members, mayGo) =>
-      `Die anderen ${left} von ${members} machen weiter; von ihnen darf ${mayGo === 0 ? 'dann keiner mehr' : `noch ${mayGo}`} ausfallen.`,
+      `Die anderen ${left} von ${members} machen weiter; von ihnen darf ${mayGo === 0 ? 'dann keines mehr' : `noch ${mayGo}`} ausfallen.`,
   },
   components: {
     apiserver: (others) =>
@@ -33,7 +33,7 @@ export const without: Catalogue['without'] = {
     kubelet:
       'Seine Container laufen weiter, und niemand sieht nach ihnen. Nach etwa 50\u00a0s gilt der Node als verloren, 5 Minuten später werden seine Pods ersetzt.',
     kubeletOfEtcd: 'etcd läuft weiter, und niemand startet es neu, falls es endet.',
-    containerd: 'Laufende Container machen weiter. Der kubelet kann keinen starten oder beenden und meldet seinen Node als nicht bereit.',
+    containerd: 'Laufende Container machen weiter. Das Kubelet kann keinen starten oder beenden und meldet seinen Node als nicht bereit.',
     'kube-proxy': 'Die Regeln bleiben, wie sie sind, und veralten, während Pods kommen und gehen.',
     'load-balancer': balancer,
   },
@@ -51,7 +51,7 @@ export const without: Catalogue['without'] = {
     DaemonSet: 'Sein DaemonSet macht einen neuen auf demselben Node.',
     StatefulSet: 'Sein StatefulSet macht einen neuen mit demselben Namen und demselben Speicher.',
     Job: 'Sein Job macht einen neuen, bis die Arbeit getan ist.',
-    Node: 'Er ist ein statischer Pod: Er gehört dem kubelet, der ihn gleich wieder anzeigt und weiterlaufen lässt.',
+    Node: 'Er ist ein statischer Pod: Er gehört dem Kubelet, das ihn gleich wieder anzeigt und weiterlaufen lässt.',
     nobody: 'Niemand außer dir hat ihn gemacht, also macht niemand einen neuen.',
   },
   links: {
@@ -61,15 +61,15 @@ export const without: Catalogue['without'] = {
         ? `Nach zwei vergeblichen Fragen lässt der Load Balancer diesen API-Server aus; ${others === 1 ? 'der andere antwortet' : `die anderen ${others} antworten`}.`
         : 'Der Load Balancer erreicht keinen API-Server mehr: kubectl bekommt keine Antwort.',
     worker:
-      'Der kubelet dort erreicht keinen API-Server mehr: Nach etwa 50\u00a0s ist der Node NotReady, 5 Minuten später entstehen seine Pods anderswo neu.',
+      'Das Kubelet dort erreicht keinen API-Server mehr: Nach etwa 50\u00a0s ist der Node NotReady, 5 Minuten später entstehen seine Pods anderswo neu.',
     followerLost: (reached, members) =>
-      `Die beiden hören einander nicht mehr, und der Follower bleibt zurück. Der Leader erreicht noch ${reached} von ${members} Membern: Schreiben geht weiter.`,
+      `Die beiden hören einander nicht mehr, und der Follower bleibt zurück. Der Leader erreicht noch ${reached} von ${members} Mitgliedern: Schreiben geht weiter.`,
     leaderLost: 'Der Leader erreicht zu wenige andere und tritt zurück. Die anderen wählen binnen etwa 2\u00a0s einen neuen.',
     quorumLost: (together, members) =>
-      `Nur noch ${together} von ${members} Membern ${together === 1 ? 'kann' : 'können'} zusammenarbeiten: kein Quorum, und nichts kann mehr geändert werden.`,
+      `Nur noch ${together} von ${members} Mitgliedern ${together === 1 ? 'kann' : 'können'} zusammenarbeiten: kein Quorum, und nichts kann mehr geändert werden.`,
     besideLeader: 'Die beiden hören einander nicht mehr. Beide hören den Leader, also ändert sich nichts, solange er lebt.',
-    store: 'Dieser API-Server fragt die anderen Member von etcd.',
-    onlyStore: 'Dieser API-Server erreicht keinen Member von etcd mehr und ist nicht mehr bereit.',
+    store: 'Dieser API-Server fragt die anderen Mitglieder von etcd.',
+    onlyStore: 'Dieser API-Server erreicht kein Mitglied von etcd mehr und ist nicht mehr bereit.',
     kubelet: 'kubectl logs und exec erreichen die Pods dort nicht. Alles andere geht weiter.',
     pods: 'Pods auf dem einen erreichen Pods auf dem anderen nicht.',
     nothing: 'Nichts, was du merken würdest.',
