@@ -91,6 +91,17 @@ describe.skipIf(!browserPath)('Learn', () => {
     await open.page.setViewportSize(DESK);
   });
 
+  test('a comparison stops the lesson’s cluster until a command of the lesson is typed', async () => {
+    const rate = () => seen(() => open.page.evaluate(() => lab.time.rate));
+    await open.page.evaluate(() => (location.hash = 'compare'));
+    await button('Start both').click();
+    await rate().toBe(0);
+    for (const choice of await part('[data-choice=kubelet]').all()) await choice.click();
+    await command().click();
+    await rate().toBe(1);
+    await says('.xterm-rows').toContain('--replicas=2');
+  });
+
   test('another language changes the words and keeps the step', async () => {
     await button(/Looks and language/).click();
     await open.page.getByLabel('Deutsch').click();
