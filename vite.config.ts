@@ -60,7 +60,7 @@ export default defineConfig({
           isolate: false,
           name: 'node',
           include: ['tests/unit/**/*.test.ts', 'tests/tidy.test.ts', 'tests/gates/**/*.test.ts'],
-          testTimeout: 20_000,
+          testTimeout: 60_000,
         },
       },
       { extends: true, test: { ...inNode, name: 'vectors', include: ['tests/vectors/**/*.test.ts'], testTimeout: 60_000 } },

@@ -45,7 +45,9 @@ describe.skipIf(!browserPath)('Learn', () => {
 
   test('a command waits for the guess and for the prompt, is typed once, and Enter is the learner’s', async () => {
     expect(await command().isDisabled()).toBe(true);
+    await says('[aria-current=step]').not.toContain('has named its nodes');
     await button('Five').click();
+    await says('[aria-current=step]').toContain('has named its nodes');
     await enter('echo $((6*7))th; sleep 999');
     await says('.xterm-rows').toContain('42th');
     await command().click();

@@ -80,7 +80,12 @@
 {#if view.failure?.at === at}<p class="lesson-note" role="alert">{words.notDone(reasonOf(view.failure.error))}</p>{/if}
 <Blocks blocks={step.text.slice(step.before.act)} {at} {isWaiting} {onTyped} />
 {#if step.checks.length > 0}
-  <Checks {step} {at} {again} />
+  <!-- What has to become true would give the answer away. -->
+  {#if !isWaiting || isJudged || parameters.readonly || now.checks.some(({ passed, isSpoiled }) => passed || isSpoiled)}<Checks
+      {step}
+      {at}
+      {again}
+    />{/if}
 {:else if !parameters.readonly}
   <button
     type="button"
