@@ -4,7 +4,7 @@
  */
 import ts from 'typescript-eslint';
 
-const ownProjects = ['src/main.ts', 'src/ui/**', 'src/bridge/**', 'src/lab/fetch.ts', 'src/host/browser/**'];
+const ownProjects = ['src/main.ts', 'src/tab/**', 'src/ui/**', 'src/bridge/**', 'src/lab/fetch.ts', 'src/host/browser/**'];
 
 export default [
   {

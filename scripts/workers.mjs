@@ -68,7 +68,7 @@ export function workersInOneBuild() {
     transform: {
       filter: { code: /new Worker\(/ },
       handler(code) {
-        return code.replace(/new URL\('\.\.\/workers\/([\w-]+)\.ts', import\.meta\.url\)/g, (written, entry) => {
+        return code.replace(/new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g, (written, entry) => {
           const chunk = files.find((file) => file.isEntry && file.name === entry);
           if (!chunk) this.error(`there is no worker ${entry}: ${written}`);
           return `new URL(/* @vite-ignore */ '${fromPage(chunk.fileName)}', import.meta.url)`;

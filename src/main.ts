@@ -1,7 +1,8 @@
 /** Starts the page: paints it first, then builds the data centre of workers, and gives the lab to the page and to `window.lab`. */
 import { attachBridge } from '#bridge';
-import type { Ownership, SharedClock, WorkerEntry } from '#host/browser';
-import type { ClusterSpec, Lab, LabStore, LessonOptions, StoredLab } from '#lab';
+import type { Ownership } from '#host/browser';
+import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
+import { makeLab, openStore, realWallMs, startWorker } from '#tab';
 import { FIRST_CLUSTER, mountPage, ownText, readParameters, speakFirst, type PageParameters } from '#ui';
 
 declare global {
@@ -11,85 +12,11 @@ declare global {
   }
 }
 
-/** A boot takes some twenty seconds of the lab's time and few of ours; after it the lab's clock is still a little behind ours. */
-const HEAD_START_MS = 60_000;
-
-/** The database of what the data centre itself remembers, beside those of its machines. */
-const DATA_CENTRE = 'data-centre';
-
 /** Where the learner's progress is kept. */
 const PROGRESS = 'tabernetes-progress';
 
 /** The checks of a lesson look at the cluster no more often. */
 const CHECKS_EVERY_MS = 25;
-
-/** The expressions are written out because the build finds workers by them. */
-function startWorker(entry: WorkerEntry, name: string): Worker {
-  switch (entry) {
-    case 'control-plane-host':
-      return new Worker(new URL('../workers/control-plane-host.ts', import.meta.url), { type: 'module', name });
-    case 'worker-host':
-      return new Worker(new URL('../workers/worker-host.ts', import.meta.url), { type: 'module', name });
-    case 'workstation':
-      return new Worker(new URL('../workers/workstation.ts', import.meta.url), { type: 'module', name });
-    case 'memory-disks':
-      return new Worker(new URL('../workers/memory-disks.ts', import.meta.url), { type: 'module', name });
-    case 'clock':
-      return new Worker(new URL('../workers/clock.ts', import.meta.url), { type: 'module', name });
-  }
-}
-
-/** The store of a cluster in IndexedDB. Rejects where storage is denied. */
-async function openStore(cluster: string, onLost: (reason: string) => void): Promise<LabStore> {
-  const { openIndexedDbDisk } = await import('#host/browser');
-  const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onLost)).records('lab');
-  return {
-    async load() {
-      const kept = await records.get('state');
-      return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab);
-    },
-    save: (stored) => records.put({ state: JSON.stringify(stored) }),
-  };
-}
-
-// eslint-disable-next-line no-restricted-syntax -- the page is where the lab's wall clock starts from
-const realWallMs = (): number => Date.now();
-
-/** What one lab of this page has of its own. */
-interface MadeLab {
-  readonly spec: Partial<ClusterSpec>;
-  readonly cluster: string;
-  readonly storage: 'indexeddb' | 'memory';
-  readonly store?: LabStore;
-  readonly rate?: number;
-  readonly lessons?: LessonOptions;
-  readonly clock?: SharedClock;
-  readonly realWallMs?: () => number;
-}
-
-/** A lab over machines of this browser. */
-async function makeLab(made: MadeLab): Promise<Lab> {
-  // Each asks for what it uses, so that the page does not fetch what only machines need of the same folder.
-  const [{ createLab, memoryStore }, { labFetch }, { createBrowserDataCentre }] = await Promise.all([
-    import('#lab').then(({ createLab, memoryStore }) => ({ createLab, memoryStore })),
-    import('#lab/fetch').then(({ labFetch }) => ({ labFetch })),
-    import('#host/browser').then(({ createBrowserDataCentre }) => ({ createBrowserDataCentre })),
-  ]);
-  const { store = memoryStore(), clock, ...options } = made;
-  return createLab({
-    realWallMs,
-    ...options,
-    dataCentre: createBrowserDataCentre({ startWorker, storage: options.storage, clock }),
-    store,
-    version: Object.values(import.meta.glob<string>('/package.json', { eager: true, import: 'version' }))[0] ?? '',
-    assets: {
-      explain: new URL('./api/schema/descriptions.json', import.meta.url).href,
-      examples: new URL('./kubectl/documentation/examples.txt', import.meta.url).href,
-    },
-    headStartMs: HEAD_START_MS,
-    fetchThrough: labFetch,
-  });
-}
 
 /** The lessons, fetched when they are first asked for. */
 function lessonsOf({ lesson, step }: PageParameters, page: Page): LessonOptions {

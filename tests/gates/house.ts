@@ -43,7 +43,8 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   bridge: ['lab', 'host'],
   ui: ['lab', 'lessons', 'lab/faults', 'apimachinery'],
-  main: ['lab', 'lessons', 'lab/fetch', 'ui', 'bridge', 'host/browser'],
+  tab: ['lab', 'lab/fetch', 'host/browser'],
+  main: ['lab', 'lessons', 'tab', 'ui', 'bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts'],
 };
 

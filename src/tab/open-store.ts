@@ -1,0 +1,18 @@
+/** Where a lab remembers which machines it has. */
+import type { LabStore, StoredLab } from '#lab';
+
+/** The database of what the data centre itself remembers, beside those of its machines. */
+const DATA_CENTRE = 'data-centre';
+
+/** The store of a cluster in IndexedDB. Rejects where storage is denied. */
+export async function openStore(cluster: string, onLost: (reason: string) => void): Promise<LabStore> {
+  const { openIndexedDbDisk } = await import('#host/browser');
+  const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onLost)).records('lab');
+  return {
+    async load() {
+      const kept = await records.get('state');
+      return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab);
+    },
+    save: (stored) => records.put({ state: JSON.stringify(stored) }),
+  };
+}
