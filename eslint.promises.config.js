@@ -4,7 +4,16 @@
  */
 import ts from 'typescript-eslint';
 
-const ownProjects = ['src/main.ts', 'src/tab/**', 'src/ui/**', 'src/bridge/**', 'src/lab/fetch.ts', 'src/host/browser/**'];
+const ownProjects = [
+  'src/main.ts',
+  'src/tab/**',
+  'src/simulated/**',
+  'src/library/**',
+  'src/ui/**',
+  'src/bridge/**',
+  'src/lab/fetch.ts',
+  'src/host/browser/**',
+];
 
 export default [
   {

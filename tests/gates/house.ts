@@ -43,6 +43,7 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   bridge: ['lab', 'host'],
   ui: ['lab', 'lessons', 'lab/faults', 'apimachinery'],
+  simulated: ['lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
   tab: ['lab', 'lab/fetch', 'host/browser'],
   main: ['lab', 'lessons', 'tab', 'ui', 'bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts'],

@@ -1,0 +1,57 @@
+/** The lab's data centre over the simulation: whole clusters in one Node thread, on a virtual clock, from a seed. */
+import { startNode, startWorkstation, takeBatch } from '#cluster';
+import type { management } from '#contracts';
+import type { Simulation } from '#host/simulated';
+
+/** A data centre whose machines are objects of `simulation`. Time does not move by itself: whoever holds the simulation drives it. */
+export function simulatedDataCentre(simulation: Simulation): management.DataCentre {
+  let onTelemetry: (batch: management.TelemetryBatch) => void = () => undefined;
+  const status = (): management.TimeStatus => ({ labMs: simulation.nowMs, rate: 1, mode: 'granted', trueRate: 1, stuck: [] });
+  return {
+    async powerOn(boot) {
+      const { machine: name, address, zone } = boot;
+      const bootedMs = simulation.nowMs;
+      const machine = await simulation.powerOn({ name, address, zone });
+      // As a fresh worker opens its disk; the lab puts in the fault that it shall have.
+      simulation.disk(name).setFault('none');
+      machine.onTelemetry(() =>
+        machine.queue.enqueue(() => {
+          const batch = takeBatch(machine, boot.incarnation, bootedMs);
+          if (!batch) return;
+          onTelemetry(batch);
+        }),
+      );
+      const start = boot.role === 'workstation' ? startWorkstation : startNode;
+      const control = await start(machine, boot);
+      return {
+        ...control,
+        linkFault(peerAddress: string, fault: management.LinkFault) {
+          machine.card.setFault(peerAddress, fault);
+          return Promise.resolve();
+        },
+        diskFault(fault: Parameters<management.MachineManagement['diskFault']>[0]) {
+          simulation.disk(name).setFault(fault);
+          return Promise.resolve();
+        },
+      } as management.MachineManagement;
+    },
+    powerOff(name) {
+      simulation.powerOff(name);
+    },
+    time: {
+      setRate: () => Promise.resolve(),
+      setHurry: () => Promise.resolve(),
+      step: (ms) => simulation.run(ms),
+      status,
+      onStatus: () => undefined,
+    },
+    onTelemetry: (listener) => void (onTelemetry = listener),
+    onTrouble: () => undefined,
+    onDied: () => undefined,
+    wipe(_cluster, machines) {
+      for (const name of machines) simulation.disk(name).wipe();
+      return Promise.resolve();
+    },
+    close: () => undefined,
+  };
+}
