@@ -62,6 +62,20 @@ export const screens = [
     },
   },
   {
+    name: 'chapter',
+    async go(page) {
+      await show(page, 'learn');
+      await page.getByText('Who is who').first().waitFor();
+    },
+  },
+  {
+    name: 'learn',
+    async go(page) {
+      await page.evaluate(() => lab.lessons.open('lose-quorum', 2));
+      await page.locator('[data-step="2"][aria-current]').waitFor();
+    },
+  },
+  {
     name: 'embed',
     async go(page) {
       await page.goto(new URL('?embed&ephemeral', page.url()).href);

@@ -72,7 +72,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.getByText('Simuliertes Kubernetes').waitFor();
     expect(await language()).toBe('de');
     await page.keyboard.press('Escape');
-    await expect.poll(() => page.getByRole('radio').count()).toBe(0);
+    await expect.poll(() => page.locator('header').getByRole('radio').count()).toBe(0);
     expect(await page.locator('.xterm').evaluate((screen) => screen === Reflect.get(globalThis, 'screenBefore'))).toBe(true);
     await page.locator('.xterm-rows').getByText('typed before').waitFor();
     expect(await page.locator('.etcd[aria-pressed=true]').count()).toBe(1);

@@ -57,7 +57,8 @@ export function happenings(before: MachineInfo | undefined, after: MachineInfo):
   const isFault = isOut(before.state) || isOut(after.state);
   if (before.state !== after.state)
     facts.push({ lane: isFault ? 'fault' : 'component', said: ['machine', after.name, after.state], isOver: !isOut(after.state) });
-  if (after.power === 'off') return facts;
+  // The workstation's one component only waits for the cluster, whose boot is told already.
+  if (after.power === 'off' || after.roles.includes('workstation')) return facts;
   for (const component of ownComponents(after)) {
     const { name, raft } = component;
     const old = componentOf(before, name);
