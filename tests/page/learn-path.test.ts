@@ -14,6 +14,9 @@ const core = (await lessonHeads())
   .filter((head) => head.core)
   .sort((a, b) => PARTS.indexOf(a.part) - PARTS.indexOf(b.part) || a.core! - b.core!);
 
+/** `DEEPER=1` plays the other lessons instead, which takes too long for every run. */
+const deeper = process.env['DEEPER'] ? (await lessonHeads()).filter((head) => !head.core) : undefined;
+
 /** Solutions hold values that only the session knows, and `lab` plays none: the page's course is caught as it answers a call. */
 function courseOf(page: Page): Promise<JSHandle<Course>> {
   // As text, because the test runner rewrites `import()`.
@@ -85,15 +88,16 @@ describe.skipIf(!browserPath)('the path, played in the page', () => {
   afterAll(() => open?.close());
 
   let done = -1;
-  test.each(core.map(({ id }, place) => [id, place] as const))(
+  test.each((deeper ?? core).map(({ id }, place) => [id, place] as const))(
     '%s is played to its end',
     async (id, place) => {
-      const lesson = (await lessonOf(id))!;
-      const name = place === 0 ? 'Start lesson 1' : `Next lesson: ${lesson.title}`;
+      const { title } = (await lessonOf(id))!;
+      const name = place === 0 ? 'Start lesson 1' : `Next lesson: ${title}`;
       // A lesson that fails does not take the others with it.
-      if (done === place - 1) await open.page.getByRole('button', { name }).click();
+      if (!deeper && done === place - 1) await open.page.getByRole('button', { name }).click();
       else await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
       await open.page.evaluate(() => lab.lessons.state());
+      const lesson = (await lessonOf(id, 'en', await course.evaluate(({ present }) => present!.seed)))!;
       for (const [at, step] of lesson.steps.entries()) await play(step, at);
       await open.page.getByRole('heading', { name: 'Lesson done' }).waitFor();
       done = place;
@@ -104,13 +108,13 @@ describe.skipIf(!browserPath)('the path, played in the page', () => {
     LESSON_LIMIT_MS,
   );
 
-  test('a lesson that is done keeps its results when it is only opened again', async () => {
+  test.skipIf(deeper)('a lesson that is done keeps its results when it is only opened again', async () => {
     const { id } = core[0]!;
     await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
     expect(await course.evaluate(({ progress }, wanted) => progress.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
   });
 
-  test('all are ticked, and the own cluster, which was left while it booted, gets ready', async () => {
+  test.skipIf(deeper)('all are ticked, and the own cluster, which was left while it booted, gets ready', async () => {
     await open.page.getByRole('button', { name: 'Leave the lesson' }).click();
     await open.ready();
     expect(open.errors).toEqual([]);
