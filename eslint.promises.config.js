@@ -12,6 +12,7 @@ const ownProjects = [
   'src/ui/**',
   'src/bridge/**',
   'src/lab/fetch.ts',
+  'src/lab/file.ts',
   'src/host/browser/**',
 ];
 

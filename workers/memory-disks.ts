@@ -1,4 +1,4 @@
-/** The worker that holds the disks of a lab that runs from memory. Started only where there is one. */
+/** The worker that holds the disks of a lab that runs from memory, and copies disks for a save or a load. Started when it is needed. */
 import * as Comlink from 'comlink';
 import { createMemoryDisks } from '#host/browser';
 

@@ -14,7 +14,7 @@ import type { Workstation } from './workstation.ts';
 /** The part of the management contract that is the same on every host; links, disk faults and time are the host's own. */
 export type MachineControl = Pick<
   management.MachineManagement,
-  'signal' | 'components' | 'counts' | 'inspect' | 'logs' | 'clockSkew' | 'planChanged'
+  'signal' | 'components' | 'counts' | 'inspect' | 'logs' | 'clockSkew' | 'planChanged' | 'pageCache'
 > &
   Partial<Workstation>;
 
@@ -117,6 +117,7 @@ export async function startMachineOf(kind: MachineKind, machine: Machine, boot: 
       writePlan(machine.files, boot.role, (provisioning as unknown as Provisioning).machines);
       await machine.files.sync();
     },
+    pageCache: () => Promise.resolve(machine.pageCache()),
     components: () => Promise.resolve(statusOf(machine)),
     inspect: (component, question) => Promise.resolve(machine.recorder.inspectors.get(component)?.(question)),
     counts: () => Promise.resolve({ ...machine.counts(), openFiles: 0 }),

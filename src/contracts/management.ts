@@ -103,6 +103,17 @@ export interface LinkFault {
   readonly loss?: number;
 }
 
+/** What a disk holds: the batches of its logs in the order they were written, and its records. */
+export interface DiskImage {
+  readonly batches: readonly {
+    readonly log: string;
+    readonly firstIndex: number;
+    readonly entries: readonly string[];
+    readonly meta: string;
+  }[];
+  readonly records: readonly { readonly set: string; readonly key: string; readonly value: string }[];
+}
+
 /** What the lab asks of a machine. Every call is answered or ends by the lab's own deadline. */
 export interface MachineManagement {
   /** Applies at this machine's network card, to frames that arrive from the machine at `peerAddress`. Resolves when in force. */
@@ -114,6 +125,8 @@ export interface MachineManagement {
   signal(component: string | undefined, signal: 'KILL' | 'STOP' | 'CONT' | 'TERM' | 'START'): Promise<boolean>;
   components(): Promise<readonly ComponentStatus[]>;
   counts(): Promise<MachineCounts>;
+  /** All its files as they are now, and the batches that wait to be written back. */
+  pageCache(): Promise<DiskImage>;
   /** What a running component answers about its inside; undefined where it tells nothing. */
   inspect(component: string, question?: unknown): Promise<unknown>;
   /** Asks for a log of a component (journalctl, crictl logs) as recorded on this machine. */
@@ -156,6 +169,10 @@ export interface DataCentre {
   onDied(listener: (name: string, reason: string) => void): void;
   /** Deletes everything the machines of a cluster have stored. */
   wipe(cluster: string, machines: readonly string[]): Promise<void>;
+  /** Whether the machine is on or off; empty where it never was on. */
+  readDisk(cluster: string, machine: string): Promise<DiskImage>;
+  /** Replaces all that a machine which is off has stored, or nothing of it. */
+  writeDisk(cluster: string, machine: string, image: DiskImage): Promise<void>;
   /** Ends all machines and the keeper of time. */
   close(): void;
 }

@@ -70,3 +70,8 @@ interface RequestInit {
 interface Response {
   readonly status: number;
 }
+
+/** The same for `lab.save` and `lab.load`. */
+interface Blob {
+  readonly size: number;
+}

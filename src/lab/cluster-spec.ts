@@ -102,6 +102,9 @@ const LAST_ADDRESS = 254;
 /** As a host name may be (RFC 1123), with room for what Kubernetes puts behind it. */
 const NAME = /^[a-z0-9]([-a-z0-9]{0,50}[a-z0-9])?$/;
 
+/** Whether a machine may be called so. Its database has its name, and `data-centre` is the lab's own. */
+export const isMachineName = (name: string): boolean => NAME.test(name) && name !== 'data-centre';
+
 /** Why a machine cannot be added, a sentence; undefined when it can. */
 export function whyNotAdded({ role, name }: AddedMachine, plan: readonly PlannedMachine[], spec: ClusterSpec): string | undefined {
   if (plan.length >= MAX_MACHINES) return `a lab of ${plan.length + 1} machines is more than the ${MAX_MACHINES} that one tab carries`;
@@ -109,6 +112,7 @@ export function whyNotAdded({ role, name }: AddedMachine, plan: readonly Planned
   if (role === 'etcd' && spec.topology === 'stacked')
     return 'the topology is stacked: etcd members stand on the control planes; add a control plane';
   if (name !== undefined && !NAME.test(name)) return `${JSON.stringify(name)} is no host name (lower case letters, digits and "-")`;
+  if (name !== undefined && !isMachineName(name)) return `the name ${name} is the lab's own`;
   if (name !== undefined && plan.some((machine) => machine.name === name)) return `there is a machine ${name} already`;
   return undefined;
 }

@@ -18,6 +18,8 @@ import { createLabTime, latestWallMs, type LabTime } from './lab-time.ts';
 import { createLinksAndDisks, type LinksAndDisks } from './links-and-disks.ts';
 import { createPower, type Power } from './power.ts';
 import { createRoster } from './roster.ts';
+import { beginLoad, copyDisks, finishLoad, stateAfter } from './save-and-load.ts';
+import { checkSaved, type SavedCluster } from './saved-cluster.ts';
 import { createTerminals } from './terminals.ts';
 import { survives, type TopologyFacts } from './topology.ts';
 
@@ -31,7 +33,8 @@ class RunningLab implements Lab {
   #ready: Promise<void> = Promise.reject(new Error('the lab has not booted'));
   /** Raised by each boot of a whole cluster, so that what an earlier one still reports is dropped. */
   #generation = 0;
-  #resetting: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
+  #lastTurn: Promise<unknown> = Promise.resolve();
   readonly #options: LabOptions;
   readonly #events = createEvents();
   readonly #roster = createRoster((machine) => this.#events.emit('machine', machine));
@@ -208,18 +211,63 @@ class RunningLab implements Lab {
     const wanted = completeSpec(spec, this.spec);
     const wrong = whySpecInvalid(wanted);
     if (wrong.length > 0) throw new InvalidSpecError(wrong);
-    const begin = (): Promise<void> => this.#beginAnew(wanted);
-    const begun = this.#resetting.then(begin, begin);
-    this.#resetting = begun;
-    await begun;
+    await this.#inTurn(() => this.#beginAnew(wanted));
     await this.#ready;
+  }
+
+  /** Resets, saves and loads come one after the other. */
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const begin = (): Promise<T> => (this.#isClosed ? Promise.reject(new Error('the lab was closed')) : work());
+    const turn = this.#lastTurn.then(begin);
+    this.#lastTurn = Promise.allSettled([turn]).then(() => undefined);
+    return turn;
+  }
+
+  async save(): Promise<Blob> {
+    const copy = async (): Promise<SavedCluster> => {
+      const { spec, createdWallMs, machines, links, disks = {}, removed = [] } = this.#state.stored;
+      const plan = this.#plan;
+      const images = await copyDisks(this.#options, plan, this.#power);
+      return [{ spec, createdWallMs, lastWallMs: Math.ceil(this.#time.nowMs), machines, plan, removed, links, disks }, ...images];
+    };
+    return this.#options.file.write(await this.#inTurn(() => this.#time.hold(copy)));
+  }
+
+  async load(file: Blob): Promise<void> {
+    await this.#inTurn(async () => {
+      const saved = checkSaved(await this.#options.file.read(file));
+      // Held, so that the old cluster writes nothing while storage may be full.
+      await this.#time.hold(() => this.#replaceBy(saved));
+      this.#bootAnother();
+    });
+    // A cluster that was saved without a quorum is loaded all the same.
+    if (this.time.rate > 0) await Promise.allSettled([this.#ready]);
+  }
+
+  async #replaceBy(saved: SavedCluster): Promise<void> {
+    const [state] = saved;
+    await beginLoad(this.#options, saved, () => this.#state.replace(stateAfter(this.#state.stored, this.#plan, state)));
+    this.#generation++;
+    const old = this.#plan.map(({ name }) => name);
+    for (const name of old) this.#power.cutOff(name);
+    this.#plan = [];
+    this.#time.setAnew(Math.max(state.lastWallMs, freshWallMs(this.#options)));
+    await this.#time.hurry(false);
+    await finishLoad(this.#options, old, () => this.#state.save({ replaces: undefined }));
+    this.#plan = state.plan;
+  }
+
+  #bootAnother(): void {
+    this.#events.emit('cluster', this.spec);
+    this.#events.emit('faults', this.faults.list());
+    this.boot();
   }
 
   /** Deletes what there is and boots another cluster. */
   async #beginAnew(spec: ClusterSpec): Promise<void> {
     const { dataCentre, cluster } = this.#options;
     this.#generation++;
-    const old = this.#plan;
+    const old = this.#state.stored.plan ?? this.#plan;
     for (const { name } of old) this.#power.cutOff(name);
     // Until the new cluster begins there is no machine that could be switched on.
     this.#plan = [];
@@ -246,16 +294,24 @@ class RunningLab implements Lab {
     // Nothing of the old cluster is left that could remember a later time.
     this.#time.setAnew(freshWallMs(this.#options));
     const createdWallMs = Math.ceil(this.#time.nowMs);
-    await this.#state.save({ spec, createdWallMs, links: {}, disks: {}, plan: this.#plan, removed: [] });
-    this.#events.emit('cluster', spec);
-    this.#events.emit('faults', []);
-    this.boot();
+    await this.#state.save({ spec, createdWallMs, links: {}, disks: {}, plan: this.#plan, removed: [], replaces: undefined });
+    this.#bootAnother();
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#generation++;
     this.#options.dataCentre.close();
   }
+}
+
+/** What is stored, after finishing a load that the last tab ended in. */
+async function storedWhole(options: LabOptions): Promise<StoredLab | undefined> {
+  const stored = await options.store.load();
+  if (!stored?.replaces) return stored;
+  const { replaces, ...whole } = stored;
+  await finishLoad(options, replaces, () => options.store.save(whole));
+  return whole;
 }
 
 /** Opens the stored cluster of that name, or creates one. Resolves when its machines begin to boot; `lab.ready` tells when they are done. Rejects with InvalidSpecError. */
@@ -263,7 +319,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   const spec = completeSpec(options.spec ?? {});
   const wrong = whySpecInvalid(spec);
   if (wrong.length > 0) throw new InvalidSpecError(wrong);
-  const stored = await options.store.load();
+  const stored = await storedWhole(options);
   const createdWallMs = Math.ceil(freshWallMs(options));
   const lab = new RunningLab(options, stored ?? { format: 1, spec, createdWallMs, lastWallMs: createdWallMs, machines: {}, links: {} });
   if (options.lessons) return withLessons(lab, () => lab.boot(), options.lessons);

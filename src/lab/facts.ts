@@ -8,6 +8,13 @@ export type LabFact =
   | { readonly what: 'not-stored'; readonly reason: string }
   | { readonly what: 'no-quorum'; readonly present: number; readonly members: number; readonly quorum: number }
   | { readonly what: 'no-control-plane' }
+  | { readonly what: 'file-foreign' }
+  | { readonly what: 'file-damaged' }
+  | { readonly what: 'file-version'; readonly found: number; readonly known: number }
+  | { readonly what: 'file-too-large'; readonly mebibytes: number }
+  | { readonly what: 'file-unsound'; readonly part: string }
+  | { readonly what: 'not-loaded'; readonly reason: string }
+  | { readonly what: 'load-unfinished'; readonly reason: string }
   | { readonly what: 'not-booted'; readonly machine: string; readonly reason: string }
   | { readonly what: 'already-on' | 'off' | 'booting'; readonly machine: string }
   | { readonly what: 'no-component'; readonly machine: string; readonly component: string };
@@ -29,6 +36,14 @@ const sentences: Sentences = {
   'not-stored': ({ reason }) => `the state of the data centre could not be stored: ${reason}`,
   'no-quorum': ({ present, members, quorum }) => `no quorum: ${present} of ${members} etcd members are switched on, ${quorum} are needed`,
   'no-control-plane': () => 'no control plane is switched on',
+  'file-foreign': () => 'This file is not a saved cluster. Nothing was changed.',
+  'file-damaged': () => 'This file is cut short or damaged. Nothing was changed.',
+  'file-version': ({ found, known }) =>
+    `This file is from another version of the lab: it has format ${found}, this lab reads format ${known}. Nothing was changed.`,
+  'file-too-large': ({ mebibytes }) => `A saved cluster holds ${mebibytes} MiB at the most, and this one is larger. Nothing was changed.`,
+  'file-unsound': ({ part }) => `This file holds something that no lab saves (in "${part}"). Nothing was changed.`,
+  'not-loaded': ({ reason }) => `The browser could not store the cluster of this file (${reason}). Nothing was changed.`,
+  'load-unfinished': ({ reason }) => `The loaded cluster is kept, but could not be unpacked (${reason}). Make room, then reload the page.`,
   'not-booted': ({ machine, reason }) => `${machine} did not boot: ${reason}`,
   'already-on': ({ machine }) => `${machine} is already on`,
   off: ({ machine }) => `${called(machine)} is switched off`,

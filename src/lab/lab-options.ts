@@ -5,6 +5,7 @@ import { DEFAULT_SPEC } from './cluster-spec.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import type { Lab } from './lab.ts';
 import type { LabStore } from './lab-store.ts';
+import type { FileFormat } from './saved-cluster.ts';
 
 /** What a lab is made from. */
 export interface LabOptions {
@@ -27,6 +28,8 @@ export interface LabOptions {
   readonly assets?: Readonly<Record<string, string>>;
   /** `lab.fetch` over the workstation that is on; from `#lab/fetch`, which stands on the platform's Request and Response. */
   readonly fetchThrough: (workstation: () => workstation.WorkstationManagement) => Lab['fetch'];
+  /** Of `lab.save` and `lab.load`; from `#lab/file`, which stands on the platform's Blob. */
+  readonly file: FileFormat;
   /** Without them `lab.lessons` rejects. */
   readonly lessons?: LessonOptions;
   readonly paused?: boolean;

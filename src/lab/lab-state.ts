@@ -11,24 +11,34 @@ export interface LabState {
   readonly stored: StoredLab;
   /** Takes a change; resolves when it is durable. Rejects where it cannot be stored, which an `error` event tells as well. */
   save(change: Partial<StoredLab>): Promise<void>;
+  /** Takes another state, which counts only once it is durable. Changes that come meanwhile are the old one's, and go with it. */
+  replace(stored: StoredLab): Promise<void>;
 }
 
 /** The state that `stored` tells of. `markClock` is asked at every save. */
 export function createLabState(store: LabStore, stored: StoredLab, events: Events, markClock: () => ClockMark): LabState {
   let newest = stored;
   let saving: Promise<void> = Promise.resolve();
+  let replaced = 0;
   return {
     get stored() {
       return newest;
+    },
+    replace(other) {
+      const write = async (): Promise<void> => {
+        await store.save(other);
+        newest = other;
+        replaced++;
+      };
+      return (saving = saving.then(write, write));
     },
     save(change) {
       const { pace: _old, ...others } = newest;
       const kept: StoredLab = { ...others, ...change, ...markClock() };
       newest = kept;
-      const saved = saving.then(
-        () => store.save(kept),
-        () => store.save(kept),
-      );
+      const before = replaced;
+      const write = (): Promise<void> | undefined => (before === replaced ? store.save(kept) : undefined);
+      const saved = saving.then(write, write);
       saving = saved;
       saved.catch((error: unknown) =>
         events.emit('error', toldOf({ what: 'not-stored', reason: error instanceof Error ? error.message : String(error) })),

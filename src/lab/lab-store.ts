@@ -29,6 +29,8 @@ export interface StoredLab {
   readonly links: Readonly<Record<string, management.LinkFault>>;
   /** Faults of disks by machine; labs stored before there were any have none. */
   readonly disks?: Readonly<Record<string, DiskFault>>;
+  /** Only in the middle of a load: the machines of the cluster before, whose disks have yet to give way to those of the journal. */
+  readonly replaces?: readonly string[] | undefined;
 }
 
 /** Where it is remembered. Bodies: IndexedDB, and memory for ephemeral labs. */

@@ -46,6 +46,8 @@ export interface LabTime {
   begin(): Promise<void>;
   /** Sets the clock to another wall time: nothing is left that could remember a later one. */
   setAnew(wallMs: number): void;
+  /** Time stands still during `work`, one at a time; what is wished of it meanwhile counts afterwards. */
+  hold<T>(work: () => Promise<T>): Promise<T>;
   markClock(): ClockMark;
 }
 
@@ -68,6 +70,14 @@ export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate:
   /** Lab time at which the present hurry ends by itself; undefined: there is none. */
   let hurriesUntilMs: number | undefined;
   let stepsUntilMs = 0;
+  let isHeld = false;
+  let stepping: Promise<unknown> = Promise.resolve();
+  const tellRate = (): Promise<void> => keeper.setRate(isHeld ? 0 : rate);
+  const tellHurry = (): Promise<void> => keeper.setHurry(!isHeld && hurriesUntilMs !== undefined);
+  const setHeld = (isOn: boolean): Promise<unknown> => {
+    isHeld = isOn;
+    return Promise.all([tellRate(), tellHurry(), stepping]);
+  };
   const nowMs = (): number => baseMs + keeper.status().labMs;
   const pace = (): number => Math.max(fastest, hurriesUntilMs === undefined ? 0 : HURRY_RATE);
   const markClock = (): ClockMark => {
@@ -82,7 +92,7 @@ export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate:
     hurriesUntilMs = isOn ? keeper.status().labMs + HURRY_MAX_MS : undefined;
     if (isOn) await store();
     // The boot may have ended meanwhile.
-    await keeper.setHurry(hurriesUntilMs !== undefined);
+    await tellHurry();
     if (!isOn) void store();
   };
   const tellKeeper = async (wanted: number): Promise<void> => {
@@ -91,7 +101,7 @@ export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate:
     fastest = Math.max(fastest, wanted);
     if (isFaster) await store();
     // Another may have been wished for meanwhile.
-    await keeper.setRate(rate);
+    await tellRate();
     fastest = rate;
     if (!isFaster) void store();
   };
@@ -109,7 +119,11 @@ export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate:
       return baseMs;
     },
     hurry,
-    begin: () => keeper.setRate(rate),
+    begin: tellRate,
+    hold: (work) =>
+      setHeld(true)
+        .then(work)
+        .finally(() => setHeld(false)),
     setAnew: (newWallMs) => void (baseMs = newWallMs - keeper.status().labMs),
     markClock,
     open: {
@@ -131,7 +145,10 @@ export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate:
         if (!(ms > 0)) throw new RangeError(`a step is a positive number of milliseconds, not ${ms}`);
         stepsUntilMs = Math.ceil(nowMs() + ms);
         await store();
-        await keeper.step(ms);
+        if (isHeld) throw new Error('time stands still while the cluster is saved or loaded');
+        const step = keeper.step(ms);
+        stepping = Promise.allSettled([stepping, step]).then(() => undefined);
+        await step;
       },
     },
   };

@@ -103,7 +103,7 @@ export interface LabEvents {
   /** `message` is a whole sentence; `fact` the same as data, where the lab has it so. */
   readonly notice: { readonly message: string; readonly fact?: LabFact };
   readonly error: { readonly machine?: string; readonly message: string; readonly fact?: LabFact };
-  /** Another cluster began (reset), or a lesson has brought its own or given the learner's back. */
+  /** Another cluster began (reset, load), or a lesson has brought its own or given the learner's back. */
   readonly cluster: ClusterSpec;
   /** All faults of links and disks that there are now. */
   readonly faults: readonly LabFault[];
@@ -193,6 +193,13 @@ export interface Lab {
   readonly lessons: Lessons;
   dial(machine: string, port: number): Promise<unknown>;
   reset(spec?: Partial<ClusterSpec>): Promise<void>;
+  /** The whole cluster as one file: the disks of all machines, on or off, their faults and the clock. Time stands still while it is copied. */
+  save(): Promise<Blob>;
+  /**
+   * Puts a saved cluster in place of this one and starts it cold. Resolves when that boot has ended (`ready` tells how), in a paused lab
+   * when it has begun. A file that is unsound or finds no room rejects with a sentence, and this cluster runs on.
+   */
+  load(file: Blob): Promise<void>;
   on<E extends keyof LabEvents>(type: E, listener: (event: LabEvents[E]) => void): () => void;
   /** Ends the lab: machines are cut off, nothing stored is deleted. */
   close(): void;

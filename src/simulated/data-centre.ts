@@ -9,9 +9,9 @@ export function simulatedDataCentre(simulation: Simulation): management.DataCent
   const status = (): management.TimeStatus => ({ labMs: simulation.nowMs, rate: 1, mode: 'granted', trueRate: 1, stuck: [] });
   return {
     async powerOn(boot) {
-      const { machine: name, address, zone } = boot;
+      const { machine: name, address, zone, incarnation, wallMs } = boot;
       const bootedMs = simulation.nowMs;
-      const machine = await simulation.powerOn({ name, address, zone });
+      const machine = await simulation.powerOn({ name, address, zone, incarnation, wallMs });
       // As a fresh worker opens its disk; the lab puts in the fault that it shall have.
       simulation.disk(name).setFault('none');
       machine.onTelemetry(() =>
@@ -51,6 +51,11 @@ export function simulatedDataCentre(simulation: Simulation): management.DataCent
     wipe(_cluster, machines) {
       for (const name of machines) simulation.disk(name).wipe();
       return Promise.resolve();
+    },
+    readDisk: (_cluster, name) => Promise.resolve(simulation.disk(name).image()),
+    writeDisk(_cluster, name, image) {
+      simulation.disk(name).wipe();
+      return Promise.resolve(simulation.disk(name).fill(image));
     },
     close: () => undefined,
   };

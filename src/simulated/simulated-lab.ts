@@ -2,6 +2,7 @@
 import { createSimulation, type Simulation } from '#host/simulated';
 import { createLab, memoryStore, type ClusterSpec, type Lab, type LabStore } from '#lab';
 import { labFetch } from '#lab/fetch';
+import { labFile } from '#lab/file';
 import { simulatedDataCentre } from './data-centre.ts';
 
 /** Wall clock at the beginning of every simulation. */
@@ -43,6 +44,7 @@ export async function simulatedLab(seed: string, spec: Partial<ClusterSpec> = {}
     storage: 'memory',
     realWallMs: () => SIMULATED_START_MS,
     fetchThrough: labFetch,
+    file: labFile,
   });
   const settle = <T>(promise: Promise<T>, limitMs = 120_000, what = 'the lab'): Promise<T> => simulation.settle(promise, limitMs, what);
   return { lab, simulation, settle, run: (line, limitMs) => settle(lab.run(line), limitMs, line) };

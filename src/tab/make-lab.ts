@@ -25,9 +25,10 @@ interface MadeLab {
 /** A lab over machines of this browser. */
 export async function makeLab(made: MadeLab): Promise<Lab> {
   // Each asks for what it uses, so that the page does not fetch what only machines need of the same folder.
-  const [{ createLab, memoryStore }, { labFetch }, { createBrowserDataCentre }] = await Promise.all([
+  const [{ createLab, memoryStore }, { labFetch }, { labFile }, { createBrowserDataCentre }] = await Promise.all([
     import('#lab').then(({ createLab, memoryStore }) => ({ createLab, memoryStore })),
     import('#lab/fetch').then(({ labFetch }) => ({ labFetch })),
+    import('#lab/file').then(({ labFile }) => ({ labFile })),
     import('#host/browser').then(({ createBrowserDataCentre }) => ({ createBrowserDataCentre })),
   ]);
   const { store = memoryStore(), clock, ...options } = made;
@@ -43,5 +44,6 @@ export async function makeLab(made: MadeLab): Promise<Lab> {
     },
     headStartMs: HEAD_START_MS,
     fetchThrough: labFetch,
+    file: labFile,
   });
 }

@@ -39,12 +39,13 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   lab: ['contracts', 'lab/faults'],
   'lab/faults': [],
   'lab/fetch': ['contracts'],
+  'lab/file': [],
   'lab/watch': ['apimachinery'],
   lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   bridge: ['lab', 'host'],
   ui: ['lab', 'lessons', 'lab/faults', 'apimachinery'],
-  simulated: ['lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
-  tab: ['lab', 'lab/fetch', 'host/browser'],
+  simulated: ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
+  tab: ['lab', 'lab/fetch', 'lab/file', 'host/browser'],
   main: ['lab', 'lessons', 'tab', 'ui', 'bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts'],
 };
@@ -56,6 +57,7 @@ export const innerRooms: Readonly<Record<string, { readonly mayUseEnclosing: boo
   'etcd/client': { mayUseEnclosing: false },
   'lab/faults': { mayUseEnclosing: true },
   'lab/fetch': { mayUseEnclosing: false },
+  'lab/file': { mayUseEnclosing: true },
   'lab/watch': { mayUseEnclosing: false },
 };
 

@@ -3,9 +3,8 @@
  * channel and hands the ports over; what machines say to each other never passes the page.
  */
 import * as Comlink from 'comlink';
-import { deleteDisk } from './indexeddb-disk.ts';
+import { createDiskRoom } from './disk-room.ts';
 import { createOpenCalls, withCallbacks, withinDeadline, type OpenCalls } from './management-calls.ts';
-import type { MemoryDisks } from './memory-disks.ts';
 import { createSharedClock, type SharedClock } from './shared-clock.ts';
 
 /** What this data centre needs of a boot message. */
@@ -33,9 +32,6 @@ export interface WorkerMachine<Boot extends BootLike> {
   connect(peer: string, peerAddress: string, peerIncarnation: number, port: MessagePort): Promise<void>;
   disconnect(peerAddress: string): Promise<void>;
 }
-
-/** The worker of disks in memory, over comlink. */
-type WorkerDisks = Comlink.Remote<MemoryDisks>;
 
 /** The entries of workers: a machine that carries the control plane or etcd, one that carries neither, the workstation, the clock, and disks in memory. */
 export type WorkerEntry = 'control-plane-host' | 'worker-host' | 'workstation' | 'clock' | 'memory-disks';
@@ -73,16 +69,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
   let onTelemetry: (batch: Batch) => void = () => undefined;
   let onTrouble: (trouble: { machine: string; message: string }) => void = () => undefined;
   let onDied: (name: string, reason: string) => void = () => undefined;
-  let disksWorker: Worker | undefined;
-  let disks: WorkerDisks | undefined;
-  /** Machines whose disk is in memory, asked for or for want of another: there it stays. */
-  const inMemory = new Set<string>();
-  const openMemoryDisk = (name: string, port: MessagePort): void => {
-    disksWorker ??= options.startWorker('memory-disks', 'memory-disks');
-    disks ??= Comlink.wrap<MemoryDisks>(disksWorker);
-    inMemory.add(name);
-    void disks.open(name, Comlink.transfer(port, [port]));
-  };
+  const disks = createDiskRoom(options.storage, () => options.startWorker('memory-disks', 'memory-disks'));
   const byAddress = (address: string): Running<Boot, Management> | undefined =>
     [...running.values()].find(({ boot }) => boot.address === address);
   const connect = (a: Running<Boot, Management>, b: Running<Boot, Management>): void => {
@@ -117,7 +104,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       const { machine: name } = asked;
       const askedLabMs = clock.time.status().labMs;
       cut(name);
-      const boot: Boot = inMemory.has(name) ? { ...asked, storage: 'memory' } : asked;
+      const boot: Boot = disks.isInMemory(name) ? { ...asked, storage: 'memory' } : asked;
       const worker = options.startWorker(entryOf[boot.role] ?? 'control-plane-host', name);
       worker.onerror = (event) => die(name, worker, event.message || 'the worker could not be started');
       worker.onmessageerror = () => die(name, worker, 'the worker sent what cannot be read');
@@ -156,7 +143,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
               bootedLabMs,
               Comlink.transfer(ports, [time.port1, telemetry.port2]),
               Comlink.proxy(requestLink),
-              Comlink.proxy((port: MessagePort) => openMemoryDisk(name, port)),
+              Comlink.proxy((port: MessagePort) => disks.openInMemory(name, port)),
               Comlink.proxy((message: string) => onTrouble({ machine: name, message })),
             ),
           ),
@@ -178,15 +165,13 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     onTelemetry: (listener: (batch: Batch) => void): void => void (onTelemetry = listener),
     onTrouble: (listener: (trouble: { machine: string; message: string }) => void): void => void (onTrouble = listener),
     onDied: (listener: (name: string, reason: string) => void): void => void (onDied = listener),
-    async wipe(cluster: string, machines: readonly string[]): Promise<void> {
-      await disks?.forget(machines);
-      for (const machine of machines) inMemory.delete(machine);
-      if (options.storage === 'indexeddb') await Promise.all(machines.map((machine) => deleteDisk(cluster, machine)));
-    },
+    readDisk: disks.read,
+    writeDisk: disks.write,
+    wipe: disks.wipe,
     close(): void {
       for (const name of [...running.keys()]) cut(name);
       clock.leave();
-      disksWorker?.terminate();
+      disks.close();
     },
   };
 }

@@ -4,6 +4,7 @@
  */
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import { DiskError, type Disk, type DiskErrorCode, type Log, type LogBatch, type Records } from '../storage/disk.ts';
+import type { DiskImage } from '../storage/disk-image.ts';
 import { admitWrite, type BrowserDiskFault } from './disk-fault.ts';
 import { hashText } from '../machine/random.ts';
 
@@ -61,9 +62,7 @@ function toDiskError(error: unknown): DiskError {
   return new DiskError(code, code === 'full' ? 'no space left on device' : `input/output error: ${detail}`);
 }
 
-/** Opens the database of a machine and takes it over from any earlier life. Rejects with DiskError. */
-export async function openIndexedDbDisk(cluster: string, machine: string, onLost: (reason: string) => void): Promise<BrowserDisk> {
-  let fault: BrowserDiskFault = 'none';
+async function openDatabase(cluster: string, machine: string, onLost: (reason: string) => void): Promise<IDBPDatabase<Schema>> {
   const database: IDBPDatabase<Schema> = await openDB<Schema>(databaseName(cluster, machine), FORMAT, {
     upgrade(fresh) {
       fresh.createObjectStore('log');
@@ -78,6 +77,55 @@ export async function openIndexedDbDisk(cluster: string, machine: string, onLost
   }).catch((error: unknown) => {
     throw toDiskError(error);
   });
+  return database;
+}
+
+/** Opens a database for one piece of work, which fails by itself if the database is lost. */
+async function withDatabase<T>(cluster: string, machine: string, work: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
+  const database = await openDatabase(cluster, machine, () => undefined);
+  try {
+    return await work(database);
+  } catch (error) {
+    throw toDiskError(error);
+  } finally {
+    database.close();
+  }
+}
+
+/** What a machine has stored at one instant; a life that runs keeps its disk. Rejects with DiskError. */
+export const readStoredDisk = (cluster: string, machine: string): Promise<DiskImage> =>
+  withDatabase(cluster, machine, async (database) => {
+    const transaction = database.transaction(['log', 'records']);
+    const log = transaction.objectStore('log');
+    const records = transaction.objectStore('records');
+    const [places, batches, keys, values] = await Promise.all([log.getAllKeys(), log.getAll(), records.getAllKeys(), records.getAll()]);
+    if (batches.some((batch) => batch.checksum !== checksumOf(batch))) throw new DiskError('corrupt', `checksum mismatch on ${machine}`);
+    return {
+      batches: batches.map(({ firstIndex, entries, meta }, at) => ({ log: places[at]![0], firstIndex, entries, meta })),
+      records: keys.map(([set, key], at) => ({ set, key, value: values[at]! })),
+    };
+  });
+
+/** Replaces what a machine has stored, in one transaction. Rejects with DiskError. */
+export const writeStoredDisk = (cluster: string, machine: string, image: DiskImage): Promise<void> =>
+  withDatabase(cluster, machine, (database) => {
+    const transaction = unwrap(database).transaction(['log', 'records'], 'readwrite', { durability: 'strict' });
+    const logs = transaction.objectStore('log');
+    const records = transaction.objectStore('records');
+    logs.clear();
+    records.clear();
+    for (const [at, { log, ...batch }] of image.batches.entries()) logs.put({ ...batch, checksum: checksumOf(batch) }, [log, at + 1]);
+    for (const { set, key, value } of image.records) records.put(value, [set, key]);
+    return new Promise<void>((resolve, reject) => {
+      transaction.oncomplete = () => resolve();
+      transaction.onabort = () => reject(toDiskError(transaction.error));
+    });
+  });
+
+/** Opens the database of a machine and takes it over from any earlier life. Rejects with DiskError. */
+export async function openIndexedDbDisk(cluster: string, machine: string, onLost: (reason: string) => void): Promise<BrowserDisk> {
+  let fault: BrowserDiskFault = 'none';
+  const database = await openDatabase(cluster, machine, onLost);
   const raise = database.transaction('fence', 'readwrite', { durability: 'strict' });
   const fence = ((await raise.store.get('life')) ?? 0) + 1;
   void raise.store.put(fence, 'life');

@@ -3,8 +3,9 @@
  * machine switched off and on finds its disk again; they end with the page.
  */
 import { DiskError, type Disk, type LogBatch } from '../storage/disk.ts';
+import { imageOf, type DiskImage } from '../storage/disk-image.ts';
 import { admitWrite, type BrowserDiskFault } from './disk-fault.ts';
-import type { BrowserDisk } from './indexeddb-disk.ts';
+import { readStoredDisk, writeStoredDisk, type BrowserDisk } from './indexeddb-disk.ts';
 
 /** What a disk holds, and what can be asked of it; everything is done at once. */
 function createPlatter() {
@@ -40,6 +41,7 @@ function createPlatter() {
         else setOf(set).set(key, value);
       }
     },
+    image: (): DiskImage => imageOf(logs, sets),
     remove(name: string): void {
       logs.delete(name);
       sets.delete(name);
@@ -68,6 +70,11 @@ export interface MemoryDisks {
   /** Serves a machine's disk on `port`, to its newest life only. */
   open(machine: string, port: MessagePort): void;
   forget(machines: readonly string[]): void;
+  read(machine: string): DiskImage;
+  write(machine: string, image: DiskImage): void;
+  /** The same for disks in IndexedDB: thousands of requests, which the page's thread is spared. */
+  readonly readStored: typeof readStoredDisk;
+  readonly writeStored: typeof writeStoredDisk;
 }
 
 /** No disks yet; each is made when it is first opened. */
@@ -85,6 +92,15 @@ export function createMemoryDisks(): MemoryDisks {
         port.postMessage({ id, value: perform(...args) } satisfies Answer);
       };
     },
+    read: (machine) => (platters.get(machine) ?? createPlatter()).image(),
+    write(machine, { batches, records }) {
+      const platter = createPlatter();
+      for (const { log, ...batch } of batches) platter.append(log, batch);
+      for (const { set, key, value } of records) platter.put(set, { [key]: value });
+      platters.set(machine, platter);
+    },
+    readStored: readStoredDisk,
+    writeStored: writeStoredDisk,
     forget(machines) {
       for (const machine of machines) {
         ports.get(machine)?.close();

@@ -24,7 +24,8 @@ import { randomUid, seededRandom, type Random } from './random.ts';
 import { createRunQueue, type RunQueue } from './run-queue.ts';
 import { createRecorder, type Recorder, type TelemetryRecords } from './recorder.ts';
 import { createTimerHeap, type TimerHeap } from './timers.ts';
-import { withWriteBack } from '../storage/write-back.ts';
+import type { DiskImage } from '../storage/disk-image.ts';
+import { withWriteBack, type WriteBackDisk } from '../storage/write-back.ts';
 
 /** Identity of a machine and of this life of it. */
 export interface MachineOptions {
@@ -59,6 +60,8 @@ export interface Machine {
   readonly kernel: Kernel;
   /** Loads what the disk holds; nothing may be spawned before. */
   load(): Promise<void>;
+  /** All its files as they are now, and the batches that wait to be written back. */
+  pageCache(): DiskImage;
   spawn(program: Program, options: SpawnOptions): Child;
   /** Sends a signal to every process of `component`; with undefined, STOP and CONT concern the whole machine. False: nothing of that name runs. */
   signal(component: string | undefined, signal: Signal): boolean;
@@ -115,7 +118,7 @@ interface Parts {
 }
 
 /** The disk as the machine's processes have it: counted, and with logs that wait for no fsync. */
-function diskOf({ disk, writeDelayMs }: MachineBody, queue: RunQueue, timers: TimerHeap): CountedDisk {
+function diskOf({ disk, writeDelayMs }: MachineBody, queue: RunQueue, timers: TimerHeap): CountedDisk & WriteBackDisk {
   const counted = countingDisk(disk, () => queue.look());
   const after = (ms: number, run: () => void): void => void timers.set(ms, () => queue.enqueue(run));
   return countedAs(counted, withWriteBack(writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted, after));
@@ -257,6 +260,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     kernel,
     card,
     load: () => durable.load(),
+    pageCache: () => ({ batches: disk.unwritten(), records: durable.asRecords() }),
     spawn: (program, spawnOptions) => spawnAs(0, program, { files: durable.files, namespace: 'host', ...spawnOptions }),
     signal(component, signal) {
       if (component === undefined) {

@@ -3,6 +3,7 @@
  * transactions in order, as IndexedDB does. Faults: full, read-only, slow, failing, and a corrupt tail at the next read.
  */
 import { DiskError, type Disk, type Log, type LogBatch, type Records } from '../storage/disk.ts';
+import { imageOf, type DiskImage } from '../storage/disk-image.ts';
 import { hashText, type Random } from '../machine/random.ts';
 import type { TraceHash } from './plain-clone.ts';
 
@@ -28,6 +29,10 @@ export interface SimulatedDisk {
   cutPower(): number;
   /** Everything gone, as after «clear site data». */
   wipe(): void;
+  /** What is durable. */
+  image(): DiskImage;
+  /** Puts an image on a wiped disk. */
+  fill(image: DiskImage): void;
   readonly writeCount: number;
   /** Writes issued whose completion has not been told. */
   readonly underWayCount: number;
@@ -38,6 +43,14 @@ const WRITE_MS = { least: 0.4, spread: 1.2, slow: 400 } as const;
 
 const checksumOf = (batch: LogBatch): number =>
   batch.entries.reduce((sum, entry) => hashText(entry, sum), hashText(batch.meta, batch.firstIndex >>> 0));
+
+function fill({ logs, records }: Platter, image: DiskImage): void {
+  for (const { log, ...batch } of image.batches) {
+    if (!logs.has(log)) logs.set(log, []);
+    logs.get(log)!.push({ ...batch, checksum: checksumOf(batch) });
+  }
+  for (const { set, key, value } of image.records) records.set(set, (records.get(set) ?? new Map<string, string>()).set(key, value));
+}
 
 /** A disk whose completions are set on `after` (lab time). */
 export function createSimulatedDisk(
@@ -148,6 +161,8 @@ export function createSimulatedDisk(
       platter.logs.clear();
       platter.records.clear();
     },
+    image: () => imageOf(platter.logs, platter.records),
+    fill: (image) => fill(platter, image),
     get writeCount() {
       return writes;
     },

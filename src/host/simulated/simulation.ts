@@ -22,8 +22,9 @@ export interface SimulationOptions {
   readonly asset?: (name: string) => Promise<string>;
 }
 
-/** A machine to switch on. */
-export type SimulatedMachineOptions = Omit<MachineOptions, 'seed' | 'incarnation' | 'wallMs'>;
+/** A machine to switch on. Its life and wall clock count where they are ahead of the simulation's: its disk may come from another. */
+export type SimulatedMachineOptions = Omit<MachineOptions, 'seed' | 'incarnation' | 'wallMs'> &
+  Partial<Pick<MachineOptions, 'incarnation' | 'wallMs'>>;
 
 /** What has happened so far. */
 export interface SimulationCounts {
@@ -64,7 +65,7 @@ export interface Simulation {
 }
 
 interface Site {
-  readonly options: SimulatedMachineOptions;
+  options: SimulatedMachineOptions;
   readonly disk: SimulatedDisk;
   incarnation: number;
   machine: Machine | undefined;
@@ -88,6 +89,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
   const random = seededRandom(`simulation/${options.seed}`);
   const trace = createTraceHash();
   const sites = new Map<string, Site>();
+  const disks = new Map<string, SimulatedDisk>();
   const byAddress = new Map<Address, Site>();
   const events = createTimerHeap();
   const startWallMs = options.startWallMs ?? START_WALL_MS;
@@ -208,21 +210,28 @@ export function createSimulation(options: SimulationOptions): Simulation {
       if (!site) {
         site = {
           options: machineOptions,
-          disk: createSimulatedDisk(machineOptions.name, random.fork(`disk/${machineOptions.name}`), trace, after),
+          disk: simulation.disk(machineOptions.name),
           incarnation: 0,
           machine: undefined,
           bootedMs: 0,
           faults: new Map(),
         };
         sites.set(machineOptions.name, site);
-        byAddress.set(machineOptions.address, site);
       }
       if (site.machine) throw new Error(`${machineOptions.name} is already on`);
-      site.incarnation++;
+      if (byAddress.get(site.options.address) === site) byAddress.delete(site.options.address);
+      site.options = machineOptions;
+      byAddress.set(machineOptions.address, site);
+      site.incarnation = Math.max(site.incarnation + 1, machineOptions.incarnation ?? 0);
       site.bootedMs = events.nowMs;
       const powered = site;
       const machine = createMachine(
-        { ...machineOptions, seed: options.seed, incarnation: site.incarnation, wallMs: startWallMs + events.nowMs },
+        {
+          ...machineOptions,
+          seed: options.seed,
+          incarnation: site.incarnation,
+          wallMs: Math.max(startWallMs + events.nowMs, machineOptions.wallMs ?? 0),
+        },
         {
           turn: options.turn,
           disk: site.disk.disk,
@@ -258,7 +267,10 @@ export function createSimulation(options: SimulationOptions): Simulation {
     onFrame(listener) {
       hearFrame = listener;
     },
-    disk: (name) => siteOf(name).disk,
+    disk(name) {
+      if (!disks.has(name)) disks.set(name, createSimulatedDisk(name, random.fork(`disk/${name}`), trace, after));
+      return disks.get(name)!;
+    },
     setLink(from, to, fault) {
       const receiver = siteOf(to);
       receiver.faults.set(from, fault);

@@ -42,7 +42,7 @@ export function countingDisk(disk: Disk, onSettled: () => void): CountedDisk {
 }
 
 /** A disk over a counted one, with its count. */
-export const countedAs = (counted: { readonly pendingCount: number }, disk: Disk): CountedDisk => ({
+export const countedAs = <Over extends Disk>(counted: { readonly pendingCount: number }, disk: Over): Over & CountedDisk => ({
   ...disk,
   get pendingCount() {
     return counted.pendingCount;

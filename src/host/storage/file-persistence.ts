@@ -1,5 +1,6 @@
 /** Between a machine's file tree and its disk: loads the tree at power-on, writes dirty paths on `sync` and every few seconds (write-back). */
 import type { Disk, Records } from './disk.ts';
+import type { DiskImage } from './disk-image.ts';
 import { createFileTree, pathParts, type FileTree, type Node } from './file-tree.ts';
 
 /** How long a change may stay in memory only, as Linux' dirty_writeback_centisecs. */
@@ -50,11 +51,19 @@ function nodeIn(root: Node, path: string): Node | undefined {
   return node;
 }
 
+function recordsOf(node: Node, path: string): DiskImage['records'] {
+  if (isVolatile(path)) return [];
+  const below = node.kind === 'directory' ? [...node.entries].flatMap(([name, entry]) => recordsOf(entry, `${path}/${name}`)) : [];
+  return [{ set: 'files', key: path || '/', value: encode(node) }, ...below];
+}
+
 /** A durable tree: `flush` writes what is dirty; `load` must have resolved before anything reads it. */
 export interface DurableFiles {
   readonly files: FileTree;
   load(): Promise<void>;
   flush(): Promise<void>;
+  /** The tree as it would be stored, dirty or not. */
+  asRecords(): DiskImage['records'];
   readonly isDirty: boolean;
 }
 
@@ -118,6 +127,7 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
           });
     },
     flush,
+    asRecords: () => recordsOf(files.root, ''),
     get isDirty() {
       return dirty.size > 0;
     },

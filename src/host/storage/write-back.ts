@@ -3,6 +3,7 @@
  * cache of Linux does. A process may die meanwhile and loses nothing; a power cut takes what was not written back.
  */
 import { DiskError, type Disk, type Log, type LogBatch } from './disk.ts';
+import type { DiskImage } from './disk-image.ts';
 import { WRITE_BACK_MS } from './file-persistence.ts';
 
 interface Cached {
@@ -14,8 +15,11 @@ interface Cached {
   failure: DiskError | undefined;
 }
 
+/** A disk, and what it has acknowledged without having written it. */
+export type WriteBackDisk = Disk & { unwritten(): DiskImage['batches'] };
+
 /** A disk whose logs can be had relaxed; `after` is the machine's clock. What fails while it is written back is told to the next append. */
-export function withWriteBack(disk: Disk, after: (ms: number, run: () => void) => void): Disk {
+export function withWriteBack(disk: Disk, after: (ms: number, run: () => void) => void): WriteBackDisk {
   const cache = new Map<string, Cached>();
   const cachedLog = (name: string): Cached => {
     const known = cache.get(name) ?? { log: disk.log(name), waiting: [], underWay: [], writing: Promise.resolve(), failure: undefined };
@@ -60,6 +64,7 @@ export function withWriteBack(disk: Disk, after: (ms: number, run: () => void) =
   return {
     log: (name, durability = 'strict') => (durability === 'relaxed' ? relaxed(name) : disk.log(name)),
     records: (name) => disk.records(name),
+    unwritten: () => [...cache].flatMap(([log, { underWay, waiting }]) => [...underWay, ...waiting].map((batch) => ({ log, ...batch }))),
     async remove(name) {
       cache.delete(name);
       await disk.remove(name);

@@ -241,6 +241,8 @@ export function createFakeLab(options: FakeOptions): Lab {
     connect: () => Promise.reject(new Error('there is nothing to connect to')),
     lessons: lessonsFrom(() => Promise.reject(new Error('a lab of pretence has no lessons'))),
     dial: () => Promise.reject(new Error('there is nothing to dial')),
+    save: () => Promise.reject(new Error('a lab of pretence has no disks')),
+    load: () => Promise.reject(new Error('a lab of pretence has no disks')),
     reset: (spec) => {
       Object.assign(asked, spec);
       return Promise.resolve();

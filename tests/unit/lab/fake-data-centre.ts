@@ -1,6 +1,7 @@
 /** A data centre without machines behind it: notes what the lab asks of it, boots when the test says so, and has a clock that the test turns. */
 import type { management } from '#contracts';
 import { createLab, memoryStore, type Lab, type LabStore, type LessonOptions } from '#lab';
+import { labFile } from '#lab/file';
 
 /** One power-on, under way until it is ended. */
 export interface AskedBoot {
@@ -14,6 +15,7 @@ export interface FakeDataCentre extends management.DataCentre {
   readonly boots: AskedBoot[];
   /** Names of machines that run, one for each that was started and not cut. */
   readonly running: string[];
+  readonly disks: Map<string, management.DiskImage>;
   readonly wiped: string[][];
   /** What machines were told of links and disks: `worker-1 link 10.0.0.11 {"down":true}`. */
   readonly told: string[];
@@ -33,6 +35,7 @@ export function fakeDataCentre(): FakeDataCentre {
     boots: [],
     running: [],
     wiped: [],
+    disks: new Map(),
     told: [],
     held: new Set(),
     isHurrying: false,
@@ -52,6 +55,8 @@ export function fakeDataCentre(): FakeDataCentre {
             Promise.resolve(void centre.told.push(`${name} link ${peer} ${JSON.stringify(fault)}`)),
           diskFault: (fault: string) => Promise.resolve(void centre.told.push(`${name} disk ${fault}`)),
           signal: () => Promise.resolve(true),
+          counts: () => Promise.resolve({}),
+          pageCache: () => Promise.resolve({ batches: [], records: [] }),
           planChanged: () => Promise.resolve(),
           awaitReady: () => Promise.resolve(),
           run: (_id: string, _line: string, _options: object, onOutput: (fd: 1 | 2, text: string) => Promise<void>) =>
@@ -77,7 +82,12 @@ export function fakeDataCentre(): FakeDataCentre {
     onTelemetry: () => undefined,
     onTrouble: () => undefined,
     onDied: () => undefined,
-    wipe: (_cluster, machines) => Promise.resolve(void centre.wiped.push([...machines])),
+    wipe(_cluster, machines) {
+      for (const machine of machines) centre.disks.delete(machine);
+      return Promise.resolve(void centre.wiped.push([...machines]));
+    },
+    readDisk: (_cluster, machine) => Promise.resolve(centre.disks.get(machine) ?? { batches: [], records: [] }),
+    writeDisk: (_cluster, machine, image) => Promise.resolve(void centre.disks.set(machine, image)),
     close: () => undefined,
   };
   return centre;
@@ -106,6 +116,7 @@ export async function openFake({
     version: 'test',
     storage: 'memory',
     realWallMs,
+    file: labFile,
     fetchThrough: () => () => Promise.reject(new TypeError('there is no network')),
   });
   const errors: string[] = [];

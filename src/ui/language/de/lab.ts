@@ -20,6 +20,16 @@ const sentences: Sentences = {
   'no-quorum': ({ present, members, quorum }) =>
     `Kein Quorum: ${present} von ${members} etcd-Mitgliedern sind eingeschaltet, ${quorum} müssen es sein.`,
   'no-control-plane': () => 'Keine Control Plane ist eingeschaltet.',
+  'file-foreign': () => 'Diese Datei ist kein gespeicherter Cluster. Nichts wurde geändert.',
+  'file-damaged': () => 'Diese Datei ist unvollständig oder beschädigt. Nichts wurde geändert.',
+  'file-version': ({ found, known }) =>
+    `Diese Datei stammt aus einer anderen Version des Labs: Sie hat Format ${found}, dieses Lab liest Format ${known}. Nichts wurde geändert.`,
+  'file-too-large': ({ mebibytes }) =>
+    `Ein gespeicherter Cluster fasst höchstens ${mebibytes} MiB, und dieser ist größer. Nichts wurde geändert.`,
+  'file-unsound': ({ part }) => `Diese Datei enthält etwas, das kein Lab speichert (in „${part}“). Nichts wurde geändert.`,
+  'not-loaded': ({ reason }) => `Der Browser konnte den Cluster dieser Datei nicht speichern (${reason}). Nichts wurde geändert.`,
+  'load-unfinished': ({ reason }) =>
+    `Der geladene Cluster ist gespeichert, ließ sich aber nicht entpacken (${reason}). Schaffe Platz und lade die Seite neu.`,
   'not-booted': ({ machine, reason }) => `${machine} ist nicht hochgefahren: ${reason}`,
   'already-on': ({ machine }) => `${machine} ist schon eingeschaltet.`,
   off: ({ machine }) => `${machine} ist ausgeschaltet.`,

@@ -1,0 +1,17 @@
+/** All that a disk holds as plain data, the same for every body of a disk: what a saved cluster carries of a machine. */
+import type { LogBatch } from './disk.ts';
+
+/** The batches of each log are in the order they were written. */
+export interface DiskImage {
+  readonly batches: readonly (LogBatch & { readonly log: string })[];
+  readonly records: readonly { readonly set: string; readonly key: string; readonly value: string }[];
+}
+
+/** The image of logs and record sets that are held in memory. */
+export const imageOf = (
+  logs: ReadonlyMap<string, readonly LogBatch[]>,
+  sets: ReadonlyMap<string, ReadonlyMap<string, string>>,
+): DiskImage => ({
+  batches: [...logs].flatMap(([log, batches]) => batches.map(({ firstIndex, entries, meta }) => ({ log, firstIndex, entries, meta }))),
+  records: [...sets].flatMap(([set, records]) => [...records].map(([key, value]) => ({ set, key, value }))),
+});

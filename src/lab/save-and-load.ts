@@ -1,0 +1,82 @@
+/**
+ * Copies the disks of a cluster out of the data centre, and those of a saved one into it. No transaction spans the machines' databases,
+ * so a load keeps a journal: one write of the lab's state decides between the old cluster and the new, whenever the tab may end.
+ */
+import type { management } from '#contracts';
+import type { PlannedMachine } from './cluster-spec.ts';
+import { LabError } from './facts.ts';
+import type { LabOptions } from './lab-options.ts';
+import type { StoredLab } from './lab-store.ts';
+import type { Power } from './power.ts';
+import { FILES, type SavedCluster, type SavedState } from './saved-cluster.ts';
+
+/** Disks under names that no machine can have: all that arrives, and as much again, which proves that there is room to unpack it. */
+const JOURNAL = '.journal';
+const ROOM = '.room';
+
+/** The disks of `plan` as a sync would leave them, while time is held. It writes nothing, so it works where storage is full. */
+export async function copyDisks(
+  { dataCentre, cluster }: LabOptions,
+  plan: readonly PlannedMachine[],
+  { running }: Power,
+): Promise<management.DiskImage[]> {
+  // A busy machine may not have heard yet that time stands still.
+  await Promise.all([...running.values()].map((machine) => machine.counts()));
+  return Promise.all(
+    plan.map(async ({ name }) => {
+      const cache = await running.get(name)?.pageCache();
+      const disk = await dataCentre.readDisk(cluster, name);
+      if (!cache) return disk;
+      return {
+        batches: [...disk.batches, ...cache.batches],
+        records: [...disk.records.filter(({ set }) => set !== FILES), ...cache.records],
+      };
+    }),
+  );
+}
+
+/** The state of a lab in which `saved` takes the place of `old`. Lives go on counting, so that none is taken for an earlier one. */
+export function stateAfter(old: StoredLab, oldPlan: readonly PlannedMachine[], saved: SavedState): StoredLab {
+  const machines = Object.keys({ ...old.machines, ...saved.machines }).map((name) => {
+    const incarnation = Math.max(old.machines[name]?.incarnation ?? 0, saved.machines[name]?.incarnation ?? 0) + 1;
+    return [name, { power: saved.machines[name]?.power ?? 'on', incarnation }] as const;
+  });
+  return { format: 1, ...saved, machines: Object.fromEntries(machines), replaces: oldPlan.map(({ name }) => name) };
+}
+
+/** Writes the journal beside the old cluster, then calls `commit`. Where either fails, nothing of the load is left. */
+export async function beginLoad(
+  { dataCentre, cluster }: LabOptions,
+  [{ plan }, ...disks]: SavedCluster,
+  commit: () => Promise<void>,
+): Promise<void> {
+  try {
+    const records = plan.map(({ name }, at) => ({ set: 'disks', key: name, value: JSON.stringify(disks[at]) }));
+    await dataCentre.writeDisk(cluster, JOURNAL, { batches: [], records });
+    await dataCentre.writeDisk(cluster, ROOM, {
+      batches: disks.flatMap(({ batches }) => batches),
+      records: disks.flatMap((disk, at) => disk.records.map((record) => ({ ...record, set: `${at}/${record.set}` }))),
+    });
+    await commit();
+  } catch (cause) {
+    await dataCentre.wipe(cluster, [JOURNAL, ROOM]);
+    throw new LabError({ what: 'not-loaded', reason: cause instanceof Error ? cause.message : String(cause) }, { cause });
+  }
+}
+
+/** Puts the journal's disks in place of those it `replaces`, then calls `done`. May be broken off and begun again. */
+export async function finishLoad(
+  { dataCentre, cluster }: LabOptions,
+  replaces: readonly string[],
+  done: () => Promise<void>,
+): Promise<void> {
+  try {
+    const { records } = await dataCentre.readDisk(cluster, JOURNAL);
+    await dataCentre.wipe(cluster, [ROOM, ...replaces]);
+    await Promise.all(records.map(({ key, value }) => dataCentre.writeDisk(cluster, key, JSON.parse(value) as management.DiskImage)));
+    await done();
+    await dataCentre.wipe(cluster, [JOURNAL]);
+  } catch (cause) {
+    throw new LabError({ what: 'load-unfinished', reason: cause instanceof Error ? cause.message : String(cause) }, { cause });
+  }
+}

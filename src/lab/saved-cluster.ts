@@ -1,0 +1,141 @@
+/** What a saved cluster consists of, and the check of one that anybody may have written. Pure. */
+import type { management } from '#contracts';
+import { isMachineName, MAX_MACHINES, whySpecInvalid, type ClusterSpec } from './cluster-spec.ts';
+import { LabError } from './facts.ts';
+import type { StoredLab } from './lab-store.ts';
+
+/** Between JSON values and a file. */
+export interface FileFormat {
+  write(values: readonly unknown[]): Promise<Blob>;
+  read(file: Blob): Promise<unknown[]>;
+}
+
+/** What the data centre knew; `lastWallMs` is the moment of the save. */
+export type SavedState = Required<Omit<StoredLab, 'format' | 'pace' | 'replaces'>>;
+
+/** The values of a file: the state, then a disk for each machine of its plan. */
+export type SavedCluster = readonly [SavedState, ...management.DiskImage[]];
+
+/** The record set in which a machine keeps its files. */
+export const FILES = 'files';
+
+/** Certificates that begin before this still end in a year of four digits. */
+const WALL_MS_MAX = Date.UTC(9000, 0);
+const LIVES_MAX = 2 ** 30;
+
+type Check = (value: unknown) => boolean;
+
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
+const text: Check = (value) => typeof value === 'string';
+const like =
+  (pattern: RegExp): Check =>
+  (value) =>
+    typeof value === 'string' && pattern.test(value);
+const upTo =
+  (most: number): Check =>
+  (value) =>
+    typeof value === 'number' && value >= 0 && value <= most;
+const oneOf =
+  (...choices: unknown[]): Check =>
+  (value) =>
+    choices.includes(value);
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value);
+const listOf =
+  (check: Check): Check =>
+  (value) =>
+    Array.isArray(value) && value.every(check);
+const mapOf =
+  (key: Check, check: Check): Check =>
+  (value) =>
+    isObject(value) && Object.entries(value).every(([name, each]) => name !== '__proto__' && key(name) && check(each));
+const having =
+  (fields: Record<string, Check>): Check =>
+  (value) =>
+    isObject(value) && Object.entries(fields).every(([name, check]) => check(value[name]));
+const number: Check = Number.isFinite;
+const machineName: Check = (value) => typeof value === 'string' && isMachineName(value);
+
+const specFields = having({
+  etcdMembers: number,
+  addons: listOf(text),
+  proxyMode: oneOf('iptables', 'ipvs', 'nftables'),
+  runtime: oneOf('containerd', 'cri-o', 'cri-dockerd'),
+  cloudProvider: oneOf('none', 'lab'),
+  extraArgs: mapOf(text, mapOf(text, text)),
+  etcd: having({ heartbeatMs: number, electionMs: number, quotaBytes: number }),
+});
+
+const STATE: Readonly<Record<keyof SavedState, Check>> = {
+  spec: (value) => specFields(value) && whySpecInvalid(value as ClusterSpec).length === 0,
+  createdWallMs: upTo(WALL_MS_MAX),
+  lastWallMs: upTo(WALL_MS_MAX),
+  machines: mapOf(machineName, having({ power: oneOf('on', 'off'), incarnation: upTo(LIVES_MAX) })),
+  plan: listOf(
+    having({
+      name: machineName,
+      role: oneOf('control-plane', 'worker', 'etcd', 'load-balancer', 'workstation'),
+      address: like(/^10\.0\.0\.(1?[1-9]|[1-9]\d|1\d\d|2[0-4]\d|25[0-4])$/),
+      zone: like(/^zone-[a-i]$/),
+      joins: oneOf(true, undefined),
+      joinCommand: optional(text),
+    }),
+  ),
+  removed: listOf(machineName),
+  links: mapOf(
+    like(/^[^>]+>[^>]+$/),
+    having({ down: oneOf(true, false, undefined), latencyMs: optional(number), jitterMs: optional(number), loss: optional(number) }),
+  ),
+  disks: mapOf(machineName, oneOf('full', 'slow', 'read-only', 'corrupt-tail')),
+};
+
+const disk = having({
+  batches: listOf(having({ log: text, firstIndex: Number.isSafeInteger, entries: listOf(text), meta: text })),
+  records: listOf(having({ set: text, key: text, value: text })),
+});
+const fileFields = having({
+  m: number,
+  t: number,
+  c: optional(text),
+  l: optional(text),
+  b: optional((bytes) => text(atob(bytes as string))),
+});
+
+/** A machine does not boot with a file that it cannot read. */
+function isFile(stored: string): boolean {
+  try {
+    return fileFields(JSON.parse(stored));
+  } catch {
+    return false;
+  }
+}
+
+function demand(isSound: boolean, part: string): void {
+  if (!isSound) throw new LabError({ what: 'file-unsound', part });
+}
+
+/** The cluster in the values of a file. Throws a LabError that names the first part that no lab would have written. */
+export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster {
+  const given = isObject(first) ? first : {};
+  for (const [name, check] of Object.entries(STATE)) demand(check(given[name]), name);
+  const state = Object.fromEntries(Object.keys(STATE).map((name) => [name, given[name]])) as SavedState;
+  const { plan, links } = state;
+  const names = new Set(plan.map(({ name }) => name));
+  const addresses = new Set(plan.map(({ address }) => address));
+  demand(plan.length <= MAX_MACHINES && names.size === plan.length && addresses.size === plan.length, 'plan');
+  for (const single of ['workstation', 'load-balancer'])
+    demand(names.has(single) && plan.every(({ name, role }) => (name === single) === (role === single)), 'plan');
+  demand(
+    Object.keys(links)
+      .flatMap((link) => link.split('>'))
+      .every((name) => names.has(name)),
+    'links',
+  );
+  demand(disks.length === plan.length, 'disks');
+  const images = disks as management.DiskImage[];
+  for (const [at, image] of images.entries())
+    demand(disk(image) && image.records.every(({ set, value }) => set !== FILES || isFile(value)), plan[at]!.name);
+  return [state, ...images];
+}

@@ -1,0 +1,20 @@
+/** A saved cluster goes on in another lab, whose clock is behind and whose machines are others. */
+import { expect, test } from 'vitest';
+import { simulatedLab } from '#simulated';
+
+test('objects, and files that a full disk never took, arrive in another lab', async () => {
+  const first = await simulatedLab('saved', { workers: 1, seed: 7 });
+  await first.settle(first.lab.ready);
+  await first.lab.disk.fault('workstation', 'full');
+  await first.run('sleep 30; kubectl create configmap kept; echo cached > note');
+  const file = await first.lab.save();
+  const second = await simulatedLab('saved', { workers: 0 });
+  await second.settle(second.lab.ready);
+  await second.lab.time.setRate(0);
+  await second.lab.load(file);
+  await second.settle(second.lab.ready);
+  expect((await second.run('kubectl get configmap/kept node/worker-1 -o name; cat note')).stdout).toBe(
+    'configmap/kept\nnode/worker-1\ncached\n',
+  );
+  expect(Number((await second.run('date +%s')).stdout) * 1_000).toBeGreaterThan(first.lab.time.now);
+}, 120_000);

@@ -1,0 +1,99 @@
+/** Saving and loading over a data centre without machines: bad files, and storage that fails at each step of a load. */
+import { gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { memoryStore, type LabStore } from '#lab';
+import { labFile } from '#lab/file';
+import { openFake } from './fake-data-centre.ts';
+
+const diskOf = (entry: string) => ({ batches: [{ log: 'wal', firstIndex: 1, entries: [entry], meta: '' }], records: [] });
+
+/** A file with worker-1 off, and the lab after it has gone on. */
+async function savedAndChanged(store: LabStore = memoryStore()) {
+  const { lab, dataCentre } = await openFake({ store });
+  await lab.ready;
+  dataCentre.disks.set('worker-1', diskOf('saved ü \ud800'));
+  await lab.machines.powerOff('worker-1');
+  await lab.disk.fault('worker-1', 'slow');
+  const file = await lab.save();
+  await lab.reset({ workers: 2 });
+  dataCentre.disks.set('worker-2', diskOf('later'));
+  const boots = dataCentre.boots.length;
+  const expectUntouched = async (): Promise<void> => {
+    expect([...dataCentre.disks]).toEqual([['worker-2', diskOf('later')]]);
+    expect([dataCentre.boots.length, dataCentre.running.length, dataCentre.rate]).toEqual([boots, 5, 1]);
+    expect([lab.spec.workers, (await store.load())?.spec.workers]).toEqual([2, 2]);
+  };
+  return { lab, dataCentre, file, expectUntouched };
+}
+
+test('a load brings back disks, switches and faults, and leaves nothing of its own in storage', async () => {
+  const store = memoryStore();
+  const { lab, dataCentre, file } = await savedAndChanged(store);
+  await lab.load(file);
+  expect(dataCentre.disks.get('worker-1')).toEqual(diskOf('saved ü \ud800'));
+  expect([...dataCentre.disks.keys()]).toEqual(['load-balancer', 'control-plane', 'worker-1', 'workstation']);
+  expect(dataCentre.running).toEqual(['load-balancer', 'control-plane', 'workstation']);
+  expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'worker-1', fault: 'slow' }]);
+  expect(JSON.stringify(await store.load())).not.toContain('replaces');
+});
+
+test('time stands still while disks are copied, and a rate that is set meanwhile counts afterwards', async () => {
+  const { lab, dataCentre } = await savedAndChanged();
+  dataCentre.readDisk = async () => {
+    await lab.time.setRate(5);
+    expect(dataCentre.rate).toBe(0);
+    return diskOf('');
+  };
+  await lab.save();
+  expect(dataCentre.rate).toBe(5);
+});
+
+test('a bad file is refused with a sentence', async () => {
+  const { lab, file, expectUntouched } = await savedAndChanged();
+  const values = JSON.stringify(await labFile.read(file));
+  const edited = (from: string, to: string): Promise<Blob> => labFile.write(JSON.parse(values.replaceAll(from, to)) as unknown[]);
+  const otherChecksum = new Uint8Array(await file.arrayBuffer()).map((byte, at) => (at === file.size - 6 ? byte ^ 1 : byte));
+  const refused: [Blob, string][] = [
+    [new Blob([]), 'not a saved cluster'],
+    [null as unknown as Blob, 'not a saved cluster'],
+    [new Blob(['tabernetes cluster 2\n']), 'it has format 2, this lab reads format 1'],
+    [file.slice(0, 100), 'cut short'],
+    [file.slice(0, -1), 'cut short'],
+    [new Blob([otherChecksum]), 'damaged'],
+    [new Blob(['tabernetes cluster 1\n', gzipSync(Buffer.alloc(257 * 1024 ** 2), { level: 1 })]), '256 MiB at the most'],
+    [await labFile.write([null]), '"spec"'],
+    [await edited('"workers":1', '"workers":1e9'), '"spec"'],
+    [await edited('worker-1', 'data-centre'), '"machines"'],
+    [await edited('worker-1', '__proto__'), '"machines"'],
+    [await edited('10.0.0.41', '10.0.0.11'), '"plan"'],
+    [await edited('"links":{}', '"links":{"a>b":{}}'), '"links"'],
+    [await edited('"records":[]', '"records":[{"set":"files","key":"/a","value":"{"}]'), '"load-balancer"'],
+  ];
+  for (const [bad, sentence] of refused) await expect(lab.load(bad)).rejects.toThrow(sentence);
+  await expectUntouched();
+}, 60_000);
+
+const full = (): Promise<void> => Promise.reject(new Error('no space left on device'));
+
+test.each(['.journal', '.room', 'state'])('storage that is full at %s leaves the old cluster running', async (step) => {
+  const store = memoryStore();
+  const { lab, dataCentre, file, expectUntouched } = await savedAndChanged(store);
+  const { writeDisk } = dataCentre;
+  dataCentre.writeDisk = (cluster, name, image) => (name === step ? full() : writeDisk(cluster, name, image));
+  if (step === 'state') store.save = full;
+  await expect(lab.load(file)).rejects.toThrow('(no space left on device). Nothing was changed.');
+  await expectUntouched();
+});
+
+test('a load that broke off after it was decided is finished by the next tab', async () => {
+  const store = memoryStore();
+  const { lab, dataCentre, file } = await savedAndChanged(store);
+  const { writeDisk } = dataCentre;
+  dataCentre.writeDisk = (cluster, name, image) => (name === 'worker-1' ? full() : writeDisk(cluster, name, image));
+  await expect(lab.load(file)).rejects.toThrow('reload the page');
+  lab.close();
+  const next = await openFake({ store, prepare: ({ disks }) => dataCentre.disks.forEach((image, name) => disks.set(name, image)) });
+  await next.lab.ready;
+  expect([next.lab.spec.workers, next.dataCentre.disks.size]).toEqual([1, 4]);
+  expect(next.dataCentre.disks.get('worker-1')).toEqual(diskOf('saved ü \ud800'));
+});
