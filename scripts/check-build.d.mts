@@ -8,9 +8,10 @@ export interface ScriptFacts {
 export interface BuildReport {
   sizes: { name: string; bytes: number; ownBytes: number; budget: number; files: string[] }[];
   readyBytes: number;
+  totalBytes: number;
   problems: string[];
 }
-export declare const budgets: { pageBytes: number; workerBytes: number; fileBytes: number };
+export declare const budgets: { pageBytes: number; workerBytes: number; fileBytes: number; totalBytes: number };
 export declare function readScript(code: string): ScriptFacts;
 export declare function textProblems(name: string, text: string): string[];
 export declare function workerProblems(name: string, facts: ScriptFacts): string[];

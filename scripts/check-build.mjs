@@ -10,8 +10,8 @@ import ts from 'typescript';
 import { isMain, root } from './paths.mjs';
 
 const kib = 1024;
-/** The page until first paint; the part of a worker that is its alone; any one file a worker fetches. */
-export const budgets = { pageBytes: 100 * kib, workerBytes: 200 * kib, fileBytes: 200 * kib };
+/** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
+export const budgets = { pageBytes: 100 * kib, workerBytes: 200 * kib, fileBytes: 200 * kib, totalBytes: 3 * kib * kib };
 
 /** Hosts that may be named in the built files, because nothing is fetched from them. */
 const namedHosts = [
@@ -144,12 +144,12 @@ function budgetProblems(sizes, workerFiles, sizeOf) {
 }
 
 /**
- * Checks a build. Returns `{ sizes: [{ name, bytes, ownBytes, budget, files }], readyBytes, problems: string[] }`, where `readyBytes` is
+ * Checks a build. Returns `{ sizes: [{ name, bytes, ownBytes, budget, files }], readyBytes, totalBytes, problems: string[] }`, where `readyBytes` is
  * everything until a cluster runs: the page with what it imports late, and all workers, each file once. Never throws for a broken rule.
  */
 export function checkBuild(folder = join(root, 'dist')) {
   if (!existsSync(join(folder, 'index.html')))
-    return { sizes: [], readyBytes: 0, problems: [`${relative(root, folder)}/index.html does not exist: build first`] };
+    return { sizes: [], readyBytes: 0, totalBytes: 0, problems: [`${relative(root, folder)}/index.html does not exist: build first`] };
   const names = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) =>
@@ -173,18 +173,22 @@ export function checkBuild(folder = join(root, 'dist')) {
   problems.push(...budgetProblems(sizes, workerFiles, sizeOf));
   const late = sizes[0].files.flatMap((file) => staticGraph(file, factsOf, true));
   const readyBytes = sizeOf(new Set([...sizes.flatMap(({ files }) => files), ...late]));
-  return { sizes, readyBytes, problems: [...new Set(problems)] };
+  const totalBytes = sizeOf(names);
+  if (totalBytes > budgets.totalBytes)
+    problems.push(`the whole build has ${totalBytes} bytes gzip, over its budget of ${budgets.totalBytes}`);
+  return { sizes, readyBytes, totalBytes, problems: [...new Set(problems)] };
 }
 
 const inKib = (bytes) => `${(bytes / kib).toFixed(1)} KiB`;
 
 /** Prints the sizes and every problem. */
-export function printReport({ sizes, readyBytes, problems }) {
+export function printReport({ sizes, readyBytes, totalBytes, problems }) {
   for (const { name, bytes, ownBytes, budget, files } of sizes) {
     const all = bytes === ownBytes ? '' : `, ${inKib(bytes)} with what others fetch as well`;
     console.log(`${name}: ${inKib(ownBytes)} gzip of ${inKib(budget)}${all}, ${files.length} files`);
   }
   console.log(`everything until the cluster runs, each file once: ${inKib(readyBytes)} gzip`);
+  console.log(`the whole build, as it is kept for offline use: ${inKib(totalBytes)} gzip of ${inKib(budgets.totalBytes)}`);
   for (const problem of problems) console.error(`build rule broken: ${problem}`);
 }
 

@@ -11,6 +11,7 @@ const sources = [
   'public',
   'vite.config.ts',
   'scripts/workers.mjs',
+  'scripts/offline.mjs',
   'svelte.config.js',
   'package-lock.json',
 ];

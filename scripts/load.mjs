@@ -14,7 +14,12 @@ export async function loadModule(path) {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    build: { ssr: join(root, path), outDir, target: 'node20', rolldownOptions: { output: { entryFileNames: 'main.mjs' } } },
+    build: {
+      ssr: join(root, path),
+      outDir,
+      target: 'node20',
+      rolldownOptions: { output: { entryFileNames: 'main.mjs', codeSplitting: false } },
+    },
   });
   try {
     return await import(pathToFileURL(join(outDir, 'main.mjs')).href);

@@ -3,7 +3,7 @@ import { attachBridge } from '#bridge';
 import type { Ownership } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
 import { makeLab, openStore, realWallMs, startWorker } from '#tab';
-import { FIRST_CLUSTER, mountPage, ownText, readParameters, speakFirst, type PageParameters } from '#ui';
+import { FIRST_CLUSTER, mountPage, ownText, platformProgress, readParameters, speakFirst, type PageParameters } from '#ui';
 
 declare global {
   interface Window {
@@ -28,7 +28,7 @@ function lessonsOf({ lesson, step }: PageParameters, page: Page): LessonOptions 
         ownText,
         realWallMs,
         language: document.documentElement.lang,
-        store: { read: () => localStorage.getItem(PROGRESS), write: (text) => localStorage.setItem(PROGRESS, text) },
+        store: platformProgress() ?? { read: () => localStorage.getItem(PROGRESS), write: (text) => localStorage.setItem(PROGRESS, text) },
         openLab: (spec) => makeLab({ spec, cluster: 'lesson', storage: 'memory' }),
         // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
         schedule: (callback) => void setTimeout(callback, CHECKS_EVERY_MS),

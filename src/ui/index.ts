@@ -17,6 +17,7 @@ import { PageView, type Elsewhere } from './state/page-view.svelte.ts';
 import { Messages } from './state/messages.svelte.ts';
 import { RequestTrace } from './state/request-trace.svelte.ts';
 import { Terminals } from './state/terminals.svelte.ts';
+export { platformProgress } from './scorm/platform-progress.ts';
 export { speakFirst } from './frame/first-language.ts';
 export { FIRST_CLUSTER, readParameters, type PageParameters } from './parameters.ts';
 
@@ -66,6 +67,12 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
         messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
       );
       lab.attach(attached);
+      // Only the site has a manifest, and a service worker beside it.
+      if (document.querySelector('link[rel=manifest]'))
+        Promise.allSettled([attached.ready])
+          .then(() => import('./frame/offline.ts'))
+          .then(({ keepOffline }) => ends.push(keepOffline({ lab, page })))
+          .catch((error: unknown) => (page.offline = { problem: reasonOf(error) }));
       page.isInMemory = attached.storage === 'memory';
       if (!page.lesson) tellOfOtherShape(attached, lab, parameters);
       void applyWhenReady(attached, lab, terminals, parameters);

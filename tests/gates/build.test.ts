@@ -58,6 +58,11 @@ describe('a build', () => {
     expect(readyBytes).toBe(page!.bytes + late + machine!.ownBytes + node!.ownBytes + c!);
   });
 
+  test('of more than 3 MiB is refused, whatever kind of file makes it so', () => {
+    const { problems } = buildWith({ 'assets/large.txt': randomBytes(3 * 1024 * 1024).toString('base64') });
+    expect(problems).toEqual([expect.stringContaining('the whole build has')]);
+  });
+
   test('whose worker is too large in two files of its own is refused, and is not when another shares one of them', () => {
     const half = (name: string) => `export const ${name}="${randomBytes(budgets.workerBytes * 0.55).toString('base64')}";`;
     const large = {

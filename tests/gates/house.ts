@@ -81,6 +81,7 @@ export const packages: readonly PackageRule[] = [
   { name: '@xterm/xterm', rooms: ['ui'], why: 'the terminal, loaded after first paint' },
   { name: '@xterm/addon-fit', rooms: ['ui'], why: 'the terminal fills its panel' },
   { name: 'diff', rooms: ['ui'], why: 'what an edit changes, line by line; loaded with the editor' },
+  { name: 'fflate', rooms: ['ui'], why: 'progress has to fit into the 4,096 characters of SCORM 1.2; only in its launch page' },
   { name: 'unbash', rooms: ['shell'], why: "the grammar of the shell's language" },
   { name: 'xstate', rooms: ['lifecycle'], why: 'lifecycles as data, the same for the cluster and for the diagram' },
   {

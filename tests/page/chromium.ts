@@ -19,6 +19,8 @@ export interface LaunchOptions {
   colorScheme?: 'dark' | 'light';
   /** What the browser's user reads: `de-AT`. */
   locale?: string;
+  /** Blocked unless asked for: one fetches the whole build, and answers before a test's routes do. */
+  serviceWorkers?: 'allow' | 'block';
 }
 
 export interface Profile {
@@ -33,7 +35,14 @@ export async function createProfile(): Promise<Profile> {
   const folder = await mkdtemp(join(tmpdir(), 'tabernetes-profile-'));
   return {
     folder,
-    async launch({ args = [], withoutDefaults = false, viewport = { width: 1280, height: 800 }, colorScheme, locale }: LaunchOptions = {}) {
+    async launch({
+      args = [],
+      withoutDefaults = false,
+      viewport = { width: 1280, height: 800 },
+      colorScheme,
+      locale,
+      serviceWorkers = 'block',
+    }: LaunchOptions = {}) {
       const context = await chromium.launchPersistentContext(folder, {
         executablePath: browserPath,
         args: [...chromiumArgs, ...args],
@@ -43,6 +52,7 @@ export async function createProfile(): Promise<Profile> {
         viewport,
         colorScheme,
         locale,
+        serviceWorkers,
       });
       return { context, page: context.pages()[0] ?? (await context.newPage()) };
     },

@@ -1,10 +1,13 @@
 <!-- What one needs to know to work here: how to begin, the keys, and where the lab differs from a real cluster. -->
 <script lang="ts">
+  import { getViews } from '../context.ts';
   import { frameWords } from '../language/en/frame.ts';
   import { helpWords } from '../language/en/help.ts';
+  import { offlineWords } from '../language/en/offline.ts';
   import Marked from '../language/marked.svelte';
   import Differences from './differences.svelte';
 
+  const { page } = getViews();
   const words = $derived(helpWords());
 </script>
 
@@ -14,6 +17,9 @@
     <h2>{words.title}</h2>
     <p>{words.what}</p>
     <p><Marked text={words.begin} /></p>
+    {#if page.offline}
+      <p>{typeof page.offline === 'string' ? offlineWords()[page.offline] : offlineWords().notKept(page.offline.problem)}</p>
+    {/if}
     <p class="soft">{words.madeBy}</p>
     <h3>{words.keysTitle}</h3>
     <dl>

@@ -13,6 +13,7 @@ import type { english as help } from './en/help.ts';
 import type { english as lab } from './en/lab.ts';
 import type { english as learn } from './en/learn.ts';
 import type { english as map } from './en/map.ts';
+import type { english as offline } from './en/offline.ts';
 import type { english as panel } from './en/panel.ts';
 import type { english as states } from './en/states.ts';
 import type { english as status } from './en/status.ts';
@@ -42,6 +43,7 @@ export interface Catalogue {
   readonly lab: typeof lab;
   readonly learn: typeof learn;
   readonly map: typeof map;
+  readonly offline: typeof offline;
   readonly panel: typeof panel;
   readonly states: typeof states;
   readonly status: typeof status;

@@ -68,6 +68,8 @@ export class PageView {
 
   /** Counts the changes of the course: who reads it follows them. */
   courseChanges = $state(0);
+  /** Whether the browser has the build; undefined where it comes without a service worker. */
+  offline = $state.raw<'fetching' | 'kept' | { readonly problem: string }>();
   lesson = $state.raw<OpenLesson | undefined>();
   /** Where lesson and stage do not fit side by side, the lesson takes the place of the stage. */
   isLessonShown = $state(false);

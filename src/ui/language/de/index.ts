@@ -14,6 +14,7 @@ import { help } from './help.ts';
 import { lab } from './lab.ts';
 import { learn } from './learn.ts';
 import { map } from './map.ts';
+import { offline } from './offline.ts';
 import { panel } from './panel.ts';
 import { states } from './states.ts';
 import { status } from './status.ts';
@@ -42,6 +43,7 @@ export const de: Catalogue = {
   lab,
   learn,
   map,
+  offline,
   panel,
   states,
   status,

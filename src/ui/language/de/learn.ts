@@ -19,6 +19,10 @@ export const learn: Catalogue['learn'] = {
     spent: (minutes) => `Du hast ${minutes} Min. gelernt.`,
     kept: 'Der Fortschritt bleibt auf diesem Gerät.',
     forget: 'Fortschritt vergessen …',
+    inCourse: {
+      kept: 'Dein Kurs speichert den Fortschritt.',
+      forgetMeans: 'Alle Haken, Vermutungen und Minuten werden gelöscht. Deine Punkte bleiben.',
+    },
     forgetMeans: 'Alle Haken, Vermutungen und Minuten auf diesem Gerät werden gelöscht.',
     forgetIt: 'Vergessen',
     keepIt: 'Behalten',

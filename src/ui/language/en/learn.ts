@@ -19,6 +19,7 @@ export const english = {
     spent: (minutes: number) => `You have learned for ${minutes} min.`,
     kept: 'Progress is kept on this device.',
     forget: 'Forget progress …',
+    inCourse: { kept: 'Progress is kept by your course.', forgetMeans: 'All ticks, guesses and minutes are deleted. Your points stay.' },
     forgetMeans: 'All ticks, guesses and minutes on this device are deleted.',
     forgetIt: 'Forget it',
     keepIt: 'Keep it',

@@ -1,0 +1,17 @@
+/** Bundles a module into one script that imports nothing. */
+import { join } from 'node:path';
+import { build } from 'vite';
+import { inAscii } from './ascii.mjs';
+import { root } from './paths.mjs';
+
+/** The text of the script for `entry`, a path from the repository's root. */
+export async function plainScript(entry) {
+  const { output } = await build({
+    root,
+    configFile: false,
+    logLevel: 'warn',
+    publicDir: false,
+    build: { write: false, target: 'es2023', rolldownOptions: { input: join(root, entry), output: { format: 'iife' } } },
+  });
+  return inAscii(output[0].code);
+}

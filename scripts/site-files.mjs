@@ -1,0 +1,18 @@
+/** The built site as files in memory, and such files as a zip. */
+import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
+import { zipSync } from 'fflate';
+
+/** The content of each file below `folder`, by its path with forward slashes, in order. */
+export function filesOf(folder) {
+  const names = readdirSync(folder, { recursive: true }).filter((name) => statSync(join(folder, name)).isFile());
+  return Object.fromEntries(names.sort().map((name) => [name.replaceAll(sep, '/'), readFileSync(join(folder, name))]));
+}
+
+/** Writes bytes or texts by their paths into one zip, and says where it is. */
+export function writeZip(path, files) {
+  const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, content]) => [name, Buffer.from(content)])));
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, zip);
+  console.log(`${path}: ${Object.keys(files).length} files, ${Math.round(zip.length / 1024)} KiB`);
+}

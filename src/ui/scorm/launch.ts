@@ -1,0 +1,86 @@
+/**
+ * The launch page of a SCORM package: the lab in a frame, and a line about what the platform has. Progress is the platform's alone,
+ * so it follows a learner to another computer, and two learners at one computer share none.
+ */
+import type { Language } from '../language/languages.ts';
+import { scormWords } from '../language/scorm-words.ts';
+import { lessonLeft, recordIn, standingOf, suspendDataOf, withProgress, type Counted } from './learner-record.ts';
+import type { LabFrame, PlatformProgress } from './platform-progress.ts';
+import { beginSession, findApi, type ScormApi, type ScormVersion } from './run-time.ts';
+
+/** What the build says about a package. */
+export interface ScormPackage {
+  readonly version: ScormVersion;
+  /** Undefined: as the browser prefers. */
+  readonly language?: Language;
+  /** Undefined: the whole path. */
+  readonly lesson?: string;
+  readonly steps: Counted;
+}
+
+type Say = (text: (words: (typeof scormWords)[Language]) => string, tone?: 'problem') => void;
+
+/** An error of the platform's window is no instance of this one's Error. */
+const messageOf = (error: unknown): string => String((error as Partial<Error> | undefined)?.message ?? error);
+
+/** Reports each change at once, for a page that is closing can no longer be sure to reach a server. Throws where it cannot begin. */
+function attend(api: ScormApi, { version, steps }: ScormPackage, say: Say): { progress: PlatformProgress; lesson: string | undefined } {
+  const session = beginSession(version, api);
+  let record = recordIn(session.suspendData());
+  function report(): void {
+    const standing = standingOf(record, steps);
+    try {
+      // eslint-disable-next-line no-restricted-globals -- the learner's time, not the lab's
+      const sessionMs = performance.now();
+      session.report({ ...standing, sessionMs, suspendData: suspendDataOf(record, session.suspendLengthMax) });
+      say(({ reported }) => reported(standing.score, standing.progress === 1));
+    } catch (error) {
+      say(({ notTaken }) => notTaken(messageOf(error)), 'problem');
+    }
+  }
+  report();
+  addEventListener('online', report);
+  addEventListener('pagehide', () => {
+    report();
+    session.end();
+  });
+  const progress: PlatformProgress = {
+    read: () => (record.progress ? JSON.stringify(record.progress) : null),
+    write(text) {
+      record = withProgress(record, text, steps);
+      report();
+    },
+  };
+  return { progress, lesson: lessonLeft(record) };
+}
+
+/** Fills the page. Without a platform the lab opens all the same, and keeps progress on the device. */
+export function launch(described: ScormPackage): void {
+  const preferred = navigator.languages.map((each) => each.split('-')[0] ?? '').find((each): each is Language => each in scormWords);
+  const language = described.language ?? preferred ?? 'en';
+  document.documentElement.lang = language;
+  const line = Object.assign(document.createElement('p'), { role: 'status' });
+  const frame: LabFrame = Object.assign(document.createElement('iframe'), { title: document.title });
+  const say: Say = (text, tone) => {
+    const said = text(scormWords[language]);
+    if (said !== line.textContent) Object.assign(line, { textContent: said, className: tone ?? '' });
+  };
+  let { lesson } = described;
+  try {
+    const api = findApi(described.version, window);
+    const attended = api && attend(api, described, say);
+    if (!attended) say(({ noPlatform }) => noPlatform, 'problem');
+    frame.platformProgress = attended?.progress;
+    lesson ??= attended?.lesson;
+  } catch (error) {
+    say(({ notBegun }) => notBegun(messageOf(error)), 'problem');
+  }
+  // All packages of a platform have one origin: they would quarrel over a stored cluster, and show it to the next learner.
+  const query = new URLSearchParams({ ephemeral: '1' });
+  if (described.language) query.set('lang', language);
+  if (lesson) query.set('lesson', lesson);
+  frame.src = `index.html?${query}${lesson ? '' : '#learn'}`;
+  document.body.append(line, frame);
+  // A page that the browser brings back has ended its session.
+  addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+}

@@ -1,0 +1,126 @@
+/** The SCORM packages in a small learning platform, which launches what their manifests name. The tests follow each other. */
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { BrowserContext, Frame, Page } from 'playwright';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
+import { browserPath, createProfile, type Profile } from './chromium.ts';
+import { PATIENCE_MS, until } from './lab-page.ts';
+import { hasPython, pack, unpack } from './packed.ts';
+import { openLms, type SmallLms } from './small-lms.ts';
+import { lessonState, playStoreLesson, STORE_LESSON } from './store-lesson.ts';
+
+describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
+  let folder: string;
+  let server: FileServer;
+  let profile: Profile;
+  let context: BrowserContext;
+  let page: Page;
+  let frame: Frame;
+  let halfway: SmallLms['committed'];
+  const lms = () => page.evaluate<SmallLms>('lms');
+  const line = () => page.frameLocator('iframe').getByRole('status').innerText();
+  const manifestOf = (version: string) =>
+    page.evaluate(async (unpacked) => {
+      const xml = new DOMParser().parseFromString(await (await fetch(`${unpacked}/imsmanifest.xml`)).text(), 'text/xml');
+      const resource = xml.querySelector(`resource[identifier=${xml.querySelector('item')?.getAttribute('identifierref')}]`);
+      return {
+        edition: xml.querySelector('parsererror, schemaversion')?.textContent,
+        href: resource?.getAttribute('href'),
+        files: [...xml.querySelectorAll('file')].map((file) => file.getAttribute('href')),
+      };
+    }, version);
+  async function leave(): Promise<void> {
+    await page.locator('iframe').evaluate((player: HTMLIFrameElement) => {
+      player.src = 'about:blank';
+      return new Promise<void>((resolve) => (player.onload = () => resolve()));
+    });
+  }
+  /** Without `kept` the platform has no API. */
+  async function launch(version: string, kept?: SmallLms['committed']): Promise<void> {
+    await page.goto(server.url);
+    if (kept) await page.evaluate(openLms, [version, kept] as const);
+    await page
+      .locator('iframe')
+      .evaluate((player: HTMLIFrameElement, src) => (player.src = src), `${version}/${(await manifestOf(version)).href}`);
+    frame = await until('the lab', () => page.frame({ url: /index\.html/ }));
+    await frame.waitForFunction(() => typeof window.lab?.run === 'function');
+  }
+
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'tabernetes-scorm-'));
+    await Promise.all([pack('scorm', folder, '--lesson', STORE_LESSON), pack('scorm', folder, '--lang', 'de')]);
+    await unpack(join(folder, `tabernetes-${STORE_LESSON}-scorm-1.2.zip`), join(folder, '1.2'));
+    await unpack(join(folder, 'tabernetes-de-scorm-2004.zip'), join(folder, '2004'));
+    writeFileSync(join(folder, 'index.html'), '<!doctype html><title>Course</title><iframe width="1240" height="760"></iframe>');
+    server = await serveFolder({ folder });
+    profile = await createProfile();
+    ({ context, page } = await profile.launch({ serviceWorkers: 'allow' }));
+    page.setDefaultTimeout(PATIENCE_MS);
+    await page.goto(server.url);
+  });
+  afterAll(async () => {
+    await context?.close();
+    await server?.close();
+    await profile?.remove();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  test.for(['1.2', '2004'])('of %s names every file that it holds', async (version) => {
+    const { edition, files } = await manifestOf(version);
+    const held = readdirSync(join(folder, version), { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('.'));
+    expect(edition?.split(' ')[0]).toBe(version);
+    expect([...files, 'imsmanifest.xml'].sort()).toEqual(held.sort());
+  });
+
+  test('of one lesson reports each step, and says so while the platform takes none', async () => {
+    await launch('1.2', {});
+    expect((await lms()).committed).toMatchObject({ 'cmi.core.score.raw': '0', 'cmi.core.lesson_status': 'incomplete' });
+    await page.evaluate('lms.isDown = true');
+    await playStoreLesson(frame, 1);
+    await expect.poll(line).toContain('did not take your progress (Commit: General exception)');
+    await page.evaluate('lms.isDown = false');
+    await playStoreLesson(frame, 2);
+    await expect.poll(line).toContain('50 of 100 points.');
+    await leave();
+    expect(await lms()).toMatchObject({ state: 'ended', committed: { 'cmi.core.score.raw': '50', 'cmi.core.exit': 'suspend' } });
+    halfway = (await lms()).committed;
+  });
+
+  test('goes on from what the platform has kept, to the end, and leaves neither progress nor build on the device', async () => {
+    await launch('1.2', halfway);
+    expect((await lessonState(frame)).step).toBe(3);
+    await playStoreLesson(frame);
+    await expect
+      .poll(lms)
+      .toMatchObject({ refused: [], committed: { 'cmi.core.score.raw': '100', 'cmi.core.lesson_status': 'completed' } });
+    expect(await page.evaluate(async () => [localStorage.getItem('tabernetes-progress'), await caches.keys()])).toEqual([null, []]);
+  });
+
+  test('of the whole path opens it, and counts a step of a core lesson', async () => {
+    await launch('2004', {});
+    await frame.getByText('Dein Kurs speichert den Fortschritt.').waitFor();
+    await frame.evaluate(() => lab.lessons.open('who-is-who').then(() => lab.run('kubectl get nodes')));
+    await expect.poll(line).toMatch(/: [12] von 100 Punkten\./);
+    await leave();
+    const { committed, ...session } = await lms();
+    expect(session).toMatchObject({ state: 'ended', refused: [] });
+    expect(committed['cmi.progress_measure']).toMatch(/^0\.0[12]/);
+    await launch('2004', committed);
+    expect(frame.url()).toContain('lesson=who-is-who');
+  });
+
+  test('does not write over what it cannot read', async () => {
+    const cut = { ...halfway, 'cmi.suspend_data': halfway['cmi.suspend_data']!.slice(0, 100) };
+    await launch('1.2', cut);
+    expect(await line()).toContain('could not be read');
+    await leave();
+    expect((await lms()).committed).toEqual(cut);
+  });
+
+  test('opens the lab in a platform without its API, and says that nothing is reported', async () => {
+    await launch('1.2');
+    expect(await line()).toContain('No learning platform was found');
+  });
+});

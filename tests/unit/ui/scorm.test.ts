@@ -1,0 +1,62 @@
+/** What a learning platform is told, and what fits into it. */
+import { createHash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { PATH } from '../../../src/lessons/path.ts';
+import { recordIn, standingOf, suspendDataOf, withProgress } from '../../../src/ui/scorm/learner-record.ts';
+import { beginSession, findApi } from '../../../src/ui/scorm/run-time.ts';
+import { openLms } from '../../page/small-lms.ts';
+
+/** A lesson's steps: `x` done by the learner, `-` played by the lab. Guesses are wrong, and hard to compress. */
+function stored(marks: Record<string, string>): string {
+  const lessons = Object.entries(marks).map(([id, steps], at) => {
+    const passed = [...steps].map((mark, step) => ({
+      outcomes: [{ row: '', said: createHash('md5').update(`${id}${step}`).digest('base64'), truth: 'größer ✓', isRight: false }],
+      ...(mark === '-' ? { isSkipped: true } : {}),
+    }));
+    return [id, { seed: at * 27_011, passed, isDone: false, spentMs: at * 91_237, atMs: 1_750_000_000_000 + at * 987_653 }];
+  });
+  return JSON.stringify({ format: 1, lessons: Object.fromEntries(lessons) });
+}
+
+test.for<[string, Record<string, string>[], number, number]>([
+  ['each step is worth the same', [{ a: 'x', b: 'x' }], 50, 0.5],
+  ['a played step is progress without points', [{ a: 'x-x', b: 'x' }], 75, 1],
+  ['a new attempt and forgetting take nothing away', [{ a: 'xxx' }, { a: 'x' }, {}], 75, 0.75],
+  ['other lessons and steps that are gone do not count', [{ b: 'xx', c: 'xxx' }], 25, 0.25],
+])('%s', ([, writes, score, progress]) => {
+  const counted = { a: 3, b: 1 };
+  const record = writes.reduce((before, marks) => withProgress(before, stored(marks), counted), recordIn(''));
+  expect(standingOf(record, counted)).toEqual({ score, progress });
+});
+
+test('every step of every lesson fits into SCORM 1.2, with the newest guesses; into 2004 with all', () => {
+  const each = <T>(value: T) => Object.fromEntries(PATH.map((id) => [id, value]));
+  const record = withProgress(recordIn(''), stored(each('xx-xxx')), each(6));
+  expect(recordIn(suspendDataOf(record, 64_000))).toEqual(record);
+  const text = suspendDataOf(record, 4_096);
+  expect(text).toMatch(/^[\w:+/=]{1,4096}$/);
+  const lessons = Object.values(recordIn(text).progress!.lessons);
+  expect(lessons.map(({ passed }) => passed.map(({ isSkipped }) => (isSkipped ? '-' : 'x')).join(''))).toEqual(PATH.map(() => 'xx-xxx'));
+  expect([0, -1].map((at) => lessons.at(at)?.passed[0]?.outcomes.length)).toEqual([0, 1]);
+});
+
+test('data of another format is refused', () => {
+  expect(() => recordIn('tabernetes2:AAAA')).toThrow('unknown format');
+});
+
+test.for([
+  ['1.2', { 'cmi.core.lesson_status': 'completed', 'cmi.core.session_time': '01:02:03' }],
+  [
+    '2004',
+    { 'cmi.completion_status': 'completed', 'cmi.success_status': 'passed', 'cmi.score.scaled': '1', 'cmi.session_time': 'PT3723S' },
+  ],
+] as const)('in a window that a platform of %s has opened, the end is reported', ([version, expected]) => {
+  const [opener, popup] = [{}, {}];
+  Object.assign(opener, { parent: opener });
+  Object.assign(popup, { parent: popup, top: popup, opener });
+  const lms = openLms([version, {}], opener);
+  const session = beginSession(version, findApi(version, popup as Window)!);
+  expect(session.suspendData()).toBe('');
+  session.report({ score: 100, progress: 1, suspendData: 'a', sessionMs: 3_723_900 });
+  expect(lms).toMatchObject({ refused: [], committed: expected });
+});

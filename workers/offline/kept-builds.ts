@@ -1,0 +1,55 @@
+/** The builds that the browser keeps, a cache for each. Caches belong to a whole site, so their names hold the lab's folder. */
+declare const self: ServiceWorkerGlobalScope;
+/** Written in by scripts/offline.mjs: a hash of all files, their names, and the script that index.html begins with. */
+declare const BUILD: { readonly version: string; readonly files: readonly string[]; readonly entry: string };
+
+const { version, files, entry } = BUILD;
+const { scope } = self.registration;
+const BUILDS = `tabernetes ${scope} build `;
+const cacheName = BUILDS + version;
+const PAGE = 'index.html';
+/** Leaves connections to the lab that is in use. */
+const FETCHES_AT_ONCE = 4;
+
+/** Whether a path below the lab's folder is a file of this build. */
+export const isOfBuild = (path: string): boolean => files.includes(path);
+
+/** Whether its name holds a hash of its content: then any build's copy is the right one. */
+export const isHashed = (path: string): boolean => /^(page|workers|assets)\/.*-[\w-]{8}\.\w+$/.test(path);
+
+/** The copy of a file, if there is one. */
+export const keptFile = (path: string): Promise<Response | undefined> =>
+  caches.match(scope + path, { ignoreVary: true, ...(isHashed(path) ? {} : { cacheName }) });
+
+async function download(path: string): Promise<Response> {
+  const isFile = ({ ok, headers }: Response): boolean =>
+    ok && (path.endsWith('.html') || !headers.get('content-type')?.includes('text/html'));
+  const known = isHashed(path) ? await fetch(scope + path, { cache: 'force-cache' }) : undefined;
+  const response = known && isFile(known) ? known : await fetch(scope + path, { cache: 'no-cache' });
+  // Some servers answer for a missing file with a page.
+  if (!isFile(response)) throw new Error(`${path}: HTTP ${response.status}, ${response.headers.get('content-type')}`);
+  // An answer that came by a redirect may not be given to a navigation.
+  return response.redirected ? new Response(response.body, response) : response;
+}
+
+/** Fetches what is missing of this build. The page comes last, so it is there only with all it needs. Rejects for a half-uploaded site. */
+export async function keepBuild(): Promise<void> {
+  if (await keptFile(PAGE)) return;
+  const page = await download(PAGE);
+  if (!(await page.clone().text()).includes(entry)) throw new Error(`${PAGE} is of another build`);
+  const cache = await caches.open(cacheName);
+  const waiting = files.filter((path) => path !== PAGE);
+  const work = async (): Promise<void> => {
+    for (let path = waiting.pop(); path !== undefined; path = waiting.pop())
+      await cache.put(scope + path, (await keptFile(path)) ?? (await download(path)));
+  };
+  await Promise.all(Array.from({ length: FETCHES_AT_ONCE }, work));
+  await cache.put(scope + PAGE, page);
+}
+
+/** Deletes the other builds but the newest `spared`. */
+export async function dropOtherBuilds(spared: number): Promise<void> {
+  const others = (await caches.keys()).filter((name) => name.startsWith(BUILDS) && name !== cacheName).reverse();
+  if (self.registration.installing ?? self.registration.waiting) return;
+  await Promise.all(others.slice(spared).map((name) => caches.delete(name)));
+}
