@@ -28,7 +28,8 @@ const sharedParts = [
 /** Where a built page finds workers: pages' scripts are in page/, workers in workers/. */
 const fromPage = (fileName) => `../${fileName}`;
 
-async function buildWorkers() {
+/** The files of all workers, as modules of a format; nothing is written. */
+export async function buildWorkers(format = 'es') {
   const built = await build({
     root,
     configFile: false,
@@ -44,7 +45,7 @@ async function buildWorkers() {
         input: Object.fromEntries(workerEntries.map((name) => [name, join(root, `workers/${name}.ts`)])),
         preserveEntrySignatures: false,
         output: {
-          format: 'es',
+          format,
           entryFileNames: 'workers/[name]-[hash].js',
           chunkFileNames: ({ name }) => `workers/shared/${name.replaceAll('~', '-')}-[hash].js`,
           codeSplitting: { groups: sharedParts },
@@ -58,17 +59,21 @@ async function buildWorkers() {
 /** Builds the workers before the page, hands their files to the page's build, and puts their built URLs into the page. */
 export function workersInOneBuild() {
   let files = [];
+  let isSingle = false;
   return {
     name: 'workers-in-one-build',
     apply: 'build',
     enforce: 'pre',
     async buildStart() {
-      files = await buildWorkers();
+      // The lab in one file packs its workers itself, and uses none of their addresses.
+      isSingle = this.environment.config.mode === 'single';
+      if (!isSingle) files = await buildWorkers();
     },
     transform: {
       filter: { code: /new Worker\(/ },
       handler(code) {
         return code.replace(/new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g, (written, entry) => {
+          if (isSingle) return `new URL('about:blank')`;
           const chunk = files.find((file) => file.isEntry && file.name === entry);
           if (!chunk) this.error(`there is no worker ${entry}: ${written}`);
           return `new URL(/* @vite-ignore */ '${fromPage(chunk.fileName)}', import.meta.url)`;

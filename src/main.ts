@@ -2,7 +2,7 @@
 import { attachBridge } from '#bridge';
 import type { Ownership } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
-import { makeLab, openStore, realWallMs, startWorker } from '#tab';
+import { makeLab, openStore, pageWorkers, realWallMs } from '#tab';
 import { FIRST_CLUSTER, mountPage, ownText, platformProgress, readParameters, speakFirst, type PageParameters } from '#ui';
 
 declare global {
@@ -18,6 +18,8 @@ const PROGRESS = 'tabernetes-progress';
 /** The checks of a lesson look at the cluster no more often. */
 const CHECKS_EVERY_MS = 25;
 
+const workers = pageWorkers();
+
 /** The lessons, fetched when they are first asked for. */
 function lessonsOf({ lesson, step }: PageParameters, page: Page): LessonOptions {
   return {
@@ -29,7 +31,7 @@ function lessonsOf({ lesson, step }: PageParameters, page: Page): LessonOptions 
         realWallMs,
         language: document.documentElement.lang,
         store: platformProgress() ?? { read: () => localStorage.getItem(PROGRESS), write: (text) => localStorage.setItem(PROGRESS, text) },
-        openLab: (spec) => makeLab({ spec, cluster: 'lesson', storage: 'memory' }),
+        openLab: (spec) => makeLab({ workers, spec, cluster: 'lesson', storage: 'memory' }),
         // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
         schedule: (callback) => void setTimeout(callback, CHECKS_EVERY_MS),
       });
@@ -48,10 +50,11 @@ async function buildLab(parameters: PageParameters, page: Page): Promise<Lab> {
     try {
       store = await openStore(parameters.cluster, (reason) => page.notify(reason));
     } catch (error) {
-      page.notify(({ storesNothing }) => storesNothing(error instanceof Error ? error.message : String(error)));
+      page.storesNothing(error);
     }
   }
   return makeLab({
+    workers,
     spec: { ...FIRST_CLUSTER, ...parameters.spec },
     cluster: parameters.cluster,
     storage: store ? 'indexeddb' : 'memory',
@@ -63,9 +66,12 @@ async function buildLab(parameters: PageParameters, page: Page): Promise<Lab> {
 
 /** Clusters to compare are stored nowhere. They have one keeper of time and begin at one moment, so their clocks are equal. */
 async function openAside(specs: readonly Partial<ClusterSpec>[]): Promise<readonly Lab[]> {
+  const startWorker = await workers();
   const clock = await import('#host/browser').then(({ createSharedClock }) => createSharedClock(startWorker('clock', 'clock')));
   const beganMs = realWallMs();
-  return Promise.all(specs.map((spec) => makeLab({ spec, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs })));
+  return Promise.all(
+    specs.map((spec) => makeLab({ workers, spec, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs })),
+  );
 }
 
 type Page = ReturnType<typeof mountPage>;

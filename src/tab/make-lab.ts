@@ -1,7 +1,7 @@
 /** Puts a lab together from this browser's workers, storage and clock. */
 import type { SharedClock } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
-import { startWorker } from './start-worker.ts';
+import { startWorker, type StartWorker } from './start-worker.ts';
 
 /** A boot takes some twenty seconds of the lab's time and few of ours; after it the lab's clock is still a little behind ours. */
 const HEAD_START_MS = 60_000;
@@ -18,6 +18,8 @@ interface MadeLab {
   readonly store?: LabStore;
   readonly rate?: number;
   readonly lessons?: LessonOptions;
+  /** Default: workers start from their addresses. */
+  readonly workers?: () => Promise<StartWorker>;
   readonly clock?: SharedClock;
   readonly realWallMs?: () => number;
 }
@@ -31,11 +33,11 @@ export async function makeLab(made: MadeLab): Promise<Lab> {
     import('#lab/file').then(({ labFile }) => ({ labFile })),
     import('#host/browser').then(({ createBrowserDataCentre }) => ({ createBrowserDataCentre })),
   ]);
-  const { store = memoryStore(), clock, ...options } = made;
+  const { store = memoryStore(), clock, workers, ...options } = made;
   return createLab({
     realWallMs,
     ...options,
-    dataCentre: createBrowserDataCentre({ startWorker, storage: options.storage, clock }),
+    dataCentre: createBrowserDataCentre({ startWorker: (await workers?.()) ?? startWorker, storage: options.storage, clock }),
     store,
     version: Object.values(import.meta.glob<string>('/package.json', { eager: true, import: 'version' }))[0] ?? '',
     assets: {

@@ -1,6 +1,9 @@
 /** Starts the workers that machines, disks and the clock run in. */
 import type { WorkerEntry } from '#host/browser';
 
+/** Starts a worker of an entry, under the name that the browser's tools show. */
+export type StartWorker = (entry: WorkerEntry, name: string) => Worker;
+
 /** The expressions are written out because the build finds workers by them. */
 export function startWorker(entry: WorkerEntry, name: string): Worker {
   switch (entry) {

@@ -7,6 +7,7 @@ import Page from './page.svelte';
 import { memberMachines } from './words/etcd-reach.ts';
 import { followCourse } from './frame/follow-course.svelte.ts';
 import { keptChoice } from './frame/kept-choices.ts';
+import { submitByHandInFrame } from './frame/submit-by-hand.ts';
 import { addressWords } from './language/en/address.ts';
 import { labWords } from './language/en/lab.ts';
 import { reasonOf } from './language/reason-of.ts';
@@ -34,6 +35,8 @@ interface MountedPage {
   fail(error: unknown): void;
   /** Says something at the top until the reader puts it away: a text as it came, or what it takes from the words of the moment. */
   notify(said: string | ((words: ReturnType<typeof labWords>) => string)): void;
+  /** Says, for cluster and lessons at once, that the browser has refused to store. */
+  storesNothing(error: unknown): void;
   /** Says that another tab has the cluster, and offers to take it over; undefined when that has ended. */
   runsElsewhere(elsewhere: Elsewhere | undefined): void;
   /** Takes the page off the screen. The lab goes on. */
@@ -55,6 +58,7 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
   for (const at of parameters.notices.keys()) lab.notify(() => parameters.notices[at] ?? '');
   messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
   const ends: (() => void)[] = [];
+  submitByHandInFrame();
   target.replaceChildren();
   const component = mount(Page, {
     target,
@@ -82,6 +86,7 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
     },
     fail: (error) => lab.fail(error),
     notify: (said) => lab.notify(typeof said === 'string' ? said : () => said(labWords())),
+    storesNothing: (error) => void (page.whyNotStored = reasonOf(error)),
     runsElsewhere(elsewhere) {
       page.elsewhere = elsewhere;
     },

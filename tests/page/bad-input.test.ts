@@ -42,7 +42,7 @@ describe.skipIf(!browserPath)('a page that is given what is wrong', () => {
     });
     await tab.open();
     expect(await text(tab)).toContain('not kept');
-    expect(await text(tab)).toContain('storage is denied here');
+    expect(await tab.page.getByTitle('storage is denied here').innerText()).toContain('The browser stores nothing here.');
     await tab.ready();
     expect(await tab.page.evaluate(() => lab.storage)).toBe('memory');
     expect(await tab.sh('echo kept > file; kubectl create configmap kept --from-literal=a=b')).toBe('configmap/kept created\n');

@@ -48,6 +48,21 @@ export const deleteDisk = (cluster: string, machine: string): Promise<void> =>
     request.onerror = () => reject(request.error ?? new Error(`the database of ${machine} could not be deleted`));
   });
 
+/** Whether the browser lets this page make a database. None is left behind. */
+export const canStore = (): Promise<boolean> =>
+  new Promise<boolean>((resolve, reject) => {
+    const request = indexedDB.open('tabernetes-probe');
+    request.onupgradeneeded = request.onsuccess = () => {
+      resolve(true);
+      request.transaction?.abort();
+      request.result.close();
+    };
+    request.onerror = (event) => {
+      event.preventDefault();
+      reject(toDiskError(request.error));
+    };
+  }).catch(() => false);
+
 /** A disk and its faults. */
 export interface BrowserDisk extends Disk {
   setFault(fault: BrowserDiskFault): void;
@@ -60,6 +75,22 @@ function toDiskError(error: unknown): DiskError {
   const code: DiskErrorCode = name === 'QuotaExceededError' ? 'full' : 'failed';
   const detail = error instanceof Error ? error.message : String(error);
   return new DiskError(code, code === 'full' ? 'no space left on device' : `input/output error: ${detail}`);
+}
+
+/** The number of a new life. A database that opens and takes no write is closed again. */
+async function raiseFence(database: IDBPDatabase<Schema>): Promise<number> {
+  try {
+    const { store, done } = database.transaction('fence', 'readwrite', { durability: 'strict' });
+    const raise = async (): Promise<number> => {
+      const fence = ((await store.get('life')) ?? 0) + 1;
+      await store.put(fence, 'life');
+      return fence;
+    };
+    return (await Promise.all([raise(), done]))[0];
+  } catch (error) {
+    database.close();
+    throw toDiskError(error);
+  }
 }
 
 async function openDatabase(cluster: string, machine: string, onLost: (reason: string) => void): Promise<IDBPDatabase<Schema>> {
@@ -126,10 +157,7 @@ export const writeStoredDisk = (cluster: string, machine: string, image: DiskIma
 export async function openIndexedDbDisk(cluster: string, machine: string, onLost: (reason: string) => void): Promise<BrowserDisk> {
   let fault: BrowserDiskFault = 'none';
   const database = await openDatabase(cluster, machine, onLost);
-  const raise = database.transaction('fence', 'readwrite', { durability: 'strict' });
-  const fence = ((await raise.store.get('life')) ?? 0) + 1;
-  void raise.store.put(fence, 'life');
-  await raise.done;
+  const fence = await raiseFence(database);
   const nextSequence = new Map<string, Promise<number>>();
   const sequenceOf = (log: string): Promise<number> => {
     const known =

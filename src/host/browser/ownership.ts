@@ -1,8 +1,9 @@
 /**
  * Who runs a stored cluster: one page at a time. A Web Lock held for the page's whole life where there are locks (secure contexts),
- * else a BroadcastChannel on which the owner answers. The fencing number of each disk holds even if both fail, as they do together with
- * all storage in a frame of another site: then there is nothing to claim, and the page is its own.
+ * else a BroadcastChannel on which the owner answers. The fencing number of each disk holds even if both fail. Where the browser stores
+ * nothing there is nothing to claim, and each page is its own.
  */
+import { canStore } from './indexeddb-disk.ts';
 
 /** How long an owner may take to let go before it is taken for dead and its lock is stolen. */
 const TAKE_OVER_MS = 3_000;
@@ -67,6 +68,16 @@ function openChannel(name: string): BroadcastChannel | undefined {
   }
 }
 
+/** Gives whether the word has left. Nobody answers one that has not, and every wait for an answer has its end. */
+function post(channel: BroadcastChannel | undefined, word: Word): boolean {
+  try {
+    channel?.postMessage(word);
+    return channel !== undefined;
+  } catch {
+    return false;
+  }
+}
+
 /** Claims a cluster. Never rejects for what the browser denies. Resolves with a claim that may have found another owner. */
 export async function claimCluster(cluster: string): Promise<Ownership> {
   const name = nameOf(cluster);
@@ -74,7 +85,7 @@ export async function claimCluster(cluster: string): Promise<Ownership> {
   let isOwner = false;
   let releaseLock: () => void = () => undefined;
   let takenOver: () => Promise<void> | void = () => undefined;
-  const say = (word: Word): void => channel?.postMessage(word);
+  const say = (word: Word): boolean => post(channel, word);
   const lose = async (): Promise<void> => {
     if (!isOwner) return;
     isOwner = false;
@@ -94,10 +105,10 @@ export async function claimCluster(cluster: string): Promise<Ownership> {
   const asked = 'locks' in navigator ? await holdLock(name, { ifAvailable: true }, () => void lose()) : 'denied';
   const hasLocks = asked !== 'denied';
   if (typeof asked === 'object') own(asked.release);
+  else if (!(await canStore())) own();
   else if (!hasLocks) {
-    const answered = waitFor(channel, 'owned', ANSWER_MS);
-    say({ kind: 'who-owns' });
-    if (!(await answered)) own();
+    const isOwned = say({ kind: 'who-owns' }) && (await waitFor(channel, 'owned', ANSWER_MS));
+    if (!isOwned) own();
   }
   return {
     get isOwner() {

@@ -7,9 +7,9 @@ export function keptChoice<T extends string>(name: string, choices: readonly T[]
   try {
     const kept = localStorage.getItem(keyOf(name));
     return choices.find((choice) => choice === kept);
-  } catch (error) {
-    if (error instanceof DOMException) return undefined;
-    throw error;
+  } catch {
+    // Denied storage throws what its browser likes, or is null.
+    return undefined;
   }
 }
 
@@ -18,8 +18,7 @@ export function keepChoice(name: string, choice: string): boolean {
   try {
     localStorage.setItem(keyOf(name), choice);
     return true;
-  } catch (error) {
-    if (error instanceof DOMException) return false;
-    throw error;
+  } catch {
+    return false;
   }
 }

@@ -3,12 +3,14 @@
   import { bootWaits } from '../words/cluster-summary.ts';
   import { getViews } from '../context.ts';
   import { frameWords } from '../language/en/frame.ts';
+  import { labWords } from '../language/en/lab.ts';
   import Marked from '../language/marked.svelte';
   import { reasonOf } from '../language/reason-of.ts';
 
   const { lab, page, parameters } = getViews();
   const words = $derived(frameWords().notices);
   let isAsking = $state(false);
+  let isStorageKnown = $state(false);
   let isResetting = $state(false);
   // What keeps the cluster from being ready is said once.
   const notices = $derived(lab.notices.filter(({ text }) => lab.phase !== 'failed' || text !== lab.problem));
@@ -52,6 +54,13 @@
       {/if}
     </div>
   {/if}
+  {#if page.whyNotStored !== undefined && !isStorageKnown}
+    {@const text = labWords().storesNothing}
+    <div class="notice calm" role="status">
+      <p title={page.whyNotStored}>{text}</p>
+      <button type="button" class="verb" aria-label={words.putAway(text)} onclick={() => (isStorageKnown = true)}>✕</button>
+    </div>
+  {/if}
   {#each notices as notice (notice.id)}
     <div class="notice" class:bad={notice.tone === 'bad'} role="status">
       <p>{notice.text}</p>
@@ -87,6 +96,11 @@
   .notice p {
     flex: 1 1 200px;
     overflow-wrap: anywhere;
+  }
+  .calm {
+    padding-block: 2px;
+    border-left: 0;
+    color: var(--ink-soft);
   }
   .bad {
     border-left-color: var(--bad);

@@ -31,7 +31,9 @@
   >
 </div>
 <h2 tabindex="-1" bind:this={title}>{view.lesson.title}</h2>
-{#if path.problem}<p class="lesson-note" role="status">{learnWords().notKept(path.problem)}</p>{/if}
+{#if path.problem && views.page.whyNotStored === undefined}<p class="lesson-note" role="status">
+    {learnWords().notKept(path.problem)}
+  </p>{/if}
 {#if view.now.phase === 'failed'}
   <p class="lesson-note" role="alert">{words.failed(view.now.problem)}</p>
   <button type="button" class="verb lesson-verb main" onclick={() => openLesson(views, id, view.at + 1)}>{words.retry}</button>

@@ -38,7 +38,9 @@
     {:else if path.heads.length > 0}<p>✓ {words.allDone}</p>{/if}
   </header>
   {#if path.failure !== undefined}<p class="lesson-note" role="alert">{frameWords().notLoaded(reasonOf(path.failure))}</p>{/if}
-  {#if path.problem}<p class="lesson-note" role="status">{learnWords().notKept(path.problem)}</p>{/if}
+  {#if path.problem && views.page.whyNotStored === undefined}<p class="lesson-note" role="status">
+      {learnWords().notKept(path.problem)}
+    </p>{/if}
   {#each path.parts as part (part)}<PathPart {path} {part} />{/each}
   {#if path.heads.length > 0}<PathFoot {path} /><TeachDoors />{/if}
 </section>

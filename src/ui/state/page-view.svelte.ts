@@ -58,6 +58,8 @@ export class PageView {
   looks = $state<Looks | undefined>();
   /** Storage is not to be had, or was not asked for. */
   isInMemory = $state(false);
+  /** The browser's reason, where it lets the page store nothing. */
+  whyNotStored = $state<string>();
   /** Set while another tab has the cluster; there is no lab here then. */
   elsewhere = $state.raw<Elsewhere | undefined>(undefined);
   /** Set while two clusters are compared: their status line, and what stands in place of time bar and terminal. */

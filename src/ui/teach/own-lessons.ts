@@ -1,5 +1,6 @@
 /** Where the text of a teacher's own lesson comes from: an address on this site, or a file that was chosen and is kept as long as the tab. */
 import { readLesson } from '#lessons';
+import { keepInTab, keptInTab } from './kept-in-tab.ts';
 import { teachWords } from '../language/en/teach.ts';
 import { reasonOf } from '../language/reason-of.ts';
 
@@ -22,8 +23,9 @@ async function fetched(address: string): Promise<Blob> {
   if (url?.origin !== location.origin) throw new Error(words.otherSite(named));
   if (!/\.md$/i.test(url.pathname)) throw new Error(words.noMarkdown(named));
   try {
-    // The mode holds for redirects, too.
-    const response = await fetch(url, { mode: 'same-origin', cache: 'no-cache', signal: AbortSignal.timeout(FETCHED_WITHIN_MS) });
+    // No redirect may lead to another site. To a sandboxed frame its own is one, so there none is followed.
+    const ownSite: RequestInit = window.origin === 'null' ? { redirect: 'error' } : { mode: 'same-origin' };
+    const response = await fetch(url, { ...ownSite, cache: 'no-cache', signal: AbortSignal.timeout(FETCHED_WITHIN_MS) });
     if (!response.ok) throw new Error(`HTTP ${response.status}`);
     return await response.blob();
   } catch (cause) {
@@ -34,7 +36,7 @@ async function fetched(address: string): Promise<Blob> {
 /** The text of the lesson with this id, as it is now. Rejects with a sentence. */
 export async function ownText(id: string): Promise<string> {
   if (!id.startsWith(FROM_FILE)) return textOf(await fetched(id), id);
-  const text = sessionStorage.getItem(keyOf(id));
+  const text = keptInTab(keyOf(id));
   if (text === null) throw new Error(teachWords().own.notHere(id.slice(FROM_FILE.length, 120)));
   return text;
 }
@@ -43,10 +45,6 @@ export async function ownText(id: string): Promise<string> {
 export async function keepFile(file: File): Promise<string> {
   const text = await textOf(file, file.name);
   const id = FROM_FILE + readLesson(text, file.name).id;
-  try {
-    sessionStorage.setItem(keyOf(id), text);
-  } catch (cause) {
-    throw new Error(teachWords().own.notKept(reasonOf(cause)), { cause });
-  }
+  keepInTab(keyOf(id), text);
   return id;
 }

@@ -42,8 +42,7 @@ export const lab: Catalogue['lab'] = {
   machineSays: (machine, message) => `${machine}: ${message}`,
   machinesUnknown: (reason) => `Die Maschinen ließen sich nicht auflisten: ${reason}`,
   time: (reason) => `Zeit: ${reason}`,
-  storesNothing: (reason) =>
-    `Der Browser lässt diese Seite nichts speichern (${reason}). Das Lab funktioniert trotzdem, endet aber mit diesem Tab.`,
+  storesNothing: 'Der Browser speichert hier nichts. Das Lab läuft und beginnt bei jedem Besuch neu.',
   noLocks: 'An dieser Adresse kennt der Browser keine Sperren zwischen Tabs: Öffne denselben Cluster nicht in zweien.',
   bridge: (detail) => `Bridge: ${detail}`,
 };

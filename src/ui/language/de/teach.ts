@@ -20,7 +20,6 @@ export const teach: Catalogue['teach'] = {
     notFetched: (address, reason) => `${address} ließ sich nicht laden: ${reason}`,
     tooLarge: (file) => `${file}, Zeile 1: Eine Datei mit mehr als 1 MB ist keine Lektion.`,
     notHere: (id) => `Dieser Tab hat die Datei der Lektion „${id}“ nicht. Öffne sie unter Lernen, Für Lehrende.`,
-    notKept: (reason) => `Der Browser lässt diesen Tab die Datei nicht behalten. Öffne sie stattdessen über eine Adresse. ${reason}`,
   },
   author: {
     title: 'Was die Prüfungen sehen',

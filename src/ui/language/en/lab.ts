@@ -8,8 +8,7 @@ export const english = {
   machineSays: (machine: string, message: string) => `${machine}: ${message}`,
   machinesUnknown: (reason: string) => `The machines could not be listed: ${reason}`,
   time: (reason: string) => `Time: ${reason}`,
-  storesNothing: (reason: string) =>
-    `The browser lets this page store nothing (${reason}). The lab works all the same, and ends with this tab.`,
+  storesNothing: 'The browser stores nothing here. The lab works, and starts anew with each visit.',
   noLocks: 'The browser keeps no lock between tabs at this address: do not open the same cluster in two of them.',
   bridge: (detail: string) => `Bridge: ${detail}`,
 };

@@ -20,7 +20,6 @@ export const english = {
     notFetched: (address: string, reason: string) => `${address} could not be fetched: ${reason}`,
     tooLarge: (file: string) => `${file}, line 1: a file of more than 1 MB is no lesson.`,
     notHere: (id: string) => `This tab does not have the file of the lesson "${id}". Open it under Learn, For teachers.`,
-    notKept: (reason: string) => `The browser does not let this tab keep the file. Open it by an address instead. ${reason}`,
   },
   author: {
     title: 'What the checks see',

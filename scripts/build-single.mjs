@@ -1,0 +1,76 @@
+/** `npm run build:single [-- FILE]`: the whole lab as one HTML file that opens from a disk and fetches nothing. */
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix, resolve } from 'node:path';
+import { build } from 'vite';
+import { root } from './paths.mjs';
+import { buildWorkers } from './workers.mjs';
+
+/** As much of CommonJS as built chunks need. Their names are unique without their folders. */
+const REQUIRE = `'use strict';
+const chunks = {}, loaded = {};
+function require(path) {
+  const name = path.split('/').pop();
+  if (!loaded[name]) chunks[name]((loaded[name] = {}));
+  return loaded[name];
+}\n`;
+
+/** What src/tab/packed-workers.ts reads: each chunk once, and for each entry the pieces that make it one plain script. */
+function packWorkers(chunks) {
+  const pieces = [REQUIRE];
+  const add = (piece) => pieces.push(piece) - 1;
+  const byName = new Map();
+  for (const { fileName, code, imports } of chunks)
+    byName.set(fileName, { imports, number: add(`chunks['${posix.basename(fileName)}'] = (function (exports) {${code}\n});\n`) });
+  const entries = {};
+  for (const { name, fileName } of chunks.filter(({ isEntry }) => isEntry)) {
+    const needed = new Set([fileName]);
+    for (const each of needed) for (const imported of byName.get(each).imports) needed.add(imported);
+    entries[name] = [0, ...[...needed].map((each) => byName.get(each).number), add(`require('${fileName}');`)];
+  }
+  return JSON.stringify({ pieces, entries }).replace(/<(?=[!/])/g, '\\u003c');
+}
+
+/** The page as one script with its data inside, one style sheet, and its HTML. */
+async function buildPage() {
+  const { output } = await build({
+    root,
+    mode: 'single',
+    logLevel: 'warn',
+    build: {
+      write: false,
+      assetsInlineLimit: () => true,
+      cssCodeSplit: false,
+      modulePreload: false,
+      chunkSizeWarningLimit: Infinity,
+      rolldownOptions: { output: { codeSplitting: false } },
+    },
+  });
+  const textOf = (ending) => output.find(({ fileName }) => fileName.endsWith(ending)).source;
+  // These two would end or derail a script element. They stand only in strings and expressions, where an escape means the same.
+  const script = output
+    .find(({ isEntry }) => isEntry)
+    .code.replace(/<\/(?=script)/gi, '<\\/')
+    .replaceAll('<!--', '<!\\x2d-');
+  return { html: textOf('index.html'), style: textOf('.css'), script };
+}
+
+function policyFor(script) {
+  const hash = createHash('sha256').update(script).digest('base64');
+  return `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; worker-src blob:; img-src data:; connect-src 'self' data:; base-uri 'none'; form-action 'none'`;
+}
+
+const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
+const [{ html, style, script }, workers] = await Promise.all([buildPage(), buildWorkers('cjs').then(packWorkers)]);
+const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'public/favicon.svg'), 'base64')}`;
+const added = {
+  '</head>': `<link rel="icon" href="${icon}" />\n<style>${style}</style>\n`,
+  '</body>': `<script type="application/json" id="packed-workers">${workers}</script>\n<script type="module">${script}</script>\n`,
+};
+const whole = html
+  .replace(/\s*(<script\b[^>]*><\/script>|<link\b[^>]*>|<!--.*?-->)/gs, '')
+  .replace(/default-src [^"]+/, policyFor(script))
+  .replace(/<\/(head|body)>/g, (end) => added[end] + end);
+mkdirSync(dirname(file), { recursive: true });
+writeFileSync(file, whole);
+console.log(`${file}: ${(Buffer.byteLength(whole) / 2 ** 20).toFixed(1)} MiB`);
