@@ -49,7 +49,7 @@ const always = [
 ];
 
 export default ts.config(
-  { ignores: ['dist/', 'node_modules/', '.svelte-check/', 'coverage/', 'test-results/', '**/*.d.ts', '**/*.d.mts'] },
+  { ignores: ['dist/', 'lib/', 'node_modules/', '.svelte-check/', 'coverage/', 'test-results/', '**/*.d.ts', '**/*.d.mts'] },
   js.configs.recommended,
   ...ts.configs.recommended,
   ...svelte.configs.recommended,

@@ -16,7 +16,8 @@ export const projects = [
   { name: 'tests, benchmarks and all the rest', config: 'tsconfig.json', needs: ['src'] },
 ];
 
-const compiler = join(root, 'node_modules/@typescript/native/bin/tsc');
+/** The native compiler, as a program of Node. */
+export const compiler = join(root, 'node_modules/@typescript/native/bin/tsc');
 
 function hasSource(path) {
   const full = join(root, path);

@@ -5,7 +5,6 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { isMain } from './paths.mjs';
 
 /** Flags for every Chromium that is driven by a test: no graphics card, no traffic of the browser's own. */
 export const chromiumArgs = [
@@ -97,7 +96,3 @@ export const ensureChromium = (say = console.log) => ensure(findChromium, 'Chrom
 
 /** The same for Firefox, in Debian's long-lived edition. */
 export const ensureFirefox = (say = console.log) => ensure(findFirefox, 'Firefox', 'firefox-esr', say);
-
-if (isMain(import.meta.url)) {
-  console.log(`chromium: ${findChromium() ?? 'none'}\nfirefox: ${findFirefox() ?? 'none'}`);
-}

@@ -17,6 +17,8 @@ import { acceptWebSocket } from './websocket.ts';
 export interface BridgeServer {
   /** What a page of another origin has to send as X-Lab-Token to change anything. */
   readonly token: string;
+  /** Resolves when the first tab has attached. */
+  readonly attached: Promise<void>;
   /** Answers a request if it is for the bridge; false: it is not. */
   handle(request: IncomingMessage, response: ServerResponse): boolean;
   /** Takes an upgrade if it is for the bridge; false: it is not. */
@@ -72,6 +74,8 @@ function write(response: ServerResponse, payload: Uint8Array): Promise<void> {
 
 class Bridge implements BridgeServer {
   readonly token = randomBytes(18).toString('base64url');
+  #onAttached: (() => void) | undefined;
+  readonly attached = new Promise<void>((resolve) => (this.#onAttached = resolve));
   #tab: TabLink | undefined;
   readonly #users: BridgeUsers = createUsers();
   readonly #identity = createTlsIdentity();
@@ -213,6 +217,7 @@ class Bridge implements BridgeServer {
   #attach(tab: TabLink): void {
     this.#tab?.close('Another tab has the bridge now; reload this page to take it back.', DISPLACED);
     this.#tab = tab;
+    this.#onAttached?.();
     tab.onClose(() => {
       if (this.#tab === tab) this.#tab = undefined;
     });

@@ -44,6 +44,7 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   bridge: ['lab', 'host'],
   ui: ['lab', 'lessons', 'lab/faults', 'apimachinery'],
+  library: ['lab', 'tab', 'simulated'],
   simulated: ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
   tab: ['lab', 'lab/fetch', 'lab/file', 'host/browser'],
   main: ['lab', 'lessons', 'tab', 'ui', 'bridge', 'host/browser'],

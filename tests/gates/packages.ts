@@ -3,7 +3,7 @@ import { mayEnter, packages } from './house.ts';
 
 /** The parts of package.json that are looked at. */
 export interface Manifest {
-  readonly dependencies: Readonly<Record<string, string>>;
+  readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
   readonly imports: Readonly<Record<string, string>>;
 }

@@ -1,0 +1,2 @@
+/** The types that both entries of the package give to their users. */
+export type { ClusterSpec, ComponentInfo, Lab, LabEvents, LabFault, MachineInfo, MachineRole, RunOutput, TerminalSession } from '#lab';

@@ -1,0 +1,96 @@
+/** The package outside the checkout: its command, both libraries and their types. One build serves all of it. */
+import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { serveFolder } from '../../scripts/static-server.mjs';
+import { packages } from '../gates/house.ts';
+import { root } from '../gates/source.ts';
+import { browserPath, collectErrors, createProfile } from './chromium.ts';
+import { installPackage, run, startCommand } from './installed-package.ts';
+import { PATIENCE_MS } from './lab-page.ts';
+
+const scratch = mkdtempSync(join(tmpdir(), 'tabernetes-package-'));
+let project: string;
+const installed = (path: string): string => join(project, 'node_modules/tabernetes', path);
+const tool = (path: string, ...args: string[]): Promise<string> =>
+  run(project, process.execPath, join(root, 'node_modules', path), ...args);
+
+function tabernetes(line: string, env?: Record<string, string>): ReturnType<typeof startCommand> {
+  const command = startCommand(project, line.split(' '), env);
+  onTestFinished(command.interrupt);
+  return command;
+}
+
+beforeAll(async () => {
+  project = await installPackage(scratch);
+  cpSync(installed('examples/library'), project, { recursive: true });
+}, 600_000);
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+test('it brings no other package, no sources, and the licence of each library in it', () => {
+  expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['tabernetes']);
+  expect(readdirSync(installed('')).sort()).toEqual(['CHANGELOG.md', 'LICENSE', 'README.md', 'docs', 'examples', 'lib', 'package.json']);
+  const licences = readFileSync(installed('lib/THIRD-PARTY-LICENSES.md'), 'utf8');
+  expect(packages.filter(({ name, types }) => !types && name !== 'node:' && !licences.includes(`## ${name} `))).toEqual([]);
+});
+
+test('npx tabernetes serves the lab, hands its address to the browser, and refuses with a sentence what cannot be', async () => {
+  const opened = join(scratch, 'opened');
+  for (const name of ['xdg-open', 'open']) writeFileSync(join(scratch, name), `#!/bin/sh\nprintf %s "$1" > "${opened}"`, { mode: 0o755 });
+  const address = await tabernetes('--port 0 --open --query lang=de', { PATH: scratch + delimiter + process.env['PATH'] }).address;
+  expect(address).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?lang=de$/);
+  expect(await (await fetch(address)).text()).toContain('<title>Tabernetes');
+  await expect.poll(() => existsSync(opened) && readFileSync(opened, 'utf8')).toBe(address);
+  const { port } = new URL(address);
+  await expect(tabernetes(`--port ${port}`).address).rejects.toThrow(`ended with 1: Port ${port} is taken.`);
+  await expect(tabernetes('--port many').address).rejects.toThrow('"many" is not a number');
+  await expect(tabernetes('lap').address).rejects.toThrow('ended with 2: There is no command "lap".');
+});
+
+test('the example for Node passes', async () => {
+  expect(await run(project, process.execPath, '--test', '--test-reporter=tap')).toContain('# pass 1');
+});
+
+test('the types hold in a strict project, and catch mistakes', async () => {
+  const mistakes = `import { createLab } from 'tabernetes/simulated';
+    // @ts-expect-error
+    const lab = await createLab({ topology: 'ring' });
+    // @ts-expect-error
+    await lab.network.link('a', 'b', { down: 'yes' });`;
+  writeFileSync(join(project, 'mistakes.ts'), mistakes);
+  expect(await tool('@typescript/native/bin/tsc', '--noEmit', '--strict', '--module', 'nodenext', 'main.ts', 'mistakes.ts')).toBe('');
+});
+
+describe.skipIf(!browserPath)('in Chromium', () => {
+  test('lab --headless has a cluster behind its address, and leaves no profile behind', async () => {
+    const temporary = mkdtempSync(join(scratch, 't'));
+    const profiles = (): string[] => readdirSync(temporary).filter((name) => name.startsWith('tabernetes-lab-'));
+    const command = tabernetes('lab --headless --port 0 --query controlPlanes=1&workers=0', { TMPDIR: temporary });
+    const nodes = await fetch(`${await command.address}/api/v1/nodes`);
+    expect(await nodes.json()).toMatchObject({ items: [{ metadata: { name: 'control-plane' } }] });
+    expect(profiles()).toHaveLength(1);
+    await command.interrupt();
+    expect(profiles()).toEqual([]);
+  });
+
+  test('the example for a page builds with Vite and boots from a sub-path', async () => {
+    await tool('vite/bin/vite.js', 'build', '--base', './');
+    const server = await serveFolder({ folder: join(project, 'dist'), basePath: '/mine/' });
+    const profile = await createProfile();
+    const { context, page } = await profile.launch();
+    onTestFinished(async () => {
+      await context.close();
+      await Promise.all([server.close(), profile.remove()]);
+    });
+    const errors = collectErrors(page);
+    await page.goto(server.url);
+    const output = (): Promise<string | null> => page.getByRole('status').textContent();
+    await expect.poll(output, { timeout: PATIENCE_MS }).toMatch(/worker-1 +Ready/);
+    // The descriptions are a file of their own, which the bundler has to take along.
+    await page.getByLabel('Command').fill('kubectl explain pod.spec.nodeName');
+    await page.keyboard.press('Enter');
+    await expect.poll(output).toContain('NodeName indicates');
+    expect(errors).toEqual([]);
+  });
+});
