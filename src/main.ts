@@ -2,7 +2,7 @@
 import { attachBridge } from '#bridge';
 import type { Ownership } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
-import { makeLab, openStore, pageWorkers, realWallMs } from '#tab';
+import { makeLab, openStore, pageWorkers, realWallMs, storedSpec } from '#tab';
 import { FIRST_CLUSTER, mountPage, ownText, platformProgress, readParameters, speakFirst, type PageParameters } from '#ui';
 
 declare global {
@@ -76,7 +76,7 @@ async function openAside(specs: readonly Partial<ClusterSpec>[]): Promise<readon
 
 type Page = ReturnType<typeof mountPage>;
 
-const parameters = readParameters(location.search);
+let parameters = readParameters(location.search);
 const target = document.getElementById('page');
 if (!target) throw new Error('index.html has no element "page"');
 const place = target;
@@ -103,7 +103,7 @@ async function openOwned(page: Page, ownership: Ownership): Promise<void> {
     );
     page.close();
     Reflect.deleteProperty(window, 'lab');
-    offerToTakeOver(mountPage(place, parameters, openAside), ownership, 'moved');
+    offerToTakeOver(mountPage(place, parameters, openAside, storedSpec), ownership, 'moved');
   });
   const { storage } = await opening;
   if (!ownership.hasLocks && storage === 'indexeddb') page.notify(({ noLocks }) => noLocks);
@@ -123,10 +123,15 @@ function offerToTakeOver(page: Page, ownership: Ownership, why: 'open' | 'moved'
 /** A cluster that is not kept belongs to its tab; a stored one to the tab that claims it. */
 async function open(page: Page): Promise<void> {
   if (parameters.ephemeral) return void (await openLab(page));
+  parameters = { ...parameters, cluster: await page.chooseCluster() };
   const { claimCluster } = await import('#host/browser').then(({ claimCluster }) => ({ claimCluster }));
   const ownership = await claimCluster(parameters.cluster);
   if (ownership.isOwner) await openOwned(page, ownership);
-  else offerToTakeOver(page, ownership, 'open');
+  else if (parameters.embed && parameters.lesson !== undefined) {
+    // A lesson brings its own cluster, so a course page may hold several.
+    parameters = { ...parameters, ephemeral: true };
+    await openLab(page);
+  } else offerToTakeOver(page, ownership, 'open');
 }
 
 function begin(page: Page, opening: Promise<void>): void {
@@ -139,7 +144,10 @@ addEventListener('pageshow', ({ persisted }) => {
 });
 // Not awaited at the top: a language's texts import this file's chunk, and each would wait for the other.
 void speakFirst(parameters.language).then((unspoken) => {
-  const page = mountPage(place, parameters, openAside);
+  const page = mountPage(place, parameters, openAside, storedSpec);
   if (unspoken) page.notify(unspoken);
-  begin(page, open(page));
+  begin(
+    page,
+    page.started.then(() => open(page)),
+  );
 });

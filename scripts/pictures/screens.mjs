@@ -80,6 +80,8 @@ export const screens = [
     async go(page) {
       await page.goto(new URL('?embed&ephemeral', page.url()).href);
       await status(page, /^Works/);
+      await run(page, 'kubectl create deployment web --image=nginx:1.27 --replicas=4; kubectl rollout status deployment/web');
+      await page.getByRole('button', { name: '1 to 3 s' }).click();
     },
   },
 ];

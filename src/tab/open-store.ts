@@ -16,3 +16,9 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
     save: (stored) => records.put({ state: JSON.stringify(stored) }),
   };
 }
+
+/** The shape of a stored cluster, read without taking it from the tab that runs it; undefined where there is none. Rejects where storage is denied. */
+export async function storedSpec(cluster: string): Promise<StoredLab['spec'] | undefined> {
+  const kept = await import('#host/browser').then(({ peekRecord }) => peekRecord(cluster, DATA_CENTRE, 'lab', 'state'));
+  return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab).spec;
+}

@@ -8,6 +8,9 @@ import { memberMachines } from './words/etcd-reach.ts';
 import { followCourse } from './frame/follow-course.svelte.ts';
 import { keptChoice } from './frame/kept-choices.ts';
 import { submitByHandInFrame } from './frame/submit-by-hand.ts';
+import { chooseCluster, followShape, type StoredSpec } from './frame/asked-cluster.ts';
+import { linesToRun } from './frame/lines-to-run.ts';
+import { beginWithPanels } from './frame/named-panels.ts';
 import { addressWords } from './language/en/address.ts';
 import { labWords } from './language/en/lab.ts';
 import { reasonOf } from './language/reason-of.ts';
@@ -27,6 +30,10 @@ export const ownText = async (id: string): Promise<string> => (await import('./t
 
 /** A page on screen. */
 interface MountedPage {
+  /** Resolves when the machines are to be switched on, as `start` in the address has it. */
+  readonly started: Promise<void>;
+  /** The name under which the cluster that the address asks for is stored, or is to be. */
+  chooseCluster(): Promise<string>;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
   attach(lab: Lab): void;
   /** Shows the lessons of this course. */
@@ -44,18 +51,25 @@ interface MountedPage {
 }
 
 /** Puts the page into `target` (emptied first), before there is a lab; what it shows then says so. */
-export function mountPage(target: HTMLElement, parameters: PageParameters, openLab?: OpenAside): MountedPage {
+export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: OpenAside, storedSpec?: StoredSpec): MountedPage {
   const lab = new LabView();
   const page = new PageView();
   const trace = new RequestTrace(lab.batched);
   const messages = new Messages(lab.batched);
   const terminals = new Terminals();
+  const parameters = {
+    ...asked,
+    get cluster() {
+      return page.cluster ?? asked.cluster;
+    },
+  };
+  let isFresh = false;
   page.theme = parameters.theme === 'auto' ? (keptChoice('theme', THEMES) ?? 'auto') : parameters.theme;
   page.looks = parameters.looks ?? keptChoice('looks', LOOKS);
   const { panels } = parameters;
-  page.home = panels.includes('dashboard') && !panels.includes('map') ? 'dashboard' : 'map';
-  page.stage = panels.includes('lesson') && !panels.includes(page.home) ? 'learn' : page.home;
-  for (const at of parameters.notices.keys()) lab.notify(() => parameters.notices[at] ?? '');
+  beginWithPanels(page, parameters);
+  const started = whenStarted(page, parameters);
+  for (const at of asked.notices.keys()) lab.notify(() => asked.notices[at] ?? '');
   messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
   const ends: (() => void)[] = [];
   submitByHandInFrame();
@@ -65,6 +79,11 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
     props: { views: { lab, page, trace, messages, terminals, parameters, ...(openLab ? { openLab } : {}) } },
   });
   return {
+    started,
+    async chooseCluster() {
+      if (storedSpec) ({ name: page.cluster, isFresh } = await chooseCluster({ lab, parameters }, storedSpec));
+      return parameters.cluster;
+    },
     attach(attached) {
       ends.push(
         trace.attach(attached, () => machineOfRole(lab.machines.values(), 'load-balancer')?.name),
@@ -78,8 +97,8 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
           .then(({ keepOffline }) => ends.push(keepOffline({ lab, page })))
           .catch((error: unknown) => (page.offline = { problem: reasonOf(error) }));
       page.isInMemory = attached.storage === 'memory';
-      if (!page.lesson) tellOfOtherShape(attached, lab, parameters);
-      void applyWhenReady(attached, lab, terminals, parameters);
+      if (storedSpec && !page.isInMemory) ends.push(followShape(attached, { lab, parameters }, storedSpec));
+      void applyWhenReady(attached, lab, terminals, parameters, linesToRun({ lab, page, parameters }, isFresh));
     },
     teach(course) {
       ends.push(followCourse(course, { lab, page, terminals }));
@@ -88,6 +107,7 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
     notify: (said) => lab.notify(typeof said === 'string' ? said : () => said(labWords())),
     storesNothing: (error) => void (page.whyNotStored = reasonOf(error)),
     runsElsewhere(elsewhere) {
+      page.start = undefined;
       page.elsewhere = elsewhere;
     },
     close() {
@@ -98,18 +118,19 @@ export function mountPage(target: HTMLElement, parameters: PageParameters, openL
   };
 }
 
-/** A stored cluster keeps its shape, whatever the address asks for; that must not go unsaid. */
-function tellOfOtherShape(lab: Lab, view: LabView, { spec, cluster }: PageParameters): void {
-  const other = Object.entries(spec).filter(
-    ([name, value]) => JSON.stringify(lab.spec[name as keyof Lab['spec']]) !== JSON.stringify(value),
-  );
-  if (other.length === 0) return;
-  const asked = other.map(([name, value]) => `${name}=${String(value)}`).join(', ');
-  view.notify(() => addressWords().keepsShape(cluster, asked));
+async function whenStarted(page: PageView, { start }: PageParameters): Promise<void> {
+  if (start !== 'auto') await new Promise<void>((resolve) => (page.start = resolve));
+  page.start = undefined;
 }
 
 /** Speed, pause and lines wait until the cluster of the first boot is ready: a boot that was paused would never end. */
-async function applyWhenReady(lab: Lab, view: LabView, terminals: Terminals, parameters: PageParameters): Promise<void> {
+async function applyWhenReady(
+  lab: Lab,
+  view: LabView,
+  terminals: Terminals,
+  parameters: PageParameters,
+  lines: () => readonly string[],
+): Promise<void> {
   const isReady = await lab.ready.then(
     () => true,
     () => false,
@@ -121,8 +142,8 @@ async function applyWhenReady(lab: Lab, view: LabView, terminals: Terminals, par
   try {
     if (parameters.paused) await lab.time.setRate(0);
     else if (parameters.speed !== lab.time.rate) await lab.time.setRate(parameters.speed);
-    if (parameters.panels.includes('terminal')) terminals.waitingLines = parameters.run;
-    else for (const line of parameters.run) await lab.run(line);
+    if (parameters.panels.includes('terminal')) terminals.waitingLines = lines();
+    else for (const line of lines()) await lab.run(line);
   } catch (error) {
     view.notify(() => addressWords().notDone(reasonOf(error)), 'bad');
   }

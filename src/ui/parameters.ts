@@ -9,10 +9,12 @@ import { LANGUAGES, type Language } from './language/languages.ts';
 /** Panels that an address may name. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api'] as const;
 /** One of them. */
-type Panel = (typeof PANELS)[number];
+export type NamedPanel = (typeof PANELS)[number];
 
-/** Panels that stand. */
-const BUILT_PANELS: readonly Panel[] = ['map', 'terminal', 'dashboard', 'lesson'];
+/** What an embedded lab shows where the address names none. */
+const EMBEDDED_PANELS: readonly NamedPanel[] = ['map', 'lesson', 'terminal'];
+
+const STARTS = ['auto', 'click', 'visible'] as const;
 
 /** `auto`: as the reader chose before, or as the system has it. */
 export const THEMES = ['auto', 'light', 'dark'] as const;
@@ -39,7 +41,12 @@ export interface PageParameters {
   readonly step: number | undefined;
   /** Stop time once the cluster is ready. */
   readonly paused: boolean;
-  readonly panels: readonly Panel[];
+  /** Never empty; the first one opens. */
+  readonly panels: readonly NamedPanel[];
+  /** Embedded with panels that the address names: no link leads to any other. */
+  readonly isConfined: boolean;
+  /** When the machines are switched on: at once, at a click on the still picture, or when that comes into sight. */
+  readonly start: (typeof STARTS)[number];
   readonly theme: Theme;
   /** Undefined: as the reader chose before, or as the system prefers. */
   readonly looks: Looks | undefined;
@@ -154,16 +161,12 @@ function readSpec(read: Reader): Partial<ClusterSpec> {
   return Object.fromEntries(Object.entries(named).filter(([, value]) => value !== undefined));
 }
 
-function readPanels(read: Reader): readonly Panel[] {
-  const asked = read.list('panels');
-  if (asked === undefined) return BUILT_PANELS;
-  const known = PANELS.filter((panel) => asked.includes(panel));
+function readPanels(read: Reader): readonly NamedPanel[] {
+  const asked = [...new Set(read.list('panels'))];
+  const known = asked.flatMap((name) => PANELS.filter((panel) => panel === name));
   const unknown = asked.filter((name) => !known.some((panel) => panel === name));
   if (unknown.length > 0) read.notices.push(() => addressWords().noPanel(unknown.join(',').slice(0, 60), PANELS.join(', ')));
-  const missing = known.filter((panel) => !BUILT_PANELS.includes(panel));
-  if (missing.length > 0) read.notices.push(() => addressWords().panelToCome(missing.join(', ')));
-  const built = known.filter((panel) => BUILT_PANELS.includes(panel));
-  return built.length > 0 ? built : BUILT_PANELS;
+  return known;
 }
 
 function readRun(read: Reader): readonly string[] {
@@ -192,16 +195,20 @@ function readCluster(read: Reader): string {
 /** The parameters in an address's query (`?a=b`, with or without the question mark). Never throws. */
 export function readParameters(search: string): PageParameters {
   const read = createReader(new URLSearchParams(search));
+  const embed = read.flag('embed');
+  const named = readPanels(read);
   return {
     spec: readSpec(read),
     lesson: read.text('lesson') ?? undefined,
     step: read.number('step', 1, STEPS_MAX, ({ nothing }) => nothing),
     paused: read.flag('paused'),
-    panels: readPanels(read),
+    panels: named.length > 0 ? named : embed ? EMBEDDED_PANELS : PANELS,
+    isConfined: embed && named.length > 0,
+    start: read.choice('start', STARTS, 'auto') ?? 'auto',
     language: read.choice('lang', Object.keys(LANGUAGES) as Language[], ({ language }) => language),
     looks: read.choice('looks', LOOKS, ({ looks }) => looks),
     theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
-    embed: read.flag('embed'),
+    embed,
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
     cluster: readCluster(read),

@@ -28,7 +28,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.setViewportSize({ width, height });
     await page.goto(`${served.url}${query}`);
     // A narrow screen shows the map first, and a terminal that is not shown writes nothing.
-    const isMapFirst = width < 600 && !query.includes('panels');
+    const isMapFirst = (width < 600 || query.includes('embed')) && !query.includes('panels');
     await (isMapFirst ? page.locator('.machine, .tile') : page.getByText('student@workstation')).first().waitFor({ state: 'attached' });
   }
   const component = (machine: string, name: string) =>
@@ -46,6 +46,7 @@ describe.skipIf(!browserPath)('the page', () => {
     ],
     ['middling, with a sheet', '?theme=light&topology=external', 800, 900],
     ['narrow', '?theme=light', 360, 740],
+    ['embedded, with its task', '?embed', 800, 560],
     ['embedded', '?embed&panels=terminal', 600, 400],
   ])('keeps nobody out: %s', async (_name, query, width, height) => {
     await open(query, width, height);

@@ -32,7 +32,9 @@ export function followCourse(course: Course, { lab, page, terminals }: Pick<View
       if (isLesson) page.go(page.home);
     }
     if (!isLesson) return;
+    const { isPanelOpen } = page;
     page.showLesson();
+    page.isPanelOpen = isPanelOpen;
     keepChoice('lessons', 'begun');
   }
   function follow(): void {

@@ -7,7 +7,8 @@ export function keepHistory(page: PageView, isEmbedded: boolean): void {
   /** What an address without a view means: what the page began with. */
   const home: Sight = { stage: page.stage, panel: page.panel, selection: page.selection, dashboard: page.dashboard };
   const read = (): void => {
-    const sight = sightFrom(location.hash) ?? home;
+    const asked = sightFrom(location.hash);
+    const sight = asked && page.reaches(asked.stage) && page.reaches(asked.panel) ? asked : home;
     if (sight.stage !== page.stage) page.isLessonShown = page.stage === 'learn';
     if (sight.stage === 'learn') page.isTerminalShown = false;
     page.stage = sight.stage;

@@ -11,7 +11,7 @@
 </script>
 
 {#if views.length + (hasTerminal ? 1 : 0) > 1}
-  <nav class="tabs" class:embed={parameters.embed} aria-label={frameWords().views.label}>
+  <nav class="tabs" aria-label={frameWords().views.label}>
     {#each views as { stage, icon } (stage)}
       <button
         type="button"
@@ -72,7 +72,6 @@
   /* From here on the terminal stands below the view. */
   @container page (min-width: 600px) {
     .terminal-tab,
-    .tabs.embed,
     :global(.no-stage) .tabs {
       display: none;
     }

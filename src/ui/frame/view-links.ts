@@ -27,9 +27,8 @@ export const HELP: ViewLink = {
 /** The terminal, which on a phone is a view of its own. */
 export const TERMINAL_ICON = 'M4 5h16v14H4zM7 9l3 3-3 3M12 15h5';
 
-/** The views that the address did not leave out; etcd's comes with the map of a whole page. */
-export const viewsOf = ({ panels, embed }: PageParameters): readonly ViewLink[] =>
+/** The views that the address did not leave out; etcd's comes with the map. */
+export const viewsOf = ({ panels }: PageParameters): readonly ViewLink[] =>
   VIEWS.filter(
-    ({ stage }) =>
-      panels.some((each) => each === (stage === 'learn' ? 'lesson' : stage)) || (stage === 'etcd' && !embed && panels.includes('map')),
+    ({ stage }) => panels.some((each) => each === (stage === 'learn' ? 'lesson' : stage)) || (stage === 'etcd' && panels.includes('map')),
   );

@@ -1,6 +1,7 @@
 /** All texts of the page by region, as types: what a complete language has to say. English is the pattern. */
 import type { english as address } from './en/address.ts';
 import type { english as compare } from './en/compare.ts';
+import type { english as embed } from './en/embed.ts';
 import type { english as explanations } from './en/explanations.ts';
 import type { english as etcd } from './en/etcd.ts';
 import type { english as faults } from './en/faults.ts';
@@ -31,6 +32,7 @@ import type { english as work } from './en/work.ts';
 export interface Catalogue {
   readonly address: typeof address;
   readonly compare: typeof compare;
+  readonly embed: typeof embed;
   readonly explanations: typeof explanations;
   readonly etcd: typeof etcd;
   readonly faults: typeof faults;

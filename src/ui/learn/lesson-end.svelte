@@ -18,11 +18,11 @@
 <div class="end">
   <h3>{words.end.title}</h3>
   {#if guessed.length > 0}<p>{words.guess.score(guessed.filter(({ isRight }) => isRight).length, guessed.length)}</p>{/if}
-  {#if next}
+  {#if next && !views.parameters.embed}
     <button type="button" class="verb lesson-verb" class:main={view.mayLead} onclick={() => openLesson(views, next.id)}
       >{words.end.next(next.title)}</button
     >
-  {:else if path.heads.length > 0}<p>{words.path.allDone}</p>{/if}
+  {:else if !next && path.heads.length > 0}<p>{words.path.allDone}</p>{/if}
   {#if guessed.length > 0}
     <details class="lesson-more" open>
       <summary>{words.end.guesses}</summary>

@@ -18,6 +18,7 @@
   type="button"
   class="link"
   class:lit={isPointed || means(target, view.pointed)}
+  disabled={!views.page.reaches(target.startsWith('view/') ? target.slice('view/'.length) : 'map')}
   data-see={target}
   onpointerenter={point}
   onpointerleave={leave}

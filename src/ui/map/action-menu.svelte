@@ -30,7 +30,7 @@
 
   /** The keyboard goes back to the thing; to its machine where the thing is gone, or about to go. */
   function leave(isGoing = false): void {
-    (thing.isConnected && thing.matches('button') && !isGoing ? thing : (head ?? thing)).focus();
+    if (document.hasFocus()) (thing.isConnected && thing.matches('button') && !isGoing ? thing : (head ?? thing)).focus();
     close();
   }
 

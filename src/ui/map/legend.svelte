@@ -10,7 +10,7 @@
   import type { Zoom } from './zoom.svelte.ts';
 
   const { zoom, pending, hasTiles }: { zoom: Zoom; pending: readonly PodObject[]; hasTiles: boolean } = $props();
-  const { lab, page } = getViews();
+  const { lab, page, parameters } = getViews();
   const names = $derived(pending.map(({ metadata }) => metadata.name).join(', '));
   const words = $derived(mapWords());
 </script>
@@ -51,7 +51,7 @@
     </div>
     <span class="visually-hidden" role="status">{zoom.isNear ? words.zoom.isNear : words.zoom.isWhole}</span>
   {/if}
-  {#if page.isPanelOpen === false || (page.lesson && !page.isPanelOpen)}
+  {#if !parameters.isConfined && (page.lesson ? !page.isPanelOpen : page.isPanelOpen === false && !parameters.embed)}
     <div class="panels" role="group" aria-label={words.closedPanels}>
       {#each PANELS as { name, title } (name)}<button type="button" onclick={() => page.open(name)}>{ofTheMoment(title)}</button>{/each}
     </div>

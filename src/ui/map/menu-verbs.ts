@@ -36,7 +36,7 @@ function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metada
   });
   const body = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } });
   return [
-    way(words.page, () => page.showObject('pods', namespace, name), parameters.panels.includes('dashboard') && !parameters.embed),
+    way(words.page, () => page.showObject('pods', namespace, name), parameters.panels.includes('dashboard')),
     typed(words.logs, `kubectl logs ${named} --tail=20`),
     typed(words.describe, `kubectl describe pod ${named}`),
     typed(words.shell, `kubectl exec -it ${named} -- sh`, { isPossible: status?.phase === 'Running', hasOwnTab: true }),

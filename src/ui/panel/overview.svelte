@@ -22,7 +22,7 @@
 <p class="soft">{panelWords().overview.select}</p>
 <StartLearning />
 <FailoverInvitation />
-{#if !lab.isPast}<p class="follow">
+{#if !lab.isPast && page.reaches('requests')}<p class="follow">
     <button type="button" class="verb" onclick={() => page.open('requests')}>{panelWords().overview.follow}</button>
     <span class="soft">{panelWords().overview.followWhere}</span>
   </p>{/if}

@@ -21,7 +21,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the button) -->
 <aside aria-label={words.label} data-pane onkeydown={closeOnEscape}>
   <div class="tabs" role="group" aria-label={words.tabs}>
-    {#each PANELS as { name, title } (name)}
+    {#each PANELS.filter(({ name }) => page.reaches(name)) as { name, title } (name)}
       <button type="button" aria-pressed={page.panel === name} onclick={() => page.open(name)}
         >{ofTheMoment(title)}{#if name === 'faults' && faults > 0}&nbsp;<span class="count">{faults}</span>{/if}</button
       >

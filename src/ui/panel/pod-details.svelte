@@ -78,7 +78,9 @@
   />
   {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
   <Facts {facts} />
-  <p><button type="button" class="link" onclick={() => page.showObject('pods', namespace, name)}>{words.pod.page}</button></p>
+  {#if page.reaches('dashboard')}<p>
+      <button type="button" class="link" onclick={() => page.showObject('pods', namespace, name)}>{words.pod.page}</button>
+    </p>{/if}
   <PodEvents {pod} />
   {#if names.length > 1}
     <label

@@ -38,7 +38,8 @@
 {#if plural}
   <p>
     {words.belongsTo}
-    <button type="button" class="link" onclick={() => page.showObject(plural, namespace, name)}>{name}</button
+    <button type="button" class="link" disabled={!page.reaches('dashboard')} onclick={() => page.showObject(plural, namespace, name)}
+      >{name}</button
     >{#if siblings.length > 0}{words.with}
       {#each siblings as sibling, at (keyOf(sibling))}{at > 0 ? ', ' : ''}<button
           type="button"

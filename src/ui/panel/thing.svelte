@@ -16,8 +16,11 @@
 
   function goToVerbs({ currentTarget }: { currentTarget: HTMLElement }): void {
     const verbs = currentTarget.closest('aside')?.querySelector<HTMLElement>('[data-breaks]');
-    verbs?.focus();
-    verbs?.scrollIntoView({ block: 'nearest' });
+    if (!verbs) return;
+    verbs.focus({ preventScroll: true });
+    // Only the panel scrolls: scrollIntoView would move a page that embeds the lab, too.
+    const body = verbs.closest('aside > *');
+    body?.scrollBy({ top: verbs.getBoundingClientRect().top - body.getBoundingClientRect().top });
   }
 </script>
 

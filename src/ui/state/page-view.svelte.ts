@@ -80,6 +80,18 @@ export class PageView {
   /** What stands beside a lesson at first. */
   home: Stage = 'map';
 
+  /** The name of the stored cluster, once it is chosen. */
+  cluster = $state<string>();
+  /** The only views and panels that may be opened; undefined: all. */
+  reachable: readonly string[] | undefined;
+  /** Set while a still picture stands in the lab's place: switches the machines on. */
+  start = $state.raw<() => void>();
+
+  /** Whether a view or a panel may be opened. */
+  reaches(name: string): boolean {
+    return this.reachable?.includes(name) ?? true;
+  }
+
   /** The view that rail and tabs mark. */
   get current(): Stage {
     return this.isLessonShown && this.lesson ? 'learn' : this.stage;
@@ -112,6 +124,7 @@ export class PageView {
 
   /** Opens a panel beside the stage. */
   open(panel: Panel): void {
+    if (!this.reaches(panel)) return;
     this.panel = panel;
     this.isPanelOpen = true;
     this.isTerminalShown = false;
@@ -124,6 +137,7 @@ export class PageView {
 
   /** Goes to a view. */
   go(stage: Stage): void {
+    if (!this.reaches(stage)) return;
     if (stage !== this.stage) this.selection = undefined;
     this.stage = stage;
     this.isLessonShown = false;

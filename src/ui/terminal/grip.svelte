@@ -7,7 +7,7 @@
 
   const { panel, heightPx }: { panel: HTMLElement | undefined; heightPx: number } = $props();
   const { terminals } = getViews();
-  const pagePx = (): number => panel?.closest('.page')?.clientHeight ?? 0;
+  const pagePx = (): number => panel?.closest('#page')?.clientHeight ?? 0;
 
   function drag(event: PointerEvent & { currentTarget: HTMLElement }): void {
     const grip = event.currentTarget;

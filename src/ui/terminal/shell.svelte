@@ -38,7 +38,7 @@
   const screen: Attachment<HTMLElement> = (element) => {
     void session.load(element, parameters.readonly, {
       onCopyFailed: () => lab.notify(() => terminalWords().noClipboard),
-      onFull: () => terminals.grow(element.closest('.page')?.clientHeight ?? 0),
+      onFull: () => terminals.grow(element.closest('#page')?.clientHeight ?? 0),
     });
   };
 

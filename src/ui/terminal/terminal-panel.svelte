@@ -10,7 +10,7 @@
   const isPaused = $derived(lab.time.rate === 0);
   let panel = $state<HTMLElement>();
   let heightPx = $state(0);
-  const pagePx = (): number => panel?.closest('.page')?.clientHeight ?? 0;
+  const pagePx = (): number => panel?.closest('#page')?.clientHeight ?? 0;
   const words = $derived(terminalWords());
   /** By its true height: under some views it begins as a bar. */
   const isShut = $derived(heightPx > 0 && heightPx <= BAR_PX);
@@ -46,7 +46,8 @@
       >
       <button type="button" class="height" onclick={() => step(3)}><span aria-hidden="true">▴</span> {words.taller}</button>
       <button type="button" class="height" onclick={() => (isShut ? unfold() : terminals.resize(BAR_PX, pagePx()))}
-        >{#if isShut}<span aria-hidden="true">▴</span> {words.show}{:else}<span aria-hidden="true">▾</span> {words.hide}{/if}</button
+        >{#if isShut}<span aria-hidden="true">▴</span> {parameters.embed ? words.open : words.show}{:else}<span aria-hidden="true">▾</span>
+          {words.hide}{/if}</button
       >
     </div>
   </div>

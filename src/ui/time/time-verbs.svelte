@@ -9,7 +9,7 @@
 
   const SPEEDS = [0.1, 0.5, 1, 5, 20, 60];
 
-  const { lab, parameters } = getViews();
+  const { lab } = getViews();
   const words = $derived(timeWords());
   let isStepping = $state(false);
   const isPaused = $derived(lab.time.rate === 0);
@@ -61,7 +61,7 @@
 >
   {#each choices as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
 </select>
-{#if !parameters.embed}<UntilNext />{/if}
+<UntilNext />
 
 <style>
   select {

@@ -8,7 +8,9 @@ describe('the address', () => {
     expect(readParameters('')).toEqual({
       spec: {},
       paused: false,
-      panels: ['map', 'terminal', 'dashboard', 'lesson'],
+      panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api'],
+      isConfined: false,
+      start: 'auto',
       theme: 'auto',
       embed: false,
       readonly: false,
@@ -65,8 +67,9 @@ describe('the address', () => {
     ['paused=perhaps', { paused: false }],
     ['run=%%%', { run: [] }],
     [`run=${Buffer.from([0xff, 0xfe]).toString('base64url')}`, { run: [] }],
-    ['panels=basement', { panels: ['map', 'terminal', 'dashboard', 'lesson'] }],
-    ['panels=map,etcd', { panels: ['map'] }],
+    ['panels=basement', { panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api'] }],
+    ['panels=etcd,attic,map,etcd', { panels: ['etcd', 'map'] }],
+    ['start=never', { start: 'auto' }],
   ])('%s gets a visible notice', (query, expected) => {
     const parameters = readParameters(query);
     expect(parameters).toMatchObject(expected);

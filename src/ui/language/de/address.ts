@@ -19,8 +19,10 @@ export const address: Catalogue['address'] = {
     nothing: 'nichts',
   },
   noPanel: (names, there) => `panels=${names} in der Adresse: So eine Ansicht gibt es nicht (es gibt ${there}).`,
-  panelToCome: (names) => `Die Ansicht ${names} hat diese Version noch nicht.`,
-  keepsShape: (cluster, asked) =>
-    `Der gespeicherte Cluster „${cluster}“ behält seine Form, darum ändert ${asked} in der Adresse nichts. Nenne einen anderen Cluster (cluster=…), um so einen zu bekommen.`,
+  otherShape: (kept, opened) =>
+    `Die Adresse verlangt eine andere Form, als der gespeicherte Cluster „${kept}“ hat. Dies ist „${opened}“; „${kept}“ bleibt erhalten.`,
+  noName: (cluster) => `Neben „${cluster}“ gibt es zu viele Cluster. Nenne einen anderen (cluster=…).`,
+  notRun: (cluster) =>
+    `Die Befehle in der Adresse liefen nicht: Der Cluster „${cluster}“ war schon in Gebrauch. Ein neuer Name (cluster=…) gibt einen frischen.`,
   notDone: (reason) => `Was die Adresse verlangt, ging nicht: ${reason}`,
 };

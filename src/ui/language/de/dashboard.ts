@@ -6,7 +6,6 @@ export const dashboard: Catalogue['dashboard'] = {
   noCluster: 'Es gibt noch keinen Cluster.',
   noKind: (plural) => `Der API-Server kennt keine Art ${plural}.`,
   lookOnly: 'Auf dieser Seite kannst du alles ansehen, aber nichts ändern.',
-  wholeLab: 'Das ganze Lab öffnen',
   asking: 'Der API-Server wird gefragt …',
   nav: {
     logs: 'Logs',

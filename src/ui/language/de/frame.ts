@@ -9,6 +9,7 @@ export const frame: Catalogue['frame'] = {
     ofLesson: (title) => `Lektion „${title}“`,
     elsewhere: 'In einem anderen Tab',
     readonly: 'nur ansehen',
+    wholeLab: 'Das ganze Lab öffnen',
     simulated: 'Simuliertes Kubernetes 1.33',
   },
   lessons: {

@@ -2,6 +2,7 @@
 import type { Catalogue } from '../catalogue.ts';
 import { address } from './address.ts';
 import { compare } from './compare.ts';
+import { embed } from './embed.ts';
 import { explanations } from './explanations.ts';
 import { etcd } from './etcd.ts';
 import { faults } from './faults.ts';
@@ -31,6 +32,7 @@ import { work } from './work.ts';
 export const de: Catalogue = {
   address,
   compare,
+  embed,
   explanations,
   etcd,
   faults,

@@ -9,6 +9,7 @@ export const terminal: Catalogue['terminal'] = {
   add: 'Neue Shell',
   screenReader: 'Screenreader',
   taller: 'Höher',
+  open: 'Terminal öffnen',
   show: 'Zeigen',
   hide: 'Ausblenden',
   paused: 'Die Zeit steht: Die Shell antwortet, wenn sie weiterläuft.',

@@ -20,9 +20,11 @@ export const english = {
     nothing: 'nothing',
   },
   noPanel: (names: string, there: string) => `panels=${names} in the address: there is no such panel (there are ${there}).`,
-  panelToCome: (names: string) => `This version has no panel ${names} yet.`,
-  keepsShape: (cluster: string, asked: string) =>
-    `The stored cluster "${cluster}" keeps its own shape, so ${asked} in the address changes nothing. Name another cluster (cluster=…) to get one.`,
+  otherShape: (kept: string, opened: string) =>
+    `The address asks for another shape than the stored cluster “${kept}” has. This is “${opened}”; “${kept}” is kept.`,
+  noName: (cluster: string) => `There are too many clusters beside “${cluster}”. Name another one (cluster=…).`,
+  notRun: (cluster: string) =>
+    `The commands in the address were not run: the cluster “${cluster}” was in use before. A new name (cluster=…) gives a fresh one.`,
   notDone: (reason: string) => `What the address asks for could not be done: ${reason}`,
 };
 

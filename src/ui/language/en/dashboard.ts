@@ -6,7 +6,6 @@ export const english = {
   noCluster: 'There is no cluster yet.',
   noKind: (plural: string) => `The API server serves no kind ${plural}.`,
   lookOnly: 'This page lets you look, not change.',
-  wholeLab: 'Open the whole lab',
   asking: 'Asking the API server …',
   nav: {
     logs: 'Logs',

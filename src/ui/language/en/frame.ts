@@ -9,6 +9,7 @@ export const english = {
     ofLesson: (title: string) => `lesson “${title}”`,
     elsewhere: 'In another tab',
     readonly: 'look only',
+    wholeLab: 'Open the whole lab',
     simulated: 'Simulated Kubernetes 1.33',
   },
   lessons: {

@@ -9,6 +9,7 @@ export const english = {
   add: 'New shell',
   screenReader: 'Screen reader',
   taller: 'Taller',
+  open: 'Open the terminal',
   show: 'Show',
   hide: 'Hide',
   paused: 'Time is paused: the shell answers when it goes on.',

@@ -1,0 +1,110 @@
+<!-- The lab in somebody else's page: status, the panels that the address names, one task, the terminal. It fills its frame, and tells how high it would like that to be. -->
+<script lang="ts">
+  import './embedded.css';
+  import { getViews } from '../context.ts';
+  import ElsewherePane from '../frame/elsewhere.svelte';
+  import { LATE_VIEWS } from '../frame/late-views.ts';
+  import Late from '../frame/late.svelte';
+  import { BESIDE, isView } from '../frame/named-panels.ts';
+  import Notices from '../frame/notices.svelte';
+  import { frameWords } from '../language/en/frame.ts';
+  import Map from '../map/map.svelte';
+  import Panel from '../panel/panel.svelte';
+  import { BAR_PX } from '../state/terminals.svelte.ts';
+  import TerminalPanel from '../terminal/terminal-panel.svelte';
+  import PastSentence from '../time/past-sentence.svelte';
+  import ThenOrNow from '../time/then-or-now.svelte';
+  import TimeBar from '../time/time-bar.svelte';
+  import EmbeddedHead from './embedded-head.svelte';
+  import { mapHeightPx, tellHeight, WANTED_PX } from './heights.ts';
+  import TaskBar from './task-bar.svelte';
+
+  /** From this width on a lesson stands beside the view. */
+  const WIDE_PX = 720;
+  const loadLesson = () => import('./compact-lesson.svelte');
+
+  const { lab, page, terminals, parameters } = getViews();
+  const { panels } = parameters;
+  const hasView = panels.some(isView);
+  const hasTerminal = panels.includes('terminal');
+  const firstBeside = panels.map((name) => BESIDE[name]).find(Boolean);
+  const hasWork = hasView || firstBeside !== undefined;
+  const session = $derived(page.lesson?.session);
+  const isLearning = $derived(session !== undefined || (parameters.lesson !== undefined && !lab.lab));
+  const hasLesson = $derived(isLearning && panels.includes('lesson'));
+  /** Lessons ask to step and to change the speed. */
+  const hasTime = $derived(panels.includes('timeline') || (isLearning && !parameters.isConfined));
+  const isTerminalAlone = $derived(hasTerminal && !hasWork && !hasLesson);
+  const px = $state({ width: 0, workWidth: 0, top: 0, lesson: 0, foot: 0 });
+  const isSideBySide = $derived(hasLesson && hasWork && px.width >= WIDE_PX);
+  const workPx = $derived.by(() => {
+    if (!hasWork) return 0;
+    const mapPx = hasView && page.stage === 'map' ? mapHeightPx(lab.spec ?? parameters.spec, px.workWidth) : WANTED_PX.view;
+    return Math.max(mapPx, page.isPanelOpen ? WANTED_PX.panel : 0);
+  });
+
+  terminals.resize(BAR_PX, Infinity);
+  if (panels[0] === 'terminal') terminals.show();
+
+  // With no view behind it, a panel cannot be closed.
+  $effect(() => {
+    if (!hasView && firstBeside && !page.isPanelOpen) page.open(firstBeside);
+  });
+  $effect(() => {
+    const lessonPx = hasLesson ? px.lesson + 1 : 0;
+    const middlePx = isSideBySide ? Math.max(workPx, Math.min(lessonPx, WANTED_PX.lesson)) : workPx + lessonPx;
+    const terminalPx = isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !page.compared ? (terminals.heightPx ?? 0) : 0;
+    if (px.width > 0) tellHeight(px.top + (page.elsewhere ? WANTED_PX.elsewhere : middlePx + px.foot + terminalPx));
+  });
+</script>
+
+<div
+  class="embedded"
+  class:side-by-side={isSideBySide}
+  class:with-lesson={hasLesson}
+  class:no-view={!hasView}
+  class:comparing={page.compared}
+  class:terminal-alone={isTerminalAlone}
+  class:terminal-shut={terminals.isHidden && !isTerminalAlone}
+  style:--terminal="{terminals.heightPx}px"
+  style:--work="{workPx}px"
+  bind:clientWidth={px.width}
+>
+  <div bind:offsetHeight={px.top}><EmbeddedHead hasPause={!hasTime} /><Notices /></div>
+  {#if page.elsewhere}
+    <ElsewherePane elsewhere={page.elsewhere} />
+  {:else}
+    <main>
+      <h1 class="visually-hidden">{frameWords().title}</h1>
+      <div class="embedded-middle">
+        {#if hasLesson}
+          <div class="embedded-lesson">
+            <div bind:offsetHeight={px.lesson}>
+              {#if session}{#key session}<Late load={loadLesson} />{/key}{/if}
+            </div>
+          </div>
+        {/if}
+        {#if hasWork}
+          <div class="embedded-work" bind:clientWidth={px.workWidth}>
+            {#if hasView}
+              <div class="stage">
+                {#if page.stage === 'map'}
+                  <PastSentence />
+                  <ThenOrNow><Map /></ThenOrNow>
+                {:else}
+                  {#key session}{#key page.stage}<Late load={LATE_VIEWS[page.stage]} />{/key}{/key}
+                {/if}
+              </div>
+            {/if}
+            {#if page.isPanelOpen}<ThenOrNow><Panel /></ThenOrNow>{/if}
+          </div>
+        {/if}
+      </div>
+      <div bind:offsetHeight={px.foot}>
+        {#if page.compared}{@render page.compared.foot()}{:else if hasTime}<TimeBar />{/if}
+        {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<TaskBar />{/key}{/if}
+      </div>
+      {#if hasTerminal}<TerminalPanel />{/if}
+    </main>
+  {/if}
+</div>

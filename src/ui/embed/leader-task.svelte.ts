@@ -1,0 +1,79 @@
+/** The task of a lab without a lesson: guess, cut the leader's power, switch it on again. Its step follows the cluster, whoever acts on it. */
+import { embedWords } from '../language/en/embed.ts';
+import { storyWords } from '../language/en/story.ts';
+import { reasonOf } from '../language/reason-of.ts';
+import type { LabView } from '../state/lab-view.svelte.ts';
+import { stepText } from '../story/failover-story.ts';
+import { etcdLeader } from '../words/cluster-summary.ts';
+import { memberMachines } from '../words/etcd-reach.ts';
+import { isRight, timeNextWrite, type Guess } from './next-write.ts';
+
+/** The step that is open, from 1, and its one button; without `act` that has to wait. */
+interface TaskStep {
+  readonly number: number;
+  readonly says: string;
+  readonly verb: string;
+  readonly act?: (() => Promise<void> | void) | undefined;
+}
+
+/** Made anew for each cluster. */
+export class LeaderTask {
+  guess = $state<Guess>();
+  readonly #view: LabView;
+  #isBusy = $state(false);
+  #isMeasuring = $state(false);
+  #tookMs = $state<number>();
+
+  constructor(view: LabView) {
+    this.#view = view;
+  }
+
+  get step(): TaskStep {
+    const { lab, machines, phase, story } = this.#view;
+    const words = embedWords().task;
+    const off = memberMachines(machines).find(({ state }) => state === 'off' || state === 'down')?.name;
+    if (this.#isMeasuring) return { number: 2, says: words.writing, verb: off ? storyWords().switchOn(off) : words.cut };
+    if (off)
+      return { number: 2, says: this.#outcome ?? words.off(off), verb: storyWords().switchOn(off), act: () => lab?.machines.powerOn(off) };
+    if (story?.loss === 'power' && story.phase !== 'over') return { number: 3, says: words.returning, verb: words.again };
+    if (this.#outcome) return { number: 3, says: words.done, verb: words.again, act: () => (this.guess = this.#tookMs = undefined) };
+    const leader = phase === 'booting' ? undefined : etcdLeader(machines.values());
+    return { number: 1, says: words.ask, verb: words.cut, act: leader && (() => this.#cut(leader.machine)) };
+  }
+
+  /** What the cluster does meanwhile. The election stays for as long as it explains the outcome. */
+  get told(): string {
+    const { steps = [], phase } = this.#view.story ?? {};
+    const latest = steps.findLast(({ key }) => phase !== 'led' || key.startsWith('led/'));
+    return latest ? stepText({ said: latest.said.slice(-1) }) : '';
+  }
+
+  /** Presses the button; what goes wrong is said at the top. */
+  async press(): Promise<void> {
+    if (this.#isBusy) return;
+    this.#isBusy = true;
+    try {
+      await this.step.act?.();
+    } catch (error) {
+      this.#view.notify(() => embedWords().task.failed(reasonOf(error)), 'bad');
+    } finally {
+      this.#isBusy = this.#isMeasuring = false;
+    }
+  }
+
+  get #outcome(): string | undefined {
+    const tookMs = this.#tookMs;
+    if (tookMs === undefined) return undefined;
+    const words = embedWords().task;
+    const measured = Number.isFinite(tookMs) ? words.took(storyWords().seconds(tookMs)) : words.none;
+    if (!this.guess) return measured;
+    return `${measured} ${isRight(this.guess, tookMs) ? words.right : words.said(words.choices[this.guess])}`;
+  }
+
+  async #cut(machine: string): Promise<void> {
+    const { lab } = this.#view;
+    if (!lab) return;
+    this.#isMeasuring = true;
+    [, this.#tookMs] = await Promise.all([lab.machines.powerOff(machine), timeNextWrite(lab)]);
+  }
+}

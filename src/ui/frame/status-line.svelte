@@ -1,0 +1,67 @@
+<!-- The cluster's status in one line that never wraps. -->
+<script lang="ts">
+  import { clusterStatus } from '../words/cluster-status.ts';
+  import { timeWords } from '../language/en/time.ts';
+  import { clockText } from '../words/lab-clock.ts';
+  import { getViews } from '../context.ts';
+  import { frameWords } from '../language/en/frame.ts';
+
+  const { lab, page, parameters } = getViews();
+  const words = $derived(frameWords().head);
+  const status = $derived(
+    page.compared?.status() ??
+      clusterStatus({
+        phase: lab.phase,
+        machines: lab.machines,
+        faults: lab.faults,
+        nodes: [...lab.nodes.items.values()],
+        isHeard: lab.nodes.state !== 'broken',
+        isInMemory: page.isInMemory,
+      }),
+  );
+</script>
+
+<p class="status" role="status">
+  {#if page.elsewhere}
+    <b>{words.elsewhere}</b>
+  {:else}
+    <span class="light {status.light}" aria-hidden="true"></span><b>{lab.isPast ? timeWords().at(clockText(lab.nowMs)) : ''}{status.word}</b
+    >{#each [...status.more, ...(parameters.readonly ? [words.readonly] : [])] as part (part)}{` · ${part}`}{/each}
+  {/if}
+</p>
+
+<style>
+  .status {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    color: var(--ink-soft);
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .light {
+    display: inline-block;
+    width: 9px;
+    height: 9px;
+    margin-right: 8px;
+    border-radius: 50%;
+    background: var(--ok);
+  }
+  /* A shape of its own for each light: a circle, a diamond, a square, a ring. */
+  .limited {
+    border-radius: 1px;
+    background: var(--warn);
+    transform: rotate(45deg);
+  }
+  .bad {
+    border-radius: 1px;
+    background: var(--bad);
+  }
+  .waits {
+    border: 2px solid var(--line-control);
+    background: none;
+  }
+</style>

@@ -1,0 +1,78 @@
+<!-- The whole page: head, rail of views, the stage with its time bar and terminal, the panel beside it. On a phone there is one view at a time. -->
+<script lang="ts">
+  import '../styles/regions.css';
+  import { getViews } from '../context.ts';
+  import ElsewherePane from './elsewhere.svelte';
+  import FailoverInvitation from '../story/failover-invitation.svelte';
+  import { frameWords } from '../language/en/frame.ts';
+  import Late from './late.svelte';
+  import Map from '../map/map.svelte';
+  import Notices from './notices.svelte';
+  import { LATE_VIEWS } from './late-views.ts';
+  import { isView } from './named-panels.ts';
+  import PaneTabs from './pane-tabs.svelte';
+  import Panel from '../panel/panel.svelte';
+  import Rail from './rail.svelte';
+  import TerminalPanel from '../terminal/terminal-panel.svelte';
+  import PastSentence from '../time/past-sentence.svelte';
+  import ThenOrNow from '../time/then-or-now.svelte';
+  import TimeBar from '../time/time-bar.svelte';
+  import TopBar from './top-bar.svelte';
+
+  const loadLesson = () => import('../learn/lesson-pane.svelte');
+
+  const { lab, page, terminals, parameters } = getViews();
+  const hasLab = $derived(parameters.panels.some(isView));
+  const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
+  /** Each has a cluster of its own, so views begin anew with it. */
+  const session = $derived(page.lesson?.session);
+  const hasLesson = $derived(session !== undefined && parameters.panels.includes('lesson'));
+  const hasTerminal = $derived(parameters.panels.includes('terminal'));
+
+  /** What is stored nowhere would be lost. */
+  function askBeforeLeaving(event: BeforeUnloadEvent): void {
+    if (page.isInMemory && lab.phase === 'ready') event.preventDefault();
+  }
+</script>
+
+<svelte:window onbeforeunload={askBeforeLeaving} />
+
+<div
+  class="page"
+  class:whole={page.stage !== 'map'}
+  class:on-path={page.stage === 'learn'}
+  class:learning={hasLesson && page.stage !== 'learn'}
+  class:lesson-shown={page.isLessonShown}
+  class:lesson-alone={!hasLab && page.stage === 'map'}
+  class:no-stage={!hasStage}
+  class:no-terminal={!hasTerminal}
+  class:panel-open={page.isPanelOpen === true}
+  class:explains={page.panel === 'selected'}
+  class:panel-shut={page.isPanelOpen === false}
+  class:terminal-shown={page.isTerminalShown || !hasStage}
+  style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
+>
+  <ThenOrNow><TopBar /></ThenOrNow>
+  {#if page.elsewhere}
+    <ElsewherePane elsewhere={page.elsewhere} />
+  {:else}
+    <Rail />
+    <main>
+      <h1 class="visually-hidden">{frameWords().title}</h1>
+      {#if hasLesson}{#key session}<Late load={loadLesson} />{/key}{/if}
+      <div class="stage">
+        <Notices />
+        {#if page.stage !== 'map'}
+          {#key session}{#key page.stage}<Late load={LATE_VIEWS[page.stage]} />{/key}{/key}
+        {:else if hasLab}
+          <PastSentence />
+          <ThenOrNow><FailoverInvitation isBrief /><Map /></ThenOrNow>
+        {/if}
+      </div>
+      {#if page.compared}{@render page.compared.foot()}{:else}<TimeBar />{/if}
+      {#if hasTerminal}<TerminalPanel />{/if}
+      <ThenOrNow><Panel /></ThenOrNow>
+    </main>
+    <PaneTabs />
+  {/if}
+</div>
