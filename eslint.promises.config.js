@@ -11,6 +11,7 @@ const ownProjects = [
   'src/library/**',
   'src/ui/**',
   'src/bridge/**',
+  'src/embedding/**',
   'src/lab/fetch.ts',
   'src/lab/file.ts',
   'src/host/browser/**',

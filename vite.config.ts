@@ -9,6 +9,7 @@ import { defineConfig } from 'vitest/config';
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs';
 import { bridgePlugin } from './src/bridge/vite-plugin.ts';
 import { scriptsInAscii } from './scripts/ascii.mjs';
+import { elementScript } from './scripts/element.mjs';
 import { worksOffline } from './scripts/offline.mjs';
 import { workersInOneBuild } from './scripts/workers.mjs';
 
@@ -20,7 +21,7 @@ const inNode = { environment: 'node', isolate: true } as const;
 
 export default defineConfig({
   base: './',
-  plugins: [svelte(), workersInOneBuild(), scriptsInAscii(), bridgePlugin(), worksOffline()],
+  plugins: [svelte(), workersInOneBuild(), elementScript(), scriptsInAscii(), bridgePlugin(), worksOffline()],
   build: {
     target: 'es2023',
     assetsInlineLimit: 0,

@@ -1,9 +1,27 @@
-/** `npm run build`: builds the page and its workers into dist/, then holds the result against the build's rules. */
+/**
+ * `npm run build`: builds the page and its workers into dist/, then holds the result against the build's rules.
+ * `--site URL` names the address at which it will stand, and adds a page to share for each lesson.
+ */
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { checkBuild, printReport } from './check-build.mjs';
 import { root } from './paths.mjs';
+import { readSite, writeLessonPages } from './site.mjs';
 
+function askedSite() {
+  try {
+    const { site } = parseArgs({ options: { site: { type: 'string' } } }).values;
+    return site === undefined ? undefined : readSite(site);
+  } catch (error) {
+    console.error(error.message);
+    process.exit(2);
+  }
+}
+
+const site = askedSite();
 await build({ root, logLevel: 'warn' });
+if (site) console.log(`${await writeLessonPages(join(root, 'dist'), site)} pages to share, as ${site}lessons/ID/`);
 const report = checkBuild();
 printReport(report);
 process.exitCode = report.problems.length === 0 ? 0 : 1;

@@ -51,7 +51,9 @@ export function textProblems(name, text) {
   if (/\bWebAssembly\s*\.\s*(instantiate|compile|Module|validate)/.test(text)) problems.push(`${name} uses WebAssembly`);
   if (name.endsWith('.js') && /[^\0-\x7f]/.test(text))
     problems.push(`${name} is not in ASCII, so that each of its characters takes two bytes`);
-  for (const [, host] of text.matchAll(/\b(?:https?|wss?):\/\/([a-z0-9.-]+|\[[0-9a-f:]+\])/gi)) {
+  // A lesson's page names its own site to those who make previews; a browser fetches nothing of that.
+  const forBrowsers = name.startsWith('lessons/') ? text.replace(/<(meta property="og:|link rel="alternate" )[^>]*>/g, '') : text;
+  for (const [, host] of forBrowsers.matchAll(/\b(?:https?|wss?):\/\/([a-z0-9.-]+|\[[0-9a-f:]+\])/gi)) {
     if (!namedHosts.some((pattern) => pattern.test(host.toLowerCase().replace(/\.$/, ''))))
       problems.push(`${name} names the foreign host ${host}`);
   }

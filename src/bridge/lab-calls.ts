@@ -1,7 +1,17 @@
-/** The methods of the lab that can be called from outside: those whose arguments and results are plain data. */
+/** The methods of the lab that can be called from outside, by the bridge or by a page around the lab: those whose arguments and results are plain data. */
 import type { Lab } from '#lab';
 
-type Call = (lab: Lab, ...args: never[]) => unknown;
+/** A method that is called by its name, on a `Target`. */
+export interface Method<Target> {
+  /** The types of its arguments, as `string, number?`; `?` may be left out, and further ones are like the last. */
+  readonly takes: string;
+  readonly changesCluster: boolean;
+  call(target: Target, ...args: never[]): unknown;
+}
+
+type Call = Method<Lab>['call'];
+const reads = (takes: string, call: Call): Method<Lab> => ({ takes, call, changesCluster: false });
+const changes = (takes: string, call: Call): Method<Lab> => ({ takes, call, changesCluster: true });
 
 /** Runs a line; after `timeoutMs` it is interrupted as by Ctrl-C, and `isLate` says so. */
 async function runLine(
@@ -20,49 +30,90 @@ async function runLine(
   }
 }
 
-const calls: Readonly<Record<string, Call>> = {
-  version: (lab) => lab.version,
-  spec: (lab) => lab.spec,
-  ready: (lab) => lab.ready,
-  run: runLine,
-  reset: (lab, spec?: Parameters<Lab['reset']>[0]) => lab.reset(spec),
-  'machines.list': (lab) => lab.machines.list(),
-  'machines.powerOff': (lab, name: string) => lab.machines.powerOff(name),
-  'machines.powerOn': (lab, name: string) => lab.machines.powerOn(name),
-  'machines.kill': (lab, name: string, component: string) => lab.machines.kill(name, component),
-  'machines.stop': (lab, name: string, component: string) => lab.machines.stop(name, component),
-  'machines.start': (lab, name: string, component: string) => lab.machines.start(name, component),
-  'machines.freeze': (lab, name: string, component?: string) => lab.machines.freeze(name, component),
-  'machines.thaw': (lab, name: string, component?: string) => lab.machines.thaw(name, component),
-  'machines.logs': (lab, name: string, component: string, tailLines?: number) => lab.machines.logs(name, component, tailLines),
-  'machines.inspect': (lab, name: string, component: string, question?: unknown) => lab.machines.inspect(name, component, question),
-  'machines.counts': (lab, name: string) => lab.machines.counts(name),
-  'network.partition': (lab, ...groups: string[][]) => lab.network.partition(...groups),
-  'network.link': (lab, a: string, b: string, fault: Parameters<Lab['network']['link']>[2]) => lab.network.link(a, b, fault),
-  'network.heal': (lab) => lab.network.heal(),
-  'disk.fault': (lab, machine: string, fault: Parameters<Lab['disk']['fault']>[1]) => lab.disk.fault(machine, fault),
-  'faults.list': (lab) => lab.faults.list(),
-  'faults.begin': (lab, name: string, place: Parameters<Lab['faults']['begin']>[1]) => lab.faults.begin(name, place),
-  'faults.end': (lab, name: string, place: Parameters<Lab['faults']['end']>[1]) => lab.faults.end(name, place),
-  'lessons.list': (lab) => lab.lessons.list(),
-  'lessons.open': (lab, id: string, step?: number) => lab.lessons.open(id, step),
-  'lessons.state': (lab) => lab.lessons.state(),
-  'lessons.guess': (lab, answer: string | number | string[]) => lab.lessons.guess(answer),
-  'lessons.act': (lab) => lab.lessons.act(),
-  'lessons.next': (lab) => lab.lessons.next(),
-  'lessons.reset': (lab) => lab.lessons.reset(),
-  'lessons.close': (lab) => lab.lessons.close(),
-  'time.now': (lab) => lab.time.now,
-  'time.rate': (lab) => lab.time.rate,
-  'time.trueRate': (lab) => lab.time.trueRate,
-  'time.setRate': (lab, rate: number) => lab.time.setRate(rate),
-  'time.step': (lab, ms: number) => lab.time.step(ms),
+/** By their names in `Lab`. */
+export const labMethods: Readonly<Record<string, Method<Lab>>> = {
+  version: reads('', (lab) => lab.version),
+  spec: reads('', (lab) => lab.spec),
+  cluster: reads('', (lab) => lab.cluster),
+  storage: reads('', (lab) => lab.storage),
+  topology: reads('', (lab) => lab.topology),
+  ready: reads('', (lab) => lab.ready),
+  run: changes('string, object?', runLine),
+  reset: changes('object?', (lab, spec?: Parameters<Lab['reset']>[0]) => lab.reset(spec)),
+  'machines.list': reads('', (lab) => lab.machines.list()),
+  'machines.add': changes('object', (lab, machine: Parameters<Lab['machines']['add']>[0]) => lab.machines.add(machine)),
+  'machines.remove': changes('string', (lab, name: string) => lab.machines.remove(name)),
+  'machines.skew': changes('string, number', (lab, name: string, ms: number) => lab.machines.skew(name, ms)),
+  'machines.powerOff': changes('string', (lab, name: string) => lab.machines.powerOff(name)),
+  'machines.powerOn': changes('string', (lab, name: string) => lab.machines.powerOn(name)),
+  'machines.kill': changes('string, string', (lab, name: string, component: string) => lab.machines.kill(name, component)),
+  'machines.stop': changes('string, string', (lab, name: string, component: string) => lab.machines.stop(name, component)),
+  'machines.start': changes('string, string', (lab, name: string, component: string) => lab.machines.start(name, component)),
+  'machines.freeze': changes('string, string?', (lab, name: string, component?: string) => lab.machines.freeze(name, component)),
+  'machines.thaw': changes('string, string?', (lab, name: string, component?: string) => lab.machines.thaw(name, component)),
+  'machines.logs': reads('string, string, number?', (lab, name: string, component: string, tailLines?: number) =>
+    lab.machines.logs(name, component, tailLines),
+  ),
+  'machines.inspect': reads('string, string, object|string?', (lab, name: string, component: string, question?: unknown) =>
+    lab.machines.inspect(name, component, question),
+  ),
+  'machines.counts': reads('string', (lab, name: string) => lab.machines.counts(name)),
+  'network.partition': changes('array?', (lab, ...groups: string[][]) => lab.network.partition(...groups)),
+  'network.link': changes('string, string, object', (lab, a: string, b: string, fault: Parameters<Lab['network']['link']>[2]) =>
+    lab.network.link(a, b, fault),
+  ),
+  'network.heal': changes('', (lab) => lab.network.heal()),
+  'disk.fault': changes('string, string', (lab, machine: string, fault: Parameters<Lab['disk']['fault']>[1]) =>
+    lab.disk.fault(machine, fault),
+  ),
+  'faults.list': reads('', (lab) => lab.faults.list()),
+  'faults.begin': changes('string, object', (lab, name: string, place: Parameters<Lab['faults']['begin']>[1]) =>
+    lab.faults.begin(name, place),
+  ),
+  'faults.end': changes('string, object', (lab, name: string, place: Parameters<Lab['faults']['end']>[1]) => lab.faults.end(name, place)),
+  'lessons.list': reads('', (lab) => lab.lessons.list()),
+  'lessons.open': changes('string, number?', (lab, id: string, step?: number) => lab.lessons.open(id, step)),
+  'lessons.state': reads('', (lab) => lab.lessons.state()),
+  'lessons.guess': changes('string|number|array', (lab, answer: string | number | string[]) => lab.lessons.guess(answer)),
+  'lessons.act': changes('', (lab) => lab.lessons.act()),
+  'lessons.next': changes('', (lab) => lab.lessons.next()),
+  'lessons.reset': changes('', (lab) => lab.lessons.reset()),
+  'lessons.close': changes('', (lab) => lab.lessons.close()),
+  'time.now': reads('', (lab) => lab.time.now),
+  'time.rate': reads('', (lab) => lab.time.rate),
+  'time.trueRate': reads('', (lab) => lab.time.trueRate),
+  'time.setRate': changes('number', (lab, rate: number) => lab.time.setRate(rate)),
+  'time.step': changes('number', (lab, ms: number) => lab.time.step(ms)),
 };
 
-/** Calls a method of the lab by name. Rejects with a sentence when there is none of that name, and with the method's own error. */
-export async function callLab(lab: Lab, method: string, args: readonly unknown[]): Promise<unknown> {
-  const call = Object.hasOwn(calls, method) ? calls[method] : undefined;
-  if (!call)
-    throw new Error(`the lab has no method "${method}" that can be called from outside; there are ${Object.keys(calls).join(', ')}`);
-  return await call(lab, ...(args as never[]));
+/** Throws a sentence when there is none of that name. */
+export function methodNamed<Found>(methods: Readonly<Record<string, Found>>, name: string): Found {
+  if (Object.hasOwn(methods, name)) return methods[name]!;
+  throw new Error(
+    `the lab has no method "${name.slice(0, 80)}" that can be called from outside; there are ${Object.keys(methods).join(', ')}`,
+  );
+}
+
+function typeOf(value: unknown): string {
+  if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
+  if (value instanceof Blob) return 'Blob';
+  return Array.isArray(value) ? 'array' : typeof value;
+}
+
+/** The arguments for a method, JSON's null as left out. Throws a sentence where they are not what it `takes`. */
+export function argumentsFor(name: string, takes: string, given: readonly unknown[]): never[] {
+  if (takes === '') return [];
+  const wanted = takes.split(', ');
+  const args = given.map((each) => each ?? undefined);
+  for (let at = 0; at < Math.max(wanted.length, args.length); at++) {
+    const types = (wanted[at] ?? wanted.at(-1)!).replace('?', '|undefined').split('|');
+    if (!types.includes(typeOf(args[at]))) throw new TypeError(`${name} takes (${takes}), and argument ${at + 1} is ${typeOf(args[at])}`);
+  }
+  return args as never[];
+}
+
+/** Calls a method of the lab by name. Rejects with a sentence for a wrong name or wrong arguments, and with the method's own error. */
+export async function callLab(lab: Lab, name: string, args: readonly unknown[]): Promise<unknown> {
+  const method = methodNamed(labMethods, name);
+  return await method.call(lab, ...argumentsFor(name, method.takes, args));
 }

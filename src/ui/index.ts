@@ -74,10 +74,13 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
   const ends: (() => void)[] = [];
   submitByHandInFrame();
   target.replaceChildren();
-  const component = mount(Page, {
-    target,
-    props: { views: { lab, page, trace, messages, terminals, parameters, ...(openLab ? { openLab } : {}) } },
-  });
+  const views = { lab, page, trace, messages, terminals, parameters, ...(openLab ? { openLab } : {}) };
+  const component = mount(Page, { target, props: { views } });
+  if (parent !== window) {
+    const serving = import('./parent/serve-parent.svelte.ts').then(({ serveParent }) => serveParent(views));
+    serving.catch((error: unknown) => lab.notify(reasonOf(error), 'bad'));
+    ends.push(() => void serving.then((end) => end()));
+  }
   return {
     started,
     async chooseCluster() {

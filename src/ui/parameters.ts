@@ -60,6 +60,8 @@ export interface PageParameters {
   readonly ephemeral: boolean;
   /** Name of the stored cluster. */
   readonly cluster: string;
+  /** In a frame: tell of height and completion in the words of learning platforms, too. */
+  readonly compat: boolean;
   /** Let real clients in through the server of this page. */
   readonly bridge: boolean;
   /** Lab milliseconds per real one, once ready. */
@@ -212,6 +214,7 @@ export function readParameters(search: string): PageParameters {
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
     cluster: readCluster(read),
+    compat: !FALSE_WORDS.includes(read.text('compat') ?? ''),
     bridge: read.flag('bridge'),
     speed: read.number('speed', SPEED_RANGE.least, SPEED_RANGE.most, '1', false) ?? 1,
     run: readRun(read),

@@ -45,6 +45,8 @@ export interface SessionOptions {
 /** One learner's way through one lesson. */
 export class LessonSession {
   readonly lesson: Lesson;
+  /** The hints that the learner has opened, as `step/hint`; whoever shows them adds to it. */
+  readonly hintsOpened = new Set<string>();
   readonly #options: SessionOptions;
   readonly #observer: Observer;
   readonly #life;

@@ -97,7 +97,7 @@
   >
 {/if}
 {#each step.hints as hint, index (index)}
-  <details class="lesson-more">
+  <details class="lesson-more" ontoggle={() => session.hintsOpened.add(`${at}/${index}`)}>
     <summary>{words.hint} <Line parts={hint.title} {at} isPlain /></summary>
     <Blocks blocks={hint.text} {at} />
   </details>

@@ -65,3 +65,7 @@ export function goTo(target: string, views: Views): void {
   const selection = selectionOf(target, views);
   if (selection) page.select(selection);
 }
+
+/** Whether `goTo` has somewhere to go. */
+export const leadsSomewhere = (target: string, views: Views): boolean =>
+  [...STAGES, ...PANELS.map(({ name }) => name)].some((name) => target === `view/${name}`) || selectionOf(target, views) !== undefined;

@@ -3,6 +3,7 @@ import type { ITheme, Terminal } from '@xterm/xterm';
 import { createFrameBatch } from '../state/frame-batch.ts';
 import { LOOKS_CHANGED } from '../frame/looks.ts';
 import { meaningOf } from './keys.ts';
+import { adoptRefusedStyles } from './refused-styles.ts';
 
 const SCROLLBACK_LINES = 5_000;
 const FONT_PX = 13;
@@ -121,6 +122,7 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(element);
+  const dropStyles = adoptRefusedStyles(element);
   attachKeys(terminal, listener);
   terminal.onData((data) => listener.onInput(data));
   terminal.onResize(({ cols, rows }) => listener.onResize(cols, rows));
@@ -160,6 +162,7 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
       observer.disconnect();
       resize.cancel();
       document.removeEventListener(LOOKS_CHANGED, follow);
+      dropStyles();
       terminal.dispose();
     },
   };

@@ -19,6 +19,7 @@ describe('the address', () => {
       speed: 1,
       run: [],
       bridge: false,
+      compat: true,
       notices: [],
     });
   });

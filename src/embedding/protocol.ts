@@ -1,0 +1,41 @@
+/** What the lab in a frame and the page around it say to each other by `postMessage`. docs/EMBEDDING.md tells it to authors of such pages. */
+import type { LabEvents } from '#lab';
+
+/** The version of the protocol, which every message carries as `tabernetes`. */
+export const PROTOCOL = 1;
+
+/** How far the learner is in the open lesson. */
+export interface Progress {
+  readonly lesson: string;
+  /** From 1; the last one when all are done. */
+  readonly step: number;
+  readonly steps: number;
+  /** The share of the steps that the learner has passed, 0 to 1. Those that the lab played do not count. */
+  readonly score: number;
+  readonly done: boolean;
+}
+
+/** Events by name, with their `detail`. */
+export interface FrameEvents extends LabEvents {
+  readonly hello: { readonly protocol: number };
+  readonly ready: { readonly version: string; readonly protocol: number };
+  /** CSS pixels. */
+  readonly resize: { readonly height: number };
+  readonly progress: Progress;
+  readonly stepChanged: { readonly lesson: string; readonly step: number };
+  readonly needsFocus: { readonly lesson: string; readonly step: number };
+  readonly check: { readonly lesson: string; readonly id: string; readonly pass: boolean };
+  readonly lessonCompleted: { readonly lesson: string; readonly score: number; readonly seconds: number; readonly hintsUsed: number };
+  readonly fault: { readonly message: string; readonly over: boolean };
+  readonly quorumLost: { readonly members: number; readonly quorum: number; readonly together: number };
+  readonly leaderChanged: { readonly machine: string; readonly term: number };
+  readonly stateSnapshot: { readonly state: Blob };
+}
+
+/** A message that is meant for this protocol. Nothing else is known of it: it comes from another page. */
+export type Envelope = Readonly<
+  Partial<Record<'tabernetes' | 'id' | 'method' | 'params' | 'result' | 'error' | 'event' | 'detail', unknown>>
+>;
+
+/** Pages hear the messages of all their scripts and frames. */
+export const isEnvelope = (data: unknown): data is Envelope => typeof data === 'object' && data !== null && 'tabernetes' in data;

@@ -1,0 +1,42 @@
+/** Tells a parent how the learner gets on in the open lesson, and of no other. */
+import type { ParentLink, Progress } from '#embedding';
+import type { OpenLesson } from '#lessons';
+import type { Views } from '../context.ts';
+
+/** Undefined without a lesson. */
+export function progressOf(open: OpenLesson | undefined): Progress | undefined {
+  if (!open) return undefined;
+  const { step, passed, phase } = open.session.state;
+  const steps = open.lesson.steps.length;
+  const score = passed.filter(({ isSkipped }) => !isSkipped).length / steps;
+  return { lesson: open.lesson.id, step: Math.min(step + 1, steps), steps, score, done: phase === 'finished' };
+}
+
+/** To be called within an effect. */
+export function tellOfLesson(link: ParentLink, { lab, page }: Views): void {
+  let told: { readonly session: OpenLesson['session']; readonly step: number } | undefined;
+  function tellOfStep(open: OpenLesson): void {
+    const { session } = open;
+    const { phase, step: at } = session.state;
+    if ((phase !== 'working' && phase !== 'finished') || (told?.session === session && told.step === at)) return;
+    const isFirst = told?.session !== session;
+    told = { session, step: at };
+    const progress = progressOf(open)!;
+    const { lesson, step, score, done } = progress;
+    link.tell('progress', progress);
+    if (done) {
+      const seconds = Math.round((page.course?.progress.lessons.get(lesson)?.spentMs ?? 0) / 1_000);
+      return link.tell('lessonCompleted', { lesson, score, seconds, hintsUsed: session.hintsOpened.size });
+    }
+    link.tell('stepChanged', { lesson, step });
+    if (!isFirst && !document.hasFocus()) link.tell('needsFocus', { lesson, step });
+  }
+  if (page.lesson) tellOfStep(page.lesson);
+  $effect(() =>
+    lab.lab?.on('lesson', (event) => {
+      link.tell('lesson', event);
+      if (event.check !== undefined) link.tell('check', { lesson: event.id, id: event.check, pass: true });
+      if (page.lesson) tellOfStep(page.lesson);
+    }),
+  );
+}
