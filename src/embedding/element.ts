@@ -41,7 +41,9 @@ export abstract class LabElement extends HTMLElement {
 
   connectedCallback(): void {
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(':host(:not([hidden])),iframe{display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden}iframe{width:100%;border:0}');
+    sheet.replaceSync(
+      ':host(:not([hidden])),iframe{display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden}iframe{width:100%;border:0}',
+    );
     this.#root.adoptedStyleSheets = [sheet];
     this.#isInPage = true;
     addEventListener('message', this.#hear);

@@ -1,7 +1,7 @@
 /** The front door of the page: reads the address, puts the page on screen, and shows a lab once there is one. */
 import { mount, unmount } from 'svelte';
 import type { Lab } from '#lab';
-import type { OpenAside } from './context.ts';
+import type { OpenAside, Views } from './context.ts';
 import type { Course } from '#lessons';
 import Page from './page.svelte';
 import { memberMachines } from './words/etcd-reach.ts';
@@ -76,11 +76,7 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
   target.replaceChildren();
   const views = { lab, page, trace, messages, terminals, parameters, ...(openLab ? { openLab } : {}) };
   const component = mount(Page, { target, props: { views } });
-  if (parent !== window) {
-    const serving = import('./parent/serve-parent.svelte.ts').then(({ serveParent }) => serveParent(views));
-    serving.catch((error: unknown) => lab.notify(reasonOf(error), 'bad'));
-    ends.push(() => void serving.then((end) => end()));
-  }
+  if (parent !== window) ends.push(joinParent(views));
   return {
     started,
     async chooseCluster() {
@@ -150,4 +146,11 @@ async function applyWhenReady(
   } catch (error) {
     view.notify(() => addressWords().notDone(reasonOf(error)), 'bad');
   }
+}
+
+/** Answers the page around this one; gives what ends that. */
+function joinParent(views: Views): () => void {
+  const serving = import('./parent/serve-parent.svelte.ts').then(({ serveParent }) => serveParent(views));
+  serving.catch((error: unknown) => views.lab.notify(reasonOf(error), 'bad'));
+  return () => void serving.then((end) => end());
 }
