@@ -84,6 +84,7 @@ const place = target;
 async function openLab(page: Page): Promise<Lab> {
   const lab = await buildLab(parameters, page);
   window.lab = lab;
+  page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
   page.attach(lab);
   if (parameters.bridge)
     attachBridge(lab, ({ state, detail }) => {

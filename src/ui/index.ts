@@ -36,6 +36,8 @@ interface MountedPage {
   chooseCluster(): Promise<string>;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
   attach(lab: Lab): void;
+  /** Lists these in the Cluster panel. */
+  list(stored: PageView['storedClusters']): void;
   /** Shows the lessons of this course. */
   teach(course: Course): void;
   /** Says that no lab could be made, and why. */
@@ -99,6 +101,7 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
       if (storedSpec && !page.isInMemory) ends.push(followShape(attached, { lab, parameters }, storedSpec));
       void applyWhenReady(attached, lab, terminals, parameters, linesToRun({ lab, page, parameters }, isFresh));
     },
+    list: (stored) => void (page.storedClusters = stored),
     teach(course) {
       ends.push(followCourse(course, { lab, page, terminals }));
     },

@@ -76,7 +76,8 @@ export interface PageParameters {
 const STEPS_MAX = 99;
 const TRUE_WORDS = ['', '1', 'true', 'yes'];
 const FALSE_WORDS = ['0', 'false', 'no'];
-const CLUSTER_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+/** What a stored cluster may be called. */
+export const CLUSTER_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 /** Longer than any lesson's opening lines, shorter than what makes a browser refuse an address. */
 const RUN_BYTES_MAX = 16_384;
 

@@ -40,11 +40,12 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   'lab/faults': [],
   'lab/fetch': ['contracts'],
   'lab/file': [],
+  'lab/share': [],
   'lab/watch': ['apimachinery'],
   lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   bridge: ['lab', 'host'],
   embedding: ['lab', 'bridge'],
-  ui: ['embedding', 'lab', 'lessons', 'lab/faults', 'apimachinery'],
+  ui: ['embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery'],
   library: ['lab', 'tab', 'simulated'],
   simulated: ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
   tab: ['lab', 'lab/fetch', 'lab/file', 'host/browser'],
@@ -60,6 +61,7 @@ export const innerRooms: Readonly<Record<string, { readonly mayUseEnclosing: boo
   'lab/faults': { mayUseEnclosing: true },
   'lab/fetch': { mayUseEnclosing: false },
   'lab/file': { mayUseEnclosing: true },
+  'lab/share': { mayUseEnclosing: true },
   'lab/watch': { mayUseEnclosing: false },
 };
 
@@ -88,7 +90,7 @@ export const packages: readonly PackageRule[] = [
   { name: 'xstate', rooms: ['lifecycle'], why: 'lifecycles as data, the same for the cluster and for the diagram' },
   {
     name: 'yaml',
-    rooms: ['apiserver', 'client', 'kubeadm', 'kubectl', 'lessons'],
+    rooms: ['apiserver', 'client', 'kubeadm', 'kubectl', 'lessons', 'lab/share'],
     why: 'manifests, kubeconfigs, static pods, and the fields of lessons',
   },
   { name: 'marked', rooms: ['lessons'], why: "lessons' Markdown as tokens, never as HTML" },

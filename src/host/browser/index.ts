@@ -7,3 +7,4 @@ export { peekRecord } from './peek-record.ts';
 export { createSharedClock, type SharedClock } from './shared-clock.ts';
 export * from './time-keeper.ts';
 export { claimCluster, type Ownership } from './ownership.ts';
+export { storedClusters } from './stored-clusters.ts';

@@ -78,6 +78,13 @@ function post(channel: BroadcastChannel | undefined, word: Word): boolean {
   }
 }
 
+/** Those of `clusters` that a page has a lock on; none where there are no locks. */
+export async function claimedClusters(clusters: readonly string[]): Promise<string[]> {
+  const [asked] = await Promise.allSettled([(async () => navigator.locks.query())()]);
+  const held = asked.status === 'fulfilled' ? asked.value.held : [];
+  return clusters.filter((cluster) => held?.some(({ name }) => name === nameOf(cluster)));
+}
+
 /** Claims a cluster. Never rejects for what the browser denies. Resolves with a claim that may have found another owner. */
 export async function claimCluster(cluster: string): Promise<Ownership> {
   const name = nameOf(cluster);

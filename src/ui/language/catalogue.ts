@@ -11,6 +11,7 @@ import type { english as dashboardObjects } from './en/dashboard-objects.ts';
 import type { english as frame } from './en/frame.ts';
 import type { english as happenings } from './en/happenings.ts';
 import type { english as help } from './en/help.ts';
+import type { english as keep } from './en/keep.ts';
 import type { english as lab } from './en/lab.ts';
 import type { english as learn } from './en/learn.ts';
 import type { english as map } from './en/map.ts';
@@ -42,6 +43,7 @@ export interface Catalogue {
   readonly frame: typeof frame;
   readonly happenings: typeof happenings;
   readonly help: typeof help;
+  readonly keep: typeof keep;
   readonly lab: typeof lab;
   readonly learn: typeof learn;
   readonly map: typeof map;

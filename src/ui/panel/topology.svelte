@@ -4,12 +4,15 @@
   import { getViews } from '../context.ts';
   import { evenNotice, losses, machineCosts, memberCount, quorumFacts } from '../words/topology.ts';
   import { panelWords } from '../language/en/panel.ts';
+  import Late from '../frame/late.svelte';
   import EtcdPlaces from './etcd-places.svelte';
   import Facts from './facts.svelte';
   import NewCluster from './new-cluster.svelte';
 
   const { lab, page, parameters } = getViews();
   const words = $derived(panelWords());
+  const loadKeep = () => import('../keep/keep.svelte');
+  let isKeepOpen = $state(false);
   const spec = $derived(lab.spec);
   const quorum = $derived(spec && quorumFacts(memberCount(spec)));
   const machines = $derived(spec && machineCosts(spec));
@@ -31,6 +34,12 @@
 <h2>{words.cluster.title(page.lesson?.lesson.id ?? parameters.cluster)}</h2>
 {#if spec}
   <p class="soft">{topologyText(spec)}</p>
+  {#if !parameters.readonly}
+    <details bind:open={isKeepOpen}>
+      <summary>{words.cluster.keep}</summary>
+      {#if isKeepOpen}<Late load={loadKeep} />{/if}
+    </details>
+  {/if}
   <EtcdPlaces {spec} />
   <Facts {facts} />
   {#if evenNotice(spec)}<p class="even">{evenNotice(spec)}</p>{/if}
@@ -57,6 +66,19 @@
     color: var(--ink-soft);
     font-size: 12.5px;
     margin-bottom: 12px;
+  }
+  details {
+    margin: -4px 0 8px;
+    border-block: 1px solid var(--line);
+  }
+  details[open] {
+    padding-bottom: 12px;
+  }
+  summary {
+    padding: 4px 0;
+    font-size: 13px;
+    font-weight: 600;
+    cursor: pointer;
   }
   .even {
     border-left: 3px solid var(--warn);

@@ -1,4 +1,5 @@
 /** What the reader looks at: the view, the thing that is selected, the panel beside it, the terminal's height. Nothing of it is the cluster's. */
+import type { StoredClusters } from '../keep/stored-clusters.ts';
 import type { Snippet } from 'svelte';
 import type { Course, OpenLesson } from '#lessons';
 import type { Looks, Theme } from '../parameters.ts';
@@ -60,6 +61,8 @@ export class PageView {
   isInMemory = $state(false);
   /** The browser's reason, where it lets the page store nothing. */
   whyNotStored = $state<string>();
+  /** Fetches the clusters of this browser; undefined where the page is given none. */
+  storedClusters = $state.raw<() => Promise<StoredClusters>>();
   /** Set while another tab has the cluster; there is no lab here then. */
   elsewhere = $state.raw<Elsewhere | undefined>(undefined);
   /** Set while two clusters are compared: their status line, and what stands in place of time bar and terminal. */

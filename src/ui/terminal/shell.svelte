@@ -67,7 +67,8 @@
   $effect(() => session.read(terminals.isTranscript && isShown));
   $effect(() => {
     if (isFirst && session.state === 'open' && lab.phase === 'ready' && terminals.waitingLines.length > 0) {
-      for (const line of terminals.takeLines()) session.type(`${line}\r`);
+      // In one piece, which the prompt keeps: a line that came while a command runs would be that command's input.
+      session.type(`${terminals.takeLines().join('\r')}\r`);
     }
   });
   $effect(() => {

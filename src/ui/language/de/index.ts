@@ -12,6 +12,7 @@ import { dashboardObjects } from './dashboard-objects.ts';
 import { frame } from './frame.ts';
 import { happenings } from './happenings.ts';
 import { help } from './help.ts';
+import { keep } from './keep.ts';
 import { lab } from './lab.ts';
 import { learn } from './learn.ts';
 import { map } from './map.ts';
@@ -42,6 +43,7 @@ export const de: Catalogue = {
   frame,
   happenings,
   help,
+  keep,
   lab,
   learn,
   map,

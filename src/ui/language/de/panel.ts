@@ -157,6 +157,7 @@ export const panel: Catalogue['panel'] = {
       `Vor dieser Anfrage hat der Befehl ${requests === 1 ? 'eine weitere' : `${requests} weitere`} gesendet, um zu erfahren, was der Server anbietet und hat.`,
   },
   cluster: {
+    keep: 'Aufbewahren und teilen',
     title: (name) => `Cluster ${name}`,
     none: 'Es gibt noch keinen Cluster.',
     stacked: 'stacked: etcd auf den Control Planes',

@@ -157,6 +157,7 @@ export const english = {
     earlier: (requests: number) => `Before this request the command sent ${requests} more, to find out what the server serves and has.`,
   },
   cluster: {
+    keep: 'Keep and share',
     title: (name: string) => `Cluster ${name}`,
     none: 'There is no cluster yet.',
     stacked: 'stacked: etcd on the control planes',

@@ -1,0 +1,31 @@
+/** The clusters that this browser keeps for the site, known by the names of their machines' databases. */
+import { deleteDisk } from './indexeddb-disk.ts';
+import { claimCluster, claimedClusters } from './ownership.ts';
+
+async function storedDisks(): Promise<{ cluster: string; machine: string }[]> {
+  return (await indexedDB.databases()).flatMap(({ name = '' }) => {
+    const [, cluster, machine] = /^tabernetes\/([^/]+)\/([^/]+)$/.exec(name) ?? [];
+    return cluster && machine ? [{ cluster, machine }] : [];
+  });
+}
+
+/** Both reject where storage is denied. */
+export const storedClusters = {
+  async list(): Promise<{ name: string; isOpen: boolean }[]> {
+    const names = [...new Set((await storedDisks()).map(({ cluster }) => cluster))].sort();
+    const open = await claimedClusters(names);
+    return names.map((name) => ({ name, isOpen: open.includes(name) }));
+  },
+  /** As its owner, so that no tab opens it meanwhile. False, and nothing is deleted, where a tab has it. */
+  async remove(name: string): Promise<boolean> {
+    const claim = await claimCluster(name);
+    try {
+      if (!claim.isOwner) return false;
+      const disks = (await storedDisks()).filter(({ cluster }) => cluster === name);
+      await Promise.all(disks.map(({ machine }) => deleteDisk(name, machine)));
+      return true;
+    } finally {
+      claim.release();
+    }
+  },
+};

@@ -1,0 +1,97 @@
+/** A link that does again what a student did: the cluster's shape as parameters, files and commands as lines of `run`. */
+/* eslint-disable no-control-regex -- the lines are typed into a terminal, to which control characters are keys */
+import type { Lab } from '../lab.ts';
+import { printed } from './printed.ts';
+
+/** Common web servers refuse a request line of more than 8 KiB. */
+export const LINK_LENGTH_MAX = 8_000;
+
+/** Files wait here: commands that are done again may write over what the student edited later. */
+const SHARED = '/tmp/shared';
+const PUT_FILES = `cp -rp ${SHARED}/. ~`;
+
+const EDITS = /^(vim?|nano)\s/;
+/** Lines that wait for keys or never end; all after them would wait, too. */
+const WAITS = [
+  /(^|[|;&]\s*)(sudo )?(vim?|nano|less|more|top|watch|exit|logout|while (true|:))(\s|;|$)/,
+  /^(ssh \S+|sudo -[is]|(ba)?sh|cat|cat\s*>+\s*\S+|ping \S+)\s*$/,
+  /\b(k|kubectl|etcdctl)\s(.*\s)?(edit|attach|proxy|port-forward|watch|-it|-ti|--tty|-w|--watch\S*)(\s|$)(?!.*&\s*$)/,
+  /\b(logs|tail|journalctl)\s(.*\s)?(-f|--follow)\b/,
+];
+
+/** What a link is made from. */
+export interface Work {
+  readonly shape: Readonly<Record<string, string>>;
+  /** Written in the home directory since the first boot; `line` makes one again, and is missing where no link could hold it. */
+  readonly files: readonly { readonly path: string; readonly line?: string }[];
+  /** The shell's history, one command a line; those that would wait are comments. */
+  readonly commands: string;
+}
+
+/** One word of the shell without line ends, keys or `!`. */
+function quoted(text: string): string {
+  if (/^[\w./-]+$/.test(text)) return text;
+  const escape = (letter: string): string => (letter === '\n' ? '\\n' : `\\x${letter.charCodeAt(0).toString(16).padStart(2, '0')}`);
+  return `$'${text.replace(/[\0-\x1f\x7f'\\!]/g, escape)}'`;
+}
+
+/** It begins with a blank, which keeps it out of the history. */
+function fileLine(path: string, mode: string, base64: string): string {
+  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
+  const place = `${SHARED}/${path}`;
+  const content = /[\0\ufffd]/.test(text) ? `echo ${base64} | base64 -d` : `printf %s ${quoted(text)}`;
+  const made = ` mkdir -p ${quoted(place.slice(0, place.lastIndexOf('/')))}; ${content} > ${quoted(place)}`;
+  return mode === '644' ? made : `${made}; chmod ${mode} ${quoted(place)}`;
+}
+
+async function readFiles(lab: Lab): Promise<Work['files']> {
+  // Keys, kubeconfig and caches are this cluster's; the link's has its own.
+  const own = `-type f ! -path './.kube/*' ! -path './.ssh/*' ! -name .bash_history`;
+  // The samples' marker is the last file that the first boot writes.
+  const since = '$(ls .samples || echo /etc/hostname)';
+  const found = await printed(lab, `cd; find . ${own} -newer ${since} -printf '%m %s ' -print0`);
+  const files: Work['files'][number][] = [];
+  for (const [, mode = '', size, path = ''] of found.matchAll(/(\d+) (\d+) \.\/([^\0]+)\0/g)) {
+    if (Number(size) > LINK_LENGTH_MAX) files.push({ path });
+    else files.push({ path, line: fileLine(path, mode, (await printed(lab, `base64 ${quoted(`./${path}`)}`)).replace(/\s/g, '')) });
+  }
+  return files;
+}
+
+function commandOf(stored: string): string {
+  const typed = stored.replaceAll('\\n', '\n').replaceAll('\\\n', '\\n');
+  const line = /[\0-\x1f\x7f]/.test(typed) ? `eval ${quoted(typed)}` : typed;
+  if (EDITS.test(line)) return PUT_FILES;
+  return WAITS.some((waits) => waits.test(typed.split('\n')[0]!)) ? `# ${line}` : line;
+}
+
+async function readShape(lab: Lab): Promise<Work['shape']> {
+  const { topology, zones, seed, addons } = lab.spec;
+  const roles = (await lab.machines.list()).flatMap((machine) => machine.roles);
+  const count = (role: string): string => `${roles.filter((each) => each === role).length}`;
+  return {
+    ...(topology === 'external' ? { topology, etcdMembers: count('etcd') } : {}),
+    controlPlanes: count('control-plane'),
+    workers: count('worker'),
+    zones: `${zones}`,
+    seed: `${seed}`,
+    ...(addons.length > 0 ? { addons: addons.join() } : {}),
+  };
+}
+
+/** Needs the workstation, and time that goes on. */
+export async function readWork(lab: Lab): Promise<Work> {
+  const history = await printed(lab, 'if [ -f ~/.bash_history ]; then cat ~/.bash_history; fi');
+  return { shape: await readShape(lab), files: await readFiles(lab), commands: history.trimEnd().split('\n').map(commandOf).join('\n') };
+}
+
+/** The link at `page`, however long. Its cluster is ephemeral: the commands never meet one that its reader has stored. */
+export function linkTo(page: string, { shape, files, commands }: Work): string {
+  const made = files.flatMap(({ line }) => line ?? []);
+  const typed = commands.split('\n').filter((line) => !/^\s*(#|$)/.test(line) && (made.length > 0 || line !== PUT_FILES));
+  const put = made.length > 0 ? [` ${PUT_FILES}`] : [];
+  const bytes = new TextEncoder().encode([...made, ...put, ...typed, ...(typed.length > 0 ? put : [])].join('\n'));
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  const run = base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return `${page.replace(/[?#].*/, '')}?${new URLSearchParams({ ...shape, ephemeral: '1', ...(run ? { run } : {}) }).toString()}`;
+}

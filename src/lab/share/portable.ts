@@ -1,0 +1,94 @@
+/** Takes from an object what this cluster has assigned to it, and another would refuse or misread. Defaults stay. */
+
+type Texts = Record<string, string>;
+interface Named {
+  readonly name: string;
+}
+
+/** An object of any kind, with the fields that matter here. */
+export interface Listed {
+  readonly kind: string;
+  readonly metadata: Named & {
+    readonly namespace?: string;
+    readonly labels?: Texts;
+    readonly annotations?: Texts;
+    readonly finalizers?: readonly string[];
+    readonly deletionTimestamp?: string;
+    readonly ownerReferences?: readonly { readonly controller?: boolean }[];
+    readonly managedFields?: readonly { readonly manager: string; readonly subresource?: string }[];
+  };
+  readonly type?: string;
+  readonly aggregationRule?: object;
+  readonly spec?: {
+    readonly clusterIP?: string;
+    readonly ports?: readonly object[];
+    readonly manualSelector?: boolean;
+    readonly claimRef?: object;
+    readonly template?: { readonly metadata?: { readonly labels?: Texts } };
+    readonly volumes?: readonly Named[];
+    readonly containers?: readonly { readonly volumeMounts?: readonly Named[] }[];
+    readonly initContainers?: readonly { readonly volumeMounts?: readonly Named[] }[];
+  };
+}
+
+const ASSIGNED_ANNOTATION =
+  /^(kubectl\.kubernetes\.io\/last-applied-configuration|kubernetes\.io\/service-account\.uid|deprecated\.daemonset\.template\.generation|(deployment|pv|volume|volume\.beta)\.kubernetes\.io\/.*)$/;
+const ASSIGNED_FINALIZER = /^(\w+\.)?kubernetes\.io\//;
+const JOB_LABELS = ['controller-uid', 'job-name', 'batch.kubernetes.io/controller-uid', 'batch.kubernetes.io/job-name'];
+
+function drop(from: object | undefined, ...fields: string[]): void {
+  for (const field of fields) Reflect.deleteProperty(from ?? {}, field);
+}
+
+const unlessEmpty = <T extends object>(value: T | undefined): T | undefined => (Object.keys(value ?? {}).length > 0 ? value : undefined);
+const withoutToken = (named: readonly Named[] | undefined): readonly Named[] | undefined =>
+  unlessEmpty(named?.filter(({ name }) => !name.startsWith('kube-api-access-')));
+/** What admission and allocators fill in has no manager. */
+const wasAskedFor = ({ metadata }: Listed, field: string): boolean => JSON.stringify(metadata.managedFields ?? []).includes(`"f:${field}"`);
+const isBoundByController = ({ metadata }: Listed): boolean => metadata.annotations?.['pv.kubernetes.io/bound-by-controller'] !== undefined;
+
+const BY_KIND: Readonly<Record<string, (object: Listed) => void>> = {
+  Namespace: (namespace) => drop(namespace, 'spec'),
+  Pod({ spec = {} }) {
+    drop(spec, 'nodeName', 'priority', 'preemptionPolicy', 'overhead', 'ephemeralContainers');
+    Object.assign(spec, { volumes: withoutToken(spec.volumes) });
+    for (const container of [...(spec.containers ?? []), ...(spec.initContainers ?? [])])
+      Object.assign(container, { volumeMounts: withoutToken(container.volumeMounts) });
+  },
+  Service(service) {
+    drop(service.spec, 'clusterIPs', 'ipFamilies', 'healthCheckNodePort');
+    if (service.spec?.clusterIP !== 'None') drop(service.spec, 'clusterIP');
+    if (!wasAskedFor(service, 'nodePort')) for (const port of service.spec?.ports ?? []) drop(port, 'nodePort');
+  },
+  Job({ metadata, spec }) {
+    if (spec?.manualSelector) return;
+    drop(spec, 'selector');
+    for (const labels of [metadata.labels, spec?.template?.metadata?.labels]) drop(labels, ...JOB_LABELS);
+  },
+  PersistentVolumeClaim(claim) {
+    if (isBoundByController(claim)) drop(claim.spec, 'volumeName');
+    if (!wasAskedFor(claim, 'storageClassName')) drop(claim.spec, 'storageClassName');
+  },
+  PersistentVolume(volume) {
+    if (isBoundByController(volume)) drop(volume.spec, 'claimRef');
+    else drop(volume.spec?.claimRef, 'uid', 'resourceVersion');
+  },
+  Secret(secret) {
+    if (secret.type === 'kubernetes.io/service-account-token') drop(secret, 'data');
+  },
+  ClusterRole(role) {
+    if (role.aggregationRule) drop(role, 'rules');
+  },
+};
+
+/** The manifest of an object that was read with its managed fields. */
+export function portable(listed: Listed): object {
+  const object = structuredClone(listed);
+  BY_KIND[object.kind]?.(object);
+  drop(object.spec?.template?.metadata, 'creationTimestamp');
+  const { name, namespace, labels, annotations = {}, finalizers } = object.metadata;
+  drop(annotations, ...Object.keys(annotations).filter((key) => ASSIGNED_ANNOTATION.test(key)));
+  const own = finalizers?.filter((finalizer) => !ASSIGNED_FINALIZER.test(finalizer));
+  const metadata = { name, namespace, labels: unlessEmpty(labels), annotations: unlessEmpty(annotations), finalizers: unlessEmpty(own) };
+  return { ...object, metadata, status: undefined };
+}

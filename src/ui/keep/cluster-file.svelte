@@ -1,0 +1,60 @@
+<!-- Saves the cluster as one file, and loads one in its place. -->
+<script lang="ts">
+  import type { Lab } from '#lab';
+  import { getViews } from '../context.ts';
+  import { saveFile } from '../frame/save-file.ts';
+  import { keepWords } from '../language/en/keep.ts';
+  import { clusterAddress } from './cluster-address.ts';
+  import Confirm from './confirm.svelte';
+  import { Errand } from './errand.svelte.ts';
+  import Outcome from './outcome.svelte';
+
+  const { lab }: { lab: Lab } = $props();
+  const { page } = getViews();
+  const words = $derived(keepWords().file);
+  const errand = new Errand();
+  let picker = $state<HTMLInputElement>();
+  let chosen = $state.raw<File>();
+
+  async function save(): Promise<() => string> {
+    const name = `${page.lesson?.lesson.id ?? lab.cluster}.tabernetes`;
+    const file = await lab.save();
+    saveFile(name, [file]);
+    return () => words.saved(name, Math.ceil(file.size / 1024));
+  }
+
+  function choose({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+    chosen = currentTarget.files?.[0];
+    // Or the same file could not be chosen again.
+    currentTarget.value = '';
+  }
+
+  async function load(file: File): Promise<() => string> {
+    const stop = lab.on('cluster', () => {
+      // A reload must find this cluster, whatever shape the address asked for.
+      if (lab.storage !== 'memory') history.replaceState(history.state, '', clusterAddress(location.search, lab.cluster) + location.hash);
+    });
+    await lab.load(file).finally(stop);
+    return () => words.loaded(file.name);
+  }
+
+  function answer(isSure: boolean): void {
+    const file = chosen;
+    chosen = undefined;
+    if (isSure && file)
+      void errand.run(
+        () => words.loading,
+        () => load(file),
+      );
+  }
+</script>
+
+<h3>{words.title}</h3>
+<p class="soft">{words.holds}</p>
+<div class="row">
+  <button type="button" class="verb" onclick={() => errand.run(() => words.saving, save)}>{words.save}</button>
+  {#if !page.lesson}<button type="button" class="verb" onclick={() => picker?.click()}>{words.load}</button>{/if}
+  <input type="file" hidden bind:this={picker} onchange={choose} />
+</div>
+{#if chosen && !page.lesson}<Confirm question={words.replaces(chosen.name, lab.cluster)} verb={words.replace} onAnswer={answer} />{/if}
+<Outcome {errand} />

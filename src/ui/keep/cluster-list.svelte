@@ -1,0 +1,116 @@
+<!-- The named clusters of this browser: open one, begin one, delete one that no tab has. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { Lab } from '#lab';
+  import { keepWords } from '../language/en/keep.ts';
+  import { reasonOf } from '../language/reason-of.ts';
+  import { CLUSTER_NAME } from '../parameters.ts';
+  import { clusterAddress } from './cluster-address.ts';
+  import Confirm from './confirm.svelte';
+  import { Errand } from './errand.svelte.ts';
+  import Outcome from './outcome.svelte';
+  import StorageUsed from './storage-used.svelte';
+  import type { StoredClusters } from './stored-clusters.ts';
+
+  const { lab, stored }: { lab: Lab; stored: () => Promise<StoredClusters> } = $props();
+  const words = $derived(keepWords().list);
+  const errand = new Errand();
+  let clusters = $state.raw<Awaited<ReturnType<StoredClusters['list']>>>([]);
+  let denial = $state.raw<unknown>();
+  let doomed = $state<string>();
+  let wanted = $state('');
+  let heading = $state<HTMLElement>();
+
+  async function look(): Promise<void> {
+    try {
+      clusters = await (await stored()).list();
+      denial = undefined;
+    } catch (error) {
+      denial = error;
+    }
+  }
+
+  async function remove(name: string): Promise<() => string> {
+    const isGone = await (await stored()).remove(name);
+    await look();
+    heading?.focus();
+    return () => (isGone ? words.deleted(name) : words.inUse(name));
+  }
+
+  function answer(name: string, isSure: boolean): void {
+    doomed = undefined;
+    if (isSure) void errand.run(undefined, () => remove(name));
+  }
+
+  function begin(event: SubmitEvent): void {
+    event.preventDefault();
+    void errand.run(undefined, async () => {
+      const name = wanted.trim();
+      if (!CLUSTER_NAME.test(name)) return () => words.badName;
+      await look();
+      if (clusters.some((cluster) => cluster.name === name)) return () => words.taken(name);
+      location.assign(clusterAddress(location.search, name));
+      return undefined;
+    });
+  }
+
+  onMount(look);
+</script>
+
+<!-- Other tabs change the list only while the reader is there. -->
+<svelte:window onfocus={look} />
+
+<h3 tabindex="-1" bind:this={heading}>{words.title}</h3>
+{#if denial}
+  <p class="soft">{words.denied(reasonOf(denial))}</p>
+{:else}
+  <ul>
+    {#each clusters as { name, isOpen } (name)}
+      <li>
+        <div class="row">
+          {#if name === lab.cluster && lab.storage !== 'memory'}
+            <b>{name}</b> <span class="soft">{words.here}</span>
+          {:else}
+            <a href={clusterAddress(location.search, name)}>{name}</a>
+            {#if isOpen}
+              <span class="soft">{words.elsewhere}</span>
+            {:else}
+              <button type="button" class="verb" aria-label={words.removeNamed(name)} onclick={() => (doomed = name)}>{words.remove}</button
+              >
+            {/if}
+          {/if}
+        </div>
+        {#if doomed === name}<Confirm
+            question={words.deletes(name)}
+            verb={words.forGood}
+            onAnswer={(isSure) => answer(name, isSure)}
+          />{/if}
+      </li>
+    {/each}
+  </ul>
+  <form class="row" onsubmit={begin}>
+    <input class="verb" aria-label={words.name} placeholder={words.name} autocapitalize="none" spellcheck="false" bind:value={wanted} />
+    <button type="submit" class="verb">{words.begin}</button>
+  </form>
+  <Outcome {errand} />
+  <p class="soft">{words.tabs}</p>
+  <StorageUsed {clusters} />
+{/if}
+
+<style>
+  ul {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+  }
+  li {
+    border-bottom: 1px solid var(--line);
+  }
+  li > .row {
+    justify-content: space-between;
+    min-height: 28px;
+  }
+  a {
+    color: var(--accent);
+  }
+</style>

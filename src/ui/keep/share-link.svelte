@@ -1,0 +1,75 @@
+<!-- A link that builds this cluster again. Its maker sees, and may change, all that it carries. -->
+<script lang="ts">
+  import type { Lab } from '#lab';
+  import { LINK_LENGTH_MAX, linkTo, readWork, type Work } from '#lab/share';
+  import { keepWords } from '../language/en/keep.ts';
+  import { Errand } from './errand.svelte.ts';
+  import Outcome from './outcome.svelte';
+
+  const { lab }: { lab: Lab } = $props();
+  const words = $derived(keepWords().link);
+  const errand = new Errand();
+  let work = $state.raw<Work>();
+  let commands = $state('');
+  let paths = $state<string[]>([]);
+  const link = $derived(
+    work ? linkTo(location.href, { ...work, commands, files: work.files.filter(({ path }) => paths.includes(path)) }) : '',
+  );
+
+  async function make(): Promise<(() => string) | undefined> {
+    if (lab.time.rate === 0) return () => keepWords().paused;
+    work = await readWork(lab);
+    commands = work.commands;
+    paths = work.files.filter(({ line }) => line).map(({ path }) => path);
+    return undefined;
+  }
+
+  async function copy(): Promise<() => string> {
+    try {
+      await navigator.clipboard.writeText(link);
+      return () => words.copied;
+    } catch {
+      return () => words.copyByHand;
+    }
+  }
+</script>
+
+<h3>{words.title}</h3>
+<p class="soft">{words.holds}</p>
+<button type="button" class="verb" onclick={() => errand.run(() => keepWords().reading, make)}>{words.make}</button>
+{#if work}
+  {#each work.files as { path, line } (path)}
+    <label class="file">
+      <input type="checkbox" value={path} disabled={!line} bind:group={paths} />
+      <span><code>~/{path}</code> {line ? '' : words.tooLarge}</span>
+    </label>
+  {/each}
+  <label class="row">{words.commands}<textarea class="verb" rows="5" spellcheck="false" bind:value={commands}></textarea></label>
+  <p class="soft">{words.asTyped}</p>
+  {#if link.length > LINK_LENGTH_MAX}
+    <p role="alert" class="told problem">{words.tooLong(link.length, LINK_LENGTH_MAX)}</p>
+  {:else}
+    <div class="row">
+      <input class="verb" readonly aria-label={words.link} value={link} onfocus={({ currentTarget }) => currentTarget.select()} />
+      <button type="button" class="verb" onclick={() => errand.run(undefined, copy)}>{words.copy}</button>
+    </div>
+  {/if}
+{/if}
+<Outcome {errand} />
+
+<style>
+  .file {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 24px;
+    margin-top: 4px;
+  }
+  textarea {
+    width: 100%;
+    color: inherit;
+    font: 12px/1.5 var(--mono);
+    white-space: pre;
+    resize: vertical;
+  }
+</style>

@@ -1,0 +1,38 @@
+<!-- How much the browser stores for this site, and whether it may delete that by itself. Not its quota, which Chromium makes up. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { keepWords } from '../language/en/keep.ts';
+  import { Errand } from './errand.svelte.ts';
+  import Outcome from './outcome.svelte';
+
+  /** Measured anew whenever they were listed. */
+  const { clusters }: { clusters: readonly unknown[] } = $props();
+  const MIB = 1024 ** 2;
+  const words = $derived(keepWords().storage);
+  const measuring = new Errand();
+  const asking = new Errand();
+  /** Only secure contexts have it. */
+  const storage: StorageManager | undefined = navigator.storage;
+  let estimate = $state.raw<StorageEstimate>();
+  let isPersisted = $state(false);
+
+  async function measure(): Promise<undefined> {
+    if (storage) [estimate, isPersisted] = await Promise.all([storage.estimate(), storage.persisted()]);
+  }
+
+  async function persist(): Promise<() => string> {
+    isPersisted = (await storage?.persist()) ?? false;
+    return () => (isPersisted ? words.granted : words.refused);
+  }
+
+  $effect(() => {
+    if (clusters) untrack(() => void measuring.run(undefined, measure));
+  });
+</script>
+
+<h3>{words.title}</h3>
+{#if estimate}<p>{words.used(Math.ceil((estimate.usage ?? 0) / MIB))}</p>{/if}
+<Outcome errand={measuring} />
+<p class="soft">{isPersisted ? words.persisted : words.mayEvict}</p>
+{#if storage && !isPersisted}<button type="button" class="verb" onclick={() => asking.run(undefined, persist)}>{words.persist}</button>{/if}
+<Outcome errand={asking} />

@@ -1,0 +1,72 @@
+/** Aufbewahren und teilen, im Bereich Cluster. */
+import type { Catalogue } from '../catalogue.ts';
+import { counted } from '../counted.ts';
+
+export const keep: Catalogue['keep'] = {
+  inMemory: 'Dieser Cluster liegt im Arbeitsspeicher und endet, wenn du die Seite verlässt. Speichere ihn, um ihn zu behalten.',
+  paused: 'Die Zeit ist angehalten, darum kann der Cluster nicht antworten. Lass sie laufen und versuche es noch einmal.',
+  reading: 'Der Cluster wird gefragt …',
+  cancel: 'Abbrechen',
+  file: {
+    title: 'Als Datei',
+    holds: 'Die Platten aller Maschinen, mit etcd, Secrets und deinen Dateien. Ein geladener Cluster startet wie nach einem Stromausfall.',
+    save: 'Cluster speichern',
+    saving: 'Die Platten werden kopiert …',
+    saved: (name, kibibytes) => `Gespeichert als ${name} (${kibibytes} KiB).`,
+    load: 'Datei laden …',
+    replaces: (file, cluster) => `${file} ersetzt den Cluster „${cluster}“ mit allem, was darin ist.`,
+    replace: 'Cluster ersetzen',
+    loading: 'Die Datei wird geprüft, dann starten ihre Maschinen …',
+    loaded: (name) => `${name} ist geladen.`,
+  },
+  link: {
+    title: 'Als Link',
+    holds:
+      'Startet einen frischen Cluster dieser Form, schreibt deine Dateien und tippt deine Befehle. Klicks und Störungen sind nicht dabei.',
+    make: 'Link erstellen',
+    tooLarge: '(zu groß für einen Link)',
+    commands: 'Befehle',
+    asTyped: 'Sie laufen ohne Pause nacheinander. Zeilen mit # bleiben weg: Sie würden auf Tasten warten oder nie enden.',
+    tooLong: (length, most) =>
+      `Zu lang für einen Link: ${length} Zeichen, und Webserver nehmen etwa ${most}. Lass Dateien oder Befehle weg oder speichere den Cluster als Datei.`,
+    link: 'Link',
+    copy: 'Kopieren',
+    copied: 'Der Link ist kopiert.',
+    copyByHand: 'Der Browser lässt die Seite nicht kopieren. Markiere den Link und kopiere ihn selbst.',
+  },
+  objects: {
+    title: 'Für einen echten Cluster',
+    holds:
+      'Die Objekte, die du angelegt hast, auch Secrets, für `kubectl apply -f`. Ohne Status, vergebene Adressen und das, was der Cluster mitbringt.',
+    save: 'YAML exportieren',
+    none: 'Du hast noch keine Objekte angelegt.',
+    saved: (name, count) => `${counted(count, 'Objekt', 'Objekte')} als ${name} gespeichert.`,
+  },
+  list: {
+    title: 'Cluster in diesem Browser',
+    denied: (reason) => `Der Browser zeigt dieser Seite keine gespeicherten Cluster (${reason}).`,
+    here: 'in diesem Tab',
+    elsewhere: 'in einem anderen Tab',
+    remove: 'Löschen',
+    removeNamed: (name) => `${name} löschen`,
+    deletes: (name) => `Das löscht den Cluster „${name}“ mit allem, was darin ist.`,
+    forGood: 'Endgültig löschen',
+    deleted: (name) => `„${name}“ ist gelöscht.`,
+    inUse: (name) => `Ein anderer Tab hat „${name}“, darum wurde nichts gelöscht. Schließe zuerst jenen Tab.`,
+    name: 'Name',
+    begin: 'Anlegen und öffnen',
+    badName: 'Ein Name hat 1 bis 63 Kleinbuchstaben und Ziffern, „-“ nur dazwischen.',
+    taken: (name) => `Es gibt schon einen Cluster „${name}“.`,
+    tabs: 'Ein Cluster läuft immer nur in einem Tab; ein zweiter kann ihn übernehmen. Verschiedene Cluster laufen nebeneinander.',
+  },
+  storage: {
+    title: 'Speicherplatz',
+    used: (used) => `Diese Website belegt etwa ${used} MiB.`,
+    mayEvict:
+      'Der Browser darf alle Cluster, deinen Fortschritt und die Offline-Kopie löschen: wenn die Platte fast voll ist, wenn ein privates Fenster schließt oder (Safari) nach einer Woche ohne Besuch. Gespeicherte Dateien bleiben.',
+    persisted: 'Der Browser behält alles, bis du die Daten dieser Website löschst.',
+    persist: 'Browser bitten, alles zu behalten',
+    granted: 'Der Browser hat zugestimmt.',
+    refused: 'Der Browser verspricht nichts. Speichere Wichtiges als Datei.',
+  },
+};
