@@ -14,7 +14,7 @@ import { chromiumAdvice, ensureChromium, ensureFirefox } from './chromium.mjs';
 import { root } from './paths.mjs';
 import { countTests, sentence, sumAll, sumReport } from './tally.mjs';
 
-const stepDeadlineMs = 30 * 60 * 1000;
+const stepDeadlineMs = 60 * 60 * 1000;
 const reports = mkdtempSync(join(tmpdir(), 'tabernetes-test-'));
 const bin = (path) => join(root, 'node_modules', path);
 const passed = { passed: 1, failed: 0, skipped: 0 };

@@ -61,6 +61,7 @@ describe.skipIf(!browserPath)('Learn', () => {
     await atStep(2);
     await says('[data-step="1"]').toMatch(/Three ✕ You said: Five Why\? .*three nodes/);
     await says('main > [aria-live]').toContain('Done: Ask who is there. Step 2');
+    await part('[data-thing=component][data-machine=worker-1][data-component=kubelet]').waitFor();
     expect(await seriousViolations(open.page)).toEqual([]);
   });
 

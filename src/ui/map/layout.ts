@@ -27,6 +27,9 @@ const DETAILS: readonly Detail[] = [
   { agents: false, planePods: false, podNames: false, log: false, raft: false },
 ];
 
+/** Beside a lesson about them, the agents of nodes go last. */
+const AGENTS_LAST: readonly Detail[] = [...DETAILS.map((detail) => ({ ...detail, agents: true })), ...DETAILS];
+
 /** A row of machines as far as its size depends on it. */
 export interface RowNeeds {
   readonly machines: number;
@@ -175,9 +178,9 @@ const fitsTwice = (cardPx: number, longNamePx: number): boolean => cardPx >= 2 *
  * The most that fits; `longNamePx` is the width of the longest name on parts that share a line. With many machines on a small screen
  * tiles are one line high.
  */
-export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {
+export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = Infinity, keepsAgents = false): MapLayout {
   for (let tiledRows = 0; tiledRows <= rows.length; tiledRows++)
-    for (const detail of DETAILS) {
+    for (const detail of keepsAgents ? AGENTS_LAST : DETAILS) {
       const layout = tryLayout(size, rows, detail, tiledRows);
       if (!layout) continue;
       const fitting = withNotes(layout, size, rows);

@@ -40,7 +40,8 @@
     machineTag(machine, lab.nodes.items.get(machine.name), lab.faults, groupOf(machine.name), true);
   const needs = $derived(rowNeeds(rows, lab.spec?.topology, owners, tagOf));
   const longNamePx = $derived(textWidth(mapWords().parts.controllerManager));
-  const fitting = $derived(layoutFor({ width: widthPx, height: heightPx }, needs, longNamePx));
+  const keepsAgents = $derived(page.lesson?.lesson.about.some((name) => ['kubelet', 'containerd', 'kube-proxy'].includes(name)));
+  const fitting = $derived(layoutFor({ width: widthPx, height: heightPx }, needs, longNamePx, keepsAgents));
   const layout = $derived(zoom.isNear ? nearLayout({ width: widthPx, height: heightPx }, needs, longNamePx) : fitting);
   const pending = $derived(pods.get('') ?? []);
 

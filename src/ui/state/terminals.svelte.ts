@@ -18,6 +18,8 @@ const MOST = 0.8;
 const STEP_PX = 48;
 /** Some lines, where it is opened for one. */
 const SHOWN_PX = 200;
+/** A lesson points at parts of the map, which need their room. */
+const GROWN_IN_LESSON = 0.28;
 
 /** How high the terminal may be in a page of `pagePx`. */
 export const mostPx = (pagePx: number): number => Math.round(pagePx * MOST);
@@ -115,7 +117,7 @@ export class Terminals {
   grow(pagePx: number): void {
     if (!this.#mayGrow) return;
     this.#mayGrow = false;
-    this.heightPx = Math.round(pagePx * GROWN);
+    this.heightPx = Math.round(this.aside.length > 0 ? Math.max(SHOWN_PX, pagePx * GROWN_IN_LESSON) : pagePx * GROWN);
   }
 
   /** Hands out the lines that wait, once. */
