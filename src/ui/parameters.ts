@@ -199,7 +199,9 @@ function readCluster(read: Reader): string {
 export function readParameters(search: string): PageParameters {
   const read = createReader(new URLSearchParams(search));
   const embed = read.flag('embed');
-  const named = readPanels(read);
+  const named = [...readPanels(read)];
+  // In a whole page these stand at the edge of something.
+  if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api'].includes(name))) named.push('map');
   return {
     spec: readSpec(read),
     lesson: read.text('lesson') ?? undefined,

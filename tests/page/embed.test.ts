@@ -67,6 +67,15 @@ describe.skipIf(!browserPath)('embedded', () => {
     expect(await succeeds('sleep 1; kubectl create configmap first')).toBe(true);
   });
 
+  test('left in the middle of its task, it goes on from there', async () => {
+    await frame.evaluate(() => lab.machines.powerOff('control-plane'));
+    await embed(TINY);
+    await says('The cluster is not ready.');
+    await button('Switch control-plane on again').click();
+    await says(/^Works/);
+    expect(await frame.locator('.notice.bad').count()).toBe(0);
+  });
+
   test('the first of its panels opens, no other can be reached, and the old cluster is as it was', async () => {
     await embed('start=click&panels=etcd,api,faults#dashboard');
     await button('Start the cluster').click();

@@ -3,8 +3,8 @@
  * It keeps no truth of its own; closing it leaves the lab as it is.
  */
 import { SvelteMap } from 'svelte/reactivity';
-import type { ClusterSpec, Lab, LabEvents, LabFault, MachineInfo } from '#lab';
-import { differsOnlyInFigures, readyNodeNames } from '../words/cluster-summary.ts';
+import type { ClusterSpec, Lab, LabEvents, LabFact, LabFault, MachineInfo } from '#lab';
+import { differsOnlyInFigures, healthyBackends, readyNodeNames } from '../words/cluster-summary.ts';
 import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../story/failover-story.ts';
 import type { LeaseObject } from '../words/leases.ts';
 import { faultChanges, happenings, isMarked, type Fact, type Happening } from '../words/happenings.ts';
@@ -282,7 +282,17 @@ export class LabView {
     this.#record([{ lane: 'cluster', said: ['ready'] }]);
   }
 
+  /** A boot that found too few machines switched on is made good by switching them on. */
+  #recover(): void {
+    const what = (this.#failure as { fact?: LabFact } | undefined)?.fact?.what;
+    if (what !== 'no-quorum' && what !== 'no-control-plane') return;
+    if (!leadershipOf(this.machines) || healthyBackends(this.machines.values()).healthy === 0) return;
+    this.notices = this.notices.filter(({ text }) => text !== this.problem);
+    void this.#follow(Promise.resolve());
+  }
+
   #tick(): void {
+    this.#recover();
     this.#markBoot();
     this.#followStory();
     const nowMs = this.lab?.time.now ?? 0;

@@ -70,6 +70,7 @@ describe('the address', () => {
     [`run=${Buffer.from([0xff, 0xfe]).toString('base64url')}`, { run: [] }],
     ['panels=basement', { panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api'] }],
     ['panels=etcd,attic,map,etcd', { panels: ['etcd', 'map'] }],
+    ['panels=faults,attic', { panels: ['faults', 'map'] }],
     ['start=never', { start: 'auto' }],
   ])('%s gets a visible notice', (query, expected) => {
     const parameters = readParameters(query);
