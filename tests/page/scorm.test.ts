@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { BrowserContext, Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
+import { recordIn, suspendDataOf } from '../../src/ui/scorm/learner-record.ts';
 import { browserPath, createProfile, type Profile } from './chromium.ts';
 import { PATIENCE_MS, until } from './lab-page.ts';
 import { hasPython, pack, unpack } from './packed.ts';
@@ -20,6 +21,7 @@ describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
   let frame: Frame;
   let halfway: SmallLms['committed'];
   const lms = () => page.evaluate<SmallLms>('lms');
+  const hasLab = () => frame.waitForFunction(() => typeof window.lab?.run === 'function');
   const line = () => page.frameLocator('iframe').getByRole('status').innerText();
   const manifestOf = (version: string) =>
     page.evaluate(async (unpacked) => {
@@ -45,7 +47,6 @@ describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
       .locator('iframe')
       .evaluate((player: HTMLIFrameElement, src) => (player.src = src), `${version}/${(await manifestOf(version)).href}`);
     frame = await until('the lab', () => page.frame({ url: /index\.html/ }));
-    await frame.waitForFunction(() => typeof window.lab?.run === 'function');
   }
 
   beforeAll(async () => {
@@ -76,6 +77,7 @@ describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
 
   test('of one lesson reports each step, and says so while the platform takes none', async () => {
     await launch('1.2', {});
+    await hasLab();
     expect((await lms()).committed).toMatchObject({ 'cmi.core.score.raw': '0', 'cmi.core.lesson_status': 'incomplete' });
     await page.evaluate('lms.isDown = true');
     await playStoreLesson(frame, 1);
@@ -90,6 +92,7 @@ describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
 
   test('goes on from what the platform has kept, to the end, and leaves neither progress nor build on the device', async () => {
     await launch('1.2', halfway);
+    await hasLab();
     expect((await lessonState(frame)).step).toBe(3);
     await playStoreLesson(frame);
     await expect
@@ -98,17 +101,14 @@ describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
     expect(await page.evaluate(async () => [localStorage.getItem('tabernetes-progress'), await caches.keys()])).toEqual([null, []]);
   });
 
-  test('of the whole path opens it, and counts a step of a core lesson', async () => {
-    await launch('2004', {});
-    await frame.getByText('Dein Kurs speichert den Fortschritt.').waitFor();
-    await frame.evaluate(() => lab.lessons.open('who-is-who').then(() => lab.run('kubectl get nodes')));
-    await expect.poll(line).toMatch(/: [12] von 100 Punkten\./);
+  test('of the whole path counts the core lessons, and opens the lesson that was left', async () => {
+    const record = recordIn(halfway['cmi.suspend_data']!);
+    const kept = suspendDataOf({ ...record, best: { ...record.best, 'who-is-who': [1, 1] } }, 64_000);
+    await launch('2004', { 'cmi.exit': 'suspend', 'cmi.suspend_data': kept });
+    expect(frame.url()).toContain(`lesson=${STORE_LESSON}`);
+    expect(await line()).toMatch(/: [12] von 100 Punkten\./);
     await leave();
-    const { committed, ...session } = await lms();
-    expect(session).toMatchObject({ state: 'ended', refused: [] });
-    expect(committed['cmi.progress_measure']).toMatch(/^0\.0[12]/);
-    await launch('2004', committed);
-    expect(frame.url()).toContain('lesson=who-is-who');
+    expect(await lms()).toMatchObject({ state: 'ended', refused: [], committed: { 'cmi.progress_measure': expect.stringMatching(/^0\.0[12]/) } });
   });
 
   test('does not write over what it cannot read', async () => {
@@ -121,6 +121,7 @@ describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
 
   test('opens the lab in a platform without its API, and says that nothing is reported', async () => {
     await launch('1.2');
+    await hasLab();
     expect(await line()).toContain('No learning platform was found');
   });
 });

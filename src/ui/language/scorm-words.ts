@@ -3,7 +3,7 @@ import type { Language } from './languages.ts';
 
 const en = {
   reported: (score: number, isComplete: boolean) =>
-    `Your course has your progress: ${score} of 100 points${isComplete ? ', completed' : ''}.`,
+    `Saved in your course: ${score} of 100 points${isComplete ? ', completed' : ''}.`,
   noPlatform: 'No learning platform was found, so nothing is reported. The lab works all the same. For points, open it from your course.',
   notBegun: (reason: string) =>
     `Your progress could not be read from the course (${reason}). It stays as it is there. The lab works, but reports nothing: open it again, or begin a new attempt.`,
@@ -12,7 +12,7 @@ const en = {
 };
 
 const de: typeof en = {
-  reported: (score, isComplete) => `Dein Kurs kennt deinen Fortschritt: ${score} von 100 Punkten${isComplete ? ', abgeschlossen' : ''}.`,
+  reported: (score, isComplete) => `Im Kurs gespeichert: ${score} von 100 Punkten${isComplete ? ', abgeschlossen' : ''}.`,
   noPlatform:
     'Keine Lernplattform gefunden, deshalb wird nichts gemeldet. Das Lab funktioniert trotzdem. Für Punkte öffne es aus deinem Kurs.',
   notBegun: (reason) =>
