@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { checkBuild, printReport } from './check-build.mjs';
+import { writeServiceWorker } from './offline.mjs';
 import { root } from './paths.mjs';
 import { readSite, writeLessonPages } from './site.mjs';
 
@@ -22,6 +23,8 @@ function askedSite() {
 const site = askedSite();
 await build({ root, logLevel: 'warn' });
 if (site) console.log(`${await writeLessonPages(join(root, 'dist'), site)} pages to share, as ${site}lessons/ID/`);
+// A shared link has to open without a network, too.
+if (site) await writeServiceWorker(join(root, 'dist'));
 const report = checkBuild();
 printReport(report);
 process.exitCode = report.problems.length === 0 ? 0 : 1;

@@ -53,7 +53,7 @@ export function launchPage(title, described) {
     <link rel="icon" href="favicon.svg" />
     <title>${escaped(title)}</title>
     <style>
-      body { display: flex; flex-direction: column; height: 100dvh; margin: 0; background: Canvas; font: 13px/1.4 system-ui, sans-serif; }
+      body { display: flex; flex-direction: column; height: 100dvh; margin: 0; background: Canvas; font: 13px/1.4 -apple-system, 'Segoe UI', Roboto, Arial, sans-serif; }
       p { margin: 0; padding: 4px 16px; border-bottom: 1px solid #8884; }
       p.problem { border-left: 4px solid #c77700; font-weight: 600; }
       iframe { flex: 1; width: 100%; min-height: 0; border: 0; }
