@@ -36,8 +36,8 @@
     min-height: 0;
     overflow: auto;
     font: 13px / 1.5 var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
+    /* Tables keep their columns, also on a phone. */
+    white-space: pre;
     display: flex;
     flex-direction: column;
   }

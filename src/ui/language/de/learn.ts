@@ -54,7 +54,7 @@ export const learn: Catalogue['learn'] = {
   },
   step: {
     of: (step, count) => `Schritt ${step} von ${count}`,
-    passed: (title) => `Geschafft: ${title}.`,
+    passed: (title) => `Geschafft: ${title}${/[.?!]$/.test(title) ? '' : '.'}`,
     goOn: 'Weiter',
     reveal: 'Antwort zeigen',
     guessFirst: 'Vermute zuerst.',

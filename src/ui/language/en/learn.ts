@@ -51,7 +51,7 @@ export const english = {
   },
   step: {
     of: (step: number, count: number) => `Step ${step} of ${count}`,
-    passed: (title: string) => `Done: ${title}.`,
+    passed: (title: string) => `Done: ${title}${/[.?!]$/.test(title) ? '' : '.'}`,
     goOn: 'Go on',
     reveal: 'Show the answer',
     guessFirst: 'Guess first.',
