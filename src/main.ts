@@ -76,12 +76,12 @@ async function openAside(specs: readonly Partial<ClusterSpec>[]): Promise<readon
 
 type Page = ReturnType<typeof mountPage>;
 
-let parameters = readParameters(location.search);
+const asked = readParameters(location.search);
 const target = document.getElementById('page');
 if (!target) throw new Error('index.html has no element "page"');
 const place = target;
 
-async function openLab(page: Page): Promise<Lab> {
+async function openLab(page: Page, parameters: PageParameters): Promise<Lab> {
   const lab = await buildLab(parameters, page);
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
@@ -94,8 +94,8 @@ async function openLab(page: Page): Promise<Lab> {
 }
 
 /** Opens the lab as the owner of its stored cluster; when another tab takes that over, the machines end and the page says so. */
-async function openOwned(page: Page, ownership: Ownership): Promise<void> {
-  const opening = openLab(page);
+async function openOwned(page: Page, parameters: PageParameters, ownership: Ownership): Promise<void> {
+  const opening = openLab(page, parameters);
   ownership.onTakenOver(async () => {
     // A lab that could not be opened has nothing to close; the page has told of it.
     await opening.then(
@@ -104,35 +104,34 @@ async function openOwned(page: Page, ownership: Ownership): Promise<void> {
     );
     page.close();
     Reflect.deleteProperty(window, 'lab');
-    offerToTakeOver(mountPage(place, parameters, openAside, storedSpec), ownership, 'moved');
+    offerToTakeOver(mountPage(place, parameters, openAside, storedSpec), parameters, ownership, 'moved');
   });
   const { storage } = await opening;
   if (!ownership.hasLocks && storage === 'indexeddb') page.notify(({ noLocks }) => noLocks);
 }
 
-function offerToTakeOver(page: Page, ownership: Ownership, why: 'open' | 'moved'): void {
+function offerToTakeOver(page: Page, parameters: PageParameters, ownership: Ownership, why: 'open' | 'moved'): void {
   page.runsElsewhere({
     why,
     async takeOver() {
       await ownership.takeOver();
       page.runsElsewhere(undefined);
-      begin(page, openOwned(page, ownership));
+      begin(page, openOwned(page, parameters, ownership));
     },
   });
 }
 
 /** A cluster that is not kept belongs to its tab; a stored one to the tab that claims it. */
 async function open(page: Page): Promise<void> {
-  if (parameters.ephemeral) return void (await openLab(page));
-  parameters = { ...parameters, cluster: await page.chooseCluster() };
+  if (asked.ephemeral) return void (await openLab(page, asked));
+  const parameters = { ...asked, cluster: await page.chooseCluster() };
   const { claimCluster } = await import('#host/browser').then(({ claimCluster }) => ({ claimCluster }));
   const ownership = await claimCluster(parameters.cluster);
-  if (ownership.isOwner) await openOwned(page, ownership);
+  if (ownership.isOwner) await openOwned(page, parameters, ownership);
   else if (parameters.embed && parameters.lesson !== undefined) {
     // A lesson brings its own cluster, so a course page may hold several.
-    parameters = { ...parameters, ephemeral: true };
-    await openLab(page);
-  } else offerToTakeOver(page, ownership, 'open');
+    await openLab(page, { ...parameters, ephemeral: true });
+  } else offerToTakeOver(page, parameters, ownership, 'open');
 }
 
 function begin(page: Page, opening: Promise<void>): void {
@@ -144,8 +143,8 @@ addEventListener('pageshow', ({ persisted }) => {
   if (persisted) location.reload();
 });
 // Not awaited at the top: a language's texts import this file's chunk, and each would wait for the other.
-void speakFirst(parameters.language).then((unspoken) => {
-  const page = mountPage(place, parameters, openAside, storedSpec);
+void speakFirst(asked.language).then((unspoken) => {
+  const page = mountPage(place, asked, openAside, storedSpec);
   if (unspoken) page.notify(unspoken);
   begin(
     page,
