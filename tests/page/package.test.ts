@@ -32,7 +32,9 @@ test('it brings no other package, no sources, and the licence of each library in
   expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['tabernetes']);
   expect(readdirSync(installed('')).sort()).toEqual(['CHANGELOG.md', 'LICENSE', 'README.md', 'docs', 'examples', 'lib', 'package.json']);
   const licences = readFileSync(installed('lib/THIRD-PARTY-LICENSES.md'), 'utf8');
-  expect(packages.filter(({ name, types }) => !types && name !== 'node:' && !licences.includes(`## ${name} `))).toEqual([]);
+  // fflate is only in the launch page of SCORM packages, which is a build of its own.
+  const notBundled = ['node:', 'fflate'];
+  expect(packages.filter(({ name, types }) => !types && !notBundled.includes(name) && !licences.includes(`## ${name} `))).toEqual([]);
 });
 
 test('npx tabernetes serves the lab, hands its address to the browser, and refuses with a sentence what cannot be', async () => {
