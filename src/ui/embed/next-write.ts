@@ -1,6 +1,6 @@
 /** Measures what a client sees of a failover: how long it takes until a write succeeds. */
 import type { Lab } from '#lab';
-import tries from './next-write.sh?raw';
+import tries from './next-write.txt?raw';
 
 /** What one may guess. */
 export const GUESSES = ['under', 'seconds', 'over'] as const;
