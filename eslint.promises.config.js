@@ -14,6 +14,8 @@ const ownProjects = [
   'src/embedding/**',
   'src/lab/fetch.ts',
   'src/lab/file.ts',
+  'src/lab/watch.ts',
+  'src/lessons/**',
   'src/host/browser/**',
 ];
 

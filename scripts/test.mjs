@@ -5,7 +5,7 @@
  * --only a,b   only these steps (their names are below)      --all   also formatting, the long simulation and the benchmarks
  */
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -16,6 +16,9 @@ import { countTests, sentence, sumAll, sumReport } from './tally.mjs';
 
 const stepDeadlineMs = 60 * 60 * 1000;
 const reports = mkdtempSync(join(tmpdir(), 'tabernetes-test-'));
+mkdirSync(join(root, 'test-results'), { recursive: true });
+/** All that the steps print, as it comes: a step itself tells only at its end. */
+const log = createWriteStream(join(root, 'test-results/test.log'));
 const bin = (path) => join(root, 'node_modules', path);
 const passed = { passed: 1, failed: 0, skipped: 0 };
 const failed = { passed: 0, failed: 1, skipped: 0 };
@@ -26,7 +29,10 @@ function run(args, env = {}) {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, args, { cwd: root, env: { ...process.env, NO_COLOR: '1', ...env } });
     let output = '';
-    const collect = (chunk) => (output += chunk);
+    const collect = (chunk) => {
+      output += chunk;
+      log.write(chunk);
+    };
     child.stdout.on('data', collect);
     child.stderr.on('data', collect);
     const deadline = setTimeout(() => {
