@@ -189,7 +189,7 @@ export function printReport({ sizes, readyBytes, totalBytes, problems }) {
     const all = bytes === ownBytes ? '' : `, ${inKib(bytes)} with what others fetch as well`;
     console.log(`${name}: ${inKib(ownBytes)} gzip of ${inKib(budget)}${all}, ${files.length} files`);
   }
-  console.log(`everything until the cluster runs, each file once: ${inKib(readyBytes)} gzip`);
+  console.log(`all scripts, each file once: ${inKib(readyBytes)} gzip`);
   console.log(`the whole build, as it is kept for offline use: ${inKib(totalBytes)} gzip of ${inKib(budgets.totalBytes)}`);
   for (const problem of problems) console.error(`build rule broken: ${problem}`);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizable, register, type Operation, type RegisterAction } from '../../simulation/linearizability.ts';
+import { checkLinearizable, register, type Judgement, type Operation, type RegisterAction } from '../../simulation/linearizability.ts';
 import { createEtcdCluster, memberName, type EtcdCluster } from './etcd-cluster.ts';
 
 interface Write {
@@ -80,6 +80,27 @@ function registerClients(
   return { history, done: Promise.all(members.map(client)) };
 }
 
+/**
+ * Each write without an answer doubles the search. It may never have happened, so an order without those whose value nobody saw proves
+ * the whole history of a key; only where there is none, all are searched.
+ */
+function judge(history: readonly Operation<RegisterAction>[]): Judgement {
+  const seen = new Set(
+    history.map(({ action, ret }) =>
+      action.op === 'get' ? action.out : action.op === 'cas' && action.isDone && ret !== undefined ? action.expect : null,
+    ),
+  );
+  const verdicts = [...new Set(history.map(({ key }) => key))].map((key) => {
+    const all = history.filter((operation) => operation.key === key);
+    const likely = checkLinearizable(
+      all.filter(({ action, ret }) => ret !== undefined || ('value' in action && seen.has(action.value))),
+      register,
+    );
+    return likely.verdict === 'legal' ? likely : checkLinearizable(all, register);
+  });
+  return verdicts.find(({ verdict }) => verdict !== 'legal') ?? verdicts[0]!;
+}
+
 /** No link and no disk has a fault, and nobody is frozen. */
 function healAll({ simulation }: EtcdCluster): void {
   simulation.heal();
@@ -140,7 +161,7 @@ async function ordeal(seed: string, rounds: number): Promise<{ acknowledged: num
   const acknowledged = writes.filter(({ revision }) => revision !== undefined);
   for (const { key, value, revision } of acknowledged)
     expect(held.get(key), `${seed}: ${key}`).toMatchObject({ value, modRevision: revision, version: 1 });
-  const verdict = checkLinearizable(history, register);
+  const verdict = judge(history);
   expect(verdict.verdict, `${seed}: ${verdict.key}`).toBe('legal');
   return { acknowledged: acknowledged.length, operations: history.length, powerCuts: simulation.counts.powerCuts };
 }
