@@ -78,8 +78,9 @@ export default defineConfig({
             'tests/scenarios/**/*.test.ts',
             'tests/conformance/**/*.test.ts',
           ],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
+          // Bounds for what hangs: beside two browsers a simulation has a third of a core.
+          testTimeout: 360_000,
+          hookTimeout: 360_000,
         },
       },
       {
@@ -103,8 +104,8 @@ export default defineConfig({
           ...inNode,
           name: 'page',
           include: ['tests/page/**/*.test.ts'],
-          testTimeout: 180_000,
-          hookTimeout: 120_000,
+          testTimeout: 360_000,
+          hookTimeout: 360_000,
           // Most of their time they wait for the lab's, so two at a time fit on two cores.
           maxWorkers: 2,
           expect: { poll: { timeout: 20_000 } },

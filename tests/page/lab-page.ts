@@ -15,7 +15,7 @@ declare global {
 export const SMALL = '?controlPlanes=1&workers=1';
 
 /** How long anything may take that nobody measures; a bound for what hangs, not a figure. */
-export const PATIENCE_MS = 60_000;
+export const PATIENCE_MS = 120_000;
 const LOOK_EVERY_MS = 50;
 
 /** `promise`, or a rejection that names what was waited for. */

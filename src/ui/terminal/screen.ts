@@ -3,6 +3,7 @@ import type { ITheme, Terminal } from '@xterm/xterm';
 import { createFrameBatch } from '../state/frame-batch.ts';
 import { LOOKS_CHANGED } from '../frame/looks.ts';
 import { meaningOf } from './keys.ts';
+import { followSight } from './sight.ts';
 import { adoptRefusedStyles } from './refused-styles.ts';
 
 const SCROLLBACK_LINES = 5_000;
@@ -17,8 +18,8 @@ export interface Screen {
   readonly takesPastes: boolean;
   /** Resolves when the text is on screen. */
   write(data: string): Promise<void>;
-  /** Takes the size of its element now, without waiting for the next frame. */
-  fit(): void;
+  /** Takes the size of its element and shows its last line; calls back when it has. */
+  showEnd(then: () => void): void;
   focus(): void;
   setScreenReaderMode(isOn: boolean): void;
   setReadonly(isReadonly: boolean): void;
@@ -129,7 +130,8 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
   const fitNow = (): void => {
     if (element.clientWidth > 0 && element.clientHeight > 0) fit.fit();
   };
-  const resize = createFrameBatch(fitNow);
+  const sight = followSight(element);
+  const resize = createFrameBatch(() => sight.whenKnown(fitNow));
   const observer = new ResizeObserver(() => resize.request());
   observer.observe(element);
   const follow = (): void => {
@@ -140,7 +142,13 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
   document.addEventListener(LOOKS_CHANGED, follow);
   fitNow();
   return {
-    fit: fitNow,
+    showEnd(then) {
+      sight.whenKnown(() => {
+        fitNow();
+        terminal.scrollToBottom();
+        then();
+      });
+    },
     get size() {
       return { columns: terminal.cols, rows: terminal.rows };
     },
@@ -160,6 +168,7 @@ export async function openScreen(element: HTMLElement, listener: ScreenListener)
     transcript: () => textOf(terminal),
     close() {
       observer.disconnect();
+      sight.close();
       resize.cancel();
       document.removeEventListener(LOOKS_CHANGED, follow);
       dropStyles();

@@ -97,10 +97,9 @@ export class ShellSession {
 
   /** Ctrl-E, Ctrl-U and a paste: its line ends run nothing, and it holds no other control letters. */
   replaceLine(text: string): void {
-    // It may have come into sight just now, and the shell wraps by the width it knows.
-    this.#screen?.fit();
     this.isControlHeld = false;
-    this.type(`\x05\x15\x1b[200~${text.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~`);
+    // It may have come into sight just now, and the shell wraps by the width it knows.
+    this.#screen?.showEnd(() => this.type(`\x05\x15\x1b[200~${text.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~`));
   }
 
   /** Whether a shell takes letters now. */
