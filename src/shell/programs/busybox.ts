@@ -36,8 +36,9 @@ const busybox =
 export function busyboxPrograms(registry?: Programs): Map<string, Program> {
   const programs = genericPrograms(registry);
   programs.set('httpd', httpd);
+  const applets = appletNames();
   for (const [name, program] of programs) {
-    if (appletNames().has(name)) programs.set(name, asApplet(program));
+    if (applets.has(name)) programs.set(name, asApplet(program));
     else programs.delete(name);
   }
   programs.set('nslookup', nslookup);
