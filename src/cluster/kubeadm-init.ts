@@ -2,7 +2,7 @@
  * The second half of `kubeadm init` on the first control plane: waits for the API server, then creates what kubeadm creates through it and marks
  * the control-plane nodes. Level, not edge: what is there is left alone, and a marker says when all is done.
  */
-import { loadKubeconfig, restClient } from '#client';
+import { loadKubeconfig, resources, restClient } from '#client';
 import { applyInitObjects, createOrUpdate, initObjects, markControlPlane, newToken } from '#kubeadm';
 import type { Process } from '#host';
 import { nodeNetworkObjects } from './node-network-access.ts';
@@ -15,6 +15,7 @@ const MARKER = '/var/lib/kubeadm/init-finished';
 const FINISHED = 'done, network policies included\n';
 const CREDENTIALS = '/etc/kubernetes/super-admin.conf';
 const RETRY_MS = 500;
+const WORKLOADS: readonly string[] = ['Deployment', 'DaemonSet'];
 
 async function until(process: Process, act: () => Promise<unknown>): Promise<void> {
   for (;;) {
@@ -60,7 +61,11 @@ export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluste
       standardStorageClass(),
     ];
     await until(process, async () => {
-      const unknown = await applyInitObjects(client, objects);
+      await client.get(resources.namespaces, 'kube-public');
+      // Side by side they share etcd's writes; what makes pods comes after all that pods need.
+      const apply = (areWorkloads: boolean) =>
+        Promise.all(objects.filter(({ kind }) => WORKLOADS.includes(kind) === areWorkloads).map((one) => applyInitObjects(client, [one])));
+      const unknown = [...(await apply(false)), ...(await apply(true))].flat();
       if (unknown.length > 0)
         process.telemetry.log('warning', `kubeadm: the API has no ${[...new Set(unknown.map(({ kind }) => kind))].join(', ')}`);
     });

@@ -3,7 +3,7 @@
  * every machine derives the same certificate authorities without a word to the others; the authorities' keys stay on control planes.
  */
 import type { management } from '#contracts';
-import { createCrypto, createEcdsa, seededRandom, type Crypto, type Files } from '#host';
+import { createCrypto, createEcdsa, seededRandom, type Crypto, type Files, type Machine } from '#host';
 import {
   createAuthority,
   defaultClusterConfiguration,
@@ -66,10 +66,10 @@ export interface PlannedCluster {
 /** Gives each part of what is derived from a seed its own stream of keys. */
 type CryptoOf = (part: string) => Crypto;
 
-const derivedFrom = (seed: string): CryptoOf => {
-  const ecdsa = createEcdsa();
-  return (part) => createCrypto(seededRandom(`${seed}/${part}`), ecdsa);
-};
+const derivedFrom =
+  (seed: string, ecdsa = createEcdsa()): CryptoOf =>
+  (part) =>
+    createCrypto(seededRandom(`${seed}/${part}`), ecdsa);
 
 /** What the seed and the plan make of a cluster. */
 export function plannedCluster(
@@ -241,9 +241,9 @@ function etcdClientFiles(cluster: PlannedCluster, crypto: Crypto): GeneratedFile
 }
 
 /** Writes what is missing on a machine at its first boot; later boots find it done. Resolves when it is durable. */
-export async function provision(files: Files, boot: management.BootMessage): Promise<PlannedCluster> {
+export async function provision({ files, ecdsa }: Machine, boot: management.BootMessage): Promise<PlannedCluster> {
   const provisioning = boot.provisioning as unknown as Provisioning;
-  const cryptoOf = derivedFrom(boot.seed);
+  const cryptoOf = derivedFrom(boot.seed, ecdsa);
   const cluster = plannedCluster(boot.seed, provisioning, cryptoOf);
   const own = provisioning.machines.find(({ name }) => name === boot.machine);
   if (!files.stat(MARKER)) {

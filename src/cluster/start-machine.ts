@@ -18,8 +18,8 @@ export type MachineControl = Pick<
 > &
   Partial<Workstation>;
 
-function statusOf(machine: Machine): management.ComponentStatus[] {
-  return machine.recorder.components().map(({ name, state, facts }) => ({
+function statusOf(components: ReturnType<Machine['recorder']['components']>): management.ComponentStatus[] {
+  return components.map(({ name, state, facts }) => ({
     name,
     state,
     facts,
@@ -32,13 +32,12 @@ function statusOf(machine: Machine): management.ComponentStatus[] {
 export function takeBatch(machine: Machine, incarnation: number, bootedMs: number): management.TelemetryBatch | undefined {
   const { components, spans, logs, dropped } = machine.takeTelemetry();
   if (components.length + spans.length + logs.length === 0) return undefined;
-  const names = new Set(components.map(({ name }) => name));
   return {
     machine: machine.name,
     incarnation,
     atMs: machine.timers.nowMs,
     bootedMs,
-    components: statusOf(machine).filter(({ name }) => names.has(name)),
+    components: statusOf(components),
     spans,
     logs,
     traffic: machine.card.takeTraffic(),
@@ -85,7 +84,7 @@ function installPrograms({ files, setPrograms }: Machine, programs: Programs): v
 
 /** Provisions the machine if it never was, starts its units and gives its control. */
 export async function startMachineOf(kind: MachineKind, machine: Machine, boot: management.BootMessage): Promise<MachineControl> {
-  const cluster = await provision(machine.files, boot);
+  const cluster = await provision(machine, boot);
   provideMachineFiles(machine.files, boot.role, machine.facts);
   const init = await startInit(machine);
   const systemd: Systemd = startSystemd(init, []);
@@ -118,7 +117,7 @@ export async function startMachineOf(kind: MachineKind, machine: Machine, boot: 
       await machine.files.sync();
     },
     pageCache: () => Promise.resolve(machine.pageCache()),
-    components: () => Promise.resolve(statusOf(machine)),
+    components: () => Promise.resolve(statusOf(machine.recorder.components())),
     inspect: (component, question) => Promise.resolve(machine.recorder.inspectors.get(component)?.(question)),
     counts: () => Promise.resolve({ ...machine.counts(), openFiles: 0 }),
     logs: (component, tailLines) => Promise.resolve(componentLog(machine, component, tailLines)),

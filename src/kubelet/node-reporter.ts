@@ -1,6 +1,6 @@
 /** Registers the node, reports its status every 10 s (a heartbeat alone only every 5 min) and renews its Lease every 10 s (KEP-589). */
 import type { Lease, Node } from '#api';
-import { findCondition, formatMicroTime, isAlreadyExists, isNotFound, StatusError } from '#apimachinery';
+import { findCondition, formatMicroTime, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
 import { resources } from '#client';
 import type { cri } from '#contracts';
 import type { KubeletContext } from './context.ts';
@@ -117,16 +117,21 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
     lastReportMs = clock.monotonicMs();
     recordTransitions(updated);
   };
+  /** As it was last written: while that goes well, it is not read first. */
+  let latest: Lease | undefined;
   const renew = async (): Promise<void> => {
     const spec = {
       holderIdentity: nodeName,
       leaseDurationSeconds: settings.leaseDurationSeconds,
       renewTime: formatMicroTime(clock.wallMs()),
     };
+    const written = latest;
+    latest = undefined;
     try {
-      const lease = await client!.get(resources.leases, nodeName, LEASE_NAMESPACE);
-      await client!.update(resources.leases, { ...lease, spec: { ...lease.spec, ...spec } });
+      const lease = written ?? (await client!.get(resources.leases, nodeName, LEASE_NAMESPACE));
+      latest = await client!.update(resources.leases, { ...lease, spec: { ...lease.spec, ...spec } });
     } catch (error) {
+      if (written && isConflict(error)) return renew();
       if (!(error instanceof StatusError) || !isNotFound(error)) throw error;
       const owner = uid ? { ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid }] } : {};
       const lease: Lease = {

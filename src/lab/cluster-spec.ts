@@ -37,8 +37,8 @@ export const DEFAULT_SPEC: ClusterSpec = {
   seed: 1,
 };
 
-/** Machines one tab is asked to carry at the most. */
-export const MAX_MACHINES = 30;
+/** Machines one tab is asked to carry at the most, in all its clusters together. */
+export const MAX_MACHINES = 60;
 
 /** A machine of the plan. */
 export interface PlannedMachine {

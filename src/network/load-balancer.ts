@@ -3,7 +3,16 @@
  * backend every second (or only that the port opens) and hands each new connection to a healthy one, so bytes do not pass through it.
  * With none healthy it fails open, as network load balancers of clouds do: who connects meets the API server as it is.
  */
-import { createHttpClient, NetworkError, parseFlags, type Address, type Certificate, type Process, type Program } from '#host';
+import {
+  createHttpClient,
+  NetworkError,
+  parseFlags,
+  type Address,
+  type Certificate,
+  type HttpClient,
+  type Process,
+  type Program,
+} from '#host';
 
 /** As HAProxy's `inter 1s fall 2 rise 1` in the guides. */
 const CHECK_INTERVAL_MS = 1_000;
@@ -24,6 +33,8 @@ interface BackendState {
   /** What the last check found. */
   finding: Finding;
   sessions: number;
+  /** Its connection is kept for as long as the checks are good. */
+  checker?: HttpClient;
 }
 
 async function portOf({ network }: Process, { address, port }: BackendState): Promise<'open' | 'refused' | 'silent'> {
@@ -40,7 +51,8 @@ async function portOf({ network }: Process, { address, port }: BackendState): Pr
 }
 
 async function askReadyz(process: Process, backend: BackendState, rootCas: readonly Certificate[]): Promise<Finding> {
-  const client = createHttpClient(process.network, process.clock, { address: backend.address, port: backend.port, rootCas });
+  const { address, port } = backend;
+  const client = (backend.checker ??= createHttpClient(process.network, process.clock, { address, port, rootCas }));
   try {
     const response = await client.request(
       { method: 'GET', path: '/readyz', headers: [['user-agent', 'load-balancer']] },
@@ -51,8 +63,6 @@ async function askReadyz(process: Process, backend: BackendState, rootCas: reado
   } catch (error) {
     if (error instanceof NetworkError) return error.code === 'ECONNREFUSED' ? 'refused' : 'silent';
     throw error;
-  } finally {
-    client.close();
   }
 }
 
@@ -127,7 +137,10 @@ export const loadBalancer: Program = async (process) => {
     process.files.watch(backendsFile, () => {
       const before = backends;
       backends = backendsNamed(process, flags.list('backend'), backendsFile, before);
-      for (const gone of before) if (!backends.includes(gone)) listener.resetHandedOver(gone.address);
+      for (const gone of before.filter((known) => !backends.includes(known))) {
+        gone.checker?.close();
+        listener.resetHandedOver(gone.address);
+      }
       tell();
     });
   const listener = await process.network.listen(
@@ -152,6 +165,7 @@ export const loadBalancer: Program = async (process) => {
   const look = async (backend: BackendState): Promise<void> => {
     backend.finding = await lookAt(process, backend, check, rootCas);
     const isGood = backend.finding === 'ready';
+    if (!isGood) backend.checker?.close();
     backend.failures = isGood ? 0 : backend.failures + 1;
     const fall = backend.finding === 'slow' ? FALL_WHILE_SLOW : FALL;
     const isHealthy = isGood || (backend.isHealthy && backend.failures < fall);

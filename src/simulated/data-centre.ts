@@ -14,13 +14,17 @@ export function simulatedDataCentre(simulation: Simulation): management.DataCent
       const machine = await simulation.powerOn({ name, address, zone, incarnation, wallMs });
       // As a fresh worker opens its disk; the lab puts in the fault that it shall have.
       simulation.disk(name).setFault('none');
-      machine.onTelemetry(() =>
+      let isScheduled = false;
+      machine.onTelemetry(() => {
+        if (isScheduled) return;
+        isScheduled = true;
         machine.queue.enqueue(() => {
+          isScheduled = false;
           const batch = takeBatch(machine, boot.incarnation, bootedMs);
           if (!batch) return;
           onTelemetry(batch);
-        }),
-      );
+        });
+      });
       const start = boot.role === 'workstation' ? startWorkstation : startNode;
       const control = await start(machine, boot);
       return {

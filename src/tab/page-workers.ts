@@ -1,4 +1,5 @@
 /** Where the workers of a page come from: its site, or blobs where the browser starts none from an address. */
+import { countedWorkers } from './counted-workers.ts';
 import { startWorker, type StartWorker } from './start-worker.ts';
 
 async function choose(): Promise<StartWorker> {
@@ -11,5 +12,12 @@ async function choose(): Promise<StartWorker> {
 /** For all labs of one page. Nothing is fetched until it is first asked, and nothing twice; it rejects where a script cannot be had. */
 export function pageWorkers(): () => Promise<StartWorker> {
   let chosen: Promise<StartWorker> | undefined;
-  return () => (chosen ??= choose());
+  return () =>
+    (chosen ??= Promise.all([choose(), import('#lab').then(({ MAX_MACHINES }) => MAX_MACHINES)]).then(
+      ([start, most]) => countedWorkers(start, most),
+      (error: unknown) => {
+        chosen = undefined;
+        throw error;
+      },
+    ));
 }

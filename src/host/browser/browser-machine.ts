@@ -1,6 +1,6 @@
 /** A machine in its worker: the body that stands on MessagePorts, IndexedDB and real time. */
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
-import type { LinkFrame } from '../network/packets.ts';
+import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
 import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
 import { openIndexedDbDisk, type BrowserDisk } from './indexeddb-disk.ts';
@@ -44,23 +44,27 @@ function messageTurn(): (callback: () => void) => void {
   };
 }
 
+/** Frames on a port, which joins two lives. A list, since names are copied with each message. */
+type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncarnation: number, packets: readonly Packet[]];
+
 /**
  * The ports to other machines. What leaves for one of them in one stretch of work is one message, since messages cost more than frames.
  * `onSent` is called when such a message has gone.
  */
-function createLinks(onSent: () => void) {
-  const links = new Map<Address, { readonly port: MessagePort; waiting: LinkFrame[] }>();
+function createLinks(labMs: () => number, onSent: () => void) {
+  const links = new Map<Address, { readonly port: MessagePort; waiting: Packet[] }>();
   return {
     send(address: Address, frame: LinkFrame): boolean {
       const link = links.get(address);
       if (!link) return false;
-      link.waiting.push(frame);
+      link.waiting.push(frame.packet);
       // The end of this stretch of work, whatever the machine's clock does.
       if (link.waiting.length === 1)
         queueMicrotask(() => {
-          const frames = link.waiting;
+          const packets = link.waiting;
           link.waiting = [];
-          link.port.postMessage(frames);
+          const { fromIncarnation, toIncarnation } = frame;
+          link.port.postMessage([labMs(), fromIncarnation, toIncarnation, packets] satisfies LinkMessage);
           onSent();
         });
       return true;
@@ -96,7 +100,10 @@ async function openDisk(options: BrowserMachineOptions): Promise<{ disk: Browser
 export async function createBrowserMachine(options: BrowserMachineOptions): Promise<BrowserMachine> {
   const { disk, storage } = await openDisk(options);
   // What the page or a late asset set off was no turn of the queue, but whoever keeps time must hear of its frames.
-  const links = createLinks(() => machine.queue.look());
+  const links = createLinks(
+    () => driver.labMs(),
+    () => machine.queue.look(),
+  );
   const driver = createTimeDriver(() => machine, options.bootedLabMs);
   const assets = new Map<string, Promise<string>>();
   const turn = messageTurn();
@@ -107,7 +114,7 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   };
   const machine: Machine = createMachine(options, {
     turn: (callback) => turn(atTheRightTime(callback)),
-    soon: (callback) => queueMicrotask(atTheRightTime(callback)),
+    soon: (callback) => void Promise.resolve().then(atTheRightTime(callback)),
     disk,
     writeDelayMs: () => (isDiskSlow ? SLOW_MS : 0),
     transmit: links.send,
@@ -133,10 +140,11 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     storage,
     connect(address, incarnation, port) {
       links.open(address, port);
-      port.onmessage = ({ data: frames }: MessageEvent<LinkFrame[]>) => {
+      port.onmessage = ({ data: [sentLabMs, fromIncarnation, toIncarnation, packets] }: MessageEvent<LinkMessage>) => {
         machine.queue.inTurn(() => {
           driver.onWork();
-          for (const frame of frames) machine.card.arrive(address, frame);
+          driver.onFrames(sentLabMs);
+          for (const packet of packets) machine.card.arrive(address, { fromIncarnation, toIncarnation, packet });
         });
       };
       machine.card.link(address, incarnation);

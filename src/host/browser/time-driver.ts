@@ -9,6 +9,10 @@ export interface TimeDriver {
   onTimerSet(): void;
   /** The machine is about to work: running freely, its clock must not stand where the last timer left it. */
   onWork(): void;
+  /** Lab time as this machine has it. */
+  labMs(): number;
+  /** Frames come that were sent at `sentLabMs`. */
+  onFrames(sentLabMs: number): void;
   /** Granted time goes on when machines are idle; running freely nobody asks. */
   readonly idleWatch: IdleWatch;
   attach(port: MessagePort): void;
@@ -24,7 +28,8 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number): T
   let isAdvancing = false;
   let lastLookMs = realNowMs();
   const tell = (message: MachineTimeMessage): void => port?.postMessage(message);
-  const freeNowMs = (): number => (mode.kind === 'free' ? mode.labMs + (realNowMs() - mode.realMs) * mode.rate - bootedLabMs : 0);
+  const freeNowMs = (realMs = realNowMs()): number =>
+    mode.kind === 'free' ? mode.labMs + (realMs - mode.realMs) * mode.rate - bootedLabMs : 0;
   /** After a sleep the machine's time goes on where it stopped. */
   const noticeSleep = (): void => {
     const nowMs = realNowMs();
@@ -38,7 +43,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number): T
     if (mode.kind !== 'free') return;
     noticeSleep();
     const { timers, queue, isFrozen } = machine();
-    const nowMs = freeNowMs();
+    const nowMs = freeNowMs(lastLookMs);
     queue.inTurn(() => {
       if (!isFrozen && !queue.isPaused)
         for (let due = timers.takeDue(nowMs); due; due = timers.takeDue(nowMs)) for (const run of due) run();
@@ -81,7 +86,14 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number): T
     if (message.kind === 'granted') queue.enqueue(() => undefined);
   };
   return {
+    labMs: () => machine().timers.nowMs + bootedLabMs,
+    onFrames(sentLabMs) {
+      if (mode.kind !== 'granted') return;
+      const { timers } = machine();
+      timers.moveTo(Math.min(sentLabMs - bootedLabMs, timers.nextAtMs() ?? Infinity));
+    },
     onTimerSet() {
+      if (mode.kind === 'granted') machine().queue.look();
       if (mode.kind !== 'free') return;
       const nextMs = machine().nextTimerAtMs();
       if (nextMs !== undefined && nextMs < waitsUntilMs) wait();
@@ -91,7 +103,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number): T
       const { timers, queue, isFrozen } = machine();
       if (isFrozen || queue.isPaused) return;
       noticeSleep();
-      const nowMs = freeNowMs();
+      const nowMs = freeNowMs(lastLookMs);
       // What is due comes first, at its own time.
       if ((timers.nextAtMs() ?? Infinity) <= nowMs) runDue();
       else timers.moveTo(nowMs);
@@ -111,7 +123,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number): T
         const untilMs = data.labMs - bootedLabMs;
         const { isIdle, timers } = machine();
         if (isIdle && (machine().nextTimerAtMs() ?? Infinity) > untilMs) {
-          // Nothing to do until then: most grants of most machines, answered at once.
+          // Nothing to do until then: answered at once.
           timers.moveTo(untilMs);
           return report();
         }

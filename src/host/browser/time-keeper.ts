@@ -1,11 +1,14 @@
 /**
  * The keeper of time: tells every machine of a lab what time it is. At rates up to 1 they run freely on their own clocks; above 1,
  * for steps and during a boot, time is granted: all get the same next instant when all are idle and no frame is under way.
+ * A machine with nothing due is not woken for it: a frame brings the time along.
  */
 import { realNowMs, SLEEP_GAP_MS, type KeeperMessage, type MachineTimeMessage, type TimeMode } from './time-protocol.ts';
 
-/** How far beyond the earliest timer one grant may go, lab milliseconds. */
+/** How far one grant goes, lab milliseconds. */
 const GRANT_AHEAD_MS = 50;
+/** How far the clock of a machine with nothing to do may stay behind: lab milliseconds, and real ones where time has a pace. */
+const BEHIND_MAX = { labMs: 500, realMs: 25 } as const;
 /** A machine that does not answer a grant for so long, real milliseconds, is called stuck. */
 const STUCK_AFTER_MS = 2_000;
 
@@ -29,6 +32,9 @@ interface Charge {
   readonly port: MessagePort;
   report: Extract<MachineTimeMessage, { kind: 'idle' }> | undefined;
   askedMs: number;
+  /** Of the last grant that it got. */
+  round: number;
+  untilMs: number;
 }
 
 /** The keeper. */
@@ -79,7 +85,7 @@ export function createTimeKeeper(): TimeKeeper {
     const stuck =
       mode === 'granted' && isGranting
         ? [...charges]
-            .filter(([, charge]) => charge.report?.round !== round && realNowMs() - charge.askedMs > STUCK_AFTER_MS)
+            .filter(([, charge]) => charge.report?.round !== charge.round && realNowMs() - charge.askedMs > STUCK_AFTER_MS)
             .map(([name]) => name)
         : [];
     const trueRate = mode === 'granted' ? measured.rate : rate;
@@ -113,16 +119,23 @@ export function createTimeKeeper(): TimeKeeper {
     isGranting = true;
     labMs = until;
     grantedMs = realNowMs();
-    for (const charge of charges.values()) charge.askedMs = grantedMs;
-    tell({ kind: 'grant', labMs, round });
+    const behindMaxMs = hurry || stepTo ? BEHIND_MAX.labMs : Math.min(BEHIND_MAX.labMs, BEHIND_MAX.realMs * rate);
+    let isAnybodyAsked = false;
+    for (const charge of charges.values()) {
+      if ((charge.report?.nextAtMs ?? Infinity) > until && until - charge.untilMs < behindMaxMs) continue;
+      Object.assign(charge, { askedMs: grantedMs, round, untilMs: until });
+      charge.port.postMessage({ kind: 'grant', labMs, round } satisfies KeeperMessage);
+      isAnybodyAsked = true;
+    }
     measure();
+    if (!isAnybodyAsked && charges.size > 0) consider();
   };
   /** What the machines have said together in the present round; undefined until the last of them has. */
   const reported = (): { readonly underWay: number; readonly earliest: number } | undefined => {
     let underWay = 0;
     let earliest = Infinity;
-    for (const { report } of charges.values()) {
-      if (!report || (isGranting && report.round !== round)) return undefined;
+    for (const { report, round: asked } of charges.values()) {
+      if (report?.round !== asked) return undefined;
       underWay += report.sent - report.received;
       earliest = Math.min(earliest, report.nextAtMs ?? Infinity);
     }
@@ -154,15 +167,14 @@ export function createTimeKeeper(): TimeKeeper {
     if (mode !== 'granted' || expected.size > 0) return;
     const said = reported();
     if (!said || said.underWay !== lostFrames) return;
-    const { earliest } = said;
-    if (stepTo && labMs >= stepTo.labMs) {
+    if (stepTo && labMs >= stepTo.labMs && said.earliest > labMs - 1) {
       const { resolve } = stepTo;
       stepTo = undefined;
       choose();
       return resolve();
     }
     const limit = stepTo?.labMs ?? Infinity;
-    const next = Math.min(Math.max(earliest, labMs) + (earliest === Infinity ? 0 : GRANT_AHEAD_MS), labMs + GRANT_AHEAD_MS, limit);
+    const next = Math.min(labMs + GRANT_AHEAD_MS, limit);
     const dueRealMs = hurry || stepTo ? 0 : anchor.realMs + (next - anchor.labMs) / rate;
     const aheadMs = dueRealMs - realNowMs();
     clearTimeout(pacing);
@@ -177,7 +189,7 @@ export function createTimeKeeper(): TimeKeeper {
     expect: (name) => void expected.add(name),
     attach(name, port) {
       expected.delete(name);
-      const charge: Charge = { port, report: undefined, askedMs: realNowMs() };
+      const charge: Charge = { port, report: undefined, askedMs: realNowMs(), round: 0, untilMs: 0 };
       charges.set(name, charge);
       port.onmessage = ({ data }: MessageEvent<MachineTimeMessage>) => {
         if (data.kind === 'idle') {
@@ -185,11 +197,8 @@ export function createTimeKeeper(): TimeKeeper {
           consider();
         } else listener?.(status());
       };
-      // A machine that joins during a grant answers the next one.
-      if (isGranting) charge.report = undefined;
       labMs = nowMs();
       port.postMessage(modeMessage());
-      if (mode === 'granted' && isGranting) port.postMessage({ kind: 'grant', labMs, round });
     },
     detach(name) {
       expected.delete(name);

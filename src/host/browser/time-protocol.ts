@@ -26,8 +26,10 @@ export type MachineTimeMessage =
   /** The platform did not run this worker for so long (laptop lid, frozen page); its time stood still meanwhile. */
   | { readonly kind: 'slept'; readonly ms: number };
 
+const ORIGIN_MS = performance.timeOrigin;
+
 /** Real milliseconds, comparable between all workers of a page. */
-export const realNowMs = (): number => performance.timeOrigin + performance.now();
+export const realNowMs = (): number => ORIGIN_MS + performance.now();
 
 /** A gap in real time beyond this is a sleep, not a late timer. */
 export const SLEEP_GAP_MS = 2_000;

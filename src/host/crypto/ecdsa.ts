@@ -24,11 +24,25 @@ export interface Ecdsa {
   verify(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean;
 }
 
+/** The curve's field. Sums of reduced numbers need no division, and they are two thirds of all steps. */
+function field(): typeof curve.Point.Fp {
+  const { Fp } = curve.Point;
+  const { ORDER } = Fp;
+  const add = (a: bigint, b: bigint): bigint => {
+    const sum = a + b;
+    return sum < ORDER ? sum : sum - ORDER;
+  };
+  const sub = (a: bigint, b: bigint): bigint => (a < b ? a - b + ORDER : a - b);
+  const mul = (a: bigint, b: bigint): bigint => (a * b) % ORDER;
+  return Object.create(Fp, { add: { value: add }, sub: { value: sub }, mul: { value: mul } }) as typeof Fp;
+}
+
 /**
  * The library's P-256 without what hides secrets from whoever measures time: the secrets of a simulated cluster are in its page's memory
  * anyway, and blinding makes each multiplication a quarter longer.
  */
-const p256 = ecdsa(weierstrass(curve.Point.CURVE(), { randomBytes: () => new Uint8Array() }), sha256);
+const p256 = ecdsa(weierstrass(curve.Point.CURVE(), { Fp: field(), randomBytes: () => new Uint8Array() }), sha256);
+p256.Point.BASE.precompute(WINDOW_BITS, true);
 
 const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => String.fromCharCode(...part)).join('|');
 
@@ -37,7 +51,6 @@ const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => 
  * is good: both ends of most connections of a control plane are on one machine.
  */
 export function createEcdsa(): Ecdsa {
-  p256.Point.BASE.precompute(WINDOW_BITS, true);
   /** Secret → public key, as text. */
   const publicKeys = createNewest<Uint8Array>();
   /** Hash and signature → the secret that made it. */

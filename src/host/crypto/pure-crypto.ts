@@ -17,17 +17,22 @@ const toPem = (label: string, bytes: Uint8Array): string => {
   return `-----BEGIN ${label}-----\n${btoa(binary).replace(/.{64}(?=.)/g, '$&\n')}\n-----END ${label}-----\n`;
 };
 
+function bytesOf(binary: string): Uint8Array {
+  const bytes = new Uint8Array(binary.length);
+  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at);
+  return bytes;
+}
+
 function fromPem(pem: string, label: string): Uint8Array[] {
   const blocks = pem.matchAll(new RegExp(`-----BEGIN ${label}-----([A-Za-z0-9+/=\\s]+)-----END ${label}-----`, 'g'));
-  return Array.from(blocks, ([, body]) => Uint8Array.from(atob(body!.replace(/\s+/g, '')), (character) => character.charCodeAt(0)));
+  return Array.from(blocks, ([, body]) => bytesOf(atob(body!.replace(/\s+/g, ''))));
 }
 
 const SERIAL_BYTES = 8;
 const DIGESTS = { md5, sha1, sha512 };
 
-/** The public half is reckoned when somebody asks for it: who only signs with a key that it read never does. */
-function keyOf(ecdsa: Ecdsa, secret: Uint8Array): PrivateKey {
-  let publicKey: Uint8Array | undefined;
+/** A public half that is not given is reckoned when somebody asks for it. */
+function keyOf(ecdsa: Ecdsa, secret: Uint8Array, publicKey?: Uint8Array): PrivateKey {
   return {
     secret,
     get publicKey() {
@@ -36,17 +41,20 @@ function keyOf(ecdsa: Ecdsa, secret: Uint8Array): PrivateKey {
   };
 }
 
-/** PEM labels of private keys, and where in their DER the secret is. */
-function secretFromPem(pem: string): Uint8Array | undefined {
+/** PEM labels of private keys, and where in their DER the secret and the public half are. */
+function halvesFromPem(pem: string): readonly [secret?: Uint8Array, publicKey?: Uint8Array | undefined] {
   const [rsa] = fromPem(pem, 'RSA PRIVATE KEY');
-  if (rsa) return rsa;
+  if (rsa) return [rsa];
   const [wrapped] = fromPem(pem, 'PRIVATE KEY');
   // PKCS #8 holds either of the other two forms.
   const inner = wrapped && readDer(readDer(wrapped)[0]!.content)[2]?.content;
-  if (inner && isRsa(inner)) return inner.slice();
+  if (inner && isRsa(inner)) return [inner.slice()];
   const ec = inner ?? fromPem(pem, 'EC PRIVATE KEY')[0];
-  const secret = ec && readDer(readDer(ec)[0]!.content)[1]?.content;
-  return secret?.length === 32 ? secret.slice() : undefined;
+  const fields = ec ? readDer(readDer(ec)[0]!.content) : [];
+  const secret = fields[1]?.content;
+  const bits = fields.find(({ tag }) => tag === 0xa1);
+  const point = bits && readDer(bits.content)[0]?.content.slice(1);
+  return secret?.length === 32 ? [secret.slice(), point?.length === 65 ? point : undefined] : [];
 }
 
 const RSA_ENCRYPTION = '1.2.840.113549.1.1.1';
@@ -100,9 +108,9 @@ export function createCrypto(random: Random, ecdsa: Ecdsa = createEcdsa()): Cryp
             ),
           ),
     keyFromPem(pem) {
-      const secret = secretFromPem(pem);
+      const [secret, publicKey] = halvesFromPem(pem);
       if (!secret) throw new Error('tls: failed to find any PEM data in key input');
-      return keyOf(ecdsa, secret);
+      return keyOf(ecdsa, secret, publicKey);
     },
     publicKeyToPem: (publicKey) => toPem('PUBLIC KEY', derPublicKey(publicKey)),
     publicKeyFromPem(pem) {

@@ -19,6 +19,7 @@ import type { MachineBody } from './machine-body.ts';
 import { ProcessLimitError, type Child, type ExitStatus, type Program, type Signal, type SpawnOptions } from './process.ts';
 import { createPidNamespaces } from './pid-namespaces.ts';
 import { createProcess, type RunningProcess } from './running-process.ts';
+import { createEcdsa, type Ecdsa } from '../crypto/ecdsa.ts';
 import { createCrypto } from '../crypto/pure-crypto.ts';
 import { randomUid, seededRandom, type Random } from './random.ts';
 import { createRunQueue, type RunQueue } from './run-queue.ts';
@@ -58,6 +59,8 @@ export interface Machine {
   readonly timers: TimerHeap;
   readonly files: Files;
   readonly kernel: Kernel;
+  /** Remembers what was signed here, which then needs no checking. */
+  readonly ecdsa: Ecdsa;
   /** Loads what the disk holds; nothing may be spawned before. */
   load(): Promise<void>;
   /** All its files as they are now, and the batches that wait to be written back. */
@@ -197,7 +200,8 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const queue = createRunQueue(body, (error) => recorder.fault(error), body.idleWatch);
   const wallMs = (): number => options.wallMs + timers.nowMs + skewMs;
   const random = seededRandom(`${options.seed}/${options.name}/${options.incarnation}`);
-  const crypto = createCrypto(random.fork('crypto'));
+  const ecdsa = createEcdsa();
+  const crypto = createCrypto(random.fork('crypto'), ecdsa);
   const timersTold = tellingTimers(timers, () => body.onTimerSet());
   const disk = diskOf(body, queue, timersTold);
   const durable = createDurableFiles(disk, wallMs, () => {
@@ -217,7 +221,6 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     queue,
     timers: timersTold,
     random: random.fork('network'),
-    crypto,
     verifyCache: createVerifyCache(crypto),
     wallMs,
     card,
@@ -258,6 +261,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     timers: timersTold,
     files: durable.files,
     kernel,
+    ecdsa,
     card,
     load: () => durable.load(),
     pageCache: () => ({ batches: disk.unwritten(), records: durable.asRecords() }),

@@ -47,15 +47,15 @@ export function processClock(
       life.guard(
         new Promise((resolve, reject) => {
           if (signal?.aborted) return reject(signal.reason as Error);
-          const stop = after(ms, () => resolve());
-          signal?.addEventListener(
-            'abort',
-            () => {
-              stop();
-              reject(signal.reason as Error);
-            },
-            { once: true },
-          );
+          const onAbort = (): void => {
+            stop();
+            reject(signal?.reason as Error);
+          };
+          const stop = after(ms, () => {
+            signal?.removeEventListener('abort', onAbort);
+            resolve();
+          });
+          signal?.addEventListener('abort', onAbort, { once: true });
         }),
       ),
   };

@@ -67,13 +67,18 @@ function randomOfHash(hash: number): Random {
   };
 }
 
+/** So many hexadecimal digits; a multiple of four. */
+export function randomHex(random: Random, digits: number): string {
+  const codes: number[] = [];
+  while (codes.length < digits)
+    for (let drawn = 0x1_0000 + random.below(0x1_0000); drawn > 1; drawn >>= 4) codes.push('0123456789abcdef'.charCodeAt(drawn & 0xf));
+  return String.fromCharCode(...codes);
+}
+
 /** A random UID in the form Kubernetes uses (RFC 9562 version 4). */
 export function randomUid(random: Random): string {
-  const bytes = random.bytes(16);
-  bytes[6] = (bytes[6]! & 0x0f) | 0x40;
-  bytes[8] = (bytes[8]! & 0x3f) | 0x80;
-  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
+  const hex = randomHex(random, 32);
+  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-${'89ab'[random.below(4)]}${hex.slice(17, 20)}-${hex.slice(20)}`;
 }
 
 /** Kubernetes' safe alphabet for generated names: no vowels, no 0, 1, 3. */

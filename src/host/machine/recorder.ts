@@ -42,6 +42,9 @@ const BUFFER_BOUND = 2_000;
 /** Log lines of each component kept for `journalctl` and the inspector. */
 const JOURNAL_BOUND = 500;
 
+/** Pods and containers whose last state is kept. */
+const PASSING_BOUND = 1_000;
+
 /** The recorder of one machine. */
 export interface Recorder {
   /** Who answers questions about a component's inside, by its name. */
@@ -62,6 +65,8 @@ export interface Recorder {
 /** An empty recorder. */
 export function createRecorder(nowMs: () => number): Recorder {
   const components = new Map<string, ComponentRecord>();
+  /** Pods and containers, whose names have slashes. They come and go, and the page learns of them from the API: no batch tells of them. */
+  const passing = new Map<string, ComponentRecord>();
   const journals = new Map<string, RecordedLog[]>();
   const orders = new WeakMap<RecordedLog, number>();
   let said = 0;
@@ -92,11 +97,16 @@ export function createRecorder(nowMs: () => number): Recorder {
       orders.set(log, said++);
       const journal = journals.get(log.component) ?? [];
       journal.push(log);
-      if (journal.length > JOURNAL_BOUND) journal.splice(0, journal.length - JOURNAL_BOUND);
+      if (journal.length > JOURNAL_BOUND) journal.shift();
       journals.set(log.component, journal);
       keep(logs, log);
     },
     lifecycle(component, state, facts) {
+      if (component.includes('/')) {
+        passing.set(component, { name: component, state, facts: facts ?? {} });
+        if (passing.size > PASSING_BOUND) passing.delete(passing.keys().next().value!);
+        return;
+      }
       const record = componentOf(component);
       record.state = state;
       if (facts) record.facts = { ...record.facts, ...facts };
@@ -119,7 +129,7 @@ export function createRecorder(nowMs: () => number): Recorder {
       dropped = 0;
       return records;
     },
-    components: () => [...components.values()],
+    components: () => [...components.values(), ...passing.values()],
     journal(...names) {
       const found = names.flatMap((name) => journals.get(name) ?? []);
       return names.length > 1 ? found.sort((one, other) => orders.get(one)! - orders.get(other)!) : found;

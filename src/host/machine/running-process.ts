@@ -12,7 +12,7 @@ import type { CatchableSignal, Child, ExitStatus, Process, Program, Signal, Spaw
 import type { MachineBody } from './machine-body.ts';
 import type { Crypto } from '../crypto/crypto.ts';
 import type { NetworkStack } from '../network/network-stack.ts';
-import type { Random } from './random.ts';
+import { randomHex, type Random } from './random.ts';
 import type { Recorder } from './recorder.ts';
 import type { RunQueue } from './run-queue.ts';
 import type { TimerHeap } from './timers.ts';
@@ -127,8 +127,6 @@ function guardChild(life: Life, child: Child, pid = child.pid): Child {
   };
 }
 
-const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-
 function createTelemetry(component: string, random: Random, recorder: Recorder, clock: Clock, exit: Promise<unknown>): Telemetry {
   return {
     metrics: createMetrics(),
@@ -142,8 +140,8 @@ function createTelemetry(component: string, random: Random, recorder: Recorder, 
     },
     span(name, attributes = {}, parent): Span {
       const [, parentTrace, parentSpanId] = parent?.split('-') ?? [];
-      const traceId = parentTrace ?? hex(random.bytes(16));
-      const spanId = hex(random.bytes(8));
+      const traceId = parentTrace ?? randomHex(random, 32);
+      const spanId = randomHex(random, 16);
       const startMs = clock.monotonicMs();
       return {
         traceparent: `00-${traceId}-${spanId}-01`,
@@ -156,7 +154,7 @@ function createTelemetry(component: string, random: Random, recorder: Recorder, 
             component,
             startMs,
             endMs: clock.monotonicMs(),
-            attributes: { ...attributes, ...more },
+            attributes: Object.assign({}, attributes, more),
           }),
       };
     },

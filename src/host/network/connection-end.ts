@@ -57,8 +57,9 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
   let finReceived = false;
   let failure: NetworkError | undefined;
   let receiver: Waiting<Message | undefined> | undefined;
-  const senders: (Waiting<void> & { message: Message })[] = [];
+  const senders: (Partial<Waiting<void>> & { message: Message })[] = [];
   const endListeners: ((reason: NetworkError | undefined) => void)[] = [];
+  let consumer: ((message: Message) => void) | undefined;
   let isOver = false;
   let letGo: () => void = () => undefined;
   const over = (reason: NetworkError | undefined): void => {
@@ -68,8 +69,7 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
     options.onGone();
     receiver?.[reason ? 'reject' : 'resolve'](reason as never);
     receiver = undefined;
-    const gone = reason ?? new NetworkError('EPIPE', 'broken pipe');
-    for (const sender of senders.splice(0)) sender.reject(gone);
+    for (const sender of senders.splice(0)) sender.reject?.(reason ?? new NetworkError('EPIPE', 'broken pipe'));
     for (const listener of endListeners.splice(0)) life.deliver(() => listener(reason));
   };
   const fail = (reason: NetworkError): void => {
@@ -84,7 +84,7 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
       const sender = senders.shift()!;
       sendCredit--;
       transmit({ t: 'data', to: remoteId, from: options.id, message: sender.message });
-      sender.resolve();
+      sender.resolve?.();
     }
   };
   const take = (): Message => {
@@ -97,8 +97,12 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
       transmit({ t: 'credit', to: remoteId, count: takenSinceCredit });
       takenSinceCredit = 0;
     }
-    if (finReceived) maybeClosed();
+    if (finReceived && !consumer) maybeClosed();
     return message;
+  };
+  const feed = (): void => {
+    while (consumer && inboxHead < inbox.length) consumer(take());
+    if (finReceived) maybeClosed();
   };
   const connection: Connection = {
     peer: options.peer,
@@ -113,6 +117,15 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
         return Promise.resolve();
       }
       return life.guard(new Promise((resolve, reject) => senders.push({ message, resolve, reject })));
+    },
+    post(message) {
+      if (finSent || isOver) return;
+      senders.push({ message });
+      pump();
+    },
+    consume(next) {
+      consumer = next;
+      if (next) life.deliver(feed);
     },
     receive() {
       if (inboxHead < inbox.length) return life.guard(Promise.resolve(take()));
@@ -151,6 +164,7 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
         inbox.push(message);
         waiting.resolve(take());
       } else inbox.push(message);
+      if (consumer) life.deliver(feed);
     },
     onCredit(count) {
       sendCredit += count;

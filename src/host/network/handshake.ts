@@ -1,22 +1,14 @@
 /**
- * The TLS handshake as far as the lab has one: chains are presented and keys are proved once per connection; what follows is not
- * encrypted. Texts of failures are Go's crypto/tls and crypto/x509.
+ * The TLS handshake as far as the lab has one: chains are presented and checked once per connection; what follows is not encrypted.
+ * No program can forge a packet, so a side names the key that it holds where TLS would sign with it. Texts of failures are Go's
+ * crypto/tls and crypto/x509.
  */
 import type { Certificate, Crypto, Identity } from '../crypto/crypto.ts';
-import type { ClientHello, ServerHello } from './packets.ts';
+import type { ClientHello, ServerHello, Shown } from './packets.ts';
 import { createNewest } from '../crypto/newest.ts';
 
-const NONCE_BYTES = 16;
-
-const join = (...parts: Uint8Array[]): Uint8Array => {
-  const joined = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    joined.set(part, at);
-    at += part.length;
-  }
-  return joined;
-};
+const isKeyOf = ({ publicKey }: Certificate, held: Uint8Array): boolean =>
+  held.length === publicKey.length && held.every((byte, at) => byte === publicKey[at]);
 
 function whyExpired(leaf: Certificate, wallMs: number): string | undefined {
   if (wallMs > leaf.notAfterMs)
@@ -87,11 +79,7 @@ export interface VerifyCache {
 export function createVerifyCache(crypto: Crypto): VerifyCache {
   const parsed = createNewest<Certificate>();
   const verdicts = createNewest<boolean>();
-  const nameOf = (der: Uint8Array): string => {
-    let text = '';
-    for (const byte of der) text += String.fromCharCode(byte);
-    return text;
-  };
+  const nameOf = (der: Uint8Array): string => der.join();
   return {
     parse(der) {
       const name = nameOf(der);
@@ -114,35 +102,17 @@ export function createVerifyCache(crypto: Crypto): VerifyCache {
   };
 }
 
-/** What a client begins with. */
-export const clientHello = (serverName: string, randomBytes: (length: number) => Uint8Array): ClientHello => ({
-  nonce: randomBytes(NONCE_BYTES),
-  serverName,
+/** What a side shows of itself; nothing without an identity. */
+export const shownOf = (identity: Identity | undefined): Shown => ({
+  chain: identity?.chain.map((certificate) => certificate.der) ?? [],
+  heldKey: identity?.key.publicKey ?? new Uint8Array(0),
 });
-
-/** What a server with `identity` answers. */
-export function serverHello(
-  hello: ClientHello,
-  identity: Identity,
-  wantsCertificate: boolean,
-  crypto: Crypto,
-  randomBytes: (length: number) => Uint8Array,
-): ServerHello {
-  const nonce = randomBytes(NONCE_BYTES);
-  return {
-    nonce,
-    chain: identity.chain.map((certificate) => certificate.der),
-    signature: crypto.sign(identity.key, join(hello.nonce, nonce)),
-    wantsCertificate,
-  };
-}
 
 /** What a client finds wrong with the server's answer; undefined: nothing. */
 export function whyServerRefused(
   sent: ClientHello,
   answer: ServerHello,
   roots: readonly Certificate[],
-  crypto: Crypto,
   cache: VerifyCache,
   wallMs: number,
 ): string | undefined {
@@ -153,32 +123,14 @@ export function whyServerRefused(
   const untrusted =
     whyExpired(leaf, wallMs) ?? whyWrongName(leaf, sent.serverName) ?? whyUntrusted(chain, roots, 'server auth', wallMs, cache);
   if (untrusted) return `tls: failed to verify certificate: ${untrusted}`;
-  if (!crypto.verify(leaf.publicKey, answer.signature, join(sent.nonce, answer.nonce)))
-    return 'tls: invalid signature by the server certificate: ECDSA verification failure';
+  if (!isKeyOf(leaf, answer.heldKey)) return 'tls: invalid signature by the server certificate: ECDSA verification failure';
   return undefined;
-}
-
-/** The client's certificate message: its chain and the proof of its key, or nothing to show. */
-export function clientCertificate(
-  sent: ClientHello,
-  answer: ServerHello,
-  identity: Identity | undefined,
-  crypto: Crypto,
-): { chain: Uint8Array[]; signature: Uint8Array } {
-  if (!identity || !answer.wantsCertificate) return { chain: [], signature: new Uint8Array(0) };
-  return {
-    chain: identity.chain.map((certificate) => certificate.der),
-    signature: crypto.sign(identity.key, join(answer.nonce, sent.nonce)),
-  };
 }
 
 /** The verdict of the server on a client's certificate: the leaf, nothing (and why it does not count), or the alert. */
 export function checkClient(
-  hello: ClientHello,
-  answer: ServerHello,
-  shown: { chain: readonly Uint8Array[]; signature: Uint8Array },
+  shown: Shown,
   rules: { clientCas: readonly Certificate[]; required: boolean },
-  crypto: Crypto,
   cache: VerifyCache,
   wallMs: number,
 ): { certificate: Certificate | undefined; problem?: string } | { alert: string } {
@@ -190,7 +142,6 @@ export function checkClient(
     return {
       alert: untrusted.includes('expired') ? 'remote error: tls: expired certificate' : 'remote error: tls: unknown certificate authority',
     };
-  if (!crypto.verify(chain[0]!.publicKey, shown.signature, join(answer.nonce, hello.nonce)))
-    return { alert: 'remote error: tls: error decrypting message' };
+  if (!isKeyOf(chain[0]!, shown.heldKey)) return { alert: 'remote error: tls: error decrypting message' };
   return { certificate: chain[0]! };
 }

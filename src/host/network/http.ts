@@ -15,13 +15,28 @@ import {
   type HttpRequest,
   type HttpRequestHead,
   type HttpResponse,
+  type IncomingRequest,
 } from './http-messages.ts';
-import { createMultiplexer, type StreamMessage, type WireStream } from './multiplex.ts';
+import { createMultiplexer, type WireStream } from './multiplex.ts';
 import { NetworkError } from './network.ts';
 
 const DEFAULT_MAX_BODY_BYTES = 3 * 1024 * 1024;
 
-function bodyReader(stream: WireStream): { text(maxBytes?: number): Promise<string>; chunks(): AsyncIterable<BodyChunk> } {
+type BodyReader = Pick<IncomingRequest, 'text' | 'chunks'>;
+
+const tooLarge = (maxBytes: number): RangeError => new RangeError(`the body is larger than ${maxBytes} bytes`);
+
+async function* once(whole: string): AsyncGenerator<BodyChunk> {
+  if (whole !== '') yield whole;
+}
+
+/** A body that came with its head. */
+const wholeBody = (whole: string): BodyReader => ({
+  text: (maxBytes = DEFAULT_MAX_BODY_BYTES) => (whole.length > maxBytes ? Promise.reject(tooLarge(maxBytes)) : Promise.resolve(whole)),
+  chunks: () => once(whole),
+});
+
+function streamedBody(stream: WireStream): BodyReader {
   async function* chunks(): AsyncGenerator<BodyChunk> {
     try {
       for (let message = await stream.receive(); message !== undefined; message = await stream.receive()) {
@@ -38,7 +53,7 @@ function bodyReader(stream: WireStream): { text(maxBytes?: number): Promise<stri
       let text = '';
       for await (const chunk of chunks()) {
         text += typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true });
-        if (text.length > maxBytes) throw new RangeError(`the body is larger than ${maxBytes} bytes`);
+        if (text.length > maxBytes) throw tooLarge(maxBytes);
       }
       return text;
     },
@@ -47,7 +62,7 @@ function bodyReader(stream: WireStream): { text(maxBytes?: number): Promise<stri
 
 async function sendBody(stream: WireStream, body: BodyChunk | AsyncIterable<BodyChunk> | undefined): Promise<void> {
   if (typeof body === 'string' || body instanceof Uint8Array) {
-    if (body.length > 0) await stream.send(body);
+    if (body.length > 0) await stream.send(body, true);
   } else if (body) {
     const iterator = body[Symbol.asyncIterator]();
     stream.onCancel(() => void iterator.return?.());
@@ -69,19 +84,17 @@ function duplexOf(stream: WireStream): Duplex {
 }
 
 async function serveExchange(stream: WireStream, connection: Connection, handler: HttpHandler): Promise<void> {
-  const head = (await stream.receive()) as unknown as HttpRequestHead | undefined;
+  const head = (await stream.receive()) as unknown as (HttpRequestHead & { readonly body?: string }) | undefined;
   if (!head) return stream.cancel('no request');
   const aborter = new AbortController();
   stream.onCancel(() => aborter.abort(new NetworkError('ECANCELED', 'the client cancelled the request')));
-  const answer = await handler({ ...head, ...bodyReader(stream), peer: connection.peer, signal: aborter.signal });
-  const single = typeof answer.body === 'string' && !answer.upgrade;
-  const reply: StreamMessage = single
-    ? { status: answer.status, headers: answer.headers, body: answer.body }
-    : { status: answer.status, headers: answer.headers };
-  await stream.send(reply);
-  if (answer.upgrade) await answer.upgrade(duplexOf(stream));
-  else if (single) stream.end();
-  else await sendBody(stream, answer.body);
+  const { method, path } = head;
+  const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);
+  const answer = await handler({ method, path, headers: head.headers, text, chunks, peer: connection.peer, signal: aborter.signal });
+  const { status, headers, body = '' } = answer;
+  if (typeof body === 'string' && !answer.upgrade) return stream.send({ status, headers, body }, true);
+  await stream.send({ status, headers });
+  await (answer.upgrade ? answer.upgrade(duplexOf(stream)) : sendBody(stream, body));
 }
 
 /**
@@ -147,39 +160,20 @@ export interface HttpClient {
 }
 
 async function exchange(stream: WireStream, request: HttpRequest): Promise<HttpResponse> {
-  const { method, path, headers } = request;
-  await stream.send({ method, path, headers });
-  // The answer may come before the whole body was taken, so the body goes out beside waiting for the head.
+  const { method, path, headers, body = '' } = request;
   // A request to upgrade has no body: its direction stays open for what is said after the answer 101.
   const wantsUpgrade = header(headers, 'upgrade') !== undefined;
-  if (!wantsUpgrade)
-    sendBody(stream, request.body).catch((error: unknown) => stream.cancel(error instanceof Error ? error.message : String(error)));
+  const isWhole = typeof body === 'string' && !wantsUpgrade;
+  await stream.send(isWhole ? { method, path, headers, body } : { method, path, headers }, isWhole);
+  // The answer may come before the whole body was taken, so the body goes out beside waiting for the head.
+  if (!isWhole && !wantsUpgrade)
+    sendBody(stream, body).catch((error: unknown) => stream.cancel(error instanceof Error ? error.message : String(error)));
   const head = (await stream.receive()) as unknown as { status: number; headers: HeaderPairs; body?: string } | undefined;
   if (!head) throw new NetworkError('ECONNRESET', 'EOF');
   if (wantsUpgrade && head.status !== 101) stream.end();
-  const reader = bodyReader(stream);
-  const whole = head.body;
-  if (whole === undefined) {
-    return {
-      status: head.status,
-      headers: head.headers,
-      text: () => reader.text(Infinity),
-      chunks: reader.chunks,
-      duplex: duplexOf(stream),
-      cancel: () => stream.cancel('cancelled'),
-    };
-  }
-  async function* once(): AsyncGenerator<BodyChunk> {
-    yield whole!;
-  }
-  return {
-    status: head.status,
-    headers: head.headers,
-    text: () => Promise.resolve(whole),
-    chunks: once,
-    duplex: duplexOf(stream),
-    cancel: () => stream.cancel('cancelled'),
-  };
+  const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);
+  const duplex = duplexOf(stream);
+  return { status: head.status, headers: head.headers, text: () => text(Infinity), chunks, duplex, cancel: duplex.cancel };
 }
 
 /** A client for `target`. `clock` serves the deadlines. */
@@ -241,7 +235,10 @@ export function createHttpClient(network: Network, clock: Clock, target: HttpTar
             stream.onOver(() => options.signal?.removeEventListener('abort', onAbort));
             return exchange(stream, request).then((response) => finish(() => resolve(response)));
           })
-          .catch((error: unknown) => finish(() => reject(error)));
+          .catch((error: unknown) => {
+            options.signal?.removeEventListener('abort', onAbort);
+            finish(() => reject(error));
+          });
       });
     },
     close() {

@@ -1,6 +1,7 @@
 /**
  * Many streams over one connection, each with credit of its own, so that a slow reader of one (a watch, a log) stops
  * neither the others nor grows the sender's memory. Frames: { stream, seq, open?, data?, end?, cancel?, credit? }.
+ * The first frame opens a stream and the last one may end it, so a question and its answer are one frame each.
  */
 import { NetworkError, type Connection, type Message } from './network.ts';
 
@@ -9,8 +10,8 @@ export type StreamMessage = Message;
 
 /** One stream; both directions are independent. */
 export interface WireStream {
-  /** Resolves when the receiver has room for more; rejects with NetworkError when the stream has ended. */
-  send(message: StreamMessage): Promise<void>;
+  /** Resolves when the receiver has room for more; rejects with NetworkError when the stream has ended. `isLast` ends our direction. */
+  send(message: StreamMessage, isLast?: boolean): Promise<void>;
   /** Ends our direction. */
   end(): void;
   /** The next message, undefined at the end of the other direction. */
@@ -27,6 +28,7 @@ export interface WireStream {
 
 /** The multiplexer of one connection. */
 export interface Multiplexer {
+  /** The other side hears of it with what is first sent on it. */
   open(): WireStream;
   close(): void;
   readonly streamCount: number;
@@ -35,48 +37,159 @@ export interface Multiplexer {
 /** Messages a stream may have under way before its sender waits. */
 const STREAM_CREDIT_MESSAGES = 64;
 
-interface Frame {
+type Frame = {
   readonly stream: number;
   readonly seq: number;
-  readonly open?: true;
+  open?: true;
   readonly data?: Message;
-  readonly end?: true;
+  end?: true;
   readonly stop?: true;
   readonly cancel?: string;
   readonly credit?: number;
+};
+
+interface Waiting<T> {
+  readonly resolve: (value: T) => void;
+  readonly reject: (reason: NetworkError) => void;
 }
 
-interface StreamState {
-  sendCredit: number;
-  sendSeq: number;
-  sendEnded: boolean;
-  receiveSeq: number;
-  receiveEnded: boolean;
-  unread: Message[];
-  unreadFrom: number;
-  takenSinceCredit: number;
-  failure: NetworkError | undefined;
-  waitingReceive: { resolve: (message: Message | undefined) => void; reject: (reason: NetworkError) => void } | undefined;
-  waitingSends: { message: Message; resolve: () => void; reject: (reason: NetworkError) => void }[];
-  cancelListeners: ((reason: NetworkError) => void)[];
-  overListeners: (() => void)[];
-}
+class Stream implements WireStream {
+  private sendCredit = STREAM_CREDIT_MESSAGES;
+  private sendSeq = 0;
+  private sendEnded = false;
+  private receiveSeq = 0;
+  private receiveEnded = false;
+  /** No more than the credit. */
+  private readonly unread: Message[] = [];
+  private takenSinceCredit = 0;
+  private failure: NetworkError | undefined;
+  private waitingReceive: Waiting<Message | undefined> | undefined;
+  private readonly waitingSends: (Waiting<void> & { readonly message: Message; readonly isLast: boolean })[] = [];
+  private cancelListeners: ((reason: NetworkError) => void)[] = [];
+  private readonly overListeners: (() => void)[] = [];
 
-const newState = (): StreamState => ({
-  sendCredit: STREAM_CREDIT_MESSAGES,
-  sendSeq: 0,
-  sendEnded: false,
-  receiveSeq: 0,
-  receiveEnded: false,
-  unread: [],
-  unreadFrom: 0,
-  takenSinceCredit: 0,
-  failure: undefined,
-  waitingReceive: undefined,
-  waitingSends: [],
-  cancelListeners: [],
-  overListeners: [],
-});
+  constructor(
+    private readonly id: number,
+    private readonly isOurs: boolean,
+    private readonly streams: Map<number, Stream>,
+    private readonly transmit: (frame: Frame) => void,
+  ) {
+    streams.set(id, this);
+  }
+
+  send(message: Message, isLast = false): Promise<void> {
+    if (this.failure) return Promise.reject(this.failure);
+    if (this.sendEnded) return Promise.reject(new NetworkError('EPIPE', 'broken pipe'));
+    if (this.sendCredit === 0) return new Promise((resolve, reject) => this.waitingSends.push({ message, isLast, resolve, reject }));
+    this.sendCredit--;
+    this.put({ stream: this.id, seq: this.sendSeq++, data: message }, isLast);
+    return Promise.resolve();
+  }
+
+  end(): void {
+    if (!this.sendEnded) this.put({ stream: this.id, seq: this.sendSeq++ }, true);
+  }
+
+  private put(frame: Frame, isLast: boolean): void {
+    if (this.isOurs && frame.seq === 0) frame.open = true;
+    if (isLast) frame.end = this.sendEnded = true;
+    this.transmit(frame);
+    if (isLast) this.maybeForget();
+  }
+
+  receive(): Promise<Message | undefined> {
+    if (this.unread.length > 0) {
+      this.countTaken();
+      return Promise.resolve(this.unread.shift());
+    }
+    if (this.failure) return Promise.reject(this.failure);
+    if (this.receiveEnded) return Promise.resolve(undefined);
+    return new Promise((resolve, reject) => (this.waitingReceive = { resolve, reject }));
+  }
+
+  private countTaken(): void {
+    if (++this.takenSinceCredit < STREAM_CREDIT_MESSAGES / 2 || this.receiveEnded) return;
+    this.transmit({ stream: this.id, seq: -1, credit: this.takenSinceCredit });
+    this.takenSinceCredit = 0;
+  }
+
+  cancelReceive(): void {
+    if (this.receiveEnded) return;
+    this.receiveEnded = true;
+    this.unread.length = 0;
+    this.transmit({ stream: this.id, seq: -1, stop: true });
+    this.maybeForget();
+  }
+
+  cancel(reason: string): void {
+    if (this.isOver) return;
+    this.transmit({ stream: this.id, seq: -1, cancel: reason });
+    this.cancelListeners = [];
+    this.fail(new NetworkError('ECANCELED', reason));
+  }
+
+  onCancel(listener: (reason: NetworkError) => void): void {
+    if (this.failure) listener(this.failure);
+    else this.cancelListeners.push(listener);
+  }
+
+  onOver(listener: () => void): void {
+    if (this.isOver) listener();
+    else this.overListeners.push(listener);
+  }
+
+  private get isOver(): boolean {
+    return this.sendEnded && this.receiveEnded;
+  }
+
+  private maybeForget(): void {
+    if (this.isOver && this.streams.delete(this.id)) for (const listener of this.overListeners) listener();
+  }
+
+  private refuseSends(reason: NetworkError): void {
+    this.sendEnded = true;
+    for (const waiting of this.waitingSends.splice(0)) waiting.reject(reason);
+    for (const listener of this.cancelListeners.splice(0)) listener(reason);
+    this.maybeForget();
+  }
+
+  fail(reason: NetworkError): void {
+    if (this.isOver) return;
+    this.failure = reason;
+    this.receiveEnded = true;
+    this.waitingReceive?.reject(reason);
+    this.waitingReceive = undefined;
+    this.refuseSends(reason);
+  }
+
+  private takeCredit(credit: number): void {
+    this.sendCredit += credit;
+    for (const { message, isLast, resolve } of this.waitingSends.splice(0, this.sendCredit)) {
+      this.sendCredit--;
+      this.put({ stream: this.id, seq: this.sendSeq++, data: message }, isLast);
+      resolve();
+    }
+  }
+
+  /** A frame of the other side. */
+  take(frame: Frame): void {
+    if (frame.credit !== undefined) return this.takeCredit(frame.credit);
+    if (frame.cancel !== undefined) return this.fail(new NetworkError('ECANCELED', frame.cancel));
+    if (frame.stop) return this.refuseSends(new NetworkError('EPIPE', 'broken pipe'));
+    if (frame.seq !== this.receiveSeq)
+      return this.fail(new NetworkError('ECONNRESET', `stream ${this.id}: frame ${frame.seq} instead of ${this.receiveSeq}`));
+    this.receiveSeq++;
+    const data = this.receiveEnded ? undefined : frame.data;
+    const waiting = this.waitingReceive;
+    this.waitingReceive = undefined;
+    if (frame.end) this.receiveEnded = true;
+    if (waiting) {
+      this.countTaken();
+      waiting.resolve(data);
+    } else if (data !== undefined) this.unread.push(data);
+    if (frame.end) this.maybeForget();
+  }
+}
 
 /**
  * Runs streams over `connection`; `accept` gets those the other side opens. Odd numbers are the dialling side's.
@@ -87,152 +200,33 @@ export function createMultiplexer(
   accept: (stream: WireStream) => void,
   onBytes?: (first: string | Uint8Array) => void,
 ): Multiplexer {
-  const streams = new Map<number, StreamState>();
+  const streams = new Map<number, Stream>();
   let nextStream = 1;
-  const transmit = (frame: Frame): void => {
-    // A failed send means the connection has ended; its onEnd fails every stream, so nothing is lost by not waiting here.
-    connection.send(frame as unknown as Message).catch(() => undefined);
-  };
-  const forget = (id: number, state: StreamState): void => {
-    if (!(state.sendEnded && state.receiveEnded)) return;
-    streams.delete(id);
-    for (const listener of state.overListeners.splice(0)) listener();
-  };
-  const fail = (id: number, state: StreamState, reason: NetworkError): void => {
-    if (state.failure) return;
-    state.failure = reason;
-    const unfinished = !(state.sendEnded && state.receiveEnded);
-    state.sendEnded = true;
-    state.receiveEnded = true;
-    streams.delete(id);
-    state.waitingReceive?.reject(reason);
-    state.waitingReceive = undefined;
-    for (const waiting of state.waitingSends.splice(0)) waiting.reject(reason);
-    if (unfinished) for (const listener of state.cancelListeners.splice(0)) listener(reason);
-    for (const listener of state.overListeners.splice(0)) listener();
-  };
-  const pump = (id: number, state: StreamState): void => {
-    while (state.sendCredit > 0 && state.waitingSends.length > 0) {
-      const waiting = state.waitingSends.shift()!;
-      state.sendCredit--;
-      transmit({ stream: id, seq: state.sendSeq++, data: waiting.message });
-      waiting.resolve();
+  // Streams have credit of their own, and the end of the connection fails each of them.
+  const transmit = connection.post;
+  connection.consume((message) => {
+    if (onBytes && (typeof message === 'string' || message instanceof Uint8Array)) {
+      connection.consume(undefined);
+      return onBytes(message);
     }
-  };
-  const streamOf = (id: number, state: StreamState): WireStream => ({
-    send(message) {
-      if (state.failure) return Promise.reject(state.failure);
-      if (state.sendEnded) return Promise.reject(new NetworkError('EPIPE', 'broken pipe'));
-      if (state.sendCredit > 0 && state.waitingSends.length === 0) {
-        state.sendCredit--;
-        transmit({ stream: id, seq: state.sendSeq++, data: message });
-        return Promise.resolve();
-      }
-      return new Promise((resolve, reject) => state.waitingSends.push({ message, resolve, reject }));
-    },
-    end() {
-      if (state.sendEnded) return;
-      state.sendEnded = true;
-      transmit({ stream: id, seq: state.sendSeq++, end: true });
-      forget(id, state);
-    },
-    receive() {
-      if (state.unreadFrom < state.unread.length) {
-        const message = state.unread[state.unreadFrom++]!;
-        if (state.unreadFrom === state.unread.length) {
-          state.unread = [];
-          state.unreadFrom = 0;
-        }
-        if (++state.takenSinceCredit >= STREAM_CREDIT_MESSAGES / 2 && !state.receiveEnded) {
-          transmit({ stream: id, seq: -1, credit: state.takenSinceCredit });
-          state.takenSinceCredit = 0;
-        }
-        return Promise.resolve(message);
-      }
-      if (state.failure) return Promise.reject(state.failure);
-      if (state.receiveEnded) return Promise.resolve(undefined);
-      return new Promise((resolve, reject) => (state.waitingReceive = { resolve, reject }));
-    },
-    cancelReceive() {
-      if (state.receiveEnded) return;
-      state.receiveEnded = true;
-      state.unread = [];
-      state.unreadFrom = 0;
-      transmit({ stream: id, seq: -1, stop: true });
-      forget(id, state);
-    },
-    cancel(reason) {
-      if (state.failure || (state.sendEnded && state.receiveEnded)) return;
-      transmit({ stream: id, seq: -1, cancel: reason });
-      state.cancelListeners = [];
-      fail(id, state, new NetworkError('ECANCELED', reason));
-    },
-    onCancel(listener) {
-      if (state.failure) listener(state.failure);
-      else state.cancelListeners.push(listener);
-    },
-    onOver(listener) {
-      if (state.failure || (state.sendEnded && state.receiveEnded)) listener();
-      else state.overListeners.push(listener);
-    },
+    const frame = message as Frame;
+    const known = streams.get(frame.stream);
+    if (known || !frame.open) return known?.take(frame);
+    const opened = new Stream(frame.stream, false, streams, transmit);
+    opened.take(frame);
+    accept(opened);
   });
-  const take = (id: number, state: StreamState, frame: Frame): void => {
-    if (frame.credit !== undefined) {
-      state.sendCredit += frame.credit;
-      return pump(id, state);
-    }
-    if (frame.cancel !== undefined) return fail(id, state, new NetworkError('ECANCELED', frame.cancel));
-    if (frame.stop) {
-      const gone = new NetworkError('EPIPE', 'broken pipe');
-      state.sendEnded = true;
-      for (const waiting of state.waitingSends.splice(0)) waiting.reject(gone);
-      for (const listener of state.cancelListeners.splice(0)) listener(gone);
-      return forget(id, state);
-    }
-    if (frame.seq !== state.receiveSeq)
-      return fail(id, state, new NetworkError('ECONNRESET', `stream ${id}: frame ${frame.seq} instead of ${state.receiveSeq}`));
-    state.receiveSeq++;
-    if (frame.end) {
-      state.receiveEnded = true;
-      state.waitingReceive?.resolve(undefined);
-      state.waitingReceive = undefined;
-      return forget(id, state);
-    }
-    if (frame.data === undefined || state.receiveEnded) return;
-    state.unread.push(frame.data);
-    const waiting = state.waitingReceive;
-    if (waiting) {
-      state.waitingReceive = undefined;
-      streamOf(id, state).receive().then(waiting.resolve, waiting.reject);
-    }
-  };
-  const run = async (): Promise<void> => {
-    for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
-      if (onBytes && (typeof message === 'string' || message instanceof Uint8Array)) return onBytes(message);
-      const frame = message as unknown as Frame;
-      let state = streams.get(frame.stream);
-      if (!state && frame.open) {
-        state = newState();
-        streams.set(frame.stream, state);
-        accept(streamOf(frame.stream, state));
-        continue;
-      }
-      if (state) take(frame.stream, state, frame);
-    }
-  };
+  let endedBy: (() => NetworkError) | undefined;
   connection.onEnd((reason) => {
-    for (const [id, state] of [...streams]) fail(id, state, reason ?? new NetworkError('ECONNRESET', 'EOF'));
+    endedBy = () => reason ?? new NetworkError('ECONNRESET', 'EOF');
+    for (const stream of [...streams.values()]) stream.fail(endedBy());
   });
-  // The end of the connection reaches every stream through onEnd; the loop itself has nothing more to say.
-  run().catch(() => connection.reset());
   return {
     open() {
-      const id = nextStream;
+      const stream = new Stream(nextStream, true, streams, transmit);
       nextStream += 2;
-      const state = newState();
-      streams.set(id, state);
-      transmit({ stream: id, seq: -1, open: true });
-      return streamOf(id, state);
+      if (endedBy) stream.fail(endedBy());
+      return stream;
     },
     close: () => connection.close(),
     get streamCount() {

@@ -2,7 +2,6 @@
  * The network stack of one machine: namespaces, ports, connections, routes and address rewriting, each in a file of its own. It speaks
  * packets with itself (loopback and pods of the same machine) and, through the network card, with the stacks of other machines.
  */
-import type { Crypto } from '../crypto/crypto.ts';
 import type { VerifyCache } from './handshake.ts';
 import type { Route, ServiceRule, TrafficPolicies } from '../machine/kernel.ts';
 import type { Life } from '../machine/life.ts';
@@ -32,7 +31,6 @@ export interface StackOptions {
   readonly queue: RunQueue;
   readonly timers: TimerHeap;
   readonly random: Random;
-  readonly crypto: Crypto;
   readonly verifyCache: VerifyCache;
   readonly wallMs: () => number;
   readonly card: StackCard;
@@ -98,7 +96,7 @@ function createHandler(parts: StackParts) {
 
 /** A stack with the `host` namespace. */
 export function createNetworkStack(options: StackOptions): NetworkStack {
-  const { address, queue, timers, random, crypto, verifyCache, wallMs, card } = options;
+  const { address, queue, timers, random, verifyCache, wallMs, card } = options;
   /** Hands a packet to a stack: ours in a task of its own, another machine's through the card. */
   const transmit: Transmit = (machine, packet) => {
     if (machine === undefined) queue.enqueue(() => handle(undefined, packet));
@@ -110,7 +108,7 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
   const rules = createServiceRules(address, timers, random);
   const traffic = createTrafficRules(address, timers);
   const parts: StackParts = {
-    ...{ address, queue, timers, crypto, verifyCache, wallMs },
+    ...{ address, queue, timers, verifyCache, wallMs },
     ...{ randomBytes, transmit, namespaces, rules, traffic, connections },
   };
   const { listeners, diallers, datagrams, handle } = createHandler(parts);
@@ -132,9 +130,15 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
       if (namespaces.remove(name)) connections.resetAll(name);
     },
     namespaces: () => namespaces.list(),
-    setRoutes: (routes) => namespaces.setRoutes(routes),
+    setRoutes(routes) {
+      namespaces.setRoutes(routes);
+      traffic.retry();
+    },
     routes: () => namespaces.routes(),
-    setServiceRules: (owner, rulesOfOwner) => rules.set(owner, rulesOfOwner),
+    setServiceRules(owner, rulesOfOwner) {
+      rules.set(owner, rulesOfOwner);
+      traffic.retry();
+    },
     serviceRules: () => rules.list(),
     setTrafficPolicies: (policies) => traffic.set(policies),
     connections: () => connections.list(),

@@ -43,6 +43,10 @@ export interface Connection {
   readonly localPort: number;
   /** Resolves when there is credit for more; rejects with NetworkError once the connection has ended. */
   send(message: Message): Promise<void>;
+  /** The same for a sender that bounds what is under way by itself, and hears of the end by `onEnd`. */
+  readonly post: (message: Message) => void;
+  /** Hands each message to `consumer` as it comes, instead of keeping it for `receive`; undefined ends that. */
+  consume(consumer: ((message: Message) => void) | undefined): void;
   /** The next message, undefined after an orderly close, NetworkError (`ECONNRESET`, `ETIMEDOUT`) otherwise. */
   receive(): Promise<Message | undefined>;
   /** Orderly end: what was sent before is still delivered. */

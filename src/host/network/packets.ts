@@ -4,17 +4,19 @@ import type { Address, Message } from './network.ts';
 /** An end of a connection, named by the stack that owns it. */
 export type EndId = number;
 
-/** Certificates travel as DER. */
+/** What a client begins a handshake with. */
 export interface ClientHello {
-  readonly nonce: Uint8Array;
   readonly serverName: string;
-  /** A session of before, to be resumed without signatures (RFC 8446 §2.2). */
+  /** A session of before, to be resumed without certificates (RFC 8446 §2.2). */
   readonly ticket?: string;
 }
-export interface ServerHello {
-  readonly nonce: Uint8Array;
+/** Who a side is: its certificates as DER, and the public half of the key that it holds. */
+export interface Shown {
   readonly chain: readonly Uint8Array[];
-  readonly signature: Uint8Array;
+  readonly heldKey: Uint8Array;
+}
+
+export interface ServerHello extends Shown {
   readonly wantsCertificate: boolean;
 }
 
@@ -32,7 +34,7 @@ export type Packet =
       readonly refusedBy?: Address;
     }
   | { readonly t: 'accepted'; readonly to: EndId; readonly from: EndId; readonly hello?: ServerHello }
-  | { readonly t: 'certificate'; readonly to: EndId; readonly chain: readonly Uint8Array[]; readonly signature: Uint8Array }
+  | { readonly t: 'certificate'; readonly to: EndId; readonly shown: Shown }
   /** The handshake is done; a full one comes with a ticket for the next. On resumption it is the first answer and brings the server's end. */
   | { readonly t: 'open'; readonly to: EndId; readonly ticket?: string; readonly resumedFrom?: EndId }
   | { readonly t: 'alert'; readonly to: EndId; readonly message: string }

@@ -66,8 +66,8 @@ interface Opening {
   readonly method: string;
   readonly kind: 'unary' | 'streaming';
   readonly request?: unknown;
-  readonly traceparent?: string;
-  readonly metadata?: Readonly<Record<string, string>>;
+  readonly traceparent: string | undefined;
+  readonly metadata: Readonly<Record<string, string>> | undefined;
 }
 interface Reply {
   readonly response?: unknown;
@@ -118,15 +118,14 @@ async function serveCall(wire: WireStream, connection: Connection, service: RpcS
   try {
     const unary = Object.hasOwn(service.unary, opening.method) ? service.unary[opening.method] : undefined;
     const streaming = service.streaming && Object.hasOwn(service.streaming, opening.method) ? service.streaming[opening.method] : undefined;
-    if (opening.kind === 'unary' && unary) await wire.send({ response: await unary(opening.request as never, call) });
+    if (opening.kind === 'unary' && unary) await wire.send({ response: await unary(opening.request as never, call) }, true);
     else if (opening.kind === 'streaming' && streaming) await streaming(streamOver(wire) as unknown as RpcStream<never, never>, call);
     else throw new RpcError('Unimplemented', `unknown method ${opening.method}`);
     wire.end();
   } catch (error) {
     if (aborter.signal.aborted) return;
     const { code, message } = toRpcError(error);
-    await wire.send({ error: { code, message } });
-    wire.end();
+    await wire.send({ error: { code, message } }, true);
   }
 }
 
@@ -216,7 +215,10 @@ export function createRpcClient(network: Network, clock: Clock, address: string,
         return !settled;
       }).then(
         (value) => finish(() => resolve(value)),
-        (error: unknown) => finish(() => reject(toRpcError(error))),
+        (error: unknown) => {
+          options.signal?.removeEventListener('abort', onAbort);
+          finish(() => reject(toRpcError(error)));
+        },
       );
     });
   const open = async (
@@ -231,9 +233,8 @@ export function createRpcClient(network: Network, clock: Clock, address: string,
       wire.cancel('too late');
       throw new RpcError('Canceled', 'context canceled');
     }
-    const traced = options.traceparent === undefined ? {} : { traceparent: options.traceparent };
-    const beside = options.metadata === undefined ? {} : { metadata: options.metadata };
-    await wire.send({ method, kind, ...(request === undefined ? {} : { request }), ...traced, ...beside });
+    const { traceparent, metadata } = options;
+    await wire.send({ method, kind, request, traceparent, metadata } satisfies Opening, kind === 'unary');
     return wire;
   };
   return {
@@ -241,7 +242,6 @@ export function createRpcClient(network: Network, clock: Clock, address: string,
       return withDeadline<Response>(options, 5_000, async (adopt) => {
         const wire = await open(method, 'unary', request, options, adopt);
         const reply = (await wire.receive()) as Reply | undefined;
-        wire.end();
         if (!reply) throw new RpcError('Unavailable', 'error reading from server: EOF');
         if (reply.error) throw new RpcError(reply.error.code, reply.error.message);
         return reply.response as Response;

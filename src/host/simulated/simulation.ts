@@ -139,14 +139,15 @@ export function createSimulation(options: SimulationOptions): Simulation {
     }
     return earliest;
   };
-  /** One instant: everything due at the earliest time, at most `limitMs`. False: nothing is due until then. */
-  const step = async (limitMs: number): Promise<boolean> => {
+  /** One instant: everything due at the earliest time, at most `limitMs`. */
+  const step = async (limitMs: number): Promise<void> => {
+    // What a waiter was told may make it wait anew; a turn lets it.
     await drainAll();
     const next = nextAtMs();
     if (next === undefined || next > limitMs) {
       events.moveTo(limitMs);
       for (const site of sites.values()) site.machine?.timers.moveTo(limitMs - site.bootedMs);
-      return false;
+      return;
     }
     instants++;
     trace.addNumber(next);
@@ -159,8 +160,6 @@ export function createSimulation(options: SimulationOptions): Simulation {
         await site.machine.advanceTo(Math.max(due, next - site.bootedMs));
       else site.machine?.timers.moveTo(next - site.bootedMs);
     }
-    await drainAll();
-    return true;
   };
   const waiters = new Set<Waiter>();
   let isPumping = false;
@@ -180,7 +179,6 @@ export function createSimulation(options: SimulationOptions): Simulation {
     await drainAll();
     for (answerWaiters(); waiters.size > 0; answerWaiters()) {
       await step(Math.min(...[...waiters].map(({ deadlineMs }) => deadlineMs)));
-      // What a waiter was told may make it wait anew; a turn lets it.
       await drainAll();
     }
     isPumping = false;

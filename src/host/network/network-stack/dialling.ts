@@ -1,6 +1,6 @@
 /** The dialling side: finding the way, the handshake as a client sees it, hand-overs to a backend, deadlines. */
 import type { ConnectionEnd } from '../connection-end.ts';
-import { clientCertificate, clientHello, whyServerRefused } from '../handshake.ts';
+import { shownOf, whyServerRefused } from '../handshake.ts';
 import type { Life } from '../../machine/life.ts';
 import { NetworkError, type Address, type Connection, type DialOptions, type Peer } from '../network.ts';
 import type { ClientHello, EndId, Endpoint, Packet, ServerHello } from '../packets.ts';
@@ -64,7 +64,7 @@ function wayTo({ rules, namespaces }: StackParts, asked: Endpoint, client: Addre
 
 /** Nobody dials yet. */
 export function createDiallers(parts: StackParts): Diallers {
-  const { namespaces, connections, transmit, queue, timers, crypto, randomBytes, verifyCache, wallMs } = parts;
+  const { namespaces, connections, transmit, queue, timers, verifyCache, wallMs } = parts;
   const dialling = new Map<EndId, Dialling>();
   const sessions = new Map<string, ClientSession>();
   const fail = (id: EndId, error: NetworkError): void => {
@@ -100,7 +100,7 @@ export function createDiallers(parts: StackParts): Diallers {
     return true;
   };
   const helloFor = (address: Address, options: DialOptions, sessionKey: string): ClientHello => {
-    const fresh = clientHello(options.serverName ?? address, randomBytes);
+    const fresh = { serverName: options.serverName ?? address };
     const session = sessions.get(sessionKey);
     return session && isWithinValidity(session.certificate, wallMs()) ? { ...fresh, ticket: session.ticket } : fresh;
   };
@@ -145,18 +145,15 @@ export function createDiallers(parts: StackParts): Diallers {
       },
     };
     dialling.set(id, dial);
-    if (way === 'drop') return;
-    const loopback = staysHere ? { loopback: true as const } : {};
-    const send = (): void =>
-      transmit(way.machine, { t: 'syn', from: id, source: local, destination: way.target, ...loopback, ...(hello ? { hello } : {}) });
-    const maySend = (): boolean => parts.traffic.allows('egress', own, way.target.address, way.target.port, 'TCP');
-    if (maySend()) return send();
-    parts.traffic.repeat(() => {
-      if (dialling.get(id) !== dial) return true;
-      if (!maySend()) return false;
-      send();
+    const send = (by: ReturnType<typeof wayTo>): boolean => {
+      if (by === 'drop' || by instanceof NetworkError) return false;
+      if (!parts.traffic.allows('egress', own, by.target.address, by.target.port, 'TCP')) return false;
+      const loopback = staysHere ? { loopback: true as const } : {};
+      transmit(by.machine, { t: 'syn', from: id, source: local, destination: by.target, ...loopback, ...(hello ? { hello } : {}) });
       return true;
-    });
+    };
+    // A pod may start before kube-proxy has written the rule that it needs.
+    if (!send(way)) parts.traffic.repeat(() => dialling.get(id) !== dial || send(way === 'drop' ? wayTo(parts, asked, own) : way));
   };
   return {
     dial: (life, space, address, port, options) =>
@@ -174,7 +171,7 @@ export function createDiallers(parts: StackParts): Diallers {
         if (!dialling.has(packet.to)) return;
         if (!packet.hello || !dial.hello) return opened(packet.to, packet.from, machine, dial);
         const roots = dial.options.rootCas;
-        const refusal = roots ? whyServerRefused(dial.hello, packet.hello, roots, crypto, verifyCache, wallMs()) : undefined;
+        const refusal = roots ? whyServerRefused(dial.hello, packet.hello, roots, verifyCache, wallMs()) : undefined;
         if (refusal) {
           dialling.delete(packet.to);
           transmit(machine, { t: 'reset', to: packet.from });
@@ -184,7 +181,7 @@ export function createDiallers(parts: StackParts): Diallers {
         transmit(machine, {
           t: 'certificate',
           to: packet.from,
-          ...clientCertificate(dial.hello, packet.hello, dial.options.identity, crypto),
+          shown: shownOf(packet.hello.wantsCertificate ? dial.options.identity : undefined),
         });
       });
     },

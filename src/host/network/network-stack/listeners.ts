@@ -1,8 +1,8 @@
 /** The listening side: binding ports, answering those who dial, proving who the server is and learning who the client is. */
-import { checkClient, serverHello } from '../handshake.ts';
+import { checkClient, shownOf } from '../handshake.ts';
 import type { Life } from '../../machine/life.ts';
 import { NetworkError, type Address, type Connection, type Listener, type ListenOptions, type Peer } from '../network.ts';
-import type { ClientHello, EndId, Endpoint, Packet, ServerHello } from '../packets.ts';
+import type { ClientHello, EndId, Endpoint, Packet } from '../packets.ts';
 import type { BoundListener, Namespace } from './namespaces.ts';
 import { DIAL_TIMEOUT_MS, type StackParts } from './parts.ts';
 import { isWithinValidity, rememberSession, type ServerSession } from './tls-sessions.ts';
@@ -17,8 +17,6 @@ type Syn = Extract<Packet, { t: 'syn' }>;
 interface Accepting {
   readonly listener: BoundListener;
   readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination'>;
-  readonly hello: ClientHello;
-  readonly answer: ServerHello;
 }
 
 /** The listening side of one machine. */
@@ -91,7 +89,7 @@ function bind(
 
 /** Nobody listens yet. */
 export function createListeners(parts: StackParts): Listeners {
-  const { namespaces, connections, rules, transmit, timers, crypto, randomBytes, verifyCache, wallMs } = parts;
+  const { namespaces, connections, rules, transmit, timers, randomBytes, verifyCache, wallMs } = parts;
   const accepting = new Map<EndId, Accepting>();
   const accept = (
     listener: BoundListener,
@@ -119,8 +117,8 @@ export function createListeners(parts: StackParts): Listeners {
       return accept(listener, packet, machine, id, session);
     }
     const { identity, clientCas = [] } = listener.options;
-    const answer = serverHello(hello, identity!, clientCas.length > 0, crypto, randomBytes);
-    accepting.set(id, { listener, syn: packet, hello, answer });
+    const answer = { ...shownOf(identity), wantsCertificate: clientCas.length > 0 };
+    accepting.set(id, { listener, syn: packet });
     timers.set(DIAL_TIMEOUT_MS, () => accepting.delete(id));
     transmit(machine, { t: 'accepted', to: packet.from, from: id, hello: answer });
   };
@@ -144,6 +142,18 @@ export function createListeners(parts: StackParts): Listeners {
     if (listener.options.handOver) return handOver(parts, listener, machine, packet);
     answer(listener, machine, packet);
   };
+  const admit = (machine: Address | undefined, packet: Syn): void => {
+    const { destination, from } = packet;
+    if (!namespaces.at(destination.address)) return transmit(machine, { t: 'unreachable', to: from });
+    const mayCome = (): boolean =>
+      packet.loopback === true || parts.traffic.allows('ingress', destination.address, filteredAs(parts, packet), destination.port, 'TCP');
+    if (mayCome()) return deliver(machine, packet);
+    parts.traffic.repeat(() => {
+      if (!mayCome()) return false;
+      deliver(machine, packet);
+      return true;
+    });
+  };
   return {
     listen: (life, space, port, options, onConnection) => bind(parts, life, space, port, options, onConnection),
     forget: (id) => void accepting.delete(id),
@@ -152,17 +162,10 @@ export function createListeners(parts: StackParts): Listeners {
       const rewritten = machine === undefined ? destination : rules.rewrite(destination, 'TCP', source.address);
       if (rewritten === 'drop') return;
       if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
-      if (rewritten !== destination) return sendOn(parts, machine, packet, rewritten);
-      if (!namespaces.at(destination.address)) return transmit(machine, { t: 'unreachable', to: from });
-      const mayCome = (): boolean =>
-        packet.loopback === true ||
-        parts.traffic.allows('ingress', destination.address, filteredAs(parts, packet), destination.port, 'TCP');
-      if (mayCome()) return deliver(machine, packet);
-      parts.traffic.repeat(() => {
-        if (!mayCome()) return false;
-        deliver(machine, packet);
-        return true;
-      });
+      if (rewritten === destination) return admit(machine, packet);
+      if (!namespaces.at(rewritten.address)) return sendOn(parts, machine, packet, rewritten);
+      const mask = rules.maskFor(destination);
+      admit(machine, { ...packet, destination: rewritten, ...(mask ? { mask } : {}) });
     },
     onCertificate(machine, packet) {
       const half = accepting.get(packet.to);
@@ -172,7 +175,7 @@ export function createListeners(parts: StackParts): Listeners {
         accepting.delete(packet.to);
         const { clientCas = [], clientAuth } = listener.options;
         const demands = { clientCas, required: clientAuth === 'require' };
-        const verdict = checkClient(half.hello, half.answer, packet, demands, crypto, verifyCache, wallMs());
+        const verdict = checkClient(packet.shown, demands, verifyCache, wallMs());
         if ('alert' in verdict) return transmit(machine, { t: 'alert', to: syn.from, message: verdict.alert });
         const session = { certificate: verdict.certificate, problem: verdict.problem };
         // What was wrong with a certificate may be right next time (a clock is set): only a good one is remembered.

@@ -36,14 +36,28 @@ export interface BoundSocket {
   readonly take: (datagram: Datagram) => void;
 }
 
-const addressNumber = (address: Address): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+const DOT = 46;
+const ZERO = 48;
+
+/** Of the address that a text begins with. */
+function addressNumber(text: string, length = text.length): number {
+  let sum = 0;
+  let part = 0;
+  for (let at = 0; at < length; at++) {
+    const code = text.charCodeAt(at);
+    if (code === DOT) sum = (sum + part) * 256;
+    else if (code < ZERO || code > ZERO + 9) return NaN;
+    part = code === DOT ? 0 : part * 10 + code - ZERO;
+  }
+  return sum + part;
+}
 
 /** Whether `address` lies in `cidr`. */
 export function cidrContains(cidr: string, address: Address): boolean {
   const slash = cidr.indexOf('/');
   const bits = Number(cidr.slice(slash + 1));
   const size = 2 ** (32 - bits);
-  return Math.floor(addressNumber(cidr.slice(0, slash)) / size) === Math.floor(addressNumber(address) / size);
+  return Math.floor(addressNumber(cidr, slash) / size) === Math.floor(addressNumber(address) / size);
 }
 
 /** The namespaces of one machine. */

@@ -1,5 +1,4 @@
 /** What the parts of a stack share: the machine's means, and each other. */
-import type { Crypto } from '../../crypto/crypto.ts';
 import type { VerifyCache } from '../handshake.ts';
 import type { Address } from '../network.ts';
 import type { RunQueue } from '../../machine/run-queue.ts';
@@ -18,7 +17,6 @@ export interface StackParts {
   readonly address: Address;
   readonly queue: RunQueue;
   readonly timers: TimerHeap;
-  readonly crypto: Crypto;
   readonly verifyCache: VerifyCache;
   readonly wallMs: () => number;
   readonly randomBytes: (length: number) => Uint8Array;

@@ -1,4 +1,4 @@
-/** TLS sessions that may be resumed without signatures (RFC 8446 §2.2): as clients remember them, and as listeners do. */
+/** TLS sessions that may be resumed without certificates (RFC 8446 §2.2): as clients remember them, and as listeners do. */
 import type { Certificate } from '../../crypto/crypto.ts';
 import type { DialOptions, Peer } from '../network.ts';
 

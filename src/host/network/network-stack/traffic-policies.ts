@@ -23,6 +23,8 @@ export interface TrafficRules {
   allowsDatagram(direction: TrafficDirection, local: Endpoint, remote: Endpoint): boolean;
   /** Tries with every change of the rules until `attempt` says that it is over, as long as a client would. */
   repeat(attempt: () => boolean): void;
+  /** Other rules of the machine have changed. */
+  retry(): void;
   /** Undefined: there are no policies, and all may talk to all. */
   set(policies: TrafficPolicies | undefined): void;
 }
@@ -44,8 +46,14 @@ export function createTrafficRules(machineAddress: Address, timers: TimerHeap): 
     if (!pod) return false;
     return pod[direction]?.some((allowed) => covers(allowed, remote, port, protocol)) ?? true;
   };
+  const retry = (): void => {
+    const waiting = repeated.filter(({ untilMs }) => untilMs > timers.nowMs);
+    repeated = [];
+    repeated.push(...waiting.filter(({ attempt }) => !attempt()));
+  };
   return {
     allows,
+    retry,
     allowsDatagram(direction, local, remote) {
       if (!policies) return true;
       const key = `${local.address}:${local.port} ${remote.address}:${remote.port}`;
@@ -62,9 +70,7 @@ export function createTrafficRules(machineAddress: Address, timers: TimerHeap): 
     },
     set(next) {
       policies = next;
-      const waiting = repeated.filter(({ untilMs }) => untilMs > timers.nowMs);
-      repeated = [];
-      repeated.push(...waiting.filter(({ attempt }) => !attempt()));
+      retry();
     },
   };
 }
