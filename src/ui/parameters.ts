@@ -154,7 +154,7 @@ function readSpec(read: Reader): Partial<ClusterSpec> {
   const named = {
     topology: read.choice('topology', ['stacked', 'external'], shape),
     controlPlanes: read.number('controlPlanes', 1, 5, shape),
-    workers: read.number('workers', 0, 24, shape),
+    workers: read.number('workers', 0, 57, shape),
     etcdMembers: read.number('etcdMembers', 1, 5, shape),
     zones: read.number('zones', 1, 9, shape),
     seed: read.number('seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER, shape),

@@ -51,6 +51,21 @@ describe('granted time', () => {
     }
   });
 
+  it('lets a frame bring its time to a machine that had nothing to do', async () => {
+    const { keeper, server, client } = await keptMachines();
+    const [listening, dialling] = [await processOf(server), await processOf(client)];
+    const [sent, heard]: [number[], number[]] = [[], []];
+    await listening.network.listen(PORT + 1, {}, () => heard.push(listening.clock.monotonicMs()));
+    keeper.setRate(0);
+    dialling.clock.every(330, () => {
+      sent.push(dialling.clock.monotonicMs());
+      void dialling.network.dial(SERVER, PORT + 1);
+    });
+    await keeper.step(3_000);
+    expect(heard).toHaveLength(9);
+    expect(heard.filter((ms, at) => ms < sent[at]! || ms > sent[at]! + 100)).toEqual([]);
+  });
+
   it('goes on when frames reach a frozen machine', async () => {
     const { keeper, server, connection } = await keptMachines();
     server.machine.signal(undefined, 'STOP');

@@ -119,7 +119,7 @@ describe.skipIf(!browserPath)('the page', () => {
 
   test('says so when the address is wrong, and goes on with defaults', async () => {
     await open('?workers=-1&theme=sepia&nobody=knows');
-    await page.getByText('workers=-1 in the address is not a whole number from 0 to 24').waitFor();
+    await page.getByText('workers=-1 in the address is not a whole number from 0 to 57').waitFor();
     await page.getByRole('button', { name: /^Put away: theme=sepia/ }).click();
     expect(await page.getByText('theme=sepia').count()).toBe(0);
     expect(await page.getByText('nobody').count()).toBe(0);

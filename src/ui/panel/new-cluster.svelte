@@ -61,7 +61,7 @@
   {#if wanted.topology === 'external'}
     <label>{words.members} <input class="verb" type="number" min="1" max="5" required bind:value={wanted.etcdMembers} /></label>
   {/if}
-  <label>{words.workers} <input class="verb" type="number" min="0" max="24" required bind:value={wanted.workers} /></label>
+  <label>{words.workers} <input class="verb" type="number" min="0" max="57" required bind:value={wanted.workers} /></label>
   <label>{words.seed} <input class="verb" type="number" step="1" required bind:value={wanted.seed} /></label>
   <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
   {#if even}<p class="even" role="status">{even}</p>{/if}
