@@ -53,9 +53,9 @@ export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown)
   }
   if (apiVersion !== wanted)
     throw badRequest(`the API version in the data (${String(apiVersion)}) does not match the expected API version (${wanted})`);
-  const { metadata, ...rest } = decoded.value as KubeObject;
-  const object = { ...rest, kind: kind.kind, apiVersion: wanted, metadata: metadata ?? { name: '' } };
-  return { object: inWireOrder(object) as T, unknownFields: decoded.unknownFields };
+  // kind, apiVersion and metadata come first, as the API server writes objects.
+  const first = { kind: kind.kind, apiVersion: wanted, metadata: (decoded.value as KubeObject).metadata ?? { name: '' } };
+  return { object: Object.assign({ ...first }, decoded.value, first) as T, unknownFields: decoded.unknownFields };
 }
 
 function wrongKind(kind: Pick<Kind, 'group' | 'kind'>, apiVersion: string, name: string): Error {
@@ -64,12 +64,6 @@ function wrongKind(kind: Pick<Kind, 'group' | 'kind'>, apiVersion: string, name:
   return badRequest(
     `${name} in version "${version}" cannot be handled as a ${kind.kind}: converting (${version}.${name}) to (${internalName(kind.group)}.${kind.kind}): unknown conversion`,
   );
-}
-
-/** kind, apiVersion and metadata first, as the API server writes objects. */
-function inWireOrder(object: KubeObject): KubeObject {
-  const { kind, apiVersion, metadata, ...rest } = object;
-  return { kind, apiVersion, metadata, ...rest };
 }
 
 /** Fills schema and kind defaults, in place; answers the object. */

@@ -16,7 +16,9 @@ export function emptySet(): FieldSet {
 
 /** Whether nothing is in a set. */
 export function isEmptySet(set: FieldSet): boolean {
-  return !set.isMember && [...set.children.values()].every(isEmptySet);
+  if (set.isMember) return false;
+  for (const child of set.children.values()) if (!isEmptySet(child)) return false;
+  return true;
 }
 
 /** Adds a path, in place. */
@@ -68,7 +70,9 @@ export function recursiveDifferenceOf(a: FieldSet, b: FieldSet): FieldSet {
 function combined(a: FieldSet, b: FieldSet, keep: (mine: boolean, theirs: boolean) => boolean): FieldSet {
   const result: FieldSet = { isMember: keep(a.isMember, b.isMember), children: new Map() };
   for (const [element, child] of a.children) {
-    const left = combined(child, b.children.get(element) ?? emptySet(), keep);
+    const theirs = b.children.get(element);
+    if (!theirs && !keep(true, false)) continue;
+    const left = theirs ? combined(child, theirs, keep) : child;
     if (!isEmptySet(left)) result.children.set(element, left);
   }
   return result;
@@ -110,14 +114,49 @@ type Encoded = { [element: string]: Encoded };
 
 /** The FieldsV1 form, keys sorted. */
 export function encodeFieldsV1(set: FieldSet): object {
-  const encoded: Encoded = {};
-  if (set.isMember) encoded['.'] = {};
-  for (const element of [...set.children.keys()].sort()) {
-    const child = set.children.get(element);
-    if (!child || isEmptySet(child)) continue;
-    encoded[element] = child.isMember && [...child.children.values()].every(isEmptySet) ? {} : (encodeFieldsV1(child) as Encoded);
+  const encoded = encodeNode(set) ?? {};
+  return set.isMember ? { '.': {}, ...encoded } : encoded;
+}
+
+function encodeNode({ isMember, children }: FieldSet): Encoded | undefined {
+  if (children.size === 0) return isMember ? {} : undefined;
+  return nodeOf(isMember, [...children.keys()], (element) => encodeNode(children.get(element)!));
+}
+
+/** One place of a FieldsV1 form; undefined when nothing is at it or below. */
+function nodeOf(isMember: boolean, elements: string[], childAt: (element: string) => Encoded | undefined): Encoded | undefined {
+  let node: Encoded | undefined;
+  for (const element of elements.sort()) {
+    const child = element === '.' ? undefined : childAt(element);
+    if (!child) continue;
+    node ??= isMember ? { '.': {} } : {};
+    node[element] = child;
   }
-  return encoded;
+  return node ?? (isMember ? {} : undefined);
+}
+
+/**
+ * A FieldsV1 form without the paths of `lost`, but with those among them that are `gained`; undefined when nothing is left.
+ * Only those paths are visited: what does not change is shared with the given form, or is that form.
+ */
+export function editedFieldsV1(encoded: object | undefined | null, lost: FieldSet, gained?: FieldSet): object | undefined {
+  return editedNode(encoded && Object.keys(encoded).length > 0 ? (encoded as Encoded) : undefined, lost, gained);
+}
+
+function editedNode(node: Encoded | undefined, lost: FieldSet, gained: FieldSet | undefined): Encoded | undefined {
+  if (!node) return gained && encodeNode(gained);
+  const elements = Object.keys(node);
+  const wasMember = elements.length === 0 || '.' in node;
+  const isMember = gained?.isMember === true || (wasMember && !lost.isMember);
+  let changed: Map<string, Encoded | undefined> | undefined;
+  for (const [element, below] of lost.children) {
+    const child = editedNode(node[element], below, gained?.children.get(element));
+    if (child === node[element]) continue;
+    (changed ??= new Map()).set(element, child);
+    if (!(element in node)) elements.push(element);
+  }
+  if (!changed && isMember === wasMember) return node;
+  return nodeOf(isMember, elements, (element) => (changed?.has(element) ? changed.get(element) : node[element]));
 }
 
 /** Reads a FieldsV1 form; a path with nothing below it is a member. */

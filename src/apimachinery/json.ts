@@ -14,7 +14,8 @@ function mayHoldLongNumber(text: string): boolean {
     let start = at;
     while (isDigit(text.charCodeAt(start - 1))) start--;
     while (isDigit(text.charCodeAt(at + 1))) at++;
-    if (at - start + 1 >= LONG && text[start - 1] !== '"') return true;
+    // Digits in a hash follow a letter.
+    if (at - start + 1 >= LONG && !/["/a-z]/.test(text.charAt(start - 1))) return true;
   }
   return false;
 }

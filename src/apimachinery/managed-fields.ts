@@ -5,6 +5,7 @@ import type { FieldSchema } from './field-schema.ts';
 import {
   decodeFieldsV1,
   differenceOf,
+  editedFieldsV1,
   emptySet,
   encodeFieldsV1,
   equalSets,
@@ -42,14 +43,14 @@ export interface FieldWrite {
 const maxUpdateManagers = 10;
 const ancientChangesManager = 'ancient-changes';
 
-const systemOwned: readonly (readonly string[])[] = [
+const systemOwned: Readonly<FieldSet> = setOf([
   ['f:apiVersion'],
   ['f:kind'],
   ['f:metadata'],
   ...['name', 'namespace', 'creationTimestamp', 'selfLink', 'uid', 'generation', 'managedFields', 'resourceVersion', 'clusterName'].map(
     (name) => ['f:metadata', `f:${name}`],
   ),
-];
+]);
 
 function setOf(paths: readonly (readonly string[])[]): FieldSet {
   const set = emptySet();
@@ -64,8 +65,8 @@ interface Owner {
   changed: boolean;
 }
 
-function ownersOf(live: KubeObject | undefined): Owner[] {
-  return (live?.metadata.managedFields ?? []).map((entry) => ({ entry, set: decodeFieldsV1(entry.fieldsV1), changed: false }));
+function ownersOf(entries: readonly ManagedFieldsEntry[]): Owner[] {
+  return entries.map((entry) => ({ entry, set: decodeFieldsV1(entry.fieldsV1), changed: false }));
 }
 
 function changeSet(owner: Owner, set: FieldSet): void {
@@ -74,23 +75,18 @@ function changeSet(owner: Owner, set: FieldSet): void {
   owner.changed = true;
 }
 
+function entryWith({ manager, operation, apiVersion, time, subresource }: ManagedFieldsEntry, fieldsV1: object): ManagedFieldsEntry {
+  const entry: ManagedFieldsEntry = { manager, operation, apiVersion, time, fieldsType: 'FieldsV1', fieldsV1 };
+  if (subresource) entry.subresource = subresource;
+  return entry;
+}
+
 function encoded(owners: readonly Owner[]): ManagedFieldsEntry[] {
-  const entries = owners
-    .filter((owner) => !isEmptySet(owner.set))
-    .map((owner): ManagedFieldsEntry => {
-      if (!owner.changed) return owner.entry;
-      const { manager, operation, apiVersion, time, subresource } = owner.entry;
-      const entry: ManagedFieldsEntry = {
-        manager,
-        operation,
-        apiVersion,
-        time,
-        fieldsType: 'FieldsV1',
-        fieldsV1: encodeFieldsV1(owner.set),
-      };
-      if (subresource) entry.subresource = subresource;
-      return entry;
-    });
+  const holding = owners.filter(({ set }) => !isEmptySet(set));
+  return sorted(holding.map(({ entry, set, changed }) => (changed ? entryWith(entry, encodeFieldsV1(set)) : entry)));
+}
+
+function sorted(entries: ManagedFieldsEntry[]): ManagedFieldsEntry[] {
   const order = (entry: ManagedFieldsEntry): string[] => [
     entry.operation ?? '',
     entry.time ?? '',
@@ -105,13 +101,12 @@ function encoded(owners: readonly Owner[]): ManagedFieldsEntry[] {
   });
 }
 
-function findOwner(owners: readonly Owner[], write: FieldWrite, operation: 'Apply' | 'Update'): Owner | undefined {
-  return owners.find(
-    ({ entry }) =>
-      entry.manager === write.manager &&
-      entry.operation === operation &&
-      (entry.subresource ?? '') === write.subresource &&
-      (operation === 'Apply' || entry.apiVersion === write.apiVersion),
+function isEntryOf(entry: ManagedFieldsEntry, write: FieldWrite, operation: 'Apply' | 'Update'): boolean {
+  return (
+    entry.manager === write.manager &&
+    entry.operation === operation &&
+    (entry.subresource ?? '') === write.subresource &&
+    (operation === 'Apply' || entry.apiVersion === write.apiVersion)
   );
 }
 
@@ -127,7 +122,7 @@ function withoutManagedFields(object: KubeObject): KubeObject {
 }
 
 /** Takes from every other owner what was changed or removed under it. */
-function releaseFields(owners: readonly Owner[], comparison: Comparison, except: Owner | undefined): void {
+function releaseFields(owners: readonly Owner[], comparison: Comparison, except: Owner): void {
   const lost = unionOf(unionOf(comparison.modified, comparison.added), comparison.removed);
   if (isEmptySet(lost)) return;
   for (const owner of owners) {
@@ -161,22 +156,25 @@ export function recordUpdate(live: KubeObject | undefined, updated: KubeObject, 
   const isReset =
     updated.metadata.managedFields?.length === 0 ||
     (updated.metadata.managedFields?.length === 1 && !Object.keys(updated.metadata.managedFields[0] ?? {}).length);
-  const owners = live && !isReset ? ownersOf(live) : [];
   const before = live ? withoutManagedFields(live) : zeroValue(schema);
   const comparison = compareTyped(before, withoutManagedFields(updated), schema);
-  releaseFields(owners, comparison, undefined);
-  const touched = recursiveDifferenceOf(
-    differenceOf(unionOf(comparison.added, comparison.modified), setOf(systemOwned)),
-    ignoredSet(write),
-  );
+  const written = unionOf(comparison.added, comparison.modified);
+  const lost = unionOf(written, comparison.removed);
+  const touched = recursiveDifferenceOf(differenceOf(written, systemOwned), ignoredSet(write));
+  const known = isReset ? [] : [...(live?.metadata.managedFields ?? [])];
+  let mine: ManagedFieldsEntry | undefined;
   if (!isEmptySet(touched)) {
-    let mine = findOwner(owners, write, 'Update');
-    if (!mine) owners.push((mine = newOwner(write, 'Update')));
-    mine.set = unionOf(mine.set, touched);
-    mine.entry = { ...mine.entry, time: formatTime(write.nowMs) };
-    mine.changed = true;
+    mine = known.find((entry) => isEntryOf(entry, write, 'Update'));
+    if (!mine) known.push((mine = newOwner(write, 'Update').entry));
   }
-  const entries = encoded(capUpdates(owners));
+  const left: ManagedFieldsEntry[] = [];
+  for (const entry of known) {
+    const fields = editedFieldsV1(entry.fieldsV1, lost, entry === mine ? touched : undefined);
+    if (!fields) continue;
+    if (entry === mine) left.push(entryWith({ ...entry, time: formatTime(write.nowMs) }, fields));
+    else left.push(fields === entry.fieldsV1 ? entry : entryWith(entry, fields));
+  }
+  const entries = left.length > maxUpdateManagers ? encoded(capUpdates(ownersOf(left))) : sorted(left);
   if (entries.length) updated.metadata.managedFields = entries;
   else delete updated.metadata.managedFields;
 }
@@ -234,10 +232,10 @@ export function applyConfiguration(
 ): KubeObject {
   checkApplied(applied, schema);
   const before = live ? withoutManagedFields(live) : zeroValue(schema);
-  const owners = ownersOf(live);
-  let mine = findOwner(owners, write, 'Apply');
+  const owners = ownersOf(live?.metadata.managedFields ?? []);
+  let mine = owners.find(({ entry }) => isEntryOf(entry, write, 'Apply'));
   const last = mine?.set ?? emptySet();
-  const wanted = recursiveDifferenceOf(differenceOf(touchedSet(applied, schema), setOf(systemOwned)), ignoredSet(write));
+  const wanted = recursiveDifferenceOf(differenceOf(touchedSet(applied, schema), systemOwned), ignoredSet(write));
   if (!mine) owners.push((mine = newOwner(write, 'Apply')));
   const hadSameSet = equalSets(mine.set, wanted);
   changeSet(mine, wanted);

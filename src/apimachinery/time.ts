@@ -60,9 +60,12 @@ export function parseTime(text: string): number {
   return ms;
 }
 
+/** Canonical and valid at sight; the last days of February and all 31sts need a calendar. */
+const plainTime = /^\d{4}-(?!02-(?:29|30))(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|30)T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\dZ$/;
+
 /** A time as the API writes it: UTC, whole seconds. Throws an Error with Go's text. */
 export function canonicalTime(text: string): string {
-  return formatTime(parseTime(text));
+  return plainTime.test(text) ? text : formatTime(parseTime(text));
 }
 
 /** A time with microseconds as the API writes it; they must be there. Throws an Error with Go's text. */

@@ -41,8 +41,7 @@ function childrenOf(value: unknown, schema: FieldSchema): Map<string, { value: u
   if (!isObject(value) || schema.type === 'list') return undefined;
   return new Map(
     Object.entries(value)
-      // A time that is not set is written as null and set by nobody.
-      .filter(([name, child]) => child !== undefined && !(name === 'creationTimestamp' && child === null))
+      .filter(([name]) => fieldOf(value, name) !== undefined)
       .map(([name, child]) => [`f:${name}`, { value: child, schema: schema.field(name) ?? untypedSchema }]),
   );
 }
@@ -81,24 +80,52 @@ export function compareTyped(before: unknown, after: unknown, schema: FieldSchem
   return comparison;
 }
 
-function compareAt(before: unknown, after: unknown, schema: FieldSchema, path: Path, out: Comparison): void {
-  // Most of an object stays the same in most writes: comparing plainly is far cheaper than walking by the schema.
-  if (before !== undefined && after !== undefined && deepEqual(before, after)) return;
-  const [mine, theirs] = [childrenOf(before ?? undefined, schema), childrenOf(after ?? undefined, schema)];
-  const bothEmpty = isEmptyContainer(before) && isEmptyContainer(after);
-  const comparable = (mine !== undefined || isEmptyContainer(before)) && (theirs !== undefined || isEmptyContainer(after));
-  if (bothEmpty || !comparable || (!mine && !theirs)) {
-    if (before === undefined) insertPath(out.added, path);
-    else if (after === undefined) insertPath(out.removed, path);
-    else if (!deepEqual(before, after)) insertPath(out.modified, path);
-    return;
-  }
-  for (const element of new Set([...(mine?.keys() ?? []), ...(theirs?.keys() ?? [])])) {
-    const [old, now] = [mine?.get(element), theirs?.get(element)];
-    compareAt(old?.value, now?.value, now?.schema ?? old?.schema ?? untypedSchema, [...path, element], out);
-  }
+/** Whether a value is looked into, as `childrenOf` does. */
+const hasChildren = (value: unknown, schema: FieldSchema): boolean =>
+  typeof value === 'object' && value !== null && !isLeaf(schema) && Array.isArray(value) === (schema.type === 'list');
+
+/** `path` is a stack: as it was when this returns. */
+function compareAt(before: unknown, after: unknown, schema: FieldSchema, path: string[], out: Comparison): void {
   if (before === undefined) insertPath(out.added, path);
   else if (after === undefined) insertPath(out.removed, path);
+  // Most of an object stays the same in most writes: comparing plainly is far cheaper than walking by the schema.
+  else if (deepEqual(before, after)) return;
+  const had = hasChildren(before, schema);
+  const has = hasChildren(after, schema);
+  const isWalked = had === has ? had : isEmptyContainer(had ? after : before) && !isEmptyContainer(had ? before : after);
+  if (!isWalked) {
+    if (before !== undefined && after !== undefined) insertPath(out.modified, path);
+  } else if (schema.type === 'list') compareItems(before, after, schema, path, out);
+  else compareFields(had ? (before as JsonObject) : {}, has ? (after as JsonObject) : {}, schema, path, out);
+}
+
+function compareItems(before: unknown, after: unknown, schema: FieldSchema, path: string[], out: Comparison): void {
+  const mine = childrenOf(before, schema);
+  const theirs = childrenOf(after, schema);
+  for (const element of new Set([...(mine?.keys() ?? []), ...(theirs?.keys() ?? [])])) {
+    path.push(element);
+    compareAt(mine?.get(element)?.value, theirs?.get(element)?.value, schema.items ?? untypedSchema, path, out);
+    path.pop();
+  }
+}
+
+/** A field as it counts for ownership: a time that is not set is written as null and set by nobody. */
+function fieldOf(object: JsonObject, name: string): unknown {
+  const value = Object.hasOwn(object, name) ? object[name] : undefined;
+  return value === null && name === 'creationTimestamp' ? undefined : value;
+}
+
+function compareFields(before: JsonObject, after: JsonObject, schema: FieldSchema, path: string[], out: Comparison): void {
+  const names = Object.keys(after);
+  for (const name in before) if (!Object.hasOwn(after, name)) names.push(name);
+  for (const name of names) {
+    const old = fieldOf(before, name);
+    const now = fieldOf(after, name);
+    if (old === now) continue;
+    path.push(`f:${name}`);
+    compareAt(old, now, schema.field(name) ?? untypedSchema, path, out);
+    path.pop();
+  }
 }
 
 /** The live value with a configuration merged over it; neither is touched. */

@@ -62,7 +62,7 @@ export function negotiate(
 ): OutputMedia {
   const accept = header(headers, 'accept');
   const pretty = isPretty(headers, query);
-  if (!accept) return { format: 'json', as: '', pretty };
+  if (!accept || accept === 'application/json' || accept === 'application/json, */*') return { format: 'json', as: '', pretty };
   const clauses = acceptClauses(accept);
   for (const { type, parameters } of clauses) {
     const format = formatOf(type);
@@ -88,6 +88,7 @@ export const isProtobuf = (contentType: string | undefined): boolean =>
 
 /** The format of a request body as it was read (protobuf has become JSON by then); throws 415. */
 export function bodyFormat(contentType: string | undefined): 'json' | 'yaml' {
+  if (contentType === 'application/json') return 'json';
   const type = (contentType ?? '').split(';')[0]?.trim().toLowerCase() ?? '';
   if (type === '' || type === 'application/json' || isProtobuf(contentType)) return 'json';
   if (type === 'application/yaml') return 'yaml';

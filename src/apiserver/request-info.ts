@@ -63,8 +63,20 @@ export function requestInfoOf(method: string, target: string): RequestInfo {
   const path = mark < 0 ? target : target.slice(0, mark);
   const queryText = mark < 0 ? '' : target.slice(mark + 1);
   const query = new URLSearchParams(queryText);
-  const nothing = { group: '', version: '', namespace: '', resource: '', subresource: '', name: '' };
-  const plain: RequestInfo = { isResource: false, method, path, query, queryText, verb: method.toLowerCase(), ...nothing };
+  const plain: RequestInfo = {
+    isResource: false,
+    method,
+    path,
+    query,
+    queryText,
+    verb: method.toLowerCase(),
+    group: '',
+    version: '',
+    namespace: '',
+    resource: '',
+    subresource: '',
+    name: '',
+  };
   const parts = path.split('/').filter((part, at) => part !== '' || at > 1);
   if (parts.at(-1) === '') parts.pop();
   const isCore = parts[0] === 'api';

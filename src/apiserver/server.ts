@@ -64,10 +64,10 @@ async function descriptionsOf({ descriptions, log }: ApiServerOptions): Promise<
 
 /** Headers every answer of a request carries. */
 function withCommonHeaders(answer: HttpAnswer, auditId: string, flowHeaders: HeaderPairs, warnings: Iterable<string>): HttpAnswer {
-  const headers: [string, string][] = [['audit-id', auditId]];
+  const headers: HeaderPairs[number][] = [['audit-id', auditId]];
   const hasCacheControl = answer.headers.some(([name]) => name === 'cache-control');
   if (!hasCacheControl && answer.status !== 101) headers.push(['cache-control', 'no-cache, private']);
-  for (const [name, value] of [...flowHeaders, ...answer.headers]) headers.push([name, value]);
+  headers.push(...flowHeaders, ...answer.headers);
   for (const warning of warnings) headers.push(['warning', quoteWarning(warning)]);
   return { ...answer, headers };
 }
@@ -89,13 +89,14 @@ function spanAttributes(request: IncomingRequest, info: RequestInfo): Record<str
 function createCore(options: ApiServerOptions): Core {
   const { etcd, clock, random, crypto, config, metrics } = options;
   const serverMetrics = createServerMetrics(metrics);
+  const caches = createWatchCaches(etcd, clock);
   const store = createObjectStore(
     etcd,
     clock,
     (operation, ms) => serverMetrics.etcdRequest(operation, ms),
     (kind) => (kind.storagePrefix === EVENTS_PREFIX ? config.eventTtlSeconds : undefined),
+    (kind, kv) => caches.decode(kind, kv),
   );
-  const caches = createWatchCaches(etcd, clock);
   const served = createServedKinds(caches, clock, crypto);
   const rules = createRbac(caches);
   const health = createHealthChecks({
@@ -169,10 +170,10 @@ async function runChain(
       chunks: () => request.chunks(),
     };
     if (isLongRunning(info)) return await dispatch(core, exchange);
-    const context = new AbortController();
-    const cancel = (): void => context.abort();
+    const context = { aborted: false };
+    const cancel = (): void => void (context.aborted = true);
     request.signal.addEventListener('abort', cancel, { once: true });
-    const work = dispatch({ ...core, store: core.store.during(context.signal, trace), ...(trace ? { trace } : {}) }, exchange);
+    const work = dispatch({ ...core, store: core.store.during(context, trace), ...(trace ? { trace } : {}) }, exchange);
     return await withTimeout(core.clock, core.config.requestTimeoutMs, work, cancel);
   } finally {
     leave();

@@ -151,5 +151,6 @@ export const eventsV1Event = defineKind<EventsV1Event>({
     { name: 'reportingController', value: (object) => object.reportingController ?? '' },
     { name: 'type', value: (object) => object.type ?? '' },
   ],
+  cachedOnDemand: true,
   storedForm: { group: '', version: 'v1', kind: 'Event', toStored: toCore, fromStored: fromCore },
 });

@@ -49,13 +49,14 @@ export function fillDefaults(value: unknown, node: SchemaNode): void {
     const object = value as Record<string, unknown>;
     for (const name of nullTimes[node.structName] ?? []) object[name] ??= null;
     for (const name of nullLists[node.structName] ?? []) if (!(object[name] as unknown[] | undefined)?.length) object[name] = null;
-    for (const [name, field] of node.fields) {
-      if (object[name] === undefined) {
-        const found = defaultOf(field);
-        if (found === undefined) continue;
-        object[name] = found;
-      }
-      if (field.type !== 'scalar') fillDefaults(object[name], field);
+    const { fields } = node;
+    for (const name of node.presetFields) {
+      const found = object[name] === undefined ? defaultOf(fields.get(name)!) : undefined;
+      if (found !== undefined) object[name] = found;
+    }
+    for (const name in object) {
+      const field = typeof object[name] === 'object' && fields.get(name);
+      if (field) fillDefaults(object[name], field);
     }
   }
 }

@@ -11,11 +11,19 @@ import {
   type ResourceQuota,
   type Usage,
 } from '#api';
-import { compareQuantity, formatQuantity, isConflict, parseQuantity, subtractQuantity, zeroQuantity, type KubeObject } from '#apimachinery';
+import {
+  compareQuantity,
+  deepCopy,
+  formatQuantity,
+  isConflict,
+  parseQuantity,
+  subtractQuantity,
+  zeroQuantity,
+  type KubeObject,
+} from '#apimachinery';
 import type { Core } from '../core.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
-import { copyOf } from '../store/codec.ts';
 import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
 /** Tries against other writers of the same quota. */
@@ -63,7 +71,7 @@ async function charge(attributes: AdmissionAttributes, core: Core, name: string,
   const subresource = kind.subresources.find((each) => each.name === 'status')!;
   for (let tried = 0; ; tried++) {
     const stored = await core.store.get(kind, storageKey(kind, name, attributes.namespace));
-    const quota = stored && (copyOf(stored.object) as ResourceQuota);
+    const quota = stored && (deepCopy(stored.object) as ResourceQuota);
     const after = quota && charged(attributes, quota, delta);
     if (!after || attributes.dryRun) return;
     try {

@@ -5,6 +5,7 @@ import {
   CelError,
   compileCel,
   deepEqual,
+  deepCopy,
   failure,
   fieldsOf,
   internalError,
@@ -16,7 +17,6 @@ import {
 import type { Core } from '../core.ts';
 import { isExempt, isRuled, isSelected, requestOf, type ResourceRule, type Selectors } from '../dynamic-admission/matching.ts';
 import { askWebhook, type WebhookAnswer } from '../dynamic-admission/webhook-call.ts';
-import { copyOf } from '../store/codec.ts';
 import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
 const GROUP = 'admissionregistration.k8s.io';
@@ -98,7 +98,7 @@ async function ask(
 function change({ kind, object }: AdmissionAttributes, { name }: MutatingWebhook, { patch }: WebhookAnswer): boolean {
   if (patch.length === 0) return false;
   if (!object) throw internalError(`admission webhook "${name}" attempted to modify the object, which is not supported for this operation`);
-  let patched = copyOf(fieldsOf(object)) as JsonObject;
+  let patched = deepCopy(fieldsOf(object)) as JsonObject;
   for (const operation of patch) {
     try {
       patched = applyJsonPatch(patched, [operation]) as JsonObject;

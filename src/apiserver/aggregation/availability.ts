@@ -1,10 +1,9 @@
 /** Whether the servers behind APIServices can be reached: their condition Available (kube-aggregator AvailableConditionController). */
 import { kindByGroupKind, storageKey, type APIService, type Endpoints, type Service } from '#api';
-import { deepEqual, formatTime, isConflict, isNotFound, setCondition, type Condition, type KubeObject } from '#apimachinery';
+import { deepCopy, deepEqual, formatTime, isConflict, isNotFound, setCondition, type Condition, type KubeObject } from '#apimachinery';
 import type { Core } from '../core.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
-import { copyOf } from '../store/codec.ts';
 import { discover, remoteServices } from './remote.ts';
 
 /** APIServices change seldom; a server that comes up is found as soon. */
@@ -40,7 +39,7 @@ async function look(core: Core, service: APIService): Promise<void> {
   if (deepEqual(conditions, told)) return;
   const kind = kindByGroupKind('apiregistration.k8s.io', 'APIService')!;
   const subresource = kind.subresources.find(({ name }) => name === 'status')!;
-  const make = (current: KubeObject | undefined): KubeObject => ({ ...copyOf(current!), status: { conditions } }) as KubeObject;
+  const make = (current: KubeObject | undefined): KubeObject => ({ ...deepCopy(current!), status: { conditions } }) as KubeObject;
   try {
     await updateObject(core, { kind, namespace: '', name: service.metadata.name, subresource, make }, loopbackContext(core));
   } catch (error) {

@@ -14,6 +14,7 @@ import {
   type Kind,
 } from '#api';
 import {
+  deepCopy,
   fieldsOf,
   formatTime,
   isConditionTrue,
@@ -27,7 +28,6 @@ import type { Core } from '../core.ts';
 import { deleteObject } from '../registry/delete.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
-import { copyOf } from '../store/codec.ts';
 import { prefixEnd } from '../store/etcd.ts';
 import { withAcceptedNames, withEstablished } from './accepted-names.ts';
 
@@ -80,7 +80,7 @@ class Controllers {
       name,
       subresource: statusSubresource,
       make: (current: KubeObject | undefined) => {
-        const crd = asDefinition(copyOf(current));
+        const crd = asDefinition(deepCopy(current));
         crd.status = make(crd, now);
         return crd as KubeObject;
       },
@@ -142,7 +142,7 @@ class Controllers {
       namespace: '',
       name,
       make: (current: KubeObject | undefined) => {
-        const object = copyOf(current!);
+        const object = deepCopy(current!);
         object.metadata.finalizers = (object.metadata.finalizers ?? []).filter((finalizer) => finalizer !== customResourceCleanup);
         if (object.metadata.finalizers.length === 0) delete fieldsOf(object.metadata)['finalizers'];
         return object;

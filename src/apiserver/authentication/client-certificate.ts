@@ -30,10 +30,14 @@ export function userOfCertificate(
   if (!certificate) return undefined;
   if (isSignedByOnly(certificate, config.requestHeaderCas, config.clientCas)) return proxiedUser(certificate, config, headers);
   if (certificate.subject.commonName === '') return undefined;
-  const digest = toHex(crypto.sha256(certificate.der));
   return {
     name: certificate.subject.commonName,
     groups: certificate.subject.organizations,
-    extra: { 'authentication.kubernetes.io/credential-id': [`X509SHA256=${digest}`] },
+    extra: {
+      // Hashed only for the few who ask: reviews, webhooks, the audit log.
+      get 'authentication.kubernetes.io/credential-id'() {
+        return [`X509SHA256=${toHex(crypto.sha256(certificate.der))}`];
+      },
+    },
   };
 }

@@ -3,10 +3,9 @@
  * needs every right of the role or the verb bind (registry/rbac policybased storage).
  */
 import { kindByGroupKind, storageKey, type Kind, type PolicyRule, type RoleRef } from '#api';
-import { deepEqual, forbidden, type KubeObject } from '#apimachinery';
+import { deepCopy, deepEqual, forbidden, type KubeObject } from '#apimachinery';
 import type { User } from '../authentication/user.ts';
 import type { Core } from '../core.ts';
-import { copyOf } from '../store/codec.ts';
 import type { Attributes } from './attributes.ts';
 
 const rbacGroup = 'rbac.authorization.k8s.io';
@@ -136,7 +135,7 @@ function grantedRules(core: Core, user: User, kind: Kind, object: KubeObject, ol
 export function forbidEscalation(core: Core, user: User, kind: Kind, object: KubeObject, old: KubeObject | undefined): void {
   if (kind.group !== rbacGroup || user.groups.includes('system:masters')) return;
   const namespace = object.metadata.namespace ?? '';
-  const missing = missingRules(core, user, namespace, copyOf(grantedRules(core, user, kind, object, old)));
+  const missing = missingRules(core, user, namespace, deepCopy(grantedRules(core, user, kind, object, old)));
   if (missing.length === 0) return;
   const groups = user.groups.map((group) => `"${group}"`).join(' ');
   const detail = `user "${user.name}" (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:\n${[...new Set(compact(missing).map(ruleText))].sort().join('\n')}`;

@@ -1,10 +1,9 @@
 /** kube-system/extension-apiserver-authentication: how extension servers and components learn whom this server trusts. */
 import { kindOf, type ConfigMap } from '#api';
-import { deepEqual } from '#apimachinery';
+import { deepCopy, deepEqual } from '#apimachinery';
 import type { Core } from '../core.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
-import { copyOf } from '../store/codec.ts';
 import { ensureObject } from './ensure.ts';
 
 function wantedData(core: Core): Record<string, string> {
@@ -30,7 +29,7 @@ export async function authenticationConfig(core: Core): Promise<void> {
   await ensureObject(core, { kind: 'ConfigMap', apiVersion: 'v1', metadata, data } as ConfigMap);
   const kind = kindOf('v1', 'ConfigMap')!;
   const make = (current: object | undefined): ConfigMap => {
-    const updated = copyOf(current) as ConfigMap;
+    const updated = deepCopy(current) as ConfigMap;
     return deepEqual(updated.data ?? {}, data) ? updated : { ...updated, data };
   };
   await updateObject(core, { kind, ...metadata, make }, loopbackContext(core));

@@ -1,10 +1,9 @@
 /** Making what must be there: looked up in the cache, created through the chain's own stages, and no error when another server was faster. */
 import { applyDefaults, beforeCreate, kindOf, storageKey } from '#api';
-import { fieldsOf, invalidObject, isAlreadyExists, type KubeObject } from '#apimachinery';
+import { deepCopy, fieldsOf, invalidObject, isAlreadyExists, type KubeObject } from '#apimachinery';
 import type { Core } from '../core.ts';
 import { createObject } from '../registry/create.ts';
 import { fieldWriteOf, loopbackContext, recordManagedFields } from '../registry/write-context.ts';
-import { copyOf } from '../store/codec.ts';
 
 /** Creates an object unless it is there. Throws StatusError. */
 export async function ensureObject(core: Core, object: KubeObject): Promise<void> {
@@ -15,7 +14,7 @@ export async function ensureObject(core: Core, object: KubeObject): Promise<void
   await cache.start();
   if (cache.get(storageKey(kind, name, namespace))) return;
   try {
-    await createObject(core, kind, namespace, applyDefaults(kind, copyOf(object)), loopbackContext(core));
+    await createObject(core, kind, namespace, applyDefaults(kind, deepCopy(object)), loopbackContext(core));
   } catch (error) {
     if (!isAlreadyExists(error)) throw error;
   }
@@ -30,12 +29,12 @@ export async function ensureReported(core: Core, object: KubeObject, manager: st
   await cache.start();
   if (cache.get(key)) return;
   const context = { ...loopbackContext(core), manager };
-  const { status, ...wanted } = copyOf(fieldsOf(object));
+  const { status, ...wanted } = deepCopy(fieldsOf(object));
   const created = applyDefaults(kind, wanted as unknown as KubeObject);
   recordManagedFields(kind, undefined, created, fieldWriteOf(kind, undefined, context));
   const errors = beforeCreate(kind, created, core.strategyContext());
   if (errors.length > 0) throw invalidObject(kind, created.metadata.name, errors);
-  const told = { ...copyOf(created), status } as KubeObject;
+  const told = { ...deepCopy(created), status } as KubeObject;
   const subresource = kind.subresources.find(({ name }) => name === 'status');
   if (status !== undefined) recordManagedFields(kind, created, told, fieldWriteOf(kind, subresource, context));
   // Somebody who was faster wrote the same.

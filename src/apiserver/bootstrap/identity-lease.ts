@@ -1,12 +1,11 @@
 /** This server's own Lease in kube-system (apiserver-…), renewed every ten seconds, as every kube-apiserver keeps one. */
 import { kindOf, storageKey, type Lease } from '#api';
-import { formatMicroTime } from '#apimachinery';
+import { deepCopy, formatMicroTime } from '#apimachinery';
 import { randomUid, type Stop } from '#host';
 import { toHex } from '../authentication/encoding.ts';
 import type { Core } from '../core.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
-import { copyOf } from '../store/codec.ts';
 import { ensureObject } from './ensure.ts';
 import { repeat } from './repeat.ts';
 
@@ -34,7 +33,7 @@ export function createIdentityLease(core: Core): { start(): Promise<void>; stop(
   const renew = async (): Promise<void> => {
     const now = formatMicroTime(core.clock.wallMs());
     const make = (current: object | undefined): Lease => {
-      const lease = copyOf(current) as Lease;
+      const lease = deepCopy(current) as Lease;
       lease.spec = { ...lease.spec, holderIdentity: holder, leaseDurationSeconds: DURATION_SECONDS, renewTime: now };
       return lease;
     };

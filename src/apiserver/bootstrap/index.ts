@@ -9,7 +9,7 @@ import { startDefinitionControllers } from '../apiextensions/definition-controll
 import { authenticationConfig } from './authentication-config.ts';
 import { componentBindings, componentRoles, namespacedBindings, namespacedRoles } from './component-roles.ts';
 import { controllerBindings, controllerRoles } from './controller-roles.ts';
-import { ensureObject, ensureObjects, ensureReported } from './ensure.ts';
+import { ensureObjects, ensureReported } from './ensure.ts';
 import { CONFIGURATION_MANAGER, defaultFlowSchemas, defaultPriorityLevels, reported } from '../flowcontrol/configuration.ts';
 import { createIdentityLease } from './identity-lease.ts';
 import { createKubernetesService } from './kubernetes-service.ts';
@@ -98,10 +98,7 @@ export function startBootstrap(core: Core): Bootstrap {
   const identity = createIdentityLease(core);
   let definitions: { stop(): void } | undefined;
   let availability: { stop(): void } | undefined;
-  const ensureNamespaces = async (): Promise<void> => {
-    for (const name of systemNamespaces) await ensureObject(core, namespaceNamed(name));
-  };
-  const namespaces = run('start-system-namespaces-controller', ensureNamespaces);
+  const namespaces = run('start-system-namespaces-controller', () => ensureObjects(core, systemNamespaces.map(namespaceNamed)));
   const afterNamespaces = (work: () => Promise<void>) => async (): Promise<void> => {
     await namespaces;
     await work();

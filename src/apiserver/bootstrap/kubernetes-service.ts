@@ -3,13 +3,12 @@
  * writes into the EndpointSlice the addresses of all whose keys live, so that a dead server drops out by itself.
  */
 import { kindOf, storageKey, type EndpointSlice, type Kind, type Service } from '#api';
-import { deepEqual, isConflict, type KubeObject } from '#apimachinery';
+import { deepCopy, deepEqual, isAlreadyExists, isConflict, type KubeObject } from '#apimachinery';
 import type { Stop } from '#host';
 import type { Core } from '../core.ts';
 import { createObject } from '../registry/create.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
-import { copyOf } from '../store/codec.ts';
 import { prefixEnd } from '../store/etcd.ts';
 import { parseRange, numberToAddress } from '../allocation/ranges.ts';
 import { ensureObject } from './ensure.ts';
@@ -74,12 +73,18 @@ async function putInPlace(core: Core, kind: Kind, wanted: KubeObject, fields: re
   const stored = await core.store.get(kind, storageKey(kind, name, namespace));
   const pick = (object: KubeObject): unknown[] => fields.map((field) => (object as unknown as Record<string, unknown>)[field]);
   if (!stored) {
-    await createObject(core, kind, namespace, wanted, loopbackContext(core));
+    try {
+      await createObject(core, kind, namespace, deepCopy(wanted), loopbackContext(core));
+    } catch (error) {
+      if (!isAlreadyExists(error)) throw error;
+      // Servers that start together all find nothing: who comes second amends what the first one wrote.
+      await putInPlace(core, kind, wanted, fields);
+    }
     return;
   }
   if (deepEqual(pick(stored.object), pick(wanted))) return;
   const make = (current: KubeObject | undefined): KubeObject => {
-    const updated = copyOf(current!) as unknown as Record<string, unknown>;
+    const updated = deepCopy(current!) as unknown as Record<string, unknown>;
     for (const field of fields) updated[field] = (wanted as unknown as Record<string, unknown>)[field];
     return updated as unknown as KubeObject;
   };

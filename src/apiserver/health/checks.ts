@@ -67,141 +67,144 @@ const plainText: [string, string][] = [
   ['x-content-type-options', 'nosniff'],
 ];
 
-/** The outcomes of every check of every group, as Prometheus reads them. */
-interface Outcomes {
-  count(group: string, check: string, isWell: boolean): void;
-  text(): string;
+/** Why something is not well; undefined when it is. Only what has to ask etcd answers with a promise. */
+type Look = () => string | undefined | Promise<string | undefined>;
+
+/** A check in its group, with what it found so far. */
+interface CountedCheck {
+  readonly name: string;
+  readonly group: string;
+  readonly look: Look;
+  isWell: boolean;
+  success: number;
+  error: number;
 }
 
-function createOutcomes(): Outcomes {
-  const found = new Map<string, { isWell: boolean; success: number; error: number }>();
-  return {
-    count(group, check, isWell) {
-      const labels = `name="${check}",type="${group}"`;
-      const before = found.get(labels) ?? { isWell, success: 0, error: 0 };
-      found.set(labels, { isWell, success: before.success + (isWell ? 1 : 0), error: before.error + (isWell ? 0 : 1) });
-    },
-    text() {
-      const all = [...found].sort(([a], [b]) => (a < b ? -1 : 1));
-      const totals = all.flatMap(([labels, { success, error }]) =>
-        [
-          { status: 'error', count: error },
-          { status: 'success', count: success },
-        ]
-          .filter(({ count }) => count > 0)
-          .map(({ status, count }) => `kubernetes_healthchecks_total{${labels.replace(',type', `,status="${status}",type`)}} ${count}\n`),
-      );
-      return [
-        '# HELP kubernetes_healthcheck [STABLE] This metric records the result of a single healthcheck.\n',
-        '# TYPE kubernetes_healthcheck gauge\n',
-        ...all.map(([labels, { isWell }]) => `kubernetes_healthcheck{${labels}} ${isWell ? 1 : 0}\n`),
-        '# HELP kubernetes_healthchecks_total [STABLE] This metric records the results of all healthcheck.\n',
-        '# TYPE kubernetes_healthchecks_total counter\n',
-        ...totals,
-      ].join('');
-    },
-  };
+const lookOf =
+  (check: Check): Look =>
+  () =>
+    check().then(
+      () => undefined,
+      (error: unknown) => (error instanceof Error ? error.message : String(error)),
+    );
+
+/** The outcomes of checks, as Prometheus reads them. */
+function outcomesText(checks: readonly CountedCheck[]): string {
+  const all = checks
+    .filter(({ success, error }) => success + error > 0)
+    .map((check) => [`name="${check.name}",type="${check.group}"`, check] as const)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+  const totals = all.flatMap(([labels, { success, error }]) =>
+    [
+      { status: 'error', count: error },
+      { status: 'success', count: success },
+    ]
+      .filter(({ count }) => count > 0)
+      .map(({ status, count }) => `kubernetes_healthchecks_total{${labels.replace(',type', `,status="${status}",type`)}} ${count}\n`),
+  );
+  return [
+    '# HELP kubernetes_healthcheck [STABLE] This metric records the result of a single healthcheck.\n',
+    '# TYPE kubernetes_healthcheck gauge\n',
+    ...all.map(([labels, { isWell }]) => `kubernetes_healthcheck{${labels}} ${isWell ? 1 : 0}\n`),
+    '# HELP kubernetes_healthchecks_total [STABLE] This metric records the results of all healthcheck.\n',
+    '# TYPE kubernetes_healthchecks_total counter\n',
+    ...totals,
+  ].join('');
 }
 
 /** All checks of a group. */
-async function runAll(
-  { log }: HealthSources,
-  outcomes: Outcomes,
-  name: string,
-  checks: readonly [string, Check][],
-  query: URLSearchParams,
-): Promise<HttpAnswer> {
-  const excluded = new Set(query.getAll('exclude'));
-  const results = await Promise.all(
-    checks.map(async ([check, run]) => {
-      if (excluded.has(check)) return { line: `[+]${check} excluded: ok\n`, failed: '' };
-      try {
-        await run();
-        outcomes.count(name, check, true);
-        return { line: `[+]${check} ok\n`, failed: '' };
-      } catch (error) {
-        outcomes.count(name, check, false);
-        log(`${check} check failed: ${name}\n${error instanceof Error ? error.message : String(error)}`);
-        return { line: `[-]${check} failed: reason withheld\n`, failed: check };
-      }
-    }),
-  );
-  const unknown = [...excluded].filter((check) => !checks.some(([each]) => each === check)).sort();
+async function runAll({ log }: HealthSources, name: string, checks: readonly CountedCheck[], query: URLSearchParams): Promise<HttpAnswer> {
+  const excluded = query.getAll('exclude');
+  const failed: CountedCheck[] = [];
+  const count = (check: CountedCheck, problem: string | undefined): void => {
+    check.isWell = problem === undefined;
+    if (problem === undefined) check.success++;
+    else {
+      check.error++;
+      failed.push(check);
+      log(`${check.name} check failed: ${name}\n${problem}`);
+    }
+  };
+  const waiting: Promise<void>[] = [];
+  for (const check of checks) {
+    if (excluded.includes(check.name)) continue;
+    const found = check.look();
+    if (typeof found === 'object') waiting.push(found.then((problem) => count(check, problem)));
+    else count(check, found);
+  }
+  await Promise.all(waiting);
+  if (failed.length === 0 && !query.has('verbose')) return { status: 200, headers: plainText, body: 'ok' };
+  const unknown = [...new Set(excluded)].filter((each) => !checks.some((check) => check.name === each)).sort();
   const warning =
     unknown.length > 0
       ? `warn: some health checks cannot be excluded: no matches for ${unknown.map((check) => JSON.stringify(check)).join(',')}\n`
       : '';
-  const lines = `${results.map((result) => result.line).join('')}${warning}`;
-  if (results.some((result) => result.failed !== '')) return { status: 500, headers: plainText, body: `${lines}${name} check failed\n` };
-  const isVerbose = query.get('verbose') !== null;
-  return { status: 200, headers: plainText, body: isVerbose ? `${lines}${name} check passed\n` : 'ok' };
+  const lineOf = (check: CountedCheck): string =>
+    failed.includes(check)
+      ? `[-]${check.name} failed: reason withheld\n`
+      : `[+]${check.name} ${excluded.includes(check.name) ? 'excluded: ' : ''}ok\n`;
+  const lines = `${checks.map(lineOf).join('')}${warning}`;
+  if (failed.length > 0) return { status: 500, headers: plainText, body: `${lines}${name} check failed\n` };
+  return { status: 200, headers: plainText, body: `${lines}${name} check passed\n` };
 }
 
 /** One check by itself. */
-async function runOne(check: Check): Promise<HttpAnswer> {
-  try {
-    await check();
-    return { status: 200, headers: plainText, body: 'ok' };
-  } catch (error) {
-    return {
-      status: 500,
-      headers: plainText,
-      body: `internal server error: ${error instanceof Error ? error.message : String(error)}\n`,
-    };
-  }
+async function runOne({ look }: CountedCheck): Promise<HttpAnswer> {
+  const problem = await look();
+  if (problem === undefined) return { status: 200, headers: plainText, body: 'ok' };
+  return { status: 500, headers: plainText, body: `internal server error: ${problem}\n` };
 }
 
 /** Makes the checks. */
 export function createHealthChecks(sources: HealthSources): HealthChecks {
   const done = new Set<string>();
-  const outcomes = createOutcomes();
   let isShuttingDown = false;
-  const ok: Check = () => Promise.resolve();
-  const hookCheck =
-    (name: string): Check =>
-    () =>
-      done.has(name) ? Promise.resolve() : Promise.reject(new Error('not finished'));
-  const hooks = postStartHooks.flatMap((name): [string, Check][] => {
-    const hook: [string, Check] = [`poststarthook/${name}`, hookCheck(name)];
-    return name === AUTOREGISTRATION ? [hook, ['autoregister-completion', hookCheck(name)]] : [hook];
+  const ok: Look = () => undefined;
+  const hooks = postStartHooks.flatMap((name): [string, Look][] => {
+    const look: Look = () => (done.has(name) ? undefined : 'not finished');
+    const hook: [string, Look] = [`poststarthook/${name}`, look];
+    return name === AUTOREGISTRATION ? [hook, ['autoregister-completion', look]] : [hook];
   });
-  const informers: Check = async () => {
+  const informers: Look = () => {
     const waiting = sources.informersUnsynced();
-    if (waiting.length > 0) throw new Error(`${waiting.length} informers not started yet: ${waiting.join(', ')}`);
+    return waiting.length > 0 ? `${waiting.length} informers not started yet: ${waiting.join(', ')}` : undefined;
   };
-  const shutdown: Check = async () => {
-    if (isShuttingDown) throw new Error('process is shutting down');
-  };
-  const live: readonly [string, Check][] = [['ping', ok], ['log', ok], ['etcd', sources.etcd], ...hooks];
-  const ready: readonly [string, Check][] = [
+  const first: readonly [string, Look][] = [
     ['ping', ok],
     ['log', ok],
-    ['etcd', sources.etcd],
-    ['etcd-readiness', sources.etcdReadiness],
+    ['etcd', lookOf(sources.etcd)],
+  ];
+  const live = [...first, ...hooks];
+  const ready: readonly [string, Look][] = [
+    ...first,
+    ['etcd-readiness', lookOf(sources.etcdReadiness)],
     ['informer-sync', informers],
     ...hooks,
-    ['shutdown', shutdown],
+    ['shutdown', () => (isShuttingDown ? 'process is shutting down' : undefined)],
   ];
-  const groups: Readonly<Record<string, readonly [string, Check][]>> = { healthz: live, livez: live, readyz: ready };
-
+  const groups = new Map<string, CountedCheck[]>();
+  for (const [group, looks] of Object.entries({ healthz: live, livez: live, readyz: ready })) {
+    const checks = looks.map(([name, look]) => ({ name, group, look, isWell: true, success: 0, error: 0 }));
+    groups.set(group, checks);
+  }
   return {
-    metricsText: () => outcomes.text(),
+    metricsText: () => outcomesText([...groups.values()].flat()),
     hookDone: (name) => void done.add(name),
     shutDown() {
       isShuttingDown = true;
     },
-    paths: Object.entries(groups).flatMap(([group, checks]) => [`/${group}`, ...checks.map(([check]) => `/${group}/${check}`)]),
+    paths: [...groups].flatMap(([group, checks]) => [`/${group}`, ...checks.map(({ name }) => `/${group}/${name}`)]),
     async serve(path, query) {
       const [, group = '', ...rest] = path.split('/');
-      const checks = groups[group];
+      const checks = groups.get(group);
       if (!checks) return undefined;
       const name = rest.join('/');
       if (name === '') {
-        const answer = await runAll(sources, outcomes, group, checks, query);
+        const answer = await runAll(sources, group, checks, query);
         if (group === 'readyz') sources.onReadiness(answer.status === 200);
         return answer;
       }
-      const check = checks.find(([each]) => each === name)?.[1];
+      const check = checks.find((each) => each.name === name);
       return check && runOne(check);
     },
   };

@@ -7,7 +7,7 @@ import { validateNew } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
 import { storeNew } from '../chain/7-storage.ts';
 import type { Core } from '../core.ts';
-import { copyOf } from '../store/codec.ts';
+import { draftOf } from '../store/codec.ts';
 import { fieldWriteOf, recordManagedFields, type WriteContext } from './write-context.ts';
 
 /** Generated names tried before giving up. */
@@ -77,7 +77,7 @@ export async function admitAndCreate(
   await admitMutating(core, attributes);
   const isGenerated = !object.metadata.name && Boolean(object.metadata.generateName);
   for (let attempt = 1; ; attempt++) {
-    const candidate = isGenerated ? copyOf(object) : object;
+    const candidate = isGenerated ? draftOf(object) : object;
     const stored = await createNamed(core, kind, candidate, attributes, context);
     if (stored) return stored;
     const resource = { group: kind.group, resource: kind.plural };

@@ -19,7 +19,7 @@ import { admitValidating } from '../chain/6-validating-admission.ts';
 import { storeDecision } from '../chain/7-storage.ts';
 import type { Core, Exchange } from '../core.ts';
 import { isSet } from '../request-info.ts';
-import { copyOf } from '../store/codec.ts';
+import { draftOf } from '../store/codec.ts';
 import type { Stored, UpdateDecision } from '../store/object-store.ts';
 import type { WriteContext } from './write-context.ts';
 
@@ -129,7 +129,7 @@ function decideNamespace(kind: Kind, namespace: Namespace, nowMs: number): Updat
 
 /** What becomes of the object now. */
 function decideDeletion(kind: Kind, old: KubeObject, options: DeleteOptions, nowMs: number): UpdateDecision {
-  const object = copyOf(old);
+  const object = draftOf(old);
   if (kind.plural === 'namespaces' && kind.group === '') return decideNamespace(kind, object as Namespace, nowMs);
   const request = options.gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds: options.gracePeriodSeconds };
   const grace = kind.strategy.gracePeriodSeconds?.(object, request);

@@ -124,6 +124,8 @@ export async function listObjects(core: Core, exchange: Exchange, kind: Kind): P
   const isExact = resourceVersionMatch === 'Exact' || (resourceVersionMatch === '' && limit > 0 && resourceVersion !== '');
   if (isExact) return exactly(core, kind, selection, options);
   if (resourceVersion !== '') return listFromCache(core, kind, selection, Number(resourceVersion));
+  // A cache that is filled on demand begins before this list, so that a watch can go on from the list's version.
+  core.caches.of(kind);
   if (limit > 0) return listFromEtcd(core, kind, selection, options, 0, '');
   // ConsistentListFromCache: the quorum says how far one has to be, the cache has the objects.
   try {

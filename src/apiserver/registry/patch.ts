@@ -8,6 +8,7 @@ import {
   badRequest,
   decodeJsonPatch,
   duplicateFieldText,
+  deepCopy,
   fieldsOf,
   formatJson,
   goMapText,
@@ -25,7 +26,6 @@ import { decodeValue, parseJsonBody } from '../chain/3-decoding.ts';
 import { faultsOf, strictText, type ParsedBody } from '../chain/strict-faults.ts';
 import type { Core, Exchange } from '../core.ts';
 import { isSet } from '../request-info.ts';
-import { copyOf } from '../store/codec.ts';
 import { parseYamlBody } from '../yaml-body.ts';
 import { updateObject, type UpdateResult } from './update.ts';
 import { fieldWriteOf, schemaOf, type WriteContext } from './write-context.ts';
@@ -206,7 +206,7 @@ async function applyObject(
       mayCreate: !subresource,
       ownsFields: true,
       make: (current) => {
-        const merged = applyConfiguration(current && copyOf(current), copyOf(applied), schemaOf(kind), write);
+        const merged = applyConfiguration(current && deepCopy(current), deepCopy(applied), schemaOf(kind), write);
         const object = decodeValue(exchange, kind, { value: merged, duplicates: [] }, options.fieldValidation);
         const twice = `error converting YAML to JSON: yaml: unmarshal errors:\n  ${faults.join('\n  ')}`;
         if (faults.length > 0 && options.fieldValidation === 'Strict') throw badRequest(`error strict decoding YAML: ${twice}`);
@@ -247,7 +247,7 @@ export async function patchObject(core: Core, exchange: Exchange, kind: Kind, su
       ...(subresource ? { subresource } : {}),
       make: (current) => {
         if (!current) throw notFound({ group: kind.group, resource: kind.plural }, name);
-        const patched = patch.apply(copyOf(fieldsOf(current)));
+        const patched = patch.apply(fieldsOf(current));
         const object = decodePatched(exchange, kind, patch, patched, options.fieldValidation);
         checkIdentity(object, name, namespace);
         return object;

@@ -14,7 +14,7 @@ import { updateObject } from './update.ts';
 import { watchObjects } from './watch.ts';
 import type { WriteContext } from './write-context.ts';
 import { eventRenderer, includeObjectOf, renderList, renderObject } from '../render.ts';
-import { copyOf } from '../store/codec.ts';
+import { draftOf } from '../store/codec.ts';
 import { serveComponentStatuses } from './component-statuses.ts';
 import { serveReview } from '../reviews/index.ts';
 import { serveSubresource } from '../subresources/index.ts';
@@ -48,7 +48,7 @@ async function readObject(core: Core, exchange: Exchange, kind: Kind): Promise<O
   }
   const stored = await core.store.get(kind, key);
   if (!stored) throw notFound({ group: kind.group, resource: kind.plural }, name);
-  return objectReply(200, stored.object, kind);
+  return objectReply(200, stored.object, kind, core.store.jsonOf(stored.object));
 }
 
 async function replaceObject(core: Core, exchange: Exchange, kind: Kind, subresource: Subresource | undefined): Promise<ObjectReply> {
@@ -62,9 +62,9 @@ async function replaceObject(core: Core, exchange: Exchange, kind: Kind, subreso
     throw badRequest(`the namespace of the object (${body.metadata.namespace}) does not match the namespace on the request (${namespace})`);
   }
   const mayCreate = !subresource && kind.strategy.allowCreateOnUpdate === true;
-  const request = { kind, namespace, name, mayCreate, isWhole: true, ...(subresource ? { subresource } : {}), make: () => copyOf(body) };
+  const request = { kind, namespace, name, mayCreate, isWhole: true, ...(subresource ? { subresource } : {}), make: () => draftOf(body) };
   const { object, created } = await updateObject(core, request, context);
-  return objectReply(created ? 201 : 200, object, kind);
+  return objectReply(created ? 201 : 200, object, kind, core.store.jsonOf(object));
 }
 
 /** Objects of a collection deleted at the same time. */
@@ -112,13 +112,14 @@ async function serveVerb(
       const context = writeContextOf(exchange, 'CreateOptions');
       if (kind.ownSchema) await core.served.readyForCreation(kind);
       const body = await decodeBody(exchange, kind, context.fieldValidation);
-      return objectReply(201, await createObject(core, kind, info.namespace, body, context), kind);
+      const object = await createObject(core, kind, info.namespace, body, context);
+      return objectReply(201, object, kind, core.store.jsonOf(object));
     }
     case 'update':
       return replaceObject(core, exchange, kind, subresource);
     case 'patch': {
       const { object, created } = await patchObject(core, exchange, kind, subresource);
-      return objectReply(created ? 201 : 200, object, kind);
+      return objectReply(created ? 201 : 200, object, kind, core.store.jsonOf(object));
     }
     case 'delete': {
       const options = await readDeleteOptions(exchange);

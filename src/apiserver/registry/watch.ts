@@ -7,7 +7,7 @@ import { expired, formatJson, type KubeObject, statusOf, type WatchEventType } f
 import type { HttpAnswer, Stop } from '#host';
 import type { Core, Exchange } from '../core.ts';
 import type { WatchCache } from '../watch-cache/cache.ts';
-import { changeOf, type Change } from '../watch-cache/version.ts';
+import { eventLine, lostBy, type Change } from '../watch-cache/version.ts';
 import { WATCHER_BACKLOG_MAX, type Watcher } from '../watch-cache/watchers.ts';
 import { listOptionsOf, type ListOptions } from './list-options.ts';
 import { selectionOf, type Selection } from './selection.ts';
@@ -62,8 +62,8 @@ class WatchStream implements Watcher {
   }
 
   private lineOf(type: WatchEventType, change: Change): string {
-    if (!this.render) return change.line(type);
-    const line = this.render(type, type === 'DELETED' ? change.lost() : change.after!.object, this.isFirst);
+    if (!this.render) return eventLine(type, change);
+    const line = this.render(type, type === 'DELETED' ? lostBy(change) : change.after!.object, this.isFirst);
     this.isFirst = false;
     return line;
   }
@@ -154,7 +154,7 @@ function errorLine(error: unknown): string {
 /** The state a watch without a resource version begins with: an ADDED for each object. */
 function initialChanges(core: Core, kind: Kind, selection: Selection): Change[] {
   const versions = core.caches.of(kind).list(selection.scope);
-  return versions.map((version) => changeOf(version.revision, undefined, version));
+  return versions.map((version) => ({ revision: version.revision, before: undefined, after: version }));
 }
 
 function timeoutOf(core: Core, options: ListOptions): number {

@@ -4,7 +4,7 @@
  */
 import type { Kind, StoredForm } from '#api';
 import { apiVersionOf, metadataOrder } from '#api';
-import { formatJson, type KubeObject, type ObjectMeta, parseJson } from '#apimachinery';
+import { deepCopy, formatJson, type KubeObject, type ObjectMeta, parseJson } from '#apimachinery';
 
 function isEmptyField(value: unknown): boolean {
   if (value === undefined || value === null || value === '' || value === 0) return true;
@@ -24,8 +24,10 @@ function orderedMetadata(metadata: ObjectMeta, resourceVersion: string): ObjectM
 
 /** The object with another resource version; everything else is shared with the given one. */
 export function withResourceVersion<T extends KubeObject>(object: T, resourceVersion: string): T {
-  const { kind, apiVersion, metadata, ...rest } = object;
-  return { kind, apiVersion, metadata: orderedMetadata(metadata, resourceVersion), ...rest } as unknown as T;
+  const first: Partial<KubeObject> = { kind: object.kind, apiVersion: object.apiVersion, metadata: object.metadata };
+  const ordered: T = Object.assign(first, object);
+  ordered.metadata = orderedMetadata(object.metadata, resourceVersion);
+  return ordered;
 }
 
 /** The text etcd keeps of an object. */
@@ -44,7 +46,29 @@ export function decodeStored(kind: Kind, text: string, modRevision: number): Kub
   return withResourceVersion(object, String(modRevision));
 }
 
-/** A plain copy of an object that a request may change. */
-export function copyOf<T>(value: T): T {
-  return parseJson(formatJson(value)) as T;
+/** How `encodeStored` begins a text, up to the place of the resource version. */
+const storedHead =
+  /^\{"kind":"\w+","apiVersion":"[^"\\]+","metadata":\{"name":"[^"\\]+",(?:"generateName":"[^"\\]+",)?(?:"namespace":"([^"\\]+)",)?"uid":"[^"\\]+",(?="generation"|"creationTimestamp")/;
+
+/** The namespace a stored text names ('' for none); undefined where the text does not begin as an API server writes it. */
+export function namespaceOfStored(text: string): string | undefined {
+  const head = storedHead.exec(text);
+  return head ? (head[1] ?? '') : undefined;
+}
+
+/** An object's JSON from its stored JSON, with no more than the version put in; undefined where it takes more than that. */
+export function servedText(kind: Kind, text: string, modRevision: number): string | undefined {
+  const head = kind.storedForm ? undefined : storedHead.exec(text)?.[0];
+  // Anybody may write to etcd, also line breaks and a version of their own.
+  if (head === undefined || text.includes('\n') || text.includes('"resourceVersion"')) return undefined;
+  return `${head}"resourceVersion":"${modRevision}",${text.slice(head.length)}`;
+}
+
+/** A copy of an object that a request may change. It shares the managed fields, which are replaced and never changed. */
+export function draftOf<T extends KubeObject>(object: T): T {
+  const { managedFields } = object.metadata;
+  if (!managedFields) return deepCopy(object);
+  const draft: T = deepCopy({ ...object, metadata: { ...object.metadata, managedFields: [] } });
+  draft.metadata.managedFields = managedFields;
+  return draft;
 }

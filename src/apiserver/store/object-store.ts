@@ -4,8 +4,9 @@
  */
 import type { Kind } from '#api';
 import type { KubeObject } from '#apimachinery';
+import type { etcd } from '#contracts';
 import type { Clock } from '#host';
-import { decodeStored, encodeStored, withResourceVersion } from './codec.ts';
+import { encodeStored, servedText, withResourceVersion } from './codec.ts';
 import { storageError } from './errors.ts';
 import type { Trace } from '../trace.ts';
 import type { Etcd, EtcdCall } from './etcd.ts';
@@ -14,7 +15,7 @@ import { createSharedLeases, type LeaseFor } from './shared-leases.ts';
 /** How often a guarded write is tried before the conflict is given to the client. */
 const GUARDED_TRIES_MAX = 100;
 
-/** An object as it stands in etcd. */
+/** An object as it stands in etcd; read-only, for the watch cache may hold the same. */
 export interface Stored<T extends KubeObject = KubeObject> {
   readonly key: string;
   readonly object: T;
@@ -49,30 +50,42 @@ export interface ObjectStore {
     decide: (current: Stored | undefined) => Promise<UpdateDecision>,
     options?: { cached?: Stored },
   ): Promise<KubeObject>;
+  /** The JSON of the object that was read or written last, where its stored text will do; undefined for any other. */
+  jsonOf(object: KubeObject): string | undefined;
   /** The newest revision of the store, read through the quorum. */
   currentRevision(): Promise<number>;
   /** The same storage for one request: once `signal` has aborted (its client has gone, its time is over) nothing more is written. `trace` has each call told. */
-  during(signal: AbortSignal, trace?: Trace): ObjectStore;
+  during(signal: Cancellation, trace?: Trace): ObjectStore;
 }
 
+type Cancellation = Pick<AbortSignal, 'aborted'>;
+type Decode = (kind: Kind, kv: etcd.KeyValue) => KubeObject;
 type Observe = (operation: string, ms: number) => void;
 /** Seconds that objects of a kind live after their last write; undefined for kinds that stay. */
 type TimeToLive = (kind: Kind) => number | undefined;
 
 /** Storage on an etcd client. */
 class EtcdObjectStore implements ObjectStore {
+  private last: { kind: Kind; object: KubeObject; value: string; modRevision: number } | undefined;
+
   constructor(
     private readonly etcd: Etcd,
     private readonly clock: Clock,
     private readonly observe: Observe,
     private readonly timeToLive: TimeToLive,
+    private readonly decode: Decode,
     private readonly leaseFor: LeaseFor = createSharedLeases(etcd, clock),
-    private readonly signal?: AbortSignal,
+    private readonly signal?: Cancellation,
     private readonly trace?: Trace,
   ) {}
 
-  during(signal: AbortSignal, trace?: Trace): ObjectStore {
-    return new EtcdObjectStore(this.etcd, this.clock, this.observe, this.timeToLive, this.leaseFor, signal, trace);
+  during(signal: Cancellation, trace?: Trace): ObjectStore {
+    return new EtcdObjectStore(this.etcd, this.clock, this.observe, this.timeToLive, this.decode, this.leaseFor, signal, trace);
+  }
+
+  jsonOf(object: KubeObject): string | undefined {
+    const { last } = this;
+    return last?.object === object ? servedText(last.kind, last.value, last.modRevision) : undefined;
   }
 
   /** As a cancelled context of Go keeps a request from going on. */
@@ -98,7 +111,9 @@ class EtcdObjectStore implements ObjectStore {
     const found = kvs[0];
     if (!found) return undefined;
     const { modRevision } = found;
-    return { key, object: decodeStored(kind, found.value, modRevision), modRevision, isOutdated: this.etcd.isOutdated?.(found) === true };
+    const object = this.decode(kind, found);
+    this.last = { kind, object, value: found.value, modRevision };
+    return { key, object, modRevision, isOutdated: this.etcd.isOutdated?.(found) === true };
   }
 
   async list(kind: Kind, start: string, end: string, options: { limit?: number; revision?: number }): Promise<StoredPage> {
@@ -106,7 +121,7 @@ class EtcdObjectStore implements ObjectStore {
     const answer = await this.call('list', (options) => this.etcd.range({ key: start, rangeEnd: end, limit, revision }, options));
     const items = answer.kvs.map((kv) => ({
       key: kv.key,
-      object: decodeStored(kind, kv.value, kv.modRevision),
+      object: this.decode(kind, kv),
       modRevision: kv.modRevision,
     }));
     return { items, revision: answer.header.revision, more: answer.more, count: answer.count };
@@ -132,7 +147,10 @@ class EtcdObjectStore implements ObjectStore {
         options,
       ),
     );
-    return answer.succeeded ? withResourceVersion(object, String(answer.header.revision)) : undefined;
+    if (!answer.succeeded) return undefined;
+    const { revision } = answer.header;
+    this.last = { kind, object: withResourceVersion(object, String(revision)), value, modRevision: revision };
+    return this.last.object;
   }
 
   private async removeGuarded(key: string, modRevision: number, object: KubeObject): Promise<KubeObject | undefined> {
@@ -193,6 +211,6 @@ class EtcdObjectStore implements ObjectStore {
 }
 
 /** Makes the storage; `observe` hears how long each call of etcd took. */
-export function createObjectStore(etcd: Etcd, clock: Clock, observe: Observe, timeToLive: TimeToLive): ObjectStore {
-  return new EtcdObjectStore(etcd, clock, observe, timeToLive);
+export function createObjectStore(etcd: Etcd, clock: Clock, observe: Observe, timeToLive: TimeToLive, decode: Decode): ObjectStore {
+  return new EtcdObjectStore(etcd, clock, observe, timeToLive, decode);
 }

@@ -20,8 +20,8 @@ import { uidConflict } from '../registry/update.ts';
 import { readWriteOptions } from '../registry/write-options.ts';
 import type { Core, Exchange, ObjectReply } from '../core.ts';
 import { question } from '../reviews/kinds.ts';
-import { copyOf } from '../store/codec.ts';
-import type { UpdateDecision } from '../store/object-store.ts';
+import { draftOf } from '../store/codec.ts';
+import type { Stored, UpdateDecision } from '../store/object-store.ts';
 
 const bindingKind = question('', 'Binding', 'Namespaced');
 type Binding = KubeObject & { target?: { kind?: string; name?: string } };
@@ -77,14 +77,16 @@ export async function serveBinding(core: Core, exchange: Exchange, kind: Kind): 
   await admitMutating(core, attributes);
   await admitValidating(core, attributes);
   const key = storageKey(kind, podName, namespace);
-  await core.store.update(kind, key, async (current): Promise<UpdateDecision> => {
+  const decide = async (current: Stored | undefined): Promise<UpdateDecision> => {
     if (!current) throw notFound({ group: '', resource: 'pods' }, podName);
     const { uid, resourceVersion } = binding.metadata;
     // The scheduler means the pod it saw, not another one of the same name.
     if (uid && uid !== current.object.metadata.uid) throw uidConflict(kind, podName, key, uid, current.object.metadata.uid);
     if (resourceVersion && resourceVersion !== String(current.modRevision)) throw conflict({ group: '', resource: 'pods' }, podName);
-    const pod = bind(copyOf(current.object) as Pod, binding, exchange.nowMs);
+    const pod = bind(draftOf(current.object) as Pod, binding, exchange.nowMs);
     return options.dryRun ? { keep: true } : { put: pod };
-  });
+  };
+  const known = core.caches.of(kind).get(key);
+  await core.store.update(kind, key, decide, known ? { cached: { key, object: known.object, modRevision: known.revision } } : {});
   return { status: 201, object: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 } };
 }

@@ -3,6 +3,7 @@ import { kindByGroupKind, storageKey, withDisruptionAllowed, type Kind, type Pod
 import {
   badRequest,
   conflict,
+  deepCopy,
   failure,
   formatTime,
   isConditionTrue,
@@ -20,7 +21,6 @@ import type { Core, Exchange, ObjectReply } from '../core.ts';
 import { deleteObject, type DeleteOptions } from '../registry/delete.ts';
 import { readWriteOptions } from '../registry/write-options.ts';
 import { question } from '../reviews/kinds.ts';
-import { copyOf } from '../store/codec.ts';
 
 const evictionKind = question('policy', 'Eviction', 'Namespaced');
 type Eviction = KubeObject & {
@@ -93,7 +93,7 @@ async function askBudget(core: Core, exchange: Exchange, pod: Pod, dryRun: boole
   if (isFreeToGo(budgets[0], pod)) return { isGuarded: true, name };
   await core.store.update(kind, storageKey(kind, name, pod.metadata.namespace), (current) => {
     if (!current) throw notFound({ group: 'policy', resource: 'poddisruptionbudgets' }, name);
-    const spent = spend(copyOf(current.object) as PodDisruptionBudget, pod.metadata.name, exchange.nowMs);
+    const spent = spend(deepCopy(current.object) as PodDisruptionBudget, pod.metadata.name, exchange.nowMs);
     return Promise.resolve(dryRun ? { keep: true } : { put: spent });
   });
   return { isGuarded: false, name };
@@ -104,7 +104,7 @@ async function markPod(core: Core, exchange: Exchange, kind: Kind, pod: Pod, pre
   const { name, namespace } = pod.metadata;
   const marked = await core.store.update(kind, storageKey(kind, name, namespace), (current) => {
     if (!current) throw notFound({ group: '', resource: 'pods' }, name);
-    const latest = copyOf(current.object) as Pod;
+    const latest = deepCopy(current.object) as Pod;
     const { uid, resourceVersion } = current.object.metadata;
     const check = (field: string, wanted: string | undefined, actual: string | undefined, why: string): void => {
       if (wanted && wanted !== actual)

@@ -1,14 +1,13 @@
 /** scale: replicas of a workload through autoscaling/v1 Scale, whatever the workload's own form (kubectl scale). */
 import type { Kind, ScaleAccess, Subresource } from '#api';
 import { storageKey } from '#api';
-import { ageOf, badRequest, conflict, fieldsOf, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
+import { ageOf, badRequest, conflict, deepCopy, fieldsOf, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
 import { decodeBody, decodeValue } from '../chain/3-decoding.ts';
 import { readWriteOptions } from '../registry/write-options.ts';
 import type { Core, Exchange, ObjectReply } from '../core.ts';
 import { parsePatch, patchTypeOf } from '../registry/patch.ts';
 import { updateObject } from '../registry/update.ts';
 import { question } from '../reviews/kinds.ts';
-import { copyOf } from '../store/codec.ts';
 
 type Scale = KubeObject & { spec?: { replicas?: number }; status?: { replicas?: number } };
 const scaleKind: Kind = {
@@ -52,7 +51,7 @@ async function readChange(exchange: Exchange, kind: Kind, validation: 'Strict' |
   if (type === 'apply') throw badRequest('server-side apply of Scale is not supported here');
   const patch = parsePatch(scaleKind, type, await exchange.readBody());
   return (current) =>
-    decodeValue(exchange, scaleKind, { value: patch.apply(copyOf(fieldsOf(current))), duplicates: [] }, validation) as Scale;
+    decodeValue(exchange, scaleKind, { value: patch.apply(deepCopy(fieldsOf(current))), duplicates: [] }, validation) as Scale;
 }
 
 /** Serves GET, PUT and PATCH of a Scale. */
@@ -85,7 +84,7 @@ export async function serveScale(core: Core, exchange: Exchange, kind: Kind, sub
             invalid('spec.replicas', replicas, 'must be greater than or equal to 0'),
           ]);
         }
-        const object = copyOf(current!);
+        const object = deepCopy(current!);
         access.setSpecReplicas(object, replicas);
         return object;
       },

@@ -7,11 +7,10 @@ import { storagePrefixOf, type Kind } from '#api';
 import type { etcd } from '#contracts';
 import type { Clock, Stop } from '#host';
 import { resourceVersionTooLarge, tooManyRequests } from '#apimachinery';
-import { decodeStored } from '../store/codec.ts';
 import { prefixEnd, type Etcd, type EtcdWatch } from '../store/etcd.ts';
 import { createRing, type Ring } from './ring.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
-import { changeOf, versionOf, type Change, type Version } from './version.ts';
+import { isSeldomRead, StoredVersion, type Change, type Version } from './version.ts';
 import { createWatcherIndex, type Watcher, type WatcherIndex, type WatchScope } from './watchers.ts';
 
 /** How long a read waits for the cache to reach a revision, as in the real cacher. */
@@ -28,7 +27,7 @@ export interface WatchCache {
   readonly revision: number;
   /** Grows with every change: a cheap "is my derived index stale?". */
   readonly generation: number;
-  get(key: string): Version | undefined;
+  get(key: string): StoredVersion | undefined;
   list(scope?: WatchScope): Version[];
   /** Resolves when everything up to `revision` is in the cache; rejects after three seconds: 504, or 429 before the cache was filled. */
   waitFor(revision: number): Promise<void>;
@@ -91,10 +90,14 @@ class Cache implements WatchCache {
     if (!this.stopped) this.retry = this.clock.after(RETRY_MS, act);
   }
 
+  private versionOf(kv: etcd.KeyValue): StoredVersion {
+    return new StoredVersion(this.kind, kv, this.watchers.size === 0 && isSeldomRead(this.kind));
+  }
+
   private replace(answer: etcd.RangeResponse): void {
     const wasSynced = this.isSynced;
     this.snapshot.clear();
-    for (const kv of answer.kvs) this.snapshot.put(versionOf(kv.key, decodeStored(this.kind, kv.value, kv.modRevision), kv.modRevision));
+    for (const kv of answer.kvs) this.snapshot.put(this.versionOf(kv));
     this.ring.reset(answer.header.revision);
     this.isSynced = true;
     this.generation++;
@@ -132,13 +135,16 @@ class Cache implements WatchCache {
 
   private apply(event: etcd.WatchEvent): void {
     const { kv } = event;
-    const after = event.type === 'PUT' ? versionOf(kv.key, decodeStored(this.kind, kv.value, kv.modRevision), kv.modRevision) : undefined;
+    const after = event.type === 'PUT' ? this.versionOf(kv) : undefined;
     const before = after ? this.snapshot.put(after) : this.snapshot.remove(kv.key);
     if (!before && !after) return;
-    const change = changeOf(kv.modRevision, before, after);
+    const change = { revision: kv.modRevision, before, after };
     this.generation++;
     this.ring.add(change);
     this.watchers.dispatch(change);
+    before?.shrink();
+    // Events are many, and few of them change again.
+    if (this.kind.kind === 'Event') after?.shrink();
   }
 
   private reach(revision: number): void {
@@ -170,7 +176,7 @@ class Cache implements WatchCache {
     });
   }
 
-  get(key: string): Version | undefined {
+  get(key: string): StoredVersion | undefined {
     return this.snapshot.get(key);
   }
   list(scope: WatchScope = {}): Version[] {

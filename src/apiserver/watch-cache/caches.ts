@@ -3,8 +3,10 @@
  * so. Those of custom resources come with the first request, too, and go with their definition.
  */
 import { kinds, type Kind } from '#api';
-import { resourceNotServed } from '#apimachinery';
+import { resourceNotServed, type KubeObject } from '#apimachinery';
+import type { etcd } from '#contracts';
 import type { Clock } from '#host';
+import { decodeStored } from '../store/codec.ts';
 import type { Etcd } from '../store/etcd.ts';
 import { createWatchCache, type WatchCache } from './cache.ts';
 
@@ -12,6 +14,8 @@ import { createWatchCache, type WatchCache } from './cache.ts';
 export interface WatchCaches {
   /** The cache a kind is served from, started if it was to wait for this. Kinds with another storage prefix or form have their own. Throws 404 for a dropped kind. */
   of(kind: Kind): WatchCache;
+  /** The object of a value that was read from etcd: the cache's own, read-only, where it holds that very value. Starts no cache. */
+  decode(kind: Kind, kv: etcd.KeyValue): KubeObject;
   /** Ends the cache of a kind that is served no longer, and its watches. */
   drop(kind: Kind): void;
   /** Starts every cache that is not filled on demand; settles when all of them are filled. */
@@ -43,6 +47,10 @@ export function createWatchCaches(etcd: Etcd, clock: Clock): WatchCaches {
       if (!cache) throw new Error(`${kind.kind} is not a stored kind`);
       if (isStarted && !started.has(cache)) void start(cache);
       return cache;
+    },
+    decode(kind, { key, value, modRevision }) {
+      const known = caches.get(kind)?.get(key);
+      return known?.revision === modRevision && known.text === value ? known.object : decodeStored(kind, value, modRevision);
     },
     drop(kind) {
       dropped.add(kind);

@@ -1,24 +1,24 @@
 /** The current objects of one kind, indexed by key, namespace and (for pods) node. */
-import { nodeNameOf, type WatchScope } from './watchers.ts';
-import type { Version } from './version.ts';
+import type { WatchScope } from './watchers.ts';
+import type { StoredVersion } from './version.ts';
 
 /** The objects as of now. */
 export interface Snapshot {
-  get(key: string): Version | undefined;
-  put(version: Version): Version | undefined;
-  remove(key: string): Version | undefined;
+  get(key: string): StoredVersion | undefined;
+  put(version: StoredVersion): StoredVersion | undefined;
+  remove(key: string): StoredVersion | undefined;
   clear(): void;
   /** The objects a scope can contain, sorted by key. */
-  list(scope: WatchScope): Version[];
+  list(scope: WatchScope): StoredVersion[];
   keys(): IterableIterator<string>;
   readonly size: number;
 }
 
-type Shelf = Map<string, Map<string, Version>>;
+type Shelf = Map<string, Map<string, StoredVersion>>;
 
-function shelve(shelf: Shelf, name: string, version: Version): void {
+function shelve(shelf: Shelf, name: string, version: StoredVersion): void {
   if (!name) return;
-  const place = shelf.get(name) ?? new Map<string, Version>();
+  const place = shelf.get(name) ?? new Map<string, StoredVersion>();
   shelf.set(name, place.set(version.key, version));
 }
 function unshelve(shelf: Shelf, name: string, key: string): void {
@@ -26,20 +26,20 @@ function unshelve(shelf: Shelf, name: string, key: string): void {
   place?.delete(key);
   if (place?.size === 0) shelf.delete(name);
 }
-const byKey = (a: Version, b: Version): number => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
+const byKey = (a: StoredVersion, b: StoredVersion): number => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
 
 /** An empty snapshot. */
 export function createSnapshot(): Snapshot {
-  const all = new Map<string, Version>();
+  const all = new Map<string, StoredVersion>();
   const namespaces: Shelf = new Map();
   const nodes: Shelf = new Map();
   /** Sorted list of everything, thrown away at each change. */
-  let sorted: Version[] | undefined;
-  const drop = (key: string): Version | undefined => {
+  let sorted: StoredVersion[] | undefined;
+  const drop = (key: string): StoredVersion | undefined => {
     const old = all.get(key);
     if (!old) return undefined;
-    unshelve(namespaces, old.object.metadata.namespace ?? '', key);
-    unshelve(nodes, nodeNameOf(old.object), key);
+    unshelve(namespaces, old.namespace, key);
+    unshelve(nodes, old.nodeName, key);
     return old;
   };
   return {
@@ -47,8 +47,8 @@ export function createSnapshot(): Snapshot {
     put(version) {
       const old = drop(version.key);
       all.set(version.key, version);
-      shelve(namespaces, version.object.metadata.namespace ?? '', version);
-      shelve(nodes, nodeNameOf(version.object), version);
+      shelve(namespaces, version.namespace, version);
+      shelve(nodes, version.nodeName, version);
       sorted = undefined;
       return old;
     },
@@ -67,7 +67,7 @@ export function createSnapshot(): Snapshot {
     list({ namespace, nodeName }) {
       if (nodeName) {
         const found = [...(nodes.get(nodeName)?.values() ?? [])];
-        return (namespace ? found.filter((version) => version.object.metadata.namespace === namespace) : found).sort(byKey);
+        return (namespace ? found.filter((version) => version.namespace === namespace) : found).sort(byKey);
       }
       if (namespace) return [...(namespaces.get(namespace)?.values() ?? [])].sort(byKey);
       return (sorted ??= [...all.values()].sort(byKey)).slice();

@@ -1,23 +1,73 @@
 /**
- * One version of an object in a watch cache, and one change of it. Both are encoded once, whoever asks, so that a thousand
- * watchers get the same string.
+ * One version of an object in a watch cache, and one change of it. A version is etcd's text: watchers get that text with the resource
+ * version put in, and the past is kept as text alone.
  */
+import type { Kind } from '#api';
 import { formatJson, type KubeObject, type WatchEventType } from '#apimachinery';
-import { withResourceVersion } from '../store/codec.ts';
+import type { etcd } from '#contracts';
+import { decodeStored, namespaceOfStored, servedText, withResourceVersion } from '../store/codec.ts';
 
 /** A version of an object; read-only for everyone. */
 export interface Version {
   readonly key: string;
   readonly object: Readonly<KubeObject>;
   readonly revision: number;
-  /** Its JSON, made at the first call. */
   json(): string;
 }
 
 /** Makes a version of a decoded object. */
 export function versionOf(key: string, object: KubeObject, revision: number): Version {
-  let encoded: string | undefined;
-  return { key, object, revision, json: () => (encoded ??= formatJson(object)) };
+  return { key, object, revision, json: () => formatJson(object) };
+}
+
+/** The field that indexes pods by node. */
+export function nodeNameOf(object: Readonly<KubeObject> | undefined): string {
+  const spec = (object as { spec?: { nodeName?: unknown } } | undefined)?.spec;
+  return typeof spec?.nodeName === 'string' ? spec.nodeName : '';
+}
+
+/** Kinds that are written all the time and that the server itself does not go by: decoded only for who asks. */
+export const isSeldomRead = ({ kind }: Kind): boolean => kind === 'Event' || kind === 'Lease';
+
+/** A version as etcd told it. */
+export class StoredVersion implements Version {
+  readonly key: string;
+  readonly revision: number;
+  readonly text: string;
+  readonly namespace: string;
+  readonly nodeName: string;
+  private decoded: KubeObject | undefined;
+  private encoded: string | undefined;
+  private isJson = false;
+
+  /** Throws for a text that is no object; `isLate` puts that off until the object is asked for, if the text begins well. */
+  constructor(
+    private readonly kind: Kind,
+    kv: Pick<etcd.KeyValue, 'key' | 'value' | 'modRevision'>,
+    isLate: boolean,
+  ) {
+    this.key = kv.key;
+    this.revision = kv.modRevision;
+    this.text = kv.value;
+    this.namespace = (isLate ? namespaceOfStored(kv.value) : undefined) ?? this.object.metadata.namespace ?? '';
+    this.nodeName = nodeNameOf(this.decoded);
+  }
+
+  get object(): Readonly<KubeObject> {
+    this.decoded ??= decodeStored(this.kind, this.text, this.revision);
+    this.isJson = true;
+    return this.decoded;
+  }
+
+  json(): string {
+    return (this.encoded ??= (this.isJson ? servedText(this.kind, this.text, this.revision) : undefined) ?? formatJson(this.object));
+  }
+
+  /** Lets go of what can be made from the text again. */
+  shrink(): void {
+    this.decoded = undefined;
+    this.encoded = undefined;
+  }
 }
 
 /** A change: `before` undefined for a creation, `after` undefined for a deletion. */
@@ -25,30 +75,15 @@ export interface Change {
   readonly revision: number;
   readonly before: Version | undefined;
   readonly after: Version | undefined;
-  /** The line a watcher gets that sees this change as `type`. */
-  line(type: WatchEventType): string;
-  /** What a watcher that loses the object is shown: its last state, with the revision of the change. */
-  lost(): Readonly<KubeObject>;
 }
 
-/** Makes a change. */
-export function changeOf(revision: number, before: Version | undefined, after: Version | undefined): Change {
-  const lines = new Map<WatchEventType, string>();
-  let lostObject: KubeObject | undefined;
-  const lost = (): KubeObject => (lostObject ??= withResourceVersion((before ?? after)!.object as KubeObject, String(revision)));
-  return {
-    revision,
-    before,
-    after,
-    lost,
-    line(type) {
-      let line = lines.get(type);
-      if (line === undefined) {
-        const json = type === 'DELETED' || !after ? formatJson(lost()) : after.json();
-        line = `{"type":"${type}","object":${json}}\n`;
-        lines.set(type, line);
-      }
-      return line;
-    },
-  };
+/** What a watcher that loses the object is shown: its last state, with the revision of the change. */
+export function lostBy({ revision, before, after }: Change): Readonly<KubeObject> {
+  return withResourceVersion((before ?? after)!.object, String(revision));
+}
+
+/** The line a watcher gets that sees a change as `type`. */
+export function eventLine(type: WatchEventType, change: Change): string {
+  const json = type === 'DELETED' || !change.after ? formatJson(lostBy(change)) : change.after.json();
+  return `{"type":"${type}","object":${json}}\n`;
 }

@@ -2,8 +2,7 @@
  * Who watches what: watchers stand in one bucket each (one object, one node's pods, one namespace, everything), so that a
  * change is shown only to buckets it can concern, never tested against every watcher.
  */
-import type { KubeObject } from '#apimachinery';
-import type { Change } from './version.ts';
+import { nodeNameOf, type Change } from './version.ts';
 
 /** Changes a watcher may be behind before it is cut off, as the real cache cuts slow watchers. */
 export const WATCHER_BACKLOG_MAX = 4096;
@@ -25,12 +24,6 @@ export interface Watcher {
   onProgress(revision: number): void;
   /** The cache can no longer serve it (relist, shutdown). */
   onEnd(): void;
-}
-
-/** The field that indexes pods by node. */
-export function nodeNameOf(object: Readonly<KubeObject> | undefined): string {
-  const spec = (object as { spec?: { nodeName?: unknown } } | undefined)?.spec;
-  return typeof spec?.nodeName === 'string' ? spec.nodeName : '';
 }
 
 /** Buckets of watchers. */
