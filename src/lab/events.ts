@@ -40,7 +40,7 @@ export function tellWork(
   machines: readonly { readonly name: string; readonly address: string }[],
 ): void {
   for (const span of spans) events.emit('span', { ...span, machine, wallMs: wallBaseMs + bootedMs + span.startMs });
-  for (const log of logs) events.emit('log', { ...log, machine });
+  for (const log of logs) events.emit('log', { ...log, machine, wallMs: wallBaseMs + bootedMs + log.atMs });
   for (const { address, sent, received } of traffic) {
     const peer = machines.find((each) => each.address === address)?.name;
     if (peer !== undefined) events.emit('traffic', { machine, peer, sent, received });

@@ -1,4 +1,5 @@
 /** Plays a lesson as a learner would, on a simulated cluster of its own. */
+import type { Lab } from '#lab';
 import { LessonSession, type Lesson } from '#lessons';
 import { bootedCluster, type Student } from '../simulation/student.ts';
 
@@ -15,10 +16,10 @@ export interface Learner {
   settle(promise: Promise<unknown>, what: string): Promise<void>;
 }
 
-/** Boots the lesson's cluster and opens its first step. */
-export async function beginLesson(lesson: Lesson, seed = lesson.id): Promise<Learner> {
+/** Boots the lesson's cluster and opens its first step. `seenAs` gives the lab as the lesson gets it. */
+export async function beginLesson(lesson: Lesson, seed = lesson.id, seenAs = ({ lab }: Student): Lab => lab): Promise<Learner> {
   const student = await bootedCluster(seed, lesson.cluster);
-  const session = new LessonSession({ lab: student.lab, lesson, schedule: queueMicrotask, onChange: () => undefined });
+  const session = new LessonSession({ lab: seenAs(student), lesson, schedule: queueMicrotask, onChange: () => undefined });
   const settle = async (promise: Promise<unknown>, what: string): Promise<void> =>
     void (await student.settle(promise, STEP_LIMIT_MS, what));
   await student.settle(session.begin(), BEGIN_LIMIT_MS, `${lesson.id} begins`);

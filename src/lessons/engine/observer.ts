@@ -93,6 +93,7 @@ export class Observer {
         if (role !== 'leader' || term <= Math.max(this.#before?.etcd.term ?? 0, this.#led.at(-1)?.term ?? 0)) return;
         this.#led = [...this.#led, { machine, term, seconds: this.seconds }];
       }),
+      lab.on('log', (log) => this.#dateElection(log)),
       lab.on('span', (span) => this.#take(span, onChange)),
       lab.on('cluster', () => {
         this.#machines.clear();
@@ -103,6 +104,14 @@ export class Observer {
       lab.on('faults', onChange),
       lab.on('time', onChange),
     );
+  }
+
+  /** A role is heard of some time after it was won. The member's log, which follows in the same batch, knows when. */
+  #dateElection({ component, machine, attributes, wallMs }: LabEvents['log']): void {
+    const last = this.#led.at(-1);
+    if (component !== 'etcd' || attributes?.['role'] !== 'leader' || last?.machine !== machine) return;
+    const seconds = Math.max(0, (wallMs - this.#sinceMs) / 1_000);
+    if (seconds < last.seconds) this.#led = this.#led.with(-1, { ...last, seconds });
   }
 
   #take(span: LabEvents['span'], onChange: () => void): void {

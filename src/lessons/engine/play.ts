@@ -6,6 +6,9 @@ import { isTrue, textOf, type Values } from './values.ts';
 /** How fast time passes while a lesson waits. */
 const FORWARD_RATE = 60;
 
+/** A wait so short is there for news to arrive, which takes real time: it is not hurried. */
+const BREATH_MS = 2_000;
+
 /** What the plays work with. */
 export interface Hands {
   readonly lab: Lab;
@@ -28,7 +31,7 @@ async function forward({ lab, values, until }: Hands, play: Extract<Play, { do: 
   const { rate } = lab.time;
   const isOver = (): boolean => lab.time.now >= endMs || (play.until !== undefined && isTrue(play.until, values));
   if (isOver()) return;
-  await lab.time.setRate(Math.max(rate, FORWARD_RATE));
+  await lab.time.setRate(Math.max(rate, play.ms > BREATH_MS ? FORWARD_RATE : 1));
   try {
     await until(isOver);
   } finally {

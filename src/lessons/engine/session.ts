@@ -18,6 +18,9 @@ const SOLVED_WITHIN_MS = 10 * 60 * 1_000;
 /** Lab time in which the API server has to tell what there is when a lesson begins. */
 const LISTED_WITHIN_MS = 10 * 1_000;
 
+/** Time, as the learner feels it, that a step waits for the values of its truths and texts. One that never comes keeps nobody for ever. */
+const TOLD_WITHIN_S = 5;
+
 /** How fast time goes while nobody is meant to watch. */
 const PREPARING_RATE = 10;
 
@@ -203,7 +206,16 @@ export class LessonSession {
     this.#checks.forEach(({ state }, index) => {
       if (state !== before[index]) this.#options.onChange(state.passed ? state.id : undefined);
     });
-    if (this.#checks.length > 0 && this.#checks.every(({ state }) => state.passed)) this.#pass();
+    if (this.#checks.length > 0 && this.#checks.every(({ state }) => state.passed) && !this.#awaitsValues()) this.#pass();
+  }
+
+  /** Machines and watches tell of one moment at different times, so checks may pass before all is seen that the step has to remember. */
+  #awaitsValues(): boolean {
+    const waited = this.#observer.seconds - Math.max(...this.#checks.map(({ passedAt = 0 }) => passedAt));
+    if (waited >= TOLD_WITHIN_S * Math.max(1, this.#options.lab.time.rate)) return false;
+    const step = this.#step;
+    const outcomes = step?.guess ? outcomesOf(step.guess, undefined, this.textOf) : [];
+    return outcomes.some(({ truth }) => truth === '') || shownIn(step).some((value) => this.textOf([value]) === undefined);
   }
 
   #pass(): void {
