@@ -6,9 +6,11 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs';
 import { bridgePlugin } from './src/bridge/vite-plugin.ts';
 import { scriptsInAscii } from './scripts/ascii.mjs';
+import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
 import { worksOffline } from './scripts/offline.mjs';
 import { workersInOneBuild } from './scripts/workers.mjs';
@@ -18,6 +20,15 @@ import { workersInOneBuild } from './scripts/workers.mjs';
  * thirds of the time of units, and two fifths of that of simulations.
  */
 const inNode = { environment: 'node', isolate: true } as const;
+
+/** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
+const LONG = /\/(lessons\/[\w-]+|(etcd-)?seeds|scenarios|learn-path|package|one-file|failover|crashes)\.test\.ts$/;
+
+class LongFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return (await super.sort(files)).sort((one, other) => Number(LONG.test(other.moduleId)) - Number(LONG.test(one.moduleId)));
+  }
+}
 
 export default defineConfig({
   base: './',
@@ -54,6 +65,7 @@ export default defineConfig({
   test: {
     passWithNoTests: true,
     maxWorkers: 2,
+    sequence: { sequencer: LongFirst },
     projects: [
       {
         extends: true,
@@ -68,10 +80,13 @@ export default defineConfig({
       { extends: true, test: { ...inNode, name: 'vectors', include: ['tests/vectors/**/*.test.ts'], testTimeout: 60_000 } },
       {
         extends: true,
+        plugins: [compiledSources()],
         test: {
           ...inNode,
           isolate: false,
           name: 'simulation',
+          // Most of what a cluster allocates dies young, if it is given the time.
+          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
           include: [
             'tests/simulation/**/*.test.ts',
             'tests/lessons/**/*.test.ts',
@@ -102,13 +117,15 @@ export default defineConfig({
         extends: true,
         test: {
           ...inNode,
+          isolate: false,
           name: 'page',
+          globalSetup: 'tests/page/ui/setup.ts',
           include: ['tests/page/**/*.test.ts'],
           testTimeout: 360_000,
           hookTimeout: 360_000,
           // Most of their time they wait for the lab's, so two at a time fit on two cores.
           maxWorkers: 2,
-          expect: { poll: { timeout: 20_000 } },
+          expect: { poll: { timeout: 90_000, interval: 100 } },
         },
       },
     ],

@@ -57,6 +57,11 @@ export function findChromium() {
   return named('CHROME_PATH') ?? find(chromiumNames, chromiumPaths);
 }
 
+/** Chromium without its windows, which starts in a fifth of the time; undefined where there is none, or CHROME_PATH names a browser. */
+export function findHeadlessShell() {
+  return named('CHROME_PATH') ? undefined : find(['chromium-headless-shell', 'chrome-headless-shell'], []);
+}
+
 /** The path of a Firefox that can be started (FIREFOX_PATH, then the usual places), or undefined. */
 export function findFirefox() {
   return named('FIREFOX_PATH') ?? find(firefoxNames, firefoxPaths);
@@ -93,6 +98,10 @@ function ensure(find, name, debianPackage, say) {
 
 /** Like findChromium, but installs Debian's package where there is none and it can. Returns undefined when there is still none; `say` is told what happens. */
 export const ensureChromium = (say = console.log) => ensure(findChromium, 'Chromium', 'chromium', say);
+
+/** The same for the headless shell. */
+export const ensureHeadlessShell = (say = console.log) =>
+  named('CHROME_PATH') ? undefined : ensure(findHeadlessShell, 'headless shell', 'chromium-headless-shell', say);
 
 /** The same for Firefox, in Debian's long-lived edition. */
 export const ensureFirefox = (say = console.log) => ensure(findFirefox, 'Firefox', 'firefox-esr', say);

@@ -10,11 +10,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkTypes } from './check-types.mjs';
-import { chromiumAdvice, ensureChromium, ensureFirefox } from './chromium.mjs';
+import { chromiumAdvice, ensureChromium, ensureFirefox, ensureHeadlessShell } from './chromium.mjs';
 import { root } from './paths.mjs';
 import { countTests, sentence, sumAll, sumReport } from './tally.mjs';
 
 const stepDeadlineMs = 60 * 60 * 1000;
+/** Linters and compilers make much that dies young; in a small space it is copied again and again first. */
+const roomForGarbage = '--max-semi-space-size=64';
 const reports = mkdtempSync(join(tmpdir(), 'tabernetes-test-'));
 mkdirSync(join(root, 'test-results'), { recursive: true });
 /** All that the steps print, as it comes: a step itself tells only at its end. */
@@ -27,7 +29,7 @@ const skipped = (count, output) => ({ passed: 0, failed: 0, skipped: count, outp
 /** Runs a program of Node to its end; resolves to its exit code and all it printed. A step that never ends is stopped and fails. */
 function run(args, env = {}) {
   return new Promise((resolve) => {
-    const child = spawn(process.execPath, args, { cwd: root, env: { ...process.env, NO_COLOR: '1', ...env } });
+    const child = spawn(process.execPath, [roomForGarbage, ...args], { cwd: root, env: { ...process.env, NO_COLOR: '1', ...env } });
     let output = '';
     const collect = (chunk) => {
       output += chunk;
@@ -101,8 +103,8 @@ let chromium;
 function inChromium(project) {
   return async () => {
     chromium ??= ensureChromium() ?? 'none';
-    if (chromium !== 'none') process.env.CHROME_PATH = chromium;
-    else if (project === 'browser') return skipped(countTestsIn('tests/browser'), chromiumAdvice);
+    if (chromium === 'none' && project === 'browser') return skipped(countTestsIn('tests/browser'), chromiumAdvice);
+    if (chromium !== 'none' && project === 'page') ensureHeadlessShell();
     if (project === 'page') process.env.FIREFOX_PATH = ensureFirefox() ?? '';
     return vitest(project);
   };

@@ -32,8 +32,7 @@ async function browserWith(storage: 'allowed' | 'partitioned' | 'blocked'): Prom
   mkdirSync(`${profile.folder}/Default`);
   writeFileSync(`${profile.folder}/Default/Preferences`, JSON.stringify(preferences));
   const args = storage === 'allowed' ? [] : ['--disable-features=Translate,OptimizationHints,MediaRouter,HttpsUpgrades'];
-  const { context, page } = await profile.launch({ args });
-  context.setDefaultTimeout(PATIENCE_MS);
+  const { context, page } = await profile.launch({ args, wholeBrowser: true });
   onTestFinished(() => context.close().then(profile.remove), PATIENCE_MS);
   return page;
 }

@@ -41,7 +41,7 @@ describe.skipIf(!browserPath)('a page that is given what is wrong', () => {
       Object.defineProperty(window, 'BroadcastChannel', { value: deny });
     });
     await tab.open();
-    expect(await text(tab)).toContain('not kept');
+    await expect.poll(() => text(tab!)).toContain('not kept');
     expect(await tab.page.getByTitle('storage is denied here').innerText()).toContain('The browser stores nothing here.');
     await tab.ready();
     expect(await tab.page.evaluate(() => lab.storage)).toBe('memory');
@@ -93,7 +93,7 @@ describe.skipIf(!browserPath)('a page that is given what is wrong', () => {
   });
 
   it('refuses a manifest with errors in the words of kubectl and the API server, and changes nothing', async () => {
-    tab = await openLab();
+    tab = await openLab('?controlPlanes=1&workers=0');
     await tab.ready();
     const version = async (): Promise<string> =>
       tab!.sh("kubectl get pods,configmaps -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.resourceVersion} {end}'");
@@ -124,7 +124,7 @@ describe.skipIf(!browserPath)('a page that is given what is wrong', () => {
   });
 
   it('ends in a state with a name when a disk has no room left, and goes on once it has', async () => {
-    tab = await openLab();
+    tab = await openLab('?controlPlanes=1&workers=0');
     await tab.ready();
     await tab.page.evaluate(() => {
       const told: string[] = [];
@@ -140,7 +140,7 @@ describe.skipIf(!browserPath)('a page that is given what is wrong', () => {
     expect(refused.stdout).toBe('');
     const told = (): Promise<string> => tab!.page.evaluate(() => (window as unknown as { told: string[] }).told.join('\n'));
     await until('the reason is told', async () => (await told()).includes('no space left on device'));
-    expect(await told()).toContain('control-plane etcd: failed to save Raft hard state and entries');
+    await expect.poll(told).toContain('control-plane etcd: failed to save Raft hard state and entries');
     await until('etcd has ended', async () => {
       const etcd = (await tab!.machine('control-plane')).components.find(({ name }) => name === 'etcd');
       return !etcd?.state.startsWith('serving');

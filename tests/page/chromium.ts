@@ -6,15 +6,26 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext, type Page } from 'playwright';
-import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs';
+import { chromiumArgs, findChromium, findHeadlessShell } from '../../scripts/chromium.mjs';
 
 /** The browser's path; undefined where there is none, in which case page tests skip themselves with `describe.skipIf(!browserPath)`. */
 export const browserPath = findChromium();
+
+/** Benchmarks and pictures are of the browser that people have. */
+const isTest = process.env['VITEST'] !== undefined;
+const lightPath = (isTest && findHeadlessShell()) || browserPath;
+
+/** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
+const ACTION_LIMIT_MS = 120_000;
 
 /** Pass `withoutDefaults` to drop Playwright's own flags (they switch off the throttling of hidden tabs). */
 export interface LaunchOptions {
   args?: readonly string[];
   withoutDefaults?: boolean;
+  /** For what the headless shell lacks: settings of a profile, installing a site. */
+  wholeBrowser?: boolean;
+  /** Animations, which cost much without a graphics card; in tests only where asked for. */
+  motion?: boolean;
   viewport?: { width: number; height: number } | null;
   colorScheme?: 'dark' | 'light';
   /** What the browser's user reads: `de-AT`. */
@@ -38,13 +49,15 @@ export async function createProfile(): Promise<Profile> {
     async launch({
       args = [],
       withoutDefaults = false,
+      wholeBrowser = false,
+      motion = !isTest,
       viewport = { width: 1280, height: 800 },
       colorScheme,
       locale,
       serviceWorkers = 'block',
     }: LaunchOptions = {}) {
       const context = await chromium.launchPersistentContext(folder, {
-        executablePath: browserPath,
+        executablePath: wholeBrowser ? browserPath : lightPath,
         args: [...chromiumArgs, ...args],
         ignoreDefaultArgs: withoutDefaults
           ? ['--disable-background-timer-throttling', '--disable-backgrounding-occluded-windows', '--disable-renderer-backgrounding']
@@ -53,7 +66,9 @@ export async function createProfile(): Promise<Profile> {
         colorScheme,
         locale,
         serviceWorkers,
+        reducedMotion: motion ? 'no-preference' : 'reduce',
       });
+      context.setDefaultTimeout(ACTION_LIMIT_MS);
       return { context, page: context.pages()[0] ?? (await context.newPage()) };
     },
     remove: () => rm(folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 }),

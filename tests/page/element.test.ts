@@ -66,7 +66,7 @@ const callOf =
   (method: string, ...params: unknown[]) =>
     site.page.locator(id).evaluate((element: LabElement, asked) => element.call(asked.method, ...asked.params), { method, params });
 const [one, two] = [callOf('#one'), callOf('#two')];
-const heard = (name: string) => expect.poll(() => site.page.evaluate(`heard.${name}`), { timeout: 60_000 });
+const heard = (name: string) => expect.poll(() => site.page.evaluate(`heard.${name}`));
 const inside = (selector: string) => site.page.frameLocator('#one iframe').locator(selector);
 
 describe.skipIf(!browserPath)('the element', () => {

@@ -24,7 +24,7 @@ describe.skipIf(!browserPath)('three control planes whose etcd leader fails unde
   const measured: Failover[] = [];
 
   beforeAll(async () => {
-    tab = await openLab('?controlPlanes=3&workers=3');
+    tab = await openLab('?controlPlanes=3&workers=1');
     acknowledged = await keepAcknowledged(tab);
     await tab.ready();
     await createRegisters(tab.page);

@@ -57,7 +57,7 @@ describe.skipIf(!browserPath)('a tab that nobody sees', () => {
     expect(labMs / passedMs).toBeGreaterThan(0.9);
     expect(labMs / passedMs).toBeLessThan(1.1);
     // One a second, not fifty: the page was indeed held back.
-    expect(await page.evaluate(() => window.pageTicks)).toBeLessThan(20);
+    expect(await page.evaluate(() => window.pageTicks)).toBeLessThan(5 * (passedMs / 1_000));
   });
 
   it('reaches as many times the speed of life as it could in front', async () => {

@@ -82,7 +82,6 @@ describe.skipIf(!browserPath)('the path, played in the page', () => {
   beforeAll(async () => {
     open = await openLab(SMALL, { viewport: { width: 1280, height: 720 } });
     open.page.setDefaultTimeout(PATIENCE_MS);
-    await open.page.emulateMedia({ reducedMotion: 'reduce' });
     course = await courseOf(open.page);
   });
   afterAll(() => open?.close());

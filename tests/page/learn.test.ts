@@ -22,6 +22,19 @@ describe.skipIf(!browserPath)('Learn', () => {
     await open.page.keyboard.press('Enter');
   }
 
+  /** For words that stand only while a cluster boots, which may be over between two looks from here. */
+  async function showsOnClick(name: string, selector: string, words: string): Promise<void> {
+    const shown = await open.page.evaluateHandle((where) => {
+      const texts = new Set<string | undefined>();
+      const observer = new MutationObserver(() => texts.add(document.querySelector<HTMLElement>(where)?.innerText));
+      observer.observe(document, { subtree: true, childList: true, characterData: true });
+      return { texts, observer };
+    }, selector);
+    await button(name).click();
+    await seen(() => shown.evaluate(({ texts }) => [...texts].join())).toContain(words);
+    await shown.evaluate(({ observer }) => observer.disconnect());
+  }
+
   beforeAll(async () => {
     open = await openLab(SMALL, { viewport: DESK });
     open.page.setDefaultTimeout(PATIENCE_MS);
@@ -34,8 +47,7 @@ describe.skipIf(!browserPath)('Learn', () => {
     await says('.xterm-rows').toContain('configmap/mine created');
     await open.page.evaluate(() => lab.time.setRate(0.5));
     await says('.verb.main').toBe('Start lesson 1');
-    await button('Start lesson 1').click();
-    await says('[data-phase=preparing]').toContain('A cluster is a group of computers');
+    await showsOnClick('Start lesson 1', '[data-phase=preparing]', 'A cluster is a group of computers');
     await atStep(1);
     expect(open.page.url()).toContain('lesson=who-is-who');
     await says('.page > header').toMatch(/lesson “Who is who”.*3 of 3 nodes/);
@@ -127,8 +139,7 @@ describe.skipIf(!browserPath)('Learn', () => {
     await button('Learn').click();
     await says('.path').toContain('at step 3');
     expect(await seriousViolations(open.page)).toEqual([]);
-    await button('Go on with lesson 1').click();
-    await says('.lesson-pane').toContain('is played again');
+    await showsOnClick('Go on with lesson 1', '.lesson-pane', 'is played again');
     await open.reload();
     await atStep(3);
     await part('[data-step="1"] summary').first().click();

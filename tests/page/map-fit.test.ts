@@ -55,7 +55,9 @@ describe.skipIf(!browserPath)('the whole cluster fits, and arrow keys reach all 
     await page.locator('[data-link]').first().waitFor({ state: 'attached' });
     for (const [width, height] of SIZES) {
       await page.setViewportSize({ width, height });
-      expect.soft(await page.locator('.map .frame').evaluate(flawsOf), `${width}×${height}`).toEqual({ scrollsPx: 0, unreached: [] });
+      await expect
+        .poll(() => page.locator('.map .frame').evaluate(flawsOf), { message: `${width}×${height}` })
+        .toEqual({ scrollsPx: 0, unreached: [] });
     }
   });
 });

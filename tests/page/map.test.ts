@@ -14,7 +14,7 @@ describe.skipIf(!browserPath)('the map', () => {
   const hasKeyboard = async () => (await page.locator('.map .frame :focus').count()) === 1;
 
   beforeAll(async () => {
-    tab = await openLab(SMALL, { viewport: { width: 1440, height: 900 } });
+    tab = await openLab(SMALL, { motion: true, viewport: { width: 1440, height: 900 } });
     ({ page } = tab);
     await tab.ready();
     await tab.sh('kubectl create deployment web --image=nginx:1.27 --replicas=2 && kubectl rollout status deployment/web');

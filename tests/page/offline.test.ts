@@ -36,7 +36,7 @@ describe.skipIf(!browserPath || !hasPython)('the site from its zip', () => {
   const script = () => page.locator('script[src]').first().getAttribute('src');
   const isKept = () => page.getByText('works without a network').waitFor();
   async function launch(): Promise<void> {
-    ({ context, page } = await profile.launch({ serviceWorkers: 'allow' }));
+    ({ context, page } = await profile.launch({ serviceWorkers: 'allow', wholeBrowser: true }));
     page.setDefaultTimeout(PATIENCE_MS);
   }
 
@@ -59,9 +59,13 @@ describe.skipIf(!browserPath || !hasPython)('the site from its zip', () => {
 
   test('boots, is kept only after that, and can be installed', async () => {
     const errors = collectErrors(page);
+    // Looked at from within: the cluster may be ready before a question from here arrives.
+    await page.addInitScript(`window.keptAtReady = (async () => {
+      while (!window.lab?.run) await new Promise((resolve) => setTimeout(resolve, 10));
+      return lab.ready.then(() => caches.keys());
+    })()`);
     await page.goto(url + HELP);
-    await page.waitForFunction(() => typeof window.lab?.run === 'function');
-    expect(await page.evaluate(() => lab.ready.then(() => caches.keys()))).toEqual([]);
+    expect(await page.evaluate('keptAtReady')).toEqual([]);
     await isKept();
     const session = await context.newCDPSession(page);
     expect(await session.send('Page.getAppManifest')).toMatchObject({ url: `${url}manifest.webmanifest`, errors: [] });

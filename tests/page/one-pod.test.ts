@@ -83,6 +83,8 @@ describe.skipIf(!browserPath)('one pod in a real browser, in a page from a sub-p
     const [header, row] = (await tab.sh('kubectl get pods -o wide')).split('\n');
     expect(header).toMatch(/^NAME +READY +STATUS +RESTARTS +AGE +IP +NODE +NOMINATED NODE +READINESS GATES$/);
     expect(row).toMatch(/^site +2\/2 +Running +0 +\d+s +10\.244\.1\.\d+ +worker-1 +<none> +<none>$/);
+    // Events are written beside the status, and may come after it.
+    await expect.poll(() => tab.sh('kubectl get events')).toContain('Started container writer');
     const described = await tab.sh('kubectl describe pod site');
     for (const line of [
       /^Name: +site$/m,

@@ -27,7 +27,7 @@ describe.skipIf(!browserPath)('the time bar', () => {
     await button(/^Until next event/).click();
     const created = opened.sh('kubectl create deployment web --image=nginx');
     await page.getByText('An Event was written').waitFor();
-    expect(await rate()).toBe(0);
+    await expect.poll(rate).toBe(0);
     await button('Go on').first().click();
     await created;
     await mark('web rolled out').waitFor();
@@ -38,7 +38,7 @@ describe.skipIf(!browserPath)('the time bar', () => {
     await button(/^Until next fault/).click();
     await page.evaluate(() => lab.machines.freeze('worker-1', 'kubelet'));
     await page.getByText('A fault began').waitFor();
-    expect(await rate()).toBe(0);
+    await expect.poll(rate).toBe(0);
     await button('Go on').first().click();
     await page.evaluate(() => lab.machines.thaw('worker-1', 'kubelet'));
   });
@@ -63,7 +63,7 @@ describe.skipIf(!browserPath)('the time bar', () => {
     expect(await status()).not.toContain('cordoned');
     await button('Now').click();
     await button('kubelet on worker-1, running').waitFor();
-    expect(await status()).toContain('worker-1 cordoned');
+    await expect.poll(status).toContain('worker-1 cordoned');
   });
 
   test('is walked by keys, and Space pauses only there', async () => {

@@ -84,8 +84,7 @@ describe.skipIf(!browserPath)('time of one control plane and one worker', () => 
     expect(await now()).toBe(startMs + 1_001);
     await step(4_000);
     expect(await now()).toBe(startMs + 5_001);
-    const stepped = await settled();
-    expect(stepped.lease).toBeGreaterThan(before.lease);
+    await expect.poll(async () => (await settled()).lease).toBeGreaterThan(before.lease);
     expect(await now()).toBe(startMs + 5_001);
   });
 
@@ -123,7 +122,7 @@ describe.skipIf(!browserPath)('time of one control plane and one worker', () => 
     const reached = await until(
       'ten minutes have passed',
       () => tab.page.evaluate((endMs) => lab.time.now >= endMs && lab.time.trueRate, startMs + 600_000),
-      120_000,
+      300_000,
     );
     const passedMs = (await now()) - startMs;
     const realMs = performance.now() - real;

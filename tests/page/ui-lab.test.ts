@@ -38,7 +38,7 @@ describe.skipIf(!browserPath)('the page over a real cluster', () => {
   test('types the lines of the address into the terminal once the cluster is ready', async () => {
     const rows = page.locator('.xterm-rows');
     await rows.getByText('typed by the address').last().waitFor();
-    await expect.poll(() => rows.textContent(), { timeout: 20_000 }).toContain('v1.33');
+    await expect.poll(() => rows.textContent()).toContain('v1.33');
   });
 
   test('shows who leads etcd, that the nodes are Ready, and the pods of the API', async () => {
@@ -79,12 +79,12 @@ describe.skipIf(!browserPath)('the page over a real cluster', () => {
     const later = [/^kube-scheduler on /, /^kubelet on worker-\d/, /^containerd on worker-\d/];
     for (const title of [...titles, ...later]) await hops.getByText(title).first().waitFor();
     await hops.getByText('mutating admission').waitFor();
-    expect(await hops.getByText(/Appends entry \d+/).count()).toBe(3);
-    expect(await page.locator('.map .badge').count()).toBeGreaterThanOrEqual(7);
-    expect(await page.locator('.map .faded').count()).toBeGreaterThan(5);
+    await expect.poll(() => hops.getByText(/Appends entry \d+/).count()).toBe(3);
+    await expect.poll(() => page.locator('.map .badge').count()).toBeGreaterThanOrEqual(7);
+    await expect.poll(() => page.locator('.map .faded').count()).toBeGreaterThan(5);
     await page.keyboard.press('Escape');
     await page.getByRole('heading', { name: 'This cluster' }).waitFor();
-    expect(await page.locator('.map .faded').count()).toBe(0);
+    await expect.poll(() => page.locator('.map .faded').count()).toBe(0);
     await page.evaluate(() => lab.run('kubectl delete pod traced --wait=false'));
   });
 
@@ -105,7 +105,7 @@ describe.skipIf(!browserPath)('the page over a real cluster', () => {
     await page
       .locator('aside')
       .getByText(/control-plane-\d is back\. Leadership stays with control-plane-\d/)
-      .waitFor({ timeout: 90_000 });
+      .waitFor();
     await page.getByRole('button', { name: /^Kill the leader/ }).waitFor();
   });
 
@@ -127,7 +127,7 @@ describe.skipIf(!browserPath)('the page over a real cluster', () => {
     await page.getByRole('button', { name: /^worker-1 ?, off/ }).waitFor();
     await page.getByRole('button', { name: /^worker-1 ?, off/ }).click();
     await page.getByRole('button', { name: 'Power on' }).click();
-    await page.getByRole('button', { name: 'kubelet on worker-1, running' }).waitFor({ timeout: 60_000 });
+    await page.getByRole('button', { name: 'kubelet on worker-1, running' }).waitFor();
     expect(errors).toEqual([]);
   });
 });

@@ -46,7 +46,7 @@ describe.skipIf(!browserPath)('two tabs and one cluster', () => {
     await second.getByRole('button', { name: 'Take over here' }).click();
     await first.getByRole('heading', { name: 'This cluster has moved to another tab' }).waitFor();
     await ready(second);
-    expect(first.workers()).toEqual([]);
+    await expect.poll(() => first.workers()).toEqual([]);
     expect((await kubectl(second, 'get configmap mark -o name')).stdout).toBe('configmap/mark\n');
     expect((await kubectl(second, 'create configmap other --from-literal=tab=second')).stderr).toBe('');
   });

@@ -73,6 +73,8 @@ describe.skipIf(!browserPath)('the wire of one control plane and one worker', ()
     await until('two renewals', async () => (await renewals()).length > 2);
     await tab.page.evaluate(() => lab.network.partition(['workstation'], ['control-plane']));
     const cutMs = await tab.page.evaluate(() => lab.time.now);
+    // What the workstation had got before the cut is in the page once it has answered.
+    await tab.sh('sleep 0.2');
     const heard = (await renewals()).length;
     await until('the cut lasts', () => tab.page.evaluate((endMs) => lab.time.now > endMs, cutMs + 7_000));
     expect((await renewals()).length).toBe(heard);

@@ -1,14 +1,23 @@
 /** One seed, one life: two processes of Node that live the same whole cluster come to the same trace, frame by frame, write by write. */
 import { spawn } from 'node:child_process';
+import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { build } from 'vite';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
+const outDir = `${root}node_modules/.cache/tabernetes/replay-${process.pid}`;
+
+beforeAll(async () => {
+  const rolldownOptions = { output: { entryFileNames: 'main.mjs', codeSplitting: false } };
+  await build({ root, configFile: false, logLevel: 'error', build: { ssr: 'tests/simulation/trace-program.ts', outDir, rolldownOptions } });
+});
+afterAll(() => rmSync(outDir, { recursive: true, force: true }));
 
 /** What a process printed that lived the life of a seed. */
 function lived(seed: string, controlPlanes: number, workers: number): Promise<string> {
   return new Promise((resolve, reject) => {
-    const args = ['scripts/run.mjs', 'tests/simulation/trace-program.ts', seed, `${controlPlanes}`, `${workers}`];
+    const args = [`${outDir}/main.mjs`, seed, `${controlPlanes}`, `${workers}`];
     const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
     let output = '';
     let errors = '';

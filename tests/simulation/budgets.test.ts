@@ -1,0 +1,41 @@
+/** What a boot and an idle minute cost, counted: nobody adds work unseen, and whoever saves some lowers the budget. */
+import { expect, it, onTestFinished } from 'vitest';
+import { simulatedLab } from './data-centre.ts';
+
+/** Of three control planes and three workers. A wake-up is an instant at which any machine or disk has something to do. */
+const BUDGETS = {
+  boot: { requests: 1_260, etcdWrites: 1_150, frames: 11_000, wakeUps: 3_200 },
+  idleMinute: { requests: 730, etcdWrites: 185, frames: 10_300, wakeUps: 3_400 },
+};
+
+/** A count below this share of its budget asks for a smaller one. */
+const LEAST_SHARE = 0.75;
+
+/** Lab time after which nothing of the boot is under way any more. */
+const SETTLE_MS = 60_000;
+
+it('a boot and an idle minute stay within their budgets, and near them', async () => {
+  const { lab, simulation, settle } = await simulatedLab('budgets', { controlPlanes: 3, workers: 3 });
+  onTestFinished(() => lab.close());
+  let requests = 0;
+  let etcdWrites = 0;
+  lab.on('span', ({ component, attributes }) => {
+    if (component === 'kube-apiserver' && attributes['http.request.method'] !== undefined) requests++;
+  });
+  lab.on('raft', ({ commit }) => void (etcdWrites = Math.max(etcdWrites, commit)));
+  const counts = () => ({ requests, etcdWrites, frames: simulation.counts.frames, wakeUps: simulation.counts.instants });
+
+  async function expectCost(phase: keyof typeof BUDGETS, work: () => Promise<unknown>): Promise<void> {
+    const before = counts();
+    await work();
+    for (const name of Object.keys(before) as (keyof typeof before)[]) {
+      const [spent, budget] = [counts()[name] - before[name], BUDGETS[phase][name]];
+      expect.soft(spent, `${phase}.${name} is over its budget`).toBeLessThanOrEqual(budget);
+      expect.soft(spent, `${phase}.${name} needs a smaller budget`).toBeGreaterThanOrEqual(budget * LEAST_SHARE);
+    }
+  }
+
+  await expectCost('boot', () => settle(lab.ready));
+  await simulation.run(SETTLE_MS);
+  await expectCost('idleMinute', () => simulation.run(60_000));
+});
