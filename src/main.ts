@@ -142,6 +142,14 @@ function begin(page: Page, opening: Promise<void>): void {
 addEventListener('pageshow', ({ persisted }) => {
   if (persisted) location.reload();
 });
+// Fetched side by side while the page is put together. Whoever needs one asks again, and tells if it cannot be had.
+if (asked.start === 'auto')
+  void Promise.allSettled([
+    import('#host/browser').then(({ claimCluster }) => claimCluster),
+    import('#lab').then(({ createLab }) => createLab),
+    import('#lab/fetch').then(({ labFetch }) => labFetch),
+    import('#lab/file').then(({ labFile }) => labFile),
+  ]);
 // Not awaited at the top: a language's texts import this file's chunk, and each would wait for the other.
 void speakFirst(asked.language).then((unspoken) => {
   const page = mountPage(place, asked, openAside, storedSpec);

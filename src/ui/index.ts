@@ -78,7 +78,7 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
   target.replaceChildren();
   const views = { lab, page, trace, messages, terminals, parameters, ...(openLab ? { openLab } : {}) };
   const component = mount(Page, { target, props: { views } });
-  if (parent !== window) ends.push(joinParent(views));
+  if (parent !== window) ends.push(joinParent(views), followSight(target, lab));
   return {
     started,
     async chooseCluster() {
@@ -149,6 +149,13 @@ async function applyWhenReady(
   } catch (error) {
     view.notify(() => addressWords().notDone(reasonOf(error)), 'bad');
   }
+}
+
+/** Tells the view whether the page around this one shows it; gives what ends that. */
+function followSight(target: HTMLElement, { pace }: LabView): () => void {
+  const observer = new IntersectionObserver((entries) => (pace.isInSight = entries.at(-1)!.isIntersecting));
+  observer.observe(target);
+  return () => observer.disconnect();
 }
 
 /** Answers the page around this one; gives what ends that. */

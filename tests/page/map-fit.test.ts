@@ -50,6 +50,7 @@ describe.skipIf(!browserPath)('the whole cluster fits, and arrow keys reach all 
     '?topology=external&embed',
     '?controlPlanes=5&workers=5',
     '?topology=external&controlPlanes=5&etcdMembers=5&workers=24',
+    '?workers=55&fake-pods=2000&fake-off=worker-17',
   ])('%s', async (query) => {
     await page.goto(served.url + query);
     await page.locator('[data-link]').first().waitFor({ state: 'attached' });

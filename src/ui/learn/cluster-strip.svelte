@@ -15,7 +15,7 @@
   const machines = $derived(machineRows(lab.machines.values()).flatMap((row) => row.machines));
   const leader = $derived(etcdLeader(machines)?.machine);
   const apart = $derived(partitionGroups([...lab.machines.keys()], lab.faults).slice(1));
-  const pods = $derived([...lab.pods.items.values()].filter(({ metadata }) => metadata.namespace !== 'kube-system'));
+  const pods = $derived(lab.pods.all.filter(({ metadata }) => metadata.namespace !== 'kube-system'));
 </script>
 
 <div class="strip">

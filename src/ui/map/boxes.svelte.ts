@@ -30,7 +30,7 @@ export class Boxes {
     };
   };
 
-  /** An element whose box is wanted under `name`. */
+  /** An element whose box is wanted under `name`. Derive the name first: read from a machine, each news of that has all measured anew. */
   box(name: string): Attachment<HTMLElement> {
     return (element) => {
       const measured = { name, element };

@@ -27,6 +27,7 @@
   const sight = $derived(look.tone === 'serving' || look.tone === 'frozen' ? memberSight(machine.name, lab.machines) : undefined);
   const words = $derived(mapWords().parts);
   const selection = $derived({ kind: 'component', machine: machine.name, component: 'etcd' } as const);
+  const boxName = $derived(machine.name);
 </script>
 
 <button
@@ -42,7 +43,7 @@
   data-component="etcd"
   aria-pressed={isSame(page.selection, selection)}
   onclick={() => page.select(selection)}
-  {@attach boxes.box(`etcd/${machine.name}`)}
+  {@attach boxes.box(`etcd/${boxName}`)}
 >
   <HopBadge at="{machine.name}/etcd" />
   <span class="line">

@@ -162,9 +162,26 @@ function tryLayout({ width, height }: Size, rows: readonly RowNeeds[], detail: D
   return { ...detail, raft, rows: layouts, gapPx, isRoomy, hasNotes, isFlat: false, hasLongNames: false };
 }
 
-const least = (rows: readonly RowNeeds[], width: number): MapLayout => ({
+/** A narrower tile shows only the number that its name ends with. */
+export const NAMED_TILE_PX = 80;
+/** A line of flat tiles with its gap, the narrowest of them, and what of `HEAD` they may take. */
+const FLAT = { line: 26, gap: 2, narrowest: 32, slack: 4 };
+
+/** Where even flat tiles are too many, those of the last row get narrower. */
+function flatTiles(rows: readonly RowNeeds[], { width, height }: Size): RowLayout[] {
+  const inner = innerOf(width);
+  const lines = Math.floor((height + FLAT.slack - HEAD - FAN - BUS * (rows.length - 1) + FLAT.gap * rows.length) / FLAT.line);
+  const above = rows.slice(0, -1).reduce((sum, { machines }) => sum + Math.ceil(machines / tileColumns(inner)), 0);
+  return rows.map((row, at) => {
+    const columns = Math.ceil(row.machines / Math.max(1, lines - above));
+    if (at < rows.length - 1 || isPlaneRow(row) || columns <= tileColumns(inner)) return tiles(row, inner);
+    return { form: 'tile', widthPx: Math.max(FLAT.narrowest, Math.floor((inner + TILE.gap) / columns) - TILE.gap), podLines: 0 };
+  });
+}
+
+const least = (rows: readonly RowNeeds[], size: Size): MapLayout => ({
   ...DETAILS.at(-1)!,
-  rows: rows.map((row) => tiles(row, innerOf(width))),
+  rows: flatTiles(rows, size),
   gapPx: GAP.slim,
   isFlat: true,
   isRoomy: false,
@@ -186,7 +203,7 @@ export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = In
       const fitting = withNotes(layout, size, rows);
       return { ...fitting, hasLongNames: fitsTwice(fitting.rows[0]?.widthPx ?? 0, longNamePx) };
     }
-  return least(rows, size.width);
+  return least(rows, size);
 }
 
 /** Notes take their place from the cards. */

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { etcdLeader, isUp } from '../words/cluster-summary.ts';
   import { getViews } from '../context.ts';
+  import { steady } from '../state/steady.ts';
   import { linkBetween, linkFaultWords } from '../words/fault-words.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import EdgeCaption from './edge-caption.svelte';
@@ -26,19 +27,22 @@
   const { boxes, rows, balancer, station, layout, widthPx, groupOf, textWidth }: Props = $props();
   const { lab, messages } = getViews();
   const marginPx = $derived(widthPx < 600 ? 9 : 16);
-  const named = (role: string): string[] => rows.find((row) => row.role === role)?.machines.map(({ name }) => name) ?? [];
-  const up = $derived(new Set([...lab.machines.values()].filter(isUp).map(({ name }) => name)));
+  const names = $derived.by(steady(() => Object.fromEntries(rows.map(({ role, machines }) => [role, machines.map(({ name }) => name)]))));
+  const named = (role: string): string[] => names[role] ?? [];
+  const upNames = $derived.by(steady(() => [...lab.machines.values()].filter(isUp).map(({ name }) => name)));
+  const up = $derived(new Set(upNames));
+  const ends = $derived.by(
+    steady(() => ({ loadBalancer: balancer, workstation: station, leader: etcdLeader(lab.machines.values())?.machine })),
+  );
   const members = $derived(named(lab.spec?.topology === 'external' ? 'etcd' : 'control-plane'));
   const paths = $derived(
     linkPaths({
       boxes: boxes.boxes,
-      loadBalancer: balancer,
-      workstation: station,
+      ...ends,
       controlPlanes: named('control-plane'),
       workers: named('worker'),
       members,
       stores: named('etcd'),
-      leader: etcdLeader(lab.machines.values())?.machine,
       marginPx,
       isUp: (name) => up.has(name),
       faultOf,

@@ -15,6 +15,7 @@
   const look = $derived(lookOf(machine.state));
   const words = $derived(mapWords().balancer);
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
+  const boxName = $derived(machine.name);
 </script>
 
 <button
@@ -28,7 +29,7 @@
   data-component="load-balancer"
   aria-pressed={isSame(page.selection, selection)}
   onclick={() => page.select(selection)}
-  {@attach boxes.box(machine.name)}
+  {@attach boxes.box(boxName)}
 >
   <HopBadge at={machine.name} />
   <span class="name">{words.name}</span>

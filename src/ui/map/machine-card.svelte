@@ -39,6 +39,7 @@
   const words = $derived(mapWords());
   const isWorker = $derived(machine.roles.includes('worker'));
   const isReporting = $derived(machine.state !== 'off' && machine.state !== 'down');
+  const boxName = $derived(machine.name);
 </script>
 
 <article
@@ -51,7 +52,7 @@
   data-thing="machine"
   data-machine={machine.name}
   style:width="{width}px"
-  {@attach boxes.box(machine.name)}
+  {@attach boxes.box(boxName)}
 >
   <MachineHead {machine} {tag} isNarrow={isSlim} />
   {#if isReporting}

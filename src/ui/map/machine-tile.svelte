@@ -9,6 +9,7 @@
   import { isSame } from '../state/page-view.svelte.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import HopBadge from './hop-badge.svelte';
+  import { NAMED_TILE_PX } from './layout.ts';
   import { machineTag } from './machine-tag.ts';
   import { partSight } from './part-sight.ts';
 
@@ -42,6 +43,9 @@
   /** A tile stands for its components, too. */
   const components = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked'));
   const isOnWay = $derived([...trace.numbers.keys()].some((at) => at.startsWith(`${machine.name}/`)));
+  const boxName = $derived(machine.name);
+  const hasEtcd = $derived(componentOf(machine, 'etcd') !== undefined);
+  const stem = $derived(width < NAMED_TILE_PX ? (/^\D*(?=\d+$)/.exec(machine.name)?.[0] ?? '') : '');
 </script>
 
 <button
@@ -61,11 +65,13 @@
   aria-pressed={isSame(page.selection, selection)}
   title="{machine.name}: {look.word}, {words}"
   onclick={() => page.select(selection)}
-  {@attach boxes.box(machine.name)}
-  {@attach componentOf(machine, 'etcd') !== undefined && boxes.box(`etcd/${machine.name}`)}
+  {@attach boxes.box(boxName)}
+  {@attach hasEtcd && boxes.box(`etcd/${boxName}`)}
 >
   <HopBadge at={machine.name} isWhole />
-  <b>{machine.name}</b><span class="visually-hidden">, {look.word},</span>
+  <b
+    >{#if stem}<span class="visually-hidden">{stem}</span>{/if}{machine.name.slice(stem.length)}</b
+  ><span class="visually-hidden">, {look.word},</span>
   <span class={tag.tone}
     >{#if tag.tone !== 'plain'}<span aria-hidden="true">{`${tag.mark} `}</span>{:else if isFlat && acting.length > 0}<span
         aria-hidden="true">{partSight(machine, 'etcd').acts ? '♛' : '●'}</span

@@ -3,6 +3,7 @@
   import type { MachineInfo } from '#lab';
   import { getViews } from '../context.ts';
   import { mapWords } from '../language/en/map.ts';
+  import { steady } from '../state/steady.ts';
   import { partitionGroups } from '../words/fault-words.ts';
   import { moveByArrow } from './arrow-keys.ts';
   import { Boxes } from './boxes.svelte.ts';
@@ -34,11 +35,11 @@
   const station = $derived(machineOfRole(machines, 'workstation'));
   const { pods, owners } = $derived(placed);
   /** Groups of machines that reach each other, the largest first. */
-  const apart = $derived(partitionGroups([...lab.machines.keys()], lab.faults));
+  const apart = $derived.by(steady(() => partitionGroups([...lab.machines.keys()], lab.faults)));
   const groupOf = (name: string): readonly string[] => apart.slice(1).find((group) => group.includes(name)) ?? [];
   const tagOf = (machine: MachineInfo): MachineTag =>
     machineTag(machine, lab.nodes.items.get(machine.name), lab.faults, groupOf(machine.name), true);
-  const needs = $derived(rowNeeds(rows, lab.spec?.topology, owners, tagOf));
+  const needs = $derived.by(steady(() => rowNeeds(rows, lab.spec?.topology, owners, tagOf)));
   const longNamePx = $derived(textWidth(mapWords().parts.controllerManager));
   const keepsAgents = $derived(page.lesson?.lesson.about.some((name) => ['kubelet', 'containerd', 'kube-proxy'].includes(name)));
   const fitting = $derived(layoutFor({ width: widthPx, height: heightPx }, needs, longNamePx, keepsAgents));

@@ -12,6 +12,9 @@
   const linkOf = $derived(new Map(paths.map((link) => [link.key, link])));
   /** Enough that a bend looks like one. */
   const STEPS = 14;
+  /** Of a mark on its way. For each the browser composes the whole map anew. */
+  const PICTURES = 8;
+  const isPaused = $derived(lab.time.rate === 0);
   /** So that one frame is a dot and a hundred are a larger one, and a thousand no ball. */
   const size = (frames: number): number => Math.round(6 + Math.min(8, Math.log2(frames + 1)));
   /** For who wants no motion a message stands here, short of the middle, and its reply across from it. */
@@ -35,11 +38,11 @@
 
   function travel(path: string, mark: Mark) {
     return (element: HTMLElement) => {
-      const easing = 'cubic-bezier(0.4, 0.1, 0.6, 0.9)';
+      const easing = `steps(${PICTURES})`;
       const places = untrack(() => placesOf(path, mark));
       const motion = element.animate(places, { duration: TRAVEL_MS, easing, fill: 'both' });
       $effect(() => {
-        if (lab.time.rate === 0) motion.pause();
+        if (isPaused) motion.pause();
         else motion.play();
       });
       return () => motion.cancel();
@@ -78,7 +81,7 @@
     position: absolute;
     inset: 0;
     z-index: 1;
-    overflow: hidden;
+    contain: strict;
     pointer-events: none;
   }
   i {

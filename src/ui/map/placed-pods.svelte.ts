@@ -16,7 +16,7 @@ interface PlacedPods {
 export function placePods(view: LabView): PlacedPods {
   const replicaSets = new WatchedList<KubeObject>('/apis/apps/v1/replicasets', view);
   const revisions = new WatchedList<KubeObject & { readonly revision: number }>('/apis/apps/v1/controllerrevisions', view);
-  const pods = $derived(podsByNode(view.pods.items.values()));
+  const pods = $derived(podsByNode(view.pods.all));
   const rollouts = $derived(rolloutsOf([...pods.values()].flat(), revisionOf));
   const owners = $derived(ownersByNode(pods, rollouts));
   const asked = $derived(rollouts.size > 0 ? view.lab : undefined);

@@ -10,7 +10,8 @@
 
   const { machine }: { machine: MachineInfo } = $props();
   const { lab, page, trace } = getViews();
-  const pod = $derived([...lab.pods.items.values()].find((each) => each.spec.nodeName === machine.name && isProxy(each)));
+  const node = $derived(machine.name);
+  const pod = $derived(lab.pods.all.find((each) => each.spec.nodeName === node && isProxy(each)));
   const status = $derived(pod ? podStatusWord(pod) : lookOf('absent').word);
   const isWell = $derived(pod !== undefined && podTone(pod) === 'ready');
 </script>

@@ -11,6 +11,7 @@
   const { page, trace } = getViews();
   const look = $derived(lookOf(machine.state));
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
+  const boxName = $derived(machine.name);
 </script>
 
 <button
@@ -22,7 +23,7 @@
   data-machine={machine.name}
   aria-pressed={isSame(page.selection, selection)}
   onclick={() => page.select(selection)}
-  {@attach boxes.box(machine.name)}
+  {@attach boxes.box(boxName)}
 >
   <HopBadge at={machine.name} />
   <span class="name">{machine.name}</span>

@@ -36,7 +36,7 @@
     [words.facts.nodeLease, lease && leaseSentence(lease)],
     ['Kubelet', node?.status?.nodeInfo?.kubeletVersion],
     [words.facts.taints, node?.spec?.taints?.map(({ key, effect }) => `${key}:${effect}`).join(', ')],
-    [words.facts.pods, [...lab.pods.items.values()].filter(({ spec }) => spec.nodeName === machine.name).length || undefined],
+    [words.facts.pods, lab.pods.all.filter(({ spec }) => spec.nodeName === machine.name).length || undefined],
   ] as const);
   const seen = $derived({ lab: lab.lab, machine, machines: [...lab.machines.keys()], faults: lab.faults });
   const kept = $derived(page.isInMemory ? words.machine.keptInTab : words.machine.kept);

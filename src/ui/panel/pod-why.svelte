@@ -26,7 +26,7 @@
   const siblings = $derived(
     plural === undefined
       ? []
-      : [...lab.pods.items.values()].filter(
+      : lab.pods.all.filter(
           (each) =>
             each !== pod && each.metadata.namespace === namespace && each.metadata.ownerReferences !== undefined && tileName(each) === name,
         ),

@@ -16,6 +16,18 @@ export class Gathered<Value> {
     return this.#values.has(key);
   }
 
+  delete(key: string): void {
+    this.#values.delete(key);
+  }
+
+  /** Forgets the oldest keys beyond `count`. */
+  keep(count: number): void {
+    for (const key of this.#values.keys()) {
+      if (this.#values.size <= count) return;
+      this.#values.delete(key);
+    }
+  }
+
   /** All of it, in the order in which the keys came; afterwards there is nothing. */
   take(): ReadonlyMap<string, Value> {
     const taken = this.#values;

@@ -18,6 +18,7 @@ import { createPacedBatch, createSharedBatches, type Batched } from './frame-bat
 import { Gathered } from './gathered.ts';
 import { LatestWork } from './latest-work.svelte.ts';
 import type { KubeObject, NodeObject, PodObject } from './objects.ts';
+import { CLOCK_PERIOD_MS, Pace } from './pace.ts';
 import { Recording, type Entries, type Moment, type RecordedList } from './recording.svelte.ts';
 import { startTicker } from './ticker.ts';
 import { UntilNext, type Awaitable } from './until-next.svelte.ts';
@@ -26,15 +27,10 @@ import { WatchedList } from './watched-list.svelte.ts';
 /** Happenings that are kept. */
 const HAPPENINGS_MAX = 200;
 const NOTICES_MAX = 6;
-/** How often the figures that move by themselves are looked at, real milliseconds. */
-const CLOCK_PERIOD_MS = 4 * SHOWN_EVERY_MS;
 /** So many looks are a second of the reader's. */
 const LOOKS_PER_SECOND = 2;
 /** How often what happens to machines is shown at most, real milliseconds. */
 const MACHINES_EVERY_MS = 2 * SHOWN_EVERY_MS;
-/** The same of everything during a boot, whose time is the machines'. */
-const BOOTING_EVERY_MS = CLOCK_PERIOD_MS;
-
 /** What has rollouts. */
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets'];
 
@@ -63,6 +59,7 @@ export class LabView {
   spec = $state.raw<ClusterSpec | undefined>(undefined);
   readonly machines = new SvelteMap<string, MachineInfo>();
   readonly #beat = new Beat();
+  readonly pace = new Pace();
   /** Shows what follows the cluster, at the page's beat. */
   readonly batched: Batched = (flush) => createPacedBatch(this.#beat, flush, () => this.#every(SHOWN_EVERY_MS));
   readonly pods = new WatchedList<PodObject>('/api/v1/pods', this);
@@ -94,6 +91,7 @@ export class LabView {
   #isBootMarked = false;
   #ids = 0;
   #looks = 0;
+  #heardTime: LabEvents['time'] | undefined;
   #followed: Promise<void> | undefined;
   readonly #changed = new Gathered<MachineInfo>();
   readonly #logged = new Gathered<number>();
@@ -103,6 +101,9 @@ export class LabView {
     () => this.#every(MACHINES_EVERY_MS),
   );
   readonly #slowBatch = this.#withClock.batch(() => this.#show());
+  readonly #logBatch = this.batched(() => {
+    for (const [key, count] of this.#logged.take()) this.logged.set(key, (this.logged.get(key) ?? 0) + count);
+  });
   readonly #ends: (() => void)[] = [];
   readonly #workloads = WORKLOADS.map((plural) => new WatchedList<WorkloadObject>(`/apis/apps/v1/${plural}`, this));
   readonly #lists = [this.pods, this.nodes, this.leases, ...this.#workloads] as const;
@@ -118,7 +119,7 @@ export class LabView {
     fill(view.work.decisions, moment.decisions);
     for (const name of ['pods', 'nodes', 'leases'] as const) {
       fill<KubeObject>(view[name].items, moment[name].items);
-      view[name].state = moment[name].state;
+      Object.assign(view[name], { state: moment[name].state, all: [...view[name].items.values()] });
     }
     return view;
   }
@@ -141,9 +142,13 @@ export class LabView {
       lab.on('log', ({ machine, component }) => {
         const key = `${machine}/${component}`;
         this.#logged.set(key, (this.#logged.get(key) ?? 0) + 1);
-        this.#batch.request();
+        this.#logBatch.request();
       }),
       lab.on('time', (time) => {
+        const { rate, mode, stuck } = this.time;
+        // Time that only goes on is shown with the clock.
+        this.#heardTime = rate > 0 && time.rate === rate && time.mode === mode && time.stuck.length + stuck.length === 0 ? time : undefined;
+        if (this.#heardTime) return;
         if (this.time.rate === 0 && time.rate > 0) this.until.reached = undefined;
         this.time = time;
         this.nowMs = time.wallMs;
@@ -200,13 +205,12 @@ export class LabView {
   /** Lets go of the lab without ending it. */
   detach(): void {
     for (const end of this.#ends.splice(0)) end();
-    this.#batch.cancel();
-    this.#slowBatch.cancel();
+    for (const batch of [this.#batch, this.#slowBatch, this.#logBatch]) batch.cancel();
     for (const list of this.#lists) list.stop();
   }
 
   #every(ms: number): number {
-    return this.phase === 'booting' ? BOOTING_EVERY_MS : ms;
+    return this.pace.every(ms, this.phase === 'booting');
   }
 
   #begin(spec: ClusterSpec): void {
@@ -215,6 +219,7 @@ export class LabView {
     this.spec = spec;
     this.nowMs = lab.time.now;
     this.time = { ...this.time, rate: lab.time.rate };
+    this.#heardTime = undefined;
     if (lab.time.rate > 0) this.chosenRate = lab.time.rate;
     this.machines.clear();
     this.since.clear();
@@ -292,17 +297,20 @@ export class LabView {
   }
 
   #tick(): void {
+    this.pace.look(this.pods.items.size, this.pods.changes);
     this.#recover();
     this.#markBoot();
     this.#followStory();
     const nowMs = this.lab?.time.now ?? 0;
-    const isSameSecond = Math.floor(nowMs / 1_000) === Math.floor(this.nowMs / 1_000);
+    const isSameSecond = !this.pace.isInSight || Math.floor(nowMs / 1_000) === Math.floor(this.nowMs / 1_000);
     // Where time goes slowly or stands still, a second is one of the reader's.
     if (++this.#looks < LOOKS_PER_SECOND && isSameSecond) return;
     this.#looks = 0;
-    this.nowMs = nowMs;
-    this.#withClock.show();
     for (const list of this.#lists) list.nudge();
+    if (!this.pace.passSecond()) return;
+    this.nowMs = nowMs;
+    this.time = this.#heardTime ?? this.time;
+    this.#withClock.show();
   }
 
   #followStory(): void {
@@ -377,6 +385,5 @@ export class LabView {
     this.#tell(facts);
     this.#followStory();
     this.work.show();
-    for (const [key, count] of this.#logged.take()) this.logged.set(key, (this.logged.get(key) ?? 0) + count);
   }
 }

@@ -24,12 +24,13 @@ const isWrite = ({ component, attributes }: Span): boolean =>
 const isHealthCheck = ({ attributes }: Span): boolean => /^\/(readyz|livez|healthz)/.test(String(attributes['url.path']));
 
 /** What is the same again and again stands there once, by its newest: requests of a kind by one program, and among writes the leases. */
-function samenessOf({ component, spanId, attributes }: Span, key: string): string {
-  const resource = String(attributes['k8s.resource']);
-  if (key === WRITES) return resource === 'leases' ? resource : spanId;
-  return component === 'kube-apiserver'
-    ? `${String(attributes['user_agent.original'])} ${String(attributes['k8s.verb'])} ${resource}`
-    : spanId;
+function isRepeated({ component, spanId, attributes }: Span, old: Span, key: string): boolean {
+  if (spanId === old.spanId) return true;
+  if (component !== 'kube-apiserver' || attributes['k8s.resource'] !== old.attributes['k8s.resource']) return false;
+  if (key === WRITES) return attributes['k8s.resource'] === 'leases';
+  return (
+    attributes['k8s.verb'] === old.attributes['k8s.verb'] && attributes['user_agent.original'] === old.attributes['user_agent.original']
+  );
 }
 
 /** Collects spans as they come, and shows them when it is told to. */
@@ -45,10 +46,11 @@ export class LatestWork {
     if (isHealthCheck(span)) return;
     for (const key of [`${span.machine}/${span.component}`, ...(isWrite(span) ? [WRITES] : [])]) {
       const before = this.#spans.get(key) ?? this.spans.get(key) ?? [];
-      const sameness = samenessOf(span, key);
-      this.#spans.set(key, [span, ...before.filter((each) => samenessOf(each, key) !== sameness)].slice(0, SPANS_MAX));
+      this.#spans.set(key, [span, ...before.filter((each) => !isRepeated(span, each, key))].slice(0, SPANS_MAX));
     }
-    if (span.name === 'schedule') this.#decisions.set(String(span.attributes['k8s.pod.uid']), span);
+    if (span.name !== 'schedule') return;
+    this.#decisions.set(String(span.attributes['k8s.pod.uid']), span);
+    this.#decisions.keep(DECISIONS_MAX);
   }
 
   show(): void {

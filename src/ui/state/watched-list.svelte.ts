@@ -54,6 +54,10 @@ interface WatchedListOptions<T extends KubeObject> {
 /** The objects of one path (with or without a query), kept up to date. */
 export class WatchedList<T extends KubeObject> {
   readonly items = new SvelteMap<string, T>();
+  /** The same as a list. Who reads it depends on one thing, not on each object. */
+  all = $state.raw<readonly T[]>([]);
+  /** How many changes were ever heard, shown or not. */
+  changes = 0;
   /** waiting: never heard; watching: up to date; broken: the server does not answer. */
   state = $state<'waiting' | 'watching' | 'broken'>('waiting');
   /** Why it does not, in the words of who refused. */
@@ -85,6 +89,7 @@ export class WatchedList<T extends KubeObject> {
   start(fetch: Lab['fetch']): void {
     this.stop();
     this.items.clear();
+    this.all = [];
     this.state = 'waiting';
     this.problem = '';
     this.#abort = new AbortController();
@@ -176,17 +181,26 @@ export class WatchedList<T extends KubeObject> {
         throw object.code === 410 ? new Expired('expired') : new Error(object.message ?? 'the watch ended with an error');
       const items = type === 'BOOKMARK' ? [] : this.#form.changed(object);
       version = object.metadata.resourceVersion || items.at(-1)?.metadata.resourceVersion || version;
-      for (const item of items) this.#changed.set(keyOf(item), type === 'DELETED' ? undefined : item);
-      this.#batch.request();
+      for (const item of items) this.#hear(keyOf(item), type === 'DELETED' ? undefined : item);
     }
     return version;
   }
 
+  #hear(key: string, item: T | undefined): void {
+    this.changes++;
+    // What came and went while the page was hidden leaves nothing behind.
+    if (item || this.items.has(key)) this.#changed.set(key, item);
+    else this.#changed.delete(key);
+    this.#batch.request();
+  }
+
   #show(): void {
-    for (const [key, item] of this.#changed.take()) {
+    const changed = this.#changed.take();
+    for (const [key, item] of changed) {
       if (item === undefined) this.items.delete(key);
       else if (this.items.get(key)?.metadata.resourceVersion !== item.metadata.resourceVersion) this.items.set(key, item);
     }
+    if (changed.size > 0) this.all = [...this.items.values()];
     this.onShown?.();
   }
 }

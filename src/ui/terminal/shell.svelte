@@ -35,7 +35,10 @@
     return tone === 'waiting' ? words.station.booting : words.station.off(word);
   });
 
+  /** The machines are started first: they take longer than the screen. */
+  const isScreenDue = $derived(lab.phase !== 'starting');
   const screen: Attachment<HTMLElement> = (element) => {
+    if (!isScreenDue) return;
     void session.load(element, parameters.readonly, {
       onCopyFailed: () => lab.notify(() => terminalWords().noClipboard),
       onFull: () => terminals.grow(element.closest('#page')?.clientHeight ?? 0),

@@ -44,9 +44,11 @@ function pod(name: string, owner: string, node: string, address: string, reason?
 function podsOf(machines: readonly MachineInfo[]) {
   const nodes = machines.filter(({ roles }) => roles.includes('worker') || roles.includes('control-plane'));
   const workers = machines.filter(({ roles }) => roles.includes('worker'));
+  const more = Number(new URLSearchParams(location.search).get('fake-pods'));
   return [
     ...nodes.map(({ name }, index) => pod(`kube-proxy-${index}abcd`, 'kube-proxy', name, '10.0.0.1')),
     ...workers.map(({ name }, index) => pod(`web-7f9c6d5b8-${index}mxkq`, 'web', name, `10.244.${3 + index}.4`)),
+    ...Array.from({ length: more }, (_, at) => pod(`many-7f9c6d5b8-${at}x`, 'many', workers[at % workers.length]!.name, '10.244.3.5')),
     ...workers.slice(0, 2).map(({ name }, index) => pod(`coredns-7f9c6d5b8-${index}wxyz`, 'coredns', name, `10.244.${3 + index}.2`)),
     ...workers.slice(0, 1).map(({ name }) => pod('crash-7f9c6d5b8-q2xkd', 'crash', name, '10.244.3.9', 'CrashLoopBackOff')),
   ];

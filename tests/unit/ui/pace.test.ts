@@ -1,0 +1,29 @@
+/** What keeps the page from drawing more than anybody can see. */
+import { expect, test } from 'vitest';
+import { Pace } from '../../../src/ui/state/pace.ts';
+import { steady } from '../../../src/ui/state/steady.ts';
+
+test('only a crowd of pods that changes slows the page down', () => {
+  const pace = new Pace();
+  const after = (pods: number, changes: number): number => {
+    pace.look(pods, changes);
+    return pace.every(125, false);
+  };
+  expect([after(20, 100), after(300, 400), after(300, 402)]).toEqual([125, 1_000, 125]);
+});
+
+test('out of sight one second in ten is shown', () => {
+  const pace = new Pace();
+  const shown = (): number => Array.from({ length: 20 }, () => pace.passSecond()).filter(Boolean).length;
+  expect(shown()).toBe(20);
+  pace.isInSight = false;
+  expect(shown()).toBe(2);
+});
+
+test('what is steady stays the same object until it differs', () => {
+  let names = 'a b';
+  const read = steady(() => names.split(' '));
+  expect(read()).toBe(read());
+  names = 'a';
+  expect(read()).toEqual(['a']);
+});
