@@ -9,7 +9,6 @@ import type { Page } from 'playwright';
 import { build } from 'vite';
 import { serveFolder } from '../scripts/static-server.mjs';
 import { checkLinearizable, register } from '../tests/simulation/linearizability.ts';
-import { processesOf, processorSeconds } from '../tests/page/browser-processes.ts';
 import { createProfile } from '../tests/page/chromium.ts';
 import { CRASHES, crashOnce } from '../tests/page/crash-runs.ts';
 import { failOver, WAYS } from '../tests/page/failover.ts';
@@ -23,6 +22,7 @@ import {
   startLoad,
   stopLoad,
 } from '../tests/page/write-load.ts';
+import { corePercent, untilQuiet } from './load.ts';
 import { pageTasksMs } from './page-tasks.ts';
 import type { Benchmark, Figures } from './simulation.ts';
 import { withLab } from './with-lab.ts';
@@ -36,9 +36,6 @@ const IN_FLIGHT = 64;
 /** Five runs of ten are the fifty that the goals speak of. */
 const FAULTS_PER_RUN = 10;
 const KIB = 1_024;
-/** A browser is quiet when it used at most this share of one core for so long. */
-const QUIET_SHARE = 0.05;
-const QUIET_LOOK_MS = 500;
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 
@@ -48,18 +45,6 @@ async function bootTimes(tab: LabPage): Promise<{ realMs: number; labMs: number 
     const startedMs = lab.time.now;
     await lab.ready;
     return { realMs: performance.now(), labMs: lab.time.now - startedMs };
-  });
-}
-
-/** Waits until the browser's own start is over: the lab is opened in one that runs already, as a student's does. */
-async function untilQuiet(tab: LabPage): Promise<void> {
-  const used = (): number => processorSeconds(processesOf(tab.profile.folder));
-  let before = used();
-  await until('a quiet browser', async () => {
-    await new Promise((resolve) => setTimeout(resolve, QUIET_LOOK_MS));
-    const isQuiet = used() - before <= (QUIET_SHARE * QUIET_LOOK_MS) / 1_000;
-    before = used();
-    return isQuiet;
   });
 }
 
@@ -99,7 +84,7 @@ const boot = ({ name, query }: typeof SMALL, objects: number): Benchmark => ({
   name: `browser boot, ${name}`,
   run: () =>
     withLab(null, async (tab) => {
-      await untilQuiet(tab);
+      await untilQuiet(tab.profile.folder);
       await tab.open(query);
       const fresh = await bootTimes(tab);
       const readyBytes = tab.served.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -132,12 +117,7 @@ const idle = ({ name, query }: typeof SMALL): Benchmark => ({
   run: () =>
     withLab(query, async (tab) => {
       await tab.ready();
-      const pids = processesOf(tab.profile.folder);
-      const startMs = performance.now();
-      const before = processorSeconds(pids);
-      // The minute itself is what is measured.
-      await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
-      const percent = ((processorSeconds(pids) - before) / ((performance.now() - startMs) / 1_000)) * 100;
+      const percent = await corePercent(tab.profile.folder, IDLE_MS);
       return { 'of one core, all processes, page visible, %': percent };
     }),
 });
@@ -168,6 +148,7 @@ async function onBenchPage(folder: 'round-trips' | 'beside', measure: (page: Pag
     });
     const server = await serveFolder({ folder: outDir });
     const { context, page } = await profile.launch();
+    await untilQuiet(profile.folder);
     await page.goto(server.url);
     const figures = await measure(page);
     await context.close();
@@ -273,49 +254,55 @@ const pageTasks: Benchmark = {
     }),
 };
 
-const BESIDE = { pods: 100, requests: 200 };
+const BESIDE_REQUESTS = 200;
 
-/** The lab doing what @ngrok/webernetes can do as well: three nodes, a Deployment until its pods are ready, requests by NodePort. */
-const besideLab = (): Promise<Figures> =>
+/** The lab doing what @ngrok/webernetes can do as well: so many nodes, a Deployment until its pods are ready, requests by NodePort. */
+const besideLab = (replicas: number, nodes: number): Promise<Figures> =>
   withLab(null, async (tab) => {
-    await tab.open('?controlPlanes=1&workers=2');
+    await untilQuiet(tab.profile.folder);
+    await tab.open(`?controlPlanes=1&workers=${nodes - 1}`);
     const { realMs } = await bootTimes(tab);
-    const figures = await tab.page.evaluate(async ({ pods, requests }) => {
-      const sh = async (line: string): Promise<void> => {
-        const { exitCode, stderr } = await lab.run(line);
-        if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
-      };
-      let longestMs = 0;
-      const observer = new PerformanceObserver((list) => {
-        for (const { duration } of list.getEntries()) longestMs = Math.max(longestMs, duration);
-      });
-      observer.observe({ type: 'longtask' });
-      const startMs = performance.now();
-      await sh(`kubectl create deployment bench --image=nginx:1.27 --replicas=${pods}`);
-      await sh('kubectl rollout status deployment/bench');
-      const readyMs = performance.now();
-      await sh('kubectl create service nodeport bench --tcp=80:80 --node-port=31000');
-      await sh('until curl -sf -o /dev/null http://worker-1:31000; do sleep 0.1; done');
-      const askedMs = performance.now();
-      await sh(`for i in $(seq ${requests}); do curl -sf -o /dev/null http://worker-1:31000 || exit 1; done`);
-      const answeredMs = performance.now();
-      observer.disconnect();
-      return {
-        [`lab: ${pods} pods of a Deployment ready, s`]: (readyMs - startMs) / 1_000,
-        'lab: requests by NodePort, one at a time, /s': requests / ((answeredMs - askedMs) / 1_000),
-        'lab: longest task of the page, ms': longestMs,
-      };
-    }, BESIDE);
+    const figures = await tab.page.evaluate(
+      async ({ pods, requests }) => {
+        const sh = async (line: string): Promise<void> => {
+          const { exitCode, stderr } = await lab.run(line);
+          if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
+        };
+        let longestMs = 0;
+        const observer = new PerformanceObserver((list) => {
+          for (const { duration } of list.getEntries()) longestMs = Math.max(longestMs, duration);
+        });
+        observer.observe({ type: 'longtask' });
+        const startMs = performance.now();
+        await sh(`kubectl create deployment bench --image=nginx:1.27 --replicas=${pods}`);
+        await sh('kubectl rollout status deployment/bench');
+        const readyMs = performance.now();
+        await sh('kubectl create service nodeport bench --tcp=80:80 --node-port=31000');
+        await sh('until curl -sf -o /dev/null http://worker-1:31000; do sleep 0.1; done');
+        const askedMs = performance.now();
+        await sh(`for i in $(seq ${requests}); do curl -sf -o /dev/null http://worker-1:31000 || exit 1; done`);
+        const answeredMs = performance.now();
+        observer.disconnect();
+        return {
+          [`lab: ${pods} pods of a Deployment ready, s`]: (readyMs - startMs) / 1_000,
+          'lab: requests by NodePort, one at a time, /s': requests / ((answeredMs - askedMs) / 1_000),
+          'lab: longest task of the page, ms': longestMs,
+        };
+      },
+      { pods: replicas, requests: BESIDE_REQUESTS },
+    );
     return { 'lab: fresh to ready with page and code, ms': realMs, ...figures };
   });
 
-const beside: Benchmark = {
-  name: 'browser beside webernetes, 3 nodes',
+const beside = (pods: number, nodes: number): Benchmark => ({
+  name: `browser beside webernetes, ${nodes} nodes, ${pods} pods`,
   run: async () => ({
-    ...(await besideLab()),
-    ...(await onBenchPage('beside', (page) => page.evaluate(({ pods, requests }) => window.measureWebernetes(3, pods, requests), BESIDE))),
+    ...(await besideLab(pods, nodes)),
+    ...(await onBenchPage('beside', (page) =>
+      page.evaluate((asked) => window.measureWebernetes(...asked), [nodes, pods, BESIDE_REQUESTS] as const),
+    )),
   }),
-};
+});
 
 /** Benchmarks of the built lab in a browser, for `npm run bench -- browser`. */
 export const browserBenchmarks: readonly Benchmark[] = [
@@ -326,7 +313,8 @@ export const browserBenchmarks: readonly Benchmark[] = [
   pageTasks,
   { name: 'browser round trips', run: () => onBenchPage('round-trips', (page) => page.evaluate(() => window.measureRoundTrips())) },
   { name: 'browser storage alone', run: () => onBenchPage('round-trips', (page) => page.evaluate(() => window.measureStorage())) },
-  beside,
+  beside(100, 3),
+  beside(500, 6),
   writes(1),
   writes(3),
   idle(SMALL),

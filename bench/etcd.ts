@@ -4,6 +4,7 @@
  */
 import { processesOf, processorSeconds } from '../tests/page/browser-processes.ts';
 import { until, type LabPage } from '../tests/page/lab-page.ts';
+import { untilQuiet } from './load.ts';
 import type { Benchmark, Figures } from './simulation.ts';
 import { withLab } from './with-lab.ts';
 
@@ -135,10 +136,13 @@ const figuresOf = (name: string, load: Load, alone: number, together: number): F
   [`${name}, of ${MEMBERS} bare databases, %`]: (load.perSecond / together) * 100,
 });
 
-const puts: Benchmark = {
-  name: `etcd puts in the browser, ${MEMBERS} members, strict`,
-  run: () =>
-    withLab(`?controlPlanes=${MEMBERS}&workers=0`, async (tab) => {
+/** Puts beside bare IndexedDB, of today's build or the one in `folder`. */
+export const putFigures = (folder?: string): Promise<Figures> =>
+  withLab(
+    null,
+    async (tab) => {
+      await untilQuiet(tab.profile.folder);
+      await tab.open(`?controlPlanes=${MEMBERS}&workers=0`);
       await tab.ready();
       const leader = await leaderOf(tab);
       // So that every program has run warm.
@@ -150,8 +154,11 @@ const puts: Benchmark = {
         ...figuresOf('1 KB, one at a time', one, await bare(tab, 1, 1), await bare(tab, MEMBERS, 1)),
         ...figuresOf(`1 KB, ${IN_FLIGHT} in flight`, many, await bare(tab, 1, many.packed), await bare(tab, MEMBERS, many.packed)),
       };
-    }),
-};
+    },
+    folder,
+  );
+
+const puts: Benchmark = { name: `etcd puts in the browser, ${MEMBERS} members, strict`, run: () => putFigures() };
 
 /** Blocks the page for 200 of every 300 ms from now on. */
 const keepPageBusy = (tab: LabPage): Promise<void> =>

@@ -1,14 +1,14 @@
 /**
- * `npm run bench [-- filter] [--runs N]`: figures of the simulator, of the cores and of the built lab in a browser (`-- browser`), medians
- * of five runs, or of as many as asked for, with least and most. Prints, judges nothing.
+ * `npm run bench [-- filter …] [--runs N] [--against COMMIT] [--seconds N]`: figures of the simulator, of the cores and of the built lab in
+ * a browser, medians of five runs, or of as many as asked for, with least and most. Prints, judges nothing.
  */
 import { parseArgs } from 'node:util';
 import { browserBenchmarks } from './browser.ts';
+import { buildOf } from './build-of.ts';
 import { etcdBenchmarks } from './etcd.ts';
-import { simulationBenchmarks } from './simulation.ts';
+import { simulationBenchmarks, type Figures } from './simulation.ts';
+import { targetBenchmarks } from './targets.ts';
 import { terminalBenchmarks } from './terminal.ts';
-
-const benchmarks = [...simulationBenchmarks, ...browserBenchmarks, ...terminalBenchmarks, ...etcdBenchmarks];
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 
@@ -18,29 +18,74 @@ function shown(value: number): string {
   return value.toFixed(digits).replace(/\B(?=(\d{3})+(?!\d))/g, digits === 0 ? ' ' : '');
 }
 
-const { values: options, positionals } = parseArgs({ options: { runs: { type: 'string', default: '5' } }, allowPositionals: true });
-const filter = positionals[0] ?? '';
-const runs = Number(options.runs);
-if (!Number.isInteger(runs) || runs < 1) {
-  console.error(`--runs takes a number of runs, not «${options.runs}»`);
-  process.exit(2);
-}
-const chosen = benchmarks.filter(({ name }) => name.includes(filter));
-if (chosen.length === 0) {
-  console.error(`No benchmark has «${filter}» in its name. There are: ${benchmarks.map(({ name }) => name).join(', ')}`);
-  process.exit(2);
-}
-console.log(`Node ${process.version}, ${process.platform} ${process.arch}; medians of ${runs} (least to most)`);
-for (const { name, run } of chosen) {
-  const figures = new Map<string, number[]>();
-  for (let at = 0; at < runs; at++) {
-    for (const [figure, value] of Object.entries(await run(at))) figures.set(figure, [...(figures.get(figure) ?? []), value]);
-  }
-  console.log(name);
-  for (const [figure, values] of figures) {
+const summary = (values: readonly number[]): string =>
+  `${shown(median(values)).padStart(10)}  (${shown(Math.min(...values))} to ${shown(Math.max(...values))})`;
+
+function print(todays: readonly Figures[], others: readonly Figures[]): void {
+  const figures = [...new Set(todays.flatMap((each) => Object.keys(each)))];
+  const width = Math.max(44, ...figures.map(({ length }) => length));
+  for (const figure of figures) {
+    const [now, then] = [todays.flatMap((each) => each[figure] ?? []), others.flatMap((each) => each[figure] ?? [])];
+    const cells = then.length > 0 ? [summary(now), summary(then), `× ${shown(median(now) / median(then))}`] : [summary(now)];
     console.log(
-      `  ${figure.padEnd(44)} ${shown(median(values)).padStart(10)}  (${shown(Math.min(...values))} to ${shown(Math.max(...values))})`,
+      `  ${figure.padEnd(width)} ${cells
+        .map((cell) => cell.padEnd(31))
+        .join('')
+        .trimEnd()}`,
     );
   }
+}
+
+function refuse(why: string): never {
+  console.error(why);
+  process.exit(2);
+}
+
+function countOf(option: string, text: string): number {
+  const count = Number(text);
+  return Number.isInteger(count) && count >= 1 ? count : refuse(`--${option} takes a number of ${option}, not «${text}»`);
+}
+
+function otherBuild(commit: string): string {
+  try {
+    return buildOf(commit);
+  } catch (error) {
+    return refuse(`There is no build of «${commit}»: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+const { values: options, positionals } = parseArgs({
+  options: { runs: { type: 'string', default: '5' }, against: { type: 'string' }, seconds: { type: 'string' } },
+  allowPositionals: true,
+});
+const { against } = options;
+const runs = countOf('runs', options.runs);
+const seconds = options.seconds === undefined ? undefined : countOf('seconds', options.seconds);
+const benchmarks = [
+  ...simulationBenchmarks,
+  ...browserBenchmarks,
+  ...terminalBenchmarks,
+  ...etcdBenchmarks,
+  ...targetBenchmarks(seconds),
+].filter(({ runBuild }) => against === undefined || runBuild);
+const filters = positionals.length > 0 ? positionals : [''];
+for (const filter of filters)
+  if (!benchmarks.some(({ name }) => name.includes(filter)))
+    refuse(`No benchmark has «${filter}» in its name. There are: ${benchmarks.map(({ name }) => name).join('; ')}`);
+const other = against === undefined ? undefined : otherBuild(against);
+
+console.log(`Node ${process.version}, ${process.platform} ${process.arch}; medians of ${runs} (least to most)`);
+if (other) console.log(`Columns: today, ${against}, the first divided by the second`);
+for (const { name, run, runBuild } of benchmarks) {
+  if (!filters.some((filter) => name.includes(filter))) continue;
+  const [todays, others]: [Figures[], Figures[]] = [[], []];
+  for (let at = 0; at < runs; at++) {
+    const turns = [async () => todays.push(await run(at))];
+    if (other && runBuild) turns.push(async () => others.push(await runBuild(other)));
+    // Neither always has the warmer machine.
+    for (const turn of at % 2 === 0 ? turns : turns.toReversed()) await turn();
+  }
+  console.log(name);
+  print(todays, others);
 }
 process.exit(0);

@@ -13,6 +13,8 @@ export type Figures = Readonly<Record<string, number>>;
 export interface Benchmark {
   readonly name: string;
   run(at: number): Promise<Figures> | Figures;
+  /** The same of the build in another folder, where that can be measured. */
+  readonly runBuild?: (folder: string) => Promise<Figures>;
 }
 
 const IDLE_MS = 60_000;

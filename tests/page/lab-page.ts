@@ -85,8 +85,8 @@ async function waitForLab(page: Page): Promise<void> {
 }
 
 /** Opens the built lab from a sub-path in a new profile. With `query` null only the browser is started. */
-export async function openLab(query: string | null = SMALL, options: LaunchOptions = {}): Promise<LabPage> {
-  const server = await serveLab();
+export async function openLab(query: string | null = SMALL, options: LaunchOptions = {}, folder?: string): Promise<LabPage> {
+  const server = await serveLab(undefined, folder);
   const profile = await createProfile();
   let { context, page } = await profile.launch(options);
   let errors = collectErrors(page);

@@ -1,0 +1,97 @@
+/** A build in a quiet browser of its own. Driven by Puppeteer, under which a tab can be hidden and a worker's heap be asked for. */
+import puppeteer, { type Page } from 'puppeteer-core';
+import { chromiumArgs } from '../scripts/chromium.mjs';
+import { processesOf, processorSeconds } from '../tests/page/browser-processes.ts';
+import { browserPath, createProfile } from '../tests/page/chromium.ts';
+import { serveLab } from '../tests/page/serve.ts';
+import { untilQuiet } from './load.ts';
+
+/** Flags by which drivers of browsers switch off that hidden tabs are held back. */
+const UNTHROTTLED = [
+  '--disable-background-timer-throttling',
+  '--disable-backgrounding-occluded-windows',
+  '--disable-renderer-backgrounding',
+];
+/** A bound for what hangs. */
+const LIMIT_MS = 600_000;
+
+/** Seconds of real time, and of processor time in all of the browser's processes. */
+interface Cost {
+  readonly real: number;
+  readonly processor: number;
+}
+
+/** A tab, and what is measured in it. */
+export interface PlainTab {
+  readonly page: Page;
+  readonly profile: string;
+  /** Opens the lab, or without a query reloads it, until it is ready. `answer`: seconds until `line` first succeeded. */
+  boot(query?: string, line?: string): Promise<Cost & { readonly answer: number }>;
+  /** Runs a line that must succeed. */
+  sh(line: string): Promise<Cost>;
+}
+
+/** In the page: seconds since its navigation. */
+async function bootSeconds(line?: string): Promise<{ real: number; answer: number }> {
+  const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+  while (typeof window.lab?.run !== 'function') await pause(20);
+  const ask = async (): Promise<void> => {
+    // A workstation that is not on yet rejects.
+    while (
+      line &&
+      (await lab.run(line).then(
+        ({ exitCode }) => exitCode !== 0,
+        () => true,
+      ))
+    )
+      await pause(100);
+  };
+  const now = (): number => performance.now() / 1_000;
+  const [real, answer] = await Promise.all([lab.ready.then(now), ask().then(now)]);
+  return { real, answer };
+}
+
+function tabOf(page: Page, profile: string, url: string): PlainTab {
+  const used = (): number => processorSeconds(processesOf(profile));
+  return {
+    page,
+    profile,
+    async boot(query, line) {
+      const before = used();
+      await (query === undefined ? page.reload() : page.goto(url + query));
+      return { ...(await page.evaluate(bootSeconds, line)), processor: used() - before };
+    },
+    async sh(line) {
+      const [before, startMs] = [used(), performance.now()];
+      const { exitCode, stderr } = await page.evaluate((text) => lab.run(text), line);
+      if (exitCode !== 0) throw new Error(`${line}\nended with ${exitCode}: ${stderr}`);
+      return { real: (performance.now() - startMs) / 1_000, processor: used() - before };
+    },
+  };
+}
+
+/** Serves the build in `folder` (undefined: today's) for as long as `use` takes, and closes all whatever happens. */
+export async function withPlainTab<T>(folder: string | undefined, use: (tab: PlainTab) => Promise<T>): Promise<T> {
+  const server = await serveLab(undefined, folder);
+  const profile = await createProfile();
+  const browser = await puppeteer.launch({
+    executablePath: browserPath,
+    userDataDir: profile.folder,
+    args: [...chromiumArgs, '--no-sandbox'],
+    ignoreDefaultArgs: UNTHROTTLED,
+    defaultViewport: { width: 1280, height: 800 },
+    networkEnabled: false,
+    protocolTimeout: LIMIT_MS,
+  });
+  try {
+    const page = (await browser.pages())[0]!;
+    // A service worker would fetch the whole build into whatever is measured after the boot.
+    await page.evaluateOnNewDocument(() => void (navigator.serviceWorker.register = () => new Promise(() => undefined)));
+    await untilQuiet(profile.folder);
+    return await use(tabOf(page, profile.folder, server.url));
+  } finally {
+    await browser.close();
+    await server.close();
+    await profile.remove();
+  }
+}

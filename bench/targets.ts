@@ -1,0 +1,132 @@
+/** What a student waits for and what the laptop pays, of today's build or another; and how both grow with machines and pods. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../tests/page/lab-page.ts';
+import { putFigures } from './etcd.ts';
+import { corePercent, pageMiB, untilQuiet } from './load.ts';
+import { withPlainTab, type PlainTab } from './plain-tab.ts';
+import type { Benchmark, Figures } from './simulation.ts';
+
+const REQUESTS = 3_000;
+/** Two rounds of the nodes' leases. */
+const IDLE_SECONDS = 20;
+const FAST_SECONDS = 120;
+/** Three control planes, load balancer and workstation. */
+const BESIDE_WORKERS = 5;
+const MIB = 2 ** 20;
+
+const withWorkers = (workers: number): string => `?controlPlanes=3&workers=${workers}`;
+
+async function largeBoot(tab: PlainTab): Promise<Figures> {
+  const fresh = await tab.boot(withWorkers(3), 'kubectl get nodes');
+  await tab.sh('sleep 2');
+  const again = await tab.boot();
+  return {
+    'fresh, first answer to kubectl, s': fresh.answer,
+    'fresh, ready, s': fresh.real,
+    'fresh, processor s': fresh.processor,
+    'reload, ready, s': again.real,
+    'reload, processor s': again.processor,
+  };
+}
+
+async function smallBoot(tab: PlainTab): Promise<Figures> {
+  const { real, processor } = await tab.boot('?controlPlanes=1&workers=2');
+  return { 'fresh, ready, s': real, 'fresh, processor s': processor };
+}
+
+/** Of the largest, after a collection of its garbage. */
+async function workerHeapMiB({ page }: PlainTab): Promise<number> {
+  const heaps: number[] = [];
+  for (const worker of page.workers()) {
+    if (!/worker-\d/.test(await worker.evaluate(() => self.name))) continue;
+    await worker.client.send('HeapProfiler.collectGarbage');
+    heaps.push((await worker.client.send('Runtime.getHeapUsage')).usedSize / MIB);
+  }
+  if (heaps.length === 0) throw new Error('no Web Worker has the name of a worker machine');
+  return Math.max(...heaps);
+}
+
+async function idle(tab: PlainTab, seconds = IDLE_SECONDS): Promise<Figures> {
+  const { page, profile } = tab;
+  // Opened now, so that its start is not counted as the lab's.
+  const other = await page.browser().newPage();
+  await page.bringToFront();
+  await untilQuiet(profile);
+  await tab.boot(withWorkers(3));
+  const settle = (): Promise<void> => sleep(seconds * 500);
+  await settle();
+  const seen = await corePercent(profile, seconds * 1_000);
+  const memory = pageMiB(profile);
+  await other.bringToFront();
+  await until('the tab is hidden', () => page.evaluate(() => document.hidden));
+  await settle();
+  return {
+    'page seen, % of a core': seen,
+    'page hidden, % of a core': await corePercent(profile, seconds * 1_000),
+    'memory of the page, MiB': memory,
+    'heap of a worker machine, MiB': await workerHeapMiB(tab),
+  };
+}
+
+async function fast(tab: PlainTab, seconds = FAST_SECONDS): Promise<Figures> {
+  await tab.boot(withWorkers(3));
+  const startMs = await tab.page.evaluate(() => lab.time.setRate(60).then(() => lab.time.now));
+  await sleep(seconds * 1_000);
+  return {
+    [`memory of the page after ${seconds} s, MiB`]: pageMiB(tab.profile),
+    'lab minutes that have passed': ((await tab.page.evaluate(() => lab.time.now)) - startMs) / 60_000,
+  };
+}
+
+async function pods(tab: PlainTab, count: number, workers: number): Promise<Figures> {
+  await tab.boot(withWorkers(workers));
+  const { real, processor } = await tab.sh(
+    `kubectl create deployment bench --image=nginx:1.27 --replicas=${count} && kubectl rollout status deployment/bench`,
+  );
+  return { 'pods ready, s': real, 'pods ready, processor s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
+}
+
+/** From the workstation to the NodePort of the node that has the Service's one pod. */
+async function service(tab: PlainTab): Promise<Figures> {
+  const curl = 'curl -sf -o /dev/null http://$NODE:31000';
+  await tab.sh('kubectl create deployment web --image=nginx:1.27 && kubectl rollout status deployment/web');
+  await tab.sh('kubectl create service nodeport web --tcp=80:80 --node-port=31000');
+  await tab.sh(`NODE=$(kubectl get pods -l app=web -o jsonpath={.items[0].spec.nodeName}); until ${curl}; do sleep 0.1; done; sleep 2`);
+  const { real } = await tab.sh(`for i in $(seq ${REQUESTS}); do ${curl} || exit 1; done`);
+  return { 'Service requests, one at a time, /s': REQUESTS / real };
+}
+
+async function machines(tab: PlainTab, count: number): Promise<Figures> {
+  const { real, processor } = await tab.boot(withWorkers(count - BESIDE_WORKERS));
+  const found = await tab.page.evaluate(async () => (await lab.machines.list()).length);
+  if (found !== count) throw new Error(`the lab has ${found} machines, not ${count}`);
+  return { 'ready, s': real, 'ready, processor s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
+}
+
+const ofAnyBuild = (name: string, runBuild: (folder?: string) => Promise<Figures>): Benchmark => ({
+  name: `targets ${name}`,
+  run: () => runBuild(),
+  runBuild,
+});
+const target = (name: string, measure: (tab: PlainTab) => Promise<Figures>): Benchmark =>
+  ofAnyBuild(name, (folder) => withPlainTab(folder, measure));
+const growth = (name: string, measure: (tab: PlainTab) => Promise<Figures>): Benchmark => ({
+  name: `growth ${name}`,
+  run: () => withPlainTab(undefined, measure),
+});
+
+/** `seconds`: how long an idle or fast cluster is watched, if not as usual. */
+export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
+  target('boot 3+3', largeBoot),
+  target('boot 1+2', smallBoot),
+  target('idle 3+3', (tab) => idle(tab, seconds)),
+  target('pods 100 and a Service, 3+3', async (tab) => ({ ...(await pods(tab, 100, 3)), ...(await service(tab)) })),
+  // A node takes 110 pods.
+  ...[500, 1_000].map((count) => target(`pods ${count}, 3+${count / 100}`, (tab) => pods(tab, count, count / 100))),
+  target('memory at 60 times the speed, 3+3', (tab) => fast(tab, seconds)),
+  ofAnyBuild('puts, 3 members', async (folder) =>
+    Object.fromEntries(Object.entries(await putFigures(folder)).filter(([name]) => /(puts\/s|%)$/.test(name))),
+  ),
+  ...[15, 30, 60].map((count) => growth(`machines ${count}`, (tab) => machines(tab, count))),
+  ...[500, 1_000, 2_000].map((count) => growth(`pods ${count}, 3+20`, (tab) => pods(tab, count, 20))),
+];
