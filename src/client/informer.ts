@@ -50,6 +50,8 @@ export interface InformerOptions extends InformerScope {
   readonly telemetry?: Telemetry;
   /** Hands every object to `updated` again each that many milliseconds; default never. */
   readonly resyncMs?: number;
+  /** Keeps objects without their managedFields, as controller manager and scheduler do; a write without them leaves them as they are. */
+  readonly trimsManagedFields?: boolean;
 }
 
 interface RunnableInformer<T extends KubeObject> extends Informer<T> {
@@ -68,6 +70,10 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
       store.remove(objectKey(object));
       for (const handler of handlers) handler.deleted?.(object);
       return;
+    }
+    if (options.trimsManagedFields) {
+      const { managedFields, ...metadata } = object.metadata;
+      if (managedFields) object.metadata = metadata;
     }
     const old = store.put(object);
     for (const handler of handlers) {

@@ -31,21 +31,21 @@ const NAMESPACE_INDEX = 'namespace';
 /** An empty cache with the namespace index. */
 export function createStore<T extends KubeObject>(): Store<T> {
   const objects = new Map<string, T>();
-  const indexes = new Map<string, { indexOf: IndexFunction<T>; keysByValue: Map<string, Set<string>> }>();
+  const indexes = new Map<string, { indexOf: IndexFunction<T>; byValue: Map<string, Map<string, T>> }>();
   const unindex = (key: string, object: T): void => {
-    for (const { indexOf, keysByValue } of indexes.values()) {
+    for (const { indexOf, byValue } of indexes.values()) {
       for (const value of indexOf(object)) {
-        const keys = keysByValue.get(value);
-        keys?.delete(key);
-        if (keys?.size === 0) keysByValue.delete(value);
+        const found = byValue.get(value);
+        found?.delete(key);
+        if (found?.size === 0) byValue.delete(value);
       }
     }
   };
-  const indexOne = (indexOf: IndexFunction<T>, keysByValue: Map<string, Set<string>>, key: string, object: T): void => {
+  const indexOne = (indexOf: IndexFunction<T>, byValue: Map<string, Map<string, T>>, key: string, object: T): void => {
     for (const value of indexOf(object)) {
-      const keys = keysByValue.get(value);
-      if (keys) keys.add(key);
-      else keysByValue.set(value, new Set([key]));
+      const found = byValue.get(value);
+      if (found) found.set(key, object);
+      else byValue.set(value, new Map([[key, object]]));
     }
   };
   const store: Store<T> = {
@@ -59,14 +59,14 @@ export function createStore<T extends KubeObject>(): Store<T> {
     byIndex(name, value) {
       const index = indexes.get(name);
       if (!index) throw new Error(`Index with name ${name} does not exist`);
-      return [...(index.keysByValue.get(value) ?? [])].map((key) => objects.get(key)!);
+      return [...(index.byValue.get(value)?.values() ?? [])];
     },
     put(object) {
       const key = objectKey(object);
       const old = objects.get(key);
       if (old) unindex(key, old);
       objects.set(key, object);
-      for (const { indexOf, keysByValue } of indexes.values()) indexOne(indexOf, keysByValue, key, object);
+      for (const { indexOf, byValue } of indexes.values()) indexOne(indexOf, byValue, key, object);
       return old;
     },
     remove(key) {
@@ -78,9 +78,9 @@ export function createStore<T extends KubeObject>(): Store<T> {
     },
     addIndex(name, indexOf) {
       if (indexes.has(name)) return;
-      const keysByValue = new Map<string, Set<string>>();
-      for (const [key, object] of objects) indexOne(indexOf, keysByValue, key, object);
-      indexes.set(name, { indexOf, keysByValue });
+      const byValue = new Map<string, Map<string, T>>();
+      for (const [key, object] of objects) indexOne(indexOf, byValue, key, object);
+      indexes.set(name, { indexOf, byValue });
     },
   };
   store.addIndex(NAMESPACE_INDEX, (object) => [object.metadata.namespace ?? '']);

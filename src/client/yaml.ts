@@ -4,6 +4,7 @@
  */
 import { int64Of } from '#apimachinery';
 import { parse, stringify, YAMLParseError, type ScalarTag, type SchemaOptions, type Tags } from 'yaml';
+import { readPlainYaml, writePlainYaml } from './plain-yaml.ts';
 import { yamlComplaint } from './yaml-complaints.ts';
 
 const unusual = new Set([
@@ -42,7 +43,7 @@ export const kubernetesTags = ((tags: Tags) => {
 
 /** The value of a text. Throws YAMLParseError. */
 export const readYaml = (text: string): unknown =>
-  parse(text, { version: '1.1', logLevel: 'error', customTags: kubernetesTags }) as unknown;
+  readPlainYaml(text) ?? (parse(text, { version: '1.1', logLevel: 'error', customTags: kubernetesTags }) as unknown);
 
 /** Why `readYaml` refused a text, in the words of Go's parser. */
 export const whyUnreadable = (error: unknown, text: string): string =>
@@ -50,4 +51,4 @@ export const whyUnreadable = (error: unknown, text: string): string =>
 
 /** The text of a value. */
 export const writeYaml = (value: object): string =>
-  stringify(value, { version: '1.1', customTags: kubernetesTags, lineWidth: 0, indentSeq: false });
+  writePlainYaml(value) ?? stringify(value, { version: '1.1', customTags: kubernetesTags, lineWidth: 0, indentSeq: false });

@@ -31,6 +31,8 @@ const monitorKey = ({ group, plural }: { group: string; plural: string }): strin
 /** Every monitored resource and what is asked of them together. */
 function monitors(context: ManagerContext) {
   const monitored = new Map<string, Monitored>();
+  /** The same by `group/kind`, as owners are named. */
+  const byKind = new Map<string, Monitored>();
   const keyOf = (resource: Resource<KubeObject>, object: KubeObject): string => `${monitorKey(resource)} ${objectKey(object)}`;
   const dependentsOf = (uid: string): { resource: Resource<KubeObject>; object: KubeObject }[] =>
     [...monitored.values()].flatMap(({ resource, informer }) =>
@@ -39,10 +41,15 @@ function monitors(context: ManagerContext) {
   const watch = (resource: Resource<KubeObject>, queue: WorkQueue): void => {
     const informer = context.informers.informer(resource);
     monitored.set(monitorKey(resource), { resource, informer });
+    byKind.set(`${resource.group}/${resource.kind}`, { resource, informer });
     informer.addIndex(OWNER_INDEX, (object) => (object.metadata.ownerReferences ?? []).map(({ uid }) => uid));
     const addIfConcerned = (object: KubeObject): void => {
-      if (object.metadata.ownerReferences?.length || isOrphaning(object) || isDeletingDependents(object))
-        queue.add(keyOf(resource, object));
+      // An owner that the cache holds brings its dependents here when it goes.
+      const isInDoubt = object.metadata.ownerReferences?.some((reference) => {
+        const owner = ownerOf(reference, object.metadata.namespace)?.object;
+        return !owner || isDeletingDependents(owner);
+      });
+      if (isInDoubt || isOrphaning(object) || isDeletingDependents(object)) queue.add(keyOf(resource, object));
     };
     informer.addHandler({
       added: addIfConcerned,
@@ -64,6 +71,7 @@ function monitors(context: ManagerContext) {
   /** A resource whose definition has gone. */
   const unwatch = (resource: Resource<KubeObject>): void => {
     monitored.delete(monitorKey(resource));
+    byKind.delete(`${resource.group}/${resource.kind}`);
     context.informers.forget(resource);
   };
   const ownerOf = (
@@ -72,7 +80,7 @@ function monitors(context: ManagerContext) {
   ): { monitor: Monitored; object: KubeObject | undefined } | undefined => {
     const slash = owner.apiVersion.indexOf('/');
     const group = slash < 0 ? '' : owner.apiVersion.slice(0, slash);
-    const monitor = [...monitored.values()].find(({ resource }) => resource.group === group && resource.kind === owner.kind);
+    const monitor = byKind.get(`${group}/${owner.kind}`);
     if (!monitor) return undefined;
     const key = monitor.resource.scope === 'Namespaced' ? `${namespace ?? ''}/${owner.name}` : owner.name;
     const object = monitor.informer.lister.get(key);

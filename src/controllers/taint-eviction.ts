@@ -34,6 +34,8 @@ export const taintEvictionController: ManagerController = defineController({
     );
     /** When a pod was first seen on a node with such taints. */
     const since = new Map<string, { uid: string | undefined; ms: number }>();
+    const taintsOver = (pod: Pod | undefined) =>
+      (nodes.lister.get(pod?.spec?.nodeName ?? '')?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
     const evict = async (pod: Pod): Promise<void> => {
       const { name, namespace, uid } = pod.metadata;
       events.event(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${objectKey(pod)}`);
@@ -60,7 +62,7 @@ export const taintEvictionController: ManagerController = defineController({
     };
     return {
       watches: [
-        watchObjects(pods),
+        watchObjects(pods, (pod) => (taintsOver(pod).length > 0 || since.has(objectKey(pod)) ? [objectKey(pod)] : [])),
         watchObjects(nodes, (node, old) =>
           JSON.stringify(node.spec?.taints) === JSON.stringify(old?.spec?.taints) && old
             ? []
@@ -69,8 +71,7 @@ export const taintEvictionController: ManagerController = defineController({
       ],
       async reconcile(key) {
         const pod = pods.lister.get(key);
-        const node = pod?.spec?.nodeName ? nodes.lister.get(pod.spec.nodeName) : undefined;
-        const taints = (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
+        const taints = taintsOver(pod);
         const first = since.get(key);
         if (!pod || pod.metadata.deletionTimestamp || !taints.length) {
           since.delete(key);

@@ -32,7 +32,7 @@ export const ttlController: ManagerController = defineController({
       watches: [watchObjects(nodes)],
       async reconcile(name) {
         const node = nodes.lister.get(name);
-        step = ttlStep(nodes.lister.list().length, step);
+        step = ttlStep(nodes.lister.size, step);
         const wanted = String(STEPS[step]!.seconds);
         if (!node || node.metadata.annotations?.[TTL] === wanted) return;
         try {

@@ -24,7 +24,7 @@ function follows({ append, entries }: Joining, next: Append): boolean {
 
 /** The messages, in order, with appends joined that have nothing else for that peer between them. */
 export function joinAppends(messages: readonly Message[]): readonly Message[] {
-  if (messages.length < 2) return messages;
+  if (messages.length < 2 || !messages.some(({ type }) => type === 'append')) return messages;
   const joined: Message[] = [];
   const open = new Map<number, Joining>();
   for (const message of messages) {
@@ -44,6 +44,22 @@ export function joinAppends(messages: readonly Message[]): readonly Message[] {
       open.set(message.to, { append: message, entries: [...message.entries], characters, at: joined.length });
       joined.push(message);
     }
+  }
+  return joined;
+}
+
+/** The replies of one write without the acknowledgements that the next one to the same member includes. */
+export function joinAcknowledgements(replies: readonly Message[]): readonly Message[] {
+  const joined: Message[] = [];
+  let lastAt = -1;
+  for (const reply of replies) {
+    if (reply.type === 'appendReply') {
+      const last = joined[lastAt];
+      const isSameKind = last?.type === 'appendReply' && last.success && reply.success && last.to === reply.to && last.term === reply.term;
+      if (isSameKind && last.index <= reply.index) joined.splice(lastAt, 1);
+      lastAt = joined.length;
+    }
+    joined.push(reply);
   }
   return joined;
 }

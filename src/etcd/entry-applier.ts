@@ -71,8 +71,8 @@ export class EntryApplier implements SnapshotSource {
 
   #applyRequest(entry: Entry): void {
     const request = decodeRequest(entry.data);
-    const { events, ...outcome } = this.state.apply(request, this.#headerAt);
-    this.#listener.requestApplied(request, outcome, events);
+    const outcome = this.state.apply(request, this.#headerAt);
+    this.#listener.requestApplied(request, outcome, outcome.events);
   }
 
   #applyConf(entry: Entry, raft: RaftNode): void {

@@ -50,6 +50,10 @@ export class LogWriter {
     this.#events = events;
   }
 
+  get isWriting(): boolean {
+    return this.#isWriting;
+  }
+
   /** Queues a write; `start` begins it. */
   add(request: StorageAppend): void {
     this.#waiting.push(request);

@@ -171,7 +171,7 @@ export class EtcdMember {
     if (isLongerThan(data, this.settings.maxRequestBytes)) throw etcdError('requestTooLarge');
     this.metrics.proposalsPending.set(this.#proposals.pendingCount + 1);
     const answer = this.#proposals.propose(id, this.clock.monotonicMs(), () => this.#raft.propose(data), signal);
-    this.#loop.wake();
+    this.#loop.gather();
     try {
       return (await answer) as Response;
     } catch (error) {
@@ -222,8 +222,10 @@ export class EtcdMember {
     if (envelope.peerUrls && !membership.get(envelope.from))
       this.#transport.setPeer(envelope.from, raftIdOf(envelope.from), envelope.peerUrls);
     this.#transport.heard(raftIdOf(envelope.from));
-    for (const message of envelope.messages) this.#raft.step(message as Message);
-    if (envelope.messages.length > 0) this.#loop.wake();
+    const messages = envelope.messages as readonly Message[];
+    for (const message of messages) this.#raft.step(message);
+    if (messages.every((message) => 'entries' in message && message.entries.length > 0)) this.#loop.gather();
+    else this.#loop.wake();
   }
 
   /** Begins to work and to tick; `whenRecovered` is called once what was committed before is applied. */
@@ -387,7 +389,7 @@ export class EtcdMember {
     const shownRole = this.isLearner ? 'learner' : role === 'preCandidate' ? 'pre-candidate' : role;
     this.#parts.lifecycle.show({ role: shownRole, isOutOfSpace: this.state.hasAlarm('NOSPACE') });
     const raft = { role: shownRole, term, commit, applied: this.applier.appliedIndex } as const;
-    const text = JSON.stringify(raft);
+    const text = `${shownRole} ${term} ${commit} ${raft.applied}`;
     if (text === this.#facts) return;
     this.#facts = text;
     const { memberId, isFsyncOff } = this.settings;

@@ -57,6 +57,7 @@ export class Proposals {
 
   /** A leader is known: what waited for one is submitted now. */
   leaderKnown(): void {
+    if (this.#withoutLeader.size === 0) return;
     const waiting = this.#withoutLeader;
     this.#withoutLeader = new Map();
     for (const [id, submit] of waiting) this.#submit(id, submit);

@@ -5,7 +5,7 @@
  */
 import type { Records } from '#host';
 import { isLocalThread, type Entry, type HardState, type Message, type RaftNode, type Ready, type ReadState, type Snapshot } from '#raft';
-import { joinAppends } from './append-joining.ts';
+import { joinAcknowledgements, joinAppends } from './append-joining.ts';
 import type { EntryApplier } from './entry-applier.ts';
 import { LogWriter } from './log-writer.ts';
 import type { RaftLogMirror } from './raft-log-mirror.ts';
@@ -43,6 +43,8 @@ export class ReadyLoop {
   #isAwake = false;
   #isWorking = false;
   #isStopped = false;
+  /** The last entry that was handed to the writer. */
+  #handedIndex = 0;
   #snapshotIndex: number;
   /** The own snapshot that is being saved; undefined: none. */
   #saving: Promise<void> | undefined;
@@ -53,7 +55,7 @@ export class ReadyLoop {
     this.#snapshotIndex = snapshotIndex;
     this.#writer = new LogWriter(parts, durable, {
       saveSnapshot: (snapshot) => this.#saveReceived(snapshot),
-      written: (snapshot, replies) => this.#written(snapshot, replies),
+      written: (snapshot, replies) => this.#written(snapshot, joinAcknowledgements(replies)),
     });
   }
 
@@ -63,10 +65,25 @@ export class ReadyLoop {
 
   /** Works until nothing is left to do; called after everything that was put into the core. */
   wake(): void {
-    if (this.#isAwake || this.#isStopped || !this.#parts.raft.hasReady()) return;
+    if (this.#mayWake()) this.#workAfter(Promise.resolve());
+  }
+
+  /** As `wake`, after new entries: a write is dear, so they wait for those that come with them. */
+  gather(): void {
+    if (!this.#mayWake()) return;
+    const { role, commit } = this.#parts.raft.view();
+    // No disk of a quorum is free yet. The end of the own write, any answer and the next tick each take along what has gathered.
+    if (role === 'leader' && this.#writer.isWriting && commit < this.#handedIndex) return;
+    this.#workAfter(this.#parts.yield());
+  }
+
+  #mayWake(): boolean {
+    return !this.#isAwake && !this.#isStopped && this.#parts.raft.hasReady();
+  }
+
+  #workAfter(pause: Promise<void>): void {
     this.#isAwake = true;
-    this.#parts
-      .yield()
+    pause
       .then(() => {
         this.#isAwake = false;
         this.#work();
@@ -98,6 +115,13 @@ export class ReadyLoop {
     if (ready.softState) this.#parts.leadershipChanged(ready);
     const outgoing: Message[] = [];
     for (const message of ready.messages) if (!isLocalThread(message.to)) outgoing.push(message);
+    // Heartbeats, their answers and reads ask nothing of the disk.
+    if (outgoing.length === ready.messages.length) {
+      this.#parts.send(joinAppends(outgoing));
+      this.#parts.applied(ready.readStates);
+      return this.#maybeSnapshot();
+    }
+    this.#handedIndex = ready.entries.at(-1)?.index ?? this.#handedIndex;
     for (const message of ready.messages) if (message.type === 'storageAppend') this.#writer.add(message);
     this.#parts.send(joinAppends(outgoing));
     this.#writer.start().catch((error: unknown) => this.#fail(error));

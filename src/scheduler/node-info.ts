@@ -10,6 +10,8 @@ export interface NodeInfo {
   readonly name: string;
   readonly node: Node;
   readonly pods: readonly Pod[];
+  /** Those of `pods` with affinity or anti-affinity to other pods. */
+  readonly podsWithAffinity: readonly Pod[];
   readonly requested: Resources;
   /** As `requested`, with 100m and 200 MB for containers that ask for nothing (used by scores only). */
   readonly nonZeroRequested: Resources;
@@ -29,7 +31,7 @@ export function resourcesOf(list: Readonly<Record<string, unknown>> | undefined)
 }
 
 function addTo(sum: Resources, more: Resources): void {
-  for (const [name, amount] of Object.entries(more)) sum[name] = (sum[name] ?? 0) + amount;
+  for (const name in more) sum[name] = (sum[name] ?? 0) + more[name]!;
 }
 function maxInto(sum: Resources, other: Resources): void {
   for (const [name, amount] of Object.entries(other)) sum[name] = Math.max(sum[name] ?? 0, amount);
@@ -63,6 +65,9 @@ export function podRequests(pod: Pod, nonZero = false): Resources {
   return sum;
 }
 
+/** Whether a pod wants to be near or away from others. */
+export const hasPodAffinity = ({ spec }: Pod): boolean => Boolean(spec?.affinity?.podAffinity ?? spec?.affinity?.podAntiAffinity);
+
 /** What one pod adds to the sums of its node. */
 export interface PodSums {
   readonly requested: Resources;
@@ -87,6 +92,7 @@ export function nodeInfoOf(node: Node, pods: readonly Pod[], sumsOf: (pod: Pod) 
     name: node.metadata.name,
     node,
     pods,
+    podsWithAffinity: pods.filter(hasPodAffinity),
     requested,
     nonZeroRequested,
     allocatable: resourcesOf(node.status?.allocatable as Record<string, string> | undefined),

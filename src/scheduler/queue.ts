@@ -53,6 +53,8 @@ export function backOffMs(attempts: number): number {
 /** The queue's state; see SchedulingQueue for what its methods promise. */
 class PodQueue implements SchedulingQueue {
   private readonly active: QueuedPod[] = [];
+  /** Keys of `active`: most pods that are looked for are not there. */
+  private readonly activeKeys = new Set<string>();
   private readonly backoff = new Map<string, { queued: QueuedPod; readonly stop: Stop }>();
   private readonly unschedulable = new Map<string, QueuedPod>();
   /** Pods in their cycles, by their identity, with the number of the first event they have not seen. */
@@ -89,6 +91,7 @@ class PodQueue implements SchedulingQueue {
     let at = this.active.length;
     while (at > 0 && this.options.compare(queued, this.active[at - 1]!) < 0) at--;
     this.active.splice(at, 0, queued);
+    this.activeKeys.add(objectKey(queued.pod));
     this.report();
   }
 
@@ -122,8 +125,13 @@ class PodQueue implements SchedulingQueue {
     return false;
   }
 
+  private placeInActive(key: string): number {
+    return this.activeKeys.has(key) ? this.active.findIndex((queued) => objectKey(queued.pod) === key) : -1;
+  }
+
   private take(key: string): QueuedPod | undefined {
-    const at = this.active.findIndex((queued) => objectKey(queued.pod) === key);
+    const at = this.placeInActive(key);
+    this.activeKeys.delete(key);
     if (at >= 0) return this.active.splice(at, 1)[0];
     const waiting = this.backoff.get(key);
     waiting?.stop();
@@ -163,7 +171,7 @@ class PodQueue implements SchedulingQueue {
       this.events.push(event);
       return;
     }
-    const at = this.active.findIndex((queued) => objectKey(queued.pod) === key);
+    const at = this.placeInActive(key);
     const waiting = this.backoff.get(key);
     const stuck = this.unschedulable.get(key);
     if (at >= 0) this.active[at] = { ...this.active[at]!, pod };
@@ -185,6 +193,7 @@ class PodQueue implements SchedulingQueue {
   pop(): Promise<QueuedPod | undefined> {
     if (this.closed) return Promise.resolve(undefined);
     const queued = this.active.shift();
+    if (queued) this.activeKeys.delete(objectKey(queued.pod));
     this.report();
     if (queued) return Promise.resolve(this.begin(queued));
     return new Promise((resolve) => (this.waiter = resolve));

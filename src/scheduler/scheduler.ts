@@ -137,7 +137,7 @@ function metricsOf({ metrics }: Telemetry): SchedulerState['metrics'] {
 /** Starts scheduling until the signal aborts. Resolves when informers have synced and the loop runs. */
 export async function startScheduler(options: SchedulerOptions, signal: AbortSignal): Promise<void> {
   const { client, clock, random, telemetry, profiles = [{ schedulerName: 'default-scheduler', plugins }] } = options;
-  const informers = informerFactory({ client, clock, random, telemetry });
+  const informers = informerFactory({ client, clock, random, telemetry, trimsManagedFields: true });
   const cache = schedulerCache();
   const nominator = createNominator();
   const pods = informers.informer(resources.pods).lister;

@@ -139,7 +139,7 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
   const { clock, random, crypto, files, network } = process;
   const { telemetry, signal } = leading;
   const settings = settingsOf(flags, process);
-  const informers = informerFactory({ client: leading.clientFor('shared-informers'), clock, random, telemetry });
+  const informers = informerFactory({ client: leading.clientFor('shared-informers'), clock, random, telemetry, trimsManagedFields: true });
   const root = leading.client;
   const signals = signalTree(signal);
   const withAccounts = flags.boolean('use-service-account-credentials', false);

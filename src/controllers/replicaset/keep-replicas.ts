@@ -6,6 +6,7 @@ import type { ManagerContext } from '../manager/settings.ts';
 import { createExpectations } from '../workloads/expectations.ts';
 import {
   claim,
+  countsDifferently,
   createPods,
   deletePods,
   isPodActive,
@@ -45,17 +46,20 @@ export function keepReplicas<T extends Replicated>(
     if (plan.create) return { error: await createPods(control, owner, plan.create, podOf), reason: 'FailedCreate' };
     return { error: plan.remove.length ? await deletePods(control, owner, plan.remove) : undefined, reason: 'FailedDelete' };
   };
+  /** Cached owners that a write has outdated: another on top of them could only conflict. */
+  const outdated = new WeakSet<T>();
   const writeStatus = async (owner: T, status: NonNullable<T['status']>): Promise<void> => {
-    if (deepEqual(owner.status ?? {}, status)) return;
+    if (outdated.has(owner) || deepEqual(owner.status ?? {}, status)) return;
     try {
-      await client.updateStatus(resource, { ...owner, status });
+      const written = await client.updateStatus(resource, { ...owner, status });
+      if (written.metadata.resourceVersion !== owner.metadata.resourceVersion) outdated.add(owner);
     } catch (error) {
       // The watch brings the newer version, and with it another pass.
       if (!isConflict(error) && !isNotFound(error)) throw error;
     }
   };
   return {
-    watches: [watchObjects(owners), watchOwnedPods(pods, resource.kind, expectations, adopters)],
+    watches: [watchObjects(owners), watchOwnedPods(pods, resource.kind, expectations, adopters, countsDifferently)],
     async reconcile(key) {
       const owner = owners.lister.get(key);
       if (!owner) return expectations.forget(key);

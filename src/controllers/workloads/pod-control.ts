@@ -1,6 +1,6 @@
 /** How workload controllers make, delete, adopt and release pods (controller.PodControlInterface and PodControllerRefManager). */
 import type { Pod, PodTemplateSpec } from '#api';
-import { controllerOf, isNotFound, newControllerRef, objectKey, parseTime, type KubeObject, type Selector } from '#apimachinery';
+import { controllerOf, deepEqual, isNotFound, newControllerRef, objectKey, parseTime, type KubeObject, type Selector } from '#apimachinery';
 import { resources, type EventRecorder, type Informer, type RestClient, type Watch } from '#client';
 import type { Expectations } from './expectations.ts';
 
@@ -109,9 +109,9 @@ export async function claim<T extends KubeObject>(
   const claimed: T[] = [];
   for (const candidate of candidates) {
     const reference = controllerOf(candidate);
+    if (reference && reference.uid !== owner.metadata.uid) continue;
     const matches = selector.matches(candidate.metadata.labels);
     if (reference) {
-      if (reference.uid !== owner.metadata.uid) continue;
       if (matches) claimed.push(candidate);
       else if (!owner.metadata.deletionTimestamp && !candidate.metadata.deletionTimestamp) {
         const ownerReferences = (candidate.metadata.ownerReferences ?? []).filter(({ uid }) => uid !== owner.metadata.uid);
@@ -144,13 +144,14 @@ async function patchOwners<T extends KubeObject>(
 
 /**
  * Watches pods for their controllers of one kind: the owner's key is queued, expectations are met. `orphanOwners` answers the
- * keys that might adopt a pod without controller.
+ * keys that might adopt a pod without controller; `isNews` whether a change matters to the owner.
  */
 export function watchOwnedPods(
   informer: Informer<Pod>,
   ownerKind: string,
   expectations: Pick<Expectations, 'created' | 'deleted'> | undefined,
   orphanOwners: (pod: Pod) => Iterable<string>,
+  isNews: (pod: Pod, old: Pod) => boolean = () => true,
 ): Watch {
   const ownerKey = (pod: Pod): string | undefined => {
     const reference = controllerOf(pod);
@@ -176,6 +177,7 @@ export function watchOwnedPods(
         },
         updated(pod, old) {
           if (pod.metadata.deletionTimestamp && !old.metadata.deletionTimestamp) return deleted(pod);
+          if (!isNews(pod, old)) return;
           const key = ownerKey(pod);
           const oldKey = ownerKey(old);
           if (oldKey && oldKey !== key) queue.add(oldKey);
@@ -194,6 +196,19 @@ export function isPodActive(pod: Pod): boolean {
 }
 
 const readyCondition = (pod: Pod) => pod.status?.conditions?.find(({ type }) => type === 'Ready');
+
+/** Whether a pod changed in what replicas are counted by: whose it is, whether it is active, whether and since when it is ready. */
+export const countsDifferently = (pod: Pod, old: Pod): boolean =>
+  pod.metadata.uid !== old.metadata.uid ||
+  isPodActive(pod) !== isPodActive(old) ||
+  readySince(pod) !== readySince(old) ||
+  !deepEqual(pod.metadata.labels, old.metadata.labels) ||
+  !deepEqual(pod.metadata.ownerReferences, old.metadata.ownerReferences);
+
+function readySince(pod: Pod): unknown {
+  const ready = readyCondition(pod);
+  return ready?.status === 'True' && ready.lastTransitionTime;
+}
 
 /** Milliseconds until a ready pod has been ready for `minReadySeconds`; 0 available now, undefined not ready. */
 export function untilAvailableMs(pod: Pod, minReadySeconds: number, nowMs: number): number | undefined {

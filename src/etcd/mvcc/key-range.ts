@@ -20,8 +20,11 @@ export function rangeHas(range: KeyRange, key: string): boolean {
   return key >= range.from && (range.end === undefined || key < range.end);
 }
 
+const BEYOND_ASCII = /[\u0080-\uffff]/;
+
 /** Bytes of a text in UTF-8, which is how etcd counts sizes. */
 export function utf8Length(text: string): number {
+  if (!BEYOND_ASCII.test(text)) return text.length;
   let bytes = text.length;
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at);

@@ -8,7 +8,7 @@ import { etcdError } from '../errors.ts';
 import type { KeyRange } from './key-range.ts';
 import { RevisionLog } from './revision-log.ts';
 import { SortedKeys } from './sorted-keys.ts';
-import { makeTombstone, makeVersion, versionAt, type StoreEvent, type Version } from './version.ts';
+import { hashOfVersion, makeTombstone, makeVersion, versionAt, type StoreEvent, type Version } from './version.ts';
 
 type KeyValue = etcd.KeyValue;
 
@@ -43,8 +43,6 @@ export class Store {
   #log = new RevisionLog(2);
   /** Events of the write under way; undefined between writes. */
   #pending: StoreEvent[] | undefined;
-  /** Sum of the hashes of all versions, modulo 2^32. */
-  #hash = 0;
   /** Bytes of all versions. */
   #sizeInUse = 0;
   /** Bytes of the database file: pages once taken are kept until defragmentation. */
@@ -75,7 +73,6 @@ export class Store {
 
   #add(key: string, versions: Version[], version: Version): void {
     versions.push(version);
-    this.#hash = (this.#hash + version.hash) >>> 0;
     this.#sizeInUse += version.sizeBytes;
     if (this.#sizeInUse > this.#size) this.#size = Math.ceil(this.#sizeInUse / PAGE_BYTES) * PAGE_BYTES;
     if (version.isTombstone) this.#liveKeys.delete(key);
@@ -83,7 +80,6 @@ export class Store {
   }
 
   #drop(version: Version): void {
-    this.#hash = (this.#hash - version.hash) >>> 0;
     this.#sizeInUse -= version.sizeBytes;
   }
 
@@ -242,10 +238,10 @@ export class Store {
   /** Hash over all versions up to `revision` (0: newest); equal on all members that are compacted alike. */
   hashAt(revision = 0): number {
     this.checkRevision(revision);
-    if (revision <= 0 || revision === this.#revision) return this.#hash;
+    const upTo = revision <= 0 ? this.#revision : revision;
     let hash = 0;
     for (const versions of this.#versions.values()) {
-      for (const version of versions) if (version.kv.modRevision <= revision) hash = (hash + version.hash) >>> 0;
+      for (const version of versions) if (version.kv.modRevision <= upTo) hash = (hash + hashOfVersion(version)) >>> 0;
     }
     return hash;
   }

@@ -16,8 +16,6 @@ export interface Version {
   readonly isTombstone: boolean;
   /** Bytes it takes in the database, with a share for its bookkeeping. */
   readonly sizeBytes: number;
-  /** 32-bit hash over all of the above; the store's hash is their sum. */
-  readonly hash: number;
 }
 
 /** What a change tells watchers. */
@@ -33,8 +31,13 @@ const VERSION_OVERHEAD_BYTES = 40;
 
 export function makeVersion(kv: KeyValue, sub: number, isTombstone: boolean): Version {
   const sizeBytes = VERSION_OVERHEAD_BYTES + utf8Length(kv.key) + utf8Length(kv.value);
+  return { kv, sub, isTombstone, sizeBytes };
+}
+
+/** 32-bit hash over a version; the store's hash is their sum. */
+export function hashOfVersion({ kv, sub, isTombstone }: Version): number {
   const head = `${kv.modRevision}_${sub}_${isTombstone ? 't' : `${kv.createRevision}_${kv.version}_${kv.lease}`}\0`;
-  return { kv, sub, isTombstone, sizeBytes, hash: hashText(kv.value, hashText(kv.key, hashText(head))) };
+  return hashText(kv.value, hashText(kv.key, hashText(head)));
 }
 
 export function makeTombstone(key: string, modRevision: number, sub: number): Version {

@@ -16,28 +16,34 @@ function namesOf(image: string): string[] {
   return [tagged, `docker.io/${tagged.includes('/') ? tagged : `library/${tagged}`}`];
 }
 
-function sizeOn(node: NodeInfo, image: string): number {
-  const names = namesOf(image);
+function sizeOn(node: NodeInfo, names: readonly string[]): number {
   return node.node.status?.images?.find((held) => held.names?.some((name) => names.includes(name)))?.sizeBytes ?? 0;
+}
+
+/** The image of one container, and how many of all nodes hold it. */
+interface Spread {
+  readonly names: readonly string[];
+  readonly holders: number;
+  readonly nodes: number;
 }
 
 /** The plugin. */
 export function imageLocality(): Plugin {
   return {
     name: NAME,
-    preScore(state, _pod, _feasible, nodes) {
-      state.set(NAME, nodes);
+    preScore(state, pod, _feasible, nodes) {
+      const spreads = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].map(({ image }): Spread => {
+        const names = image ? namesOf(image) : [];
+        return { names, holders: nodes.filter((node) => sizeOn(node, names) > 0).length, nodes: nodes.length };
+      });
+      state.set(NAME, spreads);
       return undefined;
     },
-    score(state, pod, node) {
-      const nodes = state.get(NAME) as readonly NodeInfo[];
-      const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
+    score(state, _pod, node) {
+      const spreads = state.get(NAME) as readonly Spread[];
       let sum = 0;
-      for (const { image } of containers) {
-        const size = image ? sizeOn(node, image) : 0;
-        if (size > 0) sum += Math.floor((size * nodes.filter((other) => sizeOn(other, image!) > 0).length) / nodes.length);
-      }
-      const max = MAX_CONTAINER_BYTES * containers.length;
+      for (const { names, holders, nodes } of spreads) if (holders > 0) sum += Math.floor((sizeOn(node, names) * holders) / nodes);
+      const max = MAX_CONTAINER_BYTES * spreads.length;
       const clamped = Math.min(Math.max(sum, MIN_BYTES), max);
       return max > MIN_BYTES ? Math.floor((MAX_NODE_SCORE * (clamped - MIN_BYTES)) / (max - MIN_BYTES)) : 0;
     },

@@ -7,7 +7,7 @@ import { selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
 import type { Lister } from '#client';
 import type { ClusterEvent } from '../cluster-event.ts';
 import { MAX_NODE_SCORE, unschedulable, type Handle, type Plugin } from '../framework.ts';
-import type { NodeInfo } from '../node-info.ts';
+import { hasPodAffinity, type NodeInfo } from '../node-info.ts';
 
 type PodAffinity = NonNullable<NonNullable<NonNullable<Pod['spec']>['affinity']>['podAffinity']>;
 type Term = NonNullable<PodAffinity['requiredDuringSchedulingIgnoredDuringExecution']>[number];
@@ -42,6 +42,9 @@ const domainOf = (node: NodeInfo, key: string): string | undefined => {
   return value === undefined ? undefined : `${key}=${value}`;
 };
 
+/** To a pod without terms only those matter that have some. */
+const podsThatMatter = (pod: Pod, node: NodeInfo): readonly Pod[] => (hasPodAffinity(pod) ? node.pods : node.podsWithAffinity);
+
 interface Counts {
   /** Domains where an existing pod's anti-affinity forbids this pod. */
   readonly forbidden: ReadonlySet<string>;
@@ -57,7 +60,7 @@ function countsOf(selects: Selects, pod: Pod, nodes: readonly NodeInfo[]): Count
   const affinity = requiredAffinity(pod);
   const wanted = affinity.map(() => new Set<string>());
   for (const node of nodes) {
-    for (const other of node.pods) {
+    for (const other of podsThatMatter(pod, node)) {
       const put = (set: Set<string>, term: Term): void => {
         const domain = domainOf(node, term.topologyKey);
         if (domain !== undefined) set.add(domain);
@@ -97,7 +100,7 @@ function scoresByDomain(selects: Selects, pod: Pod, nodes: readonly NodeInfo[]):
   const scores = new Map<string, number>();
   const own = preferences(pod);
   for (const node of nodes) {
-    for (const other of node.pods) {
+    for (const other of podsThatMatter(pod, node)) {
       const add = (term: Term, weight: number): void => {
         const domain = domainOf(node, term.topologyKey);
         if (domain !== undefined) scores.set(domain, (scores.get(domain) ?? 0) + weight);
@@ -139,8 +142,9 @@ export function interPodAffinity({ namespaces }: Handle): Plugin {
         return { code: 'UnschedulableAndUnresolvable', reasons: ["node(s) didn't match pod affinity rules"] };
       if (requiredAntiAffinity(pod).some((term) => counts.avoided.has(domainOf(node, term.topologyKey) ?? '')))
         return unschedulable("node(s) didn't match pod anti-affinity rules");
+      if (counts.forbidden.size === 0) return undefined;
       const labels = Object.entries(node.node.metadata.labels ?? {});
-      if (counts.forbidden.size && labels.some(([key, value]) => counts.forbidden.has(`${key}=${value}`)))
+      if (labels.some(([key, value]) => counts.forbidden.has(`${key}=${value}`)))
         return unschedulable("node(s) didn't satisfy existing pods anti-affinity rules");
       return undefined;
     },

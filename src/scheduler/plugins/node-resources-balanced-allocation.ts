@@ -1,6 +1,8 @@
 /** NodeResourcesBalancedAllocation: prefers the node whose cpu and memory would be used in like shares. */
 import { MAX_NODE_SCORE, type Plugin } from '../framework.ts';
-import { podRequests } from '../node-info.ts';
+import { podRequests, type Resources } from '../node-info.ts';
+
+const NAME = 'NodeResourcesBalancedAllocation';
 
 /** The score of shares of use: 100 when all are equal. */
 export function balancedScore(fractions: readonly number[]): number {
@@ -17,11 +19,15 @@ export function balancedScore(fractions: readonly number[]): number {
 /** The plugin. */
 export function nodeResourcesBalancedAllocation(): Plugin {
   return {
-    name: 'NodeResourcesBalancedAllocation',
+    name: NAME,
     /** Best-effort pods say nothing of balance. */
-    preScore: (_state, pod) => (Object.keys(podRequests(pod)).length ? undefined : { code: 'Skip', reasons: [] }),
-    score(_state, pod, node) {
+    preScore(state, pod) {
       const requests = podRequests(pod);
+      state.set(NAME, requests);
+      return Object.keys(requests).length ? undefined : { code: 'Skip', reasons: [] };
+    },
+    score(state, _pod, node) {
+      const requests = state.get(NAME) as Resources;
       const fractions: number[] = [];
       for (const name of ['cpu', 'memory']) {
         const allocatable = node.allocatable[name] ?? 0;

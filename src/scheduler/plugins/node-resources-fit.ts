@@ -57,8 +57,9 @@ export function nodeResourcesFit(strategy: 'LeastAllocated' | 'MostAllocated'): 
       if (!reasons.length) return undefined;
       return never ? unresolvable(...reasons) : unschedulable(...reasons);
     },
-    score(_state, pod, node) {
-      const requests = podRequests(pod, true);
+    preScore: (state, pod) => void state.set(`${NAME}/score`, podRequests(pod, true)),
+    score(state, _pod, node) {
+      const requests = state.get(`${NAME}/score`) as Resources;
       let sum = 0;
       let weights = 0;
       for (const name of ['cpu', 'memory']) {

@@ -21,6 +21,7 @@ interface Counted {
   readonly constraint: Constraint;
   /** Matching pods per value of the topology key, over eligible nodes. */
   readonly counts: ReadonlyMap<string, number>;
+  readonly countOn: (node: NodeInfo) => number;
 }
 
 /** Soft constraints with the number of domains among the nodes that are scored, and the nodes that are outside of them. */
@@ -87,22 +88,35 @@ const eligible = (constraint: Constraint, pod: Pod, node: Node): boolean =>
   (!constraint.honorAffinity || matchesNodeAffinity(pod, node)) &&
   (!constraint.honorTaints || !findUntoleratedTaint(node.spec?.taints, pod.spec?.tolerations, ['NoSchedule', 'NoExecute']));
 
-const matching = (constraint: Constraint, pod: Pod, node: NodeInfo): number =>
-  node.pods.filter(
-    (other) =>
-      !other.metadata.deletionTimestamp &&
-      other.metadata.namespace === pod.metadata.namespace &&
-      constraint.selector.matches(other.metadata.labels),
-  ).length;
+/** Counts on a node the pods that a constraint of a pod selects. */
+type Matching = (constraint: Constraint, pod: Pod) => (node: NodeInfo) => number;
 
-function countOver(constraint: Constraint, pod: Pod, nodes: readonly NodeInfo[]): Counted {
+/** Remembers each node's last count: the pods of a workload ask the same in turn, and a node that changes gets a new NodeInfo. */
+function rememberingMatching(): Matching {
+  const last = new WeakMap<NodeInfo, { readonly question: string; readonly count: number }>();
+  return ({ selector }, { metadata: { namespace } }) => {
+    const question = JSON.stringify([namespace, selector.isEmpty, selector.requirements]);
+    const isSelected = ({ metadata }: Pod): boolean =>
+      !metadata.deletionTimestamp && metadata.namespace === namespace && selector.matches(metadata.labels);
+    return (node) => {
+      const known = last.get(node);
+      if (known?.question === question) return known.count;
+      const count = node.pods.filter(isSelected).length;
+      last.set(node, { question, count });
+      return count;
+    };
+  };
+}
+
+function countOver(matching: Matching, constraint: Constraint, pod: Pod, nodes: readonly NodeInfo[]): Counted {
   const counts = new Map<string, number>();
+  const countOn = matching(constraint, pod);
   for (const info of nodes) {
     if (!eligible(constraint, pod, info.node)) continue;
     const value = info.node.metadata.labels![constraint.key]!;
-    counts.set(value, (counts.get(value) ?? 0) + matching(constraint, pod, info));
+    counts.set(value, (counts.get(value) ?? 0) + countOn(info));
   }
-  return { constraint, counts };
+  return { constraint, counts, countOn };
 }
 
 /** Least number of matching pods in a domain; 0 while there are fewer domains than asked for. */
@@ -118,6 +132,7 @@ const isCounted = (pod: Pod, { old, object }: ClusterEvent): boolean =>
 
 /** The plugin. */
 export function podTopologySpread(handle: Handle): Plugin {
+  const matching = rememberingMatching();
   const hardOf = (state: CycleState): Counted[] => state.get(`${NAME}/filter`) as Counted[];
   const softOf = (state: CycleState): Soft => state.get(`${NAME}/score`) as Soft;
   return {
@@ -129,7 +144,7 @@ export function podTopologySpread(handle: Handle): Plugin {
     preFilter(state, pod, nodes) {
       state.set(
         `${NAME}/filter`,
-        constraintsOf(pod, 'DoNotSchedule').map((constraint) => countOver(constraint, pod, nodes)),
+        constraintsOf(pod, 'DoNotSchedule').map((constraint) => countOver(matching, constraint, pod, nodes)),
       );
       return undefined;
     },
@@ -152,21 +167,21 @@ export function podTopologySpread(handle: Handle): Plugin {
       // Where the pod itself asks for domains, a node outside of them is the last choice.
       const scored = hasOwn ? feasible.filter(hasAll) : feasible;
       const counted = constraints.map((constraint) => {
-        const counts = countOver(constraint, pod, hasOwn ? nodes.filter(hasAll) : nodes).counts;
+        const over = countOver(matching, constraint, pod, hasOwn ? nodes.filter(hasAll) : nodes);
         const domains = new Set(scored.flatMap(({ node }) => node.metadata.labels?.[constraint.key] ?? []));
-        return { constraint, counts, domains: constraint.key === HOSTNAME ? scored.length : domains.size };
+        return { ...over, domains: constraint.key === HOSTNAME ? scored.length : domains.size };
       });
-      state.set(`${NAME}/score`, { counted, ignored: new Set(feasible.filter((node) => !scored.includes(node)).map(({ name }) => name)) });
+      state.set(`${NAME}/score`, { counted, ignored: new Set(feasible.filter((node) => hasOwn && !hasAll(node)).map(({ name }) => name)) });
       return undefined;
     },
-    score(state, pod, info) {
+    score(state, _pod, info) {
       const { counted, ignored } = softOf(state);
       if (ignored.has(info.name)) return 0;
       let score = 0;
-      for (const { constraint, counts, domains } of counted) {
+      for (const { constraint, counts, countOn, domains } of counted) {
         const value = info.node.metadata.labels?.[constraint.key];
         if (value === undefined) continue;
-        const pods = constraint.key === HOSTNAME ? matching(constraint, pod, info) : (counts.get(value) ?? 0);
+        const pods = constraint.key === HOSTNAME ? countOn(info) : (counts.get(value) ?? 0);
         score += pods * Math.log(domains + 2) + (constraint.maxSkew - 1);
       }
       return Math.round(score);

@@ -1,7 +1,7 @@
 /** Appends that follow on each other travel as one. */
 import { describe, expect, it } from 'vitest';
 import type { Message } from '#raft';
-import { joinAppends } from '../../../src/etcd/append-joining.ts';
+import { joinAcknowledgements, joinAppends } from '../../../src/etcd/append-joining.ts';
 
 type Append = Extract<Message, { type: 'append' }>;
 
@@ -48,5 +48,17 @@ describe('appends to a peer', () => {
       return { ...made, entries: made.entries.map((entry) => ({ ...entry, data: 'x'.repeat(300 * 1024) })) };
     };
     expect(joinAppends([large(4), large(5)])).toHaveLength(2);
+  });
+});
+
+describe('acknowledgements of one write', () => {
+  const reply = (index: number, other = {}): Message => ({ type: 'appendReply', from: 2, to: 1, term: 3, index, success: true, ...other });
+
+  it('leave as the last one, which includes the others', () => {
+    expect(joinAcknowledgements([reply(4), reply(4), reply(6)])).toEqual([reply(6)]);
+  });
+
+  it.each([{ success: false }, { term: 4 }, { to: 3 }, { index: 3 }])('stay apart where the second has %o', (other) => {
+    expect(joinAcknowledgements([reply(4), reply(5, other)])).toHaveLength(2);
   });
 });

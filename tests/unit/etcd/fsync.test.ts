@@ -45,6 +45,8 @@ describe('the log of a member', () => {
       while (next < puts) await client.put({ key: `key/${next++}`, value: 'x'.repeat(1_024) });
     };
     await cluster.settle(Promise.all(Array.from({ length: 64 }, worker)));
+    // Two of three are enough for an answer: the last write of the member that is asked may still be under way.
+    await cluster.simulation.run(100);
     const writes = (await fsyncs(cluster)) - before;
     expect(writes).toBeGreaterThanOrEqual(puts / 64);
     expect(puts / writes).toBeGreaterThan(16);
