@@ -3,12 +3,18 @@ import { describe, expect, it } from 'vitest';
 import { createHttpClient } from '#host';
 import { addressOf, createEtcdCluster, memberName, type EtcdCluster } from './etcd-cluster.ts';
 
-async function fsyncs(cluster: EtcdCluster): Promise<number> {
+async function fsyncsOf(cluster: EtcdCluster, member: number): Promise<number> {
   const { network, clock } = cluster.workstation;
-  const client = createHttpClient(network, clock, { address: addressOf(1), port: 2381 });
+  const client = createHttpClient(network, clock, { address: addressOf(member), port: 2381 });
   const reading = client.request({ method: 'GET', path: '/metrics', headers: [] }).then((answer) => answer.text());
   const text = await cluster.settle(reading);
   return Number(/^etcd_disk_wal_fsync_duration_seconds_count (\d+)$/m.exec(text)![1]);
+}
+
+async function fsyncs(cluster: EtcdCluster, members: number): Promise<number> {
+  let sum = 0;
+  for (let member = 1; member <= members; member++) sum += await fsyncsOf(cluster, member);
+  return sum;
 }
 
 const count = async (cluster: EtcdCluster): Promise<number> =>
@@ -38,18 +44,17 @@ describe('the log of a member', () => {
     const leader = await cluster.leader();
     const client = cluster.client(leader);
     await cluster.settle(client.put({ key: 'warm', value: 'up' }));
-    const before = await fsyncs(cluster);
+    const before = await fsyncs(cluster, members);
     const puts = 640;
     let next = 0;
     const worker = async (): Promise<void> => {
       while (next < puts) await client.put({ key: `key/${next++}`, value: 'x'.repeat(1_024) });
     };
     await cluster.settle(Promise.all(Array.from({ length: 64 }, worker)));
-    // Two of three are enough for an answer: the last write of the member that is asked may still be under way.
-    await cluster.simulation.run(100);
-    const writes = (await fsyncs(cluster)) - before;
-    expect(writes).toBeGreaterThanOrEqual(puts / 64);
-    expect(puts / writes).toBeGreaterThan(16);
+    const writes = (await fsyncs(cluster, members)) - before;
+    // Each round of puts needs a write on a majority; a member that lags may take two rounds with one.
+    expect(writes).toBeGreaterThanOrEqual(Math.ceil(members / 2) * (puts / 64));
+    expect((members * puts) / writes).toBeGreaterThan(16);
   });
 });
 
