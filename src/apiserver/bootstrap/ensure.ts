@@ -45,3 +45,15 @@ export async function ensureReported(core: Core, object: KubeObject, manager: st
 export async function ensureObjects(core: Core, objects: readonly KubeObject[]): Promise<void> {
   await Promise.all(objects.map((object) => ensureObject(core, object)));
 }
+
+/** As many as a highly available cluster mostly has API servers. */
+const SHARES = 3;
+
+/** Like `ensureObjects`, a share at a time. Servers that start together begin with different shares, and find the others made. */
+export async function ensureInShares(core: Core, objects: readonly KubeObject[]): Promise<void> {
+  const first = Number(core.config.advertiseAddress.split('.').at(-1)) || 0;
+  for (let turn = first; turn < first + SHARES; turn++) {
+    const share = objects.filter((_, at) => at % SHARES === turn % SHARES);
+    await ensureObjects(core, share);
+  }
+}

@@ -9,7 +9,7 @@ import { startDefinitionControllers } from '../apiextensions/definition-controll
 import { authenticationConfig } from './authentication-config.ts';
 import { componentBindings, componentRoles, namespacedBindings, namespacedRoles } from './component-roles.ts';
 import { controllerBindings, controllerRoles } from './controller-roles.ts';
-import { ensureObjects, ensureReported } from './ensure.ts';
+import { ensureInShares, ensureObjects, ensureReported } from './ensure.ts';
 import { CONFIGURATION_MANAGER, defaultFlowSchemas, defaultPriorityLevels, reported } from '../flowcontrol/configuration.ts';
 import { createIdentityLease } from './identity-lease.ts';
 import { createKubernetesService } from './kubernetes-service.ts';
@@ -112,8 +112,8 @@ export function startBootstrap(core: Core): Bootstrap {
     run(
       'rbac/bootstrap-roles',
       async () => {
-        await ensureObjects(core, [...userRoles, ...componentRoles, ...controllerRoles]);
-        await ensureObjects(core, [...userBindings, ...componentBindings, ...controllerBindings]);
+        await ensureInShares(core, [...userRoles, ...componentRoles, ...controllerRoles]);
+        await ensureInShares(core, [...userBindings, ...componentBindings, ...controllerBindings]);
         await namespaces;
         await ensureObjects(core, [...namespacedRoles, ...namespacedBindings]);
       },
