@@ -1,7 +1,7 @@
 /** A component of the cluster as an image: its program under its path, what it says of itself, and the tools that lie beside it. */
 import { RELEASE_VARIABLE, releaseOf } from '#client';
 import type { Program } from '#host';
-import type { Image } from '#runtime';
+import { executablesOf, type Image } from '#runtime';
 import { shell } from '#shell';
 import { withManual, type ComponentManual } from './component-command-line.ts';
 
@@ -55,7 +55,7 @@ export const kubernetesImage = (
 /** The image with `tools` by path beside its component, and a shell that finds them all by name. */
 export function withShell(image: Image, tools: Readonly<Record<string, Program>>): Image {
   const byName = new Map<string, Program>();
-  const programs: Record<string, Program> = { ...image.programs, ...tools };
+  const programs: Record<string, Program> = { ...executablesOf(image.programs), ...tools };
   for (const [path, program] of Object.entries(programs)) byName.set(path.slice(path.lastIndexOf('/') + 1), program);
   const sh = shell({ programs: byName });
   byName.set('sh', sh);

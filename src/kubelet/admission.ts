@@ -41,11 +41,13 @@ export function admissionProblem(pod: Pod, others: readonly Pod[], room: NodeFac
       ['memory', room.memoryBytes],
     ] as const) {
       const requested = podRequest(pod, resource);
+      if (requested <= 0) continue;
       const used = others.reduce((sum, other) => sum + podRequest(other, resource), 0);
-      if (requested > 0 && used + requested > capacity) return short(resource, requested, used, capacity);
+      if (used + requested > capacity) return short(resource, requested, used, capacity);
     }
-  const taken = others.flatMap(hostPortsOf);
-  if (!hostPortsOf(pod).some((port) => taken.some((other) => collide(port, other)))) return undefined;
+  const wanted = hostPortsOf(pod);
+  const taken = wanted.length === 0 ? [] : others.flatMap(hostPortsOf);
+  if (!wanted.some((port) => taken.some((other) => collide(port, other)))) return undefined;
   return {
     reason: 'NodePorts',
     message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",

@@ -23,8 +23,9 @@ export function keyedBackOff(clock: Clock, initialMs: number, maxMs: number): Ke
       return Math.max(0, entry.delayMs - (clock.wallMs() - sinceMs));
     },
     next(key) {
+      for (const [known, entry] of entries) if (isStale(entry)) entries.delete(known);
       const entry = entries.get(key);
-      const delayMs = !entry || isStale(entry) ? initialMs : Math.min(entry.delayMs * 2, maxMs);
+      const delayMs = entry ? Math.min(entry.delayMs * 2, maxMs) : initialMs;
       entries.set(key, { delayMs, updatedMs: clock.wallMs() });
     },
     delayMs: (key) => entries.get(key)?.delayMs ?? 0,

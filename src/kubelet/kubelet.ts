@@ -132,7 +132,7 @@ async function run(process: Process, settings: KubeletSettings): Promise<number>
   const probes = createProbes(context, context.recorder, (uid) => workers.wake(uid));
   const statuses = createStatusManager({ context, apiPod: (uid) => sources.apiPod(uid) });
   const report = reporter({ context, probes, statuses, startedMs });
-  const isTerminal = (pod: Pod): boolean => isPodTerminal({ ...pod, status: statuses.get(pod.metadata.uid!) ?? pod.status } as Pod);
+  const isTerminal = (pod: Pod): boolean => isPodTerminal({ status: statuses.get(pod.metadata.uid!) ?? pod.status } as Pod);
   const activePods = (): Pod[] => sources.pods().filter((pod) => !isTerminal(pod) && pod.metadata.deletionTimestamp === undefined);
   const eviction = createEviction({
     context,
@@ -185,7 +185,7 @@ async function run(process: Process, settings: KubeletSettings): Promise<number>
 
   await node.observe();
   sources.start();
-  followRuntime(context, (uid) => (uid === undefined ? workers.wakeAll() : workers.wake(uid)));
+  followRuntime(context, (uid) => (uid === undefined ? workers.wakeAll() : workers.wake(uid)), sources.runtimeChanged);
   node.start();
   eviction.start();
   await serveKubelet({ context, pods: () => sources.pods(), status: (uid) => statuses.get(uid) });

@@ -25,6 +25,8 @@ export interface PodSources {
   pods(): Pod[];
   /** A worker has ended; a pod of the same uid that is wanted again gets a new one. */
   ended(uid: string): void;
+  /** The runtime has news of a pod; undefined: of any. */
+  runtimeChanged(uid: string | undefined): void;
 }
 
 const HOUSEKEEPING_MS = 2_000;
@@ -75,6 +77,8 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
   const lister: Lister<Pod> | undefined = informer?.lister;
   const byUid = new Map<string, Pod>();
   let filesRead = false;
+  /** False while every pod of the runtime is known to have a worker: housekeeping has nothing to ask then. */
+  let mayHaveOrphans = true;
   let syncingMirrors = false;
 
   const staticByName = (name: string): Pod | undefined => [...staticPods.values()].find((pod) => fullName(pod) === name);
@@ -131,7 +135,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
     const uid = pod.metadata.uid!;
     const before = byUid.get(uid);
     byUid.set(uid, pod);
-    if (before && workers.uids.has(uid) && isStatusOnly(before, pod)) workers.note(pod);
+    if (before && workers.has(uid) && isStatusOnly(before, pod)) workers.note(pod);
     else workers.update(pod);
     statuses.reconcile(uid);
   };
@@ -143,18 +147,21 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
     byUid.delete(pod.metadata.uid!);
     context.api?.forget(pod.metadata.uid!, byUid.values());
     // Deleted without waiting for us: what is left of its grace period is nobody's wish any more.
-    if (workers.uids.has(pod.metadata.uid!)) workers.remove(pod, pod.metadata.deletionGracePeriodSeconds === undefined ? 0 : undefined);
+    if (workers.has(pod.metadata.uid!)) workers.remove(pod, pod.metadata.deletionGracePeriodSeconds === undefined ? 0 : undefined);
   };
   /** Ends what runs and no source knows; only when every source has spoken, else a restart would end everything. */
   const houseKeep = async (): Promise<void> => {
-    if (!filesRead || (informer && !informer.hasSynced)) return;
-    const isOrphan = (uid: string): boolean => !byUid.has(uid) && !staticPods.has(uid) && !workers.uids.has(uid);
+    if (!mayHaveOrphans || !filesRead || (informer && !informer.hasSynced)) return;
+    mayHaveOrphans = false;
+    const isOrphan = (uid: string): boolean => !byUid.has(uid) && !staticPods.has(uid) && !workers.has(uid);
     try {
       for (const uid of await context.cri.podUids()) {
+        mayHaveOrphans ||= !workers.has(uid);
         const runtime = isOrphan(uid) ? await context.cri.pod(uid) : undefined;
         if (runtime && isOrphan(uid)) workers.remove(orphanOf(runtime), 1);
       }
     } catch (error) {
+      mayHaveOrphans = true;
       telemetry.log('warning', `Failed cleaning pods: ${error instanceof Error ? error.message : String(error)}`);
     }
   };
@@ -178,7 +185,11 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
       return pod && mirrors.of(pod, lister?.get(fullName(pod)));
     },
     pods: () => [...staticPods.values(), ...byUid.values()],
+    runtimeChanged(uid) {
+      mayHaveOrphans ||= uid === undefined || !workers.has(uid);
+    },
     ended(uid) {
+      mayHaveOrphans = true;
       living.delete(uid);
       for (const pod of staticPods.values()) if (!living.has(pod.metadata.uid!)) startStatic(pod);
       const again = byUid.get(uid);

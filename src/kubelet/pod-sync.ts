@@ -153,7 +153,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
 
   /** Gives containers that run the resources their spec has come to ask for. */
   const resized = async (record: PodRecord, runtime: RuntimePod | undefined): Promise<ResizePlan> => {
-    const others = options.activePods().filter(({ metadata }) => metadata.uid !== record.pod.metadata.uid);
+    const others = (): Pod[] => options.activePods().filter(({ metadata }) => metadata.uid !== record.pod.metadata.uid);
     const plan = planResize(record.pod, runtime, others, options.facts(runtime).allocatable);
     record.resize = plan.problem;
     for (const container of plan.toUpdate)

@@ -33,7 +33,7 @@ export interface PodWorkers {
   wakeAll(): void;
   /** Ends a pod for good: it fails with the reason given and its containers are stopped. */
   evict(uid: string, rejection: Rejection): void;
-  readonly uids: ReadonlySet<string>;
+  has(uid: string): boolean;
 }
 
 interface Worker {
@@ -188,8 +188,6 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
         },
       );
     },
-    get uids() {
-      return new Set(workers.keys());
-    },
+    has: (uid) => workers.has(uid),
   };
 }

@@ -82,7 +82,7 @@ function needsRestart(container: Container, before: Resources): boolean {
 export function planResize(
   pod: Pod,
   runtime: RuntimePod | undefined,
-  others: readonly Pod[],
+  others: () => readonly Pod[],
   allocatable: NodeFacts['allocatable'],
 ): ResizePlan {
   const changed = (pod.spec?.containers ?? []).flatMap((container) => {
@@ -90,7 +90,7 @@ export function planResize(
     return given && JSON.stringify(given) !== resourcesText(container) ? [{ container, given }] : [];
   });
   if (changed.length === 0) return { pod, toUpdate: [], toRestart: [] };
-  const problem = problemOf(pod, others, allocatable);
+  const problem = problemOf(pod, others(), allocatable);
   if (problem) {
     const containers = pod.spec!.containers.map((container) => {
       const before = changed.find((each) => each.container === container);

@@ -3,21 +3,29 @@ import type { KubeletContext } from './context.ts';
 
 const RETRY_MS = 1_000;
 
-/** Wakes pods whose containers changed; undefined: all, because the change cannot be told. Runs until the process ends. */
-export function followRuntime(context: KubeletContext, wake: (uid: string | undefined) => void): void {
+/**
+ * Wakes pods whose containers changed; undefined: all, because the change cannot be told.
+ * `changed` hears the same, and of a stream that broke. Runs until the process ends.
+ */
+export function followRuntime(context: KubeletContext, wake: (uid: string | undefined) => void, changed: typeof wake): void {
   const { cri, process } = context;
   const run = async (): Promise<never> => {
     for (;;) {
       try {
         const events = await cri.events();
+        changed(undefined);
         wake(undefined);
-        for (let event = await events.receive(); event; event = await events.receive()) if (event.podUid) wake(event.podUid);
+        for (let event = await events.receive(); event; event = await events.receive()) {
+          changed(event.podUid);
+          if (event.podUid) wake(event.podUid);
+        }
       } catch (error) {
         process.telemetry.log(
           'warning',
           `Evented PLEG: failed to get container events: ${error instanceof Error ? error.message : String(error)}`,
         );
       }
+      changed(undefined);
       await process.clock.sleep(RETRY_MS);
     }
   };

@@ -1,6 +1,6 @@
 /** Tells the API server the status of pods: the newest per pod, sent when it changed, again when it could not be sent; and deletes pods that have ended. */
 import type { Pod, PodStatus } from '#api';
-import { formatJson, isConflict, isNotFound, StatusError } from '#apimachinery';
+import { isConflict, isNotFound, StatusError } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { KubeletContext } from './context.ts';
 import { mergedConditions } from './pod-status.ts';
@@ -28,20 +28,21 @@ export interface StatusManager {
 
 const RETRY_MS = 2_000;
 
-/** A status without what the wire does not keep: order of fields, nulls, empty fields. */
-function canonical(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(canonical);
-  if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).filter(([, inner]) => inner !== null && inner !== undefined && inner !== '');
-  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, inner]) => [key, canonical(inner)]));
+const isBlank = (value: unknown): boolean => value === undefined || value === null || value === '';
+
+/** Equality but for what the wire does not keep: order of fields, nulls, empty fields. */
+function saysTheSame(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (!a || !b || typeof a !== 'object' || typeof b !== 'object') return isBlank(a) && isBlank(b);
+  if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, at) => saysTheSame(item, b[at]));
+  const left = a as Record<string, unknown>;
+  const right = b as Record<string, unknown>;
+  for (const key in left) if (!saysTheSame(left[key], right[key])) return false;
+  for (const key in right) if (!(key in left) && !isBlank(right[key])) return false;
+  return true;
 }
 
-/** Whether two statuses say the same. */
-function isSameStatus(a: PodStatus | undefined, b: PodStatus | undefined): boolean {
-  // Two made by the same hand are equal letter by letter; only what went over the wire has to be brought into one order first.
-  if (formatJson(a ?? {}) === formatJson(b ?? {})) return true;
-  return formatJson(canonical(a ?? {})) === formatJson(canonical(b ?? {}));
-}
+const isSameStatus = (a: PodStatus | undefined, b: PodStatus | undefined): boolean => saysTheSame(a ?? {}, b ?? {});
 
 /** A status as it is to stand in the API: what others wrote there stays. */
 const over = (known: Pod, status: PodStatus): PodStatus => ({

@@ -61,11 +61,34 @@ function releaseOf(image: Image, { tag, digest }: ImageReference, crypto: Crypto
   return undefined;
 }
 
+/** References whose release is remembered. */
+const RESOLVED_MAX = 256;
+
 /** A catalogue of `images`; of two with the same repository the later one counts. */
 export function createCatalogue(images: readonly Image[], options: CatalogueOptions = {}): Catalogue {
   const byRepository = new Map(images.map((image) => [image.repository, image]));
   const variants = new Map<ImageVariant, Image>();
   const layers = new Map<string, Files>();
+  const resolved = new Map<string, ResolvedImage>();
+  const lookUp: Catalogue['resolve'] = (text, crypto) => {
+    let reference: ImageReference;
+    try {
+      reference = parseReference(text);
+    } catch (error) {
+      throw new RpcError('InvalidArgument', `failed to parse image reference "${text}": ${(error as Error).message}`);
+    }
+    const served = servedReference(reference);
+    if (isPrivate(repositoryOf(served))) throw accessDenied(reference);
+    const image = byRepository.get(repositoryOf(served)) ?? options.fallback?.(served);
+    if (!image) throw unknownRepository(reference);
+    const release = releaseOf(image, reference, crypto);
+    if (!release) throw unresolved('NotFound', reference, `${formatReference(reference)}: not found`);
+    const variant = image.variants?.find(({ versions }) => versions.test(release.version));
+    if (!variant) return { image, release };
+    const varied = variants.get(variant) ?? { ...image, ...variant.differs };
+    variants.set(variant, varied);
+    return { image: varied, release };
+  };
   return {
     images: [...byRepository.values()],
     layer({ image, release }, unpack) {
@@ -75,23 +98,10 @@ export function createCatalogue(images: readonly Image[], options: CatalogueOpti
       return known;
     },
     resolve(text, crypto) {
-      let reference: ImageReference;
-      try {
-        reference = parseReference(text);
-      } catch (error) {
-        throw new RpcError('InvalidArgument', `failed to parse image reference "${text}": ${(error as Error).message}`);
-      }
-      const served = servedReference(reference);
-      if (isPrivate(repositoryOf(served))) throw accessDenied(reference);
-      const image = byRepository.get(repositoryOf(served)) ?? options.fallback?.(served);
-      if (!image) throw unknownRepository(reference);
-      const release = releaseOf(image, reference, crypto);
-      if (!release) throw unresolved('NotFound', reference, `${formatReference(reference)}: not found`);
-      const variant = image.variants?.find(({ versions }) => versions.test(release.version));
-      if (!variant) return { image, release };
-      const varied = variants.get(variant) ?? { ...image, ...variant.differs };
-      variants.set(variant, varied);
-      return { image: varied, release };
+      const known = resolved.get(text) ?? lookUp(text, crypto);
+      if (resolved.size >= RESOLVED_MAX) resolved.clear();
+      resolved.set(text, known);
+      return known;
     },
   };
 }

@@ -40,7 +40,7 @@ export function openContainerLog(files: Files, clock: Clock, path: string): Cont
   };
   return {
     stream(name) {
-      const decoder = new TextDecoder();
+      let decoder: TextDecoder | undefined;
       let rest = '';
       const entry = (tag: 'F' | 'P', line: string): string => `${formatLogTime(clock.wallMs())} ${name} ${tag} ${line}\n`;
       const cut = (line: string): string => {
@@ -53,6 +53,7 @@ export function openContainerLog(files: Files, clock: Clock, path: string): Cont
       };
       return {
         write(chunk) {
+          decoder ??= new TextDecoder();
           rest += decoder.decode(chunk, { stream: true });
           const lines = rest.split('\n');
           rest = lines.pop()!;

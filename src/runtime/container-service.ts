@@ -13,7 +13,7 @@ import type {
 } from './cri-types.ts';
 import { environmentOf, type ResolvedImage } from './image.ts';
 import type { ImageService } from './image-service.ts';
-import { idFrom, logDirectoryOf, matchesLabels, type ContainerRecord, type SandboxRecord } from './records.ts';
+import { idFrom, logDirectoryOf, matchesLabels, podUidOf, type ContainerRecord, type SandboxRecord } from './records.ts';
 import type { RecordStore } from './record-store.ts';
 import { resolvConfOf } from './sandbox-service.ts';
 import type { Shims } from './shims.ts';
@@ -242,7 +242,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     onTask,
     statuses: (labels) =>
       store
-        .list()
+        .list(podUidOf(labels))
         .filter((record) => matchesLabels(record.config.labels, labels))
         .map(statusOf),
     ofSandbox: (sandboxId) => store.list().filter((record) => record.podSandboxId === sandboxId),

@@ -14,7 +14,7 @@ import { createEventStream } from './event-stream.ts';
 import { createImageService, type ImageRecord } from './image-service.ts';
 import { lifecyclePublisher } from './lifecycle-publisher.ts';
 import { openRecordStore } from './record-store.ts';
-import type { ContainerRecord, SandboxRecord } from './records.ts';
+import { podUidOf, type ContainerRecord, type SandboxRecord } from './records.ts';
 import { createSandboxService } from './sandbox-service.ts';
 import { createShims } from './shims.ts';
 import { createStreamingService } from './streaming-service.ts';
@@ -36,9 +36,10 @@ const openStores = (files: Process['files'], telemetry: Process['telemetry']) =>
         telemetry.log('warning', `metadata not synced: ${error instanceof Error ? error.message : String(error)}`),
       );
   };
+  const podOf = ({ config }: SandboxRecord | ContainerRecord): string | undefined => podUidOf(config.labels);
   return {
-    sandboxStore: openRecordStore<SandboxRecord>(files, `${STATE_DIRECTORY}/sandboxes`, onTorn, written),
-    containerStore: openRecordStore<ContainerRecord>(files, `${STATE_DIRECTORY}/containers`, onTorn, written),
+    sandboxStore: openRecordStore<SandboxRecord>(files, `${STATE_DIRECTORY}/sandboxes`, onTorn, written, podOf),
+    containerStore: openRecordStore<ContainerRecord>(files, `${STATE_DIRECTORY}/containers`, onTorn, written, podOf),
     imageStore: openRecordStore<ImageRecord>(files, `${STATE_DIRECTORY}/images`, onTorn, written),
   };
 };

@@ -1,16 +1,20 @@
 /** An image's entry point script as a program: says what the script says, then becomes the command it was given (`exec "$@"`). */
 import type { Program } from '#host';
+import { executablesOf, type Image } from './image.ts';
 
 /** The program a command word leads to among an image's files. */
-export const commandOf = (programs: Readonly<Record<string, Program>>, command: string): Program | undefined =>
-  Object.entries(programs).find(
-    ([path]) => path.startsWith('/') && (command.includes('/') ? path === command : path.endsWith(`/${command}`)),
-  )?.[1];
+export function commandOf(programs: Image['programs'], command: string): Program | undefined {
+  const executables = executablesOf(programs);
+  if (command.includes('/')) return executables[command];
+  const ending = `/${command}`;
+  const path = Object.keys(executables).find((candidate) => candidate.endsWith(ending));
+  return path === undefined ? undefined : executables[path];
+}
 
 /** `greeting` is written first, if there is anything to say for the command; `wordsOf` makes the command of the script's own arguments. A command no program answers to ends with 127, as in a shell. */
 export function entrypoint(
   scriptName: string,
-  programs: () => Readonly<Record<string, Program>>,
+  programs: () => Image['programs'],
   greeting: (command: string) => string,
   wordsOf: (argv: readonly string[]) => readonly string[] = (argv) => argv,
 ): Program {

@@ -9,6 +9,12 @@ import type { Release, VersionLines } from './version-lines.ts';
 export type ImageFile =
   string | { readonly content: string; readonly mode?: number } | { readonly directory: true } | { readonly link: string };
 
+/** Programs by path. */
+export type Executables = Readonly<Record<string, Program>>;
+
+/** The programs of an image; a whole userland is put together when it is first asked for. */
+export const executablesOf = (programs: Image['programs']): Executables => (typeof programs === 'function' ? programs() : programs);
+
 /** Versions that differ from the rest of their repository. */
 export interface ImageVariant {
   readonly versions: RegExp;
@@ -39,7 +45,7 @@ export interface Image {
   /** Its files by absolute path; parents are made. */
   readonly files?: Readonly<Record<string, ImageFile>>;
   /** Executables by absolute path, each also a file of mode 0755; those by a bare name are no files yet (see userland.ts). */
-  readonly programs: Readonly<Record<string, Program>>;
+  readonly programs: Executables | (() => Executables);
   /** What is different in versions that fit a pattern: those on Alpine, old ones. */
   readonly variants?: readonly ImageVariant[];
   /** Executables that are other names of programs: path → path. */

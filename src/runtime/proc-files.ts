@@ -1,6 +1,7 @@
 /** /proc of a container, as far as people read it: what is mounted, the kernel parameters of its pod, the first process. */
-import type { Credentials, Files, Kernel, Mount } from '#host';
+import type { Credentials, Kernel, Mount } from '#host';
 import { capabilityMask } from './capabilities.ts';
+import { textMount } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
 
 /** Parameters at their defaults in a fresh namespace. */
@@ -37,33 +38,37 @@ function mountsText({ mounts, security }: CreateTaskRequest): string {
   ].join('');
 }
 
-/** The mount of /proc; `held` are the capabilities that the container may have, `effective` those its first process has. */
-export function procMount(kernel: Kernel, request: CreateTaskRequest, { uid, gid, groups }: Credentials, held: readonly string[]): Mount {
-  const files: Files = kernel.createTmpfs();
-  const write = (path: string, text: string): void => {
-    files.makeDirectory(path.slice(0, path.lastIndexOf('/')) || '/', { recursive: true });
-    files.write(path, text, { mode: 0o444 });
-  };
-  const sysctls = { ...DEFAULT_SYSCTLS, 'kernel.hostname': request.hostname, ...request.sysctls };
-  for (const [name, value] of Object.entries(sysctls)) write(`/sys/${name.replaceAll('.', '/')}`, `${value}\n`);
-  write('/mounts', mountsText(request));
-  write('/cpuinfo', Array.from({ length: kernel.facts.cpus }, (_, at) => `processor\t: ${at}\nmodel name\t: Virtual CPU\n\n`).join(''));
-  write('/meminfo', `MemTotal:       ${String(Math.floor(kernel.facts.memoryBytes / 1024)).padStart(8)} kB\n`);
-  write('/version', 'Linux version 6.8.0-60-generic (buildd@lcy02) (gcc 13.3.0) #63-Ubuntu SMP PREEMPT_DYNAMIC\n');
-  write('/loadavg', '0.00 0.00 0.00 1/64 1\n');
-  write('/1/cmdline', request.argv.map((word) => `${word}\0`).join(''));
-  write('/1/comm', `${(request.argv[0] ?? '').split('/').at(-1)!.slice(0, 15)}\n`);
-  write(
-    '/1/environ',
-    Object.entries(request.env)
-      .map(([name, value]) => `${name}=${value}\0`)
-      .join(''),
-  );
+type Texts = Record<string, string>;
+
+function sysctlTexts({ hostname, sysctls }: CreateTaskRequest): Texts {
+  const all = Object.entries({ ...DEFAULT_SYSCTLS, 'kernel.hostname': hostname, ...sysctls });
+  return Object.fromEntries(all.map(([name, value]) => [`/${name.replaceAll('.', '/')}`, `${value}\n`]));
+}
+
+const machineTexts = (kernel: Kernel, request: CreateTaskRequest): Texts => ({
+  '/mounts': mountsText(request),
+  '/cpuinfo': Array.from({ length: kernel.facts.cpus }, (_, at) => `processor\t: ${at}\nmodel name\t: Virtual CPU\n\n`).join(''),
+  '/meminfo': `MemTotal:       ${String(Math.floor(kernel.facts.memoryBytes / 1024)).padStart(8)} kB\n`,
+  '/version': 'Linux version 6.8.0-60-generic (buildd@lcy02) (gcc 13.3.0) #63-Ubuntu SMP PREEMPT_DYNAMIC\n',
+  '/loadavg': '0.00 0.00 0.00 1/64 1\n',
+});
+
+function firstProcessTexts(request: CreateTaskRequest, { uid, gid, groups }: Credentials, held: readonly string[]): Texts {
   const mask = capabilityMask(held);
   const own = uid === 0 ? mask : capabilityMask([]);
-  write(
-    '/1/status',
-    `Name:\t${request.name}\nState:\tS (sleeping)\nPid:\t1\nPPid:\t0\nUid:\t${uid}\t${uid}\t${uid}\t${uid}\nGid:\t${gid}\t${gid}\t${gid}\t${gid}\nGroups:\t${groups.join(' ')} \nCapInh:\t0000000000000000\nCapPrm:\t${own}\nCapEff:\t${own}\nCapBnd:\t${mask}\nCapAmb:\t0000000000000000\nNoNewPrivs:\t0\nSeccomp:\t0\n`,
-  );
-  return { path: '/proc', files, source: '/' };
+  return {
+    '/cmdline': request.argv.map((word) => `${word}\0`).join(''),
+    '/comm': `${(request.argv[0] ?? '').split('/').at(-1)!.slice(0, 15)}\n`,
+    '/environ': Object.entries(request.env)
+      .map(([name, value]) => `${name}=${value}\0`)
+      .join(''),
+    '/status': `Name:\t${request.name}\nState:\tS (sleeping)\nPid:\t1\nPPid:\t0\nUid:\t${uid}\t${uid}\t${uid}\t${uid}\nGid:\t${gid}\t${gid}\t${gid}\t${gid}\nGroups:\t${groups.join(' ')} \nCapInh:\t0000000000000000\nCapPrm:\t${own}\nCapEff:\t${own}\nCapBnd:\t${mask}\nCapAmb:\t0000000000000000\nNoNewPrivs:\t0\nSeccomp:\t0\n`,
+  };
 }
+
+/** The mounts that make up /proc; `held` are the capabilities that the container may have. */
+export const procMounts = (kernel: Kernel, request: CreateTaskRequest, credentials: Credentials, held: readonly string[]): Mount[] => [
+  textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel, request)),
+  textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
+  textMount(kernel, '/proc/1', '/', 0o444, () => firstProcessTexts(request, credentials, held)),
+];

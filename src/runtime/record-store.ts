@@ -4,28 +4,36 @@ import type { Files } from '#host';
 /** A set of records by id, in memory and in a directory. */
 export interface RecordStore<T extends { readonly id: string }> {
   get(id: string): T | undefined;
-  list(): T[];
+  /** All records, or those of one group. */
+  list(group?: string): T[];
   put(record: T): void;
   remove(id: string): void;
 }
 
 /**
  * Reads the records of a directory; a file that is no record (a torn write before a power cut) is dropped and told. `written` is called
- * after every change: the place to have it synced, as bolt does.
+ * after every change: the place to have it synced, as bolt does. `groupOf` indexes records; a record never changes its group.
  */
 export function openRecordStore<T extends { readonly id: string }>(
   files: Files,
   directory: string,
   onTorn: (path: string) => void,
   written: () => void,
+  groupOf: (record: T) => string | undefined = () => undefined,
 ): RecordStore<T> {
   files.makeDirectory(directory, { recursive: true });
   const records = new Map<string, T>();
+  const groups = new Map<string | undefined, Map<string, T>>();
+  const keep = (record: T): void => {
+    const group = groupOf(record);
+    records.set(record.id, record);
+    groups.set(group, (groups.get(group) ?? new Map<string, T>()).set(record.id, record));
+  };
   for (const name of files.list(directory)) {
     const path = `${directory}/${name}`;
     try {
       const record = JSON.parse(files.readText(path)) as T;
-      records.set(record.id, record);
+      keep(record);
     } catch {
       onTorn(path);
       files.remove(path);
@@ -34,14 +42,19 @@ export function openRecordStore<T extends { readonly id: string }>(
   const pathOf = (id: string): string => `${directory}/${id}.json`;
   return {
     get: (id) => records.get(id),
-    list: () => [...records.values()],
+    list: (group) => [...((group === undefined ? records : groups.get(group))?.values() ?? [])],
     put(record) {
-      records.set(record.id, record);
+      keep(record);
       files.write(pathOf(record.id), JSON.stringify(record));
       written();
     },
     remove(id) {
-      if (!records.delete(id)) return;
+      const record = records.get(id);
+      if (!record) return;
+      records.delete(id);
+      const group = groups.get(groupOf(record))!;
+      group.delete(id);
+      if (group.size === 0) groups.delete(groupOf(record));
       if (files.stat(pathOf(id))) files.remove(pathOf(id));
     },
   };

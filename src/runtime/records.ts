@@ -55,5 +55,8 @@ export function idFrom(bytes: Uint8Array): string {
 
 /** Whether labels hold every pair of a filter. */
 export function matchesLabels(labels: Readonly<Record<string, string>>, wanted: Readonly<Record<string, string>> | undefined): boolean {
-  return Object.entries(wanted ?? {}).every(([key, value]) => labels[key] === value);
+  return !wanted || Object.entries(wanted).every(([key, value]) => labels[key] === value);
 }
+
+/** The pod that labels name. Records are grouped by it: the kubelet asks for one pod at a time. */
+export const podUidOf = (labels: Readonly<Record<string, string>> | undefined): string | undefined => labels?.['io.kubernetes.pod.uid'];

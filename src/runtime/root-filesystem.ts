@@ -1,7 +1,7 @@
 /** The root file system of a container: the image's files as the lower layer, mounts laid over it, and the way from an argv to a program. */
 import type { Files, Kernel, Mount, Program } from '#host';
 import { executableKey, executableText } from '#shell';
-import { environmentOf, type ImageFile, type ResolvedImage } from './image.ts';
+import { environmentOf, executablesOf, type ImageFile, type ResolvedImage } from './image.ts';
 import { systemFiles } from './system-files.ts';
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
@@ -30,7 +30,7 @@ export function unpack(kernel: Kernel, resolved: ResolvedImage): Files {
   const { image } = resolved;
   for (const [path, file] of Object.entries(systemFiles(resolved))) put(files, path, file);
   for (const directory of ['/tmp', '/var/tmp']) if (files.stat(directory)) files.changeMode(directory, 0o1777);
-  for (const path of Object.keys(image.programs))
+  for (const path of Object.keys(executablesOf(image.programs)))
     if (path.startsWith('/')) put(files, path, { content: executableText(path), mode: 0o755 });
   for (const [path, target] of Object.entries(image.links ?? {})) put(files, path, { link: target });
   for (const [path, file] of Object.entries(image.files ?? {})) put(files, path, file);
@@ -42,20 +42,37 @@ export function unpack(kernel: Kernel, resolved: ResolvedImage): Files {
   return files;
 }
 
+/** A mount of `source` among texts by path, which become files when somebody first looks there: most containers never do. */
+export function textMount(
+  kernel: Kernel,
+  path: string,
+  source: string,
+  mode: number,
+  texts: () => Readonly<Record<string, string>>,
+): Mount {
+  let files: Files | undefined;
+  return {
+    path,
+    source,
+    get files() {
+      if (files) return files;
+      files = kernel.createTmpfs();
+      for (const [name, content] of Object.entries(texts())) put(files, name, { content, mode });
+      return files;
+    },
+  };
+}
+
 /** The files that the runtime mounts into each container, unless the pod mounts its own there. */
 export function sandboxMounts(
   kernel: Kernel,
   { hostname, resolvConf }: SandboxFiles,
   taken: readonly { readonly containerPath: string }[],
 ): Mount[] {
-  const files = kernel.createTmpfs();
   const texts = { hostname: `${hostname}\n`, 'resolv.conf': resolvConf, hosts: '127.0.0.1\tlocalhost\n' };
   return Object.entries(texts)
     .filter(([name]) => !taken.some(({ containerPath }) => containerPath === `/etc/${name}`))
-    .map(([name, text]) => {
-      files.write(`/${name}`, text, { mode: 0o644 });
-      return { path: `/etc/${name}`, files, source: `/${name}` };
-    });
+    .map(([name, text]) => textMount(kernel, `/etc/${name}`, `/${name}`, 0o644, () => ({ [`/${name}`]: text })));
 }
 
 /** A mount of the machine's tree over a path; the kubelet sees to it that the source exists. */
@@ -94,7 +111,7 @@ export function findExecutable(
 ): Executable {
   const name = argv[0];
   if (!name) throw new ExecError('no command specified');
-  const { programs } = resolved.image;
+  const programs = executablesOf(resolved.image.programs);
   const resolveLinks = (path: string): string => {
     for (let depth = 0; depth < 16; depth++) {
       const stat = root.stat(path, { follow: false });

@@ -9,7 +9,7 @@ import type {
   PodSandboxStatus,
   RunPodSandboxRequest,
 } from './cri-types.ts';
-import { idFrom, logDirectoryOf, matchesLabels, type SandboxRecord } from './records.ts';
+import { idFrom, logDirectoryOf, matchesLabels, podUidOf, type SandboxRecord } from './records.ts';
 import type { RecordStore } from './record-store.ts';
 import type { Shims } from './shims.ts';
 import type { ImageService } from './image-service.ts';
@@ -169,7 +169,7 @@ export function createSandboxService(options: SandboxServiceOptions): SandboxSer
     require,
     statuses: (labels) =>
       store
-        .list()
+        .list(podUidOf(labels))
         .filter((record) => matchesLabels(record.config.labels, labels))
         .map(statusOf),
     markNotReady(id) {

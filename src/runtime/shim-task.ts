@@ -18,7 +18,7 @@ import { userOf } from './container-user.ts';
 import { openContainerLog } from './container-log.ts';
 import type { ExecMessage, ExecRequest } from './cri-types.ts';
 import { environmentOf, type ResolvedImage } from './image.ts';
-import { procMount } from './proc-files.ts';
+import { procMounts } from './proc-files.ts';
 import { idFrom } from './records.ts';
 import { ExecError, findExecutable, hostMount, sandboxMounts, unpack } from './root-filesystem.ts';
 import type { CreateTaskRequest, TaskState } from './task.ts';
@@ -119,7 +119,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
   const root = kernel.overlay(
     base,
     [
-      procMount(kernel, request, credentials, capabilities),
+      ...procMounts(kernel, request, credentials, capabilities),
       ...sandboxMounts(kernel, request, request.mounts),
       ...request.mounts.map((mount) => hostMount(kernel, mount)),
     ],

@@ -6,10 +6,6 @@ import type { ContainerRecord } from './records.ts';
 
 const DEFAULT_USAGE = { cpuMillis: 1, memoryBytes: 8 * 1024 * 1024 } as const;
 
-/** The image's own usage. */
-const usageOfImage = (images: ImageService, reference: string): ResourceUsage =>
-  images.require(reference).resolved.image.usage ?? DEFAULT_USAGE;
-
 interface Declared {
   readonly usage: ResourceUsage;
   readonly sinceMs: number;
@@ -28,8 +24,13 @@ export interface Usages {
 /** Makes the usages of one containerd. */
 export function createUsages(images: ImageService): Usages {
   const byContainer = new Map<string, Declared>();
+  const ofImages = new WeakMap<ContainerRecord, ResourceUsage>();
+  const usageOfImage = (record: ContainerRecord): ResourceUsage => {
+    if (!ofImages.has(record)) ofImages.set(record, images.require(record.image).resolved.image.usage ?? DEFAULT_USAGE);
+    return ofImages.get(record)!;
+  };
   const cpuMillisOf = (record: ContainerRecord, declared: ResourceUsage | undefined): number => {
-    const millis = usageOfImage(images, record.image).cpuMillis + (declared?.cpuMillis ?? 0);
+    const millis = usageOfImage(record).cpuMillis + (declared?.cpuMillis ?? 0);
     const { cpuLimitMillis } = record.config;
     // More than the quota does not run: the container is throttled.
     return cpuLimitMillis > 0 ? Math.min(millis, cpuLimitMillis) : millis;
@@ -47,7 +48,7 @@ export function createUsages(images: ImageService): Usages {
     forget: (id) => void byContainer.delete(id),
     stats(record, nowMs) {
       const { memoryLimitBytes } = record.config;
-      const memoryBytes = usageOfImage(images, record.image).memoryBytes + (byContainer.get(record.id)?.usage.memoryBytes ?? 0);
+      const memoryBytes = usageOfImage(record).memoryBytes + (byContainer.get(record.id)?.usage.memoryBytes ?? 0);
       return {
         id: record.id,
         metadata: record.config.metadata,

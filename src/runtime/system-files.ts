@@ -2,7 +2,7 @@
  * What the system of an image brings beside programs: its directories, users and groups, and the files that say which release it is.
  * The system shows in the programs (see userland.ts); an image of one program alone has none.
  */
-import type { ImageFile, ResolvedImage } from './image.ts';
+import { executablesOf, type ImageFile, type ResolvedImage } from './image.ts';
 
 type FilesByPath = Readonly<Record<string, ImageFile>>;
 
@@ -98,7 +98,8 @@ const UBUNTU_BELOW = '24.04';
 
 /** The files of an image's system by path; those of its own come over them. */
 export function systemFiles({ image, release }: ResolvedImage): FilesByPath {
-  const { programs, repository } = image;
+  const { repository } = image;
+  const programs = executablesOf(image.programs);
   // The images of the systems themselves have the system's versions.
   const own = /\/(alpine|debian|ubuntu)$/.test(repository) ? (release.software ?? release.version) : undefined;
   if (Object.hasOwn(programs, '/sbin/apk') || Object.hasOwn(programs, '/usr/bin/apk')) return alpine(own ?? ALPINE_BELOW);

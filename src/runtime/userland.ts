@@ -4,6 +4,7 @@
  */
 import type { Program } from '#host';
 import { busyboxPrograms, executableKey, genericPrograms, shell, type Programs } from '#shell';
+import type { Executables } from './image.ts';
 
 /** The systems images are made of: busybox alone, Alpine (busybox with apk), Debian, Ubuntu, and images full of tools. */
 export type System = 'busybox' | 'alpine' | 'debian' | 'ubuntu' | 'tools';
@@ -45,7 +46,7 @@ function pathOf(system: System, name: string, extra: readonly string[]): string 
 }
 
 /** Executables by path, and by their bare names those that are no files yet. */
-export function userland({ system, own = {}, with: extra = [] }: UserlandOptions): Record<string, Program> {
+function assemble({ system, own = {}, with: extra = [] }: UserlandOptions): Record<string, Program> {
   const programs: Record<string, Program> = {};
   const ofFile = (text: string): Program | undefined => {
     const key = executableKey(text);
@@ -65,4 +66,10 @@ export function userland({ system, own = {}, with: extra = [] }: UserlandOptions
   for (const name of ['sh', 'ash', 'bash', 'dash', 'zsh']) programs[name] = sh;
   for (const name of SHELLS[system]) programs[`/bin/${name}`] = sh;
   return Object.assign(programs, own);
+}
+
+/** The programs of an image, put together at their first use: a machine runs few of the images it knows. */
+export function userland(options: UserlandOptions): () => Executables {
+  let programs: Executables | undefined;
+  return () => (programs ??= assemble(options));
 }

@@ -9,7 +9,9 @@ import { setVariable, variableText } from './state.ts';
 import { evaluateTestCommand } from './test-expression.ts';
 
 /** Runs a loop's body once; tells whether the loop goes on. */
-async function turn(shell: RunningShell, body: CompoundList): Promise<boolean> {
+async function turn(shell: RunningShell, body: CompoundList, hasEnd = false): Promise<boolean> {
+  const { loopsEnd } = shell.state;
+  shell.state.loopsEnd = hasEnd && loopsEnd !== false;
   shell.state.loops++;
   try {
     await shell.runList(body);
@@ -21,6 +23,7 @@ async function turn(shell: RunningShell, body: CompoundList): Promise<boolean> {
     return error.kind === 'continue';
   } finally {
     shell.state.loops--;
+    shell.state.loopsEnd = loopsEnd;
   }
 }
 
@@ -29,7 +32,7 @@ async function runFor(node: For, shell: RunningShell): Promise<number> {
   shell.state.status = 0;
   for (const item of items) {
     setVariable(shell.state, node.name.value, item);
-    if (!(await turn(shell, node.body))) break;
+    if (!(await turn(shell, node.body, true))) break;
   }
   return shell.state.status;
 }

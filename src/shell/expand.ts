@@ -226,11 +226,18 @@ function splitFields(pieces: readonly Piece[], ifs: string): Field[] {
   return fields;
 }
 
+/** A word that no expansion changes. */
+const PLAIN_WORD = /^[\w./:=,-]+$/;
+
 /** The fields words expand to: what a command gets as arguments. */
 export async function expandToFields(words: readonly Word[], expander: Expander): Promise<string[]> {
   const result: string[] = [];
   const { state } = expander;
   for (const word of words) {
+    if (PLAIN_WORD.test(word.text)) {
+      result.push(word.text);
+      continue;
+    }
     const braced = state.dialect === 'bash' && word.parts?.some((part) => part.type === 'BraceExpansion');
     for (const single of braced ? expandBraces(word.text).map(wordOf) : [word]) {
       const pieces = await piecesOf(single, expander);

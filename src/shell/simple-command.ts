@@ -19,7 +19,7 @@ import {
   type Variable,
 } from './state.ts';
 
-/** What starting a process costs beside a builtin. */
+/** What starting a process costs beside a builtin. It slows down loops that may never end; one through a list pays for its commands only. */
 const UNITS_PER_PROCESS = 64;
 
 /** Gives an array its elements: `(a b [7]=c)`, `([key]=value)`. */
@@ -133,7 +133,7 @@ async function callFunction(fn: ShellFunction, args: readonly string[], shell: R
 async function spawnProgram(launch: Launch & { program: Program }, shell: RunningShell): Promise<number> {
   const { process } = shell.host;
   const terminal = shell.host.terminal ?? process.terminal;
-  await shell.host.pace.spend(UNITS_PER_PROCESS);
+  if (!shell.state.loopsEnd) await shell.host.pace.spend(UNITS_PER_PROCESS);
   const child = process.spawn(endingOnBrokenPipe(launch.program), {
     name: launch.name,
     argv: launch.argv,

@@ -89,6 +89,8 @@ export interface ShellState {
   /** Loops, and sourced files, around the command that runs. */
   loops: number;
   sources: number;
+  /** Whether all loops around the command go through a list, and so have an end; undefined outside of loops. */
+  loopsEnd?: boolean | undefined;
   /** $_ */
   lastArgument: string;
   history: string[];

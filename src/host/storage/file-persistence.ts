@@ -1,7 +1,7 @@
 /** Between a machine's file tree and its disk: loads the tree at power-on, writes dirty paths on `sync` and every few seconds (write-back). */
 import type { Disk, Records } from './disk.ts';
 import type { DiskImage } from './disk-image.ts';
-import { createFileTree, pathParts, type FileTree, type Node } from './file-tree.ts';
+import { createFileTree, isWithin, pathParts, type FileTree, type Node } from './file-tree.ts';
 
 /** How long a change may stay in memory only, as Linux' dirty_writeback_centisecs. */
 export const WRITE_BACK_MS = 5_000;
@@ -9,7 +9,9 @@ export const WRITE_BACK_MS = 5_000;
 /** Paths below these live in memory only: tmpfs mounts, and the machine's programs, which come anew with each start. */
 const VOLATILE: readonly string[] = ['/run', '/tmp', '/proc', '/sys', '/dev', '/usr/bin'];
 
-const isVolatile = (path: string): boolean => VOLATILE.some((mount) => path === mount || path.startsWith(`${mount}/`));
+/** The kubelet mounts a tmpfs for each volume of these kinds, so that no Secret or token reaches a disk. */
+const POD_TMPFS = /^\/var\/lib\/kubelet\/pods\/[^/]+\/volumes\/kubernetes\.io~(?:secret|projected|downward-api)(?:\/|$)/;
+const isVolatile = (path: string): boolean => POD_TMPFS.test(path) || VOLATILE.some((mount) => isWithin(path, mount));
 
 /** A node as it is stored; an owner that is not there is root. */
 interface StoredNode {
@@ -81,7 +83,9 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
       if (dirty.size === 0) onDirty();
       dirty.add(path);
     },
-    onDirectoryGone: (path) => void gone.add(path),
+    onDirectoryGone(path) {
+      if (!isVolatile(path)) gone.add(path);
+    },
     sync: () => flush(),
   });
   const flush = (): Promise<void> => {
@@ -96,7 +100,8 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
         gone = new Set();
         const batch: Record<string, string | undefined> = {};
         try {
-          for (const path of emptied) for (const key of await records.keys(`${path}/`)) batch[key] = undefined;
+          const below = emptied.size === 0 ? [] : await Promise.all([...emptied].map((path) => records.keys(`${path}/`)));
+          for (const key of below.flat()) batch[key] = undefined;
           // What was made there since is among these.
           for (const path of paths) {
             const node = nodeIn(files.root, path);
@@ -114,7 +119,7 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
   return {
     files,
     async load() {
-      for (const [path, text] of await records.entries('/')) if (path !== '/') files.load(path, decode(text));
+      for (const [path, text] of await records.entries('/')) if (path !== '/' && !isVolatile(path)) files.load(path, decode(text));
       for (const path of ['/etc', '/var', '/var/lib', '/var/log', '/root', '/home', '/opt', ...VOLATILE])
         if (!files.nodeAt(path))
           files.load(path, {

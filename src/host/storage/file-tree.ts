@@ -9,26 +9,18 @@ import { FileError, type FileListener, type FileOwner, type Files, type FileStat
 /** A file, a directory or a link, as stored. */
 export type Node = { mode: number; modifiedMs: number } & FileOwner &
   (
-    { kind: 'file'; content: string | Uint8Array } | { kind: 'directory'; entries: Map<string, Node> } | { kind: 'symlink'; target: string }
+    | { kind: 'file'; readonly content: string | Uint8Array; countedBytes?: number }
+    | { kind: 'directory'; entries: Map<string, Node> }
+    | { kind: 'symlink'; target: string }
   );
 
 type Directory = Extract<Node, { kind: 'directory' }>;
 
 const MAX_LINKS = 16;
+const REACHED_MAX = 1_024;
 
 /** Bytes of UTF-8 that `text` takes. */
-function utf8Length(text: string): number {
-  let bytes = text.length;
-  for (let at = 0; at < text.length; at++) {
-    const unit = text.charCodeAt(at);
-    if (unit > 0x7f) bytes += unit > 0x7ff ? 2 : 1;
-    if (unit >= 0xd800 && unit <= 0xdbff) {
-      bytes -= 1;
-      at++;
-    }
-  }
-  return bytes;
-}
+const utf8Length = (text: string): number => (/[\u0080-\uffff]/.test(text) ? new TextEncoder().encode(text).length : text.length);
 
 /** Splits an absolute path; `.` and `..` are resolved. */
 export function pathParts(path: string): string[] {
@@ -40,6 +32,16 @@ export function pathParts(path: string): string[] {
   }
   return parts;
 }
+
+/** An absolute path without `.`, `..` and needless slashes. */
+export const cleanPath = (path: string): string => (/^(?!\/)|\/\.{0,2}(?:\/|$)/.test(path) ? `/${pathParts(path).join('/')}` : path);
+
+/** Whether a clean path is `directory` or lies below it. */
+export const isWithin = (path: string, directory: string): boolean =>
+  path.startsWith(directory) && (path.length === directory.length || path[directory.length] === '/' || directory === '/');
+
+/** The directory that holds a clean path. */
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 /** Throws where rename(2) refuses by what stands at the two paths. */
 export function demandMovable(from: string, moved: Node['kind'], to: string, replaced: Node['kind'] | undefined): void {
@@ -86,50 +88,71 @@ const newDirectory = (mode: number, modifiedMs: number, owner: FileOwner = ROOT)
 const ownerIn = (parent: Directory | undefined, owner: FileOwner = ROOT): FileOwner =>
   parent && parent.mode & SETGID ? { uid: owner.uid, gid: parent.gid } : { uid: owner.uid, gid: owner.gid };
 
+/** Where a path leads. `parent` is missing where the way ends before its last name; `path` is clean, with links followed. */
+interface Found {
+  readonly node: Node | undefined;
+  readonly parent: Directory | undefined;
+  readonly name: string;
+  readonly path: string;
+}
+
+function walk(root: Directory, given: string, followLast: boolean, links: number): Found {
+  const path = cleanPath(given);
+  if (path === '/') return { node: root, parent: undefined, name: '', path };
+  for (let parent = root, start = 1; ;) {
+    const slash = path.indexOf('/', start);
+    const isLast = slash < 0;
+    const name = path.slice(start, isLast ? path.length : slash);
+    const node = parent.entries.get(name);
+    if (node?.kind === 'symlink' && (followLast || !isLast)) {
+      if (links >= MAX_LINKS) throw new FileError('ELOOP', path);
+      const base = node.target.startsWith('/') ? '' : path.slice(0, start);
+      return walk(root, base + node.target + path.slice(start + name.length), followLast, links + 1);
+    }
+    if (isLast) return { node, parent, name, path };
+    if (node?.kind !== 'directory') return { node: undefined, parent: undefined, name, path };
+    parent = node;
+    start = slash + 1;
+  }
+}
+
+function sizeOf(node: Node): number {
+  if (node.kind !== 'file') return node.kind === 'directory' ? 4096 : node.target.length;
+  return typeof node.content === 'string' ? (node.countedBytes ??= utf8Length(node.content)) : node.content.length;
+}
+
 /** An empty tree. */
 export function createFileTree(options: TreeOptions): FileTree {
   const root = newDirectory(0o755, options.nowMs());
   const watchers = new Map<string, Set<FileListener>>();
   const filled: Filled = new WeakMap();
-  const find = (
-    parts: readonly string[],
-    followLast: boolean,
-    links = 0,
-  ): { node: Node | undefined; parent: Directory | undefined; name: string; path: string[] } => {
-    let node: Node = root;
-    let parent: Directory | undefined;
-    const walked: string[] = [];
-    for (let at = 0; at < parts.length; at++) {
-      if (node.kind !== 'directory') return { node: undefined, parent: undefined, name: parts[at]!, path: [...parts] };
-      parent = node;
-      const name = parts[at]!;
-      walked.push(name);
-      const next = parent.entries.get(name);
-      const isLast = at === parts.length - 1;
-      if (!next) return { node: undefined, parent: isLast ? parent : undefined, name, path: [...parts] };
-      if (next.kind === 'symlink' && (followLast || !isLast)) {
-        if (links >= MAX_LINKS) throw new FileError('ELOOP', `/${parts.join('/')}`);
-        const base = next.target.startsWith('/') ? [] : walked.slice(0, -1);
-        return find([...pathParts(`/${base.join('/')}/${next.target}`), ...parts.slice(at + 1)], followLast, links + 1);
-      }
-      node = next;
-    }
-    return { node, parent, name: parts.at(-1) ?? '', path: walked };
+  /** Directories by the paths lately used to reach them, as the kernel's dentry cache; emptied when a directory goes. */
+  const reached = new Map<string, Directory>();
+  const find = (path: string, followLast: boolean): Found => {
+    const slash = path.lastIndexOf('/');
+    const directory = path.slice(0, slash + 1);
+    const name = path.slice(slash + 1);
+    const parent = reached.get(directory);
+    const node = parent?.entries.get(name);
+    if (parent && (node ? node.kind !== 'symlink' : !/^\.{0,2}$/.test(name))) return { node, parent, name, path };
+    const found = walk(root, path, followLast, 0);
+    if (reached.size >= REACHED_MAX) reached.clear();
+    if (found.parent && found.path === path) reached.set(directory, found.parent);
+    return found;
   };
-  const changed = (parts: readonly string[]): void => {
-    const path = `/${parts.join('/')}`;
+  const changed = (path: string): void => {
     options.onChange?.(path);
-    for (let depth = parts.length; depth >= 0; depth--) {
-      const listeners = watchers.get(`/${parts.slice(0, depth).join('/')}`);
-      if (listeners) for (const listener of [...listeners]) listener(path);
-    }
+    for (const [watched, listeners] of [...watchers]) if (isWithin(path, watched)) for (const listener of [...listeners]) listener(path);
   };
-  const gone = (parts: readonly string[], node: Node): void => {
-    if (node.kind === 'directory') options.onDirectoryGone?.(`/${parts.join('/')}`);
-    changed(parts);
+  const gone = (path: string, node: Node): void => {
+    if (node.kind === 'directory') {
+      reached.clear();
+      options.onDirectoryGone?.(path);
+    }
+    changed(path);
   };
   const mustFind = (path: string): Node => {
-    const { node } = find(pathParts(path), true);
+    const { node } = find(path, true);
     if (!node) throw new FileError('ENOENT', path);
     return node;
   };
@@ -146,11 +169,11 @@ export function createFileTree(options: TreeOptions): FileTree {
     { mode, owner }: { mode?: number; owner?: FileOwner },
   ): void => {
     writable(path);
-    const found = find(pathParts(path), true);
+    const found = find(path, true);
     if (found.node?.kind === 'directory') throw new FileError('EISDIR', path);
     if (!found.parent) throw new FileError('ENOENT', path);
     const { uid, gid } = found.node ?? ownerIn(found.parent, owner);
-    found.parent.entries.set(found.path.at(-1) ?? found.name, {
+    found.parent.entries.set(found.name, {
       kind: 'file',
       content: content(found.node),
       mode: mode ?? found.node?.mode ?? 0o644,
@@ -160,18 +183,11 @@ export function createFileTree(options: TreeOptions): FileTree {
     });
     changed(found.path);
   };
-  const sizeOf = (node: Node): number =>
-    node.kind === 'file'
-      ? typeof node.content === 'string'
-        ? utf8Length(node.content)
-        : node.content.length
-      : node.kind === 'directory'
-        ? 4096
-        : node.target.length;
   const tree: FileTree = {
     root,
-    nodeAt: (path) => find(pathParts(path), false).node,
+    nodeAt: (path) => find(path, false).node,
     load(path, node) {
+      reached.clear();
       const parts = pathParts(path);
       let directory = root;
       for (const part of parts.slice(0, -1)) {
@@ -188,7 +204,7 @@ export function createFileTree(options: TreeOptions): FileTree {
       else directory.entries.set(parts.at(-1)!, node);
     },
     stat(path, statOptions = {}): FileStat | undefined {
-      const { node } = find(pathParts(path), statOptions.follow !== false);
+      const { node } = find(path, statOptions.follow !== false);
       if (!node) return undefined;
       const { kind, mode, modifiedMs, uid, gid } = node;
       return { kind, sizeBytes: sizeOf(node), mode, modifiedMs, uid, gid };
@@ -221,85 +237,89 @@ export function createFileTree(options: TreeOptions): FileTree {
     },
     makeDirectory(path, makeOptions = {}) {
       writable(path);
-      const parts = pathParts(path);
-      for (let depth = makeOptions.recursive ? 1 : parts.length; depth <= parts.length; depth++) {
-        const found = find(parts.slice(0, depth), true);
+      const make = (directory: string): void => {
+        let found = find(directory, true);
         if (found.node) {
-          if (found.node.kind !== 'directory') throw new FileError(makeOptions.recursive ? 'ENOTDIR' : 'EEXIST', path);
           if (!makeOptions.recursive) throw new FileError('EEXIST', path);
-          continue;
+          if (found.node.kind !== 'directory') throw new FileError('ENOTDIR', path);
+          return;
+        }
+        if (!found.parent && makeOptions.recursive) {
+          make(parentOf(directory));
+          found = find(directory, true);
         }
         if (!found.parent) throw new FileError('ENOENT', path);
         const mode = (makeOptions.mode ?? 0o755) | (found.parent.mode & SETGID);
-        found.parent.entries.set(found.path.at(-1)!, newDirectory(mode, options.nowMs(), ownerIn(found.parent, makeOptions.owner)));
+        found.parent.entries.set(found.name, newDirectory(mode, options.nowMs(), ownerIn(found.parent, makeOptions.owner)));
         changed(found.path);
-      }
+      };
+      make(cleanPath(path));
     },
     remove(path, removeOptions = {}) {
       writable(path);
-      const found = find(pathParts(path), false);
+      const found = find(path, false);
       if (!found.node || !found.parent) throw new FileError('ENOENT', path);
       if (found.node.kind === 'directory' && found.node.entries.size > 0 && !removeOptions.recursive)
         throw new FileError('ENOTEMPTY', path);
-      found.parent.entries.delete(found.path.at(-1)!);
+      found.parent.entries.delete(found.name);
       gone(found.path, found.node);
     },
     rename(from, to) {
       writable(to);
-      const source = find(pathParts(from), false);
+      const source = find(from, false);
       if (!source.node || !source.parent) throw new FileError('ENOENT', from);
-      const target = find(pathParts(to), false);
+      const target = find(to, false);
       if (!target.parent) throw new FileError('ENOENT', to);
       if (target.node === source.node) return;
       demandMovable(from, source.node.kind, to, target.node?.kind);
       if (target.node?.kind === 'directory' && target.node.entries.size > 0) throw new FileError('ENOTEMPTY', to);
-      source.parent.entries.delete(source.path.at(-1)!);
-      target.parent.entries.set(target.path.at(-1)!, source.node);
+      source.parent.entries.delete(source.name);
+      target.parent.entries.set(target.name, source.node);
       gone(source.path, source.node);
-      const tell = (parts: string[], node: Node): void => {
-        changed(parts);
-        if (node.kind === 'directory') for (const [name, child] of node.entries) tell([...parts, name], child);
+      const tell = (path: string, node: Node): void => {
+        changed(path);
+        if (node.kind === 'directory') for (const [name, child] of node.entries) tell(`${path}/${name}`, child);
       };
       tell(target.path, source.node);
     },
     symlink(target, path, linkOptions = {}) {
       writable(path);
-      const found = find(pathParts(path), false);
+      const found = find(path, false);
       if (found.node) throw new FileError('EEXIST', path);
       if (!found.parent) throw new FileError('ENOENT', path);
       const owner = ownerIn(found.parent, linkOptions.owner);
-      found.parent.entries.set(found.path.at(-1)!, { kind: 'symlink', target, mode: 0o777, modifiedMs: options.nowMs(), ...owner });
+      found.parent.entries.set(found.name, { kind: 'symlink', target, mode: 0o777, modifiedMs: options.nowMs(), ...owner });
       changed(found.path);
     },
     readLink(path) {
-      const { node } = find(pathParts(path), false);
+      const { node } = find(path, false);
       if (!node) throw new FileError('ENOENT', path);
       if (node.kind !== 'symlink') throw new FileError('EINVAL', path);
       return node.target;
     },
     changeMode(path, mode) {
       writable(path);
-      const found = find(pathParts(path), true);
+      const found = find(path, true);
       if (!found.node) throw new FileError('ENOENT', path);
       found.node.mode = mode;
       changed(found.path);
     },
     changeOwner(path, { uid, gid }, ownerOptions = {}) {
       writable(path);
-      const found = find(pathParts(path), ownerOptions.follow !== false);
+      const found = find(path, ownerOptions.follow !== false);
       if (!found.node) throw new FileError('ENOENT', path);
       Object.assign(found.node, { uid, gid });
       changed(found.path);
     },
     changeTime(path, modifiedMs) {
       writable(path);
-      const found = find(pathParts(path), true);
+      const found = find(path, true);
       if (!found.node) throw new FileError('ENOENT', path);
       found.node.modifiedMs = modifiedMs;
       changed(found.path);
     },
     watch(path, listener): Stop {
-      const key = `/${pathParts(path).join('/')}`;
+      const key = cleanPath(path);
       const listeners = watchers.get(key) ?? new Set();
       watchers.set(key, listeners);
       listeners.add(listener);

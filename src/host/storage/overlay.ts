@@ -3,7 +3,7 @@
  * overlayfs and bind mounts do. The writable layer lives in memory and goes with the container.
  */
 import type { Stop } from '../machine/clock.ts';
-import { createFileTree, demandMovable, pathParts } from './file-tree.ts';
+import { cleanPath, createFileTree, demandMovable, isWithin, pathParts } from './file-tree.ts';
 import { FileError, type FileListener, type Files, type FileStat, type Mount } from './files.ts';
 
 interface Place {
@@ -28,30 +28,26 @@ export function createOverlay(
   /** What was removed of the base, for good: whatever is made there stands in the upper layer, and a directory made anew is empty. */
   const whiteouts = new Set<string>();
   // The deepest mount wins, so longer paths come first.
-  const ordered = [...mounts].sort((a, b) => pathParts(b.path).length - pathParts(a.path).length);
-  const placeOf = (path: string): Place => {
-    const parts = pathParts(path);
-    for (const mount of ordered) {
-      const at = pathParts(mount.path);
-      if (at.length <= parts.length && at.every((part, index) => part === parts[index])) {
-        return { files: mount.files, path: join(mount.source, parts.slice(at.length)), readOnly: mount.readOnly ?? false, mount };
-      }
-    }
-    return { files: upper, path: `/${parts.join('/')}`, readOnly: isReadOnly, mount: undefined };
+  const ordered = mounts.map((mount) => ({ mount, at: cleanPath(mount.path) })).sort((a, b) => b.at.length - a.at.length);
+
+  const placeOf = (given: string): Place => {
+    const path = cleanPath(given);
+    const found = ordered.find(({ at }) => isWithin(path, at));
+    if (!found) return { files: upper, path, readOnly: isReadOnly, mount: undefined };
+    const { mount, at } = found;
+    return { files: mount.files, path: join(mount.source, pathParts(path.slice(at.length))), readOnly: mount.readOnly ?? false, mount };
   };
   const isHidden = (path: string): boolean => {
+    if (whiteouts.size === 0) return false;
     const parts = pathParts(path);
     for (let depth = 1; depth <= parts.length; depth++) if (whiteouts.has(`/${parts.slice(0, depth).join('/')}`)) return true;
     return false;
   };
   const inBase = (path: string): FileStat | undefined => (isHidden(path) ? undefined : base.stat(path));
   /** Names of mount points directly below `path`. */
-  const mountNames = (path: string): string[] => {
-    const parts = pathParts(path);
-    return ordered.flatMap((mount) => {
-      const at = pathParts(mount.path);
-      return at.length > parts.length && parts.every((part, index) => part === at[index]) ? [at[parts.length]!] : [];
-    });
+  const mountNames = (given: string): string[] => {
+    const path = cleanPath(given);
+    return ordered.filter(({ at }) => at !== path && isWithin(at, path)).map(({ at }) => pathParts(at.slice(path.length))[0]!);
   };
   const layerOf = (path: string): Files | undefined => (upper.stat(path, { follow: false }) ? upper : inBase(path) ? base : undefined);
   const reading = (path: string): Place => {

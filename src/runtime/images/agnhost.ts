@@ -27,7 +27,7 @@ import { vishStress } from './stress.ts';
 const VERSION = '2.53';
 
 /** A shell of the image's own, for netexec's /shell. */
-const shellOfImage: Program = (process) => programs['/bin/sh']!(process);
+const shellOfImage: Program = (process) => programs()['/bin/sh']!(process);
 
 /** Name → what its help says, and its program. */
 const subcommands: Readonly<Record<string, readonly [about: string, program: Program]>> = {
@@ -72,7 +72,7 @@ const agnhostProgram: Program = async (process) => {
   return process.exec(program, { name: 'agnhost', argv });
 };
 
-const programs: Image['programs'] = userland({ system: 'alpine', with: ['curl', 'dig', 'host'], own: { '/agnhost': agnhostProgram } });
+const programs = userland({ system: 'alpine', with: ['curl', 'dig', 'host'], own: { '/agnhost': agnhostProgram } });
 
 /** The agnhost image. */
 export const agnhost: Image = {

@@ -50,3 +50,15 @@ it.each<[string, (files: Files) => void, string[]]>([
   const second = await simulation.powerOn(options);
   expect(below(second.files, '/root')).toEqual(left);
 });
+
+it('keeps the volumes of a pod that are on the disk, and no Secret or token', async () => {
+  const simulation = createSimulation({ seed: 'files', turn: (callback) => void setImmediate(callback) });
+  const options = { name: 'a', address: '10.0.0.1', zone: 'zone-a' };
+  const volumes = '/var/lib/kubelet/pods/1/volumes';
+  const { files } = await simulation.powerOn(options);
+  for (const kind of ['configmap', 'empty-dir', 'secret', 'projected', 'downward-api'])
+    files.makeDirectory(`${volumes}/kubernetes.io~${kind}/v`, { recursive: true });
+  await simulation.settle(files.sync(), 10_000, 'the flush');
+  simulation.powerOff('a');
+  expect((await simulation.powerOn(options)).files.list(volumes)).toEqual(['kubernetes.io~configmap', 'kubernetes.io~empty-dir']);
+});

@@ -6,6 +6,7 @@ describe('what never ends', () => {
   it.each([
     'while true; do :; done',
     'until false; do x=$((x+1)); done',
+    'while true; do for i in 1 2; do ls > /dev/null; done; done',
     'yes > /dev/null',
     'yes | cat > /dev/null',
     'cat /dev/zero > /dev/null',
@@ -42,6 +43,11 @@ describe('what never ends', () => {
   ])('%s needs more than there is', async (line, stderr) => {
     const bench = await createWorkbench();
     expect(await bench.alone(line)).toEqual({ stdout: '', stderr, code: 2 });
+  });
+
+  it('does not slow down a loop through a list', async () => {
+    const bench = await createWorkbench();
+    expect((await bench.alone("timeout 0.2 bash -c 'for i in $(seq 1500); do ls; done'")).code).toBe(0);
   });
 
   it('ends a filter of jq that finds no result', async () => {
