@@ -1,5 +1,6 @@
 /** How kubectl tells a failure and which exit code it has (cmdutil.CheckErr). */
 import { RequestError } from '#client';
+import { NetworkError } from '#host';
 import { StatusError } from '#apimachinery';
 
 /** A failure of kubectl itself: `error: message`. */
@@ -125,6 +126,7 @@ export function isToldError(error: unknown): boolean {
   return (
     root instanceof StatusError ||
     root instanceof RequestError ||
+    root instanceof NetworkError ||
     root instanceof CommandError ||
     (root instanceof Error && root.constructor === Error)
   );

@@ -1,8 +1,10 @@
 /** Waiting for objects: a list of one by field selector and a watch from there, as kubectl wait and delete do. */
-import { jsonLines, type KubeObject, type WatchEvent } from '#apimachinery';
+import type { KubeObject, WatchEvent } from '#apimachinery';
+import { RequestError } from '#client';
 import { pathOf, isNotFound, type ApiResource } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { Session } from './session.ts';
+import { watchLines } from './watch-lines.ts';
 
 /** The object that is waited for. */
 export interface Awaited {
@@ -44,7 +46,7 @@ async function watchOnce(
     timeoutMs: Infinity,
     signal,
   });
-  for await (const line of jsonLines(response.chunks())) {
+  for await (const line of watchLines(response)) {
     const event = line as WatchEvent<KubeObject>;
     if (event.type === 'BOOKMARK') continue;
     if (event.type === 'ERROR') return false;
@@ -74,8 +76,13 @@ export async function waitFor(
           control.abort();
         });
   try {
-    for (;;) {
-      if (await watchOnce(session, awaited, done, control.signal)) return true;
+    for (let isFirst = true; ; isFirst = false) {
+      try {
+        if (await watchOnce(session, awaited, done, control.signal)) return true;
+      } catch (error) {
+        // Who has begun to wait outlasts an API server.
+        if (isFirst || !(error instanceof RequestError)) throw error;
+      }
       if (timedOut) return false;
       await clock.sleep(REWATCH_PAUSE_MS);
     }

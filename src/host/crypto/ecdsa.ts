@@ -41,8 +41,12 @@ function field(): typeof curve.Point.Fp {
  * The library's P-256 without what hides secrets from whoever measures time: the secrets of a simulated cluster are in its page's memory
  * anyway, and blinding makes each multiplication a quarter longer.
  */
-const p256 = ecdsa(weierstrass(curve.Point.CURVE(), { Fp: field(), randomBytes: () => new Uint8Array() }), sha256);
-p256.Point.BASE.precompute(WINDOW_BITS, true);
+function unblinded() {
+  const p256 = ecdsa(weierstrass(curve.Point.CURVE(), { Fp: field(), randomBytes: () => new Uint8Array() }), sha256);
+  p256.Point.BASE.precompute(WINDOW_BITS, true);
+  return p256;
+}
+const p256 = unblinded();
 
 const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => String.fromCharCode(...part)).join('|');
 

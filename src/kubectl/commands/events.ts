@@ -1,10 +1,11 @@
 /** kubectl events: events of a namespace or about one object, oldest first. */
-import { ageOf, jsonLines, type KubeObject, type WatchEvent } from '#apimachinery';
+import { ageOf, type KubeObject, type WatchEvent } from '#apimachinery';
 import { allNamespacesFlag, defineFlag, outputFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { alignTabs, tableLayout } from '../printers/tabs.ts';
+import { watchLines } from '../watch-lines.ts';
 
 interface EventObject extends KubeObject {
   readonly type?: string;
@@ -74,7 +75,7 @@ async function run(invocation: Invocation): Promise<void> {
     query: { fieldSelector: selectors.join(',') || undefined, resourceVersion: list.metadata.resourceVersion, watch: 'true' },
     timeoutMs: Infinity,
   });
-  for await (const line of jsonLines(response.chunks())) {
+  for await (const line of watchLines(response)) {
     const { type, object } = line as WatchEvent<EventObject>;
     if (type === 'ERROR') throw new CommandError((object as unknown as { message?: string }).message ?? 'the watch ended with an error');
     if ((type === 'ADDED' || type === 'MODIFIED') && isWanted(object))

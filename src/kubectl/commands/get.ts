@@ -1,5 +1,5 @@
 /** kubectl get: tables from the server, whole objects with -o, watches, raw paths. */
-import { ageOf, jsonLines, type KubeObject, type Table, type WatchEvent } from '#apimachinery';
+import { ageOf, type KubeObject, type Table, type WatchEvent } from '#apimachinery';
 import { allNamespacesFlag, defineFlag, filenameFlags, outputFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound, pathOf, type ApiResource } from '../discovery.ts';
@@ -10,6 +10,7 @@ import { sortByField } from '../printers/sorting.ts';
 import { TablePrinter } from '../printers/table.ts';
 import { getRaw } from '../raw.ts';
 import { fetchInfos, listQuery, listRefusal, namespaceOrItself, readTargets, throwCollected, withType, type Target } from '../targets.ts';
+import { watchLines } from '../watch-lines.ts';
 
 const TABLE_ACCEPT = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json';
 
@@ -224,7 +225,7 @@ async function watch(invocation: Invocation, targets: readonly Target[], printer
         })
       : undefined;
   try {
-    for await (const line of jsonLines(response.chunks())) {
+    for await (const line of watchLines(response)) {
       const { type, object } = line as WatchEvent<KubeObject>;
       if (type === 'BOOKMARK') continue;
       if (type === 'ERROR')
