@@ -2,7 +2,7 @@
 import { attachBridge } from '#bridge';
 import type { Ownership } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
-import { makeLab, openStore, pageWorkers, realWallMs, storedSpec } from '#tab';
+import { labParts, makeLab, openStore, pageWorkers, realWallMs, storedSpec } from '#tab';
 import { FIRST_CLUSTER, mountPage, ownText, platformProgress, readParameters, speakFirst, type PageParameters } from '#ui';
 
 declare global {
@@ -143,13 +143,7 @@ addEventListener('pageshow', ({ persisted }) => {
   if (persisted) location.reload();
 });
 // Fetched side by side while the page is put together. Whoever needs one asks again, and tells if it cannot be had.
-if (asked.start === 'auto')
-  void Promise.allSettled([
-    import('#host/browser').then(({ claimCluster }) => claimCluster),
-    import('#lab').then(({ createLab }) => createLab),
-    import('#lab/fetch').then(({ labFetch }) => labFetch),
-    import('#lab/file').then(({ labFile }) => labFile),
-  ]);
+if (asked.start === 'auto') void Promise.allSettled([labParts()]);
 // Not awaited at the top: a language's texts import this file's chunk, and each would wait for the other.
 void speakFirst(asked.language).then((unspoken) => {
   const page = mountPage(place, asked, openAside, storedSpec);

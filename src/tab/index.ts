@@ -1,4 +1,4 @@
 /** The front door of a lab in a browser's tab, without a page around it: for the lab's own page and for the library. */
-export { makeLab, realWallMs } from './make-lab.ts';
+export { labParts, makeLab, realWallMs } from './make-lab.ts';
 export { openStore, storedSpec } from './open-store.ts';
 export { pageWorkers } from './page-workers.ts';

@@ -24,15 +24,18 @@ interface MadeLab {
   readonly realWallMs?: () => number;
 }
 
-/** A lab over machines of this browser. */
-export async function makeLab(made: MadeLab): Promise<Lab> {
-  // Each asks for what it uses, so that the page does not fetch what only machines need of the same folder.
-  const [{ createLab, memoryStore }, { labFetch }, { labFile }, { createBrowserDataCentre }] = await Promise.all([
+/** The modules that a lab is made of. Each asks for what it uses, so that the page does not fetch what only machines need of the same folder. */
+export const labParts = () =>
+  Promise.all([
     import('#lab').then(({ createLab, memoryStore }) => ({ createLab, memoryStore })),
     import('#lab/fetch').then(({ labFetch }) => ({ labFetch })),
     import('#lab/file').then(({ labFile }) => ({ labFile })),
     import('#host/browser').then(({ createBrowserDataCentre }) => ({ createBrowserDataCentre })),
   ]);
+
+/** A lab over machines of this browser. */
+export async function makeLab(made: MadeLab): Promise<Lab> {
+  const [{ createLab, memoryStore }, { labFetch }, { labFile }, { createBrowserDataCentre }] = await labParts();
   const { store = memoryStore(), clock, workers, ...options } = made;
   return createLab({
     realWallMs,

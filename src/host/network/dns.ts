@@ -88,6 +88,7 @@ function addressesInHosts(files: Files, name: string): Address[] {
   return files
     .readText('/etc/hosts')
     .split('\n')
+    .filter((line) => line.includes(name))
     .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
     .filter(([address, ...names]) => address !== undefined && /^\d+\.\d+\.\d+\.\d+$/.test(address) && names.includes(name))
     .map(([address]) => address!);

@@ -41,7 +41,7 @@ export const isWithin = (path: string, directory: string): boolean =>
   path.startsWith(directory) && (path.length === directory.length || path[directory.length] === '/' || directory === '/');
 
 /** The directory that holds a clean path. */
-export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
+const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 /** Throws where rename(2) refuses by what stands at the two paths. */
 export function demandMovable(from: string, moved: Node['kind'], to: string, replaced: Node['kind'] | undefined): void {
