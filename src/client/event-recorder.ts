@@ -3,9 +3,10 @@
  * `eventRecorder` writes core/v1 Events as most components do, `seriesEventRecorder` events.k8s.io/v1 as the scheduler does.
  */
 import type { Event, EventsV1Event, ObjectReference } from '#api';
-import { formatMicroTime, formatTime, isNotFound, StatusError, type KubeObject } from '#apimachinery';
+import { formatMicroTime, formatTime, isNotFound, type KubeObject } from '#apimachinery';
 import type { Clock, Telemetry } from '#host';
 import { eventCorrelator, type Correlation } from './event-correlator.ts';
+import { eventSender } from './event-sender.ts';
 import { resources } from './resource.ts';
 import type { RestClient } from './rest-client.ts';
 
@@ -30,10 +31,6 @@ export interface EventRecorderOptions {
   readonly host?: string;
 }
 
-const MAX_QUEUED = 1000;
-const MAX_TRIES = 12;
-const RETRY_MS = 10_000;
-
 /** The reference of an object, as events carry it. */
 export function referenceOf(object: KubeObject): ObjectReference {
   const { name, namespace, uid, resourceVersion } = object.metadata;
@@ -54,43 +51,11 @@ function eventName(reference: ObjectReference, nowMs: number, serial: number): s
   return `${reference.name}.${(BigInt(Math.floor(nowMs * 1000)) * 1000n + BigInt(serial % 1000)).toString(16)}`;
 }
 
-/** Runs senders one after another, bounded; failures to connect are tried again, refusals are logged (record.recordToSink). */
-function sender(options: EventRecorderOptions): (send: () => Promise<void>) => void {
-  const queue: (() => Promise<void>)[] = [];
-  let sending = false;
-  const drain = async (): Promise<void> => {
-    sending = true;
-    for (let send = queue.shift(); send; send = queue.shift()) {
-      for (let attempt = 1; ; attempt++) {
-        try {
-          await send();
-          break;
-        } catch (error) {
-          const refused = error instanceof StatusError;
-          const text = error instanceof Error ? error.message : String(error);
-          options.telemetry?.log(
-            refused ? 'warning' : 'error',
-            refused ? `Server rejected event (will not retry!): ${text}` : `Unable to write event (may retry after sleeping): ${text}`,
-          );
-          if (refused || attempt >= MAX_TRIES) break;
-          await options.clock.sleep(RETRY_MS);
-        }
-      }
-    }
-    sending = false;
-  };
-  return (send) => {
-    if (queue.length >= MAX_QUEUED) return options.telemetry?.log('warning', 'Too many events queued, dropped event');
-    queue.push(send);
-    if (!sending) void drain();
-  };
-}
-
 /** A recorder of core/v1 Events with aggregation, counting and the spam filter. */
 export function eventRecorder(options: EventRecorderOptions): EventRecorder {
   const { client, clock, component, host } = options;
   const correlator = eventCorrelator(clock);
-  const send = sender(options);
+  const send = eventSender(clock, options.telemetry);
   let serial = 0;
   const write = async (correlation: Correlation): Promise<void> => {
     if (correlation.action === 'drop') return;
@@ -132,7 +97,7 @@ export function eventRecorder(options: EventRecorderOptions): EventRecorder {
       };
       // Sent in the order they were correlated, so that a patch finds the event its predecessor created.
       const correlation = correlator.correlate(event);
-      if (correlation.action !== 'drop') send(() => write(correlation));
+      if (correlation.action !== 'drop') send(correlation.event.metadata.name, () => write(correlation));
     },
   };
 }
@@ -167,7 +132,7 @@ async function createSeriesEvent(client: RestClient, event: EventsV1Event): Prom
 /** A recorder of events.k8s.io/v1 Events; `host` is the machine's name. Repeats count into the series of the first. */
 export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventRecorder {
   const { client, clock, component } = options;
-  const send = sender(options);
+  const send = eventSender(clock, options.telemetry);
   const known = new Map<string, { event: EventsV1Event; lastMs: number }>();
   let serial = 0;
   return {
@@ -194,7 +159,7 @@ export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventR
         repeated.event = { ...repeated.event, series: { count, lastObservedTime: formatMicroTime(now) } };
         const { name, namespace } = repeated.event.metadata;
         const patch = { series: repeated.event.series };
-        return send(() => client.patch(resources.eventsV1, name, namespace, 'strategic', patch).then(() => undefined));
+        return send(name, () => client.patch(resources.eventsV1, name, namespace, 'strategic', patch));
       }
       const event: EventsV1Event = {
         apiVersion: 'events.k8s.io/v1',
@@ -213,7 +178,7 @@ export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventR
       known.delete(key);
       known.set(key, { event, lastMs: clock.monotonicMs() });
       if (known.size > MAX_SERIES) known.delete(known.keys().next().value!);
-      send(() => createSeriesEvent(client, event));
+      send(event.metadata.name, () => createSeriesEvent(client, event));
     },
   };
 }

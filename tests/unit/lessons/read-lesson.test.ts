@@ -105,8 +105,8 @@ describe('a lesson file', () => {
     ],
     [
       'too many machines later on',
-      withHead('setup: { cluster: { workers: 30 } }'),
-      'one.md, line 5: there can be no such cluster: a lab of 33',
+      withHead('setup: { cluster: { workers: 60 } }'),
+      'one.md, line 5: there can be no such cluster: a lab of 63',
     ],
     ['a heartbeat of no time', withHead('cluster: { etcd: { heartbeatMs: 0 } }'), 'one.md, line 5: heartbeatMs has to be a number'],
     ['a list in a list', withText('- - a'), 'one.md, line 9: an item of a list holds one paragraph'],

@@ -1,0 +1,56 @@
+/** Brings a component's events to the API server (client-go's recordToSink), so that they take little from its other work. */
+import { StatusError } from '#apimachinery';
+import type { Clock, Telemetry } from '#host';
+
+const MAX_QUEUED = 5_000;
+const MAX_TRIES = 12;
+const RETRY_MS = 10_000;
+/** What has piled up leaves at the kubelet's eventRecordQPS of 50, in groups, for each of which etcd writes once. */
+const GROUP = { size: 25, everyMs: 500 } as const;
+
+interface Queued {
+  /** Of the Event: writes of the same one go one after the other. */
+  readonly name: string;
+  readonly write: () => Promise<unknown>;
+  tries: number;
+}
+
+/** Sends in order, bounded; failures to connect are tried again, refusals are logged. */
+export function eventSender(clock: Clock, telemetry: Telemetry | undefined): (name: string, write: Queued['write']) => void {
+  const queue: Queued[] = [];
+  let isSending = false;
+  const take = (most: number): Queued[] => {
+    const group: Queued[] = [];
+    while (group.length < most && queue.length > 0 && !group.some(({ name }) => name === queue[0]!.name)) group.push(queue.shift()!);
+    return group;
+  };
+  /** Gives what is to be tried again. */
+  const send = async (queued: Queued): Promise<Queued[]> => {
+    try {
+      await queued.write();
+      return [];
+    } catch (error) {
+      const text = error instanceof Error ? error.message : String(error);
+      if (error instanceof StatusError) telemetry?.log('warning', `Server rejected event (will not retry!): ${text}`);
+      else telemetry?.log('error', `Unable to write event (may retry after sleeping): ${text}`);
+      return error instanceof StatusError || ++queued.tries >= MAX_TRIES ? [] : [queued];
+    }
+  };
+  const drain = async (): Promise<void> => {
+    isSending = true;
+    while (queue.length > 0) {
+      // One alone finds out whether the server is back.
+      const group = take(queue[0]!.tries > 0 ? 1 : GROUP.size);
+      const again = (await Promise.all(group.map(send))).flat();
+      queue.unshift(...again);
+      if (again.length > 0) await clock.sleep(RETRY_MS);
+      else if (group.length === GROUP.size) await clock.sleep(GROUP.everyMs);
+    }
+    isSending = false;
+  };
+  return (name, write) => {
+    if (queue.length >= MAX_QUEUED) return telemetry?.log('warning', 'Too many events queued, dropped event');
+    queue.push({ name, write, tries: 0 });
+    if (!isSending) void drain();
+  };
+}
