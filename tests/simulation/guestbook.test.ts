@@ -29,6 +29,8 @@ describe('the guestbook', () => {
   });
 
   it('is reached from the workstation on the port of every node, and keeps what one writes in redis', async () => {
+    // kube-proxy's minSyncPeriod.
+    await student.simulation.run(1_000);
     await student.sh("curl -s -d 'entry=first entry' http://worker-2:30080/entries");
     for (const node of ['control-plane-1', 'worker-1', 'worker-2', 'worker-3']) expect(await page(node)).toContain('<li>first entry</li>');
     const served = new Set<string>();

@@ -16,7 +16,7 @@ const UINT32 = 0x1_0000_0000;
 
 /** FNV-1a over UTF-16 code units, 32 bits; for seeds and cheap checks, never for security. */
 export function hashText(text: string, seed = 0x811c9dc5): number {
-  let hash = seed >>> 0;
+  let hash = seed | 0;
   for (let at = 0; at < text.length; at++) {
     hash ^= text.charCodeAt(at);
     hash = Math.imul(hash, 0x01000193);

@@ -1,4 +1,5 @@
 /** The simulated wire's encoding: a deep copy of plain data that also feeds the trace hash, so that no reference is shared between machines. */
+import { hashText } from '../machine/random.ts';
 
 /** An incremental hash of everything that happens, order included (FNV-1a, 32 bits). */
 export interface TraceHash {
@@ -15,7 +16,7 @@ export function createTraceHash(): TraceHash {
   };
   return {
     addText(text) {
-      for (let at = 0; at < text.length; at++) add(text.charCodeAt(at));
+      hash = hashText(text, hash) | 0;
       add(0xffff);
     },
     addNumber(value) {
