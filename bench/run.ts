@@ -10,7 +10,10 @@ import { simulationBenchmarks, type Figures } from './simulation.ts';
 import { targetBenchmarks } from './targets.ts';
 import { terminalBenchmarks } from './terminal.ts';
 
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
+function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  return (sorted[sorted.length >> 1]! + sorted[(sorted.length - 1) >> 1]!) / 2;
+}
 
 /** Three significant digits, without an exponent. */
 function shown(value: number): string {

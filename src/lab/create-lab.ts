@@ -22,6 +22,7 @@ import { beginLoad, copyDisks, finishLoad, stateAfter } from './save-and-load.ts
 import { checkSaved, type SavedCluster } from './saved-cluster.ts';
 import { createTerminals } from './terminals.ts';
 import { survives, type TopologyFacts } from './topology.ts';
+import { workersTurn } from './workers-turn.ts';
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -33,7 +34,7 @@ class RunningLab implements Lab {
   #ready: Promise<void> = Promise.reject(new Error('the lab has not booted'));
   /** Raised by each boot of a whole cluster, so that what an earlier one still reports is dropped. */
   #generation = 0;
-  #isClosed = false;
+  readonly #closing = new AbortController();
   #lastTurn: Promise<unknown> = Promise.resolve();
   readonly #options: LabOptions;
   readonly #events = createEvents();
@@ -116,7 +117,7 @@ class RunningLab implements Lab {
       await this.#time.hurry(this.time.rate > 0);
       demandGeneration();
       const sinceWallMs = this.#time.nowMs;
-      await this.#power.switchOn(on).finally(() => this.#time.begin());
+      await this.#power.switchOn(on, this.#workersTurn()).finally(() => this.#time.begin());
       demandGeneration();
       this.#demandQuorum(on);
       if (!on.some(({ role }) => role === 'control-plane')) throw new LabError({ what: 'no-control-plane' });
@@ -125,6 +126,13 @@ class RunningLab implements Lab {
       // However the boot ended; unless another has begun, whose hurry it is now.
       if (generation === this.#generation) await this.#time.hurry(false);
     }
+  }
+
+  #workersTurn(): Promise<void> | undefined {
+    const { controlPlanesFirst, dataCentre } = this.#options;
+    const isFirstBoot = Object.keys(this.#state.stored.machines).length === 0;
+    if (!controlPlanesFirst || !isFirstBoot || this.time.rate === 0 || this.spec.workers === 0) return undefined;
+    return workersTurn(this.#events, dataCentre.time.status().labMs, this.#closing.signal);
   }
 
   /** Without a quorum the cluster cannot become ready, and nobody need wait for it. */
@@ -217,7 +225,7 @@ class RunningLab implements Lab {
 
   /** Resets, saves and loads come one after the other. */
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const begin = (): Promise<T> => (this.#isClosed ? Promise.reject(new Error('the lab was closed')) : work());
+    const begin = (): Promise<T> => (this.#closing.signal.aborted ? Promise.reject(new Error('the lab was closed')) : work());
     const turn = this.#lastTurn.then(begin);
     this.#lastTurn = Promise.allSettled([turn]).then(() => undefined);
     return turn;
@@ -299,7 +307,7 @@ class RunningLab implements Lab {
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#closing.abort();
     this.#generation++;
     this.#options.dataCentre.close();
   }
