@@ -2,13 +2,13 @@
  * Which image is which program, for the images that any node may run: kube-proxy and CoreDNS, a scheduler beside the first
  * ("Configure Multiple Schedulers"), and the generic ones. What only the control plane's hosts carry is in control-plane-images.ts.
  */
-import { metricsServer } from '#addons';
 import { coreDns, kubeProxy, nodeNetwork } from '#network';
 import type { Program } from '#host';
 import { iptables, iptablesSave } from '#node-tools';
 import { createCatalogue, genericImages, genericServer, type Catalogue, type Image } from '#runtime';
 import { kubeScheduler } from '#scheduler';
 import { genericPrograms } from '#shell';
+import { addonImages } from './addon-images.ts';
 import { kubectlImages } from './kubectl-images.ts';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
 import { schedulerFlags } from './component-flags/leading-components.ts';
@@ -30,19 +30,6 @@ function proxyTools(): Record<string, Program> {
     ...Object.fromEntries(PROXY_PROGRAMS.map((name) => [`/usr/bin/${name}`, generic.get(name)!])),
   };
 }
-
-/** The newest first: one program plays them all. */
-const METRICS_SERVER_VERSIONS: readonly string[] = [
-  'v0.8.0',
-  'v0.7.2',
-  'v0.7.1',
-  'v0.7.0',
-  'v0.6.4',
-  'v0.6.3',
-  'v0.6.2',
-  'v0.6.1',
-  'v0.6.0',
-];
 
 /** The images any node may run, for `kubernetesVersion`. */
 export const nodeImages = (kubernetesVersion: string): readonly Image[] => [
@@ -93,19 +80,7 @@ export const nodeImages = (kubernetesVersion: string): readonly Image[] => [
     }),
     pullMs: 2_000,
   },
-  {
-    ...componentImage({
-      repository: 'registry.k8s.io/metrics-server/metrics-server',
-      version: 'v0.7.2',
-      program: metricsServer,
-      path: '/metrics-server',
-      sizeBytes: 19_494_617,
-      cpuMillis: 3,
-      memoryBytes: 20 * MIB,
-    }),
-    releases: METRICS_SERVER_VERSIONS.map((version) => ({ version, tags: [version] })),
-    pullMs: undefined,
-  },
+  ...addonImages(),
   ...genericImages,
   ...kubectlImages(),
 ];

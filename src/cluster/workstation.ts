@@ -7,6 +7,7 @@ import { kubeadm } from '#kubeadm';
 import { completeKubectl, examplePage, kubectl } from '#kubectl';
 import { commonTools, ssh, sudo } from '#node-tools';
 import { createShellSession, genericPrograms, runInteractive, shell, type Programs, type ShellSession, curlWith, wgetWith } from '#shell';
+import { provideAddonFiles } from './addon-files.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
 import { provideSamples } from './samples.ts';
 import { awaitClusterReady } from './readiness.ts';
@@ -189,6 +190,7 @@ export async function createWorkstation(init: Process): Promise<Workstation> {
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
   keepHome(init);
   provideSamples(files, HOME);
+  provideAddonFiles(files, HOME);
   const config = (): RestConfig => loadKubeconfig(files, `${HOME}/.kube/config`, crypto);
   const clients = createRequestClients(init, config);
   return {

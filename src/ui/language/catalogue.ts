@@ -1,4 +1,5 @@
 /** All texts of the page by region, as types: what a complete language has to say. English is the pattern. */
+import type { english as addons } from './en/addons.ts';
 import type { english as address } from './en/address.ts';
 import type { english as compare } from './en/compare.ts';
 import type { english as embed } from './en/embed.ts';
@@ -31,6 +32,7 @@ import type { english as work } from './en/work.ts';
 
 /** Each region's texts. A missing one does not pass the type checker. */
 export interface Catalogue {
+  readonly addons: typeof addons;
   readonly address: typeof address;
   readonly compare: typeof compare;
   readonly embed: typeof embed;

@@ -1,5 +1,6 @@
 /** Deutsch, nach Bereichen der Seite. */
 import type { Catalogue } from '../catalogue.ts';
+import { addons } from './addons.ts';
 import { address } from './address.ts';
 import { compare } from './compare.ts';
 import { embed } from './embed.ts';
@@ -31,6 +32,7 @@ import { without } from './without.ts';
 import { work } from './work.ts';
 
 export const de: Catalogue = {
+  addons,
   address,
   compare,
   embed,

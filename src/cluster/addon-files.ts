@@ -1,0 +1,20 @@
+/** The manifests of add-ons in the student's home directory. */
+import { addonManifests } from '#addons';
+import type { Files } from '#host';
+
+/** Copies of what was last handed out, by which a student's edit is told from an older version. */
+export const ORIGINALS = '/usr/share/addons';
+
+/** Writes those that are missing, and renews those that nobody has edited. */
+export function provideAddonFiles(files: Files, home: string): void {
+  const own = `${home}/addons`;
+  for (const directory of [own, ORIGINALS]) if (!files.stat(directory)) files.makeDirectory(directory, { recursive: true });
+  const textOf = (path: string): string | undefined => (files.stat(path)?.kind === 'file' ? files.readText(path) : undefined);
+  for (const [name, text] of Object.entries(addonManifests)) {
+    const [path, original] = [`${own}/${name}.yaml`, `${ORIGINALS}/${name}.yaml`];
+    const before = textOf(original);
+    const isOutdated = before !== undefined && before !== text && textOf(path) === before;
+    if (files.stat(own)?.kind === 'directory' && (isOutdated || !files.stat(path))) files.write(path, text);
+    if (before !== text) files.write(original, text);
+  }
+}

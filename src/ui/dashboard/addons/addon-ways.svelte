@@ -1,0 +1,38 @@
+<!-- The button that installs an add-on or removes it, with the same in kubectl. -->
+<script lang="ts">
+  import { getViews } from '../../context.ts';
+  import { addonWords } from '../../language/en/addons.ts';
+  import DeedLines from '../deed-lines.svelte';
+  import type { Addon } from './addon.svelte.ts';
+
+  const { addon }: { addon: Addon } = $props();
+  const { parameters } = getViews();
+  const verb = $derived(addon.phase === 'absent' ? 'apply' : 'delete');
+</script>
+
+{#if !parameters.readonly && addon.phase !== 'unknown'}
+  <div>
+    <!-- Not `disabled`, which would take the keyboard's focus away. -->
+    <button
+      type="button"
+      class="verb"
+      class:main={verb === 'apply'}
+      aria-disabled={addon.deed.isBusy}
+      onclick={() => addon.deed.isBusy || addon.run(verb)}>{addonWords()[verb](addon.name)}</button
+    >
+    <DeedLines deed={addon.deed} idleLine={addon.line(verb)} />
+  </div>
+{/if}
+
+<style>
+  div {
+    align-self: stretch;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  [aria-disabled='true'] {
+    opacity: 0.6;
+    cursor: progress;
+  }
+</style>

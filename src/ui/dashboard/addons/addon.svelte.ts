@@ -1,0 +1,46 @@
+/** One add-on in the present cluster: how it does, and kubectl on its file. */
+import { getViews } from '../../context.ts';
+import { dashboardWords } from '../../language/en/dashboard.ts';
+import { WatchedList } from '../../state/watched-list.svelte.ts';
+import { Api } from '../api.svelte.ts';
+import { getDashboard, type AnyObject } from '../context.ts';
+import { Deed } from '../deed.svelte.ts';
+import { follow } from '../follow.svelte.ts';
+import { resourceOf, watchPath } from '../resources.ts';
+import { ADDONS, phaseOf, type AddonName, type AddonPhase } from './addons.ts';
+
+/** Made while a component begins, and watched for as long as that lasts. */
+export class Addon {
+  readonly #lab = getViews().lab;
+  readonly #api = getDashboard().api;
+  readonly deed = new Deed(this.#api);
+  readonly name: AddonName;
+  readonly list: WatchedList<AnyObject>;
+
+  constructor(name: AddonName) {
+    const sign = ADDONS[name];
+    this.name = name;
+    this.list = new WatchedList(watchPath(resourceOf(sign.plural)!, sign.namespace, sign.name), this.#lab);
+    // As the administrator: an account may be allowed to use an add-on without seeing its Deployment.
+    follow(() => this.list, new Api(() => this.#lab.lab));
+  }
+
+  get phase(): AddonPhase {
+    return this.list.state === 'waiting' ? 'unknown' : phaseOf(this.list.all[0]);
+  }
+
+  line(verb: 'apply' | 'delete'): string {
+    return `kubectl ${verb} -f ~/addons/${this.name}.yaml${verb === 'delete' ? ' --ignore-not-found' : ''}`;
+  }
+
+  /** Runs the line on the workstation as the dashboard's account, so that the student's edits of the file count. */
+  run(verb: 'apply' | 'delete'): Promise<void> {
+    return this.deed.perform(this.line(verb), async () => {
+      const { lab } = this.#lab;
+      if (!lab) throw new Error(dashboardWords().noCluster);
+      const { exitCode, stderr } = await lab.run(this.#api.asUser(this.line(verb)), { session: `addon-${this.name}` });
+      // A refusal comes once for each object; the first says it all.
+      if (exitCode !== 0) throw new Error(stderr.split(/\n(?=Error from server)/)[0]);
+    });
+  }
+}
