@@ -13,7 +13,13 @@ export async function getRaw({ session, flags }: Invocation): Promise<void> {
   for (let hops = 0; hops <= REDIRECTS_MAX; hops++) {
     const response = await session.send({ method: 'GET', path, accept: 'application/json, */*' });
     const location = response.status >= 300 ? header(response.headers, 'location') : undefined;
-    if (location === undefined) return session.out(await response.text());
+    if (location === undefined) {
+      // As it comes: a watch or a followed log has no end.
+      const decoder = new TextDecoder();
+      for await (const chunk of response.chunks())
+        await session.out(typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }));
+      return;
+    }
     const next = new URL(location, `${session.config.server}${path}`);
     path = `${next.pathname}${next.search}`;
   }

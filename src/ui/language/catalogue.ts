@@ -15,6 +15,7 @@ import type { english as help } from './en/help.ts';
 import type { english as keep } from './en/keep.ts';
 import type { english as lab } from './en/lab.ts';
 import type { english as learn } from './en/learn.ts';
+import type { english as logs } from './en/logs.ts';
 import type { english as map } from './en/map.ts';
 import type { english as offline } from './en/offline.ts';
 import type { english as panel } from './en/panel.ts';
@@ -48,6 +49,7 @@ export interface Catalogue {
   readonly keep: typeof keep;
   readonly lab: typeof lab;
   readonly learn: typeof learn;
+  readonly logs: typeof logs;
   readonly map: typeof map;
   readonly offline: typeof offline;
   readonly panel: typeof panel;

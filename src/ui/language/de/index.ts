@@ -16,6 +16,7 @@ import { help } from './help.ts';
 import { keep } from './keep.ts';
 import { lab } from './lab.ts';
 import { learn } from './learn.ts';
+import { logs } from './logs.ts';
 import { map } from './map.ts';
 import { offline } from './offline.ts';
 import { panel } from './panel.ts';
@@ -48,6 +49,7 @@ export const de: Catalogue = {
   keep,
   lab,
   learn,
+  logs,
   map,
   offline,
   panel,

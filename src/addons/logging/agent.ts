@@ -1,0 +1,111 @@
+/** The node-level logging agent of "Logging Architecture": ships the node's container logs to the store in batches, and tells it what was lost. */
+import { createHttpClient, lookUp, type Flags, type HttpClient, type Process, type Program } from '#host';
+import { bytesOf, runDaemon, say, textOf } from './daemon.ts';
+import { GAPS_MAX, HEARTBEAT_MS, type Gap, type Push } from './push.ts';
+import { LINKS, Tail, type Position } from './tail.ts';
+
+const STATE_DIRECTORY = '/var/lib/log-agent';
+const STATE = `${STATE_DIRECTORY}/positions.json`;
+const GATHER_MS = 1_000;
+const RETRY_MS = 3_000;
+const TIMEOUT_MS = 10_000;
+
+/** What one agent leaves on the node for the next. */
+interface State {
+  aliveMs: number;
+  positions: Record<string, Position>;
+  /** Not yet told to the store. */
+  gaps: Gap[];
+  /** Who has taken how many lines. A store is known by the time at which it began empty. */
+  store?: { readonly beganMs: number; lines: number };
+}
+
+/** Sends pushes; each resolves with when the store began, or undefined where it was not taken. */
+function sender(process: Process, store: string): (push: Push) => Promise<number | undefined> {
+  const { hostname, port } = new URL(store);
+  let client: HttpClient | undefined;
+  let isFailing = false;
+  return async (push) => {
+    try {
+      client ??= createHttpClient(process.network, process.clock, {
+        address: (await lookUp(process, hostname))[0]!,
+        port: Number(port || 80),
+      });
+      const answer = await client.request(
+        { method: 'POST', path: '/push', headers: [], body: JSON.stringify(push) },
+        { timeoutMs: TIMEOUT_MS },
+      );
+      const text = await answer.text();
+      if (answer.status !== 200 || !Number(text)) throw new Error(`${answer.status} ${text.slice(0, 200).trim()}`);
+      if (isFailing) await say(process, 'info', 'The store answers: shipping what has waited');
+      isFailing = false;
+      return Number(text);
+    } catch (error) {
+      client?.close();
+      client = undefined;
+      if (!isFailing) await say(process, 'warning', `Cannot ship to ${store}, lines wait on this node: ${textOf(error)}`);
+      isFailing = true;
+      return undefined;
+    }
+  };
+}
+
+async function ship(process: Process, flags: Flags): Promise<void> {
+  const { files, clock } = process;
+  const node = process.env['NODE_NAME'] ?? process.hostname;
+  const bufferBytes = bytesOf(flags, 'buffer-kib', 1_024);
+  const send = sender(process, flags.get('store') ?? 'http://log-store.logging');
+  if (!files.stat(LINKS)) throw new Error(`${LINKS} is not there: mount the node's /var/log as a hostPath volume`);
+  files.makeDirectory(STATE_DIRECTORY, { recursive: true });
+  const earlier = files.stat(STATE) && (JSON.parse(files.readText(STATE)) as State);
+  const state = earlier ?? { aliveMs: clock.wallMs(), positions: {}, gaps: [] };
+  let hasNews = false;
+  let isEnding = false;
+  let wake: (() => void) | undefined;
+  const onNews = (): void => {
+    hasNews = true;
+    wake?.();
+  };
+  const onLoss = (text: string, fromMs = state.aliveMs, toMs = clock.wallMs()): void => {
+    if (state.gaps.some((gap) => gap.text === text && gap.fromMs === fromMs)) return;
+    state.gaps = [...state.gaps, { node, fromMs, toMs, text }].slice(-GAPS_MAX);
+    void say(process, 'warning', `Gap: ${text}`);
+    onNews();
+  };
+  process.onSignal('TERM', () => {
+    isEnding = true;
+    onNews();
+  });
+  await say(process, 'info', `Following ${LINKS} on ${node}; buffer for removed logs: ${bufferBytes / 1024} KiB`);
+  if (earlier) onLoss('the agent was down: if a pod came and went in this time, its lines are lost');
+  const tail = new Tail(files, node, bufferBytes, { onNews, onLoss });
+  tail.start(state.positions);
+  for (;;) {
+    const isLast = isEnding;
+    hasNews = false;
+    const batch = tail.batch();
+    const { gaps } = state;
+    const beganMs = await send({ node, chunks: batch.chunks, gaps });
+    if (beganMs !== undefined) {
+      batch.commit();
+      state.gaps = state.gaps.filter((gap) => !gaps.includes(gap));
+      if (state.store?.beganMs !== beganMs) {
+        if (state.store)
+          onLoss(`the store began anew: ${state.store.lines} lines shipped to the old one are lost`, state.store.beganMs, beganMs);
+        state.store = { beganMs, lines: 0 };
+      }
+      for (const { lines } of batch.chunks) state.store.lines += lines.length;
+    }
+    files.write(STATE, JSON.stringify(Object.assign(state, { aliveMs: clock.wallMs(), positions: tail.positions })));
+    if (isLast || (isEnding && beganMs === undefined)) return;
+    if (!hasNews && beganMs !== undefined) {
+      const stop = clock.after(HEARTBEAT_MS, onNews);
+      await new Promise<void>((resolve) => (wake = resolve));
+      stop();
+    }
+    if (!isEnding) await clock.sleep(beganMs === undefined ? RETRY_MS : GATHER_MS);
+  }
+}
+
+/** The program. Ends with 0 after SIGTERM and a last batch, with 1 where flags or mounts are wrong. */
+export const logAgent: Program = (process) => runDaemon(process, ['store', 'buffer-kib'], ship);

@@ -1,0 +1,35 @@
+/** What agent and store do alike: flags, their own log, and an end in one sentence where they cannot work. */
+import { klogLine } from '#client';
+import { parseFlags, type Flags, type Process } from '#host';
+
+/** What an error says. */
+export const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Writes a line into the program's own log. */
+export const say = ({ stderr, clock, pid, name }: Process, level: 'info' | 'warning' | 'error', text: string): Promise<void> =>
+  stderr.write(klogLine(level, clock.wallMs(), pid, name, text));
+
+/** Runs `serve` with flags of these names only; the exit code. */
+export async function runDaemon(
+  process: Process,
+  names: readonly string[],
+  serve: (process: Process, flags: Flags) => Promise<void>,
+): Promise<number> {
+  try {
+    const flags = parseFlags(process.argv);
+    const unknown = flags.names.find((name) => !names.includes(name));
+    if (unknown) throw new Error(`unknown flag: --${unknown}; there are --${names.join(', --')}`);
+    await serve(process, flags);
+    return 0;
+  } catch (error) {
+    await say(process, 'error', textOf(error));
+    return 1;
+  }
+}
+
+/** Bytes of a flag in KiB. Throws outside of what a tab can bear. */
+export function bytesOf(flags: Flags, name: string, fallback: number): number {
+  const kib = flags.number(name, fallback);
+  if (kib < 1 || kib > 32_768) throw new Error(`--${name} must be between 1 and 32768`);
+  return kib * 1024;
+}

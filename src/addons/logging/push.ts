@@ -1,0 +1,58 @@
+/** What a log agent sends to the store, as JSON. */
+
+/** The container that wrote a line. */
+export interface Source {
+  readonly namespace: string;
+  readonly pod: string;
+  readonly uid: string;
+  readonly container: string;
+  readonly node: string;
+}
+
+/** Lines of one run of a container. */
+export interface Chunk {
+  readonly source: Source;
+  readonly containerId: string;
+  /** How many lines of this run came before: the store knows by it what is sent twice. */
+  readonly first: number;
+  readonly lines: readonly (readonly [timeMs: number, text: string])[];
+}
+
+/** A time of which lines are missing, or may be. */
+export interface Gap {
+  readonly node: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly text: string;
+}
+
+/** One request. An empty one says that the agent lives. */
+export interface Push {
+  readonly node: string;
+  readonly chunks: readonly Chunk[];
+  readonly gaps: readonly Gap[];
+}
+
+/** An agent with nothing to send reports so often. */
+export const HEARTBEAT_MS = 20_000;
+/** Only the newest gaps are remembered. */
+export const GAPS_MAX = 50;
+
+const areTexts = (...values: unknown[]): boolean => values.every((value) => typeof value === 'string' && value.length < 1_024);
+const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) < 8e15;
+
+/** Reads a request's body. Throws where it is no push. */
+export function readPush(body: string): Push {
+  const push = JSON.parse(body) as Push;
+  const isSound =
+    areTexts(push.node) &&
+    push.gaps.every(({ node, text, fromMs, toMs }) => areTexts(node, text) && isTime(fromMs) && isTime(toMs)) &&
+    push.chunks.every(
+      ({ source: { namespace, pod, uid, container, node }, containerId, first, lines }) =>
+        areTexts(namespace, pod, uid, container, node, containerId) &&
+        Number.isInteger(first) &&
+        lines.every(([timeMs, text]) => isTime(timeMs) && typeof text === 'string'),
+    );
+  if (!isSound) throw new Error('a field is missing or of the wrong type');
+  return push;
+}

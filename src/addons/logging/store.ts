@@ -1,0 +1,131 @@
+/** The logging backend, in the place of Loki or Elasticsearch: takes the agents' pushes and answers searches over HTTP, to whoever reaches it. */
+import { listenHttp, type Flags, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { Archive, type Line } from './archive.ts';
+import { bytesOf, runDaemon, say, textOf } from './daemon.ts';
+import { HEARTBEAT_MS, readPush, type Gap, type Push } from './push.ts';
+import { MANUAL, readSearch, type Search } from './search.ts';
+
+const SYNC_AFTER_MS = 1_000;
+const PUSH_BYTES_MAX = 4 * 1024 * 1024;
+const AGENTS_MAX = 100;
+
+const plain = (status: number, body: string | AsyncIterable<string>, type = 'text/plain; charset=utf-8'): HttpAnswer => ({
+  status,
+  headers: [['content-type', type]],
+  body,
+});
+const iso = (ms: number): string => new Date(ms).toISOString();
+const lineText = ({ timeMs, source, text }: Line): string =>
+  `${iso(timeMs)} ${source.namespace}/${source.pod} ${source.container}: ${text}\n`;
+const gapText = ({ node, fromMs, toMs, text }: Gap): string =>
+  `# gap on ${node}, ${iso(fromMs)} to ${toMs === Infinity ? 'now' : iso(toMs)}: ${text}\n`;
+const usageText = ({ lines, bytes, maxBytes, history }: Archive): string =>
+  `${lines.length} lines in ${Math.ceil(bytes / 1024)} of ${maxBytes / 1024} KiB; ${history.dropped} older ones dropped for room`;
+
+class Store {
+  /** When each node's agent last pushed. */
+  readonly #heardMs = new Map<string, number>();
+  readonly #followers = new Set<() => void>();
+  #syncing: Promise<void> | undefined;
+
+  constructor(
+    private readonly process: Process,
+    private readonly archive: Archive,
+  ) {
+    for (const { source } of archive.runs.values()) this.#heardMs.set(source.node, process.clock.wallMs());
+    process.clock.every(HEARTBEAT_MS, () => this.#tell());
+  }
+
+  async answer(request: IncomingRequest): Promise<HttpAnswer> {
+    const [path, query = ''] = request.path.split(/\?(.*)/s);
+    try {
+      if (path === '/push') return this.#take(readPush(await request.text(PUSH_BYTES_MAX)));
+      if (path === '/search') {
+        const search = readSearch(query, this.process.clock.wallMs());
+        return plain(200, this.#results(search, request.signal), search.isJson ? 'application/json' : undefined);
+      }
+    } catch (error) {
+      return plain(400, `${textOf(error)}\n${MANUAL}`);
+    }
+    if (path !== '/status') return plain(path === '/' ? 200 : 404, MANUAL);
+    const agents = [...this.#heardMs].map(([node, ms]) => `${node}: last heard ${iso(ms)}\n`).sort();
+    return plain(200, [`${usageText(this.archive)}\n`, ...agents, ...this.#gaps().map(gapText)].join(''));
+  }
+
+  #tell(): void {
+    this.process.declareUsage({ cpuMillis: 0, memoryBytes: this.archive.bytes });
+    for (const wake of this.#followers) wake();
+  }
+
+  async #take(push: Push): Promise<HttpAnswer> {
+    const { clock, files } = this.process;
+    if (this.#heardMs.has(push.node) || this.#heardMs.size < AGENTS_MAX) this.#heardMs.set(push.node, clock.wallMs());
+    this.archive.add(push);
+    this.#tell();
+    // An agent forgets what is acknowledged, so it must be on the disk first. Pushes share one sync.
+    if (push.chunks.length + push.gaps.length > 0)
+      await (this.#syncing ??= clock.sleep(SYNC_AFTER_MS).then(() => {
+        this.#syncing = undefined;
+        return files.sync();
+      }));
+    return plain(200, String(this.archive.history.beganMs));
+  }
+
+  #gaps(): Gap[] {
+    const silent = [...this.#heardMs].filter(([, ms]) => this.process.clock.wallMs() - ms > 2 * HEARTBEAT_MS);
+    const text = 'the agent is silent: no lines arrive from this node';
+    return [...this.archive.history.gaps, ...silent.map(([node, fromMs]) => ({ node, fromMs, toMs: Infinity, text }))];
+  }
+
+  /** A follower has a place in the archive and no queue, so a slow one costs nothing. */
+  async *#results(search: Search, signal: AbortSignal): AsyncGenerator<string> {
+    const { archive } = this;
+    let seenId = -1;
+    let told: string[] = [];
+    let resume: (() => void) | undefined;
+    const wake = (): void => resume?.();
+    signal.addEventListener('abort', wake, { once: true });
+    this.#followers.add(wake);
+    try {
+      do {
+        const gaps = this.#gaps().filter((gap) => search.touches(gap));
+        const notes = gaps.map(gapText);
+        if (seenId === archive.lastId && notes.join() === told.join()) {
+          await new Promise<void>((resolve) => (resume = resolve));
+          continue;
+        }
+        const { dropped } = archive.history;
+        const { lines, matched } = search.find(archive.lines.slice(Math.max(0, seenId - dropped)));
+        const news = notes.filter((note) => !told.includes(note));
+        if (dropped > Math.max(0, seenId)) news.push(`# the store is full: ${usageText(archive)}\n`);
+        if (matched > lines.length) news.push(`# the newest ${lines.length} of ${matched} lines; limit= gives more\n`);
+        if (matched === 0 && !search.isFollowing) news.push('# no line matches\n');
+        [seenId, told] = [archive.lastId, notes];
+        if (search.isJson) {
+          const store = { lines: archive.lines.length, bytes: archive.bytes, maxBytes: archive.maxBytes, dropped };
+          yield `${JSON.stringify({ lines, matched, gaps, store, sources: [...archive.runs.values()].map(({ source }) => source) })}\n`;
+        } else if (news.length + lines.length > 0) yield [...news, ...lines.map(lineText)].join('');
+      } while (search.isFollowing && !signal.aborted);
+    } finally {
+      this.#followers.delete(wake);
+    }
+  }
+}
+
+async function serve(process: Process, flags: Flags): Promise<void> {
+  const archive = new Archive(process.files, flags.get('data-dir') ?? '/data', bytesOf(flags, 'max-kib', 4_096), process.clock.wallMs());
+  const store = new Store(process, archive);
+  const port = flags.number('port', 3_100);
+  await listenHttp(
+    process.network,
+    port,
+    {},
+    (request) => store.answer(request),
+    (error) => void say(process, 'error', textOf(error)),
+  );
+  await say(process, 'info', `Serving on :${port} with ${usageText(archive)}`);
+  await new Promise<void>((resolve) => process.onSignal('TERM', resolve));
+}
+
+/** The program. Ends with 0 after SIGTERM, with 1 where flags or data are wrong. */
+export const logStore: Program = (process) => runDaemon(process, ['data-dir', 'max-kib', 'port'], serve);

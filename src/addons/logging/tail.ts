@@ -1,0 +1,180 @@
+/**
+ * Follows the logs in /var/log/containers, as Fluent Bit's or Vector's tail does. A position moves only when the store has the lines, so the
+ * files themselves are the queue. Memory holds just what is unsent of files that were removed.
+ */
+import { maybeParseTime } from '#apimachinery';
+import type { Files } from '#host';
+import type { Chunk, Source } from './push.ts';
+
+/** A link for each container, named POD_NAMESPACE_CONTAINER-ID.log. */
+export const LINKS = '/var/log/containers';
+const CHUNK_BYTES = 32 * 1024;
+const BATCH_BYTES = 512 * 1024;
+const HEAD_LENGTH = 64;
+
+/** How far a log has been shipped. */
+export interface Position {
+  /** The file's first letters, with a time in them: a file that begins otherwise is another. */
+  readonly head: string;
+  readonly offset: number;
+  /** Lines so far, over all rotations. */
+  readonly count: number;
+}
+
+interface Log {
+  readonly link: string;
+  readonly source: Source;
+  position: Position;
+  /** Stands for the open file: it can be read after its name is gone. */
+  content: string;
+  isRemoved: boolean;
+}
+
+interface Listener {
+  onNews(): void;
+  /** `fromMs`: the time of the first line that is lost, where it is known. */
+  onLoss(text: string, fromMs?: number): void;
+}
+
+const timeAt = (content: string, offset: number): number | undefined => maybeParseTime(content.slice(offset, content.indexOf(' ', offset)));
+const nameOf = (link: string): string => link.replace(/^(.*)_(.*)_(.*)-.*$/, '$2/$1 ($3)');
+const holds = (content: string, { head, offset }: Position): boolean => content.length >= offset && content.startsWith(head);
+
+/** The whole lines from a position on, as many as make a chunk. */
+function readChunk({ link, source }: Log, content: string, { offset, count }: Position): [Chunk, Position] {
+  const lines: [number, string][] = [];
+  let at = offset;
+  for (let end; at - offset < CHUNK_BYTES && (end = content.indexOf('\n', at)) >= 0; at = end + 1) {
+    const [, time, text = ''] = /^(\S+) \w+ [FP] (.*)$/s.exec(content.slice(at, end)) ?? [];
+    const timeMs = maybeParseTime(time);
+    if (timeMs !== undefined) lines.push([timeMs, text]);
+  }
+  return [
+    { source, containerId: link.slice(-20, -4), first: count, lines },
+    { head: content.slice(0, HEAD_LENGTH), offset: at, count: count + lines.length },
+  ];
+}
+
+/** The logs of one node. */
+export class Tail {
+  /** By their links' names. */
+  readonly #logs = new Map<string, Log & { readonly path: string }>();
+  readonly #unsent = new Set<string>();
+
+  constructor(
+    private readonly files: Files,
+    private readonly node: string,
+    private readonly bufferBytes: number,
+    private readonly listener: Listener,
+  ) {}
+
+  /** Goes on where an earlier agent stopped. */
+  start(positions: Readonly<Record<string, Position>>): void {
+    for (const link of new Set([...Object.keys(positions), ...this.files.list(LINKS)])) this.#open(link, positions[link]);
+    this.files.watch(LINKS, (path) => this.#open(path.slice(LINKS.length + 1)));
+    this.files.watch('/var/log/pods', (path) => {
+      for (const log of this.#logs.values()) {
+        if (log.path !== path || log.isRemoved) continue;
+        if (this.files.stat(path)) this.#hold(log, path);
+        else if (!this.files.stat(path.slice(0, path.lastIndexOf('/')))) this.#missed(log.link);
+      }
+    });
+  }
+
+  get positions(): Record<string, Position> {
+    return Object.fromEntries([...this.#logs].map(([link, { position }]) => [link, position]));
+  }
+
+  /** What is to be sent next; `commit` says that it has arrived. */
+  batch(): { readonly chunks: readonly Chunk[]; commit(): void } {
+    const chunks: Chunk[] = [];
+    const reached = new Map<Log, Position>();
+    let roomBytes = BATCH_BYTES;
+    this.#boundBuffer();
+    for (const link of this.#unsent) {
+      if (roomBytes <= 0) break;
+      const log = this.#logs.get(link)!;
+      const content = this.#contentOf(log, log.path);
+      for (let { position } = log; roomBytes > 0;) {
+        const [chunk, next] = readChunk(log, content, position);
+        if (next.offset === position.offset) break;
+        roomBytes -= next.offset - position.offset;
+        chunks.push(chunk);
+        reached.set(log, (position = next));
+      }
+      if (!reached.has(log)) this.#settle(log);
+    }
+    const commit = (): void => {
+      for (const [log, position] of reached) {
+        log.position = position;
+        if (log.content.length === position.offset && holds(log.content, position)) this.#settle(log);
+        // To the end of the line, so that one talkative container starves no other.
+        else if (this.#unsent.delete(log.link)) this.#unsent.add(log.link);
+      }
+      if (this.#unsent.size > 0) this.listener.onNews();
+    };
+    return { chunks, commit };
+  }
+
+  #settle({ link, isRemoved }: Log): void {
+    this.#unsent.delete(link);
+    if (isRemoved) this.#logs.delete(link);
+  }
+
+  #missed(link: string): void {
+    this.listener.onLoss(`the log of ${nameOf(link)} was removed while the agent was away: what it had not shipped is lost`);
+  }
+
+  #hold(log: Log, path: string): void {
+    if (!log.isRemoved) log.content = this.files.readText(path);
+    this.#unsent.add(log.link);
+    this.listener.onNews();
+  }
+
+  #open(link: string, position: Position = { head: '', offset: 0, count: 0 }): void {
+    const [, pod, namespace = '', container = ''] = /^([^_]+)_([^_]+)_(.+)-\w+\.log$/.exec(link) ?? [];
+    if (!pod) return;
+    const isLink = this.files.stat(`${LINKS}/${link}`, { follow: false })?.kind === 'symlink';
+    const path = isLink ? this.files.readLink(`${LINKS}/${link}`) : '';
+    const isRemoved = !isLink || this.files.stat(path)?.kind !== 'file';
+    if (isRemoved && !this.#logs.has(link)) return this.#missed(link);
+    const source = { namespace, pod, uid: /_([^_/]+)\//.exec(path)?.[1] ?? '', container, node: this.node };
+    const log = this.#logs.get(link) ?? { link, path, source, position, content: '', isRemoved };
+    log.isRemoved = isRemoved;
+    this.#logs.set(link, log);
+    this.#hold(log, path);
+  }
+
+  /** The file that the position lies in: after a rotation first the rest of the old one. */
+  #contentOf(log: Log, path: string): string {
+    const { position } = log;
+    if (position.offset > 0 && holds(log.content, position)) return log.content;
+    const rotated = this.files.stat(`${path}.1`) ? this.files.readText(`${path}.1`) : '';
+    if (position.offset === 0) return position.count > 0 ? log.content : rotated || log.content;
+    if (!holds(rotated, position))
+      this.listener.onLoss(
+        `the log of ${nameOf(log.link)} was rotated away or cut: what was not shipped is lost`,
+        timeAt(position.head, 0),
+      );
+    else if (rotated.includes('\n', position.offset)) return rotated;
+    log.position = { ...position, head: '', offset: 0 };
+    return log.content;
+  }
+
+  /** Gives up the oldest unsent lines of removed files where they outgrow the buffer. */
+  #boundBuffer(): void {
+    let roomBytes = this.bufferBytes;
+    for (const log of [...this.#logs.values()].filter(({ isRemoved }) => isRemoved).reverse()) {
+      const content = this.#contentOf(log, log.path);
+      const { offset, count } = log.position;
+      const from =
+        content.length - offset > roomBytes ? content.indexOf('\n', content.length - roomBytes - 1) + 1 || content.length : offset;
+      const lost = content.slice(offset, from).split('\n').length - 1;
+      if (lost > 0) this.listener.onLoss(`the buffer was full: ${lost} lines of ${nameOf(log.link)} are lost`, timeAt(content, offset));
+      // A copy: a slice would keep the whole file in memory.
+      if (from > 0) log.content = JSON.parse(JSON.stringify(content.slice(from))) as string;
+      log.position = { head: '', offset: 0, count: count + lost };
+      roomBytes -= content.length - from;
+    }
+  }
+}

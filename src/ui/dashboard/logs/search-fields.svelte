@@ -1,0 +1,68 @@
+<!-- What one searches stored logs by. The choices are what the store has lines of, deleted pods too. -->
+<script lang="ts">
+  import { objectWords } from '../../language/en/dashboard-objects.ts';
+  import { logWords } from '../../language/en/logs.ts';
+  import { LABELS, type Filters, type Source } from './stored-search.svelte.ts';
+
+  interface Props {
+    filters: Filters;
+    isFollowing: boolean;
+    sources: readonly Source[];
+    hasNamespace: boolean;
+    hasTime: boolean;
+  }
+  const sinces = [
+    ['1m', 'minute'],
+    ['10m', 'tenMinutes'],
+    ['1h', 'hour'],
+  ] as const;
+
+  let { filters = $bindable(), isFollowing = $bindable(), sources, hasNamespace, hasTime }: Props = $props();
+  const words = $derived(objectWords().logs);
+
+  function namesOf(label: (typeof LABELS)[number]): string[] {
+    const wider = LABELS.slice(0, LABELS.indexOf(label)).filter((other) => filters[other]);
+    const fitting = sources.filter((source) => wider.every((other) => source[other] === filters[other]));
+    return [...new Set([filters[label], ...fitting.map((source) => source[label])])].filter(Boolean).sort();
+  }
+</script>
+
+<div class="fields">
+  {#each LABELS.slice(hasNamespace ? 0 : 1) as label (label)}
+    <select class="verb" aria-label={logWords().labels[label]} bind:value={filters[label]}>
+      <option value="">{logWords().any[label]}</option>
+      {#each namesOf(label) as name (name)}<option>{name}</option>{/each}
+    </select>
+  {/each}
+  <input class="verb" type="search" placeholder={words.find} aria-label={words.find} bind:value={filters.text} />
+  <select class="verb" aria-label={logWords().labels.level} bind:value={filters.level}>
+    <option value="">{logWords().any.level}</option>
+    {#each Object.entries(logWords().levels) as [level, name] (level)}<option value={level}>{name}</option>{/each}
+  </select>
+  {#if hasTime}
+    <select class="verb" aria-label={words.since} bind:value={filters.since}>
+      <option value="">{logWords().any.time}</option>
+      {#each sinces as [since, name] (since)}<option value={since}>{words.sinces[name]}</option>{/each}
+    </select>
+    <label><input type="checkbox" bind:checked={isFollowing} /> {words.follow}</label>
+  {/if}
+</div>
+
+<style>
+  .fields {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+  }
+  .verb {
+    background: var(--panel);
+  }
+  select {
+    max-width: 156px;
+  }
+  [type='search'] {
+    flex: 1 1 140px;
+    min-width: 0;
+  }
+</style>
