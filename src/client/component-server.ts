@@ -81,7 +81,7 @@ async function authenticate(request: IncomingRequest, reviewer: RestClient): Pro
 }
 
 /** The refusal of a request, or undefined where it may pass. */
-async function refusal(request: IncomingRequest, path: string, reviewer: RestClient): Promise<HttpAnswer | undefined> {
+export async function delegatedRefusal(request: IncomingRequest, path: string, reviewer: RestClient): Promise<HttpAnswer | undefined> {
   const user = await authenticate(request, reviewer);
   const refuse = (code: number, reason: 'Unauthorized' | 'Forbidden', message: string): HttpAnswer => ({
     status: code,
@@ -107,7 +107,7 @@ export function serveComponent(options: ComponentServerOptions): Promise<Listene
     const [path = '/', query = ''] = request.path.split('?');
     if (path === '/healthz' || path === '/livez' || path === '/readyz')
       return handlers[path]?.(request) ?? health(path, checks, new URLSearchParams(query).has('verbose'));
-    const refused = reviewer && (await refusal(request, path, reviewer));
+    const refused = reviewer && (await delegatedRefusal(request, path, reviewer));
     if (refused) return refused;
     if (path === '/metrics')
       return { ...plain(200, telemetry.metrics.text()), headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']] };

@@ -12,6 +12,7 @@ import { createMemberMetrics } from './metrics.ts';
 import { PEER_SILENCE_MS, PeerTransport, type Transport } from './peer-transport.ts';
 import { RaftLogMirror } from './raft-log-mirror.ts';
 import { ReadyLoop } from './ready-loop.ts';
+import { slowWorkWarning } from './slow-work.ts';
 import { SnapshotCorruptError } from './state-image.ts';
 import { traceAppend, traceApply } from './tracing.ts';
 import { Wal, WalCorruptError } from './wal.ts';
@@ -21,6 +22,8 @@ const MESSAGE_BYTES_MAX = 512 * 1024;
 const INFLIGHT_MAX = 512;
 /** How often peers are looked for before election ticks are passed over. */
 const PEER_CHECK_MS = 50;
+/** etcd allows a second, but from two heartbeats on its leader warns that they are late. Here they never wait for the disk. */
+const SYNC_EXPECTED_MS = 200;
 
 /** A member that runs, and what is still to be done to make it known. */
 export interface StartedMember {
@@ -187,6 +190,7 @@ export async function runMember(
     },
     mirror,
   );
+  const warnOfSync = slowWorkWarning(process, 'slow fdatasync', SYNC_EXPECTED_MS);
   const loop = new ReadyLoop(
     {
       raft,
@@ -200,7 +204,10 @@ export async function runMember(
       leadershipChanged: (ready) => member.leadershipChanged(ready),
       applied: (readStates) => member.roundApplied(readStates),
       appending: (entries) => traceAppend(member, entries),
-      synced: (durationMs) => member.metrics.walFsync.observe(durationMs / 1000),
+      synced: (durationMs) => {
+member.metrics.walFsync.observe(durationMs / 1000);
+warnOfSync(durationMs);
+},
       snapshotSaved: (index) => telemetry.log('info', 'saved snapshot', { 'snapshot-index': index }),
       nowMs: () => clock.monotonicMs(),
       yield: () => process.yield(),

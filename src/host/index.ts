@@ -22,6 +22,7 @@ export * from './machine/telemetry.ts';
 export * from './machine/machine-body.ts';
 export * from './machine/machine.ts';
 export * from './machine/metrics.ts';
+export { SYSTEM_USAGE, type ResourceUsage } from './machine/usage-ledger.ts';
 export * from './network/network-card.ts';
 export * from './network/network-stack.ts';
 export { createCrypto } from './crypto/pure-crypto.ts';

@@ -2,12 +2,12 @@
 import type { Pod } from '#api';
 import { formatTime } from '#apimachinery';
 import type { cri } from '#contracts';
+import { diskSpace, SYSTEM_USAGE } from '#host';
 import { LABEL_CONTAINER_NAME, LABEL_POD_NAME, LABEL_POD_NAMESPACE, LABEL_POD_UID } from './cri-client.ts';
 import type { KubeletContext } from './context.ts';
 
 /** What the node's own programs (containerd, kubelet, the kernel) are taken to use beside containers. */
-export const systemMemoryBytes = 384 * 1024 * 1024;
-const SYSTEM_CPU_MILLIS = 30;
+export const systemMemoryBytes = SYSTEM_USAGE.memoryBytes;
 
 interface Usage {
   readonly memoryBytes: number;
@@ -23,7 +23,7 @@ function nodeUsage(context: KubeletContext, stats: readonly cri.ContainerStats[]
   const containers = sum(stats);
   return {
     memoryBytes: containers.memoryBytes + systemMemoryBytes,
-    cpuNanoseconds: containers.cpuNanoseconds + SYSTEM_CPU_MILLIS * context.process.clock.monotonicMs() * 1000,
+    cpuNanoseconds: containers.cpuNanoseconds + SYSTEM_USAGE.cpuMillis * context.process.clock.monotonicMs() * 1000,
   };
 }
 
@@ -32,6 +32,7 @@ export async function statsSummary(context: KubeletContext, pods: readonly Pod[]
   const stats = await context.cri.listStats();
   const { clock, kernel } = context.process;
   const facts = kernel!.facts;
+  const { availableBytes } = await diskSpace(context.process.disk, facts.storageBytes);
   const time = formatTime(clock.wallMs());
   const usage = ({ memoryBytes, cpuNanoseconds }: Usage) => ({
     cpu: { time, usageCoreNanoSeconds: cpuNanoseconds },
@@ -47,8 +48,8 @@ export async function statsSummary(context: KubeletContext, pods: readonly Pod[]
       fs: {
         time,
         capacityBytes: facts.storageBytes,
-        availableBytes: Math.floor(facts.storageBytes * 0.8),
-        usedBytes: Math.floor(facts.storageBytes * 0.2),
+        availableBytes,
+        usedBytes: facts.storageBytes - availableBytes,
       },
     },
     pods: pods.map((pod) => {

@@ -48,9 +48,34 @@ function sysctlTexts({ hostname, sysctls }: CreateTaskRequest): Texts {
 const machineTexts = (kernel: Kernel, request: CreateTaskRequest): Texts => ({
   '/mounts': mountsText(request),
   '/cpuinfo': Array.from({ length: kernel.facts.cpus }, (_, at) => `processor\t: ${at}\nmodel name\t: Virtual CPU\n\n`).join(''),
-  '/meminfo': `MemTotal:       ${String(Math.floor(kernel.facts.memoryBytes / 1024)).padStart(8)} kB\n`,
+  '/partitions': `major minor  #blocks  name\n\n 253        1 ${String(Math.floor(kernel.facts.storageBytes / 1024)).padStart(10)} vda1\n`,
   '/version': 'Linux version 6.8.0-60-generic (buildd@lcy02) (gcc 13.3.0) #63-Ubuntu SMP PREEMPT_DYNAMIC\n',
   '/loadavg': '0.00 0.00 0.00 1/64 1\n',
+});
+
+/** As on Linux, these tell of the whole machine. Its work is spread evenly over its processors, and counted in hundredths of a second. */
+function usageTexts({ usage, facts }: Kernel): Texts {
+  const { userSeconds, systemSeconds, idleSeconds, memoryBytes } = usage.read();
+  const times = (name: string, shares: number): string =>
+    `cpu${name} ${[userSeconds, 0, systemSeconds, idleSeconds].map((seconds) => Math.floor((seconds * 100) / shares)).join(' ')} 0 0 0 0 0 0\n`;
+  const each = Array.from({ length: facts.cpus }, (_, at) => times(String(at), facts.cpus));
+  const free = Math.max(0, facts.memoryBytes - memoryBytes);
+  return {
+    '/stat': `${times(' ', 1)}${each.join('')}btime ${Math.floor(facts.bootedWallMs / 1000)}\n`,
+    '/meminfo': Object.entries({ MemTotal: facts.memoryBytes, MemFree: free, MemAvailable: free, Buffers: 0, Cached: 0 })
+      .map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`)
+      .join(''),
+  };
+}
+
+/** The same mount, with what the machine uses at each look. */
+const withUsage = (kernel: Kernel, mount: Mount): Mount => ({
+  path: mount.path,
+  source: mount.source,
+  get files() {
+    for (const [path, text] of Object.entries(usageTexts(kernel))) mount.files.write(path, text, { mode: 0o444 });
+    return mount.files;
+  },
 });
 
 function firstProcessTexts(request: CreateTaskRequest, { uid, gid, groups }: Credentials, held: readonly string[]): Texts {
@@ -68,7 +93,7 @@ function firstProcessTexts(request: CreateTaskRequest, { uid, gid, groups }: Cre
 
 /** The mounts that make up /proc; `held` are the capabilities that the container may have. */
 export const procMounts = (kernel: Kernel, request: CreateTaskRequest, credentials: Credentials, held: readonly string[]): Mount[] => [
-  textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel, request)),
+  withUsage(kernel, textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel, request))),
   textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
   textMount(kernel, '/proc/1', '/', 0o444, () => firstProcessTexts(request, credentials, held)),
 ];

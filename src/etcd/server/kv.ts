@@ -5,8 +5,12 @@ import type { EtcdMember } from '../member.ts';
 import { applyTxn } from '../mvcc/apply-kv.ts';
 import { checkRangeRequest, executeRange } from '../mvcc/range-request.ts';
 import { checkDeleteRequest, checkPutRequest, checkTxnRequest, txnWrites } from '../mvcc/txn-check.ts';
+import { slowWorkWarning } from '../slow-work.ts';
 import type { GuardedCall } from './callers.ts';
 import { proposeWithinQuota } from './quota.ts';
+
+/** etcd's --experimental-warning-apply-duration. */
+const APPLY_EXPECTED_MS = 100;
 
 /** The request with its caller, where one is known. */
 const from = <Request extends object>(request: Request, { caller }: GuardedCall): Request => (caller ? { ...request, caller } : request);
@@ -19,13 +23,16 @@ const isSerializable = (request: etcd.TxnRequest): boolean =>
 
 /** The unary methods of the KV service. */
 export function kvMethods(member: EtcdMember) {
+  const warnOfRead = slowWorkWarning(member, 'apply request took too long', APPLY_EXPECTED_MS);
   return {
     async 'KV/Range'(request: etcd.RangeRequest, call: GuardedCall): Promise<etcd.RangeResponse> {
       checkRangeRequest(request);
       member.metrics.ranges.add();
+const startedMs = member.clock.monotonicMs();
       if (!request.serializable) await member.linearize();
       member.state.auth.check(call.caller, 'READ', request.key, request.rangeEnd);
       const outcome = executeRange(member.state.store, request);
+warnOfRead(member.clock.monotonicMs() - startedMs, () => ({ prefix: 'read-only range ', request: `key:${JSON.stringify(request.key)} ` }));
       return { header: member.header(), ...outcome };
     },
     async 'KV/Put'(request: etcd.PutRequest, call: GuardedCall): Promise<etcd.PutResponse> {

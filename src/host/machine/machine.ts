@@ -25,6 +25,7 @@ import { randomUid, seededRandom, type Random } from './random.ts';
 import { createRunQueue, type RunQueue } from './run-queue.ts';
 import { createRecorder, type Recorder, type TelemetryRecords } from './recorder.ts';
 import { createTimerHeap, type TimerHeap } from './timers.ts';
+import { createUsageLedger } from './usage-ledger.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
 import { withWriteBack, type WriteBackDisk } from '../storage/write-back.ts';
 
@@ -135,6 +136,7 @@ function createKernel(
   const { stack, table, durable } = parts;
   return {
     facts,
+    usage: createUsageLedger(facts.cpus, () => parts.timers.nowMs),
     root: durable.files,
     processes: (): readonly ProcessInfo[] => [...table.processes.values()].map((running) => running.info()),
     process: (pid) => table.processes.get(pid)?.info(),

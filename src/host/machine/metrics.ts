@@ -14,12 +14,28 @@ interface Series {
   value: number;
   count: number;
   readonly bucketCounts: number[];
+  /** Its labels as they are exposed, from the first scrape on. */
+  pairs?: string;
 }
 
 /** Series a family may have; beyond that new label values are counted under the last series' bound and refused. */
 const SERIES_BOUND = 2_000;
 
 const escapeLabel = (value: string): string => value.replace(/\\/g, '\\\\').replace(/"/g, '\\"').replace(/\n/g, '\\n');
+
+/** A value and its labels. A truth counts as 1 or 0; without a value there is no sample. */
+export type MetricSample = readonly [value: number | boolean | undefined, labels?: Readonly<Record<string, string | undefined>>];
+
+/** The exposition of a family that is worked out at each scrape: a counter where its name ends in `_total`, else a gauge. */
+export function familyText(name: string, help: string, samples: readonly MetricSample[]): string {
+  let text = `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith('_total') ? 'counter' : 'gauge'}\n`;
+  for (const [value, labels = {}] of samples) {
+    if (value === undefined) continue;
+    const pairs = Object.entries(labels).map(([label, said = '']) => `${label}="${escapeLabel(said)}"`);
+    text += `${name}${pairs.length > 0 ? `{${pairs.join(',')}}` : ''} ${Number(value)}\n`;
+  }
+  return text;
+}
 
 /** An empty registry. */
 export function createMetrics(): Metrics {
@@ -48,9 +64,9 @@ export function createMetrics(): Metrics {
     return series;
   };
   const labels = (of: Family, series: Series, extra = ''): string => {
-    const pairs = of.labelNames.map((name, at) => `${name}="${escapeLabel(series.labelValues[at] ?? '')}"`);
-    if (extra) pairs.push(extra);
-    return pairs.length > 0 ? `{${pairs.join(',')}}` : '';
+    series.pairs ??= of.labelNames.map((name, at) => `${name}="${escapeLabel(series.labelValues[at] ?? '')}"`).join(',');
+    const pairs = series.pairs && extra ? `${series.pairs},${extra}` : series.pairs || extra;
+    return pairs && `{${pairs}}`;
   };
   const expose = (of: Family): string => {
     let text = `# HELP ${of.name} ${of.help}\n# TYPE ${of.name} ${of.type}\n`;

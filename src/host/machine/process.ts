@@ -12,6 +12,7 @@ import type { Network } from '../network/network.ts';
 import type { Random } from './random.ts';
 import type { ByteReader, ByteWriter } from './streams.ts';
 import type { Telemetry } from './telemetry.ts';
+import type { ResourceUsage, UsageLedger } from './usage-ledger.ts';
 
 /** What a program is: it is given a process, and ends with an exit code. It touches nothing else. */
 export type Program = (process: Process) => Promise<number>;
@@ -26,12 +27,6 @@ export type Signal = CatchableSignal | 'KILL' | 'STOP' | 'CONT';
 export interface ExitStatus {
   readonly code: number;
   readonly signal?: Signal;
-}
-
-/** Processor and memory a program is taken to use: nothing is measured in the lab, so a program that uses much says so. */
-export interface ResourceUsage {
-  readonly cpuMillis: number;
-  readonly memoryBytes: number;
 }
 
 /** Hears what the processes of a control group say they use; undefined: the process has ended. */
@@ -154,6 +149,7 @@ export interface Process {
 /** The kernel facet of a privileged process. */
 export interface Kernel {
   readonly facts: MachineFacts;
+  readonly usage: UsageLedger;
   processes(): readonly ProcessInfo[];
   /** The line of one process; undefined where there is none. */
   process(pid: number): ProcessInfo | undefined;

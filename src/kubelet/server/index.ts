@@ -3,6 +3,7 @@ import type { Pod, PodStatus } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { listenHttp, type HttpAnswer, type HttpHandler, type Identity, type IncomingRequest, type Process } from '#host';
 import type { cri } from '#contracts';
+import { cadvisorMetrics } from '../cadvisor.ts';
 import type { KubeletSettings } from '../configuration.ts';
 import type { KubeletContext } from '../context.ts';
 import { LABEL_CONTAINER_NAME } from '../cri-client.ts';
@@ -181,6 +182,7 @@ function kubeletHandler(options: KubeletServerOptions): HttpHandler {
       case 'stats':
         return json(await statsSummary(context, options.pods()));
       case 'metrics':
+        if (namespace === 'cadvisor') return text(200, await cadvisorMetrics(context, options.pods()));
         return text(200, namespace === 'resource' ? await resourceMetrics(context) : await kubeletMetrics(context, options.pods()));
       default:
         return text(404, '404 page not found\n');

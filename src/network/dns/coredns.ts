@@ -137,6 +137,9 @@ async function serveHealth(process: Process, isSynced: () => boolean): Promise<v
   );
 }
 
+const durationHistogram = ({ telemetry }: Process) =>
+  telemetry.metrics.histogram('coredns_dns_request_duration_seconds', 'Histogram of the time (in seconds) each request took per zone.', Array.from({ length: 16 }, (_, at) => 0.00025 * 2 ** at), ['server', 'view', 'zone']);
+
 /** The program; `-conf PATH`. Ends with TERM after the lame-duck time of the Corefile (0), or with 1 for a Corefile it cannot read. */
 export const coreDns: Program = async (process) => {
   const { files, network, telemetry, clock } = process;
@@ -168,6 +171,7 @@ export const coreDns: Program = async (process) => {
     'view',
     'zone',
   ]);
+  const duration = durationHistogram(process);
   await serveHealth(process, isSynced);
   const socket = await network.datagram(block.port);
   await process.stdout.write(
@@ -189,7 +193,9 @@ export const coreDns: Program = async (process) => {
     const query = payload as unknown as DnsQuery;
     const server = `dns://:${block.port}`;
     requests.add(1, '1', 'udp', server, query.type, '', '.');
+    const startedMs = clock.monotonicMs();
     const answer = await answerBy(blocks(), query, surroundings);
+    duration.observe((clock.monotonicMs() - startedMs) / 1000, server, '', '.');
     responses.add(1, 'kubernetes', answer.rcode, server, '', '.');
     socket.send(from.address, from.port, answer as unknown as Readonly<Record<string, unknown>>);
     if (blockFor(blocks(), query.name)?.plugins.some(({ name }) => name === 'log'))

@@ -1,5 +1,5 @@
 /** mount, umount, mountpoint and df, over /proc/mounts. Volumes are mounted by the runtime: here one only looks. */
-import { DiskError, hasRoom, type Process } from '#host';
+import { diskSpace, SYSTEM_DISK_BYTES, type Process } from '#host';
 import { applet, UsageError, type Tool } from '../../applet.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { humanSize } from '../files/attributes.ts';
@@ -68,8 +68,6 @@ function usedBytes(process: Tool, path: string, mounted: ReadonlySet<string>): n
 
 /** What a node's disk is taken to hold where no kernel tells it. */
 const DISK_BYTES = 50 * 1024 ** 3;
-/** What the system itself takes of it. */
-const SYSTEM_BYTES = 4.2 * 1024 ** 3;
 const TMPFS_BYTES = 64 * 1024 ** 2;
 
 interface Row {
@@ -78,18 +76,7 @@ interface Row {
   readonly used: number;
 }
 
-async function isDiskFull({ disk }: Tool): Promise<boolean> {
-  try {
-    return !(await hasRoom(disk.records('df-room')));
-  } catch (error) {
-    // One that is read-only or damaged still has its room.
-    if (error instanceof DiskError) return false;
-    throw error;
-  }
-}
-
 async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean): Promise<Row[]> {
-  const isFull = await isDiskFull(process);
   const mounts = mountsOf(process);
   const shown = mounts.filter(({ type }) => isAll || !/^(proc|sysfs|devpts|mqueue|cgroup2?)$/.test(type));
   const longest = (path: string): MountLine | undefined =>
@@ -99,11 +86,12 @@ async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean
   const wanted = operands.length ? operands.flatMap((operand) => longest(resolvePath(process.cwd, operand)) ?? []) : shown;
   const mounted = new Set(mounts.map(({ path }) => path));
   const disk = process.kernel?.facts.storageBytes ?? DISK_BYTES;
+  const isFull = (await diskSpace(process.disk, disk)).availableBytes === 0;
   return wanted.map((line) => {
     const content = process.files.stat(line.path)?.kind === 'directory' ? usedBytes(process, line.path, mounted) : 0;
     return line.type === 'tmpfs'
       ? { line, size: TMPFS_BYTES, used: content }
-      : { line, size: disk, used: isFull ? disk : SYSTEM_BYTES + content };
+      : { line, size: disk, used: isFull ? disk : SYSTEM_DISK_BYTES + content };
   });
 }
 

@@ -1,0 +1,46 @@
+/** What the programs that Prometheus scrapes have in common: flags, a port, a log, and an end. */
+import { inClusterConfig, klogTelemetry, restClient, type RestClient } from '#client';
+import { listenHttp, parseFlags, type Flags, type HttpAnswer, type HttpHandler, type ListenOptions, type Process, type Program } from '#host';
+
+/** An answer in plain text. */
+export const plain = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
+
+/** Writes a line of the container's log. */
+export const logError = (process: Process, error: unknown, prefix = ''): void =>
+  klogTelemetry(process).log('error', prefix + (error instanceof Error ? error.message : String(error)));
+
+/** A client with the pod's service account. Throws where the pod has none. */
+export const clientOf = ({ network, clock, files, env, crypto, name }: Process): RestClient =>
+  restClient({ network, clock, files, config: inClusterConfig(files, env, crypto), userAgent: name });
+
+/** Listens at `host:port` as Go writes it. Rejects where that is no address, or a taken one. */
+export async function listenAt(process: Process, at: string, handler: HttpHandler, options: ListenOptions = {}): Promise<void> {
+  const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(at) ?? [];
+  if (port === undefined) throw new Error(`listen tcp: address ${at}: missing port in address`);
+  const bound = ['', '::', '0.0.0.0'].includes(host) ? {} : { address: host === 'localhost' ? '127.0.0.1' : host };
+  await listenHttp(process.network, Number(port), { ...options, ...bound }, handler, (error) => logError(process, error));
+  klogTelemetry(process).log('info', `Listening on ${at}`);
+}
+
+/** Serves `page` at `metricsPath`. Any other path says that the program is well, as the probes of its many versions ask. */
+export const metricsHandler =
+  (page: () => string | Promise<string>, metricsPath = '/metrics'): HttpHandler =>
+  async ({ path }) =>
+    path.split('?')[0] === metricsPath
+      ? { status: 200, headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']], body: await page() }
+      : plain(200, 'OK');
+
+/** A program that acts on the flags in `known` and warns of others. Ends with 0 after SIGTERM, with 1 where `start` fails. */
+export const exporter =
+  (known: readonly string[], start: (process: Process, flags: Flags) => Promise<void>): Program =>
+  async (process) => {
+    const flags = parseFlags(process.argv);
+    for (const name of flags.names) if (!known.includes(name)) klogTelemetry(process).log('warning', `--${name} has no effect here`);
+    try {
+      await start(process, flags);
+    } catch (error) {
+      logError(process, error);
+      return 1;
+    }
+    return new Promise((resolve) => process.onSignal('TERM', () => resolve(0)));
+  };

@@ -1,0 +1,41 @@
+/**
+ * kube-rbac-proxy: offers a port of the loopback to those whom the API server allows its path. It passes on what only reads, with the
+ * caller's token, and does not verify the certificate of its upstream.
+ */
+import { delegatedRefusal, servingIdentity, type RestClient } from '#client';
+import { createHttpClient, type HttpHandler, type Program } from '#host';
+import { clientOf, exporter, listenAt, logError, plain } from './exporter.ts';
+
+const FLAGS = ['upstream', 'secure-listen-address', 'insecure-listen-address', 'allow-paths', 'ignore-paths', 'proxy-endpoints-port'] as const;
+const UPSTREAM_TIMEOUT_MS = 10_000;
+
+/** The program. */
+export const kubeRbacProxy: Program = exporter(FLAGS, async (process, flags) => {
+  const { network, clock, crypto, files, hostname } = process;
+  const url = flags.get('upstream') ?? '';
+  const [, scheme, host, port = scheme === 'https' ? 443 : 80] = /^(https?):\/\/([^:/]+)(?::(\d+))?/.exec(url) ?? [];
+  if (host === undefined) throw new Error(`failed to parse upstream URL: "${url}"`);
+  const address = host === 'localhost' ? '127.0.0.1' : host;
+  const upstream = createHttpClient(network, clock, { address, port: Number(port), ...(scheme === 'https' ? { insecureSkipVerify: true } : {}) });
+  const [allowed, ignored] = [flags.list('allow-paths'), flags.list('ignore-paths')];
+  let reviewer: RestClient | undefined;
+  const pass: HttpHandler = async (request) => {
+    const { method, path, headers } = request;
+    const bare = path.split('?')[0]!;
+    if (allowed.length > 0 && !allowed.includes(bare)) return plain(404, '404 page not found\n');
+    const refused = !ignored.includes(bare) && (await delegatedRefusal(request, bare, (reviewer ??= clientOf(process))));
+    if (refused) return refused;
+    if (method !== 'GET' && method !== 'HEAD') return plain(405, 'Method Not Allowed\n');
+    try {
+      const answer = await upstream.request({ method, path, headers }, { timeoutMs: UPSTREAM_TIMEOUT_MS });
+      return { status: answer.status, headers: answer.headers, body: await answer.text() };
+    } catch (error) {
+      logError(process, error, 'http: proxy error: ');
+      return plain(502, '');
+    }
+  };
+  const tls = { identity: servingIdentity(crypto, clock, files, hostname, hostname) };
+  for (const at of flags.list('secure-listen-address')) await listenAt(process, at, pass, tls);
+  for (const at of flags.list('insecure-listen-address')) await listenAt(process, at, pass);
+  for (const own of flags.list('proxy-endpoints-port')) await listenAt(process, `:${own}`, async () => plain(200, 'ok'), tls);
+});

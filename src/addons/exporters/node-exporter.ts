@@ -1,0 +1,34 @@
+/** Prometheus' node exporter with the collectors cpu, meminfo, filesystem, stat and time. A container's /proc tells of its whole machine. */
+import { diskSpace, familyText, type MetricSample, type Process, type Program } from '#host';
+import { exporter, listenAt, metricsHandler } from './exporter.ts';
+
+/** The first columns of /proc/stat. */
+const MODES = ['user', 'nice', 'system', 'idle', 'iowait'] as const;
+const ROOT = { device: '/dev/vda1', fstype: 'ext4', mountpoint: '/' } as const;
+
+async function collect({ files, disk, clock }: Process): Promise<string> {
+  const stat = files.readText('/proc/stat');
+  const times = [...stat.matchAll(/^cpu(\d+) (.*)$/gm)].flatMap(([, cpu, ticks = '']) =>
+    MODES.map((mode, at): MetricSample => [Number(ticks.split(' ')[at]) / 100, { cpu, mode }]),
+  );
+  const memory = [...files.readText('/proc/meminfo').matchAll(/^(\w+): +(\d+)/gm)].map(([, field, kibibytes]) =>
+    familyText(`node_memory_${field}_bytes`, `Memory information field ${field}_bytes.`, [[Number(kibibytes) * 1024]]),
+  );
+  const sizeBytes = Number(/(\d+) vda1/.exec(files.readText('/proc/partitions'))?.[1]) * 1024;
+  const { availableBytes, isReadOnly } = await diskSpace(disk, sizeBytes);
+  return [
+    familyText('node_boot_time_seconds', 'Node boot time, in unixtime.', [[Number(/^btime (\d+)/m.exec(stat)?.[1])]]),
+    familyText('node_cpu_seconds_total', 'Seconds the CPUs spent in each mode.', times),
+    familyText('node_filesystem_avail_bytes', 'Filesystem space available to non-root users in bytes.', [[availableBytes, ROOT]]),
+    familyText('node_filesystem_free_bytes', 'Filesystem free space in bytes.', [[availableBytes, ROOT]]),
+    familyText('node_filesystem_readonly', 'Filesystem read-only status.', [[isReadOnly, ROOT]]),
+    familyText('node_filesystem_size_bytes', 'Filesystem size in bytes.', [[sizeBytes, ROOT]]),
+    ...memory,
+    familyText('node_time_seconds', 'System time in seconds since epoch (1970).', [[clock.wallMs() / 1000]]),
+  ].join('');
+}
+
+/** The program. */
+export const nodeExporter: Program = exporter(['web.listen-address', 'web.telemetry-path'], (process, flags) =>
+  listenAt(process, flags.get('web.listen-address') ?? ':9100', metricsHandler(() => collect(process), flags.get('web.telemetry-path'))),
+);
