@@ -1,3 +1,6 @@
 /** The front door of addons: what one installs into a cluster. */
 export { metricsServer } from './metrics-server/metrics-server.ts';
 export { addonManifests } from './manifests/index.ts';
+export { kubeRbacProxy } from './exporters/kube-rbac-proxy.ts';
+export { kubeStateMetrics } from './exporters/kube-state-metrics.ts';
+export { nodeExporter } from './exporters/node-exporter.ts';

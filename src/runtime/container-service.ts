@@ -110,8 +110,11 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     if (!record) throw new RpcError('NotFound', `an error occurred when try to find container "${id}": not found`);
     return record;
   };
+  const charge = (record: ContainerRecord): void =>
+ process.kernel?.usage.charge(record.id, record.state === 'CONTAINER_RUNNING' ? usages.current(record) : undefined);
   const put = (record: ContainerRecord): void => {
     store.put(record);
+ charge(record);
     options.onRecord(record);
   };
   const ended = (record: ContainerRecord, exitCode: number, finishedAt: number, reason: string, message = ''): void => {
@@ -211,7 +214,8 @@ export function createContainerService(options: ContainerServiceOptions): Contai
       const { startedAt, pid, user } = state;
       put({ ...record, state: 'CONTAINER_RUNNING', startedAt, pid, ...(user ? { user } : {}) });
       emit('CONTAINER_STARTED_EVENT', record.id, record.podSandboxId);
-    } else if (state.state === 'running' && state.usage) usages.declared(record, state.usage, process.clock.wallMs());
+    } else if (state.state === 'running' && state.usage) {usages.declared(record, state.usage, process.clock.wallMs());
+charge(record);}
     else if (state.state === 'stopped') {
       const reason = state.isOutOfMemory ? 'OOMKilled' : state.exitCode === 0 ? 'Completed' : 'Error';
       ended({ ...record, startedAt: state.startedAt }, state.exitCode, state.exitedAt, reason);

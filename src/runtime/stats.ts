@@ -18,6 +18,8 @@ export interface Usages {
   /** Takes what the processes of a container say they use from now on. */
   declared(record: ContainerRecord, usage: ResourceUsage, nowMs: number): void;
   forget(id: string): void;
+  /** What a container uses at this moment. */
+  current(record: ContainerRecord): ResourceUsage;
   stats(record: ContainerRecord, nowMs: number): ContainerStats;
 }
 
@@ -41,21 +43,25 @@ export function createUsages(images: ImageService): Usages {
     const sinceMs = known?.sinceMs ?? record.startedAt;
     return (known?.nanoseconds ?? 0) + cpuMillisOf(record, known?.usage) * Math.max(0, nowMs - sinceMs) * 1000;
   };
+  const current = (record: ContainerRecord): ResourceUsage => {
+    const declared = byContainer.get(record.id)?.usage;
+    const memoryBytes = usageOfImage(record).memoryBytes + (declared?.memoryBytes ?? 0);
+    return { cpuMillis: cpuMillisOf(record, declared), memoryBytes: Math.min(memoryBytes, record.config.memoryLimitBytes || Infinity) };
+  };
   return {
+    current,
     declared(record, usage, nowMs) {
       byContainer.set(record.id, { usage, sinceMs: nowMs, nanoseconds: nanosecondsAt(record, nowMs) });
     },
     forget: (id) => void byContainer.delete(id),
     stats(record, nowMs) {
-      const { memoryLimitBytes } = record.config;
-      const memoryBytes = usageOfImage(record).memoryBytes + (byContainer.get(record.id)?.usage.memoryBytes ?? 0);
       return {
         id: record.id,
         metadata: record.config.metadata,
         labels: record.config.labels,
         timestampMs: nowMs,
         cpuUsageNanoseconds: record.state === 'CONTAINER_RUNNING' ? nanosecondsAt(record, nowMs) : 0,
-        memoryWorkingSetBytes: memoryLimitBytes > 0 ? Math.min(memoryBytes, memoryLimitBytes) : memoryBytes,
+        memoryWorkingSetBytes: current(record).memoryBytes,
         rootFsUsedBytes: 24_576,
       };
     },

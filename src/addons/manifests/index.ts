@@ -1,9 +1,11 @@
 /** The add-ons that come with the lab. Only the workstation carries their manifests. */
 import { dashboardManifest } from './dashboard.ts';
 import { metricsServerManifest } from './metrics-server.ts';
+import { monitoringManifest } from './monitoring.ts';
 
 /** The text of ~/addons/NAME.yaml by name. */
 export const addonManifests: Readonly<Record<string, string>> = {
   'metrics-server': metricsServerManifest,
+  monitoring: monitoringManifest,
   dashboard: dashboardManifest,
 };
