@@ -1,5 +1,5 @@
 /** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
-import { metricsServer } from '#addons';
+import { kubeRbacProxy, kubeStateMetrics, nodeExporter, metricsServer } from '#addons';
 import type { Image } from '#runtime';
 import { componentImage, type ComponentImage } from './component-image.ts';
 
@@ -8,9 +8,51 @@ const MIB = 1024 ** 2;
 interface AddonImage extends Omit<ComponentImage, 'version'> {
   /** The newest first: one program plays them all. */
   readonly versions: readonly [string, ...string[]];
+  /** Further tags, and `latest`: `2:17.0` is every v2 up to v2.17.0. */
+  readonly lines?: string;
 }
 
 const ADDON_IMAGES: readonly AddonImage[] = [
+  {
+    repository: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
+    versions: ['v2.16.0'],
+    lines: '2:20.0 1:9.8',
+    path: '/kube-state-metrics',
+    program: kubeStateMetrics,
+    sizeBytes: 15_600_000,
+    cpuMillis: 1,
+    memoryBytes: 20 * MIB,
+  },
+  {
+    repository: 'quay.io/prometheus/node-exporter',
+    versions: ['v1.9.1'],
+    lines: '1:12.0 0:18.1',
+    path: '/bin/node_exporter',
+    program: nodeExporter,
+    sizeBytes: 12_900_000,
+    cpuMillis: 1,
+    memoryBytes: 10 * MIB,
+  },
+  {
+    repository: 'docker.io/prom/node-exporter',
+    versions: ['v1.9.1'],
+    lines: '1:12.0 0:18.1',
+    path: '/bin/node_exporter',
+    program: nodeExporter,
+    sizeBytes: 12_900_000,
+    cpuMillis: 1,
+    memoryBytes: 10 * MIB,
+  },
+  {
+    repository: 'quay.io/brancz/kube-rbac-proxy',
+    versions: ['v0.19.1'],
+    lines: '0:22.0',
+    path: '/usr/local/bin/kube-rbac-proxy',
+    program: kubeRbacProxy,
+    sizeBytes: 31_500_000,
+    cpuMillis: 1,
+    memoryBytes: 10 * MIB,
+  },
   {
     repository: 'registry.k8s.io/metrics-server/metrics-server',
     versions: ['v0.8.0', 'v0.7.2', 'v0.7.1', 'v0.7.0', 'v0.6.4', 'v0.6.3', 'v0.6.2', 'v0.6.1', 'v0.6.0'],
@@ -24,8 +66,9 @@ const ADDON_IMAGES: readonly AddonImage[] = [
 
 /** As the registries hold them. */
 export const addonImages = (): readonly Image[] =>
-  ADDON_IMAGES.map(({ versions, ...image }) => ({
+  ADDON_IMAGES.map(({ versions, lines, ...image }) => ({
     ...componentImage({ ...image, version: versions[0] }),
     releases: versions.map((version) => ({ version, tags: [version] })),
+    ...(lines ? { versions: { lines, prefix: 'v' } as const } : {}),
     pullMs: undefined,
   }));

@@ -26,10 +26,10 @@ export interface Usages {
 /** Makes the usages of one containerd. */
 export function createUsages(images: ImageService): Usages {
   const byContainer = new Map<string, Declared>();
-  const ofImages = new WeakMap<ContainerRecord, ResourceUsage>();
+  const ofImages = new Map<string, ResourceUsage>();
   const usageOfImage = (record: ContainerRecord): ResourceUsage => {
-    if (!ofImages.has(record)) ofImages.set(record, images.require(record.image).resolved.image.usage ?? DEFAULT_USAGE);
-    return ofImages.get(record)!;
+    if (!ofImages.has(record.id)) ofImages.set(record.id, images.require(record.image).resolved.image.usage ?? DEFAULT_USAGE);
+    return ofImages.get(record.id)!;
   };
   const cpuMillisOf = (record: ContainerRecord, declared: ResourceUsage | undefined): number => {
     const millis = usageOfImage(record).cpuMillis + (declared?.cpuMillis ?? 0);
@@ -53,7 +53,10 @@ export function createUsages(images: ImageService): Usages {
     declared(record, usage, nowMs) {
       byContainer.set(record.id, { usage, sinceMs: nowMs, nanoseconds: nanosecondsAt(record, nowMs) });
     },
-    forget: (id) => void byContainer.delete(id),
+    forget(id) {
+      byContainer.delete(id);
+      ofImages.delete(id);
+    },
     stats(record, nowMs) {
       return {
         id: record.id,

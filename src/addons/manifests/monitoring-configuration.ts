@@ -15,7 +15,11 @@ const onControlPlanes = (port: number): string => `kubernetes_sd_configs: [{role
     replacement: $1:${port}
     target_label: __address__`;
 
-const inPods = (namespace: string, label: string, value: string): string => `kubernetes_sd_configs: [{role: pod, namespaces: {names: [${namespace}]}}]
+const inPods = (
+  namespace: string,
+  label: string,
+  value: string,
+): string => `kubernetes_sd_configs: [{role: pod, namespaces: {names: [${namespace}]}}]
   relabel_configs:
   - source_labels: [__meta_kubernetes_pod_label_${label}, __meta_kubernetes_pod_container_port_name, __meta_kubernetes_pod_phase]
     regex: ${value};metrics;Running
@@ -72,9 +76,9 @@ scrape_configs:
 #etcd - job_name: external-etcd
 #etcd   scrape_interval: 5s
 #etcd   static_configs:
-#etcd   - {targets: ["ETCD1:2381"], labels: {job: etcd, instance: etcd-1}}
-#etcd   - {targets: ["ETCD2:2381"], labels: {job: etcd, instance: etcd-2}}
-#etcd   - {targets: ["ETCD3:2381"], labels: {job: etcd, instance: etcd-3}}
+#etcd   - {targets: ["10.0.0.31:2381"], labels: {job: etcd, instance: etcd-1}}
+#etcd   - {targets: ["10.0.0.32:2381"], labels: {job: etcd, instance: etcd-2}}
+#etcd   - {targets: ["10.0.0.33:2381"], labels: {job: etcd, instance: etcd-3}}
 # Kubelets sign their own certificates, so nobody can verify them.
 - job_name: kubelet
   ${withToken()}
