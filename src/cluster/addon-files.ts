@@ -8,13 +8,18 @@ export const ORIGINALS = '/usr/share/addons';
 /** Writes those that are missing, and renews those that nobody has edited. */
 export function provideAddonFiles(files: Files, home: string): void {
   const own = `${home}/addons`;
-  for (const directory of [own, ORIGINALS]) if (!files.stat(directory)) files.makeDirectory(directory, { recursive: true });
+  for (const directory of [own, ORIGINALS])
+    if (!files.stat(directory, { follow: false })) files.makeDirectory(directory, { recursive: true });
   const textOf = (path: string): string | undefined => (files.stat(path)?.kind === 'file' ? files.readText(path) : undefined);
   for (const [name, text] of Object.entries(addonManifests)) {
     const [path, original] = [`${own}/${name}.yaml`, `${ORIGINALS}/${name}.yaml`];
     const before = textOf(original);
     const isOutdated = before !== undefined && before !== text && textOf(path) === before;
-    if (files.stat(own)?.kind === 'directory' && (isOutdated || !files.stat(path))) files.write(path, text);
+    if (files.stat(own)?.kind === 'directory' && (isOutdated || !files.stat(path, { follow: false }))) {
+      files.write(path, text);
+      // As old as the machine: what is newer counts as the student's work, and goes into shared links.
+      files.changeTime(path, files.stat('/etc/hostname')?.modifiedMs ?? 0);
+    }
     if (before !== text) files.write(original, text);
   }
 }

@@ -12,6 +12,8 @@ export interface Expected {
   readonly nodes: readonly string[];
   readonly sinceWallMs: number;
   readonly hasControlPlane: boolean;
+  /** Whose workloads count beside those of kube-system. */
+  readonly addonNamespaces?: readonly string[];
 }
 
 /** What the cluster looks like. */
@@ -25,6 +27,8 @@ export interface Observed {
 
 /** Lab time a boot may take before it is called stuck in a named state. */
 const READY_DEADLINE_MS = 10 * 60 * 1_000;
+/** The same for add-ons, when all else is ready. */
+const ADDONS_DEADLINE_MS = 2 * 60 * 1_000;
 
 const isTrue = (conditions: readonly { type: string; status: string }[] | undefined, type: string): boolean =>
   conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;
@@ -59,7 +63,11 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
   for (const set of daemonSets) {
     const own = placeable.filter((pod) => isOnHere(pod) && belongsTo(pod, set));
     const ready = own.filter((pod) => startedSince(pod, expected.sinceWallMs)).length;
-    if (ready < expected.nodes.length) missing.push(`daemonset ${set.metadata.name}: ${ready} of ${expected.nodes.length} ready`);
+    // Not every node need suit it. Where machines are off, its status may still count them.
+    const desired =
+      set.metadata.namespace !== 'kube-system' && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
+    const wanted = Math.min(expected.nodes.length, desired);
+    if (ready < wanted) missing.push(`daemonset ${set.metadata.name}: ${ready} of ${wanted} ready`);
   }
   for (const deployment of deployments) {
     const own = placeable.filter((pod) => belongsTo(pod, deployment));
@@ -88,21 +96,25 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
   const { clock, random, telemetry } = process;
   const aborter = new AbortController();
   const options = { client, clock, random, telemetry };
-  const inSystem = { ...options, namespace: 'kube-system' };
+  const { addonNamespaces } = expected;
+  const ofWorkloads = addonNamespaces ? options : { ...options, namespace: 'kube-system' };
+  const counts = ({ metadata }: Deployment | DaemonSet): boolean =>
+    ['kube-system', ...(addonNamespaces ?? [])].includes(metadata.namespace ?? '');
   const informers = {
     nodes: createInformer(resources.nodes, options),
     leases: createInformer(resources.leases, { ...options, namespace: 'kube-node-lease' }),
     pods: createInformer(resources.pods, options),
-    deployments: createInformer(resources.deployments, inSystem),
-    daemonSets: createInformer(resources.daemonsets, inSystem),
+    deployments: createInformer(resources.deployments, ofWorkloads),
+    daemonSets: createInformer(resources.daemonsets, ofWorkloads),
   };
   return new Promise((resolve, reject) => {
     let missing: string[] = ['the API server does not answer'];
     telemetry.lifecycle('cluster', 'starting', { waitingFor: missing });
     const all = Object.values(informers) as unknown as (Informer<KubeObject> & { run(signal: AbortSignal): void })[];
-    const stop = clock.after(READY_DEADLINE_MS, () => {
+    const stop = clock.after(addonNamespaces ? ADDONS_DEADLINE_MS : READY_DEADLINE_MS, () => {
       aborter.abort();
-      reject(new Error(`the cluster is not ready: ${missing.join('; ')}`));
+      if (addonNamespaces) telemetry.lifecycle('cluster', 'ready', { waitingFor: [] });
+      reject(new Error(`${addonNamespaces ? '' : 'the cluster is not ready: '}${missing.join('; ')}`));
     });
     const look = (): void => {
       if (aborter.signal.aborted || !all.every((informer) => informer.hasSynced)) return;
@@ -111,8 +123,8 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
           nodes: informers.nodes.lister.list(),
           leases: informers.leases.lister.list(),
           pods: informers.pods.lister.list(),
-          deployments: informers.deployments.lister.list(),
-          daemonSets: informers.daemonSets.lister.list(),
+          deployments: informers.deployments.lister.list().filter(counts),
+          daemonSets: informers.daemonSets.lister.list().filter(counts),
         },
         expected,
       );

@@ -9,6 +9,7 @@ import { commonTools, ssh, sudo } from '#node-tools';
 import { createShellSession, genericPrograms, runInteractive, shell, type Programs, type ShellSession, curlWith, wgetWith } from '#shell';
 import { provideAddonFiles } from './addon-files.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
+import { startAddons } from './ordered-addons.ts';
 import { provideSamples } from './samples.ts';
 import { awaitClusterReady } from './readiness.ts';
 import { createFetches, createRequestClients } from './workstation-requests.ts';
@@ -193,11 +194,13 @@ export async function createWorkstation(init: Process): Promise<Workstation> {
   provideAddonFiles(files, HOME);
   const config = (): RestConfig => loadKubeconfig(files, `${HOME}/.kube/config`, crypto);
   const clients = createRequestClients(init, config);
+  const runs = createRuns(init);
   return {
-    ...createRuns(init),
+    ...runs,
     ...createTerminals(init),
     ...createFetches(clients),
     awaitReady: (expected) => awaitClusterReady(init, clients.kept, expected),
+    startAddons: (names, expected) => startAddons({ init, client: clients.kept, run: runs.run }, names, expected),
     async dialCall(address, port, method, request) {
       const rpc = createRpcClient(network, clock, address, port);
       try {

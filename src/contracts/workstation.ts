@@ -57,11 +57,22 @@ export interface WorkstationManagement {
    * Resolves when the cluster is ready: every Node of `nodes` Ready by a lease renewed since `sinceWallMs`, every Deployment and DaemonSet
    * of kube-system that can be placed available with containers started since then. Rejects with a named state.
    */
-  awaitReady(expected: {
-    readonly nodes: readonly string[];
-    readonly sinceWallMs: number;
-    readonly hasControlPlane: boolean;
-  }): Promise<void>;
+  awaitReady(expected: ExpectedCluster): Promise<void>;
+  /** In a ready cluster: creates those add-ons that it never has, and waits for their pods. One that fails is reported, not thrown. */
+  startAddons(names: readonly string[], expected: ExpectedCluster): Promise<AddonReport>;
   /** One unary call to the service behind a port of the cluster, as the workstation, without a certificate. Rejects with its error's text. */
   dialCall(address: string, port: number, method: string, request: unknown): Promise<unknown>;
+}
+
+interface ExpectedCluster {
+  readonly nodes: readonly string[];
+  readonly sinceWallMs: number;
+  readonly hasControlPlane: boolean;
+}
+
+/** How the start of add-ons went. */
+export interface AddonReport {
+  /** All that there are. */
+  readonly known: readonly string[];
+  readonly problem?: string;
 }

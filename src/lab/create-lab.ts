@@ -7,7 +7,7 @@ import { lessonsFrom, withLessons } from './classroom.ts';
 import { planMachines, whySpecInvalid, type PlannedMachine } from './cluster-spec.ts';
 import { createConnections } from './connections.ts';
 import { createEvents, tellWork } from './events.ts';
-import { LabError, remarksOn, toldOf } from './facts.ts';
+import { LabError, remarksOn, remarksOnAddons, toldOf } from './facts.ts';
 import { faultActs } from '#lab/faults';
 import type { ClusterSpec } from './cluster-spec.ts';
 import type { Lab } from './lab.ts';
@@ -121,7 +121,14 @@ class RunningLab implements Lab {
       demandGeneration();
       this.#demandQuorum(on);
       if (!on.some(({ role }) => role === 'control-plane')) throw new LabError({ what: 'no-control-plane' });
-      await this.#power.workstation().awaitReady({ nodes: expected, sinceWallMs, hasControlPlane: true });
+      const cluster = { nodes: expected, sinceWallMs, hasControlPlane: true };
+      await this.#power.workstation().awaitReady(cluster);
+      // Scripts hand in anything, and it is stored as it came.
+      const addons = [this.spec.addons ?? []].flat();
+      if (addons.length === 0) return;
+      demandGeneration();
+      const report = await this.#power.workstation().startAddons(addons, cluster);
+      for (const fact of remarksOnAddons(addons, report)) this.#events.emit('notice', toldOf(fact));
     } finally {
       // However the boot ended; unless another has begun, whose hurry it is now.
       if (generation === this.#generation) await this.#time.hurry(false);

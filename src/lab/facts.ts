@@ -1,4 +1,5 @@
 /** What the lab tells as data, beside its English sentence: so that a page can say it in another language. */
+import type { workstation } from '#contracts';
 import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
 
 /** Something the lab tells, by `what`; names and numbers as they were then. `reason` is in the words of whoever failed. */
@@ -8,6 +9,8 @@ export type LabFact =
   | { readonly what: 'not-stored'; readonly reason: string }
   | { readonly what: 'no-quorum'; readonly present: number; readonly members: number; readonly quorum: number }
   | { readonly what: 'no-control-plane' }
+  | { readonly what: 'no-addon'; readonly names: string; readonly known: string }
+  | { readonly what: 'addon-failed'; readonly reason: string }
   | { readonly what: 'file-foreign' }
   | { readonly what: 'file-damaged' }
   | { readonly what: 'file-version'; readonly found: number; readonly known: number }
@@ -36,6 +39,8 @@ const sentences: Sentences = {
   'not-stored': ({ reason }) => `the state of the data centre could not be stored: ${reason}`,
   'no-quorum': ({ present, members, quorum }) => `no quorum: ${present} of ${members} etcd members are switched on, ${quorum} are needed`,
   'no-control-plane': () => 'no control plane is switched on',
+  'no-addon': ({ names, known }) => `There is no add-on "${names}", so it was left out. There are: ${known}.`,
+  'addon-failed': ({ reason }) => `The cluster runs, but an add-on did not come up: ${reason}`,
   'file-foreign': () => 'This file is not a saved cluster. Nothing was changed.',
   'file-damaged': () => 'This file is cut short or damaged. Nothing was changed.',
   'file-version': ({ found, known }) =>
@@ -72,4 +77,11 @@ export function remarksOn(spec: ClusterSpec): LabFact[] {
   const members = spec.topology === 'external' ? spec.etcdMembers : spec.controlPlanes;
   if (members % 2 === 1) return [];
   return [{ what: 'even-members', members, losses: Math.floor((members - 1) / 2), quorum: Math.floor(members / 2) + 1 }];
+}
+
+/** What there is to say of the add-ons that were asked for. */
+export function remarksOnAddons(asked: readonly string[], { known, problem }: workstation.AddonReport): LabFact[] {
+  const names = asked.filter((name) => !known.includes(name)).join(', ');
+  const facts: LabFact[] = names ? [{ what: 'no-addon', names, known: known.join(', ') }] : [];
+  return problem === undefined ? facts : [...facts, { what: 'addon-failed', reason: problem }];
 }

@@ -62,7 +62,7 @@ rules:
 # Charts and stored logs are read through the API server's proxy, from Services of these names only.
 - apiGroups: [""]
   resources: [services/proxy]
-  resourceNames: [prometheus, "prometheus:9090", log-store, "log-store:3100"]
+  resourceNames: [prometheus, "prometheus:9090", log-store, "log-store:80"]
   verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -6,8 +6,8 @@ import { printed } from './printed.ts';
 
 /** Resources that tell of this cluster's machines and moments, whoever wrote to them. */
 const OF_THIS_CLUSTER = /^(events|nodes|csinodes|ipaddresses|leases|volumeattachments|certificatesigningrequests)(\.\w+\.k8s\.io)?$/;
-/** Managers of what every cluster is born with. */
-const INSTALLS = /^(kubeadm|kube-apiserver|api-priority-and-fairness-.*|kubernetes-service-cidr-controller)$/;
+/** Managers of what a cluster is born with. */
+const INSTALLS = /^(addon-manager|kubeadm|kube-apiserver|api-priority-and-fairness-.*|kubernetes-service-cidr-controller)$/;
 /** Managers that also write to what others have made. */
 const CONTROLS = /^(kube-controller-manager|kube-scheduler|kubelet)$/;
 /** What admission looks for comes before all other kinds, and what would refuse them comes after. */

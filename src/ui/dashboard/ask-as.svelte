@@ -30,6 +30,8 @@
   <select class="verb" aria-label={dashboardWords().nav.askAs} bind:value={api.user}>
     <option value="">{ADMINISTRATOR}</option>
     {#each users as { name, user } (user)}<option value={user}>{name}</option>{/each}
+    <!-- An account that was deleted is still the one that asks. -->
+    {#if api.user !== '' && !users.some(({ user }) => user === api.user)}<option value={api.user}>{api.user}</option>{/if}
   </select></label
 >
 

@@ -30,6 +30,8 @@ const networking = of('/apis/networking.k8s.io/v1');
 const rbac = of('/apis/rbac.authorization.k8s.io/v1');
 const rbacOfCluster = of('/apis/rbac.authorization.k8s.io/v1', false);
 
+/** The page that installs and removes add-ons. */
+export const ADDONS_PAGE = 'addons';
 /** The page over all kinds, where the address has a kind. */
 export const OVERVIEW = 'overview';
 

@@ -20,6 +20,8 @@ const sentences: Sentences = {
   'no-quorum': ({ present, members, quorum }) =>
     `Kein Quorum: ${present} von ${members} etcd-Mitgliedern sind eingeschaltet, ${quorum} müssen es sein.`,
   'no-control-plane': () => 'Keine Control Plane ist eingeschaltet.',
+  'no-addon': ({ names, known }) => `Ein Add-on „${names}“ gibt es nicht, es wurde ausgelassen. Es gibt: ${known}.`,
+  'addon-failed': ({ reason }) => `Der Cluster läuft, aber ein Add-on ist nicht gestartet: ${reason}`,
   'file-foreign': () => 'Diese Datei ist kein gespeicherter Cluster. Nichts wurde geändert.',
   'file-damaged': () => 'Diese Datei ist unvollständig oder beschädigt. Nichts wurde geändert.',
   'file-version': ({ found, known }) =>
