@@ -1,4 +1,6 @@
 /** The front door of addons: what one installs into a cluster. */
+export { logAgent } from './logging/agent.ts';
+export { logStore } from './logging/store.ts';
 export { metricsServer } from './metrics-server/metrics-server.ts';
 export { addonManifests } from './manifests/index.ts';
 export { kubeRbacProxy } from './exporters/kube-rbac-proxy.ts';

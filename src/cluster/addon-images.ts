@@ -1,5 +1,5 @@
 /** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
-import { kubeRbacProxy, kubeStateMetrics, nodeExporter, metricsServer } from '#addons';
+import { kubeRbacProxy, kubeStateMetrics, nodeExporter, logAgent, logStore, metricsServer } from '#addons';
 import type { Image } from '#runtime';
 import { componentImage, type ComponentImage } from './component-image.ts';
 
@@ -61,6 +61,24 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     sizeBytes: 19_494_617,
     cpuMillis: 3,
     memoryBytes: 20 * MIB,
+  },
+  {
+    repository: 'tabernetes.example/log-agent',
+    versions: ['v1.0.0'],
+    path: '/log-agent',
+    program: logAgent,
+    sizeBytes: 9_400_000,
+    cpuMillis: 1,
+    memoryBytes: 8 * MIB,
+  },
+  {
+    repository: 'tabernetes.example/log-store',
+    versions: ['v1.0.0'],
+    path: '/log-store',
+    program: logStore,
+    sizeBytes: 12_100_000,
+    cpuMillis: 1,
+    memoryBytes: 16 * MIB,
   },
 ];
 

@@ -59,7 +59,7 @@ async function ship(process: Process, flags: Flags): Promise<void> {
   files.makeDirectory(STATE_DIRECTORY, { recursive: true });
   const earlier = files.stat(STATE) && (JSON.parse(files.readText(STATE)) as State);
   const state = earlier ?? { aliveMs: clock.wallMs(), positions: {}, gaps: [] };
-  let hasNews = false;
+  let hasNews: boolean;
   let isEnding = false;
   let wake: (() => void) | undefined;
   const onNews = (): void => {

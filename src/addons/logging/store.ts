@@ -1,4 +1,5 @@
 /** The logging backend, in the place of Loki or Elasticsearch: takes the agents' pushes and answers searches over HTTP, to whoever reaches it. */
+import { badRequest } from '#apimachinery';
 import { listenHttp, type Flags, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
 import { Archive, type Line } from './archive.ts';
 import { bytesOf, runDaemon, say, textOf } from './daemon.ts';
@@ -45,7 +46,8 @@ class Store {
         return plain(200, this.#results(search, request.signal), search.isJson ? 'application/json' : undefined);
       }
     } catch (error) {
-      return plain(400, `${textOf(error)}\n${MANUAL}`);
+      // As a Status: kubectl shows no other reason.
+      return plain(400, `${JSON.stringify(badRequest(`${textOf(error)} (GET / explains the parameters)`).status)}\n`, 'application/json');
     }
     if (path !== '/status') return plain(path === '/' ? 200 : 404, MANUAL);
     const agents = [...this.#heardMs].map(([node, ms]) => `${node}: last heard ${iso(ms)}\n`).sort();

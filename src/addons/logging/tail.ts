@@ -148,17 +148,19 @@ export class Tail {
   /** The file that the position lies in: after a rotation first the rest of the old one. */
   #contentOf(log: Log, path: string): string {
     const { position } = log;
-    if (position.offset > 0 && holds(log.content, position)) return log.content;
+    const isPlaced = position.offset > 0 || position.head !== '';
+    if (isPlaced && holds(log.content, position)) return log.content;
     const rotated = this.files.stat(`${path}.1`) ? this.files.readText(`${path}.1`) : '';
-    if (position.offset === 0) return position.count > 0 ? log.content : rotated || log.content;
+    if (!isPlaced) return position.count > 0 ? log.content : rotated || log.content;
     if (!holds(rotated, position))
       this.listener.onLoss(
         `the log of ${nameOf(log.link)} was rotated away or cut: what was not shipped is lost`,
         timeAt(position.head, 0),
       );
     else if (rotated.includes('\n', position.offset)) return rotated;
-    log.position = { ...position, head: '', offset: 0 };
-    return log.content;
+    const next = holds(rotated, position) ? log.content : rotated || log.content;
+    log.position = { ...position, head: next.slice(0, HEAD_LENGTH), offset: 0 };
+    return next;
   }
 
   /** Gives up the oldest unsent lines of removed files where they outgrow the buffer. */

@@ -1,7 +1,7 @@
 /** The manifest of the logging add-on: an agent on every node, and one store. */
 
 /** As it stands in ~/addons/logging.yaml. */
-export const logging = `# Cluster-level logging. A container's log is a file on its node and goes with its pod.
+export const loggingManifest = `# Cluster-level logging. A container's log is a file on its node and goes with its pod.
 # An agent on every node copies new lines to a store, where they outlive the pod.
 #
 #   STORE=/api/v1/namespaces/logging/services/log-store/proxy
@@ -63,7 +63,7 @@ spec:
                     operator: DoesNotExist
       containers:
         - name: log-store
-          image: ghcr.io/tabernetes/log-store:v1.0.0
+          image: tabernetes.example/log-store:v1.0.0
           args:
             - --data-dir=/data
             # Beyond this the oldest lines go.
@@ -109,7 +109,7 @@ spec:
         - operator: Exists
       containers:
         - name: log-agent
-          image: ghcr.io/tabernetes/log-agent:v1.0.0
+          image: tabernetes.example/log-agent:v1.0.0
           args:
             - --store=http://log-store.logging
             # While the store is away, lines wait in their files. Those of deleted pods wait here.

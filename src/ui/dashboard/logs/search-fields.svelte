@@ -2,22 +2,17 @@
 <script lang="ts">
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import { logWords } from '../../language/en/logs.ts';
-  import { LABELS, type Filters, type Source } from './stored-search.svelte.ts';
+  import { LABELS, type StoredSearch } from './stored-search.svelte.ts';
 
-  interface Props {
-    filters: Filters;
-    isFollowing: boolean;
-    sources: readonly Source[];
-    hasNamespace: boolean;
-    hasTime: boolean;
-  }
   const sinces = [
     ['1m', 'minute'],
     ['10m', 'tenMinutes'],
     ['1h', 'hour'],
   ] as const;
 
-  let { filters = $bindable(), isFollowing = $bindable(), sources, hasNamespace, hasTime }: Props = $props();
+  const { search, hasNamespace, hasTime }: { search: StoredSearch; hasNamespace: boolean; hasTime: boolean } = $props();
+  const filters = $derived(search.filters);
+  const sources = $derived(search.found?.sources ?? []);
   const words = $derived(objectWords().logs);
 
   function namesOf(label: (typeof LABELS)[number]): string[] {
@@ -44,7 +39,7 @@
       <option value="">{logWords().any.time}</option>
       {#each sinces as [since, name] (since)}<option value={since}>{words.sinces[name]}</option>{/each}
     </select>
-    <label><input type="checkbox" bind:checked={isFollowing} /> {words.follow}</label>
+    <label><input type="checkbox" bind:checked={search.isFollowing} /> {words.follow}</label>
   {/if}
 </div>
 

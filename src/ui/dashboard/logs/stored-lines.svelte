@@ -8,7 +8,7 @@
   import SameLine from '../same-line.svelte';
   import FoundLines from './found-lines.svelte';
   import SearchFields from './search-fields.svelte';
-  import { searchPath, StoredSearch, type Filters } from './stored-search.svelte.ts';
+  import { searchPath, StoredSearch } from './stored-search.svelte.ts';
 
   const RETRY_MS = 3_000;
   /** More gaps than this are folded. */
@@ -19,20 +19,12 @@
   const { lab } = getViews();
   const { api } = getDashboard();
   const search = new StoredSearch();
-  let filters = $state<Filters>({
-    namespace: untrack(() => namespace) ?? '',
-    pod: '',
-    container: '',
-    node: '',
-    text: '',
-    level: '',
-    since: '',
-  });
-  let isFollowing = $state(true);
+  const { filters } = search;
+  filters.namespace = untrack(() => namespace) ?? '';
   let attempt = $state(0);
   const timeOf = (ms?: number): string => (ms === undefined ? '' : new Date(ms).toISOString());
   const asked = $derived({ ...filters, since: timeOf(fromMs) || filters.since, until: timeOf(toMs) });
-  const path = $derived(searchPath({ ...asked, format: 'json', follow: String(isFollowing) }));
+  const path = $derived(searchPath({ ...asked, format: 'json', follow: String(search.isFollowing) }));
   const beat = $derived(Math.floor(lab.nowMs / RETRY_MS));
   const found = $derived(search.found);
   const isOpen = $derived((found?.gaps.length ?? 0) <= GAPS_OPEN);
@@ -40,18 +32,12 @@
 
   $effect(() => (attempt >= 0 ? search.start(api.fetch, path) : undefined));
   $effect(() => {
-    if (beat >= 0 && search.hasEnded && untrack(() => isFollowing || search.problem)) untrack(() => attempt++);
+    if (beat >= 0 && search.hasEnded && untrack(() => search.isFollowing || search.problem)) untrack(() => attempt++);
   });
 </script>
 
 <div class="stored">
-  <SearchFields
-    bind:filters
-    bind:isFollowing
-    sources={found?.sources ?? []}
-    hasNamespace={namespace === undefined}
-    hasTime={fromMs === undefined}
-  />
+  <SearchFields {search} hasNamespace={namespace === undefined} hasTime={fromMs === undefined} />
   {#if search.problem}<p class="warning" role="status">{logWords().noAnswer(search.problem)}</p>{/if}
   {#if found}
     {#if found.gaps.length > 0}

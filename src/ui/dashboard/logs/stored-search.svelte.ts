@@ -13,7 +13,7 @@ export const LABELS = ['namespace', 'pod', 'container', 'node'] as const;
 export type Source = Readonly<Record<(typeof LABELS)[number] | 'uid', string>>;
 
 /** The store's parameters; '' is any. */
-export type Filters = Record<(typeof LABELS)[number] | 'text' | 'level' | 'since', string>;
+type Filters = Record<(typeof LABELS)[number] | 'text' | 'level' | 'since', string>;
 
 /** What the store answers. */
 export interface Found {
@@ -42,6 +42,8 @@ export function searchPath(parameters: Readonly<Record<string, string>>): string
 
 /** What was found stays until the next search has an answer. */
 export class StoredSearch {
+  filters = $state<Filters>({ namespace: '', pod: '', container: '', node: '', text: '', level: '', since: '' });
+  isFollowing = $state(true);
   found = $state.raw<Found>();
   problem = $state('');
   /** Nothing more will come of the last search. */
