@@ -6,3 +6,4 @@ export { addonManifests } from './manifests/index.ts';
 export { kubeRbacProxy } from './exporters/kube-rbac-proxy.ts';
 export { kubeStateMetrics } from './exporters/kube-state-metrics.ts';
 export { nodeExporter } from './exporters/node-exporter.ts';
+export { prometheus } from './prometheus/prometheus.ts';

@@ -1,5 +1,5 @@
 /** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
-import { kubeRbacProxy, kubeStateMetrics, nodeExporter, logAgent, logStore, metricsServer } from '#addons';
+import { kubeRbacProxy, kubeStateMetrics, nodeExporter, logAgent, logStore, metricsServer, prometheus } from '#addons';
 import type { Image } from '#runtime';
 import { componentImage, type ComponentImage } from './component-image.ts';
 
@@ -12,7 +12,19 @@ interface AddonImage extends Omit<ComponentImage, 'version'> {
   readonly lines?: string;
 }
 
+const PROMETHEUS: Omit<AddonImage, 'repository'> = {
+  versions: ['v3.5.0'],
+  lines: '3:8.1 2:55.1 1:8.2',
+  path: '/bin/prometheus',
+  program: prometheus,
+  sizeBytes: 123_000_000,
+  cpuMillis: 2,
+  memoryBytes: 40 * MIB,
+};
+
 const ADDON_IMAGES: readonly AddonImage[] = [
+  { repository: 'quay.io/prometheus/prometheus', ...PROMETHEUS },
+  { repository: 'docker.io/prom/prometheus', ...PROMETHEUS },
   {
     repository: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
     versions: ['v2.16.0'],

@@ -1,0 +1,133 @@
+/** Prometheus' HTTP API under /api/v1. */
+import { within, type Config } from './config.ts';
+import { durationMs, fail, own, showNumber, textOf, Unsupported, type Labels } from './model.ts';
+import { evaluate, stepsOf } from './promql/engine.ts';
+import { parseQuery } from './promql/parser.ts';
+import { TYPES, type Expression } from './promql/syntax.ts';
+import { showAlerts, showRule } from './rules.ts';
+import type { Samples, Storage } from './storage.ts';
+import type { Targets } from './targets.ts';
+
+/** A question, and what it is answered from. */
+export interface Asked {
+  readonly storage: Storage;
+  readonly targets: Pick<Targets, 'loops' | 'dropped'>;
+  readonly config: Pick<Config, 'text' | 'groups'>;
+  readonly params: URLSearchParams;
+  readonly nowMs: number;
+}
+
+const POINTS_MAX = 11_000;
+const MATCHES_MAX = 20;
+
+/** The question was well put; answering it failed. */
+class ExecutionError extends Error {}
+
+const parameter = <T>({ params }: Asked, name: string, read: (text: string) => T): T =>
+  within(`invalid parameter "${name}"`, () => read(params.get(name) ?? ''));
+
+function momentMs(text: string): number {
+  const ms = /^\d{4}-.*T.*(Z|[-+]\d\d:\d\d)$/.test(text) ? Date.parse(text) : Math.round(Number(text || NaN) * 1_000);
+  return Number.isSafeInteger(ms) ? ms : fail(`cannot parse "${text}" to a valid timestamp`);
+}
+
+function stepMsOf(text: string): number {
+  const ms = /^(\d+[a-z]+)+$/.test(text) ? durationMs(text) : Math.round(Number(text || NaN) * 1_000);
+  if (!Number.isFinite(ms)) fail(`cannot parse "${text}" to a valid duration`);
+  return ms > 0 ? ms : fail('zero or negative query resolution step widths are not accepted. Try a positive integer');
+}
+
+function execute({ storage }: Asked, expression: Expression, steps: readonly number[]): Samples[] {
+  try {
+    return evaluate(storage, expression, steps);
+  } catch (error) {
+    throw new ExecutionError(textOf(error), { cause: error });
+  }
+}
+
+const points = ({ times, values }: Samples): [number, string][] => times.map((ms, at) => [ms / 1_000, showNumber(values[at]!)]);
+
+function matrix(found: readonly Samples[]): object {
+  const byKey = new Map(found.map((series) => [JSON.stringify(series.labels), { metric: series.labels, values: points(series) }]));
+  return { resultType: 'matrix', result: [...byKey.keys()].sort().map((key) => byKey.get(key)) };
+}
+
+function instantQuery(asked: Asked): object {
+  const timeMs = asked.params.get('time') ? parameter(asked, 'time', momentMs) : asked.nowMs;
+  const expression = parameter(asked, 'query', parseQuery);
+  if (expression.kind === 'literal' && expression.type === 't') return { resultType: 'string', result: [timeMs / 1_000, expression.value] };
+  const found = execute(asked, expression, [timeMs]);
+  if (expression.type === 'm') return matrix(found);
+  const result = found.map((series) => ({ metric: series.labels, value: points(series)[0] }));
+  return expression.type === 's' ? { resultType: 'scalar', result: result[0]?.value } : { resultType: 'vector', result };
+}
+
+function rangeQuery(asked: Asked): object {
+  const [startMs, endMs] = [parameter(asked, 'start', momentMs), parameter(asked, 'end', momentMs)];
+  if (endMs < startMs) fail('invalid parameter "end": end timestamp must not be before start time');
+  const stepMs = parameter(asked, 'step', stepMsOf);
+  if ((endMs - startMs) / stepMs > POINTS_MAX)
+    fail('exceeded maximum resolution of 11,000 points per timeseries. Try decreasing the query resolution (?step=XX)');
+  const expression = parameter(asked, 'query', parseQuery);
+  if (/[mt]/.test(expression.type))
+    fail(
+      `invalid parameter "query": invalid expression type "${TYPES[expression.type]}" for range query, must be Scalar or instant Vector`,
+    );
+  return matrix(execute(asked, expression, stepsOf(startMs, endMs, stepMs)));
+}
+
+/** The series of `match[]`, or all. */
+function matched({ storage, params }: Asked): Labels[] {
+  const selectors = params.getAll('match[]').map((text) =>
+    within('invalid parameter "match[]"', () => {
+      const expression = parseQuery(text);
+      return expression.kind === 'selector' ? expression.matchers : fail('1:1: parse error: expected a series selector');
+    }),
+  );
+  if (selectors.length > MATCHES_MAX) throw new Unsupported(`a request with more than ${MATCHES_MAX} selectors`);
+  const found = (selectors.length > 0 ? selectors : [[]]).flatMap((matchers) => storage.matching(matchers));
+  return [...new Map(found.map(({ key, labels }) => [key, labels])).values()];
+}
+
+const ENDPOINTS: Readonly<Record<string, (asked: Asked) => unknown>> = {
+  query: instantQuery,
+  query_range: rangeQuery,
+  series: (asked) => (asked.params.has('match[]') ? matched(asked) : fail('no match[] parameter provided')),
+  labels: (asked) => [...new Set(matched(asked).flatMap(Object.keys))].sort(),
+  alerts: ({ config }) => ({ alerts: config.groups.flatMap(({ rules }) => rules.flatMap(showAlerts)) }),
+  rules: ({ config, params }) => ({
+    groups: config.groups.map(({ name, file, rules, intervalMs }) => ({
+      name,
+      file,
+      interval: intervalMs / 1_000,
+      rules: rules.filter(({ isAlert }) => params.get('type') !== (isAlert ? 'record' : 'alert')).map(showRule),
+    })),
+  }),
+  targets: ({ targets, params }) => ({
+    activeTargets: params.get('state') === 'dropped' ? [] : [...targets.loops.values()].map((loop) => loop.show()),
+    droppedTargets: params.get('state') === 'active' ? [] : targets.dropped,
+  }),
+  'status/config': ({ config }) => ({
+    yaml: config.text.replace(/\b(credentials|bearer_token|password|client_secret):.*/g, '$1: <secret>'),
+  }),
+  'status/tsdb': ({ storage, nowMs }) => ({
+    headStats: { numSeries: storage.seriesCount, minTime: Math.min(storage.oldestMs, nowMs), maxTime: nowMs },
+    seriesCountByMetricName: [...storage.byName]
+      .map(([name, { size }]) => ({ name, value: size }))
+      .sort((a, b) => b.value - a.value)
+      .slice(0, 10),
+  }),
+};
+
+/** Status and JSON for what follows `/api/v1/`. */
+export function answerApi(endpoint: string, asked: Asked): { status: number; body: string } {
+  const label = /^label\/(\w+)\/values$/.exec(endpoint)?.[1];
+  const answer = label ? () => [...new Set(matched(asked).flatMap((labels) => own(labels, label) ?? []))].sort() : own(ENDPOINTS, endpoint);
+  try {
+    if (!answer) throw new Unsupported(`/api/v1/${endpoint}`);
+    return { status: 200, body: JSON.stringify({ status: 'success', data: answer(asked) }) };
+  } catch (error) {
+    const [status, errorType] = !answer ? [404, 'not_found'] : error instanceof ExecutionError ? [422, 'execution'] : [400, 'bad_data'];
+    return { status, body: JSON.stringify({ status: 'error', errorType, error: textOf(error) }) };
+  }
+}

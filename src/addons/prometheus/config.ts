@@ -1,0 +1,162 @@
+/** prometheus.yml and the rule files that it names. */
+import type { Files } from '#host';
+import { fail, textOf, Unsupported, type Labels } from './model.ts';
+import { compilePattern } from './regexp.ts';
+import { readRelabel, type Relabel } from './relabel.ts';
+import { readGroups, type Group } from './rules.ts';
+import { readSections, type Section } from './section.ts';
+
+/** One of `kubernetes_sd_configs`. */
+export interface Discovery {
+  readonly role: string;
+  readonly namespaces: readonly string[];
+  readonly inOwnNamespace: boolean;
+  readonly selectors: readonly { readonly role: string; readonly labelSelector: string; readonly fieldSelector: string }[];
+}
+
+/** One of `scrape_configs`. Texts are empty where not given. */
+export interface Job {
+  readonly name: string;
+  readonly intervalMs: number;
+  readonly timeoutMs: number;
+  /** What each target has before relabelling, unless discovery says otherwise. */
+  readonly defaults: Labels;
+  readonly honorsLabels: boolean;
+  readonly sampleLimit: number;
+  readonly authorization: Readonly<Record<'type' | 'credentials' | 'file', string>>;
+  readonly tls: Readonly<Record<'caFile' | 'certFile' | 'keyFile' | 'serverName', string>> & { readonly isTrusting: boolean };
+  readonly statics: readonly Labels[];
+  readonly discoveries: readonly Discovery[];
+  readonly relabel: Relabel;
+  readonly relabelMetric: Relabel;
+}
+
+/** All that was loaded. */
+export interface Config {
+  readonly text: string;
+  readonly jobs: readonly Job[];
+  readonly groups: readonly Group[];
+  readonly ignored: ReadonlySet<string>;
+}
+
+/** Where the image has a file of its own. */
+export const DEFAULT_PATH = '/etc/prometheus/prometheus.yml';
+const DEFAULT_TEXT =
+  'global:\n  scrape_interval: 15s\nscrape_configs:\n- job_name: prometheus\n  static_configs:\n  - targets: ["localhost:9090"]\n';
+const OTHER_SCRAPE_FIELDS =
+  /_sd_configs$|_limit$|histogram|proxy|protocol|timestamps|log_file$|^(metric_name_|enable_|extra_)|^(basic_auth|oauth2|follow_redirects|http_headers|keep_dropped_targets|external_labels|rule_query_offset)$/;
+
+/** What `act` gives; its error is thrown on with `context` before it, as Go wraps them. */
+export function within<T>(context: string, act: () => T): T {
+  try {
+    return act();
+  } catch (error) {
+    throw new Error(`${context}: ${textOf(error)}`, { cause: error });
+  }
+}
+
+/** Throws in Go's words. */
+export const readFile = (files: Files, path: string): string => within(`open ${path}`, () => files.readText(path));
+
+/** A path, seen from a directory. */
+export const resolvePath = (directory: string, path: string): string =>
+  path && decodeURI(new URL(encodeURI(path).replace(/\?/g, '*'), `file://${directory.replace(/\/?$/, '/')}`).pathname);
+
+function readDiscovery(section: Section): Discovery {
+  const role = section.text('role') || fail('role missing (one of: pod, service, endpoints, endpointslice, node, ingress)');
+  if (role === 'ingress') throw new Unsupported('role "ingress"');
+  if (!/^(node|pod|service|endpoints|endpointslice)$/.test(role)) fail(`unknown Kubernetes SD role "${role}"`);
+  const namespaces = section.section('namespaces');
+  return {
+    role,
+    namespaces: namespaces.texts('names'),
+    inOwnNamespace: namespaces.text('own_namespace') === 'true',
+    selectors: section.each('selectors', (one) => ({
+      role: one.text('role'),
+      labelSelector: one.text('label'),
+      fieldSelector: one.text('field'),
+    })),
+  };
+}
+
+function readJob(section: Section, globalIntervalMs: number, globalTimeoutMs: number, directory: string): Job {
+  const name = section.text('job_name');
+  const intervalMs = section.durationMs('scrape_interval', globalIntervalMs);
+  const timeoutMs = section.durationMs('scrape_timeout', Math.min(intervalMs, globalTimeoutMs));
+  if (timeoutMs > intervalMs) fail(`scrape timeout greater than scrape interval for scrape config with job name "${name}"`);
+  const [tls, authorization, params] = [section.section('tls_config'), section.section('authorization'), section.section('params')];
+  const path = (of: Section, field: string): string => resolvePath(directory, of.text(field));
+  const job: Job = {
+    name,
+    intervalMs,
+    timeoutMs,
+    defaults: {
+      job: name,
+      __scheme__: section.text('scheme', 'http'),
+      __metrics_path__: section.text('metrics_path', '/metrics'),
+      ...Object.fromEntries(params.names.map((param) => [`__param_${param}`, params.texts(param)[0] ?? ''])),
+    },
+    honorsLabels: section.text('honor_labels') === 'true',
+    sampleLimit: Number(section.text('sample_limit')) || Infinity,
+    authorization: {
+      type: authorization.text('type', 'Bearer'),
+      credentials: authorization.text('credentials', section.text('bearer_token')),
+      file: path(section, 'bearer_token_file') || path(authorization, 'credentials_file'),
+    },
+    tls: {
+      caFile: path(tls, 'ca_file'),
+      certFile: path(tls, 'cert_file'),
+      keyFile: path(tls, 'key_file'),
+      serverName: tls.text('server_name'),
+      isTrusting: tls.text('insecure_skip_verify') === 'true',
+    },
+    statics: section
+      .each('static_configs', (group) => group.texts('targets').map((address) => ({ ...group.labels('labels'), __address__: address })))
+      .flat(),
+    discoveries: section.each('kubernetes_sd_configs', readDiscovery),
+    relabel: readRelabel(section, 'relabel_configs'),
+    relabelMetric: readRelabel(section, 'metric_relabel_configs'),
+  };
+  section.refuseOthers('config.ScrapeConfig', OTHER_SCRAPE_FIELDS);
+  return name ? job : fail('job_name is empty');
+}
+
+/** Only the last part of a path may have a star. */
+function glob(files: Files, path: string): string[] {
+  const cut = path.lastIndexOf('/');
+  const directory = path.slice(0, cut);
+  const pattern = compilePattern(path.slice(cut + 1).replace(/\W/g, (sign) => (sign === '*' ? '.*' : `\\${sign}`)));
+  const names = files.stat(directory || '/')?.kind === 'directory' ? files.list(directory || '/') : [];
+  return names
+    .filter(pattern)
+    .map((name) => `${directory}/${name}`)
+    .filter((file) => files.stat(file)?.kind === 'file');
+}
+
+/** Throws in Prometheus' words. */
+export function loadConfig(files: Files, path: string): Config {
+  const directory = path.slice(0, path.lastIndexOf('/'));
+  const text = path === DEFAULT_PATH && !files.stat(directory) ? DEFAULT_TEXT : readFile(files, path);
+  const ignored = new Set<string>();
+  const readTop = (top: Section): [Job[], string[], number] => {
+    const global = top.section('global');
+    const intervalMs = global.durationMs('scrape_interval', 60_000);
+    const timeoutMs = global.durationMs('scrape_timeout', Math.min(intervalMs, 10_000));
+    if (timeoutMs > intervalMs) fail('global scrape timeout greater than scrape interval');
+    const all = top.each('scrape_configs', (job) => readJob(job, intervalMs, timeoutMs, directory));
+    const twin = all.find((job) => job !== all.find(({ name }) => name === job.name));
+    if (twin) fail(`found multiple scrape configs with job name "${twin.name}"`);
+    const read: [Job[], string[], number] = [all, top.texts('rule_files'), global.durationMs('evaluation_interval', 60_000)];
+    global.refuseOthers('config.plain', OTHER_SCRAPE_FIELDS);
+    top.refuseOthers('config.plain', /^(alerting|remote_write|remote_read|storage|tracing|runtime|otlp|scrape_config_files)$/);
+    return read;
+  };
+  const [jobs, patterns, evaluationMs] = within(`parsing YAML file ${path}`, () => readSections(text, ignored, readTop));
+  const groups = [...new Set(patterns.flatMap((pattern) => glob(files, resolvePath(directory, pattern))))].flatMap((file) => {
+    const rules = readFile(files, file);
+    if (!/^\s*ALERT \w/m.test(rules)) return within(file, () => readSections(rules, ignored, (top) => readGroups(top, file, evaluationMs)));
+    ignored.add(`${file}: rules in the format of Prometheus 1`);
+    return [];
+  });
+  return { text, jobs, groups, ignored };
+}

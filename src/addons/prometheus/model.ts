@@ -1,0 +1,77 @@
+/** What all parts of Prometheus share (its package `model`): labels, durations and numbers, read and written. */
+
+/** The labels of a series; its metric is `__name__`. An empty label is an absent one. */
+export type Labels = Readonly<Record<string, string>>;
+
+/** In the place of a value: there is none. NaN cannot say that, it is a value. */
+export const STALE = -1.7976931348623155e308;
+
+/** What a real Prometheus understands and this one does not. */
+export class Unsupported extends Error {
+  constructor(what: string) {
+    super(`${what} is not known to this lab's Prometheus`);
+  }
+}
+
+/** Throws, also inside an expression. */
+export function fail(message: string): never {
+  throw new Error(message);
+}
+
+/** What an error says. */
+export const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** The entry of a table under a name that a user chose, which may be `constructor`. */
+export const own = <T>(table: Readonly<Record<string, T>>, name: string): T | undefined =>
+  Object.hasOwn(table, name) ? table[name] : undefined;
+
+/** The labels whose names pass, in order and without the empty ones. */
+export function pick(labels: Labels, keeps: (name: string) => boolean = () => true): Labels {
+  const kept: Record<string, string> = {};
+  for (const name of Object.keys(labels).filter(keeps).sort()) if (labels[name]) kept[name] = labels[name];
+  return kept;
+}
+
+/** The labels without the metric's name. */
+export function unnamed(labels: Labels): Labels {
+  const { __name__: name, ...rest } = labels;
+  return name ? rest : labels;
+}
+
+/** `{a="b", c="d"}`, as errors show labels. */
+export const showLabels = (labels: Labels): string =>
+  `{${Object.entries(labels)
+    .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
+    .join(', ')}}`;
+
+/** What a map has under a key, made at the first call. */
+export function entryOf<K, V>(map: Map<K, V>, key: K, make: () => V): V {
+  let value = map.get(key);
+  if (value === undefined) map.set(key, (value = make()));
+  return value;
+}
+
+const UNITS_MS = [31_536_000_000, 604_800_000, 86_400_000, 3_600_000, 60_000, 1_000, 1] as const;
+
+/** Milliseconds of `1h30m`. Unlike Go's durations these have days and no fractions. */
+export function durationMs(text: string): number {
+  const parts =
+    /^(?:0|(?=.)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?)$/.exec(text) ?? fail(`not a valid duration string: "${text}"`);
+  const ms = UNITS_MS.reduce<number>((sum, unit, at) => sum + unit * parseInt(parts[at + 1] ?? '0'), 0);
+  return ms > 2 ** 63 / 1e6 ? fail('duration out of range') : ms;
+}
+
+/** Reads `+Inf` too. */
+export const readNumber = (text: string): number => Number(text.replace(/inf$/i, 'Infinity'));
+
+/** Writes `+Inf` too. */
+export const showNumber = (value: number): string => (value === Infinity ? '+Inf' : value === -Infinity ? '-Inf' : String(value));
+
+/** Writes a line of the server's log. */
+export type Log = (level: 'INFO' | 'WARN' | 'ERROR', message: string, fields?: Readonly<Record<string, string | number>>) => void;
+
+/** Nothing is scraped or evaluated more often, whatever the configuration says. */
+export const INTERVAL_MIN_MS = 1_000;
+
+/** A moment as the API writes it; without one, Go's zero. */
+export const showTime = (ms?: number): string => (ms === undefined ? '0001-01-01T00:00:00Z' : new Date(ms).toISOString());

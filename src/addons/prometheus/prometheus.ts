@@ -1,0 +1,173 @@
+/** The Prometheus server, after version 3: scrapes, stores in memory, evaluates rules and answers queries. It has no web pages. */
+import {
+  createMetrics,
+  listenHttp,
+  parseFlags,
+  type Flags,
+  type HttpAnswer,
+  type IncomingRequest,
+  type Process,
+  type Program,
+  type Stop,
+} from '#host';
+import { answerApi } from './api.ts';
+import { DEFAULT_PATH, loadConfig, resolvePath, type Config } from './config.ts';
+import { durationMs, fail, showTime, textOf, type Log } from './model.ts';
+import { runGroups } from './rules.ts';
+import { Storage } from './storage.ts';
+import { Targets } from './targets.ts';
+
+/** No flag raises it: the memory is the tab's. */
+const BYTES_MAX = 64 * 2 ** 20;
+const TRUNCATE_EVERY_MS = 30_000;
+const TELL_EVERY_ROUNDS = 20;
+const SERIES_PER_MILLICORE = 1_000;
+const KNOWN_FLAGS =
+  /^(config\.file|storage\.tsdb\.retention(\.time|\.size)?|web\.(enable-lifecycle|listen-address|route-prefix|external-url))$/;
+
+const plain = (status: number, text: string): HttpAnswer => ({
+  status,
+  headers: [['content-type', 'text/plain; charset=utf-8']],
+  body: text && `${text}\n`,
+});
+
+function openStorage(flags: Flags): Storage {
+  const size = flags.get('storage.tsdb.retention.size') ?? '0';
+  const [, amount, unit = ' '] = /^(?:0|([\d.]+)(?:([KMGTPE])i?)?B)$/.exec(size) ?? fail(`units: invalid ${size}`);
+  return new Storage(
+    durationMs(flags.get('storage.tsdb.retention.time') ?? flags.get('storage.tsdb.retention') ?? '0') || durationMs('15d'),
+    Math.min(Number(amount) * 1_024 ** ' KMGTPE'.indexOf(unit) || Infinity, BYTES_MAX),
+  );
+}
+
+class Server {
+  private readonly storage: Storage;
+  private readonly targets: Targets;
+  private config: Config = { text: '', jobs: [], groups: [], ignored: new Set() };
+  private stopRules: Stop | undefined;
+  private isLoaded = false;
+  private rounds = 0;
+
+  constructor(
+    private readonly process: Process,
+    private readonly flags: Flags,
+    private readonly log: Log,
+  ) {
+    this.storage = openStorage(flags);
+    this.targets = new Targets(process, this.storage, log);
+    log('INFO', 'TSDB started, in memory only', { retention: `${this.storage.retentionMs / 1_000}s`, limit_bytes: this.storage.bytesMax });
+  }
+
+  /** Gives the complaint, if there is one; then all stays as it was. */
+  load(): string | undefined {
+    const { process, log } = this;
+    const filename = resolvePath(process.cwd, this.flags.get('config.file') ?? DEFAULT_PATH);
+    const before = this.config.groups;
+    log('INFO', 'Loading configuration file', { filename });
+    this.isLoaded = false;
+    try {
+      this.config = loadConfig(process.files, filename);
+    } catch (error) {
+      const complaint = `couldn't load configuration (--config.file="${filename}"): ${textOf(error)}`;
+      if (this.stopRules) log('ERROR', 'Error reloading config', { err: complaint });
+      else log('ERROR', `Error loading config (--config.file=${filename})`, { file: filename, err: textOf(error) });
+      return complaint;
+    }
+    const { jobs, groups, ignored } = this.config;
+    for (const what of ignored) log('WARN', 'Ignored in this lab', { what });
+    this.targets.apply(jobs);
+    this.stopRules?.();
+    this.stopRules = runGroups(process.clock, this.storage, groups, before, log);
+    this.isLoaded = true;
+    log('INFO', 'Completed loading of configuration file', { filename });
+    return undefined;
+  }
+
+  truncate(): void {
+    const { storage, process } = this;
+    storage.truncate(process.clock.wallMs());
+    const { seriesCount: series, bytes } = storage;
+    process.declareUsage({ cpuMillis: Math.ceil(series / SERIES_PER_MILLICORE), memoryBytes: bytes });
+    if (this.rounds++ % TELL_EVERY_ROUNDS === 0) this.log('INFO', 'Head GC completed', { series, bytes, limit_bytes: storage.bytesMax });
+  }
+
+  private metrics(): string {
+    const { storage } = this;
+    const metrics = createMetrics();
+    const gauge = (name: string, help: string, value: number): void => metrics.gauge(`prometheus_${name}`, help).set(value);
+    gauge('config_last_reload_successful', 'Whether the last configuration reload attempt was successful.', +this.isLoaded);
+    gauge('tsdb_head_series', 'Total number of series in the head block.', storage.seriesCount);
+    gauge('tsdb_head_chunks_storage_size_bytes', 'Estimated size of series and samples in memory.', storage.bytes);
+    gauge('tsdb_retention_limit_bytes', 'Max number of bytes to be retained.', storage.bytesMax);
+    gauge('tsdb_retention_limit_seconds', 'How long to retain samples in storage.', storage.retentionMs / 1_000);
+    return metrics.text().trim();
+  }
+
+  async serve(request: IncomingRequest): Promise<HttpAnswer> {
+    const { flags, storage, targets, config } = this;
+    const prefix = (flags.get('web.route-prefix') ?? flags.get('web.external-url') ?? '')
+      .replace(/^(\w+:\/\/[^/]*)?\/?/, '/')
+      .replace(/\/$/, '');
+    const [whole = '', query = ''] = request.path.split(/\?(.*)/s);
+    const path = whole.startsWith(prefix) ? whole.slice(prefix.length) : whole;
+    if (path.startsWith('/api/v1/')) {
+      const params = new URLSearchParams(request.method === 'POST' ? `${await request.text()}&${query}` : query);
+      const nowMs = Math.floor(this.process.clock.wallMs());
+      return {
+        ...answerApi(path.replace('/api/v1/', ''), { storage, targets, config, params, nowMs }),
+        headers: [['content-type', 'application/json']],
+      };
+    }
+    if (path === '/-/ready') return plain(200, 'Prometheus Server is Ready.');
+    if (path === '/-/healthy') return plain(200, 'Prometheus Server is Healthy.');
+    if (path === '/metrics') return plain(200, this.metrics());
+    if (/^\/?(graph|query|status|targets|alerts|rules)?$/.test(path))
+      return plain(200, "This lab's Prometheus has no web pages. Ask /api/v1/query?query=up, /api/v1/targets or /api/v1/alerts.");
+    if (path !== '/-/reload') return plain(404, '404 page not found');
+    if (request.method !== 'POST' && request.method !== 'PUT') return plain(405, 'Only POST or PUT requests allowed');
+    if (!flags.boolean('web.enable-lifecycle', false)) return plain(403, 'Lifecycle API is not enabled.');
+    const complaint = this.load();
+    return complaint ? plain(500, `failed to reload config: ${complaint}`) : plain(200, '');
+  }
+}
+
+/** The program. Ends with 0 after SIGTERM, with 2 for a bad configuration, with 1 for a bad flag or a port that is taken. */
+export const prometheus: Program = async (process) => {
+  const { clock } = process;
+  let written = Promise.resolve();
+  const log: Log = (level, msg, fields) => {
+    const pairs = Object.entries({ time: showTime(clock.wallMs()), level, msg, ...fields });
+    written = process.stderr.write(
+      `${pairs.map(([name, value]) => `${name}=${/[\s"=]/.test(`${value}`) ? JSON.stringify(value) : value}`).join(' ')}\n`,
+    );
+  };
+  // Version 1 wrote its flags with one dash.
+  const flags = parseFlags(
+    process.argv.map((word) => word.replace(/^-(?=\w)/, '--')),
+    ['web.enable-lifecycle'],
+  );
+  log('INFO', 'Starting Prometheus Server');
+  for (const name of flags.names) if (!KNOWN_FLAGS.test(name)) log('WARN', 'Ignored in this lab', { what: `--${name}` });
+  try {
+    const server = new Server(process, flags, log);
+    if (server.load()) return await written.then(() => 2);
+    const address = flags.get('web.listen-address') ?? ':9090';
+    const port = Number(/:(\d+)$/.exec(address)?.[1] ?? fail(`listen tcp: address ${address}: missing port in address`));
+    await listenHttp(
+      process.network,
+      port,
+      {},
+      (request) => server.serve(request),
+      (error) => log('ERROR', 'Error serving a request', { err: textOf(error) }),
+    );
+    process.onSignal('HUP', () => void server.load());
+    clock.every(TRUNCATE_EVERY_MS, () => server.truncate());
+  } catch (error) {
+    log('ERROR', 'Fatal error', { err: textOf(error) });
+    return written.then(() => 1);
+  }
+  log('INFO', 'Server is ready to receive web requests.');
+  await new Promise<void>((resolve) => process.onSignal('TERM', resolve));
+  log('INFO', 'See you next time!');
+  return written.then(() => 0);
+};

@@ -1,0 +1,109 @@
+/** A mapping of a configuration file, read strictly as Go's YAML does it. What nobody asks for is reported as ignored. */
+import { readYaml, whyUnreadable } from '#client';
+import { durationMs, fail, own, Unsupported, type Labels } from './model.ts';
+
+interface Source {
+  readonly text: string;
+  /** Of each section, the fields not read so far; and other things that are left out. */
+  readonly ignored: Set<string>[];
+}
+
+/** Each method throws where the field has another type. */
+export class Section {
+  private readonly fields: Readonly<Record<string, unknown>>;
+  private readonly unread: Set<string>;
+
+  constructor(
+    private readonly source: Source,
+    value: unknown,
+    name: string,
+  ) {
+    this.fields = (value ?? {}) as Record<string, unknown>;
+    if (typeof this.fields !== 'object' || Array.isArray(value)) this.mistyped(name, value, 'config.plain');
+    this.unread = new Set(Object.keys(this.fields));
+    source.ignored.push(this.unread);
+  }
+
+  /** The line is the first on which such a field stands. */
+  private refuse(name: string, why: string): never {
+    const line = this.source.text.split('\n').findIndex((text) => text.split(/[\s{,]/).includes(`${name}:`));
+    return fail(`yaml: unmarshal errors:\n  line ${line + 1 || 1}: ${why}`);
+  }
+
+  private mistyped(name: string, value: unknown, type: string): never {
+    return this.refuse(
+      name,
+      `cannot unmarshal !!${Array.isArray(value) ? 'seq' : typeof value === 'object' ? 'map' : `str \`${value as string}\``} into ${type}`,
+    );
+  }
+
+  private read(name: string): unknown {
+    this.unread.delete(name);
+    return own(this.fields, name) ?? undefined;
+  }
+
+  private list(name: string, type: string): unknown[] {
+    const value = this.read(name) ?? [];
+    return Array.isArray(value) ? value : this.mistyped(name, value, type);
+  }
+
+  get names(): string[] {
+    return Object.keys(this.fields);
+  }
+
+  text(name: string, fallback = ''): string {
+    const value = this.read(name) ?? fallback;
+    return typeof value === 'object' ? this.mistyped(name, value, 'string') : `${value as string}`;
+  }
+
+  durationMs(name: string, fallbackMs = 0): number {
+    return durationMs(this.text(name, '0')) || fallbackMs;
+  }
+
+  texts(name: string): string[] {
+    return this.list(name, '[]string').map(String);
+  }
+
+  labels(name: string): Labels {
+    const section = this.section(name);
+    return Object.fromEntries(section.names.map((label) => [label, section.text(label)]));
+  }
+
+  section(name: string): Section {
+    return new Section(this.source, this.read(name), name);
+  }
+
+  /** Reads each entry of a list, and leaves out those that throw Unsupported. */
+  each<T>(name: string, read: (entry: Section) => T): T[] {
+    return this.list(name, '[]config.plain').flatMap((value) => {
+      const entry = new Section(this.source, value, name);
+      try {
+        return [read(entry)];
+      } catch (error) {
+        if (!(error instanceof Unsupported)) throw error;
+        entry.unread.clear();
+        entry.unread.add(`an entry of ${name}: ${error.message}`);
+        return [];
+      }
+    });
+  }
+
+  /** Refuses the fields not read so far, but for those that the real one has. */
+  refuseOthers(type: string, real?: RegExp): void {
+    for (const name of this.unread) if (!real?.test(name)) this.refuse(name, `field ${name} not found in type ${type}`);
+  }
+}
+
+/** Reads a file by `read`, and adds what that left out to `ignored`. */
+export function readSections<T>(text: string, ignored: Set<string>, read: (top: Section) => T): T {
+  const source: Source = { text, ignored: [] };
+  let value: unknown;
+  try {
+    value = readYaml(text);
+  } catch (error) {
+    fail(whyUnreadable(error, text));
+  }
+  const result = read(new Section(source, value, ''));
+  for (const names of source.ignored) for (const name of names) ignored.add(name);
+  return result;
+}

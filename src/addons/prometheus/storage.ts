@@ -1,0 +1,202 @@
+/**
+ * The time series database, in memory only. Most series of a cluster hardly ever change, so a target keeps the times of its scrapes once,
+ * and each of its series only the samples that differ from the one before.
+ */
+import { entryOf, fail, own, pick, STALE, type Labels } from './model.ts';
+
+/** A condition on a label. `equals` is set for `=`. */
+export interface Matcher {
+  readonly name: string;
+  readonly equals: string | undefined;
+  readonly test: (value: string) => boolean;
+}
+
+/** A series as one writer wrote it. */
+export interface Series {
+  readonly labels: Labels;
+  readonly key: string;
+  /** Its writer's. */
+  readonly times: readonly number[];
+  /** Time, value, time, value: each value holds at all `times` until the next. */
+  readonly changes: number[];
+  /** What the next commit writes. STALE unless somebody says otherwise. */
+  next: number;
+}
+
+/** Samples in the order of time; a value may be STALE. */
+export interface Samples {
+  readonly labels: Labels;
+  readonly times: readonly number[];
+  readonly values: readonly number[];
+}
+
+/** What a target or a rule writes with. */
+export interface Appender {
+  /** To be kept only while it gets a value before each commit. Throws where there is no room for a new one. */
+  series(labels: Labels, isReport?: boolean): Series;
+  commit(timeMs: number): void;
+  /** Marks all its series stale. */
+  end(timeMs: number): void;
+  /** Forgets the values given since the last commit. */
+  rollBack(): void;
+}
+
+interface Writer {
+  readonly times: number[];
+  readonly series: Map<string, Series>;
+}
+
+/** Estimates of what the heap holds. */
+const SERIES_BYTES = 700;
+const NUMBER_BYTES = 10;
+/** Series may take this share of the memory; the rest is for their samples. */
+const SERIES_SHARE = 0.6;
+
+/** How many of the times, one in each `stride` numbers, are not after `timeMs`. */
+function countUntil(numbers: readonly number[], timeMs: number, stride = 1): number {
+  let [low, high] = [0, numbers.length / stride];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (numbers[middle * stride]! <= timeMs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function samplesOf({ labels, times: all, changes }: Series, afterMs: number, untilMs: number): Samples {
+  const times = all.slice(countUntil(all, afterMs), countUntil(all, untilMs));
+  const values: number[] = [];
+  let at = 2 * countUntil(changes, afterMs, 2);
+  for (const time of times) {
+    while (at < changes.length && changes[at]! <= time) at += 2;
+    values.push(at > 0 ? changes[at - 1]! : STALE);
+  }
+  return { labels, times, values };
+}
+
+/** One series of two writers, as of a target that went and came back. */
+function merged(first: Samples, second: Samples): Samples {
+  const pairs = [first, second].flatMap(({ times, values }) =>
+    times.map((time, at) => [time, values[at]!] as const).filter(([, value], at) => value !== STALE || (values[at - 1] ?? STALE) !== STALE),
+  );
+  const byTime = new Map(pairs.sort((a, b) => a[0] - b[0] || a[1] - b[1]));
+  return { labels: first.labels, times: [...byTime.keys()], values: [...byTime.values()] };
+}
+
+/** All series of a server. */
+export class Storage {
+  readonly byName = new Map<string, Set<Series>>();
+  private readonly writers = new Set<Writer>();
+  private numbers = 0;
+  seriesCount = 0;
+
+  constructor(
+    readonly retentionMs: number,
+    readonly bytesMax: number,
+  ) {}
+
+  get bytes(): number {
+    return this.seriesCount * SERIES_BYTES + this.numbers * NUMBER_BYTES;
+  }
+
+  /** Infinity while there is no sample. */
+  get oldestMs(): number {
+    return Math.min(...[...this.writers].map(({ times }) => times[0] ?? Infinity));
+  }
+
+  appender(): Appender {
+    const writer: Writer = { times: [], series: new Map() };
+    const { times, series } = writer;
+    return {
+      series: (labels, isReport) => {
+        const key = JSON.stringify(pick(labels));
+        return entryOf(series, key, () => {
+          // The few by which one sees that a scrape failed always have room.
+          if (this.seriesCount * SERIES_BYTES >= this.bytesMax * SERIES_SHARE && !isReport)
+            fail(`series limit exceeded: there is memory for ${this.seriesCount} series`);
+          // Parsed anew: a piece of a scraped page would keep the whole page in memory.
+          const made: Series = { labels: JSON.parse(key) as Labels, key, times, changes: [], next: STALE };
+          entryOf(this.byName, made.labels['__name__']!, () => new Set()).add(made);
+          this.seriesCount++;
+          return made;
+        });
+      },
+      end(timeMs) {
+        this.commit(Math.max(timeMs, (times.at(-1) ?? 0) + 1));
+      },
+      rollBack: () => series.forEach((one) => (one.next = STALE)),
+      commit: (timeMs) => {
+        if (series.size === 0) return;
+        this.writers.add(writer);
+        // After the clock was set back, samples are out of order, and dropped.
+        const isInOrder = timeMs > (times.at(-1) ?? -Infinity);
+        if (isInOrder) times.push(timeMs);
+        this.numbers++;
+        for (const one of series.values()) {
+          if (isInOrder && !Object.is(one.next, one.changes.at(-1) ?? STALE)) {
+            one.changes.push(timeMs, one.next);
+            this.numbers += 2;
+          } else if (one.changes.length === 0 && one.next === STALE) this.remove(writer, one);
+          one.next = STALE;
+        }
+      },
+    };
+  }
+
+  /** The series that meet all matchers. */
+  matching(matchers: readonly Matcher[]): Series[] {
+    const metric = matchers.find(({ name }) => name === '__name__')?.equals;
+    let found = metric ? [...(this.byName.get(metric) ?? [])] : [...this.byName.values()].flatMap((all) => [...all]);
+    for (const { name, test } of matchers) {
+      const verdicts = new Map<string, boolean>();
+      found = found.filter(({ labels }) => {
+        const value = own(labels, name) ?? '';
+        return entryOf(verdicts, value, () => test(value));
+      });
+    }
+    return found;
+  }
+
+  /** Their samples in a span of time. `spend` hears of each series' count, and may throw. */
+  select(matchers: readonly Matcher[], afterMs: number, untilMs: number, spend: (samples: number) => void): Samples[] {
+    const found = new Map<string, Samples>();
+    for (const series of this.matching(matchers)) {
+      const samples = samplesOf(series, afterMs, untilMs);
+      const twin = found.get(series.key);
+      spend(samples.times.length + (twin?.times.length ?? 0));
+      if (samples.values.some((value) => value !== STALE)) found.set(series.key, twin ? merged(twin, samples) : samples);
+    }
+    return [...found.values()];
+  }
+
+  /** Drops what is beyond the retention, and then the oldest until the rest fits. */
+  truncate(nowMs: number): void {
+    if (this.oldestMs <= nowMs - this.retentionMs) this.dropUntil(nowMs - this.retentionMs);
+    while (this.bytes > this.bytesMax && this.oldestMs < nowMs) this.dropUntil(this.oldestMs + (nowMs - this.oldestMs) / 4);
+  }
+
+  private remove(writer: Writer, series: Series): void {
+    const name = series.labels['__name__']!;
+    const named = this.byName.get(name)!;
+    writer.series.delete(series.key);
+    named.delete(series);
+    if (named.size === 0) this.byName.delete(name);
+    this.seriesCount--;
+  }
+
+  private dropUntil(timeMs: number): void {
+    this.numbers = 0;
+    for (const writer of this.writers) {
+      writer.times.splice(0, countUntil(writer.times, timeMs));
+      this.numbers += writer.times.length;
+      for (const series of writer.series.values()) {
+        const { changes } = series;
+        const old = countUntil(changes, timeMs, 2);
+        if (old > 1) changes.splice(0, 2 * (old - 1));
+        if (changes.length === 2 && changes[1] === STALE) this.remove(writer, series);
+        else this.numbers += changes.length;
+      }
+      if (writer.series.size === 0) this.writers.delete(writer);
+    }
+  }
+}
