@@ -14,6 +14,7 @@ import type {
   HttpClient,
   HttpRequest,
   HttpResponse,
+  Identity,
   Metrics,
   Peer,
   Random,
@@ -51,6 +52,19 @@ export interface ConnectTarget {
   readonly rootCas?: readonly Certificate[];
   /** The name it must be for; absent: the address. */
   readonly serverName?: string;
+  /** The client certificate to show. */
+  readonly identity?: Identity;
+}
+
+/** A resource as /apis/GROUP/VERSION lists it. */
+export interface RemoteResource {
+  readonly name: string;
+  readonly singularName?: string;
+  readonly namespaced: boolean;
+  readonly kind: string;
+  readonly verbs: readonly string[];
+  readonly shortNames?: readonly string[];
+  readonly categories?: readonly string[];
 }
 
 /** What a server stands on. */
@@ -61,6 +75,8 @@ export interface ApiServerOptions {
   readonly random: Random;
   readonly crypto: Crypto;
   readonly metrics: Metrics;
+  /** --proxy-client-cert-file; without it other API servers do not believe who asks. */
+  readonly frontProxy?: Identity | undefined;
   /** Absent: log, exec and their like answer 503. */
   readonly kubelets?: KubeletConnector;
   /** A client for one place in the pod network or on a node's host. Absent: pods and Services are not proxied, and webhooks not called. */
@@ -83,6 +99,8 @@ export interface Core extends ApiServerOptions {
   readonly store: ObjectStore;
   readonly caches: WatchCaches;
   readonly served: ServedKinds;
+  /** What other API servers last said they serve, by the name of their APIService. */
+  readonly remoteResources: Map<string, readonly RemoteResource[]>;
   readonly verifyToken: TokenVerifier;
   readonly authorizer: Authorizer;
   readonly rules: RbacRules;

@@ -30,6 +30,8 @@ export interface ServerSettings {
   readonly encryption: readonly EncryptedKinds[];
   /** Absent: nothing is noted. */
   readonly audit: AuditSettings | undefined;
+  /** With it the aggregator speaks for users at other API servers. */
+  readonly frontProxy: Identity | undefined;
   readonly kubelet: { readonly identity: Identity | undefined; readonly rootCas: readonly Certificate[] };
 }
 
@@ -208,6 +210,7 @@ export function readSettings(process: Process): ServerSettings {
     audit: readAudit(process, flags),
     encryption: readEncryption(process, flags),
     etcd: { endpoints, identity: files.identity('etcd-certfile', 'etcd-keyfile'), rootCas: files.certificates('etcd-cafile') },
+    frontProxy: files.identity('proxy-client-cert-file', 'proxy-client-key-file'),
     kubelet: {
       identity: files.identity('kubelet-client-certificate', 'kubelet-client-key'),
       rootCas: files.certificates('kubelet-certificate-authority'),

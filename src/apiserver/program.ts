@@ -80,6 +80,7 @@ function makeServer(
     crypto,
     metrics: telemetry.metrics,
     kubelets,
+    frontProxy: settings.frontProxy,
     connect: ({ scheme, ...target }) =>
       createHttpClient(network, clock, { ...target, ...(scheme === 'https' && !target.rootCas ? { insecureSkipVerify: true } : {}) }),
     probe: (port, path) => probeComponent(process, port, path),

@@ -127,6 +127,7 @@ function createCore(options: ApiServerOptions): Core {
     serverMetrics,
     openApi: createOpenApiDocuments(crypto, clock, served, () => descriptionsOf(options)),
     strategyContext,
+    remoteResources: new Map(),
     loopbackUser: { name: 'system:apiserver', groups: ['system:masters'] },
   };
 }

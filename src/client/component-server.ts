@@ -80,24 +80,46 @@ async function authenticate(request: IncomingRequest, reviewer: RestClient): Pro
   return { user: review.status.user?.username ?? '', groups: review.status.user?.groups ?? [] };
 }
 
-/** The refusal of a request, or undefined where it may pass. */
-export async function delegatedRefusal(request: IncomingRequest, path: string, reviewer: RestClient): Promise<HttpAnswer | undefined> {
-  const user = await authenticate(request, reviewer);
+/** What an API server behind the aggregator knows of a request. */
+interface Known {
+  /** Whom the front proxy speaks for. */
+  readonly proxied?: Reviewed | undefined;
+  readonly resourceAttributes?: Readonly<Record<'verb' | 'group' | 'resource' | 'namespace' | 'name', string>> | undefined;
+}
+
+/** The refusal of a request, or undefined where the API server lets it pass. */
+export async function delegatedRefusal(
+  request: IncomingRequest,
+  path: string,
+  reviewer: RestClient,
+  { proxied, resourceAttributes }: Known = {},
+): Promise<HttpAnswer | undefined> {
+  const user = proxied ?? (await authenticate(request, reviewer));
   const refuse = (code: number, reason: 'Unauthorized' | 'Forbidden', message: string): HttpAnswer => ({
     status: code,
     headers: [['content-type', 'application/json']],
     body: JSON.stringify(failure(code, reason, message).status),
   });
   if (!user) return refuse(401, 'Unauthorized', 'Unauthorized');
+  if (user.groups.includes('system:masters')) return undefined;
   const verb = request.method.toLowerCase();
-  const spec = { user: user.user, groups: user.groups, nonResourceAttributes: { path, verb } };
+  const spec = {
+    user: user.user,
+    groups: user.groups,
+    ...(resourceAttributes ? { resourceAttributes } : { nonResourceAttributes: { path, verb } }),
+  };
   const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', spec };
   const review = await reviewer.json<{ status?: { allowed?: boolean } }>({
     method: 'POST',
     path: '/apis/authorization.k8s.io/v1/subjectaccessreviews',
     body,
   });
-  return review.status?.allowed ? undefined : refuse(403, 'Forbidden', `forbidden: User "${user.user}" cannot ${verb} path "${path}"`);
+  if (review.status?.allowed) return undefined;
+  if (!resourceAttributes) return refuse(403, 'Forbidden', `forbidden: User "${user.user}" cannot ${verb} path "${path}"`);
+  const { resource, group, namespace } = resourceAttributes;
+  const scope = namespace ? `in the namespace "${namespace}"` : 'at the cluster scope';
+  const denied = `User "${user.user}" cannot ${resourceAttributes.verb} resource "${resource}" in API group "${group}" ${scope}`;
+  return refuse(403, 'Forbidden', `${resource}.${group} is forbidden: ${denied}`);
 }
 
 /** Serves a component's port until the process ends. Rejects with NetworkError where the port is taken. */

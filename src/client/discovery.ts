@@ -1,5 +1,5 @@
 /** What the API server serves, asked of it (client-go discovery): groups, versions, resources and their verbs. */
-import type { KubeObject } from '#apimachinery';
+import { StatusError, type KubeObject } from '#apimachinery';
 import type { Resource } from './resource.ts';
 import type { RestClient } from './rest-client.ts';
 
@@ -33,6 +33,8 @@ export async function preferredResources(client: RestClient): Promise<{ resource
   );
   answers.forEach((answer, at) => {
     const groupVersion = versions[at]!;
+    if (answer.status === 'rejected' && answer.reason instanceof StatusError && answer.reason.status.code === 503)
+      return failures.push(`${groupVersion}: stale GroupVersion discovery: ${groupVersion}`);
     if (answer.status === 'rejected')
       return failures.push(`${groupVersion}: ${answer.reason instanceof Error ? answer.reason.message : String(answer.reason)}`);
     const slash = groupVersion.indexOf('/');

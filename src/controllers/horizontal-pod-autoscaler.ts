@@ -67,7 +67,8 @@ class Pass {
     const valid = judged.filter((each) => 'replicas' in each);
     const invalid = judged.filter((each) => 'message' in each);
     for (const { reason, message } of invalid) events.event(this.autoscaler, 'Warning', reason, message);
-    const metrics = valid.map(({ status }) => status);
+    // Each keeps its place: tables pair them with the spec's by position.
+    const metrics = judged.map((each) => ('status' in each ? each.status : { type: '' }));
     const wanted = valid.reduce<(typeof valid)[number] | undefined>(
       (most, each) => (most && most.replicas >= each.replicas ? most : each),
       undefined,
@@ -84,8 +85,8 @@ class Pass {
     return { ...(wanted ? { wanted } : {}), metrics };
   }
 
-  private paced(replicas: number, wanted: number): Paced {
-    const paced = pace(this.spec, replicas, wanted, this.memory, this.context.clock.wallMs());
+  private paced(replicas: number, wanted: number, nowMs: number): Paced {
+    const paced = pace(this.spec, replicas, wanted, this.memory, nowMs);
     this.say('AbleToScale', 'True', ...paced.able);
     this.say('ScalingLimited', paced.isLimited ? 'True' : 'False', ...paced.limited);
     return paced;
@@ -94,9 +95,12 @@ class Pass {
   async run(path: string): Promise<Found> {
     const { client, clock, events } = this.context;
     const { minReplicas = 1, maxReplicas } = this.spec;
+    const nowMs = clock.wallMs();
     const scale = await client.json<Scale>({ method: 'GET', path });
     this.say('AbleToScale', 'True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
     const current = scale.spec.replicas ?? 0;
+    // A new autoscaler, or a new leader, takes nothing away before a whole window has passed.
+    if (this.memory.recommendations.length === 0) this.memory.recommendations.push({ atMs: nowMs, replicas: current });
     if (current === 0 && minReplicas !== 0) {
       this.say('ScalingActive', 'False', 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
       return { current, desired: 0 };
@@ -111,12 +115,18 @@ class Pass {
       const { replicas, subject } = judged.wanted as { replicas: number; subject: string };
       const found = `the HPA was able to successfully calculate a replica count from ${subject}`;
       this.say('ScalingActive', 'True', 'ValidMetricFound', found);
-      why = replicas > current ? `${subject} above target` : 'All metrics below target';
-      desired = this.paced(current, replicas).replicas;
+      why = replicas > current ? `${subject} above target` : replicas < current ? 'All metrics below target' : '';
+      desired = this.paced(current, replicas, nowMs).replicas;
     }
     if (desired !== current) {
-      await client.json({ method: 'PUT', path, body: { ...scale, spec: { ...scale.spec, replicas: desired } } });
-      this.memory.changes.push({ atMs: clock.wallMs(), by: desired - current });
+      try {
+        await client.json({ method: 'PUT', path, body: { ...scale, spec: { ...scale.spec, replicas: desired } } });
+      } catch (error) {
+        events.event(this.autoscaler, 'Warning', 'FailedRescale', `New size: ${desired}; reason: ${why}; error: ${textOf(error)}`);
+        this.say('AbleToScale', 'False', 'FailedUpdateScale', `the HPA controller was unable to update the target scale: ${textOf(error)}`);
+        return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, ...(metrics ? { metrics } : {}) };
+      }
+      this.memory.changes.push({ atMs: nowMs, by: desired - current });
       events.event(this.autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${desired}; reason: ${why}`);
       this.say('AbleToScale', 'True', 'SucceededRescale', `the HPA controller was able to update the target scale to ${desired}`);
     }
@@ -166,7 +176,6 @@ export const horizontalPodAutoscalerController: ManagerController = defineContro
         if (path === undefined) throw new Error(`no matches for kind "${kind}" in group "${apiVersion}"`);
         found = await new Pass(context, autoscaler, memoryOf(autoscaler), say).run(path);
       } catch (error) {
-        if (isConflict(error)) throw error;
         say('AbleToScale', 'False', 'FailedGetScale', `the HPA controller was unable to get the target's current scale: ${textOf(error)}`);
         events.event(autoscaler, 'Warning', 'FailedGetScale', textOf(error));
       }

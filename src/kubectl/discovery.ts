@@ -29,6 +29,8 @@ export interface Discovery {
   cachedResources(): Promise<readonly ApiResource[]>;
   /** `group/version` texts as served. */
   groupVersions(): Promise<readonly string[]>;
+  /** Throws CommandError where the server of a group does not answer. */
+  requireComplete(): Promise<void>;
   /** The resource a command-line word means: plural, singular, short name or kind, with `.group` or `.version.group`. Throws CommandError. */
   resourceOf(word: string): Promise<ApiResource>;
   /** The resource of a file's apiVersion and kind; undefined where the server has none. */
@@ -57,6 +59,7 @@ interface DiscoveryDocument {
     readonly metadata: { readonly name?: string };
     readonly versions: readonly {
       readonly version: string;
+      readonly freshness?: string;
       readonly resources?: readonly {
         readonly resource: string;
         readonly responseKind: { readonly group: string; readonly version: string; readonly kind: string };
@@ -74,6 +77,7 @@ interface DiscoveryDocument {
 interface Known {
   readonly resources: readonly ApiResource[];
   readonly groupVersions: readonly string[];
+  readonly stale: readonly string[];
 }
 
 const ACCEPT =
@@ -83,10 +87,11 @@ const CACHE_MS = 6 * 3600 * 1000;
 function readDocument(document: DiscoveryDocument): Known {
   const resources: ApiResource[] = [];
   const groupVersions: string[] = [];
+  const stale: string[] = [];
   for (const group of document.items) {
     const name = group.metadata.name ?? '';
-    for (const { version, resources: served } of group.versions) {
-      groupVersions.push(name ? `${name}/${version}` : version);
+    for (const { version, freshness, resources: served } of group.versions) {
+      (freshness === 'Stale' ? stale : groupVersions).push(name ? `${name}/${version}` : version);
       for (const one of served ?? []) {
         resources.push({
           group: name,
@@ -103,7 +108,7 @@ function readDocument(document: DiscoveryDocument): Known {
       }
     }
   }
-  return { resources, groupVersions };
+  return { resources, groupVersions, stale };
 }
 
 function cacheFile(session: Asker): string | undefined {
@@ -143,7 +148,11 @@ async function fetchKnown(session: Asker): Promise<Known> {
     session.json<DiscoveryDocument>({ method: 'GET', path, query: { timeout: '32s' }, accept: ACCEPT });
   const core = readDocument(await get('/api'));
   const groups = readDocument(await get('/apis'));
-  return { resources: [...core.resources, ...groups.resources], groupVersions: [...core.groupVersions, ...groups.groupVersions] };
+  return {
+    resources: [...core.resources, ...groups.resources],
+    groupVersions: [...core.groupVersions, ...groups.groupVersions],
+    stale: groups.stale,
+  };
 }
 
 const isCalled = (resource: ApiResource, name: string): boolean =>
@@ -190,6 +199,10 @@ export function createDiscovery(sessionOf: () => Asker): Discovery {
     resources: async () => (isFresh ? known! : await fresh()).resources,
     cachedResources: async () => (await load()).resources,
     groupVersions: async () => (isFresh ? known! : await fresh()).groupVersions,
+    async requireComplete() {
+      const causes = (isFresh ? known! : await fresh()).stale.map((each) => `${each}: stale GroupVersion discovery: ${each}`);
+      if (causes.length > 0) throw new CommandError(`unable to retrieve the complete list of server APIs: ${causes.join(', ')}`);
+    },
     async resourceOf(word) {
       const found = await find((all) => search(all, word));
       if (!found) throw new CommandError(`the server doesn't have a resource type "${word}"`);

@@ -100,7 +100,8 @@ export async function refusalOf(response: HttpResponse, request?: Pick<RawReques
   }
   if (request && response.status < 500) return statusErrorOf(response.status, text, request.method, request.path);
   if (response.status === 404) return failure(404, 'NotFound', 'the server could not find the requested resource', {});
-  return failure(response.status, response.status === 503 ? 'ServiceUnavailable' : 'InternalError', text.trim() || 'unknown');
+  if (response.status === 503) return statusErrorOf(503, text, request?.method ?? '', request?.path ?? '');
+  return failure(response.status, 'InternalError', text.trim() || 'unknown');
 }
 
 /** Opens a session, which is a span of its own: what it sends can be followed through the cluster. Throws an Error with client-go's text where the configuration cannot be used. */

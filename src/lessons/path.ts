@@ -13,6 +13,7 @@ export const PATH: readonly string[] = [
   'no-scheduler',
   'filter-and-score',
   'race-of-loops',
+  'second-api-server',
   'two-schedulers',
   'kubernetes-by-hand',
   // High availability

@@ -1,5 +1,5 @@
 /** What the small HTTP servers among the images share: one port, one handler, until TERM or INT. */
-import { listenHttp, NetworkError, type HttpAnswer, type HttpHandler, type Listener, type Process } from '#host';
+import { costingCpu, listenHttp, NetworkError, type HttpAnswer, type HttpHandler, type Listener, type Process } from '#host';
 
 /** A plain text answer. */
 export const text = (body: string, status = 200, headers: readonly (readonly [string, string])[] = []): HttpAnswer => ({
@@ -46,7 +46,7 @@ export async function listenOn(process: Process, port: number, handler: HttpHand
       process.network,
       port,
       address === undefined || address === '' || address === '0.0.0.0' ? {} : { address },
-      async (request) => withDate(process, await handler(request)),
+      costingCpu(process, async (request) => withDate(process, await handler(request))),
       (error) => process.telemetry.log('error', String(error)),
     );
   } catch (error) {

@@ -57,7 +57,8 @@ function ofNode(node: Node, looks: Looks): Metrics | undefined {
 function ofPod(pod: Pod, looks: Looks): Metrics | undefined {
   const seen = looks.get(pod.spec?.nodeName ?? '');
   if (!seen || pod.status?.phase !== 'Running') return undefined;
-  const containers = (pod.spec?.containers ?? []).map(({ name }) => ({
+  const sidecars = (pod.spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const containers = [...(pod.spec?.containers ?? []), ...sidecars].map(({ name }) => ({
     name,
     usage: usageOf(seen.before, seen.now, `${pod.metadata.namespace ?? ''}/${pod.metadata.name}/${name}`),
   }));
@@ -66,12 +67,20 @@ function ofPod(pod: Pod, looks: Looks): Metrics | undefined {
   return { ...measured('PodMetrics', pod, seen), containers: containers as { name: string; usage: Usage }[] };
 }
 
+/** What a path asks for; undefined where it names no resource. */
+export function askedBy(path: string): Record<'namespace' | 'resource' | 'name', string> | undefined {
+  const [, namespace = '', resource, name = ''] =
+    /^\/(?:namespaces\/([^/]+)\/)?(nodes|pods)(?:\/([^/]+))?$/.exec(path.slice(ROOT.length)) ?? [];
+  return path.startsWith(ROOT) && resource ? { namespace, resource, name } : undefined;
+}
+
 /** Answers a request for metrics. Throws StatusError, RequestError. */
 export async function serveMetrics(client: RestClient, looks: Looks, target: string): Promise<HttpAnswer> {
   const [path = '', queryText = ''] = target.split('?');
   if (path === ROOT) return json(200, RESOURCES);
-  const [, namespace, plural, name] = /^\/(?:namespaces\/([^/]+)\/)?(nodes|pods)(?:\/([^/]+))?$/.exec(path.slice(ROOT.length)) ?? [];
-  if (!path.startsWith(ROOT) || !plural) return { status: 404, headers: [['content-type', 'text/plain']], body: '404 page not found\n' };
+  const asked = askedBy(path);
+  if (!asked) return { status: 404, headers: [['content-type', 'text/plain']], body: '404 page not found\n' };
+  const { namespace, resource: plural, name } = asked;
   const query = new URLSearchParams(queryText);
   const fieldSelector = name ? `metadata.name=${name}` : query.get('fieldSelector');
   const labelSelector = query.get('labelSelector');
@@ -88,5 +97,7 @@ export async function serveMetrics(client: RestClient, looks: Looks, target: str
   if (!name)
     return json(200, { kind: plural === 'nodes' ? 'NodeMetricsList' : 'PodMetricsList', apiVersion: GROUP_VERSION, metadata: {}, items });
   if (items[0]) return json(200, items[0]);
-  throw notFound({ group: 'metrics.k8s.io', resource: plural }, namespace ? `${namespace}/${name}` : name);
+  const singular = plural.slice(0, -1);
+  if (found.length === 0) throw notFound({ group: '', resource: singular }, name);
+  throw notFound({ group: 'metrics.k8s.io', resource: `${singular}metrics` }, namespace ? `${namespace}/${name}` : name);
 }

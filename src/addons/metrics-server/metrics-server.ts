@@ -1,11 +1,11 @@
 /**
- * metrics-server 0.7: looks at every kubelet's /metrics/resource each `--metric-resolution` and serves what nodes and pods use between two looks. It
- * believes whoever asks: the API server in front of it has judged already.
+ * metrics-server 0.7: looks at every kubelet's /metrics/resource each `--metric-resolution` and serves what nodes and pods use between two looks.
  */
 import type { Node } from '#api';
 import { parseDuration, StatusError } from '#apimachinery';
 import { inClusterConfig, klogLine, resources, restClient, servingIdentity, type RestClient } from '#client';
-import { createHttpClient, listenHttp, parseFlags, type Flags, type HttpAnswer, type Process, type Program } from '#host';
+import { createHttpClient, header, listenHttp, parseFlags, type Flags, type HttpAnswer, type Process, type Program } from '#host';
+import { readAccess, type Access } from './access.ts';
 import { serveMetrics, type Looks } from './api.ts';
 import { readLook, type Look } from './usage.ts';
 
@@ -76,8 +76,10 @@ export const metricsServer: Program = async (process) => {
   const { files, env, crypto, network, clock, telemetry, stderr } = process;
   const flags = parseFlags(process.argv, SWITCHES);
   let client: RestClient;
+  let access: Access;
   try {
     client = restClient({ network, clock, files, config: inClusterConfig(files, env, crypto), userAgent: 'metrics-server/v0.7.2' });
+    access = await readAccess(client, crypto);
   } catch (error) {
     return stderr.write(`panic: ${textOf(error)}\n`).then(() => 1);
   }
@@ -87,16 +89,28 @@ export const metricsServer: Program = async (process) => {
   await listenHttp(
     network,
     port,
-    { identity: servingIdentity(crypto, clock, files, 'metrics-server', process.hostname) },
-    async ({ path }) => {
+    {
+      identity: servingIdentity(crypto, clock, files, 'metrics-server', process.hostname),
+      clientCas: access.clientCas,
+      clientAuth: 'request',
+    },
+    async (request) => {
+      const { path, method, headers } = request;
       if (path.startsWith('/livez') || path.startsWith('/healthz')) return plain(200, 'ok');
       if (path.startsWith('/readyz'))
         return hasLooked() ? plain(200, 'ok') : plain(500, '[-]metric-storage-ready failed: no metrics to serve\nreadyz check failed\n');
+      const parent = header(headers, 'traceparent');
+      const span = parent ? telemetry.span('metrics-server', { 'url.path': path }, parent) : undefined;
       try {
+        const refused = await access.refusal(request);
+        if (refused) return refused;
+        if (method !== 'GET') return plain(405, '405: Method Not Allowed');
         return await serveMetrics(client, looks, path);
       } catch (error) {
         if (!(error instanceof StatusError)) throw error;
         return { status: error.status.code ?? 500, headers: [['content-type', 'application/json']], body: JSON.stringify(error.status) };
+      } finally {
+        span?.end();
       }
     },
     (error) => telemetry.log('error', textOf(error)),

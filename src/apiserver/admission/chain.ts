@@ -17,6 +17,8 @@ export interface AdmissionAttributes {
   readonly old: KubeObject | undefined;
   readonly user: User;
   readonly dryRun: boolean;
+  /** The second round, after a webhook has changed the object. */
+  readonly isReinvocation?: boolean;
   readonly nowMs: number;
   /** Texts for Warning headers. */
   readonly warnings: Set<string>;

@@ -125,6 +125,7 @@ export const mutatingWebhooks: AdmissionPlugin = {
   name: 'MutatingAdmissionWebhook',
   isOnByDefault: true,
   async admit(attributes, core) {
+    if (attributes.isReinvocation) return;
     const heard: MutatingWebhook[] = [];
     let lastChange = -1;
     // One after the other: each sees what those before it made of the object.
@@ -134,11 +135,16 @@ export const mutatingWebhooks: AdmissionPlugin = {
       if (answer && change(attributes, webhook, answer)) lastChange = heard.length;
       heard.push(webhook);
     }
+    if (lastChange < 0) return;
+    // The built-in plugins see what was added: a sidecar gets its token and its default limits.
+    const before = deepCopy(attributes.object);
+    await core.admission.admit({ ...attributes, isReinvocation: true }, core);
+    if (!deepEqual(before, attributes.object)) lastChange = heard.length;
     // Who asked for it sees once more what others changed after it.
-    for (const webhook of heard.slice(0, Math.max(0, lastChange))) {
-      if (webhook.reinvocationPolicy !== 'IfNeeded' || !isCalled(core, webhook, attributes)) continue;
+    for (const [at, webhook] of heard.entries()) {
+      if (at >= lastChange || webhook.reinvocationPolicy !== 'IfNeeded' || !isCalled(core, webhook, attributes)) continue;
       const answer = await ask(core, webhook, attributes, true);
-      if (answer) change(attributes, webhook, answer);
+      if (answer && change(attributes, webhook, answer)) lastChange = heard.length;
     }
   },
 };

@@ -12,23 +12,28 @@ const LOOK_EVERY_MS = 5_000;
 type Verdict = readonly [status: 'True' | 'False', reason: string, message: string];
 
 async function judge(core: Core, service: APIService): Promise<Verdict> {
-  const { name = '', namespace = '' } = service.spec?.service ?? {};
+  const { name = '', namespace = '', port = 443 } = service.spec?.service ?? {};
   const read = async <T>(kindName: string): Promise<T | undefined> => {
     const kind = kindByGroupKind('', kindName)!;
     return (await core.store.get(kind, storageKey(kind, name, namespace)))?.object as T | undefined;
   };
   const where = `service/${name} in "${namespace}"`;
-  if (!(await read<Service>('Service'))) return ['False', 'ServiceNotFound', `${where} is not present`];
+  const found = await read<Service>('Service');
+  if (!found) return ['False', 'ServiceNotFound', `${where} is not present`];
+  const served = found.spec?.ports?.find((each) => each.port === port);
+  if (!served) return ['False', 'ServicePortError', `${where} is not listening on port ${port}`];
+  const portName = served.name ?? '';
   const endpoints = await read<Endpoints>('Endpoints');
   if (!endpoints) return ['False', 'EndpointsNotFound', `cannot find endpoints for ${where}`];
-  if (!endpoints.subsets?.some(({ addresses }) => addresses?.length))
-    return ['False', 'MissingEndpoints', `endpoints for ${where} have no addresses with port name ""`];
+  if (!endpoints.subsets?.some(({ addresses, ports }) => addresses?.length && ports?.some((each) => (each.name ?? '') === portName)))
+    return ['False', 'MissingEndpoints', `endpoints for ${where} have no addresses with port name "${portName}"`];
   try {
-    await discover(core, service);
+    core.remoteResources.set(service.metadata.name, await discover(core, service));
     return ['True', 'Passed', 'all checks passed'];
   } catch (error) {
     const cause = error instanceof Error ? error.message : String(error);
-    return ['False', 'FailedDiscoveryCheck', `failing or missing response from ${where}: ${cause}`];
+    const url = `https://${found.spec?.clusterIP}:${port}/apis/${service.spec?.group}/${service.spec?.version}`;
+    return ['False', 'FailedDiscoveryCheck', `failing or missing response from ${url}: ${cause}`];
   }
 }
 
@@ -55,7 +60,10 @@ export function watchAvailability(core: Core): { stop(): void } {
     if (isLooking) return;
     isLooking = true;
     try {
-      for (const service of remoteServices(core)) await look(core, service);
+      const services = remoteServices(core);
+      for (const name of core.remoteResources.keys())
+        if (!services.some(({ metadata }) => metadata.name === name)) core.remoteResources.delete(name);
+      await Promise.all(services.map((service) => look(core, service)));
     } catch (error) {
       core.log('warning', `availability of APIServices: ${error instanceof Error ? error.message : String(error)}`);
     } finally {

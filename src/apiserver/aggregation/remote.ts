@@ -1,17 +1,17 @@
 /**
  * Groups that other API servers answer: an APIService with a Service names one, and requests for its group and version are led on to it with the
- * name and groups of who asks (kube-aggregator proxyHandler). Who asks is told in headers alone, without the front proxy's certificate.
+ * name and groups of who asks (kube-aggregator proxyHandler). The front proxy's certificate vouches for those headers.
  */
 import { kindByGroupKind, storageKey, type APIService } from '#api';
 import type { BodyChunk, HeaderPairs, HttpAnswer, HttpRequest, HttpResponse } from '#host';
 import type { User } from '../authentication/user.ts';
-import type { Core, Exchange } from '../core.ts';
+import type { Core, Exchange, RemoteResource } from '../core.ts';
 import { authoritiesOf, placeOf } from '../proxy/service-place.ts';
 
 const apiServices = kindByGroupKind('apiregistration.k8s.io', 'APIService')!;
 /** Headers of one connection only, and those by which this server itself was told who asks. */
 const notSentOn =
-  /^(connection|host|proxy-.*|keep-alive|te|trailer|transfer-encoding|content-length|upgrade|authorization|impersonate-.*|x-remote-.*)$/;
+  /^(connection|host|proxy-.*|keep-alive|te|trailer|transfer-encoding|content-length|upgrade|traceparent|authorization|impersonate-.*|x-remote-.*)$/;
 const notSentBack = /^(connection|keep-alive|trailer|transfer-encoding|content-length|audit-id)$/;
 /** How long another server may take to say what it serves. */
 const DISCOVERY_MS = 5_000;
@@ -19,17 +19,6 @@ const DISCOVERY_MS = 5_000;
 interface Answered {
   readonly response: HttpResponse;
   close(): void;
-}
-
-/** A resource as /apis/GROUP/VERSION lists it. */
-export interface RemoteResource {
-  readonly name: string;
-  readonly singularName?: string;
-  readonly namespaced: boolean;
-  readonly kind: string;
-  readonly verbs: readonly string[];
-  readonly shortNames?: readonly string[];
-  readonly categories?: readonly string[];
 }
 
 /** What another server says it serves; without resources where it does not answer. */
@@ -48,8 +37,16 @@ export function remoteServices(core: Core): readonly APIService[] {
     .filter(({ spec }) => spec?.service);
 }
 
-function identityOf({ name, groups }: User): HeaderPairs {
-  return [['x-remote-user', name], ...groups.map((group) => ['x-remote-group', group] as const)];
+const isAvailable = ({ status }: APIService): boolean =>
+  status?.conditions?.some((each) => each.type === 'Available' && each.status === 'True') ?? false;
+
+const unavailable = (body: string): HttpAnswer => ({ status: 503, headers: [['content-type', 'text/plain; charset=utf-8']], body });
+
+function identityOf({ name, groups, extra }: User): HeaderPairs {
+  const extras = Object.entries(extra ?? {}).flatMap(([key, values]) =>
+    values.map((value) => [`x-remote-extra-${encodeURIComponent(key).toLowerCase()}`, value] as const),
+  );
+  return [['x-remote-user', name], ...groups.map((group) => ['x-remote-group', group] as const), ...extras];
 }
 
 /** Sends a request to the server behind an APIService. Rejects where none answers. */
@@ -66,7 +63,13 @@ async function send(
   if (!core.connect) throw new Error('this server has no way to pods');
   const serverName = `${service!.name}.${service!.namespace}.svc`;
   const trusted = insecureSkipTLSVerify ? {} : { rootCas: authoritiesOf(core, caBundle) };
-  const client = core.connect({ scheme: 'https', ...place, serverName, ...trusted });
+  const client = core.connect({
+    scheme: 'https',
+    ...place,
+    serverName,
+    ...trusted,
+    ...(core.frontProxy ? { identity: core.frontProxy } : {}),
+  });
   const headers = [...request.headers, ...identityOf(user), ['host', serverName] as const];
   try {
     const response = await client.request({ ...request, headers }, { timeoutMs, ...(signal ? { signal } : {}) });
@@ -81,7 +84,13 @@ async function send(
 export async function discover(core: Core, service: APIService): Promise<readonly RemoteResource[]> {
   const path = `/apis/${service.spec?.group ?? ''}/${service.spec?.version ?? ''}`;
   const request = { method: 'GET', path, headers: [['accept', 'application/json']] as const };
-  const { response, close } = await send(core, service, core.loopbackUser, request, DISCOVERY_MS);
+  const { response, close } = await send(
+    core,
+    service,
+    { name: 'system:kube-aggregator', groups: ['system:masters'] },
+    request,
+    DISCOVERY_MS,
+  );
   try {
     if (response.status !== 200) throw new Error(`bad status from ${path}: ${response.status}`);
     return (JSON.parse(await response.text()) as { resources?: RemoteResource[] }).resources ?? [];
@@ -90,13 +99,14 @@ export async function discover(core: Core, service: APIService): Promise<readonl
   }
 }
 
-/** All that others serve, for discovery. */
+/** All that others serve, for discovery: as last heard, so that a server that hangs holds nobody up. */
 export function remoteVersions(core: Core): Promise<RemoteVersion[]> {
   return Promise.all(
     remoteServices(core).map(async (service) => {
       const { group = '', version = '' } = service.spec ?? {};
+      if (!isAvailable(service)) return { group, version };
       try {
-        return { group, version, resources: await discover(core, service) };
+        return { group, version, resources: core.remoteResources.get(service.metadata.name) ?? (await discover(core, service)) };
       } catch (error) {
         core.log('warning', `discovery of ${service.metadata.name}: ${error instanceof Error ? error.message : String(error)}`);
         return { group, version };
@@ -121,18 +131,22 @@ export async function serveRemotely(core: Core, exchange: Exchange): Promise<Htt
   if (!service?.spec?.service) return undefined;
   const { info, headers, user, signal } = exchange;
   const hasBody = info.method !== 'GET' && info.method !== 'HEAD';
+  const body = hasBody ? { body: await exchange.readBody() } : {};
+  const span = exchange.trace?.('aggregator', { 'k8s.apiservice.name': service.metadata.name });
   const request: HttpRequest = {
     method: info.method,
     path: info.queryText ? `${info.path}?${info.queryText}` : info.path,
-    headers: headers.filter(([name]) => !notSentOn.test(name)),
-    ...(hasBody ? { body: await exchange.readBody() } : {}),
+    headers: [...headers.filter(([name]) => !notSentOn.test(name)), ...(span ? [['traceparent', span.traceparent] as const] : [])],
+    ...body,
   };
   try {
+    if (!isAvailable(service)) return unavailable('service unavailable\n');
     const answered = await send(core, service, user, request, Infinity, signal);
     const sentBack = answered.response.headers.filter(([name]) => !notSentBack.test(name));
     return { status: answered.response.status, headers: sentBack, body: bodyOf(answered) };
   } catch (error) {
-    core.log('warning', `proxy of ${service.metadata.name}: ${error instanceof Error ? error.message : String(error)}`);
-    return { status: 503, headers: [['content-type', 'text/plain; charset=utf-8']], body: 'service unavailable\n' };
+    return unavailable(`error trying to reach service: ${error instanceof Error ? error.message : String(error)}`);
+  } finally {
+    span?.end();
   }
 }

@@ -1,5 +1,6 @@
 /** Groups that other servers answer, in discovery: they follow this server's own. */
-import type { RemoteResource, RemoteVersion } from '../aggregation/remote.ts';
+import type { RemoteVersion } from '../aggregation/remote.ts';
+import type { RemoteResource } from '../core.ts';
 import { byVersion, groupDocument } from './documents.ts';
 
 const groupsOf = (remote: readonly RemoteVersion[]): { name: string; versions: string[] }[] =>

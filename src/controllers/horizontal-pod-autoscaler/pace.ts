@@ -54,7 +54,8 @@ function stabilized(behavior: Behavior | undefined, replicas: number, wanted: nu
     recommendations.filter(({ atMs }) => atMs > nowMs - seconds * 1000).map((each) => each.replicas);
   const up = Math.min(wanted, ...within(behavior?.scaleUp?.stabilizationWindowSeconds ?? 0));
   const down = Math.max(wanted, ...within(behavior?.scaleDown?.stabilizationWindowSeconds ?? STABILIZATION_SECONDS));
-  return Math.min(Math.max(replicas, up), down);
+  // Without a behavior the highest counts also where it was never reached.
+  return behavior ? Math.min(Math.max(replicas, up), down) : down;
 }
 
 /** Brings what the metrics ask for to what may be done now, and remembers it. */
@@ -72,7 +73,7 @@ export function pace(
   const able: Said =
     steady === wanted
       ? READY
-      : wanted > replicas
+      : behavior && wanted >= replicas
         ? ['ScaleUpStabilized', 'recent recommendations were lower than current one, applying the lowest recent recommendation']
         : ['ScaleDownStabilized', 'recent recommendations were higher than current one, applying the highest recent recommendation'];
   const fastest = behavior ? boundOf(behavior.scaleUp, 1, replicas, memory, nowMs) : Math.max(2 * replicas, 4);

@@ -1,6 +1,6 @@
 /** How many pods a resource metric asks for, from what the pods use (podautoscaler ReplicaCalculator). Pure. */
 import type { Pod } from '#api';
-import { parseQuantity, parseTime } from '#apimachinery';
+import { formatQuantity, parseQuantity, parseTime, quantityFromMillis } from '#apimachinery';
 
 /** What one pod uses, as the metrics API tells it. */
 export interface PodMetrics {
@@ -34,9 +34,6 @@ const READINESS_DELAY_MS = 30_000;
 const NANOS_PER_MILLI = 1_000_000n;
 
 const milliOf = (text: string): number => Number((parseQuantity(text).nanos + NANOS_PER_MILLI - 1n) / NANOS_PER_MILLI);
-
-/** Milli-units of a resource as Kubernetes writes them: `12m` for cpu, bytes for memory. */
-const shown = (name: string, milli: number): string => (name === 'cpu' ? `${Math.floor(milli)}m` : String(Math.floor(milli / 1000)));
 
 /** Whether the processor time of a pod must not count yet. */
 function isStarting(pod: Pod, metrics: PodMetrics, nowMs: number): boolean {
@@ -81,7 +78,8 @@ function groupsOf(pods: readonly Pod[], metrics: readonly PodMetrics[], target: 
 function requestsOf(pods: readonly Pod[], { name, container }: ResourceTarget): Map<string, number> {
   return new Map(
     pods.map((pod) => {
-      const counted = (pod.spec?.containers ?? []).filter((each) => !container || each.name === container);
+      const sidecars = (pod.spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+      const counted = [...(pod.spec?.containers ?? []), ...sidecars].filter((each) => !container || each.name === container);
       const amounts = counted.map((each) => {
         const request = (each.resources?.requests as Record<string, string> | undefined)?.[name];
         if (request === undefined) throw new Error(`missing request for ${name} in container ${each.name} of Pod ${pod.metadata.name}`);
@@ -114,16 +112,16 @@ export function proposeReplicas(
     return Math.floor((total * 100) / sum([...usage.keys()].map((name) => requests.get(name) ?? 0))) / averageUtilization!;
   };
   const ratio = ratioOf(used);
-  const average = shown(target.name, sum(used.values()) / used.size);
+  const average = formatQuantity(quantityFromMillis(Math.floor(sum(used.values()) / used.size)));
   const current = requests
     ? { averageUtilization: Math.round(ratio * averageUtilization!), averageValue: average }
     : { averageValue: average };
-  const isClose = (value: number): boolean => Math.abs(1 - value) <= TOLERANCE;
+  const isClose = (value: number): boolean => value >= 1 - TOLERANCE && value <= 1 + TOLERANCE;
   const rebalances = starting.length > 0 && ratio > 1;
   if (!rebalances && missing.length === 0) return { replicas: isClose(ratio) ? replicas : Math.ceil(ratio * used.size), current };
   // Pods that say nothing are taken to use what speaks against a change.
   const assumed = new Map(used);
-  for (const name of missing) {
+  for (const name of ratio === 1 ? [] : missing) {
     const full = requests ? ((requests.get(name) ?? 0) * Math.max(100, averageUtilization!)) / 100 : milliOf(averageValue ?? '0');
     assumed.set(name, ratio < 1 ? full : 0);
   }

@@ -33,7 +33,7 @@ export function namespaceConditions(
           type: 'NamespaceDeletionDiscoveryFailure',
           status: 'True',
           reason: 'DiscoveryFailed',
-          message: `Discovery failed for some groups, ${discoveryFailures.length} failing: ${discoveryFailures.join(', ')}`,
+          message: `Discovery failed for some groups, ${discoveryFailures.length} failing: unable to retrieve the complete list of server APIs: ${discoveryFailures.join(', ')}`,
         }
       : {
           type: 'NamespaceDeletionDiscoveryFailure',

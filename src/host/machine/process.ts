@@ -131,6 +131,8 @@ export interface Process {
   readonly kernel: Kernel | undefined;
   /** Says what this process uses from now on, beside what its image is taken to use anyway. */
   declareUsage(usage: ResourceUsage): void;
+  /** Says that a piece of work took that much processor time; it counts on top of what is declared. */
+  spendCpu(ms: number): void;
   onSignal(signal: CatchableSignal, handler: () => void): void;
   /** Throws ProcessLimitError where the machine has no room for another process. */
   spawn(program: Program, options: SpawnOptions): Child;

@@ -4,6 +4,7 @@ import type { Clock } from './clock.ts';
 import type { Disk, Log, Records } from '../storage/disk.ts';
 import type { Files } from '../storage/files.ts';
 import type { Kernel } from './process.ts';
+import { processUsage } from './process-usage.ts';
 import type { MachineFacts, ProcessInfo } from './kernel.ts';
 import { createLife, type Life } from './life.ts';
 import { createMetrics } from './metrics.ts';
@@ -254,7 +255,10 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     crypto: parts.crypto,
     telemetry: createTelemetry(options.component ?? options.name, random.fork('spans'), recorder, clock, exit),
     kernel: options.privileged ? guardKernel(life, parts.kernel) : undefined,
-    declareUsage: (usage) => options.accounting?.used(pid, usage),
+    ...processUsage(
+      (run) => process.clock.after(1_000, run),
+      (usage) => options.accounting?.used(pid, usage),
+    ),
     onSignal: (name, handler) => void handlers.set(name, handler),
     spawn(program, childOptions) {
       const inherited = { env: process.env, cwd: process.cwd, ...surroundingsOf(parts) };

@@ -171,7 +171,10 @@ export const apiResources: Command = {
     defineFlag('sort-by', 'string', 'If non-empty, sort list of resources using specified field. One of (name, kind).'),
     defineFlag('cached', 'bool', 'Use the cached list of resources if available.'),
   ],
-  run: runApiResources,
+  async run(invocation) {
+    await runApiResources(invocation);
+    if (!invocation.flags.on('cached')) await invocation.session.discovery.requireComplete();
+  },
 };
 /** kubectl api-versions */
 export const apiVersions: Command = {

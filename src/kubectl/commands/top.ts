@@ -1,10 +1,9 @@
 /** kubectl top: what nodes and pods use, from the metrics API (served by the metrics-server add-on where it is installed). */
-import { ageOf, parseQuantity, type KubeObject } from '#apimachinery';
+import { formatDuration, parseQuantity, parseTime, type KubeObject } from '#apimachinery';
 import type { Node } from '#api';
 import { allNamespacesFlag, defineFlag, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { isNotFound } from '../discovery.ts';
-import { CommandError } from '../errors.ts';
+import { CommandError, UsageError } from '../errors.ts';
 import { alignTabs, tableLayout } from '../printers/tabs.ts';
 
 interface Usage {
@@ -20,10 +19,36 @@ const millis = (cpu: string): number => Number((parseQuantity(cpu).nanos + NANOS
 const mebibytes = (memory: string): number => Number(parseQuantity(memory).nanos / NANOS_PER_MEBI);
 const percent = (used: string, of: string): string => `${Number((parseQuantity(used).nanos * 100n) / (parseQuantity(of).nanos || 1n))}%`;
 
-async function metrics<T>({ session, flags }: Invocation, path: string): Promise<T[]> {
+/** A pod that is younger may have no metrics yet. */
+const METRICS_DELAY_MS = 120_000;
+
+const queryOf = ({ flags }: Invocation): Record<string, string | undefined> => ({
+  labelSelector: flags.text('selector') || undefined,
+  fieldSelector: flags.text('field-selector') || undefined,
+});
+
+/** Says why there are no metrics of pods. */
+async function explainNone(invocation: Invocation, root: string): Promise<void> {
+  const { session } = invocation;
+  const { items } = await session.json<{ items: KubeObject[] }>({ method: 'GET', path: `/api/v1/${root}`, query: queryOf(invocation) });
+  for (const { metadata } of items) {
+    const ageMs = Math.round(session.nowMs() - parseTime(String(metadata.creationTimestamp)));
+    if (ageMs > METRICS_DELAY_MS)
+      throw new CommandError(`Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${formatDuration(ageMs)}`);
+  }
+  if (items.length > 0) throw new CommandError('metrics not available yet');
+  await session.err(root === 'pods' ? 'No resources found\n' : `No resources found in ${session.namespace} namespace.\n`);
+}
+
+async function metrics<T>(invocation: Invocation, what: 'node' | 'pod', path: string): Promise<T[]> {
+  const { session, flags, args } = invocation;
+  const query = queryOf(invocation);
+  if (args.length > 1) throw new UsageError(`${what} [NAME | -l label]`, `kubectl top ${what}`);
+  if (!['', 'cpu', 'memory'].includes(flags.text('sort-by'))) throw new CommandError('--sort-by accepts only cpu or memory');
+  if (args[0] && Object.values(query).some(Boolean))
+    throw new CommandError(`only one of NAME or ${what === 'node' ? '--' : ''}selector can be provided`);
   const groups = await session.discovery.groupVersions();
   if (!groups.includes('metrics.k8s.io/v1beta1')) throw new CommandError('Metrics API not available');
-  const query = { labelSelector: flags.text('selector') || undefined, fieldSelector: flags.text('field-selector') || undefined };
   const found = await session.json<{ items?: T[] } & T>({ method: 'GET', path: `/apis/metrics.k8s.io/v1beta1/${path}`, query });
   return found.items ?? [found];
 }
@@ -34,8 +59,9 @@ function print({ session, flags }: Invocation, header: string, rows: readonly st
 
 async function runNodes(invocation: Invocation): Promise<void> {
   const { session, args, flags } = invocation;
-  const used = await metrics<NodeMetrics>(invocation, args[0] ? `nodes/${args[0]}` : 'nodes');
-  const nodes = await session.json<{ items: Node[] }>({ method: 'GET', path: '/api/v1/nodes', query: { limit: 500 } });
+  const used = await metrics<NodeMetrics>(invocation, 'node', args[0] ? `nodes/${args[0]}` : 'nodes');
+  if (used.length === 0) throw new CommandError('metrics not available yet');
+  const nodes = await session.json<{ items: Node[] }>({ method: 'GET', path: '/api/v1/nodes', query: queryOf(invocation) });
   const by = flags.text('sort-by');
   const sorted = [...used].sort((a, b) =>
     by === 'cpu'
@@ -52,46 +78,54 @@ async function runNodes(invocation: Invocation): Promise<void> {
     ] ?? {}) as Record<string, string>;
     return `${metadata.name}\t${millis(usage.cpu)}m\t${percent(usage.cpu, allocatable['cpu'] ?? '0')}\t${mebibytes(usage.memory)}Mi\t${percent(usage.memory, allocatable['memory'] ?? '0')}`;
   });
+  const silent = args[0] ? [] : nodes.items.filter((node) => !used.some(({ metadata }) => metadata.name === node.metadata.name));
+  rows.push(...silent.map(({ metadata }) => metadata.name + '\t<unknown>'.repeat(4)));
   await print(invocation, 'NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)', rows);
 }
+
+interface Line {
+  readonly head: string;
+  readonly cpu: number;
+  readonly memory: number;
+}
+
+const total = (lines: readonly Line[], of: 'cpu' | 'memory'): number => lines.reduce((sum, line) => sum + line[of], 0);
 
 async function runPods(invocation: Invocation): Promise<void> {
   const { session, args, flags } = invocation;
   const everywhere = flags.on('all-namespaces');
   const root = everywhere ? 'pods' : `namespaces/${session.namespace}/pods`;
-  const pods = await metrics<PodMetrics>(invocation, args[0] ? `${root}/${args[0]}` : root).catch((error: unknown) => {
-    if (args[0] && isNotFound(error))
-      throw new CommandError(`Metrics not available for pod ${session.namespace}/${args[0]}, age: ${ageOf(undefined, session.nowMs())}`);
-    throw error;
-  });
-  if (pods.length === 0)
-    return session.err(everywhere ? 'No resources found\n' : `No resources found in ${session.namespace} namespace.\n`);
+  const pods = await metrics<PodMetrics>(invocation, 'pod', args[0] ? `${root}/${args[0]}` : root);
+  if (pods.length === 0) return explainNone(invocation, root);
   const withContainers = flags.on('containers');
-  const lines = pods.flatMap(({ metadata, containers }) => {
-    const place = everywhere ? `${metadata.namespace ?? ''}\t` : '';
-    if (withContainers)
-      return containers.map(({ name, usage }) => ({
-        head: `${place}${metadata.name}\t${name}`,
+  const by = flags.text('sort-by');
+  const order = (a: Line, b: Line): number =>
+    by === 'cpu' ? b.cpu - a.cpu : by === 'memory' ? b.memory - a.memory : a.head < b.head ? -1 : 1;
+  // The containers of a pod stay together.
+  const lines = pods
+    .map(({ metadata, containers }) => {
+      const head = `${everywhere ? `${metadata.namespace ?? ''}\t` : ''}${metadata.name}`;
+      const parts = containers.map(({ name, usage }) => ({
+        head: `${head}\t${name}`,
         cpu: millis(usage.cpu),
         memory: mebibytes(usage.memory),
       }));
-    const sum = (read: (usage: Usage) => number): number => containers.reduce((total, { usage }) => total + read(usage), 0);
-    return [{ head: `${place}${metadata.name}`, cpu: sum(({ cpu }) => millis(cpu)), memory: sum(({ memory }) => mebibytes(memory)) }];
-  });
-  const by = flags.text('sort-by');
-  lines.sort((a, b) => (by === 'cpu' ? b.cpu - a.cpu : by === 'memory' ? b.memory - a.memory : a.head < b.head ? -1 : 1));
+      return { head, parts, cpu: total(parts, 'cpu'), memory: total(parts, 'memory') };
+    })
+    .sort(order)
+    .flatMap((pod): Line[] => (withContainers ? pod.parts.sort(order) : [pod]));
   const header = `${everywhere ? 'NAMESPACE\t' : ''}${withContainers ? 'POD\tNAME' : 'NAME'}\tCPU(cores)\tMEMORY(bytes)`;
   const rows = lines.map(({ head, cpu, memory }) => `${head}\t${cpu}m\t${memory}Mi`);
   if (flags.on('sum')) {
     const margin = '\t'.repeat(header.split('\t').length - 2);
-    const total = (read: (line: (typeof lines)[number]) => number): number => lines.reduce((sum, line) => sum + read(line), 0);
-    rows.push(`${margin}________\t________`, `${margin}${total(({ cpu }) => cpu)}m\t${total(({ memory }) => memory)}Mi`);
+    rows.push(`${margin}________\t________`, `${margin}${total(lines, 'cpu')}m\t${total(lines, 'memory')}Mi`);
   }
   await print(invocation, header, rows);
 }
 
 const flags = [
   selectorFlags[0]!,
+  defineFlag('use-protocol-buffers', 'bool', 'Accepted; the Metrics API is asked in JSON.'),
   defineFlag('no-headers', 'bool', 'If present, print output without headers'),
   defineFlag('sort-by', 'string', "If non-empty, sort list using specified field. The field can be either 'cpu' or 'memory'."),
 ];

@@ -10,25 +10,15 @@ import { busybox } from './busybox.ts';
 import { nginx } from './nginx.ts';
 import { redis } from './redis.ts';
 
-/** What one page costs, and over what time the use is told. */
+/** What one page costs. It takes as long, so one caller keeps at most one processor busy. */
 const PAGE_CPU_MS = 90;
-const WINDOW_MS = 5_000;
 
-const busyPage: Program = (process) => {
-  const served: number[] = [];
-  const tell = (): void => {
-    const now = process.clock.monotonicMs();
-    while (served.length > 0 && served[0]! <= now - WINDOW_MS) served.shift();
-    process.declareUsage({ cpuMillis: Math.round((served.length * PAGE_CPU_MS * 1000) / WINDOW_MS), memoryBytes: 12_582_912 });
-    if (served.length > 0) process.clock.after(Math.max(1, served[0]! + WINDOW_MS - now), tell);
-  };
-  return serveUntilTold(process, 80, async () => {
-    served.push(process.clock.monotonicMs());
-    // Further pages are told with the timer that runs already.
-    if (served.length === 1) tell();
+const busyPage: Program = (process) =>
+  serveUntilTold(process, 80, async () => {
+    process.spendCpu(PAGE_CPU_MS);
+    await process.clock.sleep(PAGE_CPU_MS);
     return text('OK!');
   });
-};
 
 const unprivileged =
   'server {\n    listen       8080;\n    server_name  localhost;\n\n    location / {\n        root   /usr/share/nginx/html;\n        index  index.html index.htm;\n    }\n}\n';

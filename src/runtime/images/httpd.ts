@@ -1,5 +1,5 @@
 /** docker.io/library/httpd: Apache's web server with its default configuration: serves htdocs on port 80, logs to standard output. Modules and configuration are left out. */
-import { listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { costingCpu, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
 import { ON_ALPINE, type Image } from '../image.ts';
 import { entrypoint } from '../entrypoint.ts';
 import { contentTypeOf } from '../nginx/files.ts';
@@ -45,7 +45,7 @@ const httpdProgram: Program = async (process) => {
     process.network,
     80,
     {},
-    async (request) => {
+    costingCpu(process, async (request) => {
       const given = answer(process, request);
       const bytes = given.body instanceof Uint8Array || typeof given.body === 'string' ? given.body.length : 0;
       await process.stdout.write(
@@ -57,7 +57,7 @@ const httpdProgram: Program = async (process) => {
         ['content-length', String(bytes)],
       ];
       return { ...given, headers: [...headers, ...given.headers], ...(request.method === 'HEAD' ? { body: '' } : {}) };
-    },
+    }),
     (error) => process.telemetry.log('error', String(error)),
   );
   await note(

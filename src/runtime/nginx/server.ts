@@ -1,6 +1,7 @@
 /** nginx as a program: `nginx`, `-g`, `-t`, `-v`, `-s`; serves its configuration until TERM or QUIT, reloads it on HUP. */
 import {
   header,
+  costingCpu,
   listenHttp,
   type CatchableSignal,
   type HttpAnswer,
@@ -192,7 +193,9 @@ async function serve(surroundings: Surroundings, servers: readonly Server[]): Pr
     };
   return Promise.all(
     [...byPort].map(([port, candidates]) =>
-      listenHttp(process.network, port, {}, handler(candidates), (error) => process.telemetry.log('error', String(error))),
+      listenHttp(process.network, port, {}, costingCpu(process, handler(candidates)), (error) =>
+        process.telemetry.log('error', String(error)),
+      ),
     ),
   );
 }

@@ -8,6 +8,7 @@ import type { FollowedRequest, Hop, Span } from './followed-request.ts';
 import { count, text } from './span-fields.ts';
 
 const READING = ['get', 'list', 'watch'];
+const isAggregator = ({ name }: Span): boolean => name === 'aggregator';
 const isEtcdCall = ({ name }: Span): boolean => name.startsWith('etcd ');
 
 /** `1.3 ms`, `0.9 s`. */
@@ -30,13 +31,18 @@ export function commandsIn(spans: readonly Span[]): Span[] {
 /** What the command line was. */
 export const commandOf = (root: Span): string => `kubectl ${text(root, 'process.command_args')}`.trim();
 
-/** The request of a command that matters: its last write, else its last read. */
-function mainRequest(requests: readonly Span[]): Span | undefined {
-  return requests.findLast((span) => !READING.includes(text(span, 'k8s.verb'))) ?? requests.at(-1);
+/** The request of a command that matters: its last write, else one that was handed on, else its last read. */
+function mainRequest(requests: readonly Span[], own: readonly Span[]): Span | undefined {
+  return (
+    requests.findLast((span) => !READING.includes(text(span, 'k8s.verb'))) ??
+    requests.findLast((span) => below(own, span).some(isAggregator)) ??
+    requests.at(-1)
+  );
 }
 
 function apiserverHop(main: Span, stages: readonly Span[], sinceMs: number): Hop {
   const chain = stages.filter((stage) => !isEtcdCall(stage)).map((stage) => `${stage.name} ${tookText(took(stage))}`);
+  if (!stages.some(isAggregator)) chain.push('storage');
   const line = `${text(main, 'http.request.method')} ${text(main, 'url.path')}`;
   const { places, request } = traceWords();
   return {
@@ -74,6 +80,22 @@ function raftHops(own: readonly Span[], call: Span, sinceMs: number): Hop[] {
   return hops;
 }
 
+/** Through the aggregator to the API server behind it, where one answered. */
+function aggregatedHops(own: readonly Span[], stage: Span, sinceMs: number): Hop[] {
+  const { places, request } = traceWords();
+  const hop = (span: Span, at: string, did: string): Hop => ({
+    at,
+    title: places.on(span.name, span.machine),
+    did,
+    afterMs: span.wallMs - sinceMs,
+    tookMs: took(span),
+  });
+  return [
+    hop(stage, `${stage.machine}/kube-apiserver`, request.aggregated(text(stage, 'k8s.apiservice.name'))),
+    ...below(own, stage).map((span) => hop(span, span.machine, request.secondary)),
+  ];
+}
+
 function readHop(call: Span, sinceMs: number): Hop {
   return {
     at: `${call.machine}/etcd`,
@@ -89,7 +111,7 @@ export function followRequest(spans: readonly Span[], root: Span, loadBalancer: 
   const { places, request } = traceWords();
   const own = spans.filter(({ traceId }) => traceId === root.traceId);
   const requests = below(own, root).filter(({ component }) => component === 'kube-apiserver');
-  const main = mainRequest(requests);
+  const main = mainRequest(requests, own);
   const hops: Hop[] = [
     { at: root.machine, title: places.on('kubectl', root.machine), did: commandOf(root), afterMs: 0, tookMs: took(root) },
   ];
@@ -100,6 +122,7 @@ export function followRequest(spans: readonly Span[], root: Span, loadBalancer: 
   if (loadBalancer) hops.push({ at: loadBalancer, title: places.balancer, did: request.balanced(main.machine) });
   const stages = below(own, main);
   hops.push(apiserverHop(main, stages, root.wallMs));
+  hops.push(...stages.filter(isAggregator).flatMap((stage) => aggregatedHops(own, stage, root.wallMs)));
   const call = stages.findLast(isEtcdCall);
   const raft = stages.filter(isEtcdCall).flatMap((each) => raftHops(own, each, root.wallMs));
   hops.push(...raft);

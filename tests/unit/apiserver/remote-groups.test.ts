@@ -71,8 +71,10 @@ describe('an APIService with a Service', () => {
   });
 
   it('is found among the groups, in both forms', async () => {
+    sent = [];
     const groups = (await lab.ask({ path: '/apis' })).json.groups as { name: string }[];
     expect(groups.at(-1)).toMatchObject({ name: 'example.com', versions: [{ groupVersion: 'example.com/v1', version: 'v1' }] });
+    expect(sent, 'discovery waits for no other server').toEqual([]);
     const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
     const { items } = (await lab.ask({ path: '/apis', headers: { accept } })).json;
     expect(items.at(-1).versions).toMatchObject([
@@ -93,6 +95,7 @@ describe('an APIService with a Service', () => {
       ['x-remote-group', 'system:masters'],
       ['x-remote-group', 'developers'],
       ['x-remote-group', 'system:authenticated'],
+      ['x-remote-extra-authentication.kubernetes.io%2fcredential-id', expect.stringContaining('X509SHA256=')],
     ]);
   });
 

@@ -113,6 +113,28 @@ describe('an admission webhook', () => {
     await configure('Mutating');
   });
 
+  it('hears of a dry run, and has the built-in plugins complete the sidecar that it adds', async () => {
+    await configure('Mutating', {
+      sideEffects: 'NoneOnDryRun',
+      reinvocationPolicy: 'IfNeeded',
+      rules: [{ ...rules[0], resources: ['pods'] }],
+    });
+    answer = () =>
+      asked.length > 1 ? { allowed: true } : patchOf({ op: 'add', path: '/spec/containers/-', value: { name: 'side', image: 'x' } });
+    const post = (path: string, kind: string, more = {}): Promise<Told> =>
+      lab.ask({
+        method: 'POST',
+        path: `/api/v1/namespaces/hooks/${path}`,
+        body: { apiVersion: 'v1', kind, metadata: { name: 'default' }, ...more },
+      });
+    await post('serviceaccounts', 'ServiceAccount');
+    const { spec } = (await post('pods?dryRun=All', 'Pod', { spec: { containers: [{ name: 'main', image: 'x' }] } })).json;
+    expect([spec.volumes.length, spec.tolerations.length]).toEqual([1, 2]);
+    expect(spec.containers[1].volumeMounts).toEqual(spec.containers[0].volumeMounts);
+    expect(asked).toMatchObject([{ dryRun: true }, { dryRun: true }]);
+    await configure('Mutating');
+  });
+
   it('stops a write when it cannot be reached, unless it may fail', async () => {
     answer = () => Promise.reject(new NetworkError('ECONNREFUSED', 'connect: connection refused'));
     const failed = (why: string): string => `Internal error occurred: failed calling webhook "w0.guard.io": ${why}`;

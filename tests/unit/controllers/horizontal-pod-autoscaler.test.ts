@@ -33,6 +33,7 @@ describe('replicas for a resource metric', () => {
     ['more where pods use more', { a: '300m', b: '300m' }, {}, 6, { averageUtilization: 150, averageValue: '300m' }],
     ['fewer where they use less', { a: '20m', b: '20m' }, {}, 1, { averageUtilization: 10, averageValue: '20m' }],
     ['no change within a tenth', { a: '105m', b: '105m' }, {}, 2, { averageUtilization: 52, averageValue: '105m' }],
+    ['no change at a tenth', { a: '110m', b: '110m' }, {}, 2, { averageUtilization: 55, averageValue: '110m' }],
     ['an amount for each pod', { a: '300m', b: '100m' }, { averageValue: '100m' }, 4, { averageValue: '200m' }],
   ])('are %s', (_name, usage, target, replicas, current) => {
     expect(propose([a, b], usage, 'averageValue' in target ? target : undefined)).toEqual({ replicas, current });

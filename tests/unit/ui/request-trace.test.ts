@@ -167,3 +167,14 @@ describe('a request followed', () => {
     expect([tookText(0), tookText(1.26), tookText(904), tookText(1_500)]).toEqual(['0.0 ms', '1.3 ms', '904.0 ms', '1.5 s']);
   });
 });
+
+test('kubectl top is followed through the aggregator, although it reads the nodes last', () => {
+  const root = span('t', 'workstation/kubectl', 'kubectl', 0, 9);
+  const list = (atMs: number): Span => span('t', 'cp/kube-apiserver', 'list nodes', atMs, 3, { 'k8s.verb': 'list' }, root);
+  const primary = list(1);
+  const aggregator = span('t', 'cp/kube-apiserver', 'aggregator', 2, 2, {}, primary);
+  const secondary = span('t', 'worker-1/metrics-server', 'metrics-server', 3, 1, {}, aggregator);
+  const { hops } = followRequest([root, primary, aggregator, secondary, list(5)], root, undefined);
+  expect(hops.slice(1).map(({ title }) => title)).toEqual(['kube-apiserver on cp', 'aggregator on cp', 'metrics-server on worker-1']);
+  expect(hops[1]!.did).not.toContain('storage');
+});

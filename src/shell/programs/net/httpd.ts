@@ -1,5 +1,5 @@
 /** httpd, busybox's: serves the files of a directory. Left out: CGI, its configuration file, users. */
-import { listenHttp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
+import { costingCpu, listenHttp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
 import { applet, UsageError } from '../../applet.ts';
 import { resolvePath } from '../../paths.ts';
 
@@ -51,7 +51,7 @@ const server =
         process.network,
         port,
         {},
-        async ({ path }) => answer(process, home, path),
+        costingCpu(process, async ({ path }) => answer(process, home, path)),
         (error) => process.telemetry.log('error', String(error)),
       );
     } catch (error) {

@@ -12,8 +12,9 @@ export const trace: Catalogue['trace'] = {
   request: {
     unheard: 'Kein API-Server weiß von einer Anfrage dieses Befehls: Er hat keine gesendet, oder niemand hat geantwortet.',
     balanced: (machine) => `Reicht die Verbindung an einen gesunden API-Server weiter: den auf ${machine}.`,
-    served: (line, who, stages, code) =>
-      `${line}${who ? ` als ${who}` : ''}: ${[...stages, 'storage', `antwortet mit ${code}`].join(' → ')}.`,
+    served: (line, who, stages, code) => `${line}${who ? ` als ${who}` : ''}: ${[...stages, `antwortet mit ${code}`].join(' → ')}.`,
+    aggregated: (name) => `Der APIService ${name} nennt einen anderen Server. Ist der verfügbar, geht die Anfrage dorthin.`,
+    secondary: 'Ein zweiter API-Server, in einem Pod, antwortet.',
     read: 'Liest, sobald der Leader bestätigt hat, dass er noch führt: So entgeht ihm nichts Neueres.',
   },
   raft: {

@@ -14,7 +14,9 @@ export const english = {
     balanced: (machine: string): string => `Hands the connection to a healthy API server: the one on ${machine}.`,
     /** `who` is empty where nobody was asked. */
     served: (line: string, who: string, stages: readonly string[], code: string): string =>
-      `${line}${who ? ` as ${who}` : ''}: ${[...stages, 'storage', `answers ${code}`].join(' → ')}.`,
+      `${line}${who ? ` as ${who}` : ''}: ${[...stages, `answers ${code}`].join(' → ')}.`,
+    aggregated: (name: string): string => `The APIService ${name} names another server. The request goes there if that is available.`,
+    secondary: 'A second API server, in a pod, answers.',
     read: 'Reads, once the leader has confirmed that it still leads: nothing newer can be missed.',
   },
   raft: {
