@@ -10,7 +10,7 @@
   import ListPage from './list-page.svelte';
   import ObjectPage from './object-page.svelte';
   import Overview from './overview.svelte';
-  import { ADDONS_PAGE, definedResource, LOGS, OVERVIEW, pluralOf, resourceOf, type Definition } from './resources.ts';
+  import { ADDONS_PAGE, definedResource, LOGS, MONITORING, OVERVIEW, pluralOf, resourceOf, type Definition } from './resources.ts';
   import Search from './search.svelte';
   import type { PodObject } from '../state/objects.ts';
   import { Deed } from './deed.svelte.ts';
@@ -79,6 +79,8 @@
       {#await import('./logs-page.svelte') then { default: LogsPage }}<LogsPage />{:catch error}<NotLoaded {error} />{/await}
     {:else if sight.plural === ADDONS_PAGE}
       {#await import('./addons/addons-page.svelte') then { default: AddonsPage }}<AddonsPage />{:catch error}<NotLoaded {error} />{/await}
+    {:else if sight.plural === MONITORING}
+      {#await import('./monitoring/monitoring-page.svelte') then { default: Page }}<Page />{:catch error}<NotLoaded {error} />{/await}
     {:else if !resource}
       <p class="soft">{dashboardWords().noKind(sight.plural)}</p>
     {:else if sight.name === ''}

@@ -3,7 +3,7 @@
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import AskAs from './ask-as.svelte';
-  import { LOGS, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
+  import { LOGS, MONITORING, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
 
   const { current, defined, onSearch }: { current: string; defined: readonly Resource[]; onSearch: () => void } = $props();
   const { page } = getViews();
@@ -30,6 +30,7 @@
     onchange={(event) => page.showKind(event.currentTarget.value)}
   >
     <option value={OVERVIEW}>{dashboardWords().nav.overview}</option>
+    <option value={MONITORING}>{dashboardWords().nav.monitoring}</option>
     <option value={LOGS}>{dashboardWords().nav.logs}</option>
     {#each groups as { name, resources } (name)}
       <optgroup label={dashboardWords().groups[name]}>
@@ -51,6 +52,7 @@
               'customresourcedefinitions',
               dashboardWords().nav.define,
             )}{/each}
+          {#if group.name === 'cluster'}{@render place(MONITORING, dashboardWords().nav.monitoring)}{/if}
           {#if group.name === 'cluster'}{@render place(LOGS, dashboardWords().nav.logs)}{/if}
         </ul>
       {/if}

@@ -35,6 +35,9 @@ export const ADDONS_PAGE = 'addons';
 /** The page over all kinds, where the address has a kind. */
 export const OVERVIEW = 'overview';
 
+/** The page of charts. In the place of a name, its address may hold a query. */
+export const MONITORING = 'monitoring';
+
 /** The page with the logs of a namespace. */
 export const LOGS = 'logs';
 

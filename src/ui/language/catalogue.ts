@@ -17,6 +17,7 @@ import type { english as lab } from './en/lab.ts';
 import type { english as learn } from './en/learn.ts';
 import type { english as logs } from './en/logs.ts';
 import type { english as map } from './en/map.ts';
+import type { english as monitoring } from './en/monitoring.ts';
 import type { english as offline } from './en/offline.ts';
 import type { english as panel } from './en/panel.ts';
 import type { english as states } from './en/states.ts';
@@ -51,6 +52,7 @@ export interface Catalogue {
   readonly learn: typeof learn;
   readonly logs: typeof logs;
   readonly map: typeof map;
+  readonly monitoring: typeof monitoring;
   readonly offline: typeof offline;
   readonly panel: typeof panel;
   readonly states: typeof states;

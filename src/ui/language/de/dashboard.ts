@@ -8,6 +8,7 @@ export const dashboard: Catalogue['dashboard'] = {
   lookOnly: 'Auf dieser Seite kannst du alles ansehen, aber nichts ändern.',
   asking: 'Der API-Server wird gefragt …',
   nav: {
+    monitoring: 'Monitoring',
     logs: 'Logs',
     define: 'Noch keine: definieren',
     label: 'Arten',

@@ -18,6 +18,7 @@ import { lab } from './lab.ts';
 import { learn } from './learn.ts';
 import { logs } from './logs.ts';
 import { map } from './map.ts';
+import { monitoring } from './monitoring.ts';
 import { offline } from './offline.ts';
 import { panel } from './panel.ts';
 import { states } from './states.ts';
@@ -51,6 +52,7 @@ export const de: Catalogue = {
   learn,
   logs,
   map,
+  monitoring,
   offline,
   panel,
   states,

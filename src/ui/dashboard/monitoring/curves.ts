@@ -1,0 +1,84 @@
+/** Samples as curves: the clock that they share, their scale, their outline and their figures. Pure. */
+
+/** How often the add-on scrapes, lab milliseconds: asking more often would show nothing new. */
+export const SCRAPE_MS = 15_000;
+const STEPS_MAX = 120;
+
+/** The time axis of all charts. */
+export interface Clock {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly stepMs: number;
+}
+
+/** A series, with one value for each step of its clock; undefined where there is none. */
+export interface Curve {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly values: readonly (number | undefined)[];
+}
+
+/** The values at the lower and upper edge of a chart. */
+export interface Scale {
+  readonly bottom: number;
+  readonly top: number;
+}
+
+/** What a value means; leads is 0 or 1. */
+export type Unit = 'leads' | 'seconds' | 'share' | 'plain';
+
+/** The last minutes. Steps are multiples of their length, so that a curve keeps its shape as it moves. */
+export function clockOf(nowMs: number, minutes: number): Clock {
+  const stepMs = Math.max(SCRAPE_MS, (minutes * 60_000) / STEPS_MAX);
+  const toMs = Math.floor(nowMs / stepMs) * stepMs;
+  return { fromMs: toMs - minutes * 60_000, toMs, stepMs };
+}
+
+/** The number of the step that is nearest to a time. */
+export const stepAt = ({ fromMs, stepMs }: Clock, atMs: number): number => Math.round((atMs - fromMs) / stepMs);
+
+/** Prometheus' pairs of seconds and text, by step. NaN and infinities cannot be drawn: they are gaps. */
+export function valuesOf(clock: Clock, samples: readonly (readonly [number, string])[]): Curve['values'] {
+  const values = new Array<number | undefined>(stepAt(clock, clock.toMs) + 1).fill(undefined);
+  for (const [seconds, text] of samples) if (Number.isFinite(Number(text))) values[stepAt(clock, seconds * 1_000)] = Number(text);
+  return values;
+}
+
+function roundUp(value: number): number {
+  if (value <= 0) return 0;
+  const power = 10 ** Math.floor(Math.log10(value));
+  return ([1, 2, 3, 5].find((factor) => factor * power >= value) ?? 10) * power;
+}
+
+/** One scale for curves that are compared: round, with zero in it, and up to `topMin` at least, so that noise stays flat. */
+export function scaleOf(curves: readonly Curve[], topMin: number): Scale {
+  const all = curves.flatMap(({ values }) => values.map((value) => value ?? 0));
+  const bottom = 0 - roundUp(-Math.min(0, ...all));
+  return { bottom, top: roundUp(Math.max(topMin, ...all)) || (bottom === 0 ? 1 : 0) };
+}
+
+/** An SVG path in a box of 100 by 100. No line crosses a gap; a sample alone is a dot. */
+export function pathOf(values: Curve['values'], { bottom, top }: Scale): string {
+  const percent = (share: number): number => Math.round(share * 1_000) / 10;
+  return values
+    .map((value, step) => {
+      if (value === undefined) return '';
+      const point = `${percent(step / (values.length - 1))} ${percent((top - value) / (top - bottom))}`;
+      return values[step - 1] === undefined ? `M${point}h0` : `L${point}`;
+    })
+    .join('');
+}
+
+/** A value with its unit, in few digits. */
+export function figureOf(value: number, unit: Unit, decimal: string): string {
+  const short = (each: number): string =>
+    String(Math.abs(each) >= 10 ? Math.round(each) : Number(each.toPrecision(2))).replace('.', decimal);
+  if (unit === 'share') return `${short(value * 100)} %`;
+  if (unit === 'seconds') return value < 1 ? `${short(value * 1_000)} ms` : `${short(value)} s`;
+  return short(value);
+}
+
+/** A series as PromQL writes it. */
+export function seriesName({ __name__: name = '', ...labels }: Curve['labels']): string {
+  const pairs = Object.entries(labels).map(([label, value]) => `${label}=${JSON.stringify(value)}`);
+  return `${name}{${pairs.join(', ')}}`;
+}

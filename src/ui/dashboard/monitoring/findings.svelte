@@ -1,0 +1,92 @@
+<!-- Beside the charts: alerts, targets that are down, and what the marks stand for. -->
+<script lang="ts">
+  import { monitoringWords } from '../../language/en/monitoring.ts';
+  import { clockText } from '../../words/lab-clock.ts';
+  import type { Mark, Monitor } from './monitor.svelte.ts';
+  import type { Reading } from './prometheus.ts';
+
+  const { monitor, reading, marks }: { monitor: Monitor; reading: Reading; marks: readonly Mark[] } = $props();
+  const words = $derived(monitoringWords());
+  const alerts = $derived(reading.alerts.toSorted((a, b) => Number(b.state === 'firing') - Number(a.state === 'firing')));
+  const targets = (wanted: string) => reading.targets.filter(({ health }) => health === wanted);
+</script>
+
+<div>
+  <section aria-label={words.alerts}>
+    <h3>{words.alerts}</h3>
+    {#each alerts as alert, at (at)}
+      {@const { labels, annotations } = alert}
+      <details>
+        <summary
+          ><b class={alert.state}>{alert.state}</b>
+          {labels.alertname} <span class="soft">{labels.pod ?? labels.node ?? labels.instance}</span></summary
+        >
+        {annotations?.description ?? annotations?.summary} ({words.since(clockText(Date.parse(alert.activeAt)))})
+      </details>
+    {/each}
+    <p class="soft">{alerts.length === 0 ? words.noAlerts : words.alertStates}</p>
+  </section>
+  <section aria-label={words.targets}>
+    <h3>{words.targets}</h3>
+    <p class="soft">{words.targetsUp(targets('up').length, reading.targets.length)}</p>
+    {#each targets('down') as { labels, health, lastError }, at (at)}
+      <details>
+        <summary><b>{health}</b> {labels.job} <span class="soft">{labels.instance}</span></summary>
+        {lastError}
+      </details>
+    {/each}
+  </section>
+  <section aria-label={words.marks}>
+    <h3>{words.marks}</h3>
+    {#each marks.toReversed() as { wallMs, label, isFault }, at (at)}
+      <button type="button" class:fault={isFault} aria-pressed={monitor.chosenMs === wallMs} onclick={() => (monitor.chosenMs = wallMs)}
+        ><span class="soft">{clockText(wallMs)}</span> {label}</button
+      >
+    {:else}<p class="soft">{words.noMarks}</p>{/each}
+  </section>
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(190px, 1fr));
+    align-content: start;
+    gap: var(--s3);
+    font-size: 12.5px;
+    overflow-wrap: anywhere;
+  }
+  section {
+    max-height: 180px;
+    overflow: auto;
+  }
+  summary,
+  button {
+    min-height: 24px;
+    padding: 3px 0;
+    outline-offset: -2px;
+    cursor: pointer;
+  }
+  b {
+    color: var(--bad);
+  }
+  .pending {
+    color: var(--warn);
+  }
+  button {
+    display: block;
+    width: 100%;
+    margin-top: 2px;
+    padding-left: var(--s2);
+    border: 0;
+    border-left: 2px solid var(--accent);
+    background: none;
+    text-align: left;
+  }
+  .fault {
+    border-left: 2px dashed var(--warn);
+  }
+  button:hover,
+  [aria-pressed='true'] {
+    background: var(--accent-soft);
+  }
+</style>

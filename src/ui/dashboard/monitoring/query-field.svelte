@@ -1,0 +1,59 @@
+<!-- A query of one's own. It stands in the address, so that Back and a link lead to it. -->
+<script lang="ts">
+  import { getViews } from '../../context.ts';
+  import { monitoringWords } from '../../language/en/monitoring.ts';
+
+  const EXAMPLE = 'sum by (job) (up)';
+  const { page } = getViews();
+  let text = $derived(page.dashboard.name);
+  let input: HTMLInputElement;
+
+  /** Puts a query into the field, to be changed. */
+  export function edit(query: string): void {
+    text = query;
+    input.focus();
+  }
+
+  function run(event: SubmitEvent): void {
+    event.preventDefault();
+    page.dashboard = { ...page.dashboard, name: text.trim() };
+  }
+</script>
+
+<form onsubmit={run}>
+  <label>
+    {monitoringWords().own}
+    <input
+      class="verb"
+      placeholder={EXAMPLE}
+      spellcheck="false"
+      autocapitalize="off"
+      autocomplete="off"
+      bind:this={input}
+      bind:value={text}
+    />
+  </label>
+  <button type="submit" class="verb">{monitoringWords().run}</button>
+</form>
+
+<style>
+  form {
+    display: flex;
+    align-items: end;
+    gap: var(--s2);
+    margin: var(--s2) 0;
+  }
+  label {
+    flex: 1;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s3);
+    font-weight: 600;
+  }
+  input {
+    flex: 1 1 200px;
+    min-width: 0;
+    font: 12.5px var(--mono);
+  }
+</style>
