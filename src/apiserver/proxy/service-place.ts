@@ -16,7 +16,9 @@ export async function placeOf(
   { name, namespace, port = 443 }: { name: string; namespace: string; port?: number },
 ): Promise<Place> {
   const kind = kindByGroupKind('', 'Service')!;
-  const { spec } = ((await core.store.get(kind, storageKey(kind, name, namespace)))?.object ?? {}) as Partial<Service>;
+  const cache = core.caches.of(kind);
+  await cache.start();
+  const { spec } = (cache.get(storageKey(kind, name, namespace))?.object ?? {}) as Partial<Service>;
   if (!spec) throw new Error(`service "${name}" not found`);
   if (spec.type === 'ExternalName') return { address: spec.externalName ?? '', port };
   if (spec.clusterIP === 'None') throw new Error('cannot route to service with ClusterIP "None"');

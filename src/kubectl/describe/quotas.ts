@@ -2,7 +2,7 @@
 import type { LimitRange, Namespace, ResourceQuota } from '#api';
 import { writeHead } from './core.ts';
 import type { Description } from './description.ts';
-import type { DescriptionWriter } from './writer.ts';
+import { longTime, type DescriptionWriter } from './writer.ts';
 
 type Amounts = Readonly<Record<string, string | number>>;
 
@@ -54,6 +54,13 @@ export const describeNamespace: Description<Namespace> = async (writer, namespac
   const [quotas, ranges] = [await listOf<ResourceQuota>('resourcequotas'), await listOf<LimitRange>('limitranges')];
   writeHead(writer, namespace, false);
   writer.line(0, `Status:\t${namespace.status?.phase ?? ''}`);
+  if (namespace.status?.conditions?.length) {
+    writer.line(0, 'Conditions:');
+    writer.line(1, 'Type\tStatus\tLastTransitionTime\tReason\tMessage');
+    writer.line(1, '----\t------\t------------------\t------\t-------');
+    for (const { type, status, lastTransitionTime, reason = '', message = '' } of namespace.status.conditions)
+      writer.line(1, `${type}\t${status}\t${longTime(lastTransitionTime)}\t${reason}\t${message}`);
+  }
   if (quotas.items.length === 0) writer.line(0, '\nNo resource quota.');
   else {
     writer.line(0, '\nResource Quotas');
