@@ -96,7 +96,10 @@ async function ship(process: Process, flags: Flags): Promise<void> {
       }
       for (const { lines } of batch.chunks) state.store.lines += lines.length;
     }
-    files.write(STATE, JSON.stringify(Object.assign(state, { aliveMs: clock.wallMs(), positions: tail.positions })));
+    const { positions } = tail;
+    // Its own log is shipped to the end and goes with its pod: the next agent need not miss it.
+    if (isLast && beganMs !== undefined) for (const link in positions) if (link.startsWith(`${process.hostname}_`)) delete positions[link];
+    files.write(STATE, JSON.stringify(Object.assign(state, { aliveMs: clock.wallMs(), positions })));
     if (isLast || (isEnding && beganMs === undefined)) return;
     if (!hasNews && beganMs !== undefined) {
       const stop = clock.after(HEARTBEAT_MS, onNews);

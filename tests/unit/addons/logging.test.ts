@@ -98,6 +98,6 @@ it('refuses what it does not understand', () => {
 
 it('shows a message without hiding what was searched for', () => {
   const line = '{"level":"info","ts":"t","msg":"Slow (x)","took":1}';
-  expect(piecesOf(messageOf(line, 'slow ('), 'slow (')).toEqual(['', 'Slow (', 'x) "took":1']);
+  expect(piecesOf(messageOf(line, 'slow ('), 'slow (')).toEqual(['', 'Slow (', 'x) took=1']);
   expect(messageOf(line, 'info')).toBe(line);
 });

@@ -24,6 +24,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
 <div class="found" role="log" aria-label={logWords().stored} aria-live="off" tabindex="0" {@attach followEnd(() => lines)}>
   {#each lines as { id, timeMs, level, text, source }, at (id)}
+    {@const message = messageOf(text, words)}
     <div class="entry">
       <span class="soft">{new Date(timeMs).toISOString().slice(11, 23)}</span>
       <span title="{source.namespace}/{source.pod} · {source.container} · {source.node}">
@@ -32,9 +33,8 @@
         {:else}<ObjectLink plural="pods" namespace={source.namespace} name={source.pod} />{/if}
       </span>
       <span class="message" data-level={level}
-        >{#if level !== 'info'}<b>{level}</b>{/if}{#each piecesOf(messageOf(text, words), words) as piece, nth (nth)}{#if nth % 2}<mark
-              >{piece}</mark
-            >{:else}{piece}{/if}{/each}</span
+        >{#if level !== 'info' && !message.toLowerCase().startsWith(level.slice(0, 4))}<b>{level}</b
+          >{/if}{#each piecesOf(message, words) as piece, nth (nth)}{#if nth % 2}<mark>{piece}</mark>{:else}{piece}{/if}{/each}</span
       >
     </div>
   {:else}<p class="soft">{logWords().none}</p>{/each}
@@ -51,8 +51,8 @@
   }
   .entry {
     display: grid;
-    grid-template-columns: 12ch 32ch minmax(0, 1fr);
-    align-items: baseline;
+    grid-template-columns: 12ch min(40ch, 30%) minmax(0, 1fr);
+    align-items: start;
     gap: 0 14px;
     padding: 3px 0;
     font: 12px / 1.5 var(--mono);

@@ -4,7 +4,10 @@
 export function messageOf(text: string, words: string): string {
   const message = text
     .replace(/^[IWEF]\d{4} [\d:.]+ +\d+ \S+\] /, '')
-    .replace(/^\{"level":"\w+","ts":"[^"]*","msg":"((?:[^"\\]|\\.)*)",?(.*)\}$/, '$1 $2');
+    .replace(
+      /^\{"level":"\w+","ts":"[^"]*","msg":"((?:[^"\\]|\\.)*)",?(.*)\}$/,
+      (_line, said: string, fields: string) => said + fields.replace(/(?:^|,)"([\w-]+)":/g, ' $1='),
+    );
   return message.toLowerCase().includes(words.toLowerCase()) ? message : text;
 }
 

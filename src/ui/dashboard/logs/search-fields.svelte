@@ -57,7 +57,7 @@
     max-width: 156px;
   }
   [type='search'] {
-    flex: 1 1 140px;
+    flex: 1 1 180px;
     min-width: 0;
   }
 </style>
