@@ -50,7 +50,7 @@
   {#if onChoose}
     <button type="button" class="head" aria-pressed={isChosen} onclick={onChoose}>{@render head()}</button>
   {:else}<div class="head">{@render head()}</div>{/if}
-  <div class="cells" class:own={!chart}>
+  <div class="cells" class:own={!chart} class:few={cells.length <= 3}>
     {#each cells as { name, values } (name)}
       <figure>
         <figcaption><b>{name}</b> <span class="soft">{told(values)}</span></figcaption>
@@ -93,12 +93,12 @@
   }
   .cells {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(max(94px, 100% / var(--columns) - var(--s3)), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(94px, 1fr));
     gap: var(--s1) var(--s3);
     padding: 3px 0 5px;
   }
   .own {
-    grid-template-columns: repeat(auto-fill, minmax(220px, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
   }
   figure {
     display: grid;
@@ -117,6 +117,12 @@
   [role='alert'] {
     color: var(--bad);
     font-family: var(--mono);
+  }
+  @container monitoring (min-width: 960px) {
+    .few b {
+      display: inline;
+      margin-right: var(--s1);
+    }
   }
   @container monitoring (max-width: 480px) {
     .row {

@@ -1,4 +1,4 @@
-<!-- Small multiples: a row for each question, a column for each machine. Below them their clock, and the query of the chosen row. -->
+<!-- Small multiples: a row for each question, a chart for each machine. Below them their clock, and the query of the chosen row. -->
 <script lang="ts">
   import { monitoringWords } from '../../language/en/monitoring.ts';
   import { clockText } from '../../words/lab-clock.ts';
@@ -41,7 +41,7 @@
   }
 </script>
 
-<div style:--columns={Math.max(...rows.map(({ cells }) => cells.length))}>
+<div>
   {#each rows as { chart, result, cells } (chart.name)}
     {@const { title, note } = words.charts[chart.name]}
     <ChartRow

@@ -25,7 +25,8 @@ export const CHARTS: readonly Chart[] = [
   { name: 'requests', query: 'sum by (instance) (rate(apiserver_request_total[1m]))', unit: 'plain', topMin: 5, job: 'apiserver' },
   {
     name: 'cpu',
-    query: '1 - avg by (instance) (rate(node_cpu_seconds_total{mode="idle"}[1m]))',
+    // Not one minus the idle rate: that shows a peak wherever a series begins or ends.
+    query: 'sum by (instance) (rate(node_cpu_seconds_total{mode!="idle"}[1m])) / sum by (instance) (rate(node_cpu_seconds_total[1m]))',
     unit: 'share',
     topMin: 1,
     job: 'node-exporter',

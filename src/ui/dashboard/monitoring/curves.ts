@@ -46,7 +46,7 @@ export function valuesOf(clock: Clock, samples: readonly (readonly [number, stri
 function roundUp(value: number): number {
   if (value <= 0) return 0;
   const power = 10 ** Math.floor(Math.log10(value));
-  return ([1, 2, 3, 5].find((factor) => factor * power >= value) ?? 10) * power;
+  return ([1, 2, 3, 5, 6].find((factor) => factor * power >= value) ?? 10) * power;
 }
 
 /** One scale for curves that are compared: round, with zero in it, and up to `topMin` at least, so that noise stays flat. */

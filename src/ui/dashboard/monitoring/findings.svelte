@@ -7,21 +7,27 @@
 
   const { monitor, reading, marks }: { monitor: Monitor; reading: Reading; marks: readonly Mark[] } = $props();
   const words = $derived(monitoringWords());
-  const alerts = $derived(reading.alerts.toSorted((a, b) => Number(b.state === 'firing') - Number(a.state === 'firing')));
+  /** One dead machine is many targets, each with its alert. */
+  function grouped<T>(items: readonly T[], keyOf: (item: T) => string): (readonly [string, T[]])[] {
+    return [...new Set(items.map(keyOf))].sort().map((key) => [key, items.filter((item) => keyOf(item) === key)]);
+  }
+  const alerts = $derived(grouped(reading.alerts, (alert) => `${alert.state} ${alert.labels.alertname}`));
   const targets = (wanted: string) => reading.targets.filter(({ health }) => health === wanted);
 </script>
 
 <div>
   <section aria-label={words.alerts}>
     <h3>{words.alerts}</h3>
-    {#each alerts as alert, at (at)}
-      {@const { labels, annotations } = alert}
+    {#each alerts as [key, group] (key)}
+      {@const first = group[0]!}
       <details>
-        <summary
-          ><b class={alert.state}>{alert.state}</b>
-          {labels.alertname} <span class="soft">{labels.pod ?? labels.node ?? labels.instance}</span></summary
-        >
-        {annotations?.description ?? annotations?.summary} ({words.since(clockText(Date.parse(alert.activeAt)))})
+        <summary><b class={first.state}>{first.state}</b> {first.labels.alertname} <span class="soft">({group.length})</span></summary>
+        {#each group as { labels, annotations, activeAt }, at (at)}
+          <p>
+            {labels.pod ?? labels.node ?? labels.instance}
+            {words.since(clockText(Date.parse(activeAt)))} <span class="soft">{annotations?.description ?? annotations?.summary}</span>
+          </p>
+        {/each}
       </details>
     {/each}
     <p class="soft">{alerts.length === 0 ? words.noAlerts : words.alertStates}</p>
@@ -29,10 +35,10 @@
   <section aria-label={words.targets}>
     <h3>{words.targets}</h3>
     <p class="soft">{words.targetsUp(targets('up').length, reading.targets.length)}</p>
-    {#each targets('down') as { labels, health, lastError }, at (at)}
+    {#each grouped(targets('down'), ({ labels }) => labels.instance ?? '') as [instance, group] (instance)}
       <details>
-        <summary><b>{health}</b> {labels.job} <span class="soft">{labels.instance}</span></summary>
-        {lastError}
+        <summary><b>{group[0]!.health}</b> {instance} <span class="soft">({group.length})</span></summary>
+        {#each group as { labels, lastError }, at (at)}<p>{labels.job}: <span class="soft">{lastError}</span></p>{/each}
       </details>
     {/each}
   </section>

@@ -70,7 +70,6 @@
   }
   .fault {
     stroke: var(--warn);
-    stroke-width: 2;
     stroke-dasharray: 4 2;
   }
   .cursor {

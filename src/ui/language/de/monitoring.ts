@@ -41,13 +41,13 @@ export const monitoring: Catalogue['monitoring'] = {
       title: 'Führt etcd',
       note: 'immer nur einer',
       reading:
-        'Ein Balken zeigt, wer geführt hat. Wo niemand einen hat, ließ sich nichts schreiben. Eine Wahl zwischen zwei Scrapes hinterlässt keine Lücke.',
+        'Ein Balken zeigt, wer geführt hat. Ohne Leader lässt sich nichts schreiben. Eine Wahl zwischen zwei Scrapes hinterlässt keine Lücke.',
     },
     disk: {
       title: 'Auf Platte schreiben',
       note: 'langsamstes 1 %',
       reading:
-        '99 von 100 Schreibvorgängen ins Log von etcd waren in der letzten Minute schneller. Jede Änderung des Clusters wartet darauf: Eine gute Platte bleibt unter 10 ms.',
+        '99 von 100 Schreibvorgängen ins Log von etcd waren in der letzten Minute schneller. Jede Änderung des Clusters wartet darauf: Eine gute Platte bleibt unter 10 ms. Hier zeigt sich auch ein ausgelasteter Rechner.',
     },
     requests: {
       title: 'API-Anfragen',

@@ -40,13 +40,13 @@ export const english = {
     leader: {
       title: 'Leads etcd',
       note: 'one at a time',
-      reading: 'A bar shows who led. Where nobody has one, nothing could be written. An election between two scrapes leaves no gap.',
+      reading: 'A bar shows who led. Without a leader nothing can be written. An election between two scrapes leaves no gap.',
     },
     disk: {
       title: 'Write to disk',
       note: 'slowest 1 %',
       reading:
-        '99 of 100 writes to etcd’s log were faster than this, over the last minute. Every change of the cluster waits for such writes: a good disk stays under 10 ms.',
+        '99 of 100 writes to etcd’s log were faster than this, over the last minute. Every change of the cluster waits for such writes: a good disk stays under 10 ms. Here a busy computer shows too.',
     },
     requests: {
       title: 'API requests',
