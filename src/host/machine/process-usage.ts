@@ -1,15 +1,13 @@
 /** What a process is taken to use: what it declares for good, and the processor time of its last second's work. */
 import type { HttpHandler } from '../network/http-messages.ts';
-import type { Process, ResourceUsage } from './process.ts';
+import type { ResourceUsage } from './usage-ledger.ts';
+import type { Process } from './process.ts';
 
 /** Processor time of one request to a small web server. */
 const REQUEST_CPU_MS = 1;
 
 /** Tells the sum of both whenever it changes. A process without work has no timer. */
-export function processUsage(
-  inASecond: (run: () => void) => void,
-  tell: (usage: ResourceUsage) => void,
-): Pick<Process, 'declareUsage' | 'spendCpu'> {
+export function processUsage(clock: Process['clock'], tell: (usage: ResourceUsage) => void): Pick<Process, 'declareUsage' | 'spendCpu'> {
   let declared: ResourceUsage = { cpuMillis: 0, memoryBytes: 0 };
   let [lastMs, spentMs] = [0, 0];
   const declareUsage = (usage: ResourceUsage): void => {
@@ -19,12 +17,12 @@ export function processUsage(
   const turn = (): void => {
     [lastMs, spentMs] = [spentMs, 0];
     declareUsage(declared);
-    if (lastMs > 0) inASecond(turn);
+    if (lastMs > 0) clock.after(1_000, turn);
   };
   return {
     declareUsage,
     spendCpu(ms) {
-      if (ms > 0 && lastMs + spentMs === 0) inASecond(turn);
+      if (ms > 0 && lastMs + spentMs === 0) clock.after(1_000, turn);
       spentMs += ms;
     },
   };

@@ -255,10 +255,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     crypto: parts.crypto,
     telemetry: createTelemetry(options.component ?? options.name, random.fork('spans'), recorder, clock, exit),
     kernel: options.privileged ? guardKernel(life, parts.kernel) : undefined,
-    ...processUsage(
-      (run) => process.clock.after(1_000, run),
-      (usage) => options.accounting?.used(pid, usage),
-    ),
+    ...processUsage(clock, (usage) => options.accounting?.used(pid, usage)),
     onSignal: (name, handler) => void handlers.set(name, handler),
     spawn(program, childOptions) {
       const inherited = { env: process.env, cwd: process.cwd, ...surroundingsOf(parts) };
