@@ -206,9 +206,11 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       if (answer.status === 500)
         core.log('error', `${request.method} ${request.path}: ${error instanceof Error ? error.message : String(error)}`);
     }
+    const impersonated = span && header(request.headers, 'impersonate-user');
     span?.end({
       'http.response.status_code': answer.status,
       'enduser.id': told.user?.name ?? '',
+      ...(impersonated ? { 'k8s.impersonated_user': impersonated } : {}),
       ...(told.written ? objectAttributes(told.written) : {}),
       ...(told.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
     });

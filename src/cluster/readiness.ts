@@ -60,25 +60,25 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     (pod) => !pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed',
   );
   const isOnHere = (pod: Pod): boolean => expected.nodes.includes(pod.spec?.nodeName ?? '');
+  // A pod that fits nowhere, or sits on a machine that is off until it is evicted, is not waited for.
+  const isExcused = (pod: Pod): boolean =>
+    (pod.spec?.nodeName !== undefined && !isOnHere(pod)) ||
+    (pod.status?.conditions ?? []).some((condition) => condition.type === 'PodScheduled' && condition.reason === 'Unschedulable');
   for (const set of daemonSets) {
     const own = placeable.filter((pod) => isOnHere(pod) && belongsTo(pod, set));
     const ready = own.filter((pod) => startedSince(pod, expected.sinceWallMs)).length;
-    // Not every node need suit it. Where machines are off, its status may still count them.
+    // Not every node need suit it.
     const desired =
       set.metadata.namespace !== 'kube-system' && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
-    const wanted = Math.min(expected.nodes.length, desired);
+    const excused = placeable.filter((pod) => belongsTo(pod, set) && isExcused(pod)).length;
+    const wanted = Math.min(expected.nodes.length, desired - excused);
     if (ready < wanted) missing.push(`daemonset ${set.metadata.name}: ${ready} of ${wanted} ready`);
   }
   for (const deployment of deployments) {
     const own = placeable.filter((pod) => belongsTo(pod, deployment));
     const ready = own.filter((pod) => isOnHere(pod) && startedSince(pod, expected.sinceWallMs)).length;
     const wanted = deployment.spec?.replicas ?? 1;
-    // A pod that fits nowhere, or sits on a machine that is off until it is evicted, is not waited for.
-    const excused = own.filter(
-      (pod) =>
-        (pod.spec?.nodeName !== undefined && !isOnHere(pod)) ||
-        pod.status?.conditions?.some((condition) => condition.type === 'PodScheduled' && condition.reason === 'Unschedulable'),
-    ).length;
+    const excused = own.filter(isExcused).length;
     if (ready < Math.max(0, wanted - excused) || own.length < wanted)
       missing.push(`deployment ${deployment.metadata.name}: ${ready} of ${wanted} ready`);
   }

@@ -38,5 +38,6 @@ export const PATH: readonly string[] = [
   'four-networking-problems',
   'one-pod-two-containers',
   'joining-by-hand',
+  'add-ons-are-guests',
   'find-the-fault',
 ];

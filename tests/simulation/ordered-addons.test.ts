@@ -28,6 +28,7 @@ test.each([
   ['viewer', 'list nodes', 'yes'],
   ['viewer', 'get pods --subresource=log', 'yes'],
   ['viewer', 'get services/prometheus:9090 --subresource=proxy -n monitoring', 'yes'],
+  ['viewer', 'get services/log-store --subresource=proxy -n logging', 'yes'],
   ['viewer', 'get services/web --subresource=proxy', 'no'],
   ['viewer', 'get secrets', 'no'],
   ['viewer', 'delete pods', 'no'],

@@ -15,6 +15,8 @@ export interface SeenRequest {
   /** The program that asked: `kubectl`, `curl`, `kubelet`, `dashboard` … */
   readonly agent: string;
   readonly user: string;
+  /** Whom `--as` names; else empty. */
+  readonly asUser: string;
   /** Of the API server. */
   readonly machine: string;
   /** The object's, after the request. */
@@ -68,6 +70,7 @@ export function requestOf(span: Span, sinceMs: number): SeenRequest | undefined 
     code: number(span, 'http.response.status_code'),
     agent,
     user: text(span, 'enduser.id'),
+    asUser: text(span, 'k8s.impersonated_user'),
     machine: span.machine,
     version: text(span, 'k8s.object.resource_version'),
     uid: text(span, 'k8s.object.uid'),

@@ -3,10 +3,11 @@
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import AskAs from './ask-as.svelte';
-  import { LOGS, MONITORING, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
+  import { ADDONS_PAGE, LOGS, MONITORING, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
 
   const { current, defined, onSearch }: { current: string; defined: readonly Resource[]; onSearch: () => void } = $props();
   const { page } = getViews();
+  const PAGES = [MONITORING, LOGS, ADDONS_PAGE] as const;
   const groups = $derived<readonly ResourceGroup[]>([...RESOURCE_GROUPS, { name: 'custom', resources: defined }]);
   /** As the reader left them; the others are open where most of the work is, and where one stands. */
   let chosen = $state.raw<Readonly<Partial<Record<ResourceGroup['name'], boolean>>>>({});
@@ -30,8 +31,7 @@
     onchange={(event) => page.showKind(event.currentTarget.value)}
   >
     <option value={OVERVIEW}>{dashboardWords().nav.overview}</option>
-    <option value={MONITORING}>{dashboardWords().nav.monitoring}</option>
-    <option value={LOGS}>{dashboardWords().nav.logs}</option>
+    {#each PAGES as name (name)}<option value={name}>{dashboardWords().nav[name]}</option>{/each}
     {#each groups as { name, resources } (name)}
       <optgroup label={dashboardWords().groups[name]}>
         {#each resources as { kind, plural } (plural)}<option value={plural}>{severalOf(kind)}</option>{/each}
@@ -52,8 +52,7 @@
               'customresourcedefinitions',
               dashboardWords().nav.define,
             )}{/each}
-          {#if group.name === 'cluster'}{@render place(MONITORING, dashboardWords().nav.monitoring)}{/if}
-          {#if group.name === 'cluster'}{@render place(LOGS, dashboardWords().nav.logs)}{/if}
+          {#if group.name === 'cluster'}{#each PAGES as name (name)}{@render place(name, dashboardWords().nav[name])}{/each}{/if}
         </ul>
       {/if}
     {/each}

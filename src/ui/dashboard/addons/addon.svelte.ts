@@ -35,6 +35,8 @@ export class Addon {
 
   /** Runs the line on the workstation as the dashboard's account, so that the student's edits of the file count. */
   run(verb: 'apply' | 'delete'): Promise<void> {
+    // That account would lose its rights halfway, and leave the rest behind.
+    if (verb === 'delete' && this.name === 'dashboard' && this.#api.user === 'system:serviceaccount:dashboard:admin') this.#api.user = '';
     return this.deed.perform(this.line(verb), async () => {
       const { lab } = this.#lab;
       if (!lab) throw new Error(dashboardWords().noCluster);

@@ -8,6 +8,7 @@ export const dashboard: Catalogue['dashboard'] = {
   lookOnly: 'Auf dieser Seite kannst du alles ansehen, aber nichts ändern.',
   asking: 'Der API-Server wird gefragt …',
   nav: {
+    addons: 'Add-ons',
     monitoring: 'Monitoring',
     logs: 'Logs',
     define: 'Noch keine: definieren',

@@ -8,6 +8,7 @@ export const english = {
   lookOnly: 'This page lets you look, not change.',
   asking: 'Asking the API server …',
   nav: {
+    addons: 'Add-ons',
     monitoring: 'Monitoring',
     logs: 'Logs',
     define: 'None yet: define one',
