@@ -25,6 +25,17 @@ const inPods = (
     regex: ${value};metrics;Running
     action: keep`;
 
+const EXTERNAL_ETCD = `# An external etcd runs on machines that are no nodes: the API cannot find them, and no pod gets there.
+# Open the port on each, one after the other (the member restarts):
+#   ssh etcd-1 sed -i s,//127.0.0.1:2381,//0.0.0.0:2381, /etc/kubernetes/manifests/etcd.yaml
+# Then take "#etcd " off these lines (addresses are in /etc/hosts), apply, and restart Prometheus.
+#etcd - job_name: external-etcd
+#etcd   scrape_interval: 5s
+#etcd   static_configs:
+#etcd   - {targets: ["10.0.0.31:2381"], labels: {job: etcd, instance: etcd-1}}
+#etcd   - {targets: ["10.0.0.32:2381"], labels: {job: etcd, instance: etcd-2}}
+#etcd   - {targets: ["10.0.0.33:2381"], labels: {job: etcd, instance: etcd-3}}`;
+
 /** prometheus.yml */
 export const scrapeConfiguration = (): string => `global:
   scrape_interval: 15s
@@ -69,16 +80,7 @@ scrape_configs:
   - source_labels: [__name__]
     regex: workqueue_.*_bucket
     action: drop
-# An external etcd runs on machines that are no nodes: the API cannot find them, and no pod gets there.
-# Open the port on each, one after the other (the member restarts):
-#   ssh etcd-1 sed -i s,//127.0.0.1:2381,//0.0.0.0:2381, /etc/kubernetes/manifests/etcd.yaml
-# Then take "#etcd " off these lines (addresses are in /etc/hosts), apply, and restart Prometheus.
-#etcd - job_name: external-etcd
-#etcd   scrape_interval: 5s
-#etcd   static_configs:
-#etcd   - {targets: ["10.0.0.31:2381"], labels: {job: etcd, instance: etcd-1}}
-#etcd   - {targets: ["10.0.0.32:2381"], labels: {job: etcd, instance: etcd-2}}
-#etcd   - {targets: ["10.0.0.33:2381"], labels: {job: etcd, instance: etcd-3}}
+${EXTERNAL_ETCD}
 # Kubelets sign their own certificates, so nobody can verify them.
 - job_name: kubelet
   ${withToken()}
