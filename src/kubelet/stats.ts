@@ -20,10 +20,11 @@ const sum = (stats: readonly cri.ContainerStats[]): Usage => ({
 });
 
 function nodeUsage(context: KubeletContext, stats: readonly cri.ContainerStats[]): Usage {
-  const containers = sum(stats);
+  // From the kernel: a sum over containers would shrink when one of them ends.
+  const { userSeconds, systemSeconds } = context.process.kernel!.usage.read();
   return {
-    memoryBytes: containers.memoryBytes + systemMemoryBytes,
-    cpuNanoseconds: containers.cpuNanoseconds + SYSTEM_USAGE.cpuMillis * context.process.clock.monotonicMs() * 1000,
+    memoryBytes: sum(stats).memoryBytes + systemMemoryBytes,
+    cpuNanoseconds: Math.round((userSeconds + systemSeconds) * 1e9),
   };
 }
 

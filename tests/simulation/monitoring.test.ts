@@ -5,7 +5,17 @@ import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
 const API = '/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1';
 const FSYNC = 'histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m]))';
 const EVERYTHING = 'kubectl get namespaces,clusterroles,clusterrolebindings,all,configmaps,serviceaccounts -A -o name';
-const TARGETS = { apiserver: 1, etcd: 1, 'kube-scheduler': 1, 'kube-controller-manager': 1, kubelet: 2, cadvisor: 2, coredns: 2, 'kube-state-metrics': 1, 'node-exporter': 2 };
+const TARGETS = {
+  apiserver: 1,
+  etcd: 1,
+  'kube-scheduler': 1,
+  'kube-controller-manager': 1,
+  kubelet: 2,
+  cadvisor: 2,
+  coredns: 2,
+  'kube-state-metrics': 1,
+  'node-exporter': 2,
+};
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -15,9 +25,12 @@ const ask = async <T>(path: string): Promise<T> => (await student.read(`${API}/$
 const query = async (text: string) =>
   (await ask<{ result: { metric: Labels; value: [number, string] }[] }>(`query?query=${encodeURIComponent(text)}`)).result;
 const figure = async (text: string): Promise<number> => Number((await query(text))[0]?.value[1]);
-const targetsUp = async () => Object.fromEntries((await query('sum by (job) (up)')).map(({ metric, value }) => [metric['job']!, Number(value[1])]));
+const targetsUp = async () =>
+  Object.fromEntries((await query('sum by (job) (up)')).map(({ metric, value }) => [metric['job']!, Number(value[1])]));
 const alerts = async (): Promise<string[]> =>
-  (await ask<{ alerts: { labels: Labels; state: string }[] }>('alerts')).alerts.map(({ labels, state }) => `${labels['alertname']} ${state}`);
+  (await ask<{ alerts: { labels: Labels; state: string }[] }>('alerts')).alerts.map(
+    ({ labels, state }) => `${labels['alertname']} ${state}`,
+  );
 const disk = (machine: string, fault: 'slow' | 'full' | 'none') => student.settle(student.lab.disk.fault(machine, fault), 10_000, fault);
 
 describe('monitoring', { timeout: BOOT_LIMIT_MS }, () => {
@@ -49,6 +62,10 @@ describe('monitoring', { timeout: BOOT_LIMIT_MS }, () => {
     const used = await figure('sum(node_memory_MemTotal_bytes - node_memory_MemAvailable_bytes)');
     expect((used - (await figure('sum(container_memory_working_set_bytes)'))) / 1024 ** 3).toBeCloseTo(0.75, 1);
     await student.sh('kubectl delete pod busy --now');
+    const page = await student.sh('kubectl get --raw /api/v1/nodes/worker-1/proxy/metrics/resource');
+    expect(Number(/^node_cpu_usage_seconds_total (\S+)/m.exec(page)?.[1]), 'the time of a pod that is gone stays counted').toBeGreaterThan(
+      100,
+    );
   });
 
   it('shows a slow disk in a quantile, in the log and in an alert, until it is healed', async () => {
