@@ -3,6 +3,7 @@
  * a browser, medians of five runs, or of as many as asked for, with least and most. Prints, judges nothing.
  */
 import { parseArgs } from 'node:util';
+import { addonsBenchmark } from './add-ons.ts';
 import { browserBenchmarks } from './browser.ts';
 import { buildOf } from './build-of.ts';
 import { etcdBenchmarks } from './etcd.ts';
@@ -70,6 +71,7 @@ const benchmarks = [
   ...terminalBenchmarks,
   ...etcdBenchmarks,
   ...targetBenchmarks(seconds),
+  addonsBenchmark(seconds),
 ].filter(({ runBuild }) => against === undefined || runBuild);
 const filters = positionals.length > 0 ? positionals : [''];
 for (const filter of filters)

@@ -1,6 +1,6 @@
 /** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
 import { kubeRbacProxy, kubeStateMetrics, nodeExporter, logAgent, logStore, metricsServer, prometheus } from '#addons';
-import type { Image } from '#runtime';
+import { userland, type Image } from '#runtime';
 import { componentImage, type ComponentImage } from './component-image.ts';
 
 const MIB = 1024 ** 2;
@@ -10,13 +10,16 @@ interface AddonImage extends Omit<ComponentImage, 'version'> {
   readonly versions: readonly [string, ...string[]];
   /** Further tags, and `latest`: `2:17.0` is every v2 up to v2.17.0. */
   readonly lines?: string;
+  /** Built on busybox: it has a shell, wget and kill. */
+  readonly hasBusybox?: boolean;
 }
 
 const PROMETHEUS: Omit<AddonImage, 'repository'> = {
-  versions: ['v3.5.0'],
+  versions: ['v3.5.0', 'main', 'master'],
   lines: '3:8.1 2:55.1 1:8.2',
   path: '/bin/prometheus',
   program: prometheus,
+  hasBusybox: true,
   sizeBytes: 123_000_000,
   cpuMillis: 2,
   memoryBytes: 40 * MIB,
@@ -96,9 +99,10 @@ const ADDON_IMAGES: readonly AddonImage[] = [
 
 /** As the registries hold them. */
 export const addonImages = (): readonly Image[] =>
-  ADDON_IMAGES.map(({ versions, lines, ...image }) => ({
+  ADDON_IMAGES.map(({ versions, lines, hasBusybox, ...image }) => ({
     ...componentImage({ ...image, version: versions[0] }),
     releases: versions.map((version) => ({ version, tags: [version] })),
     ...(lines ? { versions: { lines, prefix: 'v' } as const } : {}),
+    ...(hasBusybox && { programs: userland({ system: 'busybox', own: { [image.path]: image.program } }) }),
     pullMs: undefined,
   }));

@@ -54,10 +54,12 @@ function samplesFor(query: Query, node: Range): Samples[] {
 function slide(query: Query, node: Range, read: (window: Window, parameter: number) => number, parameters = query.steps): Row[] {
   const { steps } = query;
   const [rangeMs, offsetMs] = [node.rangeMs || LOOKBACK_MS, node.offsetMs];
+  // Most others copy each window.
+  const rereadCost = read === OVER_WINDOW['rate'] || read === OVER_WINDOW['increase'] ? REREAD_COST : 1;
   return samplesFor(query, node).map((samples) => {
     const { labels, times, values } = node.rangeMs ? withoutStale(samples) : samples;
     const overlap = Math.min(steps.length, node.rangeMs / ((steps[1] ?? Infinity) - steps[0]!));
-    query.spend(steps.length + times.length * overlap * REREAD_COST);
+    query.spend(steps.length + times.length * overlap * rereadCost);
     const window: Window = { times, values, rangeMs, offsetMs, first: 0, last: -1, endMs: 0 };
     const results = steps.slice();
     for (let step = 0; step < steps.length; step++) {
