@@ -38,24 +38,24 @@ describe.skipIf(!browserPath)('the add-ons', () => {
     }
     await pass(90);
     await click('Monitoring');
-    await shows(row('Leads etcd'), /control-plane-1 leads/);
-    for (const name of ['Write to disk', 'API requests', 'CPU', 'Memory']) await shows(row(name), /control-plane-1 \d/);
+    await shows(row('Leads etcd'), /control-plane leads/);
+    for (const name of ['Write to disk', 'API requests', 'CPU', 'Memory']) await shows(row(name), /control-plane \d/);
     await shows(row('Pods'), /Running [1-9]/);
-    expect(await tab.sh('kubectl top nodes')).toMatch(/control-plane-1 +\d+m/);
+    expect(await tab.sh('kubectl top nodes')).toMatch(/control-plane +\d+m/);
   });
 
   test('a slow disk shows in its curve, and its mark leads to what etcd logged', async () => {
     await open('map/faults');
     await tab.page.getByRole('combobox', { name: 'Fault', exact: true }).selectOption('slow-disk');
-    await tab.page.getByRole('combobox', { name: 'Machine', exact: true }).selectOption('control-plane-1');
+    await tab.page.getByRole('combobox', { name: 'Machine', exact: true }).selectOption('control-plane');
     await click('Put it in');
     await tab.page.getByRole('button', { name: 'Heal', exact: true }).waitFor();
     await pass(45);
     await open('dashboard/monitoring');
-    await shows(disk(), /-1 (\d{3} ms|[\d.]+ s)/);
+    await shows(disk(), /plane (\d{3} ms|[\d.]+ s)/);
     await click(/^[\d:]+ .*disk/);
     await article().getByRole('searchbox').fill('fdatasync');
-    await shows(article(), /Logs from .*etcd-control-plane-1.*slow fdatasync/s);
+    await shows(article(), /Logs from .*etcd-control-plane.*slow fdatasync/s);
     expect(await seriousViolations(tab.page)).toEqual([]);
   });
 
@@ -74,6 +74,8 @@ describe.skipIf(!browserPath)('the add-ons', () => {
 
   test('a query is refused in the words of Prometheus, or drawn and kept in the address', async () => {
     const field = tab.page.getByLabel('Your own query');
+    await click('Change it');
+    expect(await field.inputValue()).toContain('histogram_quantile');
     await field.fill('sum(');
     await field.press('Enter');
     await shows(row('Your query').getByRole('alert'), /parse error/);

@@ -29,7 +29,7 @@
   const result = $derived(reading?.results.get(own));
   /** Zero behind the terminal of a narrow page. */
   let widthPx = $state(0);
-  let field = $state<{ edit(query: string): void }>();
+  let draft = $state.raw<{ query: string }>();
   const scrape = $derived(Math.floor(lab.nowMs / SCRAPE_MS));
   const isSeen = $derived(lab.nowMs > 0 && widthPx > 0 && lab.pace.isInSight && !document.hidden);
   const marks = $derived(
@@ -57,10 +57,10 @@
     {@const fromMs = chosenMs === undefined ? clock.fromMs - (clock.fromMs % LOGS_MOVE_MS) : chosenMs - AROUND_MS}
     {@const toMs = chosenMs === undefined ? undefined : chosenMs + AROUND_MS}
     <div class="beside">
-      <ChartTable {monitor} {reading} {marks} onEdit={(query) => field?.edit(query)} />
+      <ChartTable {monitor} {reading} {marks} onEdit={(query) => (draft = { query })} />
       <Findings {monitor} {reading} {marks} />
     </div>
-    <QueryField bind:this={field} />
+    <QueryField {draft} />
     {#if result}
       {@const cells = result.curves.map(({ labels, values }) => ({ name: seriesName(labels), values }))}
       <ChartRow title={words.result} {monitor} {clock} {marks} {result} {cells} />

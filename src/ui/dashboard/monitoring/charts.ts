@@ -22,11 +22,11 @@ export const CHARTS: readonly Chart[] = [
     topMin: 0.05,
     job: 'etcd',
   },
-  { name: 'requests', query: 'sum by (instance) (rate(apiserver_request_total[1m]))', unit: 'plain', topMin: 5, job: 'apiserver' },
+  { name: 'requests', query: 'sum(rate(apiserver_request_total[1m])) by (instance)', unit: 'plain', topMin: 5, job: 'apiserver' },
   {
     name: 'cpu',
     // Not one minus the idle rate: that shows a peak wherever a series begins or ends.
-    query: 'sum by (instance) (rate(node_cpu_seconds_total{mode!="idle"}[1m])) / sum by (instance) (rate(node_cpu_seconds_total[1m]))',
+    query: 'sum(rate(node_cpu_seconds_total{mode!="idle"}[1m])) by (instance) / sum(rate(node_cpu_seconds_total[1m])) by (instance)',
     unit: 'share',
     topMin: 1,
     job: 'node-exporter',
@@ -38,5 +38,5 @@ export const CHARTS: readonly Chart[] = [
     topMin: 1,
     job: 'node-exporter',
   },
-  { name: 'pods', query: 'sum by (phase) (kube_pod_status_phase{phase=~"Running|Pending|Failed"})', unit: 'plain', topMin: 5 },
+  { name: 'pods', query: 'sum(kube_pod_status_phase{phase=~"Running|Pending|Failed"}) by (phase)', unit: 'plain', topMin: 5 },
 ];

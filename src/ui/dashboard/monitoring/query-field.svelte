@@ -3,16 +3,18 @@
   import { getViews } from '../../context.ts';
   import { monitoringWords } from '../../language/en/monitoring.ts';
 
-  const EXAMPLE = 'sum by (job) (up)';
+  const EXAMPLE = 'sum(up) by (job)';
+  /** Each new `draft` is put into the field, to be changed. */
+  const { draft }: { draft: { query: string } | undefined } = $props();
   const { page } = getViews();
   let text = $derived(page.dashboard.name);
   let input: HTMLInputElement;
 
-  /** Puts a query into the field, to be changed. */
-  export function edit(query: string): void {
-    text = query;
+  $effect(() => {
+    if (!draft) return;
+    text = draft.query;
     input.focus();
-  }
+  });
 
   function run(event: SubmitEvent): void {
     event.preventDefault();
