@@ -25,6 +25,17 @@ const PROMETHEUS: Omit<AddonImage, 'repository'> = {
   memoryBytes: 40 * MIB,
 };
 
+const NODE_EXPORTER: Omit<AddonImage, 'repository'> = {
+  versions: ['v1.9.1'],
+  lines: '1:12.0 0:18.1',
+  path: '/bin/node_exporter',
+  program: nodeExporter,
+  sizeBytes: 12_900_000,
+  cpuMillis: 1,
+  memoryBytes: 10 * MIB,
+  hasBusybox: true,
+};
+
 const ADDON_IMAGES: readonly AddonImage[] = [
   { repository: 'quay.io/prometheus/prometheus', ...PROMETHEUS },
   { repository: 'docker.io/prom/prometheus', ...PROMETHEUS },
@@ -38,26 +49,8 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     cpuMillis: 1,
     memoryBytes: 20 * MIB,
   },
-  {
-    repository: 'quay.io/prometheus/node-exporter',
-    versions: ['v1.9.1'],
-    lines: '1:12.0 0:18.1',
-    path: '/bin/node_exporter',
-    program: nodeExporter,
-    sizeBytes: 12_900_000,
-    cpuMillis: 1,
-    memoryBytes: 10 * MIB,
-  },
-  {
-    repository: 'docker.io/prom/node-exporter',
-    versions: ['v1.9.1'],
-    lines: '1:12.0 0:18.1',
-    path: '/bin/node_exporter',
-    program: nodeExporter,
-    sizeBytes: 12_900_000,
-    cpuMillis: 1,
-    memoryBytes: 10 * MIB,
-  },
+  { repository: 'quay.io/prometheus/node-exporter', ...NODE_EXPORTER },
+  { repository: 'docker.io/prom/node-exporter', ...NODE_EXPORTER },
   {
     repository: 'quay.io/brancz/kube-rbac-proxy',
     versions: ['v0.19.1'],

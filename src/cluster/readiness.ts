@@ -30,6 +30,10 @@ const READY_DEADLINE_MS = 10 * 60 * 1_000;
 /** The same for add-ons, when all else is ready. */
 const ADDONS_DEADLINE_MS = 2 * 60 * 1_000;
 
+const OF_KUBEADM: readonly string[] = ['coredns', 'kube-proxy'];
+/** What else stands in kube-system is waited for so long: a cluster with a broken guest is ready all the same. */
+const GUESTS_MS = 60_000;
+
 const isTrue = (conditions: readonly { type: string; status: string }[] | undefined, type: string): boolean =>
   conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;
 
@@ -69,7 +73,7 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     const ready = own.filter((pod) => startedSince(pod, expected.sinceWallMs)).length;
     // Not every node need suit it.
     const desired =
-      set.metadata.namespace !== 'kube-system' && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
+      !OF_KUBEADM.includes(set.metadata.name) && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
     const excused = placeable.filter((pod) => belongsTo(pod, set) && isExcused(pod)).length;
     const wanted = Math.min(expected.nodes.length, desired - excused);
     if (ready < wanted) missing.push(`daemonset ${set.metadata.name}: ${ready} of ${wanted} ready`);
@@ -98,7 +102,10 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
   const options = { client, clock, random, telemetry };
   const { addonNamespaces } = expected;
   const ofWorkloads = addonNamespaces ? options : { ...options, namespace: 'kube-system' };
+  // Leases are renewed, so somebody looks again after that.
+  const guestsUntilMs = addonNamespaces ? Infinity : clock.monotonicMs() + GUESTS_MS;
   const counts = ({ metadata }: Deployment | DaemonSet): boolean =>
+    (OF_KUBEADM.includes(metadata.name) || clock.monotonicMs() < guestsUntilMs) &&
     ['kube-system', ...(addonNamespaces ?? [])].includes(metadata.namespace ?? '');
   const informers = {
     nodes: createInformer(resources.nodes, options),
