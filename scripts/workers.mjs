@@ -22,6 +22,7 @@ const sharedParts = [
   { name: 'libraries', test: /node_modules[\\/](?!unbash)/ },
   { name: 'foundation', test: /[\\/]src[\\/](host|apimachinery|api|client|lifecycle)[\\/]/ },
   { name: 'shell', test: /[\\/]src[\\/]shell[\\/]|node_modules[\\/]unbash/ },
+  { name: 'kubectl', test: /[\\/]src[\\/]kubectl[\\/]/ },
   { name: 'node', test: /[\\/]src[\\/](runtime|kubelet|network)[\\/]/ },
 ].map((part, index, { length }) => ({ ...part, priority: length - index, entriesAware: true }));
 

@@ -9,7 +9,7 @@ export const loggingManifest = `# Cluster-level logging. A container's log is a 
 #   kubectl get --raw "$STORE/search?level=warning&since=5m&follow=true"
 #   kubectl get --raw "$STORE/"     # all parameters
 #
-# From a pod: curl http://log-store.logging/search
+# From a pod: curl http://log-store.logging.svc/search
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -111,7 +111,7 @@ spec:
         - name: log-agent
           image: tabernetes.example/log-agent:v1.0.0
           args:
-            - --store=http://log-store.logging
+            - --store=http://log-store.logging.svc
             # While the store is away, lines wait in their files. Those of deleted pods wait here.
             - --buffer-kib=1024
           env:
