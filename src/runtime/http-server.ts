@@ -1,5 +1,19 @@
 /** What the small HTTP servers among the images share: one port, one handler, until TERM or INT. */
-import { costingCpu, listenHttp, NetworkError, type HttpAnswer, type HttpHandler, type Listener, type Process } from '#host';
+import {
+  costingCpu,
+  header,
+  listenHttp,
+  NetworkError,
+  type HeaderPairs,
+  type HttpAnswer,
+  type HttpHandler,
+  type Listener,
+  type Process,
+} from '#host';
+
+/** Headers as the real client would have sent them: without the trace that the lab's curl and wget add. */
+export const untraced = (headers: HeaderPairs): HeaderPairs =>
+  header(headers, 'tracestate') === 'lab=added' ? headers.filter(([name]) => name !== 'traceparent' && name !== 'tracestate') : headers;
 
 /** A plain text answer. */
 export const text = (body: string, status = 200, headers: readonly (readonly [string, string])[] = []): HttpAnswer => ({

@@ -1,7 +1,7 @@
 /** Servers that answer with the request itself: docker.io/kicbase/echo-server, registry.k8s.io/echoserver and docker.io/ealen/echo-server. */
 import { header, type IncomingRequest, type Process, type Program } from '#host';
 import type { Image } from '../image.ts';
-import { json, serveUntilTold, targetOf, text } from '../http-server.ts';
+import { json, serveUntilTold, targetOf, text, untraced } from '../http-server.ts';
 import { userland } from '../userland.ts';
 
 const title = (name: string): string => name.replace(/(^|-)([a-z])/g, (whole) => whole.toUpperCase());
@@ -9,7 +9,7 @@ const title = (name: string): string => name.replace(/(^|-)([a-z])/g, (whole) =>
 async function requestText(process: Process, request: IncomingRequest): Promise<string> {
   const body = await request.text();
   const host = header(request.headers, 'host') ?? '';
-  const headers = request.headers
+  const headers = untraced(request.headers)
     .filter(([name]) => name !== 'host')
     .map(([name, value]) => `${title(name)}: ${value}`)
     .sort();
@@ -39,7 +39,7 @@ export const kicbaseEchoServer: Image = {
 async function clientValues(process: Process, request: IncomingRequest): Promise<string> {
   const { path, query } = targetOf(request.path);
   const host = header(request.headers, 'host') ?? '';
-  const headers = [...request.headers].map(([name, value]) => `\t${name}=${value}`).sort();
+  const headers = [...untraced(request.headers)].map(([name, value]) => `\t${name}=${value}`).sort();
   const body = await request.text();
   return [
     `\n\nHostname: ${process.hostname}\n`,
@@ -72,7 +72,7 @@ const ealenEcho: Program = async (process) => {
   await process.stdout.write(`Listening on port ${port}.\n`);
   return serveUntilTold(process, port, async (request) => {
     const { path, query } = targetOf(request.path);
-    const headers = Object.fromEntries(request.headers.map(([name, value]) => [name, value]));
+    const headers = Object.fromEntries(untraced(request.headers).map(([name, value]) => [name, value]));
     const status = Number(query.get('echo_code') ?? headers['x-echo-code'] ?? 200);
     const answer = {
       host: { hostname: (headers['host'] ?? '').split(':')[0], ip: `::ffff:${request.peer.address}`, ips: [] },

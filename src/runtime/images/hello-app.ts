@@ -2,7 +2,7 @@
 import type { IncomingRequest, Process, Program } from '#host';
 import type { Image } from '../image.ts';
 import { goFlag, goLog } from '../go-program.ts';
-import { serveUntilTold, text } from '../http-server.ts';
+import { serveUntilTold, text, untraced } from '../http-server.ts';
 import { userland } from '../userland.ts';
 
 const hello: Program = async (process) => {
@@ -67,7 +67,7 @@ function whoAmI({ hostname, network, env }: Process, request: IncomingRequest): 
   const lines = env['WHOAMI_NAME'] ? [`Name: ${env['WHOAMI_NAME']}`] : [];
   lines.push(`Hostname: ${hostname}`, 'IP: 127.0.0.1', ...network.addresses.map((address) => `IP: ${address}`));
   lines.push(`RemoteAddr: ${request.peer.address}:${request.peer.port}`, `${request.method} ${request.path} HTTP/1.1`);
-  const headers = request.headers.map(([name, value]) => `${title(name)}: ${value}`);
+  const headers = untraced(request.headers).map(([name, value]) => `${title(name)}: ${value}`);
   return `${[...lines, ...headers.filter((line) => line.startsWith('Host:')), ...headers.filter((line) => !line.startsWith('Host:')).sort()].join('\n')}\n\n`;
 }
 

@@ -16,7 +16,7 @@ import { openForReading, openForWriting } from '../../io.ts';
 import { nothingOutside, pageResponse, withCause, type Outside } from '../../outside.ts';
 import { resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
-import { told } from './told.ts';
+import { told, type Traced } from './told.ts';
 
 /** A failure curl tells as `curl: (code) text`. */
 class CurlError extends Error {
@@ -132,7 +132,14 @@ interface Fetched {
   readonly close: () => void;
 }
 
-async function fetchOnce(process: Process, url: URL, options: GivenOptions, body: string | undefined, outside: Outside): Promise<Fetched> {
+async function fetchOnce(
+  process: Process,
+  url: URL,
+  options: GivenOptions,
+  body: string | undefined,
+  outside: Outside,
+  traced: Traced,
+): Promise<Fetched> {
   const page = body === undefined ? await outside(process, url) : undefined;
   if (page !== undefined) return { response: pageResponse(page), url, close: () => undefined };
   const method = options.value('X') ?? (options.has('I') ? 'HEAD' : body === undefined ? 'GET' : 'POST');
@@ -156,7 +163,7 @@ async function fetchOnce(process: Process, url: URL, options: GivenOptions, body
     );
   try {
     const response = await client.request(
-      { method, path: `${url.pathname}${url.search}`, headers, ...(body === undefined ? {} : { body }) },
+      { method, path: `${url.pathname}${url.search}`, headers: traced(headers), ...(body === undefined ? {} : { body }) },
       { timeoutMs: limit === undefined ? DEFAULT_TIMEOUT_MS : Number(limit) * 1000 },
     );
     if (options.has('v'))
@@ -185,7 +192,7 @@ async function fetchUrl(process: Process, text: string, options: GivenOptions, o
     throw new CurlError(1, `Protocol "${url.protocol.slice(0, -1)}" not supported`);
   let body = await bodyOf(process, options);
   const startMs = process.clock.monotonicMs();
-  let fetched = await told(process, url, () => fetchOnce(process, url, options, body, outside));
+  let fetched = await told(process, url, (traced) => fetchOnce(process, url, options, body, outside, traced));
   for (let hops = 0; options.has('L') && fetched.response.status >= 300 && fetched.response.status < 400; hops++) {
     const location = header(fetched.response.headers, 'location');
     if (location === undefined) break;
@@ -194,7 +201,7 @@ async function fetchUrl(process: Process, text: string, options: GivenOptions, o
     fetched.close();
     body = fetched.response.status === 307 || fetched.response.status === 308 ? body : undefined;
     const next = new URL(location, fetched.url);
-    fetched = await told(process, next, () => fetchOnce(process, next, options, body, outside));
+    fetched = await told(process, next, (traced) => fetchOnce(process, next, options, body, outside, traced));
   }
   const { response } = fetched;
   const output = options.value('o') ?? (options.has('O') ? fetched.url.pathname.split('/').at(-1) : undefined);
