@@ -79,6 +79,8 @@ export interface DialOptions {
 /** How to listen. With `identity` the port speaks TLS and refuses plain connections, as Go's server does. */
 export interface ListenOptions {
   readonly identity?: Identity;
+  /** Another identity for the name that a client asks for (SNI). Since it may change, such a port resumes no sessions. */
+  readonly identityFor?: (serverName: string) => Identity | undefined;
   /** CAs that sign client certificates. */
   readonly clientCas?: readonly Certificate[];
   /** `require`: no connection without a valid client certificate; `request`: verified if given. Default `request`. */

@@ -106,7 +106,7 @@ export function createListeners(parts: StackParts): Listeners {
   };
   /** The session a client hello asks for, if its certificates are still valid by this machine's clock. */
   const resumable = (listener: BoundListener, ticket: string | undefined): ServerSession | undefined => {
-    const session = ticket === undefined ? undefined : listener.sessions.get(ticket);
+    const session = ticket === undefined || listener.options.identityFor ? undefined : listener.sessions.get(ticket);
     if (!session || (session.certificate && !isWithinValidity(session.certificate, wallMs()))) return undefined;
     return listener.options.identity!.chain.every((certificate) => isWithinValidity(certificate, wallMs())) ? session : undefined;
   };
@@ -116,8 +116,8 @@ export function createListeners(parts: StackParts): Listeners {
       transmit(machine, { t: 'open', to: packet.from, resumedFrom: id });
       return accept(listener, packet, machine, id, session);
     }
-    const { identity, clientCas = [] } = listener.options;
-    const answer = { ...shownOf(identity), wantsCertificate: clientCas.length > 0 };
+    const { identity, identityFor, clientCas = [] } = listener.options;
+    const answer = { ...shownOf(identityFor?.(hello.serverName) ?? identity), wantsCertificate: clientCas.length > 0 };
     accepting.set(id, { listener, syn: packet });
     timers.set(DIAL_TIMEOUT_MS, () => accepting.delete(id));
     transmit(machine, { t: 'accepted', to: packet.from, from: id, hello: answer });
