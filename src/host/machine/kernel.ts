@@ -24,6 +24,8 @@ export interface ProcessInfo {
 export interface Backend {
   readonly address: Address;
   readonly port: number;
+  /** Told by the kernel for rules of IPVS: connections that it sent there in the last two minutes. */
+  readonly connections?: number;
 }
 
 /** One address rewrite rule (DNAT) as kube-proxy programs it. */
@@ -39,6 +41,19 @@ export interface ServiceRule {
   readonly affinityMs: number;
   /** The backend sees this machine as the client (SNAT). */
   readonly masquerades?: true;
+  /** What a second address of a Service is. Left out: its cluster IP or its node port. */
+  readonly kind?: 'external' | 'loadbalancer';
+  /** A traffic policy keeps `backends` to this machine. */
+  readonly isLocal?: true;
+  /** In place of `backends`, for the machine itself and for clients in `podCidr`. */
+  readonly insideBackends?: readonly Backend[];
+  readonly podCidr?: string;
+  /** Only these clients are served; others meet silence. */
+  readonly sourceRanges?: readonly string[];
+  /** Which part of the kernel holds it. Left out: iptables. */
+  readonly mode?: 'ipvs' | 'nftables';
+  /** How IPVS chooses: `sh` and `mh` by the client's address, all others in turn. Without one, chance does. */
+  readonly scheduler?: string;
   /** It leads a port of the machine to a pod of it: the portmap plug-in's, not kube-proxy's. */
   readonly isHostPort?: true;
   /** `namespace/service:port`, shown by iptables-save and traces. */
@@ -56,9 +71,16 @@ export interface AllowedTraffic {
   readonly ports?: readonly { readonly protocol: string; readonly from: number; readonly to: number }[];
 }
 
+/** One direction of a pod that policies select. */
+export interface Isolation {
+  /** Those policies, as `namespace/name`. */
+  readonly names: readonly string[];
+  readonly allowed: readonly AllowedTraffic[];
+}
+
 /** Who may talk with the pods of this machine, by their addresses. A direction that is left out is open. */
 export interface TrafficPolicies {
-  readonly pods: ReadonlyMap<Address, { readonly [direction in TrafficDirection]?: readonly AllowedTraffic[] }>;
+  readonly pods: ReadonlyMap<Address, { readonly [direction in TrafficDirection]?: Isolation }>;
 }
 
 /** A route of this machine: traffic for `cidr` goes to the machine at `via`. */

@@ -226,6 +226,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     verifyCache: createVerifyCache(crypto),
     wallMs,
     card,
+    recorder,
   });
   const table: Table = { processes: new Map(), nextPid: 1, ofFile: () => undefined };
   const parts: Parts = { options, body, queue, timers: timersTold, random, crypto, stack, durable, recorder, disk, table, wallMs };

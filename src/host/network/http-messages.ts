@@ -51,6 +51,8 @@ export interface Duplex {
 export interface HttpResponse {
   readonly status: number;
   readonly headers: HeaderPairs;
+  /** Who answered, where it came over a connection; `peer.backend` is the pod behind a Service. */
+  readonly peer?: Peer;
   text(): Promise<string>;
   chunks(): AsyncIterable<BodyChunk>;
   /** For an answer that upgraded. */

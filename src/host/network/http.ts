@@ -4,7 +4,7 @@
  */
 import type { Identity, Certificate } from '../crypto/crypto.ts';
 import type { Clock } from '../machine/clock.ts';
-import type { Connection, Listener, ListenOptions, Network } from './network.ts';
+import type { Connection, Listener, ListenOptions, Network, Peer } from './network.ts';
 import { serveHttpBytes } from './http-bytes.ts';
 import {
   header,
@@ -143,6 +143,8 @@ export interface HttpTarget {
   readonly rootCas?: readonly Certificate[];
   readonly serverName?: string;
   readonly insecureSkipVerify?: boolean;
+  /** As in `DialOptions`. */
+  readonly traceparent?: string | undefined;
 }
 
 /** Limits of one exchange. `timeoutMs` ends it if the response head is not there by then (default 30,000; Infinity: none). */
@@ -159,7 +161,7 @@ export interface HttpClient {
   close(): void;
 }
 
-async function exchange(stream: WireStream, request: HttpRequest): Promise<HttpResponse> {
+async function exchange(stream: WireStream, request: HttpRequest, peer: Peer): Promise<HttpResponse> {
   const { method, path, headers, body = '' } = request;
   // A request to upgrade has no body: its direction stays open for what is said after the answer 101.
   const wantsUpgrade = header(headers, 'upgrade') !== undefined;
@@ -173,7 +175,7 @@ async function exchange(stream: WireStream, request: HttpRequest): Promise<HttpR
   if (wantsUpgrade && head.status !== 101) stream.end();
   const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);
   const duplex = duplexOf(stream);
-  return { status: head.status, headers: head.headers, text: () => text(Infinity), chunks, duplex, cancel: duplex.cancel };
+  return { status: head.status, headers: head.headers, peer, text: () => text(Infinity), chunks, duplex, cancel: duplex.cancel };
 }
 
 /** A client for `target`. `clock` serves the deadlines. */
@@ -187,6 +189,7 @@ export function createHttpClient(network: Network, clock: Clock, target: HttpTar
         ...(target.rootCas ? { rootCas: target.rootCas } : {}),
         ...(target.serverName ? { serverName: target.serverName } : {}),
         ...(target.insecureSkipVerify ? { insecureSkipVerify: true } : {}),
+        traceparent: target.traceparent,
         timeoutMs: Math.min(timeoutMs, 30_000),
       })
       .then((connection) => {
@@ -233,7 +236,7 @@ export function createHttpClient(network: Network, clock: Clock, target: HttpTar
             if (settled) return;
             stream = multiplexer.open();
             stream.onOver(() => options.signal?.removeEventListener('abort', onAbort));
-            return exchange(stream, request).then((response) => finish(() => resolve(response)));
+            return exchange(stream, request, multiplexer.peer).then((response) => finish(() => resolve(response)));
           })
           .catch((error: unknown) => {
             options.signal?.removeEventListener('abort', onAbort);

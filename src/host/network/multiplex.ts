@@ -3,7 +3,7 @@
  * neither the others nor grows the sender's memory. Frames: { stream, seq, open?, data?, end?, cancel?, credit? }.
  * The first frame opens a stream and the last one may end it, so a question and its answer are one frame each.
  */
-import { NetworkError, type Connection, type Message } from './network.ts';
+import { NetworkError, type Connection, type Message, type Peer } from './network.ts';
 
 /** What a stream carries. */
 export type StreamMessage = Message;
@@ -28,6 +28,7 @@ export interface WireStream {
 
 /** The multiplexer of one connection. */
 export interface Multiplexer {
+  readonly peer: Peer;
   /** The other side hears of it with what is first sent on it. */
   open(): WireStream;
   close(): void;
@@ -222,6 +223,7 @@ export function createMultiplexer(
     for (const stream of [...streams.values()]) stream.fail(endedBy());
   });
   return {
+    peer: connection.peer,
     open() {
       const stream = new Stream(nextStream, true, streams, transmit);
       nextStream += 2;

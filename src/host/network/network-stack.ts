@@ -8,6 +8,7 @@ import type { Life } from '../machine/life.ts';
 import { createConnections, type ConnectionPacket, type EstablishedConnection, type Transmit } from './network-stack/connections.ts';
 import { createDatagrams } from './network-stack/datagrams.ts';
 import { createDiallers } from './network-stack/dialling.ts';
+import { kernelSpans } from './network-stack/kernel-spans.ts';
 import { createListeners } from './network-stack/listeners.ts';
 import { createNamespaces } from './network-stack/namespaces.ts';
 import type { StackParts } from './network-stack/parts.ts';
@@ -17,6 +18,7 @@ import { createTrafficRules } from './network-stack/traffic-policies.ts';
 import { NetworkError, type Address, type Network } from './network.ts';
 import type { Packet } from './packets.ts';
 import type { Random } from '../machine/random.ts';
+import type { Recorder } from '../machine/recorder.ts';
 import type { RunQueue } from '../machine/run-queue.ts';
 import type { TimerHeap } from '../machine/timers.ts';
 
@@ -34,6 +36,7 @@ export interface StackOptions {
   readonly verifyCache: VerifyCache;
   readonly wallMs: () => number;
   readonly card: StackCard;
+  readonly recorder: Recorder;
 }
 
 /** The stack of one machine. */
@@ -105,11 +108,12 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
   const randomBytes = (length: number): Uint8Array => random.bytes(length);
   const connections = createConnections({ queue, timers, random, transmit });
   const namespaces = createNamespaces(address, random);
-  const rules = createServiceRules(address, timers, random);
-  const traffic = createTrafficRules(address, timers);
+  const tell = kernelSpans(options.recorder, timers, random.fork('spans'));
+  const rules = createServiceRules(address, timers, random, tell);
+  const traffic = createTrafficRules(address, timers, tell);
   const parts: StackParts = {
     ...{ address, queue, timers, verifyCache, wallMs },
-    ...{ randomBytes, transmit, namespaces, rules, traffic, connections },
+    ...{ randomBytes, transmit, namespaces, rules, traffic, connections, tell },
   };
   const { listeners, diallers, datagrams, handle } = createHandler(parts);
   return {

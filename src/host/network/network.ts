@@ -30,6 +30,8 @@ export type Message = string | Uint8Array | Readonly<Record<string, unknown>>;
 export interface Peer {
   readonly address: Address;
   readonly port: number;
+  /** For who dialled: the address that answered in the end, behind load balancers and the rules of Services. */
+  readonly backend?: Address;
   /** Leaf certificate the peer proved itself with, if it presented one that the listener's CA signed. */
   readonly certificate: Certificate | undefined;
   /** Why a presented certificate does not count (listener with `clientAuth: 'request'`), in crypto/x509's words. */
@@ -74,6 +76,8 @@ export interface DialOptions {
    * gRPC sets to its keep-alive timeout). A machine that is there but whose process does not answer is not silent.
    */
   readonly userTimeoutMs?: number;
+  /** With it, kernels tell of the connection's way in spans: `service.rule`, `pod.accept`, `policy.refused`. */
+  readonly traceparent?: string | undefined;
 }
 
 /** How to listen. With `identity` the port speaks TLS and refuses plain connections, as Go's server does. */

@@ -32,11 +32,12 @@ export type Packet =
       readonly hello?: ClientHello;
       /** Asked again: the backend this listener handed the client to refused it. */
       readonly refusedBy?: Address;
+      readonly traceparent?: string;
     }
-  | { readonly t: 'accepted'; readonly to: EndId; readonly from: EndId; readonly hello?: ServerHello }
+  | { readonly t: 'accepted'; readonly to: EndId; readonly from: EndId; readonly backend: Address; readonly hello?: ServerHello }
   | { readonly t: 'certificate'; readonly to: EndId; readonly shown: Shown }
   /** The handshake is done; a full one comes with a ticket for the next. On resumption it is the first answer and brings the server's end. */
-  | { readonly t: 'open'; readonly to: EndId; readonly ticket?: string; readonly resumedFrom?: EndId }
+  | { readonly t: 'open'; readonly to: EndId; readonly ticket?: string; readonly resumedFrom?: EndId; readonly backend?: Address }
   | { readonly t: 'alert'; readonly to: EndId; readonly message: string }
   | { readonly t: 'refused'; readonly to: EndId }
   | { readonly t: 'unreachable'; readonly to: EndId }

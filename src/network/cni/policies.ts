@@ -1,7 +1,7 @@
 /** From NetworkPolicies to what may leave and reach the pods of a node, as network plug-ins that enforce them compute it. Pure. */
 import { isPodTerminal, type Namespace, type NetworkPolicy, type NetworkPolicyPeer, type NetworkPolicyPort, type Pod } from '#api';
 import { selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
-import type { AllowedTraffic, TrafficDirection, TrafficPolicies } from '#host';
+import { cidrContains, type AllowedTraffic, type Isolation, type TrafficDirection, type TrafficPolicies } from '#host';
 
 type PortRange = NonNullable<AllowedTraffic['ports']>[number];
 
@@ -21,10 +21,11 @@ const isSelected = (selector: object | undefined, labels: Readonly<Record<string
 /** The ports of a rule at `target`, the pod that is asked: names are those of its containers. Undefined: all ports. */
 function portsAt(ports: readonly NetworkPolicyPort[] | undefined, target: Pod | undefined): PortRange[] | undefined {
   if (!ports?.length) return undefined;
+  const sidecars = target?.spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? [];
   return ports.flatMap(({ port, endPort, protocol = 'TCP' }): PortRange[] => {
     if (port === undefined) return [{ protocol, from: 0, to: LAST_PORT }];
     if (typeof port === 'number') return [{ protocol, from: port, to: endPort ?? port }];
-    const named = (target?.spec?.containers ?? [])
+    const named = [...(target?.spec?.containers ?? []), ...sidecars]
       .flatMap((container) => container.ports ?? [])
       .find((each) => each.name === port && (each.protocol ?? 'TCP') === protocol);
     return named ? [{ protocol, from: named.containerPort, to: named.containerPort }] : [];
@@ -48,19 +49,24 @@ function allowedBy({ peers, ports }: Rule, direction: TrafficDirection, pod: Pod
     const ranges = portsAt(ports, direction === 'ingress' ? pod : peer);
     return { ...(block ? { block } : {}), ...(ranges ? { ports: ranges } : {}) };
   };
-  if (!peers?.length) return [traffic(undefined)];
-  return peers.flatMap((peer) =>
-    peer.ipBlock
-      ? [traffic({ cidr: peer.ipBlock.cidr, except: peer.ipBlock.except ?? [] })]
-      : podsOf(peer, pod.metadata.namespace ?? '', world).map((other) => traffic({ cidr: `${other.status!.podIP}/32`, except: [] }, other)),
-  );
+  const withPod = (other: Pod): AllowedTraffic => traffic({ cidr: `${other.status!.podIP}/32`, except: [] }, other);
+  // A name means another number at each pod that is asked, also where a rule selects no pods by their labels.
+  const naming = direction === 'egress' && ports?.some(({ port }) => typeof port === 'string') ? world.pods : [];
+  if (!peers?.length) return [traffic(undefined), ...naming.map(withPod)];
+  return peers.flatMap((peer) => {
+    if (!peer.ipBlock) return podsOf(peer, pod.metadata.namespace ?? '', world).map(withPod);
+    const { cidr, except = [] } = peer.ipBlock;
+    const isWithin = ({ status }: Pod): boolean =>
+      cidrContains(cidr, status!.podIP!) && !except.some((each) => cidrContains(each, status!.podIP!));
+    return [traffic({ cidr, except }), ...naming.filter(isWithin).map(withPod)];
+  });
 }
 
 /** What the pods of a node may send and get; undefined where nobody made a policy. */
 export function planTrafficPolicies(all: PolicyWorld, nodeName: string): TrafficPolicies | undefined {
   if (all.policies.length === 0) return undefined;
   const world = { ...all, pods: all.pods.filter(hasOwnAddress) };
-  const allowedFor = (pod: Pod, direction: TrafficDirection): readonly AllowedTraffic[] | undefined => {
+  const allowedFor = (pod: Pod, direction: TrafficDirection): Isolation | undefined => {
     const type = direction === 'ingress' ? 'Ingress' : 'Egress';
     const isolating = all.policies.filter(
       ({ metadata, spec }) =>
@@ -69,13 +75,14 @@ export function planTrafficPolicies(all: PolicyWorld, nodeName: string): Traffic
         isSelected(spec?.podSelector, pod.metadata.labels),
     );
     if (isolating.length === 0) return undefined;
-    return isolating.flatMap(({ spec }) => {
+    const allowed = isolating.flatMap(({ spec }) => {
       const rules: Rule[] =
         direction === 'ingress'
           ? (spec?.ingress ?? []).map(({ from, ports }) => ({ peers: from, ports }))
           : (spec?.egress ?? []).map(({ to, ports }) => ({ peers: to, ports }));
       return rules.flatMap((rule) => allowedBy(rule, direction, pod, world));
     });
+    return { names: isolating.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`).sort(), allowed };
   };
   const pods = world.pods
     .filter(({ spec }) => spec?.nodeName === nodeName)

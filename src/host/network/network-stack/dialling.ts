@@ -6,6 +6,7 @@ import { NetworkError, type Address, type Connection, type DialOptions, type Pee
 import type { ClientHello, EndId, Endpoint, Packet, ServerHello } from '../packets.ts';
 import { LOOPBACK, type Namespace } from './namespaces.ts';
 import { DIAL_TIMEOUT_MS, type StackParts } from './parts.ts';
+import type { Rewritten } from './service-rules.ts';
 import { isWithinValidity, rememberSession, sessionKeyOf, type ClientSession } from './tls-sessions.ts';
 
 /** A dial under way. */
@@ -20,6 +21,8 @@ interface Dialling {
   /** Under which the client remembers its session with this server. */
   readonly sessionKey: string;
   pending: { from: EndId; hello: ServerHello | undefined } | undefined;
+  /** Who has answered; until then, who was asked. */
+  backend: Address;
   /** Who handed it where. */
   handedOver: { readonly to: Address; readonly by: Way['machine'] } | undefined;
   /** Its load balancer was asked a second time. */
@@ -29,7 +32,7 @@ interface Dialling {
 
 /** Where a dial goes: the endpoint after rewriting and the machine it is on (undefined: this one). */
 interface Way {
-  readonly target: Endpoint;
+  readonly target: Rewritten;
   readonly machine: Address | undefined;
 }
 
@@ -52,15 +55,17 @@ export interface Diallers {
 }
 
 /** The way, `drop` where a rule lets packets vanish, or why there is none. */
-function wayTo({ rules, namespaces }: StackParts, asked: Endpoint, client: Address): Way | 'drop' | NetworkError {
+function wayTo({ rules, namespaces }: StackParts, asked: Endpoint, client: Address, traceparent?: string): Way | 'drop' | NetworkError {
   // What the machine asks of itself comes to node ports, too (route_localnet); a pod's own address is no node's.
-  const target = rules.rewrite(asked, 'TCP', client);
+  const target = rules.rewrite(asked, 'TCP', client, traceparent);
   if (target === 'reject') return new NetworkError('ECONNREFUSED', 'connect: connection refused');
   if (target === 'drop') return 'drop';
   const machine = namespaces.routeTo(target.address);
   if (machine !== 'none') return { target, machine };
   return namespaces.isBeyond(target.address) ? 'drop' : new NetworkError('EHOSTUNREACH', 'connect: no route to host');
 }
+
+const tracing = ({ traceparent }: DialOptions): { traceparent?: string } => (traceparent ? { traceparent } : {});
 
 /** Nobody dials yet. */
 export function createDiallers(parts: StackParts): Diallers {
@@ -77,7 +82,7 @@ export function createDiallers(parts: StackParts): Diallers {
     dialling.delete(id);
     const shown = dial.pending?.hello?.chain[0];
     const remembered = dial.hello?.ticket === undefined ? undefined : sessions.get(dial.sessionKey)?.certificate;
-    const peer: Peer = { ...dial.asked, certificate: shown ? verifyCache.parse(shown) : remembered };
+    const peer: Peer = { ...dial.asked, backend: dial.backend, certificate: shown ? verifyCache.parse(shown) : remembered };
     const namespace = namespaces.at(dial.local.address)?.name ?? 'host';
     const { userTimeoutMs } = dial.options;
     const balancer = dial.handedOver && { machine: dial.handedOver.by };
@@ -96,7 +101,7 @@ export function createDiallers(parts: StackParts): Diallers {
     dialling.set(dial.id, dial);
     const { local: source, asked: destination } = dial;
     const said = { ...(dial.hello ? { hello: dial.hello } : {}), ...(refusedBy === undefined ? {} : { refusedBy }) };
-    transmit(machine, { t: 'syn', from: dial.id, source, destination, ...said });
+    transmit(machine, { t: 'syn', from: dial.id, source, destination, ...said, ...tracing(dial.options) });
     return true;
   };
   const helloFor = (address: Address, options: DialOptions, sessionKey: string): ClientHello => {
@@ -113,7 +118,9 @@ export function createDiallers(parts: StackParts): Diallers {
   ): void => {
     const isLocal = asked.address === LOOPBACK || asked.address === 'localhost';
     const own = space.addresses[0]!;
-    const way = wayTo(parts, isLocal ? { ...asked, address: own } : asked, own);
+    const target = isLocal ? { ...asked, address: own } : asked;
+    const way =
+      isLocal && !parts.rules.holdsForLoopback(target) ? { target, machine: undefined } : wayTo(parts, target, own, options.traceparent);
     if (way instanceof NetworkError) return settle(way);
     const staysHere = isLocal && way !== 'drop' && way.target.address === own && way.target.port === asked.port;
     const id = connections.newId();
@@ -135,6 +142,7 @@ export function createDiallers(parts: StackParts): Diallers {
       local,
       asked,
       sessionKey,
+      backend: asked.address,
       pending: undefined,
       handedOver: undefined,
       askedAgain: false,
@@ -149,11 +157,15 @@ export function createDiallers(parts: StackParts): Diallers {
       if (by === 'drop' || by instanceof NetworkError) return false;
       if (!parts.traffic.allows('egress', own, by.target.address, by.target.port, 'TCP')) return false;
       const loopback = staysHere ? { loopback: true as const } : {};
-      transmit(by.machine, { t: 'syn', from: id, source: local, destination: by.target, ...loopback, ...(hello ? { hello } : {}) });
+      const { address, port, mask } = by.target;
+      const said = { ...loopback, ...(hello ? { hello } : {}), ...(mask ? { mask } : {}), ...tracing(options) };
+      transmit(by.machine, { t: 'syn', from: id, source: local, destination: { address, port }, ...said });
       return true;
     };
+    if (send(way)) return;
+    if (way !== 'drop') parts.traffic.tellRefusal('egress', own, way.target.address, way.target.port, options.traceparent);
     // A pod may start before kube-proxy has written the rule that it needs.
-    if (!send(way)) parts.traffic.repeat(() => dialling.get(id) !== dial || send(way === 'drop' ? wayTo(parts, asked, own) : way));
+    parts.traffic.repeat(() => dialling.get(id) !== dial || send(way === 'drop' ? wayTo(parts, asked, own) : way));
   };
   return {
     dial: (life, space, address, port, options) =>
@@ -167,6 +179,7 @@ export function createDiallers(parts: StackParts): Diallers {
     onAccepted(machine, packet) {
       const dial = dialling.get(packet.to);
       if (!dial) return transmit(machine, { t: 'reset', to: packet.from });
+      dial.backend = packet.backend;
       dial.life.deliver(() => {
         if (!dialling.has(packet.to)) return;
         if (!packet.hello || !dial.hello) return opened(packet.to, packet.from, machine, dial);
@@ -189,6 +202,7 @@ export function createDiallers(parts: StackParts): Diallers {
       const dial = dialling.get(packet.to);
       const from = dial?.pending?.from ?? packet.resumedFrom;
       if (!dial || from === undefined) return;
+      dial.backend = packet.backend ?? dial.backend;
       dial.life.deliver(() => {
         const leaf = dial.pending?.hello?.chain[0];
         if (packet.ticket !== undefined && leaf)
@@ -205,7 +219,15 @@ export function createDiallers(parts: StackParts): Diallers {
       const hello = dial.hello ? { hello: dial.hello } : {};
       const mask = packet.mask ? { mask: packet.mask } : {};
       if (packet.via === undefined) dial.handedOver = { to: packet.destination.address, by: from };
-      transmit(machine, { t: 'syn', from: packet.to, source: dial.local, destination: packet.destination, ...hello, ...mask });
+      transmit(machine, {
+        t: 'syn',
+        from: packet.to,
+        source: dial.local,
+        destination: packet.destination,
+        ...hello,
+        ...mask,
+        ...tracing(dial.options),
+      });
     },
     fail,
     onRefused(id) {

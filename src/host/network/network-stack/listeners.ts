@@ -16,7 +16,7 @@ type Syn = Extract<Packet, { t: 'syn' }>;
 /** A handshake half done: our certificate is out, the client's is awaited. */
 interface Accepting {
   readonly listener: BoundListener;
-  readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination'>;
+  readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination' | 'traceparent'>;
 }
 
 /** The listening side of one machine. */
@@ -29,9 +29,7 @@ export interface Listeners {
 }
 
 /** Where a rewritten destination is: its client dials there itself, because bytes do not pass through the machine that rewrites. */
-function sendOn({ namespaces, rules, transmit, address }: StackParts, machine: Address | undefined, syn: Syn, destination: Endpoint): void {
-  const { from } = syn;
-  const mask = rules.maskFor(syn.destination);
+function sendOn({ namespaces, transmit, address }: StackParts, machine: Address | undefined, { from, destination, mask }: Syn): void {
   const via = namespaces.routeTo(destination.address);
   if (via === 'none') transmit(machine, { t: 'unreachable', to: from });
   else transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address, ...(mask ? { mask } : {}) });
@@ -102,6 +100,10 @@ export function createListeners(parts: StackParts): Listeners {
     const peer: Peer = { address: syn.mask ?? syn.source.address, port: syn.source.port, certificate: client?.certificate, ...problem };
     const namespace = namespaces.at(syn.destination.address)?.name ?? 'host';
     const end = connections.establish({ id, remoteId: syn.from, machine, life: listener.life, local: syn.destination, peer, namespace });
+    if (syn.traceparent && namespace !== 'host') {
+      const { address, port } = syn.destination;
+      parts.tell('pod.accept', { 'client.address': peer.address, 'server.address': address, 'server.port': port }, syn.traceparent);
+    }
     listener.accept(end.connection);
   };
   /** The session a client hello asks for, if its certificates are still valid by this machine's clock. */
@@ -113,14 +115,14 @@ export function createListeners(parts: StackParts): Listeners {
   const shakeHands = (listener: BoundListener, hello: ClientHello, machine: Address | undefined, packet: Syn, id: EndId): void => {
     const session = resumable(listener, hello.ticket);
     if (session) {
-      transmit(machine, { t: 'open', to: packet.from, resumedFrom: id });
+      transmit(machine, { t: 'open', to: packet.from, resumedFrom: id, backend: packet.destination.address });
       return accept(listener, packet, machine, id, session);
     }
     const { identity, identityFor, clientCas = [] } = listener.options;
     const answer = { ...shownOf(identityFor?.(hello.serverName) ?? identity), wantsCertificate: clientCas.length > 0 };
     accepting.set(id, { listener, syn: packet });
     timers.set(DIAL_TIMEOUT_MS, () => accepting.delete(id));
-    transmit(machine, { t: 'accepted', to: packet.from, from: id, hello: answer });
+    transmit(machine, { t: 'accepted', to: packet.from, from: id, backend: packet.destination.address, hello: answer });
   };
   const answer = (listener: BoundListener, machine: Address | undefined, packet: Syn): void => {
     const alert = (message: string): void => listener.life.deliver(() => transmit(machine, { t: 'alert', to: packet.from, message }));
@@ -128,7 +130,7 @@ export function createListeners(parts: StackParts): Listeners {
     const { hello } = packet;
     if (!listener.options.identity) {
       if (hello) return alert('tls: first record does not look like a TLS handshake');
-      transmit(machine, { t: 'accepted', to: packet.from, from: id });
+      transmit(machine, { t: 'accepted', to: packet.from, from: id, backend: packet.destination.address });
       return listener.life.deliver(() => accept(listener, packet, machine, id));
     }
     if (!hello) return alert('client sent an HTTP request to an HTTPS server');
@@ -148,6 +150,7 @@ export function createListeners(parts: StackParts): Listeners {
     const mayCome = (): boolean =>
       packet.loopback === true || parts.traffic.allows('ingress', destination.address, filteredAs(parts, packet), destination.port, 'TCP');
     if (mayCome()) return deliver(machine, packet);
+    parts.traffic.tellRefusal('ingress', destination.address, packet.source.address, destination.port, packet.traceparent);
     parts.traffic.repeat(() => {
       if (!mayCome()) return false;
       deliver(machine, packet);
@@ -159,13 +162,14 @@ export function createListeners(parts: StackParts): Listeners {
     forget: (id) => void accepting.delete(id),
     onSyn(machine, packet) {
       const { source, destination, from } = packet;
-      const rewritten = machine === undefined ? destination : rules.rewrite(destination, 'TCP', source.address);
+      const rewritten = machine === undefined ? destination : rules.rewrite(destination, 'TCP', source.address, packet.traceparent);
       if (rewritten === 'drop') return;
       if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
       if (rewritten === destination) return admit(machine, packet);
-      if (!namespaces.at(rewritten.address)) return sendOn(parts, machine, packet, rewritten);
-      const mask = rules.maskFor(destination);
-      admit(machine, { ...packet, destination: rewritten, ...(mask ? { mask } : {}) });
+      const { mask, ...backend } = rewritten;
+      const onward = { ...packet, destination: backend, ...(mask ? { mask } : {}) };
+      if (namespaces.at(backend.address)) admit(machine, onward);
+      else sendOn(parts, machine, onward);
     },
     onCertificate(machine, packet) {
       const half = accepting.get(packet.to);

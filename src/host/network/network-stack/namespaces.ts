@@ -40,7 +40,7 @@ const DOT = 46;
 const ZERO = 48;
 
 /** Of the address that a text begins with. */
-function addressNumber(text: string, length = text.length): number {
+export function addressNumber(text: string, length = text.length): number {
   let sum = 0;
   let part = 0;
   for (let at = 0; at < length; at++) {

@@ -1,62 +1,117 @@
 /**
- * Address rewriting: what kube-proxy programs as iptables or nftables rules. A destination that a rule names becomes one of its backends,
- * chosen by chance or by the client's affinity. Models DNAT of the `nat` table, and masquerading of connections.
+ * Address rewriting: what kube-proxy programs into iptables, nftables or IPVS. A destination that a rule names becomes one of its backends,
+ * chosen by chance, in turn or by the client's affinity. Models DNAT, and masquerading of connections.
  */
 import type { Backend, ServiceRule } from '../../machine/kernel.ts';
 import type { Address } from '../network.ts';
 import type { Endpoint } from '../packets.ts';
 import type { Random } from '../../machine/random.ts';
 import type { TimerHeap } from '../../machine/timers.ts';
+import type { Tell } from './kernel-spans.ts';
+import { addressNumber, cidrContains } from './namespaces.ts';
 
 /** Clients whose backend is remembered for `sessionAffinity: ClientIP`. */
 const AFFINITY_ENTRIES = 1_024;
+/** Connections that a virtual server of IPVS remembers, and how long (TIME_WAIT). */
+const SCHEDULED_MAX = 1_024;
+const SCHEDULED_MS = 120_000;
 
 type Protocol = 'TCP' | 'UDP';
+
+/** Where a packet goes on. `mask` is the address that the backend sees in place of the client's. */
+export type Rewritten = Endpoint & { readonly mask?: Address };
+type Verdict = Rewritten | 'reject' | 'drop';
 
 /** The rules of one machine. */
 export interface ServiceRules {
   /** Where a packet of `client` goes: the destination itself where no rule names it. */
-  rewrite(destination: Endpoint, protocol: Protocol, client: Address): Endpoint | 'reject' | 'drop';
-  /** The address that the backend sees in place of the client's, where the rule for a connection to `destination` masquerades. */
-  maskFor(destination: Endpoint): Address | undefined;
+  rewrite(destination: Endpoint, protocol: Protocol, client: Address, traceparent?: string): Verdict;
+  /** Whether the rule for an address of the machine holds for 127.0.0.1 too: only iptables does that (route_localnet). */
+  holdsForLoopback(destination: Endpoint): boolean;
   /** Replaces all rules of `owner`. */
   set(owner: string, rules: readonly ServiceRule[]): void;
   list(): readonly ServiceRule[];
 }
 
+/** What IPVS keeps of a rule, also while its backends change. */
+interface VirtualServer {
+  turn: number;
+  readonly scheduled: { readonly backend: Backend; readonly untilMs: number }[];
+}
+
+const keyOf = ({ protocol, address, port }: ServiceRule): string => `${protocol}:${address}:${port}`;
+const isSame = (one: Backend, other: Backend): boolean => one.address === other.address && one.port === other.port;
+
+const attributesOf = (rule: ServiceRule, destination: Endpoint, client: Address, verdict: Verdict) => ({
+  'client.address': client,
+  'server.address': destination.address,
+  'server.port': destination.port,
+  'rule.service': rule.comment,
+  'rule.mode': rule.mode ?? 'iptables',
+  'rule.verdict': typeof verdict === 'string' ? verdict : verdict.mask ? 'masquerade' : 'forward',
+  ...(typeof verdict === 'string' ? {} : { 'network.peer.address': verdict.address, 'network.peer.port': verdict.port }),
+});
+
 /** No rules yet. Rules for `node` match the address of the machine itself (node ports). */
-export function createServiceRules(machineAddress: Address, timers: TimerHeap, random: Random): ServiceRules {
+export function createServiceRules(machineAddress: Address, timers: TimerHeap, random: Random, tell: Tell): ServiceRules {
   const tables = new Map<string, readonly ServiceRule[]>();
   let index = new Map<string, ServiceRule>();
+  let servers = new Map<string, VirtualServer>();
   const affinities = new Map<string, { backend: Backend; untilMs: number }>();
   const ruleFor = ({ address, port }: Endpoint, protocol: Protocol): ServiceRule | undefined =>
     index.get(`${protocol}:${address}:${port}`) ?? (address === machineAddress ? index.get(`${protocol}:node:${port}`) : undefined);
-  const boundBackend = (rule: ServiceRule, key: string): Backend | undefined => {
-    const bound = rule.affinityMs > 0 ? affinities.get(key) : undefined;
-    if (!bound || bound.untilMs <= timers.nowMs) return undefined;
-    const isStillThere = rule.backends.some(({ address, port }) => address === bound.backend.address && port === bound.backend.port);
-    return isStillThere ? bound.backend : undefined;
+  const placeAmong = (count: number, rule: ServiceRule, client: Address): number => {
+    if (!rule.scheduler) return random.below(count);
+    return (rule.scheduler === 'sh' || rule.scheduler === 'mh' ? addressNumber(client) : servers.get(keyOf(rule))!.turn++) % count;
+  };
+  const choose = (rule: ServiceRule, backends: readonly Backend[], client: Address): Backend => {
+    if (rule.affinityMs === 0) return backends[placeAmong(backends.length, rule, client)]!;
+    const key = `${client}>${rule.comment}`;
+    const bound = affinities.get(key);
+    const kept = bound && bound.untilMs > timers.nowMs ? backends.find((each) => isSame(each, bound.backend)) : undefined;
+    const backend = kept ?? backends[placeAmong(backends.length, rule, client)]!;
+    affinities.set(key, { backend, untilMs: timers.nowMs + rule.affinityMs });
+    if (affinities.size > AFFINITY_ENTRIES) affinities.delete(affinities.keys().next().value!);
+    return backend;
+  };
+  const judge = (rule: ServiceRule, client: Address): Verdict => {
+    const { insideBackends, podCidr, sourceRanges } = rule;
+    if (sourceRanges && !sourceRanges.some((cidr) => cidrContains(cidr, client))) return 'drop';
+    const backends =
+      insideBackends && (client === machineAddress || (podCidr && cidrContains(podCidr, client))) ? insideBackends : rule.backends;
+    if (backends.length === 0) return rule.withoutBackends;
+    const backend = choose(rule, backends, client);
+    if (rule.scheduler) {
+      const { scheduled } = servers.get(keyOf(rule))!;
+      if (scheduled.push({ backend, untilMs: timers.nowMs + SCHEDULED_MS }) > SCHEDULED_MAX) scheduled.shift();
+    }
+    // A pod that is led to itself would answer itself, past the rule (hairpin).
+    const isMasked = (rule.masquerades ?? backend.address === client) && client !== machineAddress;
+    return isMasked ? { ...backend, mask: machineAddress } : backend;
+  };
+  const counted = (rule: ServiceRule): ServiceRule => {
+    const recent = servers.get(keyOf(rule))?.scheduled.filter(({ untilMs }) => untilMs > timers.nowMs);
+    if (!recent) return rule;
+    const count = (each: Backend): Backend => ({ ...each, connections: recent.filter(({ backend }) => isSame(backend, each)).length });
+    return { ...rule, backends: rule.backends.map(count), ...(rule.insideBackends && { insideBackends: rule.insideBackends.map(count) }) };
   };
   return {
-    rewrite(destination, protocol, client) {
+    rewrite(destination, protocol, client, traceparent) {
       const rule = ruleFor(destination, protocol);
       if (!rule) return destination;
-      if (rule.backends.length === 0) return rule.withoutBackends;
-      const affinityKey = `${client}>${rule.address}:${rule.port}`;
-      const backend = boundBackend(rule, affinityKey) ?? rule.backends[random.below(rule.backends.length)]!;
-      if (rule.affinityMs > 0) {
-        affinities.set(affinityKey, { backend, untilMs: timers.nowMs + rule.affinityMs });
-        if (affinities.size > AFFINITY_ENTRIES) affinities.delete(affinities.keys().next().value!);
-      }
-      return backend;
+      const verdict = judge(rule, client);
+      if (traceparent) tell('service.rule', attributesOf(rule, destination, client, verdict), traceparent);
+      return verdict;
     },
-    maskFor: (destination) => (ruleFor(destination, 'TCP')?.masquerades ? machineAddress : undefined),
+    holdsForLoopback: (destination) => ruleFor(destination, 'TCP')?.mode === undefined,
     set(owner, rules) {
       if (rules.length > 0) tables.set(owner, rules);
       else tables.delete(owner);
-      index = new Map();
-      for (const table of tables.values()) for (const rule of table) index.set(`${rule.protocol}:${rule.address}:${rule.port}`, rule);
+      const all = [...tables.values()].flat();
+      index = new Map(all.map((rule) => [keyOf(rule), rule]));
+      const virtual = all.filter(({ scheduler }) => scheduler).map(keyOf);
+      servers = new Map(virtual.map((key) => [key, servers.get(key) ?? { turn: 0, scheduled: [] }]));
     },
-    list: () => [...tables.values()].flat(),
+    list: () => [...tables.values()].flat().map(counted),
   };
 }

@@ -6,6 +6,7 @@ import type { AllowedTraffic, TrafficDirection, TrafficPolicies } from '../../ma
 import type { TimerHeap } from '../../machine/timers.ts';
 import type { Address } from '../network.ts';
 import type { Endpoint } from '../packets.ts';
+import type { Tell } from './kernel-spans.ts';
 import { cidrContains } from './namespaces.ts';
 
 /** Packets whose senders repeat them, and how long they do. */
@@ -14,11 +15,15 @@ const REPEATED_MS = 30_000;
 /** Datagram flows whose answers pass, as connection tracking has them, and for how long. */
 const FLOWS_MAX = 1_024;
 const FLOW_MS = 120_000;
+/** A flow that is refused is told of once in that time. */
+const TOLD_MS = 1_000;
 
 /** The policies of one machine. */
 export interface TrafficRules {
   /** Whether `local`, an address of this machine, may talk with `remote`. `port` is that of the side that is asked. */
   allows(direction: TrafficDirection, local: Address, remote: Address, port: number, protocol: 'TCP' | 'UDP'): boolean;
+  /** Tells of a packet that `allows` did not let pass, if a policy is the reason. */
+  tellRefusal(direction: TrafficDirection, local: Address, remote: Address, port: number, traceparent?: string): void;
   /** As `allows` for a datagram; what answers one that passed passes, too. */
   allowsDatagram(direction: TrafficDirection, local: Endpoint, remote: Endpoint): boolean;
   /** Tries with every change of the rules until `attempt` says that it is over, as long as a client would. */
@@ -34,7 +39,7 @@ const covers = ({ block, ports }: AllowedTraffic, remote: Address, port: number,
   (!ports || ports.some((range) => range.protocol === protocol && port >= range.from && port <= range.to));
 
 /** No policies yet. */
-export function createTrafficRules(machineAddress: Address, timers: TimerHeap): TrafficRules {
+export function createTrafficRules(machineAddress: Address, timers: TimerHeap, tell: Tell): TrafficRules {
   let policies: TrafficPolicies | undefined;
   let repeated: { readonly attempt: () => boolean; readonly untilMs: number }[] = [];
   const flows = new Map<string, number>();
@@ -44,7 +49,18 @@ export function createTrafficRules(machineAddress: Address, timers: TimerHeap): 
     const pod = policies.pods.get(local);
     // A pod that was made a moment ago is let through when it is known.
     if (!pod) return false;
-    return pod[direction]?.some((allowed) => covers(allowed, remote, port, protocol)) ?? true;
+    return pod[direction]?.allowed.some((allowed) => covers(allowed, remote, port, protocol)) ?? true;
+  };
+  const toldUntil = new Map<string, number>();
+  const tellRefusal: TrafficRules['tellRefusal'] = (direction, local, remote, port, traceparent) => {
+    const names = policies?.pods.get(local)?.[direction]?.names;
+    const [client, server] = direction === 'egress' ? [local, remote] : [remote, local];
+    const key = `${client} ${server}:${port}`;
+    if (!names || (toldUntil.get(key) ?? 0) > timers.nowMs) return;
+    toldUntil.set(key, timers.nowMs + TOLD_MS);
+    if (toldUntil.size > FLOWS_MAX) toldUntil.delete(toldUntil.keys().next().value!);
+    const flow = { 'client.address': client, 'server.address': server, 'server.port': port };
+    tell('policy.refused', { ...flow, 'policy.direction': direction, 'policy.names': names.join() }, traceparent);
   };
   const retry = (): void => {
     const waiting = repeated.filter(({ untilMs }) => untilMs > timers.nowMs);
@@ -53,12 +69,16 @@ export function createTrafficRules(machineAddress: Address, timers: TimerHeap): 
   };
   return {
     allows,
+    tellRefusal,
     retry,
     allowsDatagram(direction, local, remote) {
       if (!policies) return true;
       const key = `${local.address}:${local.port} ${remote.address}:${remote.port}`;
       const port = direction === 'egress' ? remote.port : local.port;
-      if ((flows.get(key) ?? 0) <= timers.nowMs && !allows(direction, local.address, remote.address, port, 'UDP')) return false;
+      if ((flows.get(key) ?? 0) <= timers.nowMs && !allows(direction, local.address, remote.address, port, 'UDP')) {
+        tellRefusal(direction, local.address, remote.address, port);
+        return false;
+      }
       flows.delete(key);
       flows.set(key, timers.nowMs + FLOW_MS);
       if (flows.size > FLOWS_MAX) flows.delete(flows.keys().next().value!);

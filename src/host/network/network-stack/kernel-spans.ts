@@ -1,0 +1,17 @@
+/** What the kernel tells of packets: spans without duration, of the component `kernel`. */
+import { randomHex, type Random } from '../../machine/random.ts';
+import type { Recorder } from '../../machine/recorder.ts';
+import type { Attributes } from '../../machine/telemetry.ts';
+import type { TimerHeap } from '../../machine/timers.ts';
+
+/** Records one; without `traceparent` it is a trace of its own. */
+export type Tell = (name: string, attributes: Attributes, traceparent: string | undefined) => void;
+
+/** Tells the machine's recorder. */
+export function kernelSpans(recorder: Recorder, timers: TimerHeap, random: Random): Tell {
+  return (name, attributes, traceparent) => {
+    const [, traceId = randomHex(random, 32), parentSpanId] = traceparent?.split('-') ?? [];
+    const ids = { traceId, parentSpanId, spanId: randomHex(random, 16) };
+    recorder.span({ ...ids, name, component: 'kernel', startMs: timers.nowMs, endMs: timers.nowMs, attributes });
+  };
+}
