@@ -5,9 +5,10 @@ import { corePercent } from './load.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
 import type { Benchmark, Figures } from './simulation.ts';
 
-/** One round of scrapes. */
-const IDLE_SECONDS = 15;
-const SETTLE_MS = 5_000;
+/** Two rounds of scrapes. */
+const IDLE_SECONDS = 30;
+/** After the fast minutes, the browser takes about so long to collect their garbage. */
+const SETTLE_MS = 40_000;
 
 /** In the page: medians of five, through the API server's proxy. */
 async function storeFigures(): Promise<Figures> {
