@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, resolve } from 'node:path';
 import { build } from 'vite';
+import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
 import { buildWorkers } from './workers.mjs';
 
@@ -52,7 +53,7 @@ async function buildPage() {
     .find(({ isEntry }) => isEntry)
     .code.replace(/<\/(?=script)/gi, '<\\/')
     .replaceAll('<!--', '<!\\x2d-');
-  return { html: textOf('index.html'), style: textOf('.css'), script };
+  return { html: textOf('index.html'), style: textOf('.css'), script, output };
 }
 
 function policyFor(script) {
@@ -61,11 +62,11 @@ function policyFor(script) {
 }
 
 const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
-const [{ html, style, script }, workers] = await Promise.all([buildPage(), buildWorkers('cjs').then(packWorkers)]);
+const [{ html, style, script, output }, workers] = await Promise.all([buildPage(), buildWorkers('cjs')]);
 const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'public/favicon.svg'), 'base64')}`;
 const added = {
   '</head>': `<link rel="icon" href="${icon}" />\n<style>${style}</style>\n`,
-  '</body>': `<script type="application/json" id="packed-workers">${workers}</script>\n<script type="module">${script}</script>\n`,
+  '</body>': `<script type="application/json" id="packed-workers">${packWorkers(workers)}</script>\n<script type="text/plain" id="licences">${licencesOf([...output, ...workers])}</script>\n<script type="module">${script}</script>\n`,
 };
 const whole = html
   .replace(/\s*(<script\b[^>]*><\/script>|<link\b[^>]*>|<!--.*?-->)/gs, '')

@@ -7,6 +7,7 @@ import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build } from 'vite';
 import { scriptsInAscii } from './ascii.mjs';
+import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
@@ -81,7 +82,8 @@ export function workersInOneBuild() {
         });
       },
     },
-    generateBundle() {
+    generateBundle(_options, page) {
+      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: licencesOf([...Object.values(page), ...files]) });
       for (const file of files) this.emitFile({ type: 'asset', fileName: file.fileName, source: file.code ?? file.source });
     },
   };

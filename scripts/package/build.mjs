@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { build } from 'vite';
 import { root } from '../paths.mjs';
 import { writeDeclarations } from './declarations.mjs';
-import { collectLicences } from './licences.mjs';
+import { collectLicences } from '../licences.mjs';
 
 /**
  * The library for pages has no workers or data of its own: it names the site's files. It does so in the one form that bundlers follow,

@@ -1,11 +1,12 @@
-/** The licences of the libraries that are bundled into the package, found by what the builds took in. */
+/** The licences of the libraries that are bundled into the site and the package, found by what the builds took in. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { root } from './paths.mjs';
 
 const opening = `# Licences of what is bundled
 
 The descriptions of the API's fields and the help texts of kubectl are those of Kubernetes: Copyright The Kubernetes Authors, under the
-Apache License 2.0, whose text is this package's LICENSE.
+Apache License 2.0, whose text is that of Tabernetes' own licence.
 `;
 
 function section(folder) {
@@ -29,4 +30,11 @@ export function collectLicences() {
     },
   };
   return { plugin, text: () => [opening, ...[...folders].sort().map(section)].join('\n') };
+}
+
+/** Our own licence, and those of the libraries in these built files. */
+export function licencesOf(files) {
+  const { plugin, text } = collectLicences();
+  for (const file of files) if (file.type === 'chunk') plugin.renderChunk(file.code, file);
+  return `${text()}\n${section(root)}`;
 }
