@@ -20,3 +20,4 @@ export type { SchemaNode } from './schema/schema-node.ts';
 export { customResourceCleanup } from './apiextensions/customresourcedefinition.ts';
 export { approvalOf, isProtectedGroup } from './apiextensions/definition-validation.ts';
 export { kindsOfDefinition } from './apiextensions/custom-kind.ts';
+export { ownImageOf, type OwnImage } from './own-images.ts';

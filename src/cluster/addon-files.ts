@@ -1,18 +1,19 @@
-/** The manifests of add-ons in the student's home directory. */
+/** The manifests of add-ons, of the shop and of own images in the student's home directory. */
 import { addonManifests } from '#addons';
 import type { Files } from '#host';
+import { sampleImages } from './sample-images.ts';
+import { sampleShop } from './sample-shop.ts';
 
 /** Copies of what was last handed out, by which a student's edit is told from an older version. */
 export const ORIGINALS = '/usr/share/addons';
 
 /** Writes those that are missing, and renews those that nobody has edited. */
-export function provideAddonFiles(files: Files, home: string): void {
-  const own = `${home}/addons`;
-  for (const directory of [own, ORIGINALS])
+function provide(files: Files, own: string, originals: string, manifests: Readonly<Record<string, string>>): void {
+  for (const directory of [own, originals])
     if (!files.stat(directory, { follow: false })) files.makeDirectory(directory, { recursive: true });
   const textOf = (path: string): string | undefined => (files.stat(path)?.kind === 'file' ? files.readText(path) : undefined);
-  for (const [name, text] of Object.entries(addonManifests)) {
-    const [path, original] = [`${own}/${name}.yaml`, `${ORIGINALS}/${name}.yaml`];
+  for (const [name, text] of Object.entries(manifests)) {
+    const [path, original] = [`${own}/${name}.yaml`, `${originals}/${name}.yaml`];
     const before = textOf(original);
     const isOutdated = before !== undefined && before !== text && textOf(path) === before;
     if (files.stat(own)?.kind === 'directory' && (isOutdated || !files.stat(path, { follow: false }))) {
@@ -22,4 +23,11 @@ export function provideAddonFiles(files: Files, home: string): void {
     }
     if (before !== text) files.write(original, text);
   }
+}
+
+/** Sees to the three folders, at every start of the workstation. */
+export function provideAddonFiles(files: Files, home: string): void {
+  provide(files, `${home}/addons`, ORIGINALS, addonManifests);
+  provide(files, `${home}/applications`, '/usr/share/applications', { shop: sampleShop() });
+  provide(files, `${home}/images`, '/usr/share/images', sampleImages());
 }

@@ -309,6 +309,8 @@ export interface ExecSyncResponse {
 /** `Image/ImageStatus` (answer `{ image?: Image }`), `Image/PullImage` (answer `{ imageRef: string }`) and `Image/RemoveImage`. */
 export interface ImageRequest {
   readonly image: string;
+  /** The lab's addition, for a pull from lab.local: the data of the image's ConfigMap. */
+  readonly definition?: Readonly<Record<string, string>>;
 }
 
 /** First message of the `Runtime/PortForward` stream; after it the raw bytes of one connection into the sandbox's network namespace, as `{ data: Uint8Array }`. */

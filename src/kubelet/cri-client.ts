@@ -39,7 +39,7 @@ export interface CriClient {
   execSync(containerId: string, command: readonly string[], timeoutSeconds: number): Promise<cri.ExecSyncResponse>;
   exec(request: cri.ExecRequest): Promise<RpcStream<cri.ExecMessage, cri.ExecMessage>>;
   imageStatus(image: string): Promise<cri.Image | undefined>;
-  pullImage(image: string): Promise<string>;
+  pullImage(image: string, definition?: cri.ImageRequest['definition']): Promise<string>;
   listImages(): Promise<readonly cri.Image[]>;
   listStats(): Promise<readonly cri.ContainerStats[]>;
   events(): Promise<RpcStream<cri.ContainerEvent, never>>;
@@ -113,8 +113,14 @@ export function criClient(process: Process, port: number): CriClient {
       return stream;
     },
     imageStatus: async (image) => (await rpc.call<{ image?: cri.Image }>('Image/ImageStatus', { image })).image,
-    pullImage: async (image) =>
-      (await rpc.call<{ imageRef: string }>('Image/PullImage', { image }, { timeoutMs: PULL_TIMEOUT_MS })).imageRef,
+    pullImage: async (image, definition) =>
+      (
+        await rpc.call<{ imageRef: string }>(
+          'Image/PullImage',
+          { image, ...(definition ? { definition } : {}) },
+          { timeoutMs: PULL_TIMEOUT_MS },
+        )
+      ).imageRef,
     listImages: async () => (await rpc.call<{ images: cri.Image[] }>('Image/ListImages', {})).images,
     listStats: async () => (await call<{ stats: cri.ContainerStats[] }>('ListContainerStats', {})).stats,
     events: () => rpc.stream('Runtime/GetContainerEvents', { timeoutMs: Infinity }),

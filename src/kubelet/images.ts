@@ -1,11 +1,12 @@
 /** Images for containers: pull policy, pulls with their events, and the back-off after failures (the kubelet's image manager; parallel pulls, no credentials). */
-import type { Container, Pod } from '#api';
+import { ownImageOf, type Container, type Pod } from '#api';
 import { formatDuration } from '#apimachinery';
 import type { EventSubject, EventType } from '#client';
 import { RpcError } from '#host';
 import { keyedBackOff } from './back-off.ts';
 import type { KubeletContext } from './context.ts';
 import { rpcText } from './cri-client.ts';
+import { definitionOf } from './own-images.ts';
 
 /** Why a container waits for its image: `reason` is that of state.waiting. */
 export class ImageError extends Error {
@@ -50,7 +51,7 @@ export function referenceProblem(image: string): string | undefined {
 }
 
 /** The image manager of a kubelet. */
-export function createImages({ process, cri, recorder }: KubeletContext): Images {
+export function createImages({ process, client, cri, recorder }: KubeletContext): Images {
   const { clock } = process;
   const backOff = keyedBackOff(clock, INITIAL_BACK_OFF_MS, MAX_BACK_OFF_MS);
   const lastErrors = new Map<string, { message: string; atMs: number }>();
@@ -66,7 +67,8 @@ export function createImages({ process, cri, recorder }: KubeletContext): Images
     tell('Normal', 'Pulling', `Pulling image "${image}"`);
     const startedMs = clock.monotonicMs();
     try {
-      await cri.pullImage(image);
+      const own = ownImageOf(image);
+      await cri.pullImage(image, own && (await definitionOf(client, own)));
     } catch (error) {
       const message = rpcText(error, true);
       backOff.next(key);

@@ -1,6 +1,7 @@
 /** The catalogue: every image the lab's registries know. It stands for Docker Hub, registry.k8s.io and the rest of the Internet. */
 import { RpcError, type Crypto, type Files } from '#host';
 import { manifestDigest, type Image, type ImageVariant, type ResolvedImage } from './image.ts';
+import { ownImage } from './own-image/registry.ts';
 import { formatReference, parseReference, repositoryOf, type ImageReference } from './reference.ts';
 import { isPrivate, isRegistry, servedReference } from './registries.ts';
 import { allReleases, releaseOfTag, type Release } from './version-lines.ts';
@@ -79,7 +80,7 @@ export function createCatalogue(images: readonly Image[], options: CatalogueOpti
     }
     const served = servedReference(reference);
     if (isPrivate(repositoryOf(served))) throw accessDenied(reference);
-    const image = byRepository.get(repositoryOf(served)) ?? options.fallback?.(served);
+    const image = byRepository.get(repositoryOf(served)) ?? ownImage(served) ?? options.fallback?.(served);
     if (!image) throw unknownRepository(reference);
     const release = releaseOf(image, reference, crypto);
     if (!release) throw unresolved('NotFound', reference, `${formatReference(reference)}: not found`);

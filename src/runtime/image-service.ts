@@ -3,6 +3,8 @@ import { RpcError, type Clock, type Crypto } from '#host';
 import type { Catalogue } from './catalogue.ts';
 import type { CriImage, ImageRequest } from './cri-types.ts';
 import { configDigest, manifestDigest, pullDurationMs, sizeOf, type ResolvedImage } from './image.ts';
+import type { Definition } from './own-image/definition.ts';
+import { asDefined } from './own-image/registry.ts';
 import { formatReference, parseReference, repositoryOf } from './reference.ts';
 import type { RecordStore } from './record-store.ts';
 
@@ -16,6 +18,8 @@ export interface ImageRecord {
   readonly repoDigests: readonly string[];
   readonly sizeBytes: number;
   readonly uid: number;
+  /** Of an own image, as it was at the pull. */
+  readonly definition?: Definition;
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
@@ -51,8 +55,8 @@ function localImages({ catalogue, store, crypto }: ImageServiceOptions) {
     const withoutTag = name.replace(/:[^/@]+@/, '@');
     return store.list().find((record) => record.repoTags.includes(name) || record.repoDigests.includes(withoutTag));
   };
-  const keep = (reference: string): ImageRecord => {
-    const resolved = catalogue.resolve(reference, crypto);
+  const keep = (reference: string, definition?: Definition): ImageRecord => {
+    const resolved = asDefined(catalogue.resolve(reference, crypto), definition);
     const parsed = parseReference(reference);
     const id = configDigest(crypto, resolved);
     const known = store.get(id);
@@ -72,6 +76,7 @@ function localImages({ catalogue, store, crypto }: ImageServiceOptions) {
       repoDigests: [`${repository}@${manifestDigest(crypto, resolved)}`],
       sizeBytes: sizeOf(resolved),
       uid: resolved.image.uid ?? 0,
+      ...(definition ? { definition } : {}),
       ...(resolved.image.isSimulated ? { annotations: { [ANNOTATION_SIMULATED]: 'true' } } : {}),
     };
     store.put(record);
@@ -85,18 +90,18 @@ export function createImageService(options: ImageServiceOptions): ImageService {
   const { catalogue, store, clock, crypto } = options;
   const { find, keep } = localImages(options);
   const pulling = new Map<string, Promise<string>>();
-  const pull = async (reference: string): Promise<string> => {
-    const resolved = catalogue.resolve(reference, crypto);
+  const pull = async (reference: string, definition?: Definition): Promise<string> => {
+    const resolved = asDefined(catalogue.resolve(reference, crypto), definition);
     const known = store.get(configDigest(crypto, resolved));
     // Layers that are here are not sent again; the registry is asked nevertheless.
     await clock.sleep(known ? Math.min(pullDurationMs(resolved), 250) : pullDurationMs(resolved));
-    return keep(reference).id;
+    return keep(reference, definition).id;
   };
   return {
     require(reference) {
       const record = find(reference);
       if (!record) throw new RpcError('NotFound', `failed to get image from containerd "${reference}": image "${reference}": not found`);
-      return { record, resolved: catalogue.resolve(record.repoTags[0] ?? record.repoDigests[0]!, crypto) };
+      return { record, resolved: asDefined(catalogue.resolve(record.repoTags[0] ?? record.repoDigests[0]!, crypto), record.definition) };
     },
     preload: (reference) => void (find(reference) ?? keep(reference)),
     unary: {
@@ -105,10 +110,10 @@ export function createImageService(options: ImageServiceOptions): ImageService {
         const record = find(image);
         return record ? { image: record } : {};
       },
-      'Image/PullImage': async ({ image }: ImageRequest) => {
+      'Image/PullImage': async ({ image, definition }: ImageRequest) => {
         const running = pulling.get(image);
         if (running) return { imageRef: await running };
-        const started = pull(image);
+        const started = pull(image, definition);
         pulling.set(image, started);
         try {
           return { imageRef: await started };

@@ -12,6 +12,8 @@ const REDIRECTS: readonly (readonly [from: string, to: string])[] = [
   ['gcr.io/k8s-minikube/kubernetes-bootcamp', 'gcr.io/google-samples/kubernetes-bootcamp'],
   ['public.ecr.aws/docker/', 'docker.io/'],
   ['public.ecr.aws/nginx/nginx', 'docker.io/library/nginx'],
+  ['public.ecr.aws/bitnami/', 'docker.io/bitnami/'],
+  ['docker.io/bitnamilegacy/', 'docker.io/bitnami/'],
   ['mirror.gcr.io/', 'docker.io/'],
   ['registry.hub.docker.com/', 'docker.io/'],
   ['registry-1.docker.io/', 'docker.io/'],
@@ -32,10 +34,12 @@ export function servedReference(reference: ImageReference): ImageReference {
 const HOSTS: readonly RegExp[] = [
   /^(docker|quay|ghcr|gcr|icr|nvcr|lscr)\.io$/,
   /^(registry\.k8s\.io|k8s\.gcr\.io)$/,
-  /^((us|eu|asia)\.gcr|[\w-]+\.azurecr|[\w-]+\.ocir|[\w-]+\.icr|[\w-]+\.jfrog|[\w-]+\.kubesphere)\.io$/,
+  /^((us|eu|asia|marketplace)\.gcr|[\w-]+\.azurecr|[\w-]+\.ocir|[\w-]+\.icr|[\w-]+\.jfrog|[\w-]+\.kubesphere)\.io$/,
   /^([\w-]+-)?docker\.pkg\.(dev|github\.com)$/,
   /^(mcr\.microsoft|registry\.(gitlab|digitalocean)|[\w.-]+\.aliyuncs|docker\.pkg\.github)\.com$/,
   /^(public\.ecr\.aws|\d{12}\.dkr\.ecr\.[\w-]+\.amazonaws\.com|602401143452\.dkr\.ecr\.[\w-]+\.amazonaws\.com)$/,
+  /^(cr\.(l5d|fluentbit|jaegertracing|weaviate)|reg\.kyverno|registry\.istio|oci\.external-secrets|docker\.dragonflydb)\.io$/,
+  /^((docker\.(redpanda|gitea)|registry\.(suse|rancher|developers\.crunchydata)|ecr-public\.aws)\.com|(codeberg|registry\.fedoraproject)\.org)$/,
   /^(docker\.elastic\.co|cgr\.dev|xpkg\.upbound\.io|docker\.n8n\.io|registry\.(access\.)?redhat\.(com|io)|container-registry\.oracle\.com)$/,
 ];
 

@@ -17,6 +17,7 @@ export interface Attributes {
   readonly path: string;
   /** The field selector of a list or watch, for the Node authorizer. */
   readonly fieldSelector?: string;
+  readonly labelSelector?: string;
 }
 
 /** The answer. A reason explains a refusal where an authorizer has one, or says what allowed it. */
@@ -40,6 +41,7 @@ export function attributesOf(info: RequestInfo, user: User): Attributes {
     name,
     path,
     fieldSelector: query.get('fieldSelector') ?? '',
+    labelSelector: query.get('labelSelector') ?? '',
   };
 }
 

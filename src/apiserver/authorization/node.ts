@@ -2,7 +2,7 @@
  * The Node authorizer: a kubelet may read what its own pods name, its own Node, its own pods and its own lease, and little
  * else. What its pods name is read from the pod cache by node.
  */
-import { claimNamesOf, kindByGroupKind, type Kind, type Pod } from '#api';
+import { claimNamesOf, kindByGroupKind, ownImageOf, type Container, type Kind, type Pod } from '#api';
 import type { User } from '../authentication/user.ts';
 import type { WatchCaches } from '../watch-cache/caches.ts';
 import type { Attributes, Decision } from './attributes.ts';
@@ -20,12 +20,22 @@ const readVerbs: readonly string[] = ['get', 'list', 'watch'];
 const allow: Decision = { allowed: true, reason: '' };
 const deny = (reason: string): Decision => ({ allowed: false, reason });
 
+const containersOf = ({ spec }: Pod): Container[] => [
+  ...(spec?.initContainers ?? []),
+  ...(spec?.containers ?? []),
+  ...(spec?.ephemeralContainers ?? []),
+];
+
+/** Whether a selector is that of the ConfigMaps which define one of a pod's images. */
+const selectsImageOf = (pod: Pod, selector: string): boolean =>
+  containersOf(pod).some(({ image = '' }) => ownImageOf(image)?.labelSelector === selector);
+
 /** Whether a pod names a Secret, ConfigMap or claim of its namespace. */
 function podNames(pod: Pod, resource: string, name: string): boolean {
   const { spec } = pod;
   if (!spec) return false;
   const volumes = spec.volumes ?? [];
-  const containers = [...(spec.initContainers ?? []), ...(spec.containers ?? []), ...(spec.ephemeralContainers ?? [])];
+  const containers = containersOf(pod);
   if (resource === 'persistentvolumeclaims') return claimNamesOf(pod).includes(name);
   if (resource === 'secrets') {
     return (
@@ -87,9 +97,11 @@ export function createNodeAuthorizer(caches: WatchCaches): (attributes: Attribut
       : [];
 
   const authorizeNamed = (node: string, attributes: Attributes): Decision => {
-    const { verb, name, namespace, resource, subresource } = attributes;
+    const { verb, name, namespace, resource, subresource, labelSelector } = attributes;
     if (!readVerbs.includes(verb)) return deny(`can only get individual resources of this type`);
     if (subresource) return deny('cannot get subresource');
+    if (resource === 'configmaps' && verb === 'list' && labelSelector && podsOf(node).some((pod) => selectsImageOf(pod, labelSelector)))
+      return allow;
     if (!name) return deny('can only list/watch with a single name');
     const related = podsOf(node).some((pod) => pod.metadata.namespace === namespace && podNames(pod, resource, name));
     return related ? allow : deny(`no relationship found between node '${node}' and this object`);

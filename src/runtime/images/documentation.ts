@@ -34,7 +34,19 @@ export const documentationImages: readonly Image[] = [
   },
   { ...nginx, repository: 'registry.k8s.io/nginx', releases: [], versions: { lines: '1.7:9', latest: '' } },
   { ...busybox, repository: 'registry.k8s.io/busybox', releases: [], versions: { lines: '1.27:2 1.24' } },
-  { ...redis, repository: 'registry.k8s.io/redis', releases: [{ version: 'e2e', tags: ['e2e', 'v1'], env: { REDIS_VERSION: '3.0.7' } }] },
+  {
+    ...redis,
+    repository: 'registry.k8s.io/redis',
+    releases: [
+      {
+        version: 'e2e',
+        tags: ['e2e', 'v1'],
+        // The guestbook's tutorial asks for it by this.
+        digest: 'sha256:cb111d1bd870a6a471385a4a69ad17469d326e9dd91e0e455350cacf36e1b3ee',
+        env: { REDIS_VERSION: '3.0.7' },
+      },
+    ],
+  },
   {
     repository: 'registry.k8s.io/hpa-example',
     releases: [{ version: 'latest', tags: ['latest', 'v1'] }],

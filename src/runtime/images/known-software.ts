@@ -197,6 +197,8 @@ const PORTS: Readonly<Record<string, readonly number[]>> = Object.freeze({
   'subicura/hello': [3000],
   'fortio/fortio': [8080, 8079],
   'gcr.io/kuar-demo/kuard-amd64': [8080],
+  'ghcr.io/stefanprodan/podinfo': [9898],
+  'openzipkin/zipkin': [9411],
   'quay.io/prometheus/prometheus': [9090],
   'registry.k8s.io/goproxy': [8080],
   'registry.k8s.io/ingress-nginx/controller': [80, 443, 8443, 10254],
@@ -205,7 +207,7 @@ const PORTS: Readonly<Record<string, readonly number[]>> = Object.freeze({
 
 /** Projects and images of registry.k8s.io for which the lab has no program: whole projects end in a slash. */
 const KUBERNETES_PROJECTS =
-  'autoscaling/ build-image/ cloud-provider-gcp/ cluster-api/ cpa/ descheduler/ dns/ external-dns/ gateway-api/ git-sync/ ingress-nginx/ jobset/ kube-state-metrics/ kubebuilder/ kueue/ lws/ metrics-server/ nfd/ node-problem-detector/ prometheus-adapter/ provider-aws/ provider-os/ scheduler-plugins/ security-profiles-operator/ sig-storage/ addon-resizer cassandra cluster-autoscaler cluster-proportional-autoscaler-amd64 conformance cuda-vector-add debian-base defaultbackend defaultbackend-amd64 elasticsearch fluentd-elasticsearch fluentd-gcp goproxy heapster-amd64 heapster-influxdb-amd64 heapster-grafana-amd64 k8s-dns-dnsmasq-nanny-amd64 k8s-dns-kube-dns-amd64 k8s-dns-sidecar-amd64 metrics-server-amd64 node-problem-detector-amd64 kubernetes-dashboard-amd64 kubernetes-zookeeper prometheus-dummy-exporter prometheus-to-sd sd-dummy-exporter volume-nfs'.split(
+  'autoscaling/ build-image/ cloud-provider-gcp/ cluster-api/ cpa/ descheduler/ dns/ external-dns/ gateway-api/ git-sync/ ingress-nginx/ jobset/ kube-state-metrics/ kubebuilder/ kueue/ lws/ metrics-server/ nfd/ node-problem-detector/ prometheus-adapter/ provider-aws/ provider-os/ scheduler-plugins/ security-profiles-operator/ sig-storage/ addon-resizer cassandra cluster-autoscaler cluster-proportional-autoscaler-amd64 conformance cuda-vector-add debian-base defaultbackend defaultbackend-amd64 elasticsearch fluentd-elasticsearch fluentd-gcp goproxy heapster-amd64 heapster-influxdb-amd64 heapster-grafana-amd64 k8s-dns-dnsmasq-nanny-amd64 k8s-dns-kube-dns-amd64 k8s-dns-sidecar-amd64 metrics-server-amd64 node-problem-detector-amd64 kubernetes-dashboard-amd64 kubernetes-zookeeper prometheus-dummy-exporter prometheus-to-sd sd-dummy-exporter volume-nfs guestbook redis-slave kubernetes-kafka example-dns-backend example-dns-frontend exechealthz-amd64 peer-finder mongodb-install spark zeppelin update-demo node-problem-detector git-sync'.split(
     ' ',
   );
 

@@ -132,7 +132,7 @@ const VERSIONS: Readonly<Record<string, VersionLines>> = Object.freeze({
     latest: '18',
     variants: '(?:jdk|jre|ea)?-?(?:ALPINE|DEBIAN|oracle|oraclelinux\\d)?(?:-?jre|-?jdk)?',
   },
-  'library/zookeeper': { lines: '3.9:4 3.8:5 3.7:2 3.6:4 3.5:10 3.4:14' },
+  'library/zookeeper': { lines: '3.9:4 3.8:5 3.7:2 3.6:4 3.5:10 3.4:14', variants: 'temurin|jre-\\d+' },
   'library/cassandra': { lines: '5.0:6 4.1:10 4.0:19 3.11:19 3.0:32 2.2:19 2.1:22', variants: 'DEBIAN|UBUNTU' },
   'library/nats': {
     lines: '2.12:2 2.11:11 2.10:29 2.9:25 2.8:4 2.7:4 2.6:6 2.5:0 2.4:0 2.3:4 2.2:6 2.1:9 2.0:4 1.4:1',

@@ -66,6 +66,18 @@ describe('the registries', () => {
     expect(catalogue.resolve(reference, crypto).image.isSimulated).toBe(true);
   });
 
+  it('have what well-known demos and tutorials ask for', () => {
+    const references = `gcr.io/google-samples/microservices-demo/adservice:v0.2.0 busybox:latest@sha256:${'a'.repeat(64)} mongo:3.4 rabbitmq:3
+      openzipkin/zipkin postgres:9.4 kodekloud/examplevotingapp_vote:v1 robotshop/rs-web:2.1.0 rabbitmq:3.7-management-alpine redis:4.0.6
+      redis:6.2-alpine redis:7.0.7 wordpress:4.8-apache mysql:5.6 gcr.io/google-samples/xtrabackup:1.0 gcr.io/google_samples/gb-redisslave:v3
+      registry.k8s.io/kubernetes-zookeeper:1.0-3.4.10 registry.k8s.io/guestbook:v3 registry.k8s.io/redis-slave:v2 registry.k8s.io/nginx-slim:0.21
+      registry.k8s.io/nginx-slim:0.24 registry.k8s.io/redis@sha256:cb111d1bd870a6a471385a4a69ad17469d326e9dd91e0e455350cacf36e1b3ee
+      registry.k8s.io/e2e-test-images/agnhost:2.39 registry.k8s.io/echoserver:1.4 gcr.io/google-samples/node-hello:1.0 kicbase/echo-server:1.0
+      gcr.io/google-samples/hello-go-gke:1.0 hashicorp/http-echo:1.0 cr.l5d.io/linkerd/proxy:stable-2.14.10 bitnamilegacy/postgresql:16
+      cr.fluentbit.io/fluent/fluent-bit:3.1 zookeeper:3.9-jre-17 registry.k8s.io/fluentd-gcp:1.30 curlimages/curl:8.16.0`;
+    for (const reference of references.split(/\s+/)) expect.soft(() => versionOf(reference), reference).not.toThrow();
+  });
+
   const denied = 'pull access denied, repository does not exist or may require authorization';
   it.each([
     ['nginx:1.999', 'docker.io/library/nginx:1.999: not found'],

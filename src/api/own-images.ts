@@ -1,0 +1,13 @@
+/** The lab's addition: the image `lab.local/NAME:TAG` is defined by a ConfigMap with the label `tabernetes.dev/image: NAME`. */
+
+/** Where to look for the definition of an image. */
+export interface OwnImage {
+  readonly labelSelector: string;
+  readonly tag: string;
+}
+
+/** Undefined for an image of another registry. */
+export function ownImageOf(image: string): OwnImage | undefined {
+  const [, name, tag = 'latest'] = /^lab\.local\/([\w./-]+)(?::([\w.-]+))?/.exec(image) ?? [];
+  return name === undefined ? undefined : { labelSelector: `tabernetes.dev/image=${name}`, tag };
+}

@@ -1,0 +1,66 @@
+/** The program of every own image: an HTTP server that starts, answers, takes memory and fails as its definition says. */
+import type { HttpHandler, Process, Program } from '#host';
+import { durationMs, goLog } from '../go-program.ts';
+import { listenOn, targetOf, text, untilTold } from '../http-server.ts';
+import { quantityBytes } from '../quantity-bytes.ts';
+import { problemsOf, settingsOf, type Settings } from './definition.ts';
+
+const LEAK_BYTES_PER_SECOND = 2 * 2 ** 20;
+/** A hung server gives a request up after this, so that they do not pile up for ever. */
+const HANG_MS = 600_000;
+
+function handler(process: Process, settings: Settings, hasFailed: () => boolean): HttpHandler {
+  const answer = `${settings.answer.replace(/\$\((\w+)\)/g, (whole, name: string) => process.env[name] ?? whole).trimEnd()}\n`;
+  const delayMs = durationMs(settings.delay)!;
+  // Errors are spread evenly, not drawn: ten requests show the share.
+  let owedPercent = 0;
+  return async ({ method, path }) => {
+    if (hasFailed() && settings.failure === 'hang') return process.clock.sleep(HANG_MS).then(() => text('timed out\n', 503));
+    if (targetOf(path).path === '/healthz') return text('ok\n');
+    if (delayMs > 0) await process.clock.sleep(delayMs);
+    if (hasFailed() && settings.failure === 'errors') owedPercent += Number(settings.errorPercent);
+    const isError = owedPercent >= 100;
+    owedPercent %= 100;
+    await goLog(process, `${method} ${path} ${isError ? 500 : 200}`);
+    if (isError) return text('internal server error\n', 500);
+    return answer.startsWith('<') ? { status: 200, headers: [['content-type', 'text/html; charset=utf-8']], body: answer } : text(answer);
+  };
+}
+
+/** Settles only where the application ends by itself. */
+async function live(process: Process, settings: Settings): Promise<number> {
+  const { clock } = process;
+  const cpuMillis = Number.parseInt(settings.cpu);
+  let memoryBytes = quantityBytes(settings.memory);
+  let hasFailed = false;
+  process.declareUsage({ cpuMillis, memoryBytes });
+  await goLog(process, 'starting');
+  await clock.sleep(durationMs(settings.startup)!);
+  const answer = handler(process, settings, () => hasFailed);
+  if (!(await listenOn(process, Number(settings.port), answer))) return 1;
+  await goLog(process, `listening on :${settings.port}`);
+  await clock.sleep(durationMs(settings.failAfter)!);
+  hasFailed = true;
+  if (settings.failure === 'crash') return goLog(process, `exiting with code ${settings.exitCode}`).then(() => Number(settings.exitCode));
+  // The container's limit ends this, or the kubelet when the node runs short.
+  while (settings.failure === 'leak') {
+    await clock.sleep(1_000);
+    memoryBytes += LEAK_BYTES_PER_SECOND;
+    process.declareUsage({ cpuMillis, memoryBytes });
+  }
+  return new Promise(() => undefined);
+}
+
+/** Ends with 2 where the pod overrides a setting with nonsense, with 1 where a variable or file that it needs is missing. */
+export const application: Program = async (process) => {
+  const settings = settingsOf(process.env);
+  const problems = problemsOf(settings);
+  if (problems) return goLog(process, `fatal: ${problems}`).then(() => 2);
+  const missing = settings.needs
+    .split(/[\s,]+/)
+    .find((name) => name && !(name.startsWith('/') ? process.files.stat(name) : process.env[name]));
+  if (missing) return goLog(process, `fatal: ${missing} is missing`).then(() => 1);
+  if (settings.failure !== 'ignore-term') return Promise.race([untilTold(process).then(() => 0), live(process, settings)]);
+  process.onSignal('TERM', () => void goLog(process, 'ignoring SIGTERM'));
+  return live(process, settings);
+};

@@ -1,0 +1,55 @@
+/** What a ConfigMap says of an own image. Each key becomes a variable of the image (`failAfter`: APP_FAIL_AFTER), as by ENV in a Dockerfile. */
+import { durationMs } from '../go-program.ts';
+
+/** The data of the ConfigMap. */
+export type Definition = Readonly<Record<string, string>>;
+
+type Form = readonly [words: string, fits: (value: string) => boolean];
+
+const FAILURES: readonly string[] = ['none', 'crash', 'hang', 'errors', 'leak', 'ignore-term'];
+
+const between = (least: number, most: number): Form => [
+  `a number from ${least} to ${most}`,
+  (value) => /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most,
+];
+const TEXT: Form = ['text', () => true];
+const DURATION: Form = ['a duration such as 20s', (value) => durationMs(value) !== undefined];
+
+/** Every key, with its default and its form. */
+const KEYS = {
+  tag: ['latest', TEXT],
+  port: ['8080', between(1, 65_535)],
+  answer: ['Hello from $(HOSTNAME)', TEXT],
+  delay: ['0s', DURATION],
+  startup: ['0s', DURATION],
+  memory: ['16Mi', ['a size such as 64Mi', (value) => /^\d{1,7}(\.\d+)?[KMG]i$/.test(value)]],
+  cpu: ['1m', ['thousandths of a core, such as 250m', (value) => /^\d{1,6}m$/.test(value)]],
+  needs: ['', TEXT],
+  failure: ['none', [`one of ${FAILURES.join(', ')}`, (value) => FAILURES.includes(value)]],
+  failAfter: ['0s', DURATION],
+  exitCode: ['1', between(0, 255)],
+  errorPercent: ['100', between(0, 100)],
+} satisfies Record<string, readonly [string, Form]>;
+
+/** A definition with every key. */
+export type Settings = Readonly<Record<keyof typeof KEYS, string>>;
+
+const variableOf = (key: string): string => `APP_${key.replace(/[A-Z]/g, '_$&').toUpperCase()}`;
+
+/** All that is wrong with a definition; empty where nothing is. */
+export const problemsOf = (definition: Definition): string =>
+  Object.entries(definition)
+    .flatMap(([key, value]) => {
+      if (!Object.hasOwn(KEYS, key)) return [`unknown key "${key}" (known: ${Object.keys(KEYS).join(', ')})`];
+      const [, [words, fits]] = KEYS[key as keyof Settings];
+      return fits(value) ? [] : [`${key}: ${JSON.stringify(value)} must be ${words}`];
+    })
+    .join('; ');
+
+/** The environment of the image. */
+export const variablesOf = (definition: Definition): Record<string, string> =>
+  Object.fromEntries(Object.entries(definition).map(([key, value]) => [variableOf(key), value]));
+
+/** What a container's environment says, with the defaults. */
+export const settingsOf = (env: Readonly<Record<string, string | undefined>>): Settings =>
+  Object.fromEntries(Object.entries(KEYS).map(([key, [usual]]) => [key, env[variableOf(key)] ?? usual])) as Settings;
