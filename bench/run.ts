@@ -4,6 +4,7 @@
  */
 import { parseArgs } from 'node:util';
 import { addonsBenchmark } from './add-ons.ts';
+import { applicationsBenchmark } from './applications.ts';
 import { browserBenchmarks } from './browser.ts';
 import { buildOf } from './build-of.ts';
 import { etcdBenchmarks } from './etcd.ts';
@@ -72,6 +73,7 @@ const benchmarks = [
   ...etcdBenchmarks,
   ...targetBenchmarks(seconds),
   addonsBenchmark(seconds),
+  applicationsBenchmark(seconds),
 ].filter(({ runBuild }) => against === undefined || runBuild);
 const filters = positionals.length > 0 ? positionals : [''];
 for (const filter of filters)
