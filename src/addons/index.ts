@@ -7,3 +7,5 @@ export { kubeRbacProxy } from './exporters/kube-rbac-proxy.ts';
 export { kubeStateMetrics } from './exporters/kube-state-metrics.ts';
 export { nodeExporter } from './exporters/node-exporter.ts';
 export { prometheus } from './prometheus/prometheus.ts';
+export { ingressNginx, waitShutdown } from './ingress/controller.ts';
+export { webhookCertgen } from './ingress/certgen.ts';

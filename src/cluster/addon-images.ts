@@ -1,5 +1,16 @@
 /** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
-import { kubeRbacProxy, kubeStateMetrics, nodeExporter, logAgent, logStore, metricsServer, prometheus } from '#addons';
+import {
+  ingressNginx,
+  waitShutdown,
+  webhookCertgen,
+  kubeRbacProxy,
+  kubeStateMetrics,
+  nodeExporter,
+  logAgent,
+  logStore,
+  metricsServer,
+  prometheus,
+} from '#addons';
 import { userland, type Image } from '#runtime';
 import { componentImage, type ComponentImage } from './component-image.ts';
 
@@ -12,6 +23,8 @@ interface AddonImage extends Omit<ComponentImage, 'version'> {
   readonly lines?: string;
   /** Built on busybox: it has a shell, wget and kill. */
   readonly hasBusybox?: boolean;
+  /** Further programs beside busybox, by path. */
+  readonly tools?: Readonly<Record<string, ComponentImage['program']>>;
 }
 
 const PROMETHEUS: Omit<AddonImage, 'repository'> = {
@@ -39,6 +52,35 @@ const NODE_EXPORTER: Omit<AddonImage, 'repository'> = {
 const ADDON_IMAGES: readonly AddonImage[] = [
   { repository: 'quay.io/prometheus/prometheus', ...PROMETHEUS },
   { repository: 'docker.io/prom/prometheus', ...PROMETHEUS },
+  {
+    repository: 'registry.k8s.io/ingress-nginx/controller',
+    versions: ['v1.13.0'],
+    lines: '1:15.9',
+    path: '/nginx-ingress-controller',
+    program: ingressNginx,
+    hasBusybox: true,
+    tools: { '/wait-shutdown': waitShutdown },
+    sizeBytes: 112_000_000,
+    cpuMillis: 2,
+    memoryBytes: 60 * MIB,
+  },
+  {
+    repository: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
+    versions: [
+      'v1.6.0',
+      'v20231226-1a7112e06',
+      'v20231011-8b53cabe0',
+      'v20230407',
+      'v20230312-helm-chart-4.5.2-28-g66a760794',
+      'v20220916-gd32f8c343',
+    ],
+    lines: '1:6.9',
+    path: '/kube-webhook-certgen',
+    program: webhookCertgen,
+    sizeBytes: 26_000_000,
+    cpuMillis: 1,
+    memoryBytes: 8 * MIB,
+  },
   {
     repository: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
     versions: ['v2.16.0'],
@@ -92,10 +134,10 @@ const ADDON_IMAGES: readonly AddonImage[] = [
 
 /** As the registries hold them. */
 export const addonImages = (): readonly Image[] =>
-  ADDON_IMAGES.map(({ versions, lines, hasBusybox, ...image }) => ({
+  ADDON_IMAGES.map(({ versions, lines, hasBusybox, tools, ...image }) => ({
     ...componentImage({ ...image, version: versions[0] }),
     releases: versions.map((version) => ({ version, tags: [version] })),
     ...(lines ? { versions: { lines, prefix: 'v' } as const } : {}),
-    ...(hasBusybox && { programs: userland({ system: 'busybox', own: { [image.path]: image.program } }) }),
+    ...(hasBusybox && { programs: userland({ system: 'busybox', own: { ...tools, [image.path]: image.program } }) }),
     pullMs: undefined,
   }));

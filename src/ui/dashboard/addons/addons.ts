@@ -5,6 +5,7 @@ import type { AnyObject } from '../context.ts';
 export const ADDONS = {
   'metrics-server': { plural: 'deployments', namespace: 'kube-system', name: 'metrics-server' },
   monitoring: { plural: 'deployments', namespace: 'monitoring', name: 'prometheus' },
+  ingress: { plural: 'deployments', namespace: 'ingress-nginx', name: 'ingress-nginx-controller' },
   logging: { plural: 'deployments', namespace: 'logging', name: 'log-store' },
   dashboard: { plural: 'serviceaccounts', namespace: 'dashboard', name: 'viewer' },
 } as const;

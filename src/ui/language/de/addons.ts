@@ -9,6 +9,8 @@ export const addons: Catalogue['addons'] = {
       'Nur das jeweilige Kubelet weiß, wie viel CPU und Speicher seine Pods brauchen. metrics-server sammelt die neuesten Werte für kubectl top, Autoscaler und dieses Dashboard.',
     monitoring:
       'Kubernetes hebt seine Metriken nicht auf. Prometheus sammelt sie bei allen Komponenten, speichert sie für Diagramme und schlägt Alarm.',
+    ingress:
+      'Ein Ingress tut von allein nichts. Dieser Controller liest ihn und reicht Anfragen von außen an Pods weiter, nach Host und Pfad.',
     logging:
       'Ein Log liegt auf seinem Node und wird mit seinem Pod gelöscht. Ein Agent auf jedem Node kopiert die Zeilen in einen Speicher, wo du sie später durchsuchen kannst.',
     dashboard: 'Ein Dashboard darf, was sein Konto darf. Hier kommen zwei ServiceAccounts dazu: admin darf alles, viewer darf nur lesen.',

@@ -9,6 +9,7 @@ export const english = {
       'Only each kubelet knows how much CPU and memory its pods use. metrics-server collects the newest figures for kubectl top, autoscalers and this dashboard.',
     monitoring:
       'Kubernetes keeps no history of its metrics. Prometheus collects them from all components, keeps them for charts, and raises alerts.',
+    ingress: 'An Ingress does nothing by itself. This controller reads it and passes requests from outside on to pods, by host and path.',
     logging:
       'A log lies on its node and is deleted with its pod. An agent on every node copies the lines to a store, where you can search them later.',
     dashboard: 'A dashboard may do what its account may do. This adds two service accounts: admin may do everything, viewer may only look.',

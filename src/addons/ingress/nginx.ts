@@ -1,0 +1,77 @@
+/** The phases of a request in nginx' order: redirects, access by address, by password, then the backend. */
+import { isValidCidr } from '#apimachinery';
+import { cidrContains, header, randomHex, type HttpAnswer, type HttpHandler, type Process } from '#host';
+import { checkPassword } from './passwords.ts';
+import { annotation, locationOf, serverOf, type Location } from './routes.ts';
+import type { Store } from './store.ts';
+import { passOn } from './upstream.ts';
+import { logAccess, logProblem, ownPage, type Visit } from './visit.ts';
+
+const BODY_BYTES_MAX = 1024 ** 2;
+const REQUEST_CPU_MS = 0.2;
+
+function redirect({ store, request, scheme, host, path }: Visit, location: Location | undefined): HttpAnswer | undefined {
+  const server = serverOf(store.routes(), host);
+  const ingress = (location ?? server?.locations[0])?.ingress;
+  if (server?.appRoot && path === '/') return ownPage(302, ['location', `${scheme}://${header(request.headers, 'host')}${server.appRoot}`]);
+  const temporal = annotation(location?.ingress, 'temporal-redirect');
+  const moved = temporal ?? annotation(location?.ingress, 'permanent-redirect');
+  if (moved) return ownPage(temporal ? 302 : 301, ['location', moved.replace('$request_uri', () => request.path)]);
+  const wantsTls =
+    annotation(ingress, 'force-ssl-redirect') === 'true' || (server?.secret && annotation(ingress, 'ssl-redirect') !== 'false');
+  return scheme === 'http' && wantsTls ? ownPage(308, ['location', `https://${host}${request.path.replace(/^\/$/, '')}`]) : undefined;
+}
+
+const rangesOf = (text = ''): string[] => (text.match(/[^\s,]+/g) ?? []).map((range) => (range.includes('/') ? range : `${range}/32`));
+
+/** A guard that cannot be read lets nobody in. */
+function refusal(visit: Visit, { ingress }: Location): [why: string, answer: HttpAnswer] | undefined {
+  const { request, store, process } = visit;
+  const allowed = rangesOf(annotation(ingress, 'allowlist-source-range') ?? annotation(ingress, 'whitelist-source-range'));
+  const denied = rangesOf(annotation(ingress, 'denylist-source-range'));
+  const bad = [...allowed, ...denied].find((range) => isValidCidr(range).length > 0);
+  if (bad) return [`the annotation does not contain a valid IP address or network: ${bad}`, ownPage(503)];
+  const hasClient = (range: string): boolean => !range.includes(':') && cidrContains(range, request.peer.address);
+  if (denied.some(hasClient) || (allowed.length > 0 && !allowed.some(hasClient))) return ['access forbidden by rule', ownPage(403)];
+  if (ingress.metadata.annotations?.['nginx.ingress.kubernetes.io/auth-url']) return ['the lab does not ask an auth-url', ownPage(503)];
+  const type = annotation(ingress, 'auth-type');
+  if (!type) return undefined;
+  if (type !== 'basic') return [`the lab has no auth-type "${type}"`, ownPage(503)];
+  const own = `${ingress.metadata.namespace}/`;
+  const key = own + (annotation(ingress, 'auth-secret') ?? '').replace(own, '');
+  const file = store.secret(key)?.data?.['auth'];
+  if (!file) return [`the secret ${key} does not exist or does not contain a key with value auth`, ownPage(503)];
+  const { user, problem } = checkPassword(process.crypto, atob(file), header(request.headers, 'authorization') ?? '');
+  visit.user = user;
+  return problem ? [problem, ownPage(401, ['www-authenticate', `Basic realm="${annotation(ingress, 'auth-realm') ?? ''}"`])] : undefined;
+}
+
+async function answerTo(visit: Visit, turns: WeakMap<object, number>): Promise<HttpAnswer> {
+  const location = locationOf(visit.store.routes(), visit.host, visit.path);
+  const elsewhere = redirect(visit, location);
+  if (elsewhere || !location) return elsewhere ?? ownPage(404);
+  const refused = refusal(visit, location);
+  if (refused) return logProblem(visit, refused[0]).then(() => refused[1]);
+  try {
+    visit.body = await visit.request.text(BODY_BYTES_MAX);
+  } catch (error) {
+    if (error instanceof RangeError) return ownPage(413);
+    throw error;
+  }
+  return passOn(visit, location, turns);
+}
+
+/** Serves one of the two ports. */
+export function nginx(process: Process, store: Store, scheme: Visit['scheme']): HttpHandler {
+  const turns = new WeakMap<object, number>();
+  return async (request) => {
+    const host = (header(request.headers, 'host') ?? '').toLowerCase().replace(/\.?(:\d+)?$/, '');
+    const id = header(request.headers, 'x-request-id') ?? randomHex(process.random, 32);
+    const path = request.path.split('?')[0]!;
+    const visit: Visit = { process, store, request, scheme, host, path, id, startMs: process.clock.monotonicMs(), tries: [] };
+    process.spendCpu(REQUEST_CPU_MS);
+    const answer = await answerTo(visit, turns);
+    if (typeof answer.body === 'string') await logAccess(visit, answer.status, answer.body.length);
+    return answer;
+  };
+}

@@ -1,0 +1,48 @@
+/** Basic authentication against a file of htpasswd: its default `$apr1$`, and `$1$`, `{SHA}` and `{PLAIN}`. Left out: bcrypt. */
+import type { Crypto } from '#host';
+
+const DIGITS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+const PASSWORD_LENGTH_MAX = 256;
+const BASIC = /^Basic ((?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}==|[a-z\d+/]{3}=)?)$/i;
+
+/** All texts here have one character per byte. */
+const digest = (crypto: Crypto, algorithm: 'md5' | 'sha1', text: string): string =>
+  String.fromCharCode(
+    ...crypto.digest(
+      algorithm,
+      Uint8Array.from(text, (letter) => letter.charCodeAt(0)),
+    ),
+  );
+
+function md5Crypt(crypto: Crypto, password: string, magic: string, salt: string): string {
+  const md5 = (text: string): string => digest(crypto, 'md5', text);
+  let sum = password + magic + salt + ''.padEnd(password.length, md5(password + salt + password));
+  for (let bits = password.length; bits > 0; bits >>= 1) sum += bits & 1 ? '\0' : password.charAt(0);
+  sum = md5(sum);
+  for (let round = 0; round < 1_000; round++)
+    sum = md5((round % 2 ? password : sum) + (round % 3 ? salt : '') + (round % 7 ? password : '') + (round % 2 ? sum : password));
+  let text = `${magic}${salt}$`;
+  for (const places of [[0, 6, 12], [1, 7, 13], [2, 8, 14], [3, 9, 15], [4, 10, 5], [11]]) {
+    const value = places.reduce((bits, at) => (bits << 8) | sum.charCodeAt(at), 0);
+    for (let digit = 0; digit <= places.length; digit++) text += DIGITS.charAt((value >> (6 * digit)) & 63);
+  }
+  return text;
+}
+
+/** The user that an Authorization header names, and why the file does not let them in. */
+export function checkPassword(crypto: Crypto, file: string, authorization: string): { user?: string; problem?: string } {
+  const [, user, password = ''] = /^([^:\n]+):(.*)$/.exec(atob(BASIC.exec(authorization)?.[1] ?? '')) ?? [];
+  if (!user) return { problem: 'no user/password was provided for basic authentication' };
+  const hash = file
+    .split(/\r?\n/)
+    .find((line) => line.startsWith(`${user}:`))
+    ?.split(':')[1];
+  if (hash === undefined) return { user, problem: `user "${user}" was not found` };
+  const [, magic, salt = ''] = /^(\$(?:apr)?1\$)([^$]{0,8})/.exec(hash) ?? [];
+  if (!magic && !/^\{(SHA|PLAIN)\}/.test(hash))
+    return { user, problem: `user "${user}": the lab reads only $apr1$, $1$, {SHA} and {PLAIN}` };
+  const isRight = magic
+    ? password.length <= PASSWORD_LENGTH_MAX && hash === md5Crypt(crypto, password, magic, salt)
+    : hash === `{PLAIN}${password}` || hash === `{SHA}${btoa(digest(crypto, 'sha1', password))}`;
+  return isRight ? { user } : { user, problem: `user "${user}": password mismatch` };
+}

@@ -1,0 +1,147 @@
+/** From Ingresses to nginx' servers and locations, and from a request to its location. Pure. */
+import type { Ingress, IngressBackend } from '#api';
+import { objectKey } from '#apimachinery';
+import { compilePattern, type Pattern } from '../prometheus/regexp.ts';
+
+const PREFIX = 'nginx.ingress.kubernetes.io/';
+const ANNOTATIONS = [
+  'rewrite-target',
+  'use-regex',
+  'ssl-redirect',
+  'force-ssl-redirect',
+  'app-root',
+  'permanent-redirect',
+  'temporal-redirect',
+  'canary',
+  'canary-weight',
+  'canary-weight-total',
+  'canary-by-header',
+  'canary-by-header-value',
+  'canary-by-cookie',
+  'auth-type',
+  'auth-secret',
+  'auth-realm',
+  'whitelist-source-range',
+  'allowlist-source-range',
+  'denylist-source-range',
+  'affinity',
+  'session-cookie-name',
+  'session-cookie-max-age',
+  'backend-protocol',
+  'upstream-vhost',
+  'proxy-read-timeout',
+] as const;
+/** The server for every host that no other has. */
+const ANY_HOST = '_';
+
+/** One of the annotations that are acted on. */
+export const annotation = (ingress: Ingress | undefined, name: (typeof ANNOTATIONS)[number]): string | undefined =>
+  ingress?.metadata.annotations?.[PREFIX + name];
+
+/** Those of ingress-nginx that are not. */
+export const ignoredAnnotations = ({ metadata }: Ingress): string[] =>
+  Object.keys(metadata.annotations ?? {}).filter((key) => key.startsWith(PREFIX) && !ANNOTATIONS.some((name) => PREFIX + name === key));
+
+/** A backend, and the Ingress that names it. */
+export interface Destination {
+  readonly ingress: Ingress;
+  readonly backend: IngressBackend;
+}
+
+/** A path of a host. */
+export interface Location extends Destination {
+  readonly path: string;
+  readonly pathType: string;
+  pattern?: Pattern;
+  canary?: Destination;
+}
+
+/** A host. */
+export interface Server {
+  /** In the order in which they are tried. */
+  locations: Location[];
+  fallback?: Location;
+  /** `namespace/name` of its Secret, where it has TLS. */
+  secret?: string;
+  appRoot?: string | undefined;
+}
+
+/** What is served, and what had to be left out. */
+export interface Routes {
+  readonly servers: Map<string, Server>;
+  readonly problems: { readonly ingress: Ingress; readonly text: string }[];
+}
+
+/** A wildcard stands for one label. */
+const wildcardOf = (host: string): string => host.replace(/^[^.]+/, '*');
+/** Whether one of `names` is the host or its wildcard. */
+export const covers = (names: readonly string[], host: string): boolean => names.includes(host) || names.includes(wildcardOf(host));
+
+const isCanary = (ingress: Ingress): boolean => annotation(ingress, 'canary') === 'true';
+const wantsRegex = ({ ingress, path }: Location): boolean =>
+  annotation(ingress, 'use-regex') === 'true' || (annotation(ingress, 'rewrite-target') ?? path) !== path;
+
+function add({ servers, problems }: Routes, ingress: Ingress): void {
+  const { rules = [{}], tls = [], defaultBackend } = ingress.spec ?? {};
+  for (const rule of rules) {
+    const host = rule.host || ANY_HOST;
+    const server = servers.get(host) ?? { locations: [] };
+    for (const { path = '/', pathType, backend } of rule.http?.paths ?? []) {
+      const same = server.locations.find((other) => other.path === path && (other.pathType === 'Exact') === (pathType === 'Exact'));
+      const rival = (isCanary(ingress) ? same?.canary : same)?.ingress;
+      if (rival === ingress) continue;
+      if (rival) problems.push({ ingress, text: `host "${host}" and path "${path}" is already defined in ingress ${objectKey(rival)}` });
+      else if (!isCanary(ingress)) server.locations.push({ ingress, backend, path, pathType });
+      else if (same) same.canary = { ingress, backend };
+    }
+    if (isCanary(ingress)) continue;
+    servers.set(host, server);
+    server.appRoot ??= annotation(ingress, 'app-root');
+    if (defaultBackend) server.fallback ??= { ingress, backend: defaultBackend, path: '/', pathType: 'Prefix' };
+    const secured = tls.find(({ hosts }) => (hosts ? covers(hosts, host) : host !== ANY_HOST));
+    if (secured) server.secret ??= `${ingress.metadata.namespace}/${secured.secretName ?? ''}`;
+  }
+}
+
+/** Of two Ingresses with the same host and path the earlier one counts. */
+export function planRoutes(ingresses: readonly Ingress[]): Routes {
+  const routes: Routes = { servers: new Map(), problems: [] };
+  for (const ingress of [...ingresses.filter((each) => !isCanary(each)), ...ingresses.filter(isCanary)]) add(routes, ingress);
+  for (const server of routes.servers.values()) {
+    server.locations.sort((a, b) => b.path.length - a.path.length || Number(b.pathType === 'Exact') - Number(a.pathType === 'Exact'));
+    // A known trap of ingress-nginx: one regular expression makes one of every path of its host.
+    if (!server.locations.some(wantsRegex)) continue;
+    for (const location of server.locations) {
+      try {
+        location.pattern = compilePattern(`(?i:${location.path}).*`);
+      } catch (error) {
+        routes.problems.push({ ingress: location.ingress, text: `path "${location.path}" is not served: ${String(error)}` });
+      }
+    }
+    server.locations = server.locations.filter(({ pattern }) => pattern);
+  }
+  return routes;
+}
+
+/** The server that answers for a host. */
+export const serverOf = ({ servers }: Routes, host: string): Server | undefined =>
+  servers.get(host) ?? servers.get(wildcardOf(host)) ?? servers.get(ANY_HOST);
+
+function matches({ pattern, path, pathType }: Location, asked: string): boolean {
+  if (pattern) return pattern(asked) !== undefined;
+  if (pathType === 'Prefix') return `${asked}/`.startsWith(path.replace(/\/?$/, '/'));
+  return pathType === 'Exact' ? asked === path : asked.startsWith(path);
+}
+
+/** The longest path that matches, or a default backend. */
+export function locationOf(routes: Routes, host: string, path: string): Location | undefined {
+  const server = serverOf(routes, host);
+  return server?.locations.find((location) => matches(location, path)) ?? server?.fallback ?? routes.servers.get(ANY_HOST)?.fallback;
+}
+
+/** The path that the backend is asked for. */
+export function rewritten({ ingress, pattern, path }: Location, asked: string): string {
+  const target = annotation(ingress, 'rewrite-target');
+  const groups = pattern?.(asked);
+  return target && groups && target !== path ? target.replace(/\$(\d)/g, (_, at: string) => groups[at] ?? '') : asked;
+}

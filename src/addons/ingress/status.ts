@@ -1,0 +1,84 @@
+/** What the controller tells of Ingresses: their address, Sync events, and in its log what it does not serve. Its replicas all come to the same, and elect no leader. */
+import type { Ingress, Pod, Service } from '#api';
+import { isNotFound, objectKey } from '#apimachinery';
+import { eventRecorder, klogTelemetry, resources, type InformerFactory, type RestClient } from '#client';
+import type { Flags, Process } from '#host';
+import { logError } from '../exporters/exporter.ts';
+import { ignoredAnnotations } from './routes.ts';
+import { INGRESSES, type Store } from './store.ts';
+
+const GATHER_MS = 500;
+const RETRY_MS = 10_000;
+
+const shownIn = ({ status }: Ingress | Service): string[] =>
+  status?.loadBalancer?.ingress?.map(({ ip, hostname }) => ip ?? hostname ?? '') ?? [];
+const hasHostPort = ({ spec }: Pod): boolean =>
+  Boolean(spec?.hostNetwork || spec?.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort)));
+
+/** Those of the published Service; without one, or while it is pending and they listen there, the nodes of the controller's pods. */
+function addressesOf(service: Service | undefined, pods: readonly Pod[]): string[] {
+  const ofService = service ? [...shownIn(service), ...(service.spec?.externalIPs ?? [])] : [];
+  if (ofService.length > 0) return ofService;
+  if (service?.spec?.clusterIP && service.spec.type !== 'LoadBalancer') return [service.spec.clusterIP];
+  const serving = pods.filter(
+    (pod) => (!service || hasHostPort(pod)) && pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'),
+  );
+  return [...new Set(serving.flatMap(({ status }) => status?.hostIP ?? []))].sort();
+}
+
+/** For the life of the process. */
+export function reportStatus(process: Process, flags: Flags, client: RestClient, informers: InformerFactory, store: Store): void {
+  const { clock, env } = process;
+  const telemetry = klogTelemetry(process);
+  const events = eventRecorder({ client, clock, telemetry, component: 'nginx-ingress-controller' });
+  const namespace = env['POD_NAMESPACE']!;
+  const pods = informers.informer(resources.pods, { namespace });
+  const services = informers.informer(resources.services, { namespace });
+  const told = new WeakMap<Ingress, boolean>();
+  let served = new Set<string>();
+  const addresses = (): readonly string[] => {
+    if (flags.get('publish-status-address')) return flags.list('publish-status-address');
+    const labels = Object.entries(pods.lister.get(`${namespace}/${env['POD_NAME']}`)?.metadata.labels ?? {}).filter(
+      ([key]) => !/(hash|generation|version)$/.test(key),
+    );
+    const replicas = pods.lister.list().filter(({ metadata }) => labels.every(([key, value]) => metadata.labels?.[key] === value));
+    return addressesOf(services.lister.get(flags.get('publish-service') ?? ''), replicas);
+  };
+  const tell = (ingress: Ingress, isOurs: boolean): void => {
+    const which = `ingress="${objectKey(ingress)}"`;
+    told.set(ingress, isOurs);
+    if (!isOurs) return telemetry.log('info', `"Ignoring ingress because of error while validating ingress class" ${which}`);
+    events.event(ingress, 'Normal', 'Sync', 'Scheduled for sync');
+    for (const name of ignoredAnnotations(ingress)) telemetry.log('warning', `${name} has no effect here ${which}`);
+    for (const problem of store.routes().problems) if (problem.ingress === ingress) telemetry.log('warning', `${problem.text} ${which}`);
+  };
+  const sync = (): void => {
+    const reached = addresses();
+    for (const ingress of store.ingresses.lister.list()) {
+      const isOurs = store.isOurs(ingress);
+      if (told.get(ingress) !== isOurs) tell(ingress, isOurs);
+      const wanted = isOurs ? reached : [];
+      if ((!isOurs && !served.has(objectKey(ingress))) || shownIn(ingress).join() === wanted.join()) continue;
+      const loadBalancer = { ingress: wanted.map((ip) => (/^[\d.]+$/.test(ip) ? { ip } : { hostname: ip })) };
+      client.updateStatus(INGRESSES, { ...ingress, status: { loadBalancer } }).catch((error: unknown) => {
+        if (isNotFound(error)) return;
+        logError(process, error, 'error updating ingress rule: ');
+        clock.after(RETRY_MS, wake);
+      });
+    }
+    served = new Set(store.ours().map(objectKey));
+  };
+  let isDue = false;
+  function wake(): void {
+    if (isDue) return;
+    isDue = true;
+    clock.after(GATHER_MS, () => {
+      isDue = false;
+      sync();
+    });
+  }
+  void informers.synced().then(() => {
+    for (const informer of [store.ingresses, store.classes, pods, services])
+      informer.addHandler({ added: wake, updated: wake, deleted: wake });
+  });
+}

@@ -1,0 +1,123 @@
+/** What the controller knows of the cluster: its Ingresses as routes, the pods behind Services, certificates and password files. */
+import type { Ingress, IngressClass, Secret } from '#api';
+import { objectKey } from '#apimachinery';
+import { klogTelemetry, resources, type Informer, type InformerFactory, type Resource } from '#client';
+import type { Flags, Identity, Process } from '#host';
+import { covers, planRoutes, serverOf, type Destination, type Routes } from './routes.ts';
+
+/** As the client addresses them. */
+export const INGRESSES: Resource<Ingress> = {
+  group: 'networking.k8s.io',
+  version: 'v1',
+  kind: 'Ingress',
+  plural: 'ingresses',
+  scope: 'Namespaced',
+};
+const CLASSES: Resource<IngressClass> = {
+  group: 'networking.k8s.io',
+  version: 'v1',
+  kind: 'IngressClass',
+  plural: 'ingressclasses',
+  scope: 'Cluster',
+};
+
+/** Where a ready pod listens. */
+export interface Endpoint {
+  readonly address: string;
+  readonly port: number;
+}
+
+/** Caches that keep themselves current. */
+export interface Store {
+  readonly ingresses: Informer<Ingress>;
+  readonly classes: Informer<IngressClass>;
+  isOurs(ingress: Ingress): boolean;
+  /** The oldest first. */
+  ours(): Ingress[];
+  routes(): Routes;
+  /** Or why there are none. */
+  endpoints(destination: Destination): readonly Endpoint[] | string;
+  secret(key: string): Secret | undefined;
+  /** Undefined where the fake certificate has to do. */
+  identityFor(host: string): Identity | undefined;
+}
+
+/** Throws where the Secret holds no key pair. */
+function identityIn({ crypto }: Process, secret: Secret | undefined): Identity {
+  if (!secret) throw new Error('local SSL certificate was not found');
+  const chain = crypto.certificatesFromPem(atob(secret.data?.['tls.crt'] ?? ''));
+  if (chain.length === 0) throw new Error('no certificate PEM data found');
+  return { chain, key: crypto.keyFromPem(atob(secret.data?.['tls.key'] ?? '')) };
+}
+
+function certificates(process: Process, secrets: Informer<Secret>): (key?: string, host?: string) => Identity | undefined {
+  const read = new WeakMap<Secret, Identity>();
+  return (key, host) => {
+    if (!key || key.endsWith('/')) return undefined;
+    try {
+      const secret = secrets.lister.get(key);
+      const identity = (secret && read.get(secret)) ?? identityIn(process, secret);
+      read.set(secret!, identity);
+      const { dnsNames, subject } = identity.chain[0]!;
+      if (!host || covers([...dnsNames, subject.commonName], host)) return identity;
+      throw new Error(`it does not contain a Common Name or Subject Alternative Name for server "${host}"`);
+    } catch (error) {
+      klogTelemetry(process).log(
+        'warning',
+        `Error getting SSL certificate "${key}": ${(error as Error).message}. Using default certificate`,
+      );
+      return undefined;
+    }
+  };
+}
+
+/** Over informers that the caller starts. */
+export function createStore(process: Process, flags: Flags, informers: InformerFactory): Store {
+  const namespace = flags.get('watch-namespace');
+  const scope = namespace ? { namespace } : {};
+  const ingresses = informers.informer(INGRESSES, scope);
+  const classes = informers.informer(CLASSES);
+  const services = informers.informer(resources.services, scope).lister;
+  const slices = informers.informer(resources.endpointslices, scope).lister;
+  const secrets = informers.informer(resources.secrets, scope);
+  const certificate = certificates(process, secrets);
+  let routes: Routes | undefined;
+  const forget = (): void => (routes = undefined);
+  for (const informer of [ingresses, classes]) informer.addHandler({ added: forget, updated: forget, deleted: forget });
+  const age = (ingress: Ingress): string => `${ingress.metadata.creationTimestamp} ${objectKey(ingress)}`;
+  const store: Store = {
+    ingresses,
+    classes,
+    isOurs({ spec, metadata }) {
+      if (spec?.ingressClassName)
+        return classes.lister.get(spec.ingressClassName)?.spec?.controller === (flags.get('controller-class') ?? 'k8s.io/ingress-nginx');
+      const named = metadata.annotations?.['kubernetes.io/ingress.class'];
+      return named ? named === (flags.get('ingress-class') ?? 'nginx') : flags.boolean('watch-ingress-without-class', false);
+    },
+    ours: () =>
+      ingresses.lister
+        .list()
+        .filter((each) => store.isOurs(each))
+        .sort((a, b) => (age(a) < age(b) ? -1 : 1)),
+    routes: () => (routes ??= planRoutes(store.ours())),
+    secret: (key) => secrets.lister.get(key),
+    identityFor: (host) => certificate(serverOf(store.routes(), host)?.secret, host) ?? certificate(flags.get('default-ssl-certificate')),
+    endpoints({ ingress, backend: { service: wanted } }) {
+      const key = `${ingress.metadata.namespace}/${wanted?.name ?? ''}`;
+      const service = services.get(key);
+      if (!service) return `Error obtaining Endpoints for Service "${key}": no object matching key "${key}" in local store`;
+      if (service.spec?.type === 'ExternalName') return `Service "${key}" is an ExternalName, which the lab's controller does not follow`;
+      const { name, number } = wanted?.port ?? {};
+      const served = service.spec?.ports?.find((each) => (name ? each.name === name : each.port === number || each.targetPort === number));
+      const found = slices.inNamespace(ingress.metadata.namespace ?? '').flatMap(({ metadata, ports, endpoints }) => {
+        const port = served && ports?.find((each) => (each.name ?? '') === (served.name ?? ''))?.port;
+        if (!port || metadata.labels?.['kubernetes.io/service-name'] !== wanted?.name) return [];
+        return (endpoints ?? [])
+          .filter(({ conditions }) => conditions?.ready !== false)
+          .map(({ addresses }) => ({ address: addresses[0]!, port }));
+      });
+      return found.length > 0 ? found : `Service "${key}" does not have any active Endpoint.`;
+    },
+  };
+  return store;
+}

@@ -1,0 +1,70 @@
+/** One request on its way through nginx: what is learnt of it, nginx' own pages, and its lines in the logs. */
+import { header, HTTP_REASONS, type HeaderPairs, type HttpAnswer, type IncomingRequest, type Process } from '#host';
+import type { Store } from './store.ts';
+
+/** A request. What is not read-only is filled in on the way. */
+export interface Visit {
+  readonly process: Process;
+  readonly store: Store;
+  readonly request: IncomingRequest;
+  readonly scheme: 'http' | 'https';
+  /** Without port, in lower case. */
+  readonly host: string;
+  /** Without query. */
+  readonly path: string;
+  readonly id: string;
+  readonly startMs: number;
+  readonly tries: { readonly at: string; readonly status: number; readonly ms: number }[];
+  user?: string | undefined;
+  upstream?: string;
+  canary?: string;
+  body?: string;
+}
+
+const OWN_REASONS: Readonly<Record<number, string>> = {
+  308: 'Permanent Redirect',
+  401: 'Authorization Required',
+  413: 'Request Entity Too Large',
+  502: 'Bad Gateway',
+  503: 'Service Temporarily Unavailable',
+  504: 'Gateway Time-out',
+};
+
+/** What nginx answers by itself. */
+export function ownPage(status: number, ...headers: HeaderPairs): HttpAnswer {
+  const title = `${status} ${OWN_REASONS[status] ?? HTTP_REASONS[status]}`;
+  const body = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n`;
+  return { status, headers: [['content-type', 'text/html'], ['content-length', `${body.length}`], ...headers], body };
+}
+
+const lineOf = ({ method, path }: IncomingRequest): string => `${method} ${path} HTTP/1.1`;
+const seconds = (ms: number): string => (ms / 1_000).toFixed(3);
+
+/** A line of the error log. */
+export function logProblem({ process, request, host }: Visit, text: string): Promise<void> {
+  const time = new Date(process.clock.wallMs()).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
+  return process.stderr.write(
+    `${time} [error] ${process.pid}#${process.pid}: ${text}, client: ${request.peer.address}, server: ${host}, request: "${lineOf(request)}"\n`,
+  );
+}
+
+/** A line of the access log, in the format `upstreaminfo`. */
+export function logAccess(visit: Visit, status: number, bytes: number): Promise<void> {
+  const { process, request, tries, user = '-', upstream = 'upstream-default-backend', canary = '', body = '' } = visit;
+  const [, day, month, year, time] = new Date(process.clock.wallMs()).toUTCString().split(' ');
+  const quoted = (name: string): string => `"${header(request.headers, name) ?? '-'}"`;
+  const each = (field: (tried: Visit['tries'][number], at: number) => string | number): string => tries.map(field).join(', ') || '-';
+  const fields = [
+    `${request.peer.address} - ${user} [${day}/${month}/${year}:${time} +0000] "${lineOf(request)}" ${status} ${bytes}`,
+    quoted('referer'),
+    quoted('user-agent'),
+    [lineOf(request), ...request.headers.map((pair) => pair.join(': ')), '', body].join('\r\n').length,
+    `${seconds(process.clock.monotonicMs() - visit.startMs)} [${upstream}] [${canary}]`,
+    each(({ at }) => at),
+    each((_, at) => (at === tries.length - 1 ? bytes : 0)),
+    each(({ ms }) => seconds(ms)),
+    each((tried) => tried.status),
+    visit.id,
+  ];
+  return process.stdout.write(`${fields.join(' ')}\n`);
+}
