@@ -140,4 +140,6 @@ export const addonImages = (): readonly Image[] =>
     ...(lines ? { versions: { lines, prefix: 'v' } as const } : {}),
     ...(hasBusybox && { programs: userland({ system: 'busybox', own: { ...tools, [image.path]: image.program } }) }),
     pullMs: undefined,
+    // Its pods come and go like any others: their end is no fault of the machine.
+    component: undefined,
   }));

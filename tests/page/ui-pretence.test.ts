@@ -106,7 +106,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await expect.poll(status).toContain('No etcd leader');
     await page.getByRole('button', { name: 'Faults 1' }).waitFor();
     await page.getByRole('button', { name: 'etcd on control-plane-2' }).press('Escape');
-    await page.getByRole('log', { name: 'What just happened' }).getByText('etcd on control-plane-2 is failed').waitFor();
+    await page.getByRole('log', { name: 'What just happened' }).getByText('etcd on control-plane-2 has failed').waitFor();
   });
 
   test('names every thing on the map by what it is, where and how it does', async () => {

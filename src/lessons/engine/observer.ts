@@ -69,6 +69,8 @@ export class Observer {
   #etcdCalls: SeenEtcdCall[] = [];
   #looks: string[] = [];
   #spans: LabEvents['span'][] = [];
+  /** Applications call each other all the time: kept apart, that pushes nothing else out. */
+  #traffic: LabEvents['span'][] = [];
   #led: EtcdFact['led'] = [];
   #served: EtcdFact['served'][number][] = [];
   #goneBefore: readonly Gone[] = [];
@@ -117,7 +119,7 @@ export class Observer {
   #take(span: LabEvents['span'], onChange: () => void): void {
     // A batch of an earlier step may come late.
     if (span.wallMs + (span.endMs - span.startMs) < this.#sinceMs) return;
-    push(this.#spans, span);
+    push(span.name === 'call' || span.name === 'policy.refused' ? this.#traffic : this.#spans, span);
     const request = requestOf(span, this.#sinceMs);
     if (request) push(this.#requests, request);
     const look = lookOf(span, request);
@@ -163,6 +165,7 @@ export class Observer {
     this.#etcdCalls = [];
     this.#looks = [];
     this.#spans = [];
+    this.#traffic = [];
     this.#led = [];
     this.#served = [];
     this.#noteServing();
@@ -216,7 +219,7 @@ export class Observer {
       case 'looks':
         return this.#looks;
       case 'spans':
-        return this.#spans;
+        return [...this.#spans, ...this.#traffic];
       case 'gone':
         return this.#lists.gone.slice(this.#goneBefore.length);
       case 'faults':

@@ -28,6 +28,7 @@ import type { english as story } from './en/story.ts';
 import type { english as time } from './en/time.ts';
 import type { english as topology } from './en/topology.ts';
 import type { english as trace } from './en/trace.ts';
+import type { english as traffic } from './en/traffic.ts';
 import type { english as reasons } from './en/reasons.ts';
 import type { english as without } from './en/without.ts';
 import type { english as work } from './en/work.ts';
@@ -63,6 +64,7 @@ export interface Catalogue {
   readonly time: typeof time;
   readonly topology: typeof topology;
   readonly trace: typeof trace;
+  readonly traffic: typeof traffic;
   readonly reasons: typeof reasons;
   readonly without: typeof without;
   readonly work: typeof work;

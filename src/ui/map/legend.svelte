@@ -7,6 +7,7 @@
   import { PANELS } from '../panel/index.ts';
   import { keyOf, type PodObject } from '../state/objects.ts';
   import LegendKeys from './legend-keys.svelte';
+  import TrafficHost from './traffic-host.svelte';
   import type { Zoom } from './zoom.svelte.ts';
 
   const { zoom, pending, hasTiles }: { zoom: Zoom; pending: readonly PodObject[]; hasTiles: boolean } = $props();
@@ -29,9 +30,10 @@
       </button>
     </p>
   {/if}
-  <LegendKeys />
+  <TrafficHost />
+  {#if !lab.traffic?.isGraphShown}<LegendKeys />{/if}
   <StartLearning isBrief />
-  {#if hasTiles || zoom.isNear}
+  {#if (hasTiles || zoom.isNear) && !lab.traffic?.isGraphShown}
     <div class="zoom" role="group" aria-label={words.zoom.label}>
       <button
         type="button"

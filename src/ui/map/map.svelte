@@ -18,6 +18,7 @@
   import { rowNeeds } from './row-needs.ts';
   import Row from './row.svelte';
   import { createTextWidth } from './text-width.ts';
+  import TrafficHost from './traffic-host.svelte';
   import Workstation from './workstation.svelte';
   import { Zoom } from './zoom.svelte.ts';
 
@@ -55,24 +56,26 @@
 <section class="map" aria-label={mapWords().title} data-pane>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
   <div class="frame" bind:this={frame} bind:clientWidth={widthPx} bind:clientHeight={heightPx} onkeydown={takeKey} {@attach zoom.gestures}>
-    <div class="sheet" class:notes={layout.hasNotes} class:roomy={layout.isRoomy} {@attach boxes.surface}>
-      {#if balancer && station}
-        {#await import('./links.svelte') then { default: Links }}
-          <Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} />
-        {:catch error}<NotLoaded {error} />{/await}
-      {/if}
-      <div class="head">
-        {#if station}<Workstation machine={station} {boxes} />{/if}
-        {#if balancer}<LoadBalancer machine={balancer} {boxes} />{/if}
-      </div>
-      {#each rows as row, at (row.role)}
-        <div class={at === 0 ? 'fan' : 'bus'}></div>
-        <Row {row} {boxes} {pods} {owners} {groupOf} {layout} sight={layout.rows[at]!} isNear={zoom.isNear} {textWidth} />
-      {:else}
-        <p class="empty">{mapWords().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
-      {/each}
-      <div class="foot"></div>
-    </div>
+    {#if lab.traffic?.isGraphShown}<TrafficHost room={[widthPx, heightPx]} />{:else}
+      <div class="sheet" class:notes={layout.hasNotes} class:roomy={layout.isRoomy} {@attach boxes.surface}>
+        {#if balancer && station}
+          {#await import('./links.svelte') then { default: Links }}
+            <Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} />
+          {:catch error}<NotLoaded {error} />{/await}
+        {/if}
+        <div class="head">
+          {#if station}<Workstation machine={station} {boxes} />{/if}
+          {#if balancer}<LoadBalancer machine={balancer} {boxes} />{/if}
+        </div>
+        {#each rows as row, at (row.role)}
+          <div class={at === 0 ? 'fan' : 'bus'}></div>
+          <Row {row} {boxes} {pods} {owners} {groupOf} {layout} sight={layout.rows[at]!} isNear={zoom.isNear} {textWidth} />
+        {:else}
+          <p class="empty">{mapWords().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
+        {/each}
+        <div class="foot"></div>
+        <TrafficHost {boxes} />
+      </div>{/if}
   </div>
   {#if frame}<MenuHost surface={frame} />{/if}
   <Legend {zoom} {pending} hasTiles={fitting.rows.some(({ form }) => form === 'tile')} />

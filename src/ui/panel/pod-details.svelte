@@ -8,6 +8,7 @@
   import { withoutPod } from '../words/without.ts';
   import { askApi } from './api.ts';
   import LessonAbout from '../learn/lesson-about.svelte';
+  import NotLoaded from '../map/not-loaded.svelte';
   import BreakIt from './break-it.svelte';
   import Facts from './facts.svelte';
   import LogTail from './log-tail.svelte';
@@ -77,6 +78,12 @@
     ]}
   />
   {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
+  {#if lab.traffic}
+    {#await import('../traffic/pod-calls.svelte') then { default: PodCalls }}<PodCalls
+        {pod}
+        calls={lab.traffic?.calls ?? []}
+      />{:catch error}<NotLoaded {error} />{/await}
+  {/if}
   <Facts {facts} />
   {#if page.reaches('dashboard')}<p>
       <button type="button" class="link" onclick={() => page.showObject('pods', namespace, name)}>{words.pod.page}</button>

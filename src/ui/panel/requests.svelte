@@ -1,6 +1,6 @@
 <!-- A request followed: the commands that can be, and the numbered hops of one; the same numbers stand on the map. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { getViews } from '../context.ts';
   import { timeWords } from '../language/en/time.ts';
   import { clockText } from '../words/lab-clock.ts';
@@ -15,6 +15,11 @@
     [afterMs > 0 ? words.after(tookText(afterMs)) : '', tookMs >= 0.05 ? words.took(tookText(tookMs)) : '']
       .filter((part) => part !== '')
       .join(', ');
+
+  $effect(() => {
+    void lab.traffic?.fetchChanges;
+    untrack(() => trace.include(lab.traffic));
+  });
 
   onMount(() => {
     trace.open();

@@ -13,9 +13,11 @@ import { toldFaults } from '../words/fault-words.ts';
 import { labWords } from '../language/en/lab.ts';
 import { reasonOf } from '../language/reason-of.ts';
 import { textOf, type Speakable } from '../language/text-of.ts';
+import { isTraffic } from '../trace/span-fields.ts';
 import { Beat, SHOWN_EVERY_MS } from './beat.ts';
 import { createPacedBatch, createSharedBatches, type Batched } from './frame-batch.ts';
 import { Gathered } from './gathered.ts';
+import { LateTraffic } from './late-traffic.svelte.ts';
 import { LatestWork } from './latest-work.svelte.ts';
 import type { KubeObject, NodeObject, PodObject } from './objects.ts';
 import { CLOCK_PERIOD_MS, Pace } from './pace.ts';
@@ -89,6 +91,7 @@ export class LabView {
   story = $state.raw<FailoverStory | undefined>(undefined);
   #led: Leadership | undefined;
   #isBootMarked = false;
+  readonly #traffic: LateTraffic = new LateTraffic(this);
   #ids = 0;
   #looks = 0;
   #heardTime: LabEvents['time'] | undefined;
@@ -129,12 +132,17 @@ export class LabView {
     return this.#failure === undefined ? '' : reasonOf(this.#failure);
   }
 
+  get traffic(): LateTraffic['loaded'] {
+    return this.#traffic.loaded;
+  }
+
   /** Shows this lab from now on. */
   attach(lab: Lab): void {
     this.lab = lab;
     this.#ends.push(
       lab.on('machine', (machine) => this.#note(machine)),
       lab.on('span', (span) => {
+        if (isTraffic(span)) return this.#traffic.note(span);
         this.work.note(span);
         this.until.hearSpan(span);
         this.#slowBatch.request();
@@ -207,6 +215,7 @@ export class LabView {
     for (const end of this.#ends.splice(0)) end();
     for (const batch of [this.#batch, this.#slowBatch, this.#logBatch]) batch.cancel();
     for (const list of this.#lists) list.stop();
+    this.#traffic.stop();
   }
 
   #every(ms: number): number {
@@ -226,6 +235,7 @@ export class LabView {
     this.#changed.take();
     this.happened = [];
     this.work.clear();
+    this.#traffic.stop();
     this.recording.clear();
     this.#isBootMarked = false;
     this.until.wait(undefined);
@@ -311,6 +321,7 @@ export class LabView {
     this.nowMs = nowMs;
     this.time = this.#heardTime ?? this.time;
     this.#withClock.show();
+    this.#tell(this.traffic?.show(nowMs) ?? []);
   }
 
   #followStory(): void {

@@ -5,6 +5,8 @@
 import type { Lab } from '#lab';
 import type { FollowedRequest, Span } from '../trace/followed-request.ts';
 import { commandOf, commandsIn, followRequest, hopNumbers } from '../trace/hops.ts';
+import { isTraffic } from '../trace/span-fields.ts';
+import type { Traffic } from '../traffic/traffic.svelte.ts';
 import type { Batched, FrameBatch } from './frame-batch.ts';
 
 /** Spans that are remembered, and how many are dropped at once when they are too many. */
@@ -35,13 +37,14 @@ export class RequestTrace {
   /** What is looked at, in words; undefined while closed or while there is no command. */
   readonly followed = $derived.by((): FollowedRequest | undefined => {
     const shown = this.#shown;
-    return shown && followRequest(shown.spans, shown.root, shown.loadBalancer);
+    return shown && (this.#traffic?.fetches.follow(shown.root, shown.spans) ?? followRequest(shown.spans, shown.root, shown.loadBalancer));
   });
   /** Numbers of hops by what they stand at on the map. */
   readonly numbers = $derived(hopNumbers(this.followed));
   /** The command the reader chose; undefined: the newest. */
   #chosen: string | undefined;
   #loadBalancer: () => string | undefined = () => undefined;
+  #traffic: Traffic | undefined;
   #spans: Span[] = [];
   readonly #batch: FrameBatch;
 
@@ -73,6 +76,12 @@ export class RequestTrace {
     this.#show();
   }
 
+  /** Lists the requests to applications, too; called again when they have changed. */
+  include(traffic: Traffic | undefined): void {
+    this.#traffic = traffic;
+    this.#show();
+  }
+
   close(): void {
     this.isOpen = false;
     this.#shown = undefined;
@@ -80,6 +89,7 @@ export class RequestTrace {
   }
 
   #take(span: Span): void {
+    if (isTraffic(span)) return;
     this.#spans.push(span);
     if (this.#spans.length > SPANS_MAX) this.#spans.splice(0, SPANS_DROPPED);
     if (this.isOpen) this.#batch.request();
@@ -87,7 +97,9 @@ export class RequestTrace {
 
   #show(): void {
     if (!this.isOpen) return;
-    const roots = commandsIn(this.#spans);
+    if (this.#traffic) this.#traffic.chosen = this.#chosen;
+    const endOf = ({ wallMs, startMs, endMs }: Span): number => wallMs + endMs - startMs;
+    const roots = [...(this.#traffic?.fetches.roots.reverse() ?? []), ...commandsIn(this.#spans)].sort((a, b) => endOf(b) - endOf(a));
     this.commands = roots.slice(0, COMMANDS_MAX).map((root) => ({ traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs }));
     const root = roots.find(({ traceId }) => traceId === this.#chosen) ?? roots[0];
     this.#shown = root && { root, spans: this.#spans, loadBalancer: this.#loadBalancer() };

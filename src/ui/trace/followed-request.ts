@@ -6,8 +6,10 @@ export type Span = LabEvents['span'];
 
 /** A station of the request, in the order of time. */
 export interface Hop {
-  /** Key of the thing on the map: `machine` or `machine/component`. */
+  /** Key of the thing on the map: `machine`, `machine/component`, or `part:namespace/name` of an application. */
   readonly at: string;
+  /** `namespace/name`, where it is a pod. */
+  readonly pod?: string;
   readonly title: string;
   /** What was done there, a sentence or a few. */
   readonly did: string;

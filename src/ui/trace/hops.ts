@@ -29,7 +29,7 @@ export function commandsIn(spans: readonly Span[]): Span[] {
 }
 
 /** What the command line was. */
-export const commandOf = (root: Span): string => `kubectl ${text(root, 'process.command_args')}`.trim();
+export const commandOf = (root: Span): string => `${root.name} ${text(root, 'process.command_args') || text(root, 'url.full')}`.trim();
 
 /** The request of a command that matters: its last write, else one that was handed on, else its last read. */
 function mainRequest(requests: readonly Span[], own: readonly Span[]): Span | undefined {
@@ -113,7 +113,7 @@ export function followRequest(spans: readonly Span[], root: Span, loadBalancer: 
   const requests = below(own, root).filter(({ component }) => component === 'kube-apiserver');
   const main = mainRequest(requests, own);
   const hops: Hop[] = [
-    { at: root.machine, title: places.on('kubectl', root.machine), did: commandOf(root), afterMs: 0, tookMs: took(root) },
+    { at: root.machine, title: places.on(root.name, root.machine), did: commandOf(root), afterMs: 0, tookMs: took(root) },
   ];
   if (!main) {
     const all = [...hops, { at: root.machine, title: places.then, did: request.unheard }];

@@ -106,7 +106,7 @@ describe('what happened', () => {
       'kube-scheduler on a is active: it holds the lease',
     ]);
     expect(texts(happenings(before, { ...before, power: 'off', state: 'off', components: [] }))).toEqual(['a is off']);
-    expect(texts(happenings(before, { ...before, components: [etcd('follower', 3, 'failed')] }))).toEqual(['etcd on a is failed']);
+    expect(texts(happenings(before, { ...before, components: [etcd('follower', 3, 'failed')] }))).toEqual(['etcd on a has failed']);
   });
 
   test('is a fault where power or a freeze is in it, and none while a machine boots', () => {

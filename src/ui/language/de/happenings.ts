@@ -42,5 +42,7 @@ export const happenings: Catalogue['happenings'] = {
   nodeReady: (node, isReady) => `${node} wird ${isReady ? 'Ready' : 'NotReady'}`,
   cordoned: (node, isCordoned) => `${node} ${isCordoned ? 'gesperrt' : 'entsperrt'}`,
   pods: (name, more, status) => `Pod ${name}${more > 0 ? ` und ${more} mehr` : ''}: ${status || 'gelöscht'}`,
+  silent: (part, caller, policies) => `${part} antwortet ${caller} nicht mehr${policies && `: NetworkPolicy ${policies}`}`,
+  answers: (part) => `${part} antwortet wieder`,
   noLonger: (fault) => `vorbei: ${fault}`,
 };

@@ -29,6 +29,7 @@ import { story } from './story.ts';
 import { time } from './time.ts';
 import { topology } from './topology.ts';
 import { trace } from './trace.ts';
+import { traffic } from './traffic.ts';
 import { reasons } from './reasons.ts';
 import { without } from './without.ts';
 import { work } from './work.ts';
@@ -63,6 +64,7 @@ export const de: Catalogue = {
   time,
   topology,
   trace,
+  traffic,
   reasons,
   without,
   work,

@@ -145,7 +145,7 @@ export const panel: Catalogue['panel'] = {
   requests: {
     title: 'Der Weg einer Anfrage',
     empty:
-      'Tippe im Terminal einen kubectl-Befehl, zum Beispiel "kubectl create deployment web --image=nginx": Sein Weg durch den Cluster steht dann hier, und auf der Karte mit Nummern.',
+      'Tippe im Terminal einen kubectl- oder curl-Befehl, zum Beispiel "kubectl create deployment web --image=nginx": Sein Weg durch den Cluster steht dann hier, und auf der Karte mit Nummern.',
     notReady: 'Erst wenn der Cluster bereit ist, gibt es etwas zu verfolgen.',
     command: 'Befehl',
     hops: 'Stationen',

@@ -3,10 +3,12 @@ import { wordsOf } from '../spoken.svelte.ts';
 import { english as states } from './states.ts';
 
 const word = (state: string): string => (states.words as Readonly<Record<string, string>>)[state] ?? state;
+const VERBS: Readonly<Record<string, string>> = { exited: 'has', failed: 'has', 'no-space': 'has a', 'back-off': 'is in' };
+const verb = (state: string): string => VERBS[state] ?? 'is';
 
 export const english = {
-  machine: (machine: string, state: string) => `${machine} is ${word(state)}`,
-  component: (component: string, machine: string, state: string) => `${component} on ${machine} is ${word(state)}`,
+  machine: (machine: string, state: string) => `${machine} ${verb(state)} ${word(state)}`,
+  component: (component: string, machine: string, state: string) => `${component} on ${machine} ${verb(state)} ${word(state)}`,
   elected: (machine: string, term: number) => `etcd on ${machine} is elected leader of term ${term}`,
   holdsLease: (component: string, machine: string) => `${component} on ${machine} is active: it holds the lease`,
   leads: (machine: string) => `${machine} leads etcd`,
@@ -19,6 +21,9 @@ export const english = {
   cordoned: (node: string, isCordoned: boolean) => `${node} ${isCordoned ? 'cordoned' : 'uncordoned'}`,
   /** `status`: as kubectl prints it; empty for pods that are no more. */
   pods: (name: string, more: number, status: string) => `pod ${name}${more > 0 ? ` and ${more} more` : ''}: ${status || 'deleted'}`,
+  silent: (part: string, caller: string, policies: string) =>
+    `${part} stops answering ${caller}${policies && `: NetworkPolicy ${policies}`}`,
+  answers: (part: string) => `${part} answers again`,
   noLonger: (fault: string) => `no longer: ${fault}`,
 };
 

@@ -146,7 +146,7 @@ export const english = {
   requests: {
     title: 'A request followed',
     empty:
-      'Type a kubectl command in the terminal, say "kubectl create deployment web --image=nginx": its way through the cluster is told here, and numbered on the map.',
+      'Type a kubectl or curl command in the terminal, say "kubectl create deployment web --image=nginx": its way through the cluster is told here, and numbered on the map.',
     notReady: 'There is nothing to follow until the cluster is ready.',
     command: 'Command',
     hops: 'Hops',

@@ -1,0 +1,24 @@
+/** Der Verkehr der Anwendungen: auf der Karte, beim Pod und als Stationen einer Anfrage. */
+import type { Catalogue } from '../catalogue.ts';
+
+export const traffic: Catalogue['traffic'] = {
+  graph: 'Wer ruft wen',
+  calls: 'ruft auf',
+  fail: (count) => `${count} ${count === 1 ? 'scheitert' : 'scheitern'}`,
+  failed: 'gescheitert',
+  failing: 'Aufrufe, die scheitern',
+  noAnswer: 'keine Antwort',
+  refusedBy: 'abgewiesen von NetworkPolicy',
+  callsOut: 'Wen er aufruft',
+  callsIn: (part) => `Von wem ${part} aufgerufen wird`,
+  pods: (ready, all) => (all === 0 ? 'kein Pod' : `${ready}/${all} bereit`),
+  more: (count) => `und ${count} mehr`,
+  notDrawn: (count) => `Ausgelassene Pfeile: ${count}. Wähle einen Pod, um seine zu sehen.`,
+  hops: {
+    fetched: (url, code) => `Fragt nach ${url} und bekommt ${code ? `die Antwort ${code}` : 'keine Antwort'}.`,
+    taken: 'Nimmt die Anfrage an und ruft andere auf, um sie zu beantworten.',
+    untold: 'Keine Anwendung hat für diese Anfrage einen weiteren Aufruf gemeldet.',
+    called: (caller, asked, answer) => `Von ${caller} als ${asked} aufgerufen. Antwortet: ${answer}`,
+    failed: (caller, asked, answer) => `✕ Der Aufruf von ${caller} an ${asked} scheitert: ${answer}`,
+  },
+};

@@ -1,0 +1,71 @@
+<!-- Calls in words, each with its last answer: all that the arrows show. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { trafficWords } from '../language/en/traffic.ts';
+  import { keyOf } from '../state/objects.ts';
+  import { onePerEdge } from './call-book.ts';
+  import type { Call } from './call.ts';
+  import { nameOf, type End } from './directory.ts';
+  import PolicyLink from './policy-link.svelte';
+
+  const SHOWN = 24;
+  /** `named`: the end that is named; undefined: both. */
+  const { title, calls, named }: { title: string; calls: readonly Call[]; named?: 'from' | 'to' } = $props();
+  const { lab, page } = getViews();
+  const words = $derived(trafficWords());
+  const rows = $derived(onePerEdge(calls).sort((a, b) => Number(b.isFailed) - Number(a.isFailed)));
+</script>
+
+{#snippet end({ part, pod }: End)}
+  {@const found = lab.pods.items.get(pod ?? '') ?? lab.traffic?.directory.podsOf(part)[0]}
+  {#if found}<button type="button" class="link" onclick={() => page.select({ kind: 'pod', key: keyOf(found) })}>{nameOf(part)}</button>
+  {:else}{nameOf(part)}{part.includes('/') ? ` (${words.pods(0, 0)})` : ''}{/if}
+{/snippet}
+
+{#if rows.length > 0}
+  <h3>{title}</h3>
+  <ul aria-label={title}>
+    {#each rows.slice(0, SHOWN) as call (`${call.from.part} ${call.to.part}`)}
+      <li>
+        {#if named}{@render end(call[named])}{:else}{@render end(call.from)} → {@render end(call.to)}{/if}
+        <span class="soft">{call.asked}</span>
+        <div class:soft={!call.isFailed}>
+          {#if call.isFailed}<b><span aria-hidden="true">✕</span> {words.failed}:</b>{/if}
+          {call.answer || words.noAnswer}
+        </div>
+        {#if call.policies.length > 0}
+          <div>
+            <b aria-hidden="true">⊘</b>
+            {words.refusedBy}
+            {#each call.policies as policy (policy)}<PolicyLink {policy} />{/each}
+          </div>
+        {/if}
+      </li>
+    {/each}
+    {#if rows.length > SHOWN}<li class="soft">{words.more(rows.length - SHOWN)}</li>{/if}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    list-style: none;
+    margin: 4px 0 14px;
+    padding: 0;
+    font-size: 13px;
+  }
+  li {
+    padding: 1px 0 4px;
+    border-top: 1px solid var(--line-soft);
+    overflow-wrap: anywhere;
+  }
+  button {
+    min-height: 24px;
+  }
+  .soft {
+    color: var(--ink-soft);
+  }
+  b {
+    color: var(--bad);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,111 @@
+/**
+ * What curl and wget on the workstation asked for, with the calls that it led to. A span is told when it ends, so calls come before their
+ * request: all wait a while, and only those of a request stay.
+ */
+import { traceWords } from '../language/en/trace.ts';
+import { trafficWords } from '../language/en/traffic.ts';
+import type { FollowedRequest, Hop, Span } from '../trace/followed-request.ts';
+import { commandOf, followRequest } from '../trace/hops.ts';
+import { text } from '../trace/span-fields.ts';
+import { callsOf, isFetch, isLookup, isRefusal, REFUSAL_EARLIER_MS, type Call } from './call.ts';
+import { nameOf, type Directory, type End } from './directory.ts';
+
+const WAITING_MAX = 4_000;
+const FETCHES_MAX = 10;
+/** Of one address, so that a loop leaves the others in the list. */
+const REPEATS_MAX = 3;
+const STEPS_MAX = 100;
+
+/** A call by the names that its pods had then. */
+interface Step {
+  readonly span: Span;
+  readonly call: Call;
+}
+
+const took = ({ startMs, endMs }: Span): number => endMs - startMs;
+
+/** Each call, followed by those that it led to. */
+function inOrder(steps: readonly Step[]): Step[] {
+  const sorted = steps.toSorted((a, b) => a.span.wallMs - b.span.wallMs);
+  const ids = new Set<string | undefined>(steps.map(({ span }) => span.spanId));
+  const from = (step: Step): Step[] => [step, ...sorted.filter(({ span }) => span.parentSpanId === step.span.spanId).flatMap(from)];
+  return sorted.filter(({ span }) => !ids.has(span.parentSpanId)).flatMap(from);
+}
+
+const hopAt = ({ part, pod, node }: End, did: string): Hop => ({
+  at: `part:${part}`,
+  pod,
+  title: pod && node ? traceWords().places.on(nameOf(pod), node) : nameOf(part),
+  did,
+});
+
+/** The requests of one cluster that can be followed. */
+export class Fetches {
+  readonly #kept = new Map<string, { readonly root: Span; readonly steps: Step[] }>();
+  readonly #waiting: Span[] = [];
+  readonly #directory: () => Directory;
+
+  constructor(directory: () => Directory) {
+    this.#directory = directory;
+  }
+
+  /** Oldest first. */
+  get roots(): Span[] {
+    return [...this.#kept.values()].map(({ root }) => root);
+  }
+
+  /** Whether it belongs to a request that can be followed. The one with the id `chosen` does not have to make room. */
+  note(span: Span, chosen?: string): boolean {
+    if (isFetch(span)) {
+      if (span.machine !== 'workstation') return false;
+      const others = this.roots.filter(({ traceId }) => traceId !== chosen);
+      const old = others.filter((root) => commandOf(root) === commandOf(span)).at(-REPEATS_MAX) ?? others.at(-FETCHES_MAX);
+      if (old) this.#kept.delete(old.traceId);
+      this.#kept.set(span.traceId, { root: span, steps: [] });
+      for (const each of this.#waiting) if (each.traceId === span.traceId) this.note(each);
+      return true;
+    }
+    const steps = this.#kept.get(span.traceId)?.steps;
+    if (!steps) {
+      if ((span.parentSpanId || isRefusal(span)) && this.#waiting.push(span) > WAITING_MAX) this.#waiting.splice(0, WAITING_MAX / 4);
+      return false;
+    }
+    const calls = callsOf(span, this.#directory());
+    const [call] = calls;
+    if (!call || steps.length >= STEPS_MAX) return false;
+    const to = calls.length > 1 ? { part: call.asked } : call.to;
+    steps.push({ span, call: { ...call, to, policies: call.isFailed ? this.#policiesAgainst(span, calls) : [] } });
+    return true;
+  }
+
+  /** The hops of a request; undefined where it is none of these. `spans` are the control plane's, for curl may ask an API server. */
+  follow(root: Span, spans: readonly Span[]): FollowedRequest | undefined {
+    const kept = this.#kept.get(root.traceId);
+    if (!kept) return undefined;
+    if (spans.some(({ parentSpanId, component }) => parentSpanId === root.spanId && component === 'kube-apiserver'))
+      return followRequest(spans, root, undefined);
+    const words = trafficWords();
+    const { places } = traceWords();
+    const steps = inOrder(kept.steps);
+    const did = words.hops.fetched(text(root, 'url.full'), text(root, 'http.response.status_code'));
+    const hops: Hop[] = [
+      { at: root.machine, title: places.on(root.name, root.machine), did, afterMs: 0, tookMs: took(root) },
+      steps[0] ? hopAt(steps[0].call.from, words.hops.taken) : { at: '', title: places.then, did: words.hops.untold },
+      ...steps.map(({ span, call: { from, to, asked, answer, isFailed, policies } }) => {
+        const called = words.hops[isFailed ? 'failed' : 'called'](nameOf(from.part), asked, answer || words.noAnswer);
+        const refused = policies.length > 0 ? ` (${words.refusedBy} ${policies.join(', ')})` : '';
+        return { ...hopAt(to, called + refused), afterMs: span.wallMs - root.wallMs, tookMs: took(span) };
+      }),
+    ];
+    return { traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs, hops, ownHops: hops.length, earlierRequests: 0 };
+  }
+
+  /** A packet carries no trace: its refusal is found by its ends and its time. */
+  #policiesAgainst(span: Span, calls: readonly Call[]): readonly string[] {
+    const refusals = this.#waiting
+      .filter((each) => isRefusal(each) && text(each, 'client.address') === text(span, 'client.address'))
+      .filter(({ wallMs }) => wallMs >= span.wallMs - REFUSAL_EARLIER_MS && wallMs <= span.wallMs + took(span))
+      .flatMap((each) => callsOf(each, this.#directory()));
+    return refusals.find((refusal) => isLookup(refusal) || calls.some(({ to }) => to.part === refusal.to.part))?.policies ?? [];
+  }
+}

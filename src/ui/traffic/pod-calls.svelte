@@ -1,0 +1,15 @@
+<!-- In the panel of a pod: whom it calls, and who calls it or its like. -->
+<script lang="ts">
+  import { trafficWords } from '../language/en/traffic.ts';
+  import { keyOf, type PodObject } from '../state/objects.ts';
+  import CallList from './call-list.svelte';
+  import type { Call } from './call.ts';
+  import { nameOf, partOf } from './directory.ts';
+
+  const { pod, calls }: { pod: PodObject; calls: readonly Call[] } = $props();
+  const key = $derived(keyOf(pod));
+  const part = $derived(partOf(pod));
+</script>
+
+<CallList title={trafficWords().callsOut} calls={calls.filter(({ from }) => from.pod === key)} named="to" />
+<CallList title={trafficWords().callsIn(nameOf(part))} calls={calls.filter(({ to }) => to.part === part)} named="from" />
