@@ -27,7 +27,7 @@ export interface Images {
 }
 
 /** Images with it stand in for software the lab has no program for. */
-const ANNOTATION_SIMULATED = 'tabernetes.dev/simulated';
+export const ANNOTATION_SIMULATED = 'tabernetes.dev/simulated';
 const INITIAL_BACK_OFF_MS = 10_000;
 const MAX_BACK_OFF_MS = 300_000;
 

@@ -59,12 +59,6 @@ const toContainer = (record: ContainerRecord): Container => ({
   annotations: record.config.annotations,
 });
 
-/** The numbers in the kubelet's annotation of a container's ports. */
-const portsOf = (annotation: string): number[] =>
-  (JSON.parse(annotation) as { containerPort: number; protocol?: string }[])
-    .filter(({ protocol }) => protocol === undefined || protocol === 'TCP')
-    .map(({ containerPort }) => containerPort);
-
 function taskOf(
   id: string,
   request: CreateContainerRequest,
@@ -76,16 +70,15 @@ function taskOf(
   const command = config.command.length ? config.command : (resolved.image.entrypoint ?? []);
   // A command given by the pod also drops the image's own arguments, as in Docker.
   const args = config.args.length ? config.args : config.command.length ? [] : (resolved.image.cmd ?? []);
-  const ports = config.annotations['io.kubernetes.container.ports'];
-  const told = ports && !config.command.length ? (resolved.image.argsOfPorts?.(portsOf(ports)) ?? []) : [];
   return {
     containerId: id,
     name: config.metadata.name,
     image,
-    argv: [...command, ...told, ...args],
+    argv: [...command, ...args],
     env: { ...environmentOf(resolved), ...Object.fromEntries(config.env.map(({ key, value }) => [key, value])) },
     cwd: config.workingDir || resolved.image.workingDir || '/',
     mounts: config.mounts,
+    ...(config.standIn ? { standIn: config.standIn } : {}),
     hostname: sandbox.config.hostname,
     ...(sandbox.config.sysctls ? { sysctls: sandbox.config.sysctls } : {}),
     resolvConf: resolvConfOf(sandbox.config),
@@ -111,10 +104,10 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     return record;
   };
   const charge = (record: ContainerRecord): void =>
- process.kernel?.usage.charge(record.id, record.state === 'CONTAINER_RUNNING' ? usages.current(record) : undefined);
+    process.kernel?.usage.charge(record.id, record.state === 'CONTAINER_RUNNING' ? usages.current(record) : undefined);
   const put = (record: ContainerRecord): void => {
     store.put(record);
- charge(record);
+    charge(record);
     options.onRecord(record);
   };
   const ended = (record: ContainerRecord, exitCode: number, finishedAt: number, reason: string, message = ''): void => {
@@ -214,9 +207,10 @@ export function createContainerService(options: ContainerServiceOptions): Contai
       const { startedAt, pid, user } = state;
       put({ ...record, state: 'CONTAINER_RUNNING', startedAt, pid, ...(user ? { user } : {}) });
       emit('CONTAINER_STARTED_EVENT', record.id, record.podSandboxId);
-    } else if (state.state === 'running' && state.usage) {usages.declared(record, state.usage, process.clock.wallMs());
-charge(record);}
-    else if (state.state === 'stopped') {
+    } else if (state.state === 'running' && state.usage) {
+      usages.declared(record, state.usage, process.clock.wallMs());
+      charge(record);
+    } else if (state.state === 'stopped') {
       const reason = state.isOutOfMemory ? 'OOMKilled' : state.exitCode === 0 ? 'Completed' : 'Error';
       ended({ ...record, startedAt: state.startedAt }, state.exitCode, state.exitedAt, reason);
     }

@@ -22,6 +22,10 @@ export const text = (body: string, status = 200, headers: readonly (readonly [st
   body,
 });
 
+/** Text as it may stand in HTML. */
+export const escapeHtml = (given: string): string =>
+  given.replace(/[&<>"]/g, (character) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[character]!);
+
 /** A JSON answer. */
 export const json = (value: unknown, status = 200): HttpAnswer => {
   const body = JSON.stringify(value);

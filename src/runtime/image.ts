@@ -56,8 +56,8 @@ export interface Image {
   readonly usage?: { readonly cpuMillis: number; readonly memoryBytes: number };
   /** A stand-in for software the lab has no program for; said in its log, in an event and in the image's annotations. */
   readonly isSimulated?: boolean;
-  /** Arguments by which a stand-in hears of the TCP ports that the pod declares. */
-  readonly argsOfPorts?: (ports: readonly number[]) => readonly string[];
+  /** What a stand-in runs for a command that it lacks. */
+  readonly unknownCommand?: Program;
   /** Time the registry takes to answer and send it, lab milliseconds; default from the size. */
   readonly pullMs?: number;
 }

@@ -87,7 +87,12 @@ export interface Executable {
 }
 
 /** Thrown when an argv leads to no program; the message is runc's. */
-export class ExecError extends Error {}
+export class ExecError extends Error {
+  /** There is no such file, as opposed to one that cannot be run. */
+  get isMissing(): boolean {
+    return /no such file or directory$|not found in \$PATH$/.test(this.message);
+  }
+}
 
 const INTERPRETER_DEPTH_MAX = 4;
 

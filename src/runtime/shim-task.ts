@@ -6,7 +6,9 @@ import {
   type ByteReader,
   type Child,
   type Clock,
+  type Files,
   type Kernel,
+  type Mount,
   type Process,
   type RpcStream,
   type Terminal,
@@ -17,10 +19,13 @@ import { createControlGroup } from './control-group.ts';
 import { userOf } from './container-user.ts';
 import { openContainerLog } from './container-log.ts';
 import type { ExecMessage, ExecRequest } from './cri-types.ts';
+import { commandOf } from './entrypoint.ts';
 import { environmentOf, type ResolvedImage } from './image.ts';
 import { procMounts } from './proc-files.ts';
 import { idFrom } from './records.ts';
-import { ExecError, findExecutable, hostMount, sandboxMounts, unpack } from './root-filesystem.ts';
+import { ExecError, findExecutable, hostMount, sandboxMounts, textMount, unpack, type Executable } from './root-filesystem.ts';
+import { mentions } from './stand-in/commands.ts';
+import { HINTS_PATH, MAIN_VARIABLE } from './stand-in/hints.ts';
 import type { CreateTaskRequest, TaskState } from './task.ts';
 
 /** A container of a shim. */
@@ -98,6 +103,29 @@ function pidNamespaceOf({ containerId, sandboxId, security }: CreateTaskRequest)
   return security?.pidMode === 'TARGET' ? security.targetId! : containerId;
 }
 
+const hintsMounts = (kernel: Kernel, { standIn, memoryLimitBytes }: CreateTaskRequest): Mount[] =>
+  standIn ? [textMount(kernel, HINTS_PATH, '/hints', 0o444, () => ({ '/hints': JSON.stringify({ ...standIn, memoryLimitBytes }) }))] : [];
+
+/** A stand-in has every command that its manifest names, except those that a ConfigMap was to bring. */
+function executableOf(
+  root: Files,
+  resolved: ResolvedImage,
+  request: CreateTaskRequest,
+  argv: readonly string[],
+  env: CreateTaskRequest['env'],
+): Executable {
+  try {
+    return findExecutable(root, resolved, argv, env, request.cwd);
+  } catch (error) {
+    const { unknownCommand: program } = resolved.image;
+    if (!program || !(error instanceof ExecError && error.isMissing)) throw error;
+    const word = argv[0]!;
+    const isNamed = argv === request.argv || mentions(request.standIn?.checks ?? '', word);
+    if (!isNamed || request.standIn?.configPaths.some((path) => word.startsWith(`${path}/`))) throw error;
+    return { program: (word.includes('bin/') && commandOf(resolved.image.programs, baseName(word))) || program, argv };
+  }
+}
+
 /** What a task stands on. */
 export interface TaskSurroundings {
   readonly process: Process;
@@ -121,6 +149,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     [
       ...procMounts(kernel, request, credentials, capabilities),
       ...sandboxMounts(kernel, request, request.mounts),
+      ...hintsMounts(kernel, request),
       ...request.mounts.map((mount) => hostMount(kernel, mount)),
     ],
     { readOnly: security.readOnlyRootFilesystem === true },
@@ -168,7 +197,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
   const start = (): number => {
     let executable;
     try {
-      executable = findExecutable(root, resolved, request.argv, env, request.cwd);
+      executable = executableOf(root, resolved, request, request.argv, env);
     } catch (error) {
       if (error instanceof ExecError) throw new RpcError('Unknown', `${CREATE_FAILED}${error.message}: unknown`);
       throw error;
@@ -188,6 +217,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       ...spawnOptions,
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
+      ...(resolved.image.unknownCommand ? { env: { ...env, [MAIN_VARIABLE]: '1' } } : {}),
       stdin: input?.reader ?? emptyReader,
       stdout: stdout.writer,
       stderr: stderr.writer,
@@ -220,7 +250,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       );
     let executable;
     try {
-      executable = findExecutable(root, resolved, wanted.command, env, request.cwd);
+      executable = executableOf(root, resolved, request, wanted.command, env);
     } catch (error) {
       if (error instanceof ExecError) throw new RpcError('Unknown', execFailed(idFrom(process.random.bytes(32)), error.message));
       throw error;

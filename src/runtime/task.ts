@@ -1,4 +1,5 @@
 /** The wire between containerd and the shim of a sandbox (containerd's task service v2 in the lab's form), and the record of one task. Types only. */
+import type { cri } from '#contracts';
 import type { ResourceUsage } from '#host';
 import type { ContainerSecurity, ContainerUser, CriMount } from './cri-types.ts';
 
@@ -13,6 +14,7 @@ export interface CreateTaskRequest {
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
   readonly mounts: readonly CriMount[];
+  readonly standIn?: cri.StandInHints;
   readonly hostname: string;
   readonly sysctls?: Readonly<Record<string, string>>;
   readonly resolvConf: string;

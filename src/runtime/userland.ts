@@ -3,7 +3,7 @@
  * have is no file, but can become one: package managers install it, and a copy of a file is the same program.
  */
 import type { Program } from '#host';
-import { busyboxPrograms, executableKey, genericPrograms, shell, type Programs } from '#shell';
+import { baseName, resolvePath, busyboxPrograms, executableKey, genericPrograms, shell, type Programs } from '#shell';
 import type { Executables } from './image.ts';
 
 /** The systems images are made of: busybox alone, Alpine (busybox with apk), Debian, Ubuntu, and images full of tools. */
@@ -16,6 +16,8 @@ export interface UserlandOptions {
   readonly own?: Readonly<Record<string, Program>>;
   /** Packages the image has beside its system's, by the names of their programs: `curl`. */
   readonly with?: readonly string[];
+  /** What runs for a command or a script that is not there. */
+  readonly unknownCommand?: Program;
 }
 
 /** What a plain Debian image has: coreutils, util-linux, findutils, diffutils, grep, sed, mawk, tar, gzip, apt, dpkg. */
@@ -45,15 +47,24 @@ function pathOf(system: System, name: string, extra: readonly string[]): string 
   return has ? `/usr/bin/${name}` : undefined;
 }
 
+/** A shell for which a script that is not there (`sh /app/start.sh`) is an unknown command. */
+const withUnknownScripts =
+  (sh: Program, unknownCommand: Program): Program =>
+  (process) => {
+    const [script = '-', ...argv] = process.argv.slice(/^-[eux]+$/.test(process.argv[0] ?? '') ? 1 : 0);
+    const isThere = /^[-+]/.test(script) || process.files.stat(resolvePath(process.cwd, script));
+    return isThere ? sh(process) : process.exec(unknownCommand, { name: baseName(script), argv });
+  };
+
 /** Executables by path, and by their bare names those that are no files yet. */
-function assemble({ system, own = {}, with: extra = [] }: UserlandOptions): Record<string, Program> {
+function assemble({ system, own = {}, with: extra = [], unknownCommand }: UserlandOptions): Record<string, Program> {
   const programs: Record<string, Program> = {};
   const ofFile = (text: string): Program | undefined => {
     const key = executableKey(text);
     return key === undefined ? undefined : (programs[key] ?? programs[key.slice(key.lastIndexOf('/') + 1)]);
   };
   // A shell, and whatever else starts programs, looks for them in the files of the container.
-  const byFile: Programs = Object.assign(new Map<string, Program>(), { ofFile });
+  const byFile: Programs = Object.assign(new Map<string, Program>(), { ofFile }, unknownCommand ? { unknownCommand } : {});
   const generic = genericPrograms(byFile);
   Object.assign(programs, Object.fromEntries(generic));
   const installed = system === 'busybox' || system === 'alpine' ? busyboxPrograms(byFile) : generic;
@@ -62,7 +73,8 @@ function assemble({ system, own = {}, with: extra = [] }: UserlandOptions): Reco
     const path = pathOf(system, name, extra);
     if (path !== undefined) programs[path] = program;
   }
-  const sh = shell({ programs: byFile, sh: system === 'busybox' || system === 'alpine' || system === 'tools' ? 'ash' : 'dash' });
+  const plain = shell({ programs: byFile, sh: system === 'busybox' || system === 'alpine' || system === 'tools' ? 'ash' : 'dash' });
+  const sh = unknownCommand ? withUnknownScripts(plain, unknownCommand) : plain;
   for (const name of ['sh', 'ash', 'bash', 'dash', 'zsh']) programs[name] = sh;
   for (const name of SHELLS[system]) programs[`/bin/${name}`] = sh;
   return Object.assign(programs, own);

@@ -30,6 +30,10 @@ function prepareScript(
 /** What is to be started for a name and its arguments; undefined: there is nothing of that name. */
 export function prepareLaunch(name: string, argv: readonly string[], programs: Programs, place: Place): Launch | undefined {
   const found = findExecutable(name, programs, place);
+  if (programs.unknownCommand && name && (!found || (found.kind === 'refused' && found.code === 127)))
+    return name.includes('bin/')
+      ? prepareLaunch(baseName(name), argv, programs, place)
+      : { program: programs.unknownCommand, name: baseName(name), argv };
   if (!found) return undefined;
   if (found.kind === 'refused') return found;
   return found.kind === 'program' ? { program: found.program, name: baseName(name), argv } : prepareScript(found, argv, programs, place, 0);

@@ -6,6 +6,8 @@ import { joinPath, resolvePath } from './paths.ts';
 export interface Programs extends ReadonlyMap<string, Program> {
   /** The program an executable file stands for. Where this is given, names are looked for in the files of PATH and nowhere else. */
   readonly ofFile?: (text: string) => Program | undefined;
+  /** What runs in place of a command that is not there, as bash's command_not_found_handle does. */
+  readonly unknownCommand?: Program;
 }
 
 /** Where a name is looked for. */

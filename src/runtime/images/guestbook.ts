@@ -1,6 +1,6 @@
 /** ghcr.io/tabernetes/guestbook: the lab's own web tier for the example application. It keeps its entries in a Redis it finds by name ($REDIS_ADDRESS). */
 import { NetworkError, DnsError, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
-import { json, serveUntilTold, targetOf, text } from '../http-server.ts';
+import { escapeHtml, json, serveUntilTold, targetOf, text } from '../http-server.ts';
 import type { Image } from '../image.ts';
 import { connectRedis, type RedisClient } from '../redis/client.ts';
 import { isError, type Reply } from '../redis/resp.ts';
@@ -46,13 +46,10 @@ function createStore(process: Process) {
 
 type Store = ReturnType<typeof createStore>;
 
-const escaped = (given: string): string =>
-  given.replace(/[&<>"]/g, (character) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[character]!);
-
 async function page({ env, hostname }: Process, store: Store): Promise<HttpAnswer> {
   const visits = await store('INCR', VISITS_KEY);
   const entries = (await store('LRANGE', ENTRIES_KEY, '0', String(ENTRIES_SHOWN - 1))) as readonly string[];
-  const items = entries.map((entry) => `    <li>${escaped(entry)}</li>\n`).join('');
+  const items = entries.map((entry) => `    <li>${escapeHtml(entry)}</li>\n`).join('');
   const body = `<!doctype html>
 <html>
 <head><title>Guestbook</title></head>

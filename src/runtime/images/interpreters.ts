@@ -4,6 +4,7 @@
  */
 import type { Program } from '#host';
 import { json, serveUntilTold, targetOf, text } from '../http-server.ts';
+import { MAIN_VARIABLE, readHints } from '../stand-in/hints.ts';
 
 interface Interpreter {
   readonly commands: readonly string[];
@@ -50,13 +51,17 @@ const fileServer: Program = async (process) => {
   });
 };
 
-/** The interpreters of an image of Docker Hub by path; none for other images. */
-export function interpretersOf(path: string, version: string): Record<string, Program> {
+/** The interpreters of an image of Docker Hub by path; none for other images. `application` stands in for the code that the manifest starts. */
+export function interpretersOf(path: string, version: string, application: Program): Record<string, Program> {
   const known = Object.hasOwn(INTERPRETERS, path) ? INTERPRETERS[path]! : undefined;
   const program: Program = async (process) => {
     const { argv, name, stderr, stdout } = process;
     if (known!.versionFlags.includes(argv[0] ?? '')) return stdout.write(`${known!.say(version)}\n`).then(() => 0);
     if (argv[0] === '-m' && argv[1] === 'http.server') return fileServer(process);
+    const { ports, checks } = readHints(process.files);
+    // Code on the command line is there for its output or its exit code, unless it serves.
+    const isApplication = ports.length > 0 || (argv.length > 0 && !/^-[cer]$/.test(argv[0]!));
+    if (MAIN_VARIABLE in process.env ? isApplication : checks.includes([name, ...argv].join(' '))) return application(process);
     return stderr.write(`SIMULATED: the lab has no ${name}: it tells its version and runs no code.\n`).then(() => 1);
   };
   return Object.fromEntries((known?.commands ?? []).map((command) => [`/usr/local/bin/${command}`, program]));

@@ -94,7 +94,7 @@ async function trap(args: readonly string[], shell: RunningShell): Promise<numbe
 async function exec(args: readonly string[], shell: RunningShell): Promise<number> {
   const [name, ...rest] = args;
   if (name === undefined) return 0;
-  if (!shell.host.builtins.has(name) && !name.includes('/') && !shell.find(name)) {
+  if (!shell.host.builtins.has(name) && !name.includes('/') && !shell.find(name) && !shell.host.programs.unknownCommand) {
     await refuse(shell, 'exec', `${name}: not found`);
     throw new ShellExit(127);
   }

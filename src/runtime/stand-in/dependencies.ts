@@ -1,0 +1,95 @@
+/** The services that a stand-in depends on: rounds of calls to all of them, bounded against circles, fan-out and floods. */
+import { hashText, type Process } from '#host';
+import { call, type Chain, type Dependency, type Outcome } from './call.ts';
+import type { NamedService } from './named-services.ts';
+
+/** Calls that one request may cause in a whole application. */
+export const CALLS_PER_REQUEST_MAX = 128;
+const DEPTH_MAX = 6;
+const ROUNDS_PER_SECOND_MAX = 10;
+const REACHES_MAX = 32;
+/** A service that nobody had a reason to call for so long is called anyway. */
+const QUIET_MS = 9_000;
+/** A name that has never resolved is not looked up for each request. */
+const UNKNOWN_NAME_MS = 4_000;
+/** A service that comes and goes gets two lines of the log in that time. */
+const LOG_PAUSE_MS = 10_000;
+const CALL_CPU_MS = 1;
+
+/** What a stand-in does with the services that it depends on. */
+export interface Dependencies {
+  /** Calls them all; beyond a bound it tells what they said last. */
+  round(chain: Chain): Promise<Outcome[]>;
+  /** Calls those that failed or were not called lately, and has them call nobody. */
+  keepInTouch(): Promise<unknown>;
+  last(): Outcome[];
+  /** Whether one fails that has answered before. One that depends on us does not count: neither would ever be ready again. */
+  isAnyLost(): boolean;
+  /** This application, and all that it depends on however far down. */
+  reaches(): string[];
+}
+
+type Watched = Dependency & { calledMs: number; complainedMs: number; loggedOk?: boolean };
+
+/** Replicas of one image with the same services are one application. */
+export function createDependencies(
+  process: Process,
+  image: string,
+  services: readonly NamedService[],
+  log: (line: string) => Promise<void>,
+): Dependencies {
+  const { clock } = process;
+  const own = hashText(`${image} ${services.map(({ host }) => host).join()}`).toString(36);
+  let all = services.map((named): Watched => ({
+    named,
+    port: named.port,
+    reaches: [],
+    hasAnswered: false,
+    calledMs: -Infinity,
+    complainedMs: -Infinity,
+  }));
+  let [second, rounds] = [0, 0];
+  const last = (): Outcome[] => all.flatMap((dependency) => dependency.last ?? []);
+  const callOne = async (dependency: Watched, chain: Chain): Promise<Outcome | undefined> => {
+    const nowMs = clock.monotonicMs();
+    if (!dependency.resolved && dependency.last && nowMs - dependency.calledMs < UNKNOWN_NAME_MS) return dependency.last;
+    dependency.calledMs = nowMs;
+    process.spendCpu(CALL_CPU_MS);
+    const outcome = await call(process, dependency, chain);
+    if (!outcome) return undefined;
+    const { service, ok, answer } = outcome;
+    if (dependency.reaches[0] === own && answer.endsWith(` ${process.hostname}`)) {
+      all = all.filter((other) => other !== dependency);
+      return undefined;
+    }
+    dependency.last = { service, ok, answer };
+    if (dependency.loggedOk !== ok && (ok || nowMs - dependency.complainedMs >= LOG_PAUSE_MS)) {
+      dependency.loggedOk = ok;
+      if (!ok) dependency.complainedMs = nowMs;
+      await log(
+        ok ? `INFO ${service} answers${dependency.hasAnswered ? ' again' : ''}: ${answer}` : `ERROR call to ${service} failed: ${answer}`,
+      );
+    }
+    dependency.hasAnswered ||= ok;
+    return outcome;
+  };
+  return {
+    last,
+    async round({ traceparent, via, budget }) {
+      const known = all.filter(({ named, resolved }) => resolved ?? !named.isGuess);
+      const now = Math.floor(clock.monotonicMs() / 1_000);
+      if (now !== second) [second, rounds] = [now, 0];
+      if (via.includes(own) || via.length >= DEPTH_MAX || budget < known.length || ++rounds > ROUNDS_PER_SECOND_MAX) return last();
+      const chain = { traceparent, via: [...via, own], budget: Math.floor(budget / known.length) - 1 };
+      return (await Promise.all(known.map((dependency) => callOne(dependency, chain)))).filter((outcome) => outcome !== undefined);
+    },
+    keepInTouch: () =>
+      Promise.all(
+        all
+          .filter(({ last, calledMs }) => last?.ok === false || clock.monotonicMs() - calledMs >= QUIET_MS)
+          .map((dependency) => callOne(dependency, { traceparent: undefined, via: [own], budget: 0 })),
+      ),
+    isAnyLost: () => all.some(({ hasAnswered, last, reaches }) => hasAnswered && !last?.ok && !reaches.includes(own)),
+    reaches: () => [...new Set([own, ...all.flatMap(({ reaches }) => reaches)])].slice(0, REACHES_MAX),
+  };
+}

@@ -1,0 +1,39 @@
+/** How a stand-in hears of its pod: by a file that the shim mounts, and by the ConfigMaps that this file points to. */
+import type { cri } from '#contracts';
+import { FileError, type Files } from '#host';
+
+/** Where the hints are, as JSON. */
+export const HINTS_PATH = '/etc/stand-in.json';
+
+/** Set for the container's own command and what that starts; probes, hooks and `kubectl exec` lack it. */
+export const MAIN_VARIABLE = 'STAND_IN';
+
+/** The kubelet's hints, and the memory limit (0: none). */
+export type Hints = cri.StandInHints & { readonly memoryLimitBytes: number };
+
+const FILES_MAX = 32;
+const FILE_CHARACTERS_MAX = 32_768;
+
+/** A container that no kubelet made has no hints. */
+export function readHints(files: Files): Hints {
+  if (files.stat(HINTS_PATH)) return JSON.parse(files.readText(HINTS_PATH)) as Hints;
+  const lists = { ports: [], tlsPorts: [], neighbourPorts: [], configPaths: [] };
+  return { ...lists, name: '', command: '', checks: '', vitalChecks: '', isAlone: true, isOneShot: false, memoryLimitBytes: 0 };
+}
+
+/** Name and text of the files of mounted ConfigMaps, as far as the user may read them. */
+export function configFiles(files: Files, { configPaths }: Hints): [name: string, text: string][] {
+  const paths = [...configPaths];
+  const found: [string, string][] = [];
+  for (let at = 0; at < Math.min(paths.length, FILES_MAX); at++) {
+    const path = paths[at]!;
+    try {
+      if (files.stat(path)?.kind === 'directory')
+        paths.push(...files.list(path).flatMap((name) => (name.startsWith('..') ? [] : `${path}/${name}`)));
+      else found.push([path.slice(path.lastIndexOf('/') + 1), files.readText(path).slice(0, FILE_CHARACTERS_MAX)]);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+    }
+  }
+  return found;
+}

@@ -1,0 +1,64 @@
+/** What a stand-in answers over HTTP: who it is and what its services said, as JSON or for a browser, and its health. */
+import { header, type HttpAnswer, type HttpHandler, type Process } from '#host';
+import { escapeHtml, json, text } from '../http-server.ts';
+import { HEADERS, type Outcome } from './call.ts';
+import { CALLS_PER_REQUEST_MAX, type Dependencies } from './dependencies.ts';
+import type { Hints } from './hints.ts';
+import type { Traffic } from './traffic.ts';
+
+const HEALTH_PATH = /[/_-](health\w*|ready\w*|readiness|livez?|liveness|ping|favicon\.ico)(\/|$)/;
+const READY_PATH = /ready|readiness|deep/;
+
+/** The services that failed, however far down. */
+export const failuresOf = (outcomes: readonly Outcome[]): string[] => [
+  ...new Set(outcomes.flatMap(({ service, ok, calls = [] }) => [...(ok ? [] : [service]), ...failuresOf(calls)])),
+];
+
+function listOf(outcomes: readonly Outcome[]): string {
+  const items = outcomes.map(({ service, ok, answer, calls = [] }) => {
+    const mark = !ok ? '✗ failed' : failuresOf(calls).length ? '⚠ degraded' : '✓ ok';
+    return `<li>${mark} <b>${escapeHtml(service)}</b>: ${escapeHtml(answer)}${listOf(calls)}</li>\n`;
+  });
+  return items.length ? `\n<ul>\n${items.join('')}</ul>` : '';
+}
+
+function htmlOf(name: string, image: string, hostname: string, calls: readonly Outcome[]): string {
+  const failing = failuresOf(calls);
+  const summary = failing.length ? `<strong>Not working: ${escapeHtml(failing.join(', '))}</strong>` : 'All services answer.';
+  return `<!doctype html>
+<html lang="en">
+<head><meta charset="utf-8"><title>${name}</title></head>
+<body>
+<h1>${name}</h1>
+<p>Simulated: a stand-in for <code>${image}</code>, served by <code>${hostname}</code>.</p>
+${calls.length ? `<h2>Services that it calls</h2>\n<p>${summary}</p>${listOf(calls)}` : '<p>It calls no other service.</p>'}
+</body>
+</html>
+`;
+}
+
+/** The page is there (200) whatever fails behind it. Only paths of readiness fail, and none that a liveness or startup probe asks. */
+export function pageHandler(process: Process, image: string, hints: Hints, dependencies: Dependencies, traffic: Traffic): HttpHandler {
+  const { hostname } = process;
+  const name = /([^/]+):[^:]*$/.exec(image)![1]!;
+  return async ({ method, path, headers }): Promise<HttpAnswer> => {
+    const route = path.split('?')[0]!;
+    if (route === '/metrics') return text(process.telemetry.metrics.text());
+    const isProbe = header(headers, 'user-agent')?.startsWith('kube-probe') === true;
+    const isCheck = isProbe || HEALTH_PATH.test(route);
+    const isDeep = isCheck && !isProbe && route.endsWith('/deep');
+    const via = header(headers, HEADERS.via)?.split(',') ?? [];
+    const budget = Math.min(CALLS_PER_REQUEST_MAX, Number(header(headers, HEADERS.budget) ?? Infinity) || 0);
+    const calls =
+      isCheck && !isDeep ? dependencies.last() : await dependencies.round({ traceparent: header(headers, 'traceparent'), via, budget });
+    const failing = failuresOf(calls);
+    if (!isCheck) await traffic.served(via.length ? undefined : `${method} ${path}`, failing);
+    const mayFail = isCheck && READY_PATH.test(route) && !hints.vitalChecks.includes(route.slice(1));
+    const status = mayFail && (isDeep ? failing.length > 0 : dependencies.isAnyLost()) ? 503 : 200;
+    const date = ['date', new Date(process.clock.wallMs()).toUTCString()] as const;
+    if (header(headers, 'accept')?.includes('text/html'))
+      return { status, headers: [['content-type', 'text/html; charset=utf-8'], date], body: htmlOf(name, image, hostname, calls) };
+    const answer = json({ simulated: true, image, hostname, method, path, ...(calls.length ? { failing, calls } : {}) }, status);
+    return { ...answer, headers: [...answer.headers, via.length ? [HEADERS.reaches, dependencies.reaches().join()] : date] };
+  };
+}

@@ -1,0 +1,53 @@
+/** What requests do to a stand-in: they cost processor time and memory, are counted, and are logged without flooding the log. */
+import type { Process } from '#host';
+
+/** What a stand-in uses while nobody calls it. */
+export const IDLE_USAGE = { cpuMillis: 2, memoryBytes: 33_554_432 } as const;
+
+const REQUEST_CPU_MS = 4;
+/** A request's memory is held until the end of the next period. */
+const REQUEST_BYTES = 262_144;
+const HELD_BYTES_MAX = 67_108_864;
+const PERIOD_MS = 10_000;
+const SUMMARY_MS = 60_000;
+const LINES_PER_PERIOD_MAX = 20;
+
+/** The books of one stand-in. */
+export interface Traffic {
+  /** A request without a `line` of its own is only in the summary of its minute. `failing`: the services that failed it. */
+  served(line: string | undefined, failing: readonly string[]): Promise<void>;
+}
+
+/** Keeps the books; without requests there is no timer. Like a collected heap, its memory stays below the limit (0: none). */
+export function createTraffic(process: Process, memoryLimitBytes: number, log: (line: string) => Promise<void>): Traffic {
+  const { clock } = process;
+  const roomBytes = Math.min(HELD_BYTES_MAX, Math.max(0, Math.floor(((memoryLimitBytes || Infinity) - IDLE_USAGE.memoryBytes) / 2)));
+  const total = process.telemetry.metrics.counter('http_requests_total', 'Requests, by whether all services behind them answered.', [
+    'outcome',
+  ]);
+  const culprits = new Set<string>();
+  let [held, requests, lines, unlogged, failed] = [0, 0, 0, 0, 0];
+  const turn = (): void => {
+    [held, requests, lines] = [requests, 0, 0];
+    process.declareUsage({ cpuMillis: 0, memoryBytes: Math.min(roomBytes, held * REQUEST_BYTES) });
+    if (held > 0) clock.after(PERIOD_MS, turn);
+  };
+  const summarise = (): void => {
+    void log(
+      `${failed ? 'WARN' : 'INFO'} requests in the last minute: ${unlogged}${failed ? `, ${failed} without ${[...culprits].join(', ')}` : ''}`,
+    );
+    [unlogged, failed] = [0, 0];
+    culprits.clear();
+  };
+  return {
+    async served(line, failing) {
+      process.spendCpu(REQUEST_CPU_MS);
+      total.add(1, failing.length ? 'degraded' : 'ok');
+      if (held + requests++ === 0) clock.after(PERIOD_MS, turn);
+      if (line !== undefined && lines++ < LINES_PER_PERIOD_MAX) return process.stdout.write(`${line}\n`);
+      if (unlogged++ === 0) clock.after(SUMMARY_MS, summarise);
+      if (failing.length) failed++;
+      for (const service of failing) culprits.add(service);
+    },
+  };
+}
