@@ -4,7 +4,7 @@
  */
 import { coreDns, kubeProxy, nodeNetwork } from '#network';
 import type { Program } from '#host';
-import { iptables, iptablesSave } from '#node-tools';
+import { iptables, iptablesSave, nft } from '#node-tools';
 import { createCatalogue, genericImages, genericServer, type Catalogue, type Image } from '#runtime';
 import { kubeScheduler } from '#scheduler';
 import { genericPrograms } from '#shell';
@@ -27,6 +27,7 @@ function proxyTools(): Record<string, Program> {
   return {
     '/usr/sbin/iptables': iptables,
     '/usr/sbin/iptables-save': iptablesSave,
+    '/usr/sbin/nft': nft,
     ...Object.fromEntries(PROXY_PROGRAMS.map((name) => [`/usr/bin/${name}`, generic.get(name)!])),
   };
 }

@@ -86,6 +86,7 @@ export function plannedCluster(
   return {
     configuration: {
       ...defaultClusterConfiguration,
+      ...(spec.proxyMode === 'iptables' ? {} : { proxyMode: spec.proxyMode }),
       controlPlaneEndpoint: `${endpointAddress}:6443`,
       etcd:
         spec.topology === 'stacked'

@@ -12,6 +12,7 @@ import {
   type ResolvedPort,
 } from './services/service-endpoints.ts';
 import type { ManagerController } from './manager/settings.ts';
+import { isTopologyAware, planHints, topologyOf, type Hints } from './services/topology-hints.ts';
 import { createTriggerTimes, withTriggerTime } from './services/trigger-time.ts';
 
 const SERVICE_NAME = 'kubernetes.io/service-name';
@@ -22,7 +23,8 @@ const MAX_ENDPOINTS = 100;
 const BATCH_MS = 20;
 
 /** The endpoint of a pod. */
-function endpointOf(pod: Pod, service: Service, node: Node | undefined): Endpoint {
+function endpointOf(pod: Pod, service: Service, node: Node | undefined, hints?: Hints): Endpoint {
+  const forZone = hints?.zones.get(pod.status!.podIP!);
   const isTerminating = Boolean(pod.metadata.deletionTimestamp);
   const isServing = isPodReady(pod);
   const zone = node?.metadata.labels?.['topology.kubernetes.io/zone'];
@@ -37,6 +39,7 @@ function endpointOf(pod: Pod, service: Service, node: Node | undefined): Endpoin
     ...(hasHostname ? { hostname: pod.spec!.hostname } : {}),
     ...(pod.spec?.nodeName ? { nodeName: pod.spec.nodeName } : {}),
     ...(zone ? { zone } : {}),
+    ...(forZone ? { hints: { forZones: [{ name: forZone }] } } : {}),
     targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
   } as Endpoint;
 }
@@ -53,14 +56,19 @@ interface PortGroup {
   readonly endpoints: Endpoint[];
 }
 
-function groupByPorts(service: Service, pods: readonly Pod[], nodeOf: (name: string) => Node | undefined): Map<string, PortGroup> {
+function groupByPorts(
+  service: Service,
+  pods: readonly Pod[],
+  nodeOf: (name: string) => Node | undefined,
+  hints?: Hints,
+): Map<string, PortGroup> {
   const groups = new Map<string, PortGroup>();
   for (const pod of pods) {
     const ports = resolvePorts(service, pod);
     const key = JSON.stringify(ports);
     const group = groups.get(key) ?? { ports, endpoints: [] };
     groups.set(key, group);
-    group.endpoints.push(endpointOf(pod, service, nodeOf(pod.spec?.nodeName ?? '')));
+    group.endpoints.push(endpointOf(pod, service, nodeOf(pod.spec?.nodeName ?? ''), hints));
   }
   return groups;
 }
@@ -82,8 +90,9 @@ export function planSlices(
   pods: readonly Pod[],
   existing: readonly EndpointSlice[],
   nodeOf: (name: string) => Node | undefined,
+  hints?: Hints,
 ): SlicePlan {
-  const groups = groupByPorts(service, pods, nodeOf);
+  const groups = groupByPorts(service, pods, nodeOf, hints);
   // A Service without pods keeps one empty slice, so that its watchers know that it has none.
   if (!groups.size) groups.set('[]', { ports: [], endpoints: [] });
   const create: EndpointSlice[] = [];
@@ -148,6 +157,8 @@ function sliceOf(service: Service, ports: readonly ResolvedPort[], endpoints: re
   } as EndpointSlice;
 }
 
+const wantsHints = (service: Service): boolean => isTopologyAware(service) || Boolean(service.spec?.trafficDistribution);
+
 /** The controller. */
 export const endpointSliceController: ManagerController = defineController({
   name: 'endpointslice-controller',
@@ -163,6 +174,19 @@ export const endpointSliceController: ManagerController = defineController({
         ? [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels[SERVICE_NAME] ?? ''}`]
         : [],
     );
+    const nodeOf = (name: string): Node | undefined => nodes.lister.get(name);
+    /** What the last event about a Service's hints said. */
+    const said = new Map<string, string>();
+    const hintsFor = (key: string, service: Service, own: readonly Pod[]): Hints => {
+      const endpoints = own.map((pod) => endpointOf(pod, service, nodeOf(pod.spec?.nodeName ?? '')));
+      const hints = planHints(service, endpoints, nodes.lister.list());
+      const message = `${hints.whyNone ?? 'Topology Aware Hints has been enabled'}, addressType: IPv4`;
+      if (!isTopologyAware(service) || said.get(key) === message) return hints;
+      said.set(key, message);
+      if (hints.whyNone) events.event(service, 'Warning', 'TopologyAwareHintsDisabled', message);
+      else events.event(service, 'Normal', 'TopologyAwareHintsEnabled', message);
+      return hints;
+    };
     return {
       watches: [
         watchObjects(services),
@@ -188,16 +212,25 @@ export const endpointSliceController: ManagerController = defineController({
             ? [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels[SERVICE_NAME] ?? ''}`]
             : [],
         ),
-        watchObjects(nodes, () => []),
+        watchObjects(nodes, (node, old) =>
+          old && topologyOf(old) === topologyOf(node)
+            ? []
+            : services.lister
+                .list()
+                .filter(wantsHints)
+                .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+        ),
       ],
       async reconcile(key) {
         const service = services.lister.get(key);
         // Slices of a Service that is gone go with their owner reference.
         if (!service) triggerTimes.forget(key);
+        if (!service || !isTopologyAware(service)) said.delete(key);
         if (!service || service.metadata.deletionTimestamp || !hasSelector(service)) return undefined;
         const namespace = service.metadata.namespace ?? '';
         const own = podsOf(service, pods.lister.inNamespace(namespace));
-        const plan = planSlices(service, own, slices.lister.byIndex('service', key), (name) => nodes.lister.get(name));
+        const hints = wantsHints(service) ? hintsFor(key, service, own) : undefined;
+        const plan = planSlices(service, own, slices.lister.byIndex('service', key), nodeOf, hints);
         const time = triggerTimes.next(key, service, own);
         const stamped = (slice: EndpointSlice): EndpointSlice => {
           const { annotations: _old, ...metadata } = slice.metadata;

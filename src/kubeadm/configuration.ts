@@ -20,6 +20,8 @@ export interface ClusterConfiguration {
   readonly podSubnet: string;
   readonly serviceSubnet: string;
   readonly dnsDomain: string;
+  /** `mode` of the KubeProxyConfiguration; left out, it stays blank, which is iptables. */
+  readonly proxyMode?: string;
   /** Further names and addresses of the API servers' certificates. */
   readonly certSANs: readonly string[];
   readonly etcd: { readonly kind: 'local' } | { readonly kind: 'external'; readonly endpoints: readonly string[] };

@@ -7,6 +7,8 @@ import { aptGet } from './packages/apt-get.ts';
 import { aptCache, aptMark, dpkg } from './packages/holds-and-queries.ts';
 import { daemons } from './packages/packaged.ts';
 import { noPowerSwitch } from './power.ts';
+import { ipvsadm } from './proxy-rules/ipvs-mode.ts';
+import { nft } from './proxy-rules/nftables-mode.ts';
 import type { NodeServices } from './service-manager.ts';
 import { scp } from './ssh/scp.ts';
 import { ctr } from './system/ctr.ts';
@@ -20,6 +22,7 @@ export { iptables, iptablesSave } from './iptables.ts';
 export { installedRelease } from './packages/database.ts';
 export { containerdConfiguration } from './packages/containerd.ts';
 export { packaged } from './packages/packaged.ts';
+export { nft } from './proxy-rules/nftables-mode.ts';
 export { ssh } from './ssh/ssh.ts';
 export { bootModules } from './system/machine.ts';
 export { sudo } from './system/sudo.ts';
@@ -60,6 +63,8 @@ export function nodeTools(node: NodeServices): ReadonlyMap<string, Program> {
     ['whereis', whereis],
     ['iptables', iptables],
     ['iptables-save', iptablesSave],
+    ['ipvsadm', ipvsadm],
+    ['nft', nft],
     ['reboot', noPowerSwitch],
     ['poweroff', noPowerSwitch],
     ['shutdown', noPowerSwitch],

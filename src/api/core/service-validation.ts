@@ -4,6 +4,7 @@ import {
   goValue,
   forbiddenField,
   invalid,
+  isValidCidr,
   isDns1123Label,
   isDns1123Subdomain,
   isValidIp,
@@ -95,6 +96,14 @@ export function validateService(service: Service): FieldError[] {
   if (externalTrafficPolicy && externalTrafficPolicy !== 'Cluster' && externalTrafficPolicy !== 'Local') {
     errors.push(notSupported(spec.child('externalTrafficPolicy'), externalTrafficPolicy, ['Cluster', 'Local']));
   }
+  const { internalTrafficPolicy, trafficDistribution, loadBalancerSourceRanges = [] } = service.spec ?? {};
+  if (internalTrafficPolicy && internalTrafficPolicy !== 'Cluster' && internalTrafficPolicy !== 'Local')
+    errors.push(notSupported(spec.child('internalTrafficPolicy'), internalTrafficPolicy, ['Cluster', 'Local']));
+  if (trafficDistribution && trafficDistribution !== 'PreferClose')
+    errors.push(notSupported(spec.child('trafficDistribution'), trafficDistribution, ['PreferClose']));
+  for (const [index, range] of loadBalancerSourceRanges.entries())
+    for (const message of isValidCidr(range.trim()))
+      errors.push(invalid(spec.child('LoadBalancerSourceRanges').index(index), range, message));
   return errors;
 }
 

@@ -43,7 +43,7 @@ export function kubeProxyConfiguration(cluster: ClusterConfiguration): Record<st
     kind: 'KubeProxyConfiguration',
     logging: { flushFrequency: 0, options: { json: { infoBufferSize: '0' }, text: { infoBufferSize: '0' } }, verbosity: 0 },
     metricsBindAddress: '',
-    mode: '',
+    mode: cluster.proxyMode ?? '',
     nftables: { masqueradeAll: false, masqueradeBit: null, minSyncPeriod: '0s', syncPeriod: '0s' },
     nodePortAddresses: null,
     oomScoreAdj: null,

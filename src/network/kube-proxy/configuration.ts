@@ -2,11 +2,19 @@
 import { parseDuration } from '#apimachinery';
 import { readYaml } from '#client';
 
+const MODES = ['iptables', 'ipvs', 'nftables'] as const;
+type ProxyMode = (typeof MODES)[number];
+
 /** Settings of a kube-proxy. */
 export interface ProxyConfiguration {
   /** '' means: the pod's own service account. */
   readonly kubeconfig: string;
-  readonly mode: 'iptables';
+  readonly mode: ProxyMode;
+  /** Of IPVS. */
+  readonly scheduler: string;
+  /** The addresses of pods; '' where nobody said. */
+  readonly clusterCidr: string;
+  readonly masqueradeAll: boolean;
   readonly hostnameOverride: string;
   readonly healthzBindAddress: string;
   readonly metricsBindAddress: string;
@@ -16,14 +24,21 @@ export interface ProxyConfiguration {
   readonly syncPeriodMs: number;
 }
 
-interface ConfigurationFile {
+interface ModeSection {
+  minSyncPeriod?: string | null;
+  syncPeriod?: string | null;
+  masqueradeAll?: boolean;
+  scheduler?: string;
+}
+
+interface ConfigurationFile extends Partial<Record<ProxyMode, ModeSection | null>> {
   kind?: string;
   mode?: string;
   hostnameOverride?: string;
   healthzBindAddress?: string;
   metricsBindAddress?: string;
   clientConnection?: { kubeconfig?: string } | null;
-  iptables?: { minSyncPeriod?: string | null; syncPeriod?: string | null } | null;
+  clusterCIDR?: string;
 }
 
 /** kubeadm writes `0s` where the default is meant. */
@@ -35,19 +50,22 @@ export function parseProxyConfiguration(text: string): ProxyConfiguration {
   const file = (readYaml(text) ?? {}) as ConfigurationFile;
   if (file.kind !== 'KubeProxyConfiguration')
     throw new Error(`no kind "${file.kind ?? ''}" is registered for version "kubeproxy.config.k8s.io/v1alpha1"`);
-  const mode = file.mode || 'iptables';
-  if (!['iptables', 'ipvs', 'nftables'].includes(mode))
+  const mode = MODES.find((each) => each === (file.mode || 'iptables'));
+  if (!mode)
     throw new Error(
-      `KubeProxyConfiguration.mode: Invalid value: "${mode}": must be iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])`,
+      `KubeProxyConfiguration.mode: Invalid value: "${file.mode}": must be iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])`,
     );
   return {
     kubeconfig: file.clientConnection?.kubeconfig ?? '',
-    mode: 'iptables',
+    mode,
+    scheduler: file.ipvs?.scheduler || 'rr',
+    clusterCidr: file.clusterCIDR ?? '',
+    masqueradeAll: file[mode === 'nftables' ? mode : 'iptables']?.masqueradeAll === true,
     hostnameOverride: file.hostnameOverride ?? '',
     healthzBindAddress: file.healthzBindAddress || '0.0.0.0:10256',
     metricsBindAddress: file.metricsBindAddress || '127.0.0.1:10249',
-    minSyncPeriodMs: durationOr(file.iptables?.minSyncPeriod, '1s'),
-    syncPeriodMs: durationOr(file.iptables?.syncPeriod, '30s'),
+    minSyncPeriodMs: durationOr(file[mode]?.minSyncPeriod, '1s'),
+    syncPeriodMs: durationOr(file[mode]?.syncPeriod, '30s'),
   };
 }
 

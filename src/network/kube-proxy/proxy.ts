@@ -1,6 +1,6 @@
 /**
  * kube-proxy: watches Services and EndpointSlices and keeps the address rules of its node's kernel equal to them. It models the
- * iptables mode; ipvs and nftables configurations run as iptables. Left out: conntrack cleaning, topology hints.
+ * modes iptables, ipvs and nftables. Left out: conntrack cleaning, nodePortAddresses.
  */
 import type { Node } from '#api';
 import {
@@ -13,15 +13,19 @@ import {
   serveComponent,
   releaseOf,
   userAgentOf,
+  type Informer,
   type InformerFactory,
   type RestConfig,
 } from '#client';
 import { parseFlags, type HttpAnswer, type Process, type Program, type Telemetry } from '#host';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
 import { planServiceRules } from './rules.ts';
+import { planHealthChecks, serveHealthChecks } from './service-health.ts';
 import { syncRunner } from './sync-runner.ts';
 
 const OWNER = 'kube-proxy';
+const SCHEDULERS: readonly string[] = ['rr', 'wrr', 'sh', 'mh'];
+const zoneOf = (node: Node | undefined): string | undefined => node?.metadata.labels?.['topology.kubernetes.io/zone'];
 const NOT_HEADLESS = '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name';
 const SECONDS_BUCKETS: readonly number[] = [
   0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.024, 2.048, 4.096, 8.192, 16.384,
@@ -85,6 +89,7 @@ function keepRules(
 ): () => void {
   const { clock } = process;
   const kernel = process.kernel!;
+  const nodes = watchOwnNode(informers, nodeName, health);
   const services = informers.informer(resources.services, { labelSelector: NOT_HEADLESS });
   const slices = informers.informer(resources.endpointslices, { labelSelector: NOT_HEADLESS });
   slices.addIndex('service', (slice) => [
@@ -110,14 +115,21 @@ function keepRules(
     'The last time proxy rules were successfully synced',
     ['ip_family'],
   );
+  const slicesOf = (key: string) => slices.lister.byIndex('service', key);
+  const isHealthy = (): boolean => healthAnswer(process, health, configuration.syncPeriodMs, false).status === 200;
+  const setHealthChecks = serveHealthChecks(process.network, telemetry, isHealthy);
   const runner = syncRunner(clock, { minMs: configuration.minSyncPeriodMs, maxMs: configuration.syncPeriodMs }, () => {
     const startedMs = clock.monotonicMs();
-    const rules = planServiceRules(services.lister.list(), (key) => slices.lister.byIndex('service', key), nodeName);
+    const rules = planServiceRules(services.lister.list(), slicesOf, nodeName, {
+      ...configuration,
+      zone: zoneOf(nodes.lister.get(nodeName)),
+    });
     kernel.setServiceRules(OWNER, rules);
+    setHealthChecks(planHealthChecks(services.lister.list(), slicesOf, nodeName));
     health.lastUpdatedMs = clock.wallMs();
     health.lastQueuedMs = undefined;
     duration.observe((clock.monotonicMs() - startedMs) / 1000, 'IPv4');
-    count.set(rules.length, 'nat', 'IPv4');
+    if (configuration.mode === 'iptables') count.set(rules.length, 'nat', 'IPv4');
     updated.set(health.lastUpdatedMs / 1000, 'IPv4');
   });
   // Rules written before both lists are complete would cut off Services that work.
@@ -130,18 +142,19 @@ function keepRules(
   const changed = { added: request, updated: request, deleted: request };
   services.addHandler(changed);
   slices.addHandler(changed);
+  nodes.addHandler({ updated: (node, old) => (zoneOf(node) === zoneOf(old) ? undefined : request()) });
   signal.addEventListener('abort', () => runner.stop(), { once: true });
   return request;
 }
 
-function watchOwnNode(informers: InformerFactory, nodeName: string, health: Health): void {
+function watchOwnNode(informers: InformerFactory, nodeName: string, health: Health): Informer<Node> {
   const look = (node: Node): void => {
     health.nodeEligible =
       !node.metadata.deletionTimestamp && !node.spec?.taints?.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler');
   };
-  informers
-    .informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` })
-    .addHandler({ added: look, updated: look, deleted: () => (health.nodeEligible = false) });
+  const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });
+  nodes.addHandler({ added: look, updated: look, deleted: () => (health.nodeEligible = false) });
+  return nodes;
 }
 
 /**
@@ -168,11 +181,12 @@ export const kubeProxy: Program = async (process) => {
       userAgent: userAgentOf('kube-proxy', '', releaseOf(process)),
     });
     telemetry.log('info', `Server info version="${releaseOf(process)}"`);
-    telemetry.log('info', 'Using iptables Proxier');
+    telemetry.log('info', `Using ${configuration.mode} Proxier`);
+    if (configuration.mode === 'ipvs' && !SCHEDULERS.includes(configuration.scheduler))
+      telemetry.log('warning', `The lab's IPVS has the schedulers ${SCHEDULERS.join(', ')}: "${configuration.scheduler}" works as rr`);
     const health: Health = { lastUpdatedMs: undefined, lastQueuedMs: undefined, nodeEligible: true };
     await serve(process, configuration, health, telemetry);
     const informers = informerFactory({ client, clock, random, telemetry });
-    watchOwnNode(informers, nodeName, health);
     const request = keepRules(process, configuration, nodeName, informers, health, telemetry, terminating.signal);
     informers.start(terminating.signal);
     void informers.synced().then(request);

@@ -1,6 +1,10 @@
-/** From Services and EndpointSlices to the kernel's address rules: what kube-proxy's iptables mode computes at each sync. Pure. */
+/** From Services and EndpointSlices to the kernel's address rules: what kube-proxy computes at each sync. Pure. */
 import type { Endpoint, EndpointSlice, Service, ServicePort } from '#api';
 import type { Backend, ServiceRule } from '#host';
+import type { ProxyConfiguration } from './configuration.ts';
+
+/** What rules depend on besides Services: the zone of the node, and kube-proxy's configuration. */
+type Settings = Partial<ProxyConfiguration> & { readonly zone?: string | undefined };
 
 const DEFAULT_AFFINITY_SECONDS = 10_800;
 
@@ -9,6 +13,7 @@ interface PortEndpoint extends Backend {
   readonly serving: boolean;
   readonly terminating: boolean;
   readonly isLocal: boolean;
+  readonly forZones: readonly string[];
 }
 
 /** Whether kube-proxy acts on a Service: it has a virtual address and no other proxy is named. */
@@ -41,6 +46,7 @@ function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort, nodeNa
         serving: serving ?? ready ?? true,
         terminating: terminating ?? false,
         isLocal: endpoint.nodeName === nodeName,
+        forZones: endpoint.hints?.forZones?.map(({ name }) => name) ?? [],
       };
       // While slices are rewritten an endpoint may stand in two of them.
       byAddress.set(`${address}:${slicePort.port}`, found);
@@ -55,13 +61,27 @@ function usable(endpoints: readonly PortEndpoint[]): PortEndpoint[] {
   return ready.length ? ready : endpoints.filter((endpoint) => endpoint.serving && endpoint.terminating);
 }
 
+/** Hints count only where every ready endpoint has one, and one of them names this zone. */
+function hinted(endpoints: readonly PortEndpoint[], zone: string | undefined): readonly PortEndpoint[] {
+  if (!zone || !endpoints.every(({ ready, forZones }) => ready && forZones.length > 0)) return endpoints;
+  const close = endpoints.filter(({ forZones }) => forZones.includes(zone));
+  return close.length > 0 ? close : endpoints;
+}
+
 const bare = (endpoints: readonly PortEndpoint[]): Backend[] => endpoints.map(({ address, port }) => ({ address, port }));
 
 /** The rules of one port of a Service on one node. */
-function rulesOfPort(service: Service, port: ServicePort, slices: readonly EndpointSlice[], nodeName: string): ServiceRule[] {
+function rulesOfPort(
+  service: Service,
+  port: ServicePort,
+  slices: readonly EndpointSlice[],
+  nodeName: string,
+  settings: Settings,
+): ServiceRule[] {
+  const { mode = 'iptables', scheduler = 'rr', clusterCidr } = settings;
   const spec = service.spec!;
   const all = endpointsOf(slices, port, nodeName);
-  const cluster = usable(all);
+  const cluster = hinted(usable(all), settings.zone);
   const local = usable(all.filter(({ isLocal }) => isLocal));
   const protocol = (port.protocol ?? 'TCP') as ServiceRule['protocol'];
   const affinityMs =
@@ -76,16 +96,26 @@ function rulesOfPort(service: Service, port: ServicePort, slices: readonly Endpo
     withoutBackends: onlyLocal && cluster.length ? 'drop' : 'reject',
     affinityMs,
     comment,
+    ...(onlyLocal ? { isLocal: true } : {}),
+    ...(clusterCidr ? { podCidr: clusterCidr } : {}),
+    ...(mode === 'iptables' ? {} : { mode }),
+    ...(mode === 'ipvs' ? { scheduler } : {}),
   });
   const isLocalOutside = spec.externalTrafficPolicy === 'Local';
+  // The policy is for clients outside the cluster. IPVS has one list for all, so it can spare the others only where no pod is here.
+  const insideBackends = bare(mode === 'ipvs' && local.length > 0 ? local : cluster);
   // The answer of a pod on another node has to come back by this one.
   const outside = (address: string, portNumber: number): ServiceRule => ({
     ...rule(address, portNumber, isLocalOutside),
-    ...(isLocalOutside ? {} : { masquerades: true }),
+    ...(isLocalOutside ? { insideBackends } : { masquerades: true }),
   });
-  const rules = [rule(spec.clusterIP!, port.port, spec.internalTrafficPolicy === 'Local')];
-  for (const address of spec.externalIPs ?? []) rules.push(outside(address, port.port));
-  for (const { ip } of service.status?.loadBalancer?.ingress ?? []) if (ip) rules.push(outside(ip, port.port));
+  const inside = rule(spec.clusterIP!, port.port, spec.internalTrafficPolicy === 'Local');
+  const rules: ServiceRule[] = [settings.masqueradeAll ? { ...inside, masquerades: true } : inside];
+  const sourceRanges = spec.loadBalancerSourceRanges?.map((range) => range.trim()) ?? [];
+  for (const address of spec.externalIPs ?? []) rules.push({ ...outside(address, port.port), kind: 'external' });
+  for (const { ip, ipMode } of service.status?.loadBalancer?.ingress ?? [])
+    if (ip && ipMode !== 'Proxy')
+      rules.push({ ...outside(ip, port.port), kind: 'loadbalancer', ...(sourceRanges.length > 0 ? { sourceRanges } : {}) });
   if (port.nodePort) rules.push(outside('node', port.nodePort));
   return rules;
 }
@@ -95,12 +125,15 @@ export function planServiceRules(
   services: readonly Service[],
   slicesOf: (key: string) => readonly EndpointSlice[],
   nodeName: string,
+  settings: Settings = {},
 ): ServiceRule[] {
   const keyOf = (service: Service): string => `${service.metadata.namespace ?? ''}/${service.metadata.name}`;
   return services
     .filter(isProxied)
     .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
     .flatMap((service) =>
-      (service.spec?.ports ?? []).flatMap((port) => rulesOfPort(service, port as ServicePort, slicesOf(keyOf(service)), nodeName)),
+      (service.spec?.ports ?? []).flatMap((port) =>
+        rulesOfPort(service, port as ServicePort, slicesOf(keyOf(service)), nodeName, settings),
+      ),
     );
 }

@@ -1,7 +1,7 @@
 /** Address rules as iptables-save shows kube-proxy's chains. */
 import { createCrypto, seededRandom, type ServiceRule } from '#host';
 import { describe, expect, it } from 'vitest';
-import { chainName, filterTable, natTable } from '../../../src/node-tools/iptables.ts';
+import { chainName, filterTable, natTable } from '../../../src/node-tools/proxy-rules/iptables-mode.ts';
 
 const crypto = createCrypto(seededRandom('iptables'));
 const rule = (more: Partial<ServiceRule>): ServiceRule => ({
@@ -12,6 +12,7 @@ const rule = (more: Partial<ServiceRule>): ServiceRule => ({
   withoutBackends: 'reject',
   affinityMs: 0,
   comment: 'default/kubernetes:https',
+  podCidr: '10.244.0.0/16',
   ...more,
 });
 
@@ -31,9 +32,12 @@ describe('chains of kube-proxy', () => {
       .filter(({ chain, target }) => chain === 'KUBE-SVC-NPX46M4PTMTKRN6Y' && target.startsWith('KUBE-SEP-'))
       .map(({ match }) => /probability ([\d.]+)/.exec(match)?.[1]);
     expect(chances).toEqual(['0.33333333333', '0.50000000000', undefined]);
-    expect(rules.filter(({ target }) => target === 'DNAT').map(({ targetOptions }) => targetOptions)).toEqual(
-      backends.map(({ address }) => `--to-destination ${address}:6443`),
-    );
+    expect(
+      rules
+        .filter(({ target }) => target === 'DNAT')
+        .map(({ targetOptions }) => targetOptions)
+        .sort(),
+    ).toEqual(backends.map(({ address }) => `--to-destination ${address}:6443`));
   });
 
   it('share one service chain between cluster address and node port', () => {
@@ -51,7 +55,7 @@ describe('chains of kube-proxy', () => {
   });
 
   it('refuse Services without endpoints in the filter table', () => {
-    const refused = filterTable([rule({ comment: 'default/empty' })]).rules.at(-1)!;
+    const refused = filterTable(crypto, [rule({ comment: 'default/empty' })]).rules.at(-1)!;
     expect(refused).toMatchObject({ chain: 'KUBE-SERVICES', target: 'REJECT', destination: '10.96.0.1' });
     expect(natTable(crypto, [rule({ comment: 'default/empty' })]).rules.some(({ match }) => match.includes('default/empty'))).toBe(false);
   });

@@ -1,0 +1,68 @@
+/**
+ * Which zone an endpoint is meant for. `trafficDistribution: PreferClose` says: its own. The annotation `topology-mode: Auto` shares the
+ * endpoints out by the processors of each zone, and gives no hints where that would overload some (Topology Aware Routing). Pure.
+ */
+import type { Endpoint, Node, Service } from '#api';
+import { milliValue } from '#apimachinery';
+
+const ZONE = 'topology.kubernetes.io/zone';
+/** An endpoint may get a fifth more than its share. */
+const OVERLOAD = 1.2;
+
+/** Zones by the addresses of endpoints, or why the annotation gives none. */
+export interface Hints {
+  readonly zones: ReadonlyMap<string, string>;
+  readonly whyNone?: string;
+}
+
+/** Whether a Service asks for hints by annotation. The older one wins. */
+export function isTopologyAware({ metadata: { annotations } }: Service): boolean {
+  const mode = annotations?.['service.kubernetes.io/topology-aware-hints'] ?? annotations?.['service.kubernetes.io/topology-mode'];
+  return mode === 'Auto' || mode === 'auto';
+}
+
+const isCounted = ({ metadata: { labels = {} }, status }: Node): boolean =>
+  !('node-role.kubernetes.io/control-plane' in labels || 'node-role.kubernetes.io/master' in labels) &&
+  (status?.conditions ?? []).some((condition) => condition.type === 'Ready' && condition.status === 'True');
+
+/** All that hints take from a node, for telling whether it has changed. */
+export const topologyOf = (node: Node): string => [node.metadata.labels?.[ZONE], isCounted(node), node.status?.allocatable?.['cpu']].join();
+
+/** How many of `count` endpoints each zone should have, or why there is no fair way. */
+function sharesOf(nodes: readonly Node[], count: number): Map<string, number> | string {
+  const cpus = new Map<string, number>();
+  for (const { metadata, status } of nodes.filter(isCounted)) {
+    const zone = metadata.labels?.[ZONE];
+    const cpu = milliValue(status?.allocatable?.['cpu'] ?? 0);
+    if (!zone || !cpu) return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes';
+    cpus.set(zone, (cpus.get(zone) ?? 0) + cpu);
+  }
+  const figures = `(${count} endpoints, ${cpus.size} zones)`;
+  if (cpus.size < 2) return 'Nodes only ready in one zone';
+  if (cpus.size > count) return `Insufficient number of endpoints ${figures}`;
+  const total = [...cpus.values()].reduce((sum, cpu) => sum + cpu);
+  const shares = new Map([...cpus].map(([zone, cpu]) => [zone, (count * cpu) / total]));
+  const needed = [...shares.values()].reduce((sum, share) => sum + Math.ceil(share / OVERLOAD), 0);
+  return needed > count
+    ? `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${figures}`
+    : shares;
+}
+
+/** The hints for the ready ones of a Service's endpoints. */
+export function planHints(service: Service, endpoints: readonly Endpoint[], nodes: readonly Node[]): Hints {
+  const ready = endpoints.filter(({ conditions }) => conditions?.ready);
+  const zones = new Map(ready.flatMap(({ addresses, zone }) => (zone ? [[addresses[0]!, zone] as const] : [])).sort());
+  if (!isTopologyAware(service)) return { zones: service.spec?.trafficDistribution === 'PreferClose' ? zones : new Map() };
+  const lacking = zones.size < ready.length ? 'One or more endpoints do not have a zone specified' : sharesOf(nodes, ready.length);
+  if (typeof lacking === 'string') return { zones: new Map(), whyNone: lacking };
+  const add = (zone: string, count: number): unknown => lacking.set(zone, (lacking.get(zone) ?? 0) - count);
+  for (const zone of zones.values()) add(zone, 1);
+  for (const [address, own] of zones) {
+    const [poorest, lack] = [...lacking].reduce((most, each) => (each[1] > most[1] ? each : most));
+    if (lacking.get(own)! >= 0 || lack - lacking.get(own)! <= 1) continue;
+    zones.set(address, poorest);
+    add(own, -1);
+    add(poorest, 1);
+  }
+  return { zones };
+}

@@ -1,0 +1,140 @@
+/** The chains of kube-proxy's iptables mode: KUBE-SERVICES leads by -FW- and -EXT- to -SVC- (all endpoints) or -SVL- (local ones), and on to -SEP-. */
+import type { Backend, Crypto, ServiceRule } from '#host';
+import { comment, filterOf, jump, MASQUERADE, natOf, PORTALS, TO_NODE, type Match, type Rule, type Table } from './iptables-rule.ts';
+import { base32, endpointText, isOutside, servicePorts, type ServicePort } from './service-ports.ts';
+
+type Kind = 'SVC' | 'SVL' | 'SEP' | 'EXT' | 'FW';
+type ChainOf = (kind: Kind, endpoint?: string) => string;
+
+const LAST_RULE = 'kubernetes service nodeports; NOTE: this must be the last rule in this chain';
+const FROM_NODE: Match = ['-m addrtype --src-type LOCAL', 'ADDRTYPE match src-type LOCAL'];
+
+/** kube-proxy's chain names: a prefix and 16 characters of a hash (pkg/proxy/iptables portProtoHash). */
+export function chainName(
+  crypto: Pick<Crypto, 'sha256'>,
+  prefix: `KUBE-${Kind}-`,
+  service: string,
+  protocol: string,
+  endpoint = '',
+): string {
+  return prefix + base32(crypto.sha256(service + protocol + endpoint)).slice(0, 16);
+}
+
+/** A rule for packets to the address and port of `rule`. */
+function forPort(chain: string, target: string, rule: ServiceRule, text: string, matches: readonly Match[] = []): Rule {
+  const protocol = rule.protocol.toLowerCase();
+  const port: Match = [`-m ${protocol} --dport ${rule.port}`, `${protocol} dpt:${rule.port}`];
+  const destination = rule.address === 'node' ? {} : { destination: rule.address };
+  return jump(chain, target, [comment(`${rule.comment} ${text}`.trim()), ...matches, port], { protocol, ...destination });
+}
+
+const recent = (saved: string, listed: string, chain: string): Match => [
+  `-m recent ${saved} --name ${chain} --mask 255.255.255.255 --rsource`,
+  `recent: ${listed} name: ${chain} side: source mask: 255.255.255.255`,
+];
+
+function choices({ name, inside }: ServicePort, chainOf: ChainOf, kind: Kind, backends: readonly Backend[]): Rule[] {
+  const seconds = inside.affinityMs / 1_000;
+  const endpoints = backends.map(endpointText);
+  const to = (endpoint: string, ...matches: Match[]): Rule =>
+    jump(chainOf(kind), chainOf('SEP', endpoint), [comment(`${name} -> ${endpoint}`), ...matches]);
+  const known = (endpoint: string): Rule =>
+    to(endpoint, recent(`--rcheck --seconds ${seconds} --reap`, `CHECK seconds: ${seconds} reap`, chainOf('SEP', endpoint)));
+  const byChance = (endpoint: string, at: number): Rule => {
+    const chance = (1 / (endpoints.length - at)).toFixed(11);
+    if (at === endpoints.length - 1) return to(endpoint);
+    return to(endpoint, [`-m statistic --mode random --probability ${chance}`, `statistic mode random probability ${chance}`]);
+  };
+  return [...(seconds > 0 ? endpoints.map(known) : []), ...endpoints.map(byChance)];
+}
+
+function endpointChain({ name, protocol, inside }: ServicePort, chainOf: ChainOf, backend: Backend): Rule[] {
+  const endpoint = endpointText(backend);
+  const chain = chainOf('SEP', endpoint);
+  const affinity = inside.affinityMs > 0 ? [recent('--set', 'SET', chain)] : [];
+  return [
+    jump(chain, MASQUERADE, [comment(name)], { source: backend.address }),
+    jump(chain, 'DNAT', [comment(name), ...affinity, [`-m ${protocol}`, `${protocol} to:${endpoint}`]], {
+      protocol,
+      targetOptions: `--to-destination ${endpoint}`,
+    }),
+  ];
+}
+
+function clusterIpRules(rule: ServiceRule, chainOf: ChainOf): Rule[] {
+  if (rule.backends.length === 0) return [];
+  const chain = chainOf(rule.isLocal ? 'SVL' : 'SVC');
+  const entry = forPort('KUBE-SERVICES', chain, rule, 'cluster IP');
+  const mask = forPort(chain, MASQUERADE, rule, 'cluster IP');
+  if (rule.masquerades) return [entry, mask];
+  return rule.podCidr ? [entry, { ...mask, source: `! ${rule.podCidr}` }] : [entry];
+}
+
+function entriesFromOutside(rule: ServiceRule, chainOf: ChainOf): Rule[] {
+  if (rule.address === 'node') return [forPort('KUBE-NODEPORTS', chainOf('EXT'), rule, '')];
+  const allow = (source: string): Rule => jump(chainOf('FW'), chainOf('EXT'), [comment(`${rule.comment} loadbalancer IP`)], { source });
+  return [
+    forPort('KUBE-SERVICES', chainOf(rule.sourceRanges ? 'FW' : 'EXT'), rule, `${rule.kind} IP`),
+    ...(rule.sourceRanges ?? []).map(allow),
+  ];
+}
+
+/** Under the policy Cluster the client's address is replaced, so that the answer comes back this way. */
+function externalChain({ comment: name, isLocal, podCidr, backends }: ServiceRule, chainOf: ChainOf): Rule[] {
+  const chain = chainOf('EXT');
+  const about = (what: string): Match => comment(`${what} traffic for ${name} external destinations`);
+  if (!isLocal) return [jump(chain, MASQUERADE, [about('masquerade')]), jump(chain, chainOf('SVC'))];
+  return [
+    ...(podCidr ? [jump(chain, chainOf('SVC'), [about('pod')], { source: podCidr })] : []),
+    jump(chain, MASQUERADE, [about('masquerade LOCAL'), FROM_NODE]),
+    jump(chain, chainOf('SVC'), [about('route LOCAL'), FROM_NODE]),
+    ...(backends.length > 0 ? [jump(chain, chainOf('SVL'))] : []),
+  ];
+}
+
+/** The nat table of the rules in force. */
+export function natTable(crypto: Crypto, rules: readonly ServiceRule[]): Table {
+  const chains = (port: ServicePort): Rule[] => {
+    if (port.endpoints.length === 0) return [];
+    const chainOf: ChainOf = (kind, endpoint) => chainName(crypto, `KUBE-${kind}-`, port.name, port.protocol, endpoint);
+    return [
+      ...clusterIpRules(port.inside, chainOf),
+      ...port.outside.flatMap((rule) => entriesFromOutside(rule, chainOf)),
+      ...(port.outside[0] ? externalChain(port.outside[0], chainOf) : []),
+      ...choices(port, chainOf, 'SVC', port.cluster),
+      ...choices(port, chainOf, 'SVL', port.local),
+      ...port.endpoints.flatMap((backend) => endpointChain(port, chainOf, backend)),
+    ];
+  };
+  const last = jump('KUBE-SERVICES', 'KUBE-NODEPORTS', [comment(LAST_RULE), TO_NODE]);
+  return natOf(rules.length > 0 ? [...servicePorts(rules).flatMap(chains), last] : []);
+}
+
+function refusal(rule: ServiceRule): Rule {
+  const chain = isOutside(rule) ? 'KUBE-EXTERNAL-SERVICES' : 'KUBE-SERVICES';
+  const matches = rule.address === 'node' ? [TO_NODE] : [];
+  if (rule.withoutBackends === 'drop') return forPort(chain, 'DROP', rule, 'has no local endpoints', matches);
+  const reject = forPort(chain, 'REJECT', rule, 'has no endpoints', matches);
+  return { ...reject, targetOptions: '--reject-with icmp-port-unreachable', listed: `${reject.listed} reject-with icmp-port-unreachable` };
+}
+
+/** The filter table: what the nat table has led nowhere ends here. */
+export function filterTable(crypto: Crypto, rules: readonly ServiceRule[]): Table {
+  if (rules.length === 0) return filterOf([]);
+  const hooks = (target: string, text: string, ...chains: string[]): Rule[] =>
+    chains.map((chain) => jump(chain, target, [['-m conntrack --ctstate NEW', 'ctstate NEW'], comment(text)]));
+  const firewall = (rule: ServiceRule): Rule =>
+    forPort(
+      'KUBE-PROXY-FIREWALL',
+      'DROP',
+      rule,
+      `traffic not accepted by ${chainName(crypto, 'KUBE-FW-', rule.comment, rule.protocol.toLowerCase())}`,
+    );
+  return filterOf([
+    ...hooks('KUBE-PROXY-FIREWALL', 'kubernetes load balancer firewall', 'INPUT', 'FORWARD', 'OUTPUT'),
+    ...hooks('KUBE-SERVICES', PORTALS, 'FORWARD', 'OUTPUT'),
+    ...hooks('KUBE-EXTERNAL-SERVICES', 'kubernetes externally-visible service portals', 'INPUT', 'FORWARD'),
+    ...rules.filter(({ sourceRanges }) => sourceRanges).map(firewall),
+    ...rules.filter(({ backends }) => backends.length === 0).map(refusal),
+  ]);
+}

@@ -1,0 +1,70 @@
+/** Rules of iptables, and those that kube-proxy writes in both modes that use it. */
+
+/** One rule of a chain, in the words of iptables-save and in the columns of -L. */
+export interface Rule {
+  readonly chain: string;
+  readonly protocol?: string;
+  readonly source?: string;
+  readonly destination?: string;
+  /** Between address and target. */
+  readonly match: string;
+  readonly target: string;
+  /** Behind the target. */
+  readonly targetOptions?: string;
+  /** What -L shows behind the addresses. */
+  readonly listed: string;
+}
+
+/** A table: its built-in chains, those that kube-proxy added, and the rules. */
+export interface Table {
+  readonly builtIn: readonly string[];
+  readonly rules: readonly Rule[];
+}
+
+/** A condition of a rule: as it is saved, and as it is listed. */
+export type Match = readonly [saved: string, listed: string];
+
+/** The chain that marks a packet for masquerading. */
+export const MASQUERADE = 'KUBE-MARK-MASQ';
+/** The comment of every jump to KUBE-SERVICES. */
+export const PORTALS = 'kubernetes service portals';
+/** Packets for an address of this machine. */
+export const TO_NODE: Match = ['-m addrtype --dst-type LOCAL', 'ADDRTYPE match dst-type LOCAL'];
+
+/** A comment, which is a condition that always holds. */
+export const comment = (text: string): Match => [`-m comment --comment ${/\s/.test(text) ? `"${text}"` : text}`, `/* ${text} */`];
+
+/** A rule of `chain` that leads to `target`. */
+export function jump(chain: string, target: string, matches: readonly Match[] = [], more: Partial<Rule> = {}): Rule {
+  const words = (form: 0 | 1): string =>
+    matches
+      .map((match) => match[form])
+      .filter(Boolean)
+      .join(' ');
+  return { chain, target, match: words(0), listed: words(1), ...more };
+}
+
+/** A table as the kernel gives it: chain by chain, the built-in ones first. */
+function tableOf(builtIn: readonly string[], rules: readonly Rule[]): Table {
+  const key = ({ chain }: Rule): string => (builtIn.includes(chain) ? String(builtIn.indexOf(chain)) : chain);
+  return { builtIn, rules: [...rules].sort((a, b) => Number(key(a) > key(b)) - Number(key(a) < key(b))) };
+}
+
+/** The filter table with these rules. */
+export const filterOf = (rules: readonly Rule[]): Table => tableOf(['INPUT', 'FORWARD', 'OUTPUT'], rules);
+
+/** The nat table with these rules and, if there are any, with the ways into them and masquerading. */
+export function natOf(rules: readonly Rule[]): Table {
+  const frame = [
+    jump('PREROUTING', 'KUBE-SERVICES', [comment(PORTALS)]),
+    jump('OUTPUT', 'KUBE-SERVICES', [comment(PORTALS)]),
+    jump('POSTROUTING', 'KUBE-POSTROUTING', [comment('kubernetes postrouting rules')]),
+    jump(MASQUERADE, 'MARK', [['', 'MARK or 0x4000']], { targetOptions: '--set-xmark 0x4000/0x4000' }),
+    jump('KUBE-POSTROUTING', 'RETURN', [['-m mark ! --mark 0x4000/0x4000', 'mark match ! 0x4000/0x4000']]),
+    jump('KUBE-POSTROUTING', 'MARK', [['', 'MARK xor 0x4000']], { targetOptions: '--set-xmark 0x4000/0x0' }),
+    jump('KUBE-POSTROUTING', 'MASQUERADE', [comment('kubernetes service traffic requiring SNAT'), ['', 'random-fully']], {
+      targetOptions: '--random-fully',
+    }),
+  ];
+  return tableOf(['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'], rules.length > 0 ? [...rules, ...frame] : []);
+}

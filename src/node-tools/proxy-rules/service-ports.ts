@@ -1,0 +1,62 @@
+/** The kernel's address rules by the port of a Service that they belong to: each mode of kube-proxy builds its chains from that. */
+import type { Backend, Process, ServiceRule } from '#host';
+
+/** One port of a Service on this node. */
+export interface ServicePort {
+  /** `namespace/service:port`. */
+  readonly name: string;
+  /** In lower case. */
+  readonly protocol: string;
+  /** For its cluster IP. */
+  readonly inside: ServiceRule;
+  /** For its node port and its other addresses; they share one traffic policy. */
+  readonly outside: readonly ServiceRule[];
+  /** The endpoints under the policies Cluster and Local; empty where no rule has that policy. */
+  readonly cluster: readonly Backend[];
+  readonly local: readonly Backend[];
+  /** Both, each once. */
+  readonly endpoints: readonly Backend[];
+}
+
+/** `address:port`. */
+export const endpointText = ({ address, port }: Backend): string => `${address}:${port}`;
+
+/** Whether a rule is for another address than the cluster IP. */
+export const isOutside = ({ address, kind }: ServiceRule): boolean => address === 'node' || kind !== undefined;
+
+/** What kube-proxy has written in that mode. */
+export const rulesOf = ({ kernel }: Process, wanted: 'iptables' | 'ipvs' | 'nftables'): ServiceRule[] =>
+  (kernel?.serviceRules() ?? []).filter(({ isHostPort, mode = 'iptables' }) => !isHostPort && mode === wanted);
+
+/** Groups rules. */
+export function servicePorts(rules: readonly ServiceRule[]): ServicePort[] {
+  const others = rules.filter(isOutside);
+  return rules
+    .filter((rule) => !isOutside(rule))
+    .map((inside) => {
+      const outside = others.filter(({ comment, protocol }) => comment === inside.comment && protocol === inside.protocol);
+      const all = [inside, ...outside];
+      const cluster = all.find(({ isLocal }) => !isLocal)?.backends ?? outside[0]?.insideBackends ?? [];
+      const local = all.find(({ isLocal }) => isLocal)?.backends ?? [];
+      const endpoints = [...new Map([...cluster, ...local].map((each) => [endpointText(each), each])).values()];
+      return { name: inside.comment, protocol: inside.protocol.toLowerCase(), inside, outside, cluster, local, endpoints };
+    });
+}
+
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
+
+/** As kube-proxy writes hashes into the names of chains. */
+export function base32(bytes: Uint8Array): string {
+  let text = '';
+  let value = 0;
+  let bits = 0;
+  for (const byte of bytes) {
+    value = ((value << 8) | byte) & 0xffff;
+    bits += 8;
+    while (bits >= 5) {
+      bits -= 5;
+      text += ALPHABET[(value >> bits) & 31]!;
+    }
+  }
+  return text;
+}
