@@ -8,4 +8,5 @@ export const text = ({ attributes }: Span, name: string): string => String(attri
 export const count = ({ attributes }: Span, name: string): number => Number(attributes[name] ?? 0);
 
 /** Whether it tells of the applications' traffic, of which there is too much to keep it with the rest. */
-export const isTraffic = ({ name, attributes }: Span): boolean => name === 'call' || name === 'policy.refused' || 'url.full' in attributes;
+export const isTraffic = ({ name, component, attributes }: Span): boolean =>
+  name === 'call' || component === 'kernel' || 'url.full' in attributes;

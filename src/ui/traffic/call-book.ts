@@ -122,13 +122,11 @@ export class CallBook {
     const lookups = new Map([...this.#refusals.values()].filter(isLookup).map((refusal) => [callerOf(refusal), refusal]));
     const used = new Set<Call>();
     const explained = calls.map((call) => {
-      const refusal = this.#refusals.get(pairOf(call)) ?? lookups.get(callerOf(call));
-      if (!refusal) return call;
-      if (call.wallMs > refusal.wallMs + (call.isFailed ? REFUSAL_EARLIER_MS : 0)) {
-        this.#refusals.delete(pairOf(refusal));
-        return call;
-      }
-      if (!call.isFailed) return call;
+      const isOver = ({ wallMs }: Call): boolean => call.wallMs > wallMs + (call.isFailed ? REFUSAL_EARLIER_MS : 0);
+      const refusals = [this.#refusals.get(pairOf(call)), lookups.get(callerOf(call))].filter((each) => each !== undefined);
+      for (const over of refusals.filter(isOver)) this.#refusals.delete(pairOf(over));
+      const refusal = refusals.find((each) => !isOver(each));
+      if (!refusal || !call.isFailed) return call;
       if (!isLookup(refusal)) used.add(refusal);
       return { ...call, policies: refusal.policies };
     });

@@ -24,7 +24,7 @@ export const REFUSAL_EARLIER_MS = 1_500;
 /** Whether a node tells of a packet that it dropped. */
 export const isRefusal = ({ name }: Span): boolean => name === 'policy.refused';
 /** Whether curl or wget tells. */
-export const isFetch = (span: Span): boolean => span.name !== 'call' && !isRefusal(span);
+export const isFetch = (span: Span): boolean => span.name !== 'call' && 'url.full' in span.attributes;
 /** Whether a name was to be looked up. */
 export const isLookup = ({ asked }: Call): boolean => asked.endsWith(':53');
 

@@ -22,6 +22,15 @@ interface Step {
   readonly call: Call;
 }
 
+/** What a kernel did with the request's own connection, and the pod that it was meant for. */
+interface Station {
+  readonly span: Span;
+  readonly to: End;
+}
+
+/** In the order in which they happen; the clocks of two machines do not tell it. */
+const STATIONS = ['service.rule', 'policy.refused', 'pod.accept'];
+
 const took = ({ startMs, endMs }: Span): number => endMs - startMs;
 
 /** Each call, followed by those that it led to. */
@@ -39,9 +48,21 @@ const hopAt = ({ part, pod, node }: End, did: string): Hop => ({
   did,
 });
 
+function stationHop({ span, to }: Station): Hop {
+  const { hops } = trafficWords();
+  if (isRefusal(span)) return hopAt(to, hops.refused(text(span, 'policy.names')));
+  if (span.name === 'pod.accept') return hopAt(to, hops.taken);
+  const service = text(span, 'rule.service');
+  return {
+    at: `${span.machine}/kube-proxy`,
+    title: traceWords().places.on(text(span, 'rule.mode'), span.machine),
+    did: text(span, 'network.peer.address') ? hops.forwarded(service, nameOf(to.pod ?? to.part)) : hops.noEndpoint(service),
+  };
+}
+
 /** The requests of one cluster that can be followed. */
 export class Fetches {
-  readonly #kept = new Map<string, { readonly root: Span; readonly steps: Step[] }>();
+  readonly #kept = new Map<string, { readonly root: Span; readonly steps: Step[]; readonly way: Station[] }>();
   readonly #waiting: Span[] = [];
   readonly #directory: () => Directory;
 
@@ -61,14 +82,22 @@ export class Fetches {
       const others = this.roots.filter(({ traceId }) => traceId !== chosen);
       const old = others.filter((root) => commandOf(root) === commandOf(span)).at(-REPEATS_MAX) ?? others.at(-FETCHES_MAX);
       if (old) this.#kept.delete(old.traceId);
-      this.#kept.set(span.traceId, { root: span, steps: [] });
+      this.#kept.set(span.traceId, { root: span, steps: [], way: [] });
       for (const each of this.#waiting) if (each.traceId === span.traceId) this.note(each);
       return true;
     }
-    const steps = this.#kept.get(span.traceId)?.steps;
-    if (!steps) {
+    const kept = this.#kept.get(span.traceId);
+    if (!kept) {
       if ((span.parentSpanId || isRefusal(span)) && this.#waiting.push(span) > WAITING_MAX) this.#waiting.splice(0, WAITING_MAX / 4);
       return false;
+    }
+    const { root, steps, way } = kept;
+    if (span.name !== 'call') {
+      const address = text(span, 'network.peer.address') || text(span, 'server.address');
+      // A packet that is dropped is sent again and again.
+      if (span.parentSpanId !== root.spanId || way.some((each) => each.span.name === span.name)) return false;
+      way.push({ span, to: this.#directory().at(address) ?? { part: address } });
+      return true;
     }
     const calls = callsOf(span, this.#directory());
     const [call] = calls;
@@ -88,15 +117,18 @@ export class Fetches {
     const { places } = traceWords();
     const steps = inOrder(kept.steps);
     const did = words.hops.fetched(text(root, 'url.full'), text(root, 'http.response.status_code'));
+    const isAccepted = kept.way.some(({ span }) => span.name === 'pod.accept');
     const hops: Hop[] = [
       { at: root.machine, title: places.on(root.name, root.machine), did, afterMs: 0, tookMs: took(root) },
-      steps[0] ? hopAt(steps[0].call.from, words.hops.taken) : { at: '', title: places.then, did: words.hops.untold },
+      ...STATIONS.flatMap((name) => kept.way.filter(({ span }) => span.name === name)).map(stationHop),
+      ...(steps[0] && !isAccepted ? [hopAt(steps[0].call.from, words.hops.taken)] : []),
       ...steps.map(({ span, call: { from, to, asked, answer, isFailed, policies } }) => {
         const called = words.hops[isFailed ? 'failed' : 'called'](nameOf(from.part), asked, answer || words.noAnswer);
         const refused = policies.length > 0 ? ` (${words.refusedBy} ${policies.join(', ')})` : '';
         return { ...hopAt(to, called + refused), afterMs: span.wallMs - root.wallMs, tookMs: took(span) };
       }),
     ];
+    if (hops.length === 1) hops.push({ at: '', title: places.then, did: words.hops.untold });
     return { traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs, hops, ownHops: hops.length, earlierRequests: 0 };
   }
 

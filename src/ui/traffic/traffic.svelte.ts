@@ -7,7 +7,7 @@ import { WatchedList } from '../state/watched-list.svelte.ts';
 import type { Span } from '../trace/followed-request.ts';
 import type { Fact } from '../words/happenings.ts';
 import { CallBook, edgesOf } from './call-book.ts';
-import type { Call } from './call.ts';
+import { isRefusal, type Call } from './call.ts';
 import { Directory, type ServiceObject } from './directory.ts';
 import { Fetches } from './fetches.ts';
 
@@ -53,7 +53,7 @@ export class Traffic {
 
   note(span: Span): void {
     if (this.fetches.note(span, this.chosen)) this.#hasFetched = true;
-    if (span.machine === 'workstation') return;
+    if (span.machine === 'workstation' || (span.component === 'kernel' && !isRefusal(span))) return;
     this.#book.note(span);
     this.#hasHeard = true;
   }

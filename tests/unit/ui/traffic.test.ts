@@ -74,6 +74,9 @@ test('a curl is followed through its calls, and neither background calls nor a l
   fetches.note(span('policy.refused', 1, { ...REFUSED, ...toDb }));
   fetches.note(span('call', 1, { ...FAILED, ...toDb }, { traceId: 'mine', spanId: 'b', parentSpanId: 'a' }));
   fetches.note(root);
+  const below = { traceId: 'mine', parentSpanId: 'root' };
+  fetches.note(span('pod.accept', 1, { 'server.address': FRONT }, below));
+  fetches.note(span('service.rule', 1, { 'rule.mode': 'ipvs', 'rule.service': 'shop/front', 'network.peer.address': FRONT }, below));
   fetches.note(span('call', 1, OK, { traceId: 'mine', parentSpanId: 'root' }));
   for (let at = 0; at < 10_000; at++) fetches.note(span('call', 2, OK, { parentSpanId: 'other' }));
   for (let at = 0; at < 30; at++) fetches.note(curl(`loop-${at}`, 'http://shop.test/loop'));
@@ -81,7 +84,8 @@ test('a curl is followed through its calls, and neither background calls nor a l
   expect(fetches.roots.map(({ traceId }) => traceId)).toEqual(['mine', 'loop-27', 'loop-28', 'loop-29']);
   expect(fetches.follow(root, [])?.hops.map(({ title, did }) => `${title}: ${did}`)).toEqual([
     'curl on workstation: Asks for http://shop.test/ and gets the answer 200.',
-    'front-0 on worker-1: Takes the request, and calls others to answer it.',
+    'ipvs on worker-1: The rule that kube-proxy wrote for shop/front sends the connection to front-0.',
+    'front-0 on worker-1: Takes the request.',
     'cart-0 on worker-1: Called by front as carts:7070. Answers: 200 OK',
     'db-0 on worker-1: ✕ The call from cart to 10.244.1.3:7070 fails: timeout (refused by NetworkPolicy shop/deny)',
   ]);

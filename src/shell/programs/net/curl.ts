@@ -154,7 +154,10 @@ async function fetchOnce(
   ];
   if (options.has('u')) defaults.push(['authorization', `Basic ${btoa(options.value('u')!)}`]);
   const headers = [...defaults.filter(([name]) => !given.some(([other]) => other === name)), ...given.filter(([, value]) => value !== '')];
-  const client = createHttpClient(process.network, process.clock, await targetOf(process, url, options));
+  const client = createHttpClient(process.network, process.clock, {
+    ...(await targetOf(process, url, options)),
+    traceparent: traced.traceparent,
+  });
   const startMs = process.clock.monotonicMs();
   const limit = options.value('m') ?? options.value('connect-timeout');
   if (options.has('v'))
@@ -163,7 +166,7 @@ async function fetchOnce(
     );
   try {
     const response = await client.request(
-      { method, path: `${url.pathname}${url.search}`, headers: traced(headers), ...(body === undefined ? {} : { body }) },
+      { method, path: `${url.pathname}${url.search}`, headers: traced.headers(headers), ...(body === undefined ? {} : { body }) },
       { timeoutMs: limit === undefined ? DEFAULT_TIMEOUT_MS : Number(limit) * 1000 },
     );
     if (options.has('v'))

@@ -1,8 +1,12 @@
 /** Tells of what curl and wget ask for, in OpenTelemetry's words: so it can be followed, whoever typed it and wherever. */
 import type { HeaderPairs, HttpResponse, Process } from '#host';
 
-/** Adds the trace to the headers of a request. */
-export type Traced = (headers: HeaderPairs) => HeaderPairs;
+/** How a request carries its trace. */
+export interface Traced {
+  headers(given: HeaderPairs): HeaderPairs;
+  /** For the connection, so that kernels tell of its way. Only on the workstation: no other request is followed. */
+  readonly traceparent: string | undefined;
+}
 
 /** Fetches with a span around it; without an answer the span has no status. */
 export async function told<Fetched extends { readonly response: HttpResponse }>(
@@ -16,13 +20,13 @@ export async function told<Fetched extends { readonly response: HttpResponse }>(
     'client.address': process.network.addresses[0] ?? '',
   });
   // The real programs send no trace. By its state, servers that echo a request tell this one from one that was typed.
-  const traced: Traced = (headers) =>
+  const withTrace = (headers: HeaderPairs): HeaderPairs =>
     headers.some(([name]) => name === 'traceparent' || name === 'tracestate')
       ? headers
       : [...headers, ['traceparent', span.traceparent], ['tracestate', 'lab=added']];
   let answer: Fetched | undefined;
   try {
-    answer = await fetched(traced);
+    answer = await fetched({ headers: withTrace, traceparent: process.hostname === 'workstation' ? span.traceparent : undefined });
     return answer;
   } finally {
     span.end(answer && { 'http.response.status_code': answer.response.status });

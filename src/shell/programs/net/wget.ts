@@ -48,7 +48,7 @@ async function ask(process: Process, url: URL, options: GivenOptions, outside: O
   if (address === undefined) throw new UsageError(withCause(`bad address '${url.hostname}'`, url.hostname));
   if (!options.has('q')) await process.stderr.write(`Connecting to ${url.host} (${address}:${port})\n`);
   const tls = url.protocol === 'https:' ? { insecureSkipVerify: true, serverName: url.hostname } : {};
-  const client = createHttpClient(process.network, process.clock, { address, port, ...tls });
+  const client = createHttpClient(process.network, process.clock, { address, port, ...tls, traceparent: traced.traceparent });
   const body = options.value('post-data');
   const given = options.values('header').map((line): [string, string] => {
     const colon = line.indexOf(':');
@@ -66,7 +66,7 @@ async function ask(process: Process, url: URL, options: GivenOptions, outside: O
       {
         method: options.has('spider') ? 'HEAD' : body === undefined ? 'GET' : 'POST',
         path: `${url.pathname}${url.search}`,
-        headers: traced(headers),
+        headers: traced.headers(headers),
         ...(body === undefined ? {} : { body }),
       },
       { timeoutMs: seconds * 1000 },

@@ -16,8 +16,11 @@ export const traffic: Catalogue['traffic'] = {
   notDrawn: (count) => `Ausgelassene Pfeile: ${count}. Wähle einen Pod, um seine zu sehen.`,
   hops: {
     fetched: (url, code) => `Fragt nach ${url} und bekommt ${code ? `die Antwort ${code}` : 'keine Antwort'}.`,
-    taken: 'Nimmt die Anfrage an und ruft andere auf, um sie zu beantworten.',
-    untold: 'Keine Anwendung hat für diese Anfrage einen weiteren Aufruf gemeldet.',
+    forwarded: (service, pod) => `Die Regel, die kube-proxy für ${service} geschrieben hat, lenkt die Verbindung zu ${pod}.`,
+    noEndpoint: (service) => `✕ Die Regel, die kube-proxy für ${service} geschrieben hat, hat für diese Verbindung keinen Endpoint.`,
+    refused: (policies) => `⊘ Das Paket erreicht den Pod nicht: abgewiesen von NetworkPolicy ${policies}.`,
+    taken: 'Nimmt die Anfrage an.',
+    untold: 'Kein Service und kein Pod weiß von dieser Anfrage.',
     called: (caller, asked, answer) => `Von ${caller} als ${asked} aufgerufen. Antwortet: ${answer}`,
     failed: (caller, asked, answer) => `✕ Der Aufruf von ${caller} an ${asked} scheitert: ${answer}`,
   },

@@ -17,8 +17,11 @@ export const english = {
   hops: {
     /** `code` is empty where no answer came. */
     fetched: (url: string, code: string): string => `Asks for ${url} and gets ${code ? `the answer ${code}` : 'no answer'}.`,
-    taken: 'Takes the request, and calls others to answer it.',
-    untold: 'No application has told of a further call for this request.',
+    forwarded: (service: string, pod: string): string => `The rule that kube-proxy wrote for ${service} sends the connection to ${pod}.`,
+    noEndpoint: (service: string): string => `✕ The rule that kube-proxy wrote for ${service} has no endpoint for this connection.`,
+    refused: (policies: string): string => `⊘ The packet does not reach the pod: refused by NetworkPolicy ${policies}.`,
+    taken: 'Takes the request.',
+    untold: 'No Service and no pod has told of this request.',
     called: (caller: string, asked: string, answer: string): string => `Called by ${caller} as ${asked}. Answers: ${answer}`,
     failed: (caller: string, asked: string, answer: string): string => `✕ The call from ${caller} to ${asked} fails: ${answer}`,
   },
