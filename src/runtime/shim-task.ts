@@ -25,7 +25,7 @@ import { procMounts } from './proc-files.ts';
 import { idFrom } from './records.ts';
 import { ExecError, findExecutable, hostMount, sandboxMounts, textMount, unpack, type Executable } from './root-filesystem.ts';
 import { mentions } from './stand-in/commands.ts';
-import { HINTS_PATH, MAIN_VARIABLE } from './stand-in/hints.ts';
+import { HINTS_PATH, isOfConfigMap, MAIN_VARIABLE } from './stand-in/hints.ts';
 import type { CreateTaskRequest, TaskState } from './task.ts';
 
 /** A container of a shim. */
@@ -121,7 +121,7 @@ function executableOf(
     if (!program || !(error instanceof ExecError && error.isMissing)) throw error;
     const word = argv[0]!;
     const isNamed = argv === request.argv || mentions(request.standIn?.checks ?? '', word);
-    if (!isNamed || request.standIn?.configPaths.some((path) => word.startsWith(`${path}/`))) throw error;
+    if (!isNamed || isOfConfigMap(request.standIn, word)) throw error;
     return { program: (word.includes('bin/') && commandOf(resolved.image.programs, baseName(word))) || program, argv };
   }
 }

@@ -5,6 +5,7 @@
 import type { Program } from '#host';
 import { baseName, resolvePath, busyboxPrograms, executableKey, genericPrograms, shell, type Programs } from '#shell';
 import type { Executables } from './image.ts';
+import { isOfConfigMap, readHints } from './stand-in/hints.ts';
 
 /** The systems images are made of: busybox alone, Alpine (busybox with apk), Debian, Ubuntu, and images full of tools. */
 export type System = 'busybox' | 'alpine' | 'debian' | 'ubuntu' | 'tools';
@@ -52,8 +53,9 @@ const withUnknownScripts =
   (sh: Program, unknownCommand: Program): Program =>
   (process) => {
     const [script = '-', ...argv] = process.argv.slice(/^-[eux]+$/.test(process.argv[0] ?? '') ? 1 : 0);
-    const isThere = /^[-+]/.test(script) || process.files.stat(resolvePath(process.cwd, script));
-    return isThere ? sh(process) : process.exec(unknownCommand, { name: baseName(script), argv });
+    const path = resolvePath(process.cwd, script);
+    const isOwn = /^[-+]/.test(script) || process.files.stat(path) || isOfConfigMap(readHints(process.files), path);
+    return isOwn ? sh(process) : process.exec(unknownCommand, { name: baseName(script), argv });
   };
 
 /** Executables by path, and by their bare names those that are no files yet. */

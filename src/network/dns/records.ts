@@ -39,16 +39,20 @@ function serviceRecords(names: ClusterNames, { name, type }: DnsQuery, service: 
       .map((endpoint) => ({ endpoint, slice })),
   );
   const isHeadless = spec.clusterIP === 'None';
-  if (labels.length === 2 && labels[0]!.startsWith('_')) {
+  // The Service's own name has the SRV records of all its ports.
+  const isAnyPort = labels.length === 0 && type === 'SRV';
+  if (isAnyPort || (labels.length === 2 && labels[0]!.startsWith('_'))) {
     const [port, protocol] = labels.map((label) => label.slice(1));
     const matches =
-      spec.ports?.filter((candidate) => candidate.name === port && (candidate.protocol ?? 'TCP').toLowerCase() === protocol) ?? [];
-    if (matches.length === 0) return nothing('NXDOMAIN');
+      spec.ports?.filter(
+        (candidate) => isAnyPort || (candidate.name === port && (candidate.protocol ?? 'TCP').toLowerCase() === protocol),
+      ) ?? [];
+    if (matches.length === 0) return nothing(isAnyPort ? 'NOERROR' : 'NXDOMAIN');
     // Behind a headless Service each pod is met on its own port.
     const targets = isHeadless
       ? ready.flatMap(({ endpoint, slice }) => {
-          const own = slice.ports?.find((candidate) => candidate.name === port)?.port;
-          return own ? [`${own} ${endpointName(endpoint)}.${base}`] : [];
+          const own = slice.ports?.filter((candidate) => candidate.port && (isAnyPort || candidate.name === port)) ?? [];
+          return own.map((match) => `${match.port} ${endpointName(endpoint)}.${base}`);
         })
       : matches.map((match) => `${match.port} ${base}`);
     return {

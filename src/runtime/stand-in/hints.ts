@@ -21,6 +21,10 @@ export function readHints(files: Files): Hints {
   return { ...lists, name: '', command: '', checks: '', vitalChecks: '', isAlone: true, isOneShot: false, memoryLimitBytes: 0 };
 }
 
+/** Whether a file is a ConfigMap's to bring: if it is missing, the manifest is wrong. */
+export const isOfConfigMap = (hints: cri.StandInHints | undefined, path: string): boolean =>
+  hints?.configPaths.some((mount) => path.startsWith(`${mount}/`)) === true;
+
 /** Name and text of the files of mounted ConfigMaps, as far as the user may read them. */
 export function configFiles(files: Files, { configPaths }: Hints): [name: string, text: string][] {
   const paths = [...configPaths];

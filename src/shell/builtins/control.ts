@@ -6,6 +6,9 @@ import { runNamed } from '../simple-command.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import { refuse } from './builtin.ts';
 
+/** What an image brings for its scripts to read in. Where unknown commands are stood in for, so are the functions of these. */
+const SCRIPT_LIBRARY = /^\/(opt|usr)\/|\/bin\/activate$/;
+
 const statusOf = (text: string | undefined, shell: RunningShell): number => (text === undefined ? shell.state.status : Number(text) & 255);
 
 async function leave(name: 'exit' | 'return', args: readonly string[], shell: RunningShell): Promise<number> {
@@ -47,6 +50,7 @@ async function source(name: string, args: readonly string[], shell: RunningShell
   } catch (error) {
     if (error instanceof FunctionReturn) return error.status;
     if (!(error instanceof FileError)) throw error;
+    if (error.code === 'ENOENT' && shell.host.programs.unknownCommand && SCRIPT_LIBRARY.test(path)) return 0;
     const reason = error.code === 'EISDIR' ? 'is a directory' : fileErrorText(error.code);
     if (state.dialect === 'bash') await shell.complain(`${path}: ${reason}`);
     else await refuse(shell, name, `${path}: not found`);
@@ -98,6 +102,9 @@ async function exec(args: readonly string[], shell: RunningShell): Promise<numbe
     await refuse(shell, 'exec', `${name}: not found`);
     throw new ShellExit(127);
   }
+  // The program is a child here. A server hears TERM as if it had taken the shell's place.
+  if (shell.host.programs.unknownCommand && name !== 'sleep' && name !== 'tail')
+    shell.host.process.onSignal('TERM', () => shell.job.children.forEach((child) => child.kill('TERM')));
   throw new ShellExit(await runNamed(name, rest, shell, { functions: false }));
 }
 
