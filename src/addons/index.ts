@@ -9,3 +9,5 @@ export { nodeExporter } from './exporters/node-exporter.ts';
 export { prometheus } from './prometheus/prometheus.ts';
 export { ingressNginx, waitShutdown } from './ingress/controller.ts';
 export { webhookCertgen } from './ingress/certgen.ts';
+export { csiDriver } from './storage/csi-driver.ts';
+export { fileServer } from './storage/file-server.ts';

@@ -30,3 +30,5 @@ export * from './discovery.ts';
 export * from './signals.ts';
 export { kubernetesTags, readYaml, whyUnreadable, writeYaml } from './yaml.ts';
 export { yamlComplaint } from './yaml-complaints.ts';
+export * from './csi.ts';
+export * from './volume-matching.ts';

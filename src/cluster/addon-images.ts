@@ -3,6 +3,8 @@ import {
   ingressNginx,
   waitShutdown,
   webhookCertgen,
+  csiDriver,
+  fileServer,
   kubeRbacProxy,
   kubeStateMetrics,
   nodeExporter,
@@ -49,6 +51,15 @@ const NODE_EXPORTER: Omit<AddonImage, 'repository'> = {
   hasBusybox: true,
 };
 
+const FILE_SERVER = {
+  path: '/file-server',
+  program: fileServer,
+  hasBusybox: true,
+  sizeBytes: 8_200_000,
+  cpuMillis: 1,
+  memoryBytes: 12 * MIB,
+} as const;
+
 const ADDON_IMAGES: readonly AddonImage[] = [
   { repository: 'quay.io/prometheus/prometheus', ...PROMETHEUS },
   { repository: 'docker.io/prom/prometheus', ...PROMETHEUS },
@@ -90,6 +101,17 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     sizeBytes: 15_600_000,
     cpuMillis: 1,
     memoryBytes: 20 * MIB,
+  },
+  { repository: 'tabernetes.example/file-server', versions: ['v1.0.0'], ...FILE_SERVER },
+  { repository: 'registry.k8s.io/volume-nfs', versions: ['0.8', 'latest'], ...FILE_SERVER },
+  {
+    repository: 'tabernetes.example/csi-driver',
+    versions: ['v1.0.0'],
+    path: '/csi-driver',
+    program: csiDriver,
+    sizeBytes: 14_300_000,
+    cpuMillis: 1,
+    memoryBytes: 10 * MIB,
   },
   { repository: 'quay.io/prometheus/node-exporter', ...NODE_EXPORTER },
   { repository: 'docker.io/prom/node-exporter', ...NODE_EXPORTER },

@@ -4,35 +4,33 @@
  */
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '#api';
 import { isAlreadyExists, isNotFound } from '#apimachinery';
-import { defineController, resources, watchObjects } from '#client';
+import {
+  classOf,
+  PROVISIONED_BY,
+  provisionedVolume,
+  PROVISIONER_ANNOTATIONS,
+  SELECTED_NODE,
+  defineController,
+  resources,
+  watchObjects,
+} from '#client';
 import type { ManagerController } from './manager/settings.ts';
-import { classOf, PROVISIONED_BY, PROVISIONER_ANNOTATIONS, SELECTED_NODE } from './persistentvolume-binder/matching.ts';
 
 /** The provisioner's name, and where its directories are. */
 const LOCAL_PATH = 'rancher.io/local-path';
 const ROOT = '/var/local-path-provisioner';
+/** Provisioners of other clusters for learning that do no more than make a directory. They need not be told a node. */
+const HOST_PATH: readonly string[] = ['k8s.io/minikube-hostpath', 'docker.io/hostpath', 'microk8s.io/hostpath'];
+const isOurs = (provisioner = ''): boolean => provisioner === LOCAL_PATH || HOST_PATH.includes(provisioner);
 
-/** The volume of a claim on a node. */
-function localVolume(claim: PersistentVolumeClaim, storageClass: StorageClass, node: string): PersistentVolume {
-  const { name: claimName, namespace = '', uid = '', resourceVersion = '' } = claim.metadata;
-  const name = `pvc-${uid}`;
-  return {
-    apiVersion: 'v1',
-    kind: 'PersistentVolume',
-    metadata: { name, annotations: { 'local.path.provisioner/selected-node': node, [PROVISIONED_BY]: LOCAL_PATH } },
-    spec: {
-      accessModes: [...(claim.spec?.accessModes ?? [])],
-      capacity: { storage: String(claim.spec?.resources?.requests?.['storage'] ?? '0') },
-      claimRef: { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace, name: claimName, uid, resourceVersion },
-      hostPath: { path: `${ROOT}/${name}_${namespace}_${claimName}`, type: 'DirectoryOrCreate' },
-      nodeAffinity: {
-        required: { nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }] }] },
-      },
-      persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
-      storageClassName: storageClass.metadata.name,
-      volumeMode: claim.spec?.volumeMode ?? 'Filesystem',
-    },
-  };
+/** The volume of a claim. Without a node it is another directory on each, as in a minikube of several nodes. */
+function localVolume(claim: PersistentVolumeClaim, storageClass: StorageClass, node: string | undefined): PersistentVolume {
+  const { name, namespace = '', uid = '' } = claim.metadata;
+  const hostPath = { path: `${ROOT}/pvc-${uid}_${namespace}_${name}`, type: 'DirectoryOrCreate' } as const;
+  if (node === undefined) return provisionedVolume(claim, storageClass, { hostPath });
+  const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In' as const, values: [node] }];
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions }] } };
+  return provisionedVolume(claim, storageClass, { hostPath, nodeAffinity }, { 'local.path.provisioner/selected-node': node });
 }
 
 /** The controller. */
@@ -49,10 +47,14 @@ export const localPathProvisioner: ManagerController = defineController({
     const provision = async (key: string): Promise<void> => {
       const claim = claims.lister.get(key);
       const node = claim?.metadata.annotations?.[SELECTED_NODE];
-      if (!claim || claim.metadata.deletionTimestamp || claim.spec?.volumeName || node === undefined) return;
-      if (claim.metadata.annotations?.[PROVISIONER_ANNOTATIONS[1]] !== LOCAL_PATH) return;
+      if (!claim || claim.metadata.deletionTimestamp || claim.spec?.volumeName) return;
+      if (!isOurs(claim.metadata.annotations?.[PROVISIONER_ANNOTATIONS[1]])) return;
       const storageClass = classes.lister.get(classOf(claim));
       if (!storageClass) return;
+      if (node === undefined && storageClass.provisioner === LOCAL_PATH) {
+        const why = `failed to provision volume with StorageClass "${classOf(claim)}": configuration error, no node was specified`;
+        return events.event(claim, 'Warning', 'ProvisioningFailed', why);
+      }
       const volume = localVolume(claim, storageClass, node);
       if (volumes.lister.get(volume.metadata.name)) return;
       events.event(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
@@ -68,7 +70,7 @@ export const localPathProvisioner: ManagerController = defineController({
     /** A released volume of ours goes, if its class says so. */
     const reclaim = async (name: string): Promise<void> => {
       const volume = volumes.lister.get(name);
-      if (!volume || volume.metadata.deletionTimestamp || volume.metadata.annotations?.[PROVISIONED_BY] !== LOCAL_PATH) return;
+      if (!volume || volume.metadata.deletionTimestamp || !isOurs(volume.metadata.annotations?.[PROVISIONED_BY])) return;
       if (volume.status?.phase !== 'Released' || volume.spec?.persistentVolumeReclaimPolicy !== 'Delete') return;
       try {
         await client.delete(resources.persistentvolumes, name);

@@ -1,7 +1,6 @@
 /** persistentvolume-binder-controller: binds claims to volumes, releases the volumes of claims that are gone, asks provisioners for more. */
 import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type StorageClass } from '#api';
 import { isConflict, isNotFound, objectKey } from '#apimachinery';
-import { defineController, resources, watchObjects, type Informer, type RestClient, type Watch } from '#client';
 import type { ManagerController } from './manager/settings.ts';
 import {
   BIND_COMPLETED,
@@ -13,7 +12,17 @@ import {
   reservedVolume,
   SELECTED_NODE,
   volumeFor,
-} from './persistentvolume-binder/matching.ts';
+  defineController,
+  eventRecorder,
+  resources,
+  storageBytes,
+  watchObjects,
+  type ControllerContext,
+  type EventRecorder,
+  type Informer,
+  type RestClient,
+  type Watch,
+} from '#client';
 
 /** Claims that wait are looked at again so often, as in the real controller. */
 const RESYNC_MS = 15_000;
@@ -29,9 +38,9 @@ async function ignoringChanges(write: Promise<unknown>): Promise<void> {
   }
 }
 
-const setPhase = async (client: RestClient, volume: PersistentVolume, phase: Phase): Promise<void> => {
+const setPhase = async (client: RestClient, volume: PersistentVolume, phase: Phase, message?: string): Promise<void> => {
   if (volume.status?.phase === phase) return;
-  const status = { ...volume.status, phase } as NonNullable<PersistentVolume['status']>;
+  const status = { ...volume.status, phase, message } as NonNullable<PersistentVolume['status']>;
   await ignoringChanges(client.updateStatus(resources.persistentvolumes, { ...volume, status }));
 };
 
@@ -79,13 +88,39 @@ function watchClaimsOf(claims: Informer<PersistentVolumeClaim>): Watch {
   };
 }
 
+/** All that is left of the expand controller where only CSI drivers grow volumes: it says whose turn it is. */
+function watchGrowth(claims: Informer<PersistentVolumeClaim>, { client, clock, telemetry }: ControllerContext): Watch {
+  let events: EventRecorder | undefined;
+  return watchObjects(claims, (claim, old = claim) => {
+    if (
+      storageBytes(claim.spec?.resources?.requests) <=
+      Math.max(storageBytes(old.spec?.resources?.requests), storageBytes(claim.status?.capacity))
+    )
+      return [];
+    events ??= eventRecorder({ client, clock, telemetry, component: 'volume_expand' });
+    events.event(claim, 'Normal', 'ExternalExpanding', 'waiting for an external controller to expand this PVC');
+    return [];
+  });
+}
+
+/** A volume's claim is gone. One that is to be deleted fails where nobody can do that. */
+async function release({ client, events }: ControllerContext, volume: PersistentVolume): Promise<void> {
+  const { metadata, spec, status } = volume;
+  if (spec?.persistentVolumeReclaimPolicy !== 'Delete' || !(spec.nfs ?? spec.local)) return setPhase(client, volume, 'Released');
+  if (status?.phase === 'Failed') return;
+  const message = `error getting deleter volume plugin for volume "${metadata.name}": no deletable volume plugin matched`;
+  events.event(volume, 'Warning', 'VolumeFailedDelete', message);
+  await setPhase(client, volume, 'Failed', message);
+}
+
 /** The controller. */
 export const persistentVolumeBinder: ManagerController = defineController({
   name: 'persistentvolume-binder-controller',
   account: 'persistent-volume-binder',
   eventSource: 'persistentvolume-controller',
   workers: 1,
-  build({ client, informers, events }) {
+  build(context) {
+    const { client, informers, events } = context;
     const claims = informers.informer(resources.persistentvolumeclaims);
     const volumes = informers.informer(resources.persistentvolumes);
     const classes = informers.informer(resources.storageclasses);
@@ -100,7 +135,7 @@ export const persistentVolumeBinder: ManagerController = defineController({
       if (!reference.uid) return setPhase(client, volume, 'Available');
       const claim = claims.lister.get(`${reference.namespace ?? ''}/${reference.name ?? ''}`);
       if (claim?.metadata.uid === reference.uid) return claim.spec?.volumeName === name ? setPhase(client, volume, 'Bound') : undefined;
-      return setPhase(client, volume, 'Released');
+      return release(context, volume);
     };
 
     /** Asks a provisioner, or says why the claim waits. */
@@ -169,6 +204,7 @@ export const persistentVolumeBinder: ManagerController = defineController({
       watches: [
         watchObjects(claims),
         watchClaimsOf(claims),
+        watchGrowth(claims, context),
         watchVolumes(volumes, claims),
         { informer: classes, connect: () => undefined },
         { informer: pods, connect: () => undefined },

@@ -159,7 +159,7 @@ function mountsOf(
     const own = `${directory}/volume-subpaths/${mount.name}/${container.name}/${index}`;
     const hostPath = subPath ? subPathOf(files, volumePath, subPath, isProjection ? own : undefined) : volumePath;
     const isInMemory = volume !== undefined && isTmpfs(volume);
-    const readOnly = mount.readOnly === true || isProjection;
+    const readOnly = mount.readOnly === true || volume?.persistentVolumeClaim?.readOnly === true || isProjection;
     mounts.push({ containerPath: mount.mountPath, hostPath, readOnly, ...(isInMemory ? { isInMemory } : {}) });
   }
   const own = `${directory}/containers/${container.name}`;

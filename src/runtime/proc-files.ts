@@ -1,5 +1,5 @@
 /** /proc of a container, as far as people read it: what is mounted, the kernel parameters of its pod, the first process. */
-import type { Credentials, Kernel, Mount } from '#host';
+import { networkMountAt, type Credentials, type Kernel, type Mount } from '#host';
 import { capabilityMask } from './capabilities.ts';
 import { textMount } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
@@ -26,15 +26,19 @@ const DEFAULT_SYSCTLS: Readonly<Record<string, string>> = {
 const mountLine = (device: string, path: string, type: string, access: string): string =>
   `${device} ${path} ${type} ${access},relatime 0 0\n`;
 
-function mountsText({ mounts, security }: CreateTaskRequest): string {
+function mountsText(kernel: Kernel, { mounts, security }: CreateTaskRequest): string {
   return [
     mountLine('overlay', '/', 'overlay', security?.readOnlyRootFilesystem ? 'ro' : 'rw'),
     mountLine('proc', '/proc', 'proc', 'rw,nosuid,nodev,noexec'),
     mountLine('tmpfs', '/dev', 'tmpfs', 'rw,nosuid,size=65536k,mode=755'),
     mountLine('sysfs', '/sys', 'sysfs', 'ro,nosuid,nodev,noexec'),
-    ...mounts.map(({ containerPath, readOnly, isInMemory }) =>
-      mountLine(isInMemory ? 'tmpfs' : '/dev/vda1', containerPath, isInMemory ? 'tmpfs' : 'ext4', readOnly ? 'ro' : 'rw'),
-    ),
+    ...mounts.map(({ containerPath, hostPath, readOnly, isInMemory }) => {
+      const remote = networkMountAt(kernel, hostPath)?.mount;
+      if (!remote)
+        return mountLine(isInMemory ? 'tmpfs' : '/dev/vda1', containerPath, isInMemory ? 'tmpfs' : 'ext4', readOnly ? 'ro' : 'rw');
+      const size = remote.sizeBytes === undefined ? '' : `,size=${Math.ceil(remote.sizeBytes / 1024)}k`;
+      return mountLine(remote.device, containerPath, 'nfs4', `${readOnly || remote.readOnly ? 'ro' : 'rw'},soft,nolock${size}`);
+    }),
   ].join('');
 }
 
@@ -45,8 +49,7 @@ function sysctlTexts({ hostname, sysctls }: CreateTaskRequest): Texts {
   return Object.fromEntries(all.map(([name, value]) => [`/${name.replaceAll('.', '/')}`, `${value}\n`]));
 }
 
-const machineTexts = (kernel: Kernel, request: CreateTaskRequest): Texts => ({
-  '/mounts': mountsText(request),
+const machineTexts = (kernel: Kernel): Texts => ({
   '/cpuinfo': Array.from({ length: kernel.facts.cpus }, (_, at) => `processor\t: ${at}\nmodel name\t: Virtual CPU\n\n`).join(''),
   '/partitions': `major minor  #blocks  name\n\n 253        1 ${String(Math.floor(kernel.facts.storageBytes / 1024)).padStart(10)} vda1\n`,
   '/version': 'Linux version 6.8.0-60-generic (buildd@lcy02) (gcc 13.3.0) #63-Ubuntu SMP PREEMPT_DYNAMIC\n',
@@ -68,12 +71,13 @@ function usageTexts({ usage, facts }: Kernel): Texts {
   };
 }
 
-/** The same mount, with what the machine uses at each look. */
-const withUsage = (kernel: Kernel, mount: Mount): Mount => ({
+/** The same mount, with what the machine uses and the sizes of volumes at each look. */
+const withUsage = (kernel: Kernel, request: CreateTaskRequest, mount: Mount): Mount => ({
   path: mount.path,
   source: mount.source,
   get files() {
-    for (const [path, text] of Object.entries(usageTexts(kernel))) mount.files.write(path, text, { mode: 0o444 });
+    for (const [path, text] of Object.entries({ ...usageTexts(kernel), '/mounts': mountsText(kernel, request) }))
+      mount.files.write(path, text, { mode: 0o444 });
     return mount.files;
   },
 });
@@ -93,7 +97,11 @@ function firstProcessTexts(request: CreateTaskRequest, { uid, gid, groups }: Cre
 
 /** The mounts that make up /proc; `held` are the capabilities that the container may have. */
 export const procMounts = (kernel: Kernel, request: CreateTaskRequest, credentials: Credentials, held: readonly string[]): Mount[] => [
-  withUsage(kernel, textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel, request))),
+  withUsage(
+    kernel,
+    request,
+    textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel)),
+  ),
   textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
   textMount(kernel, '/proc/1', '/', 0o444, () => firstProcessTexts(request, credentials, held)),
 ];

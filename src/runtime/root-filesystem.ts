@@ -1,5 +1,5 @@
 /** The root file system of a container: the image's files as the lower layer, mounts laid over it, and the way from an argv to a program. */
-import type { Files, Kernel, Mount, Program } from '#host';
+import { networkMountAt, type Files, type Kernel, type Mount, type Program } from '#host';
 import { executableKey, executableText } from '#shell';
 import { environmentOf, executablesOf, type ImageFile, type ResolvedImage } from './image.ts';
 import { systemFiles } from './system-files.ts';
@@ -77,7 +77,13 @@ export function sandboxMounts(
 
 /** A mount of the machine's tree over a path; the kubelet sees to it that the source exists. */
 export function hostMount(kernel: Kernel, mount: { containerPath: string; hostPath: string; readOnly: boolean }): Mount {
-  return { path: mount.containerPath, files: kernel.root, source: mount.hostPath, readOnly: mount.readOnly };
+  const remote = networkMountAt(kernel, mount.hostPath);
+  return {
+    path: mount.containerPath,
+    files: remote?.mount.files ?? kernel.root,
+    source: remote?.source ?? mount.hostPath,
+    readOnly: mount.readOnly,
+  };
 }
 
 /** A program found for an argv, with the argv it is to be started with. */

@@ -12,6 +12,8 @@ const TEXTS: Readonly<Record<FileErrorCode, string>> = {
   EPERM: 'Operation not permitted',
   EINVAL: 'Invalid argument',
   ENOSPC: 'No space left on device',
+  EIO: 'Input/output error',
+  EBUSY: 'Device or resource busy',
   ELOOP: 'Too many levels of symbolic links',
 };
 

@@ -4,6 +4,7 @@ import { ingressManifest } from './ingress.ts';
 import { loggingManifest } from './logging.ts';
 import { metricsServerManifest } from './metrics-server.ts';
 import { monitoringManifest } from './monitoring.ts';
+import { storageManifest } from './storage.ts';
 
 /** The text of ~/addons/NAME.yaml by name. */
 export const addonManifests: Readonly<Record<string, string>> = {
@@ -12,4 +13,5 @@ export const addonManifests: Readonly<Record<string, string>> = {
   ingress: ingressManifest,
   logging: loggingManifest,
   dashboard: dashboardManifest,
+  storage: storageManifest,
 };

@@ -130,6 +130,9 @@ export function createNodeAuthorizer(caches: WatchCaches): (attributes: Attribut
     if (attributes.isResource) {
       const { group, resource, subresource } = attributes;
       if (group === '') {
+        // A kubelet says that a volume has grown, of the claims that it may read.
+        if (resource === 'persistentvolumeclaims' && subresource === 'status' && ['update', 'patch'].includes(attributes.verb))
+          return authorizeNamed(node, { ...attributes, verb: 'get', subresource: '' });
         if (resource === 'secrets' || resource === 'configmaps' || resource === 'persistentvolumeclaims')
           return authorizeNamed(node, attributes);
         if (resource === 'nodes') return authorizeNode(node, attributes);

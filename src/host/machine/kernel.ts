@@ -3,6 +3,7 @@
  * of the machine. It models what Linux offers to root (`Kernel` in process.ts); it knows no Kubernetes.
  */
 import type { Address } from '../network/network.ts';
+import type { Files } from '../storage/files.ts';
 
 /** A line of the process table. */
 export interface ProcessInfo {
@@ -96,6 +97,18 @@ export interface Namespaces {
   /** Removes it; connections and listeners in it are reset. */
   remove(name: string): void;
   list(): readonly { readonly name: string; readonly addresses: readonly Address[] }[];
+}
+
+/** A share of a file server, mounted on this machine. */
+export interface NetworkMount {
+  /** `server:/share`. */
+  readonly device: string;
+  readonly files: Files;
+  readonly readOnly: boolean;
+  /** How much it may hold; undefined: what the server's disk does. */
+  sizeBytes: number | undefined;
+  /** Lazily: what was written still goes to the server. */
+  unmount(): void;
 }
 
 /** Facts about the machine, as /proc and uname tell them. */

@@ -138,6 +138,7 @@ function createKernel(
     facts,
     usage: createUsageLedger(facts.cpus, () => parts.timers.nowMs),
     root: durable.files,
+    mounts: new Map(),
     processes: (): readonly ProcessInfo[] => [...table.processes.values()].map((running) => running.info()),
     process: (pid) => table.processes.get(pid)?.info(),
     signal(pid, signal) {

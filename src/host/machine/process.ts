@@ -7,7 +7,7 @@ import type { Crypto } from '../crypto/crypto.ts';
 import type { Disk } from '../storage/disk.ts';
 import type { Files, Mount } from '../storage/files.ts';
 import type { Credentials } from '../storage/user-files.ts';
-import type { MachineFacts, Namespaces, ProcessInfo, Route, ServiceRule, TrafficPolicies } from './kernel.ts';
+import type { MachineFacts, Namespaces, NetworkMount, ProcessInfo, Route, ServiceRule, TrafficPolicies } from './kernel.ts';
 import type { Network } from '../network/network.ts';
 import type { Random } from './random.ts';
 import type { ByteReader, ByteWriter } from './streams.ts';
@@ -176,4 +176,6 @@ export interface Kernel {
   overlay(base: Files, mounts: readonly Mount[], options?: { readonly readOnly?: boolean }): Files;
   /** The machine's own durable root file system. */
   readonly root: Files;
+  /** What is mounted over the network, by mount point. */
+  readonly mounts: Map<string, NetworkMount>;
 }

@@ -6,7 +6,7 @@ import type { Stop } from '../machine/clock.ts';
 
 /** POSIX error codes a file operation may end with. */
 export type FileErrorCode =
-  'ENOENT' | 'EEXIST' | 'ENOTDIR' | 'EISDIR' | 'ENOTEMPTY' | 'EROFS' | 'EACCES' | 'EPERM' | 'EINVAL' | 'ENOSPC' | 'ELOOP';
+  'ENOENT' | 'EEXIST' | 'ENOTDIR' | 'EISDIR' | 'ENOTEMPTY' | 'EROFS' | 'EACCES' | 'EPERM' | 'EINVAL' | 'ENOSPC' | 'ELOOP' | 'EIO' | 'EBUSY';
 
 const FILE_ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
   ENOENT: 'no such file or directory',
@@ -19,6 +19,8 @@ const FILE_ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
   EPERM: 'operation not permitted',
   EINVAL: 'invalid argument',
   ENOSPC: 'no space left on device',
+  EIO: 'input/output error',
+  EBUSY: 'device or resource busy',
   ELOOP: 'too many levels of symbolic links',
 };
 

@@ -149,6 +149,7 @@ export function createOverlay(
     rename(from, to) {
       const source = placeOf(from);
       const target = placeOf(to);
+      if (source.readOnly && source.mount === target.mount) throw new FileError('EROFS', from);
       if (source.mount && source.mount === target.mount) return source.files.rename(source.path, target.path);
       const stat = this.stat(from, { follow: false });
       if (!stat) throw new FileError('ENOENT', from);

@@ -1,6 +1,7 @@
 /** The parts of a pod that templates have as well: containers, probes, environment, mounts, volumes, tolerations. */
 import type { Container, ContainerState, ContainerStatus, EnvVar, Pod, Probe, Toleration, Volume } from '#api';
 import { formatLabelSelector, type LabelSelector } from '#apimachinery';
+import { networkSourceLines } from './storage.ts';
 import { longTime, type DescriptionWriter } from './writer.ts';
 
 interface TopologySpreadConstraint {
@@ -166,6 +167,7 @@ function volumeLines(volume: Volume): string[] {
       `Path:\t${volume.hostPath.path}`,
       `HostPathType:\t${volume.hostPath.type ?? ''}`,
     ];
+  if (volume.nfs ?? volume.csi) return networkSourceLines(volume);
   if (volume.secret)
     return [
       'Type:\tSecret (a volume populated by a Secret)',

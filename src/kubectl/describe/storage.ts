@@ -1,5 +1,13 @@
 /** kubectl describe for storage: claims, volumes, storage classes. */
-import { claimNamesOf, isDefaultClass, type PersistentVolume, type PersistentVolumeClaim, type Pod, type StorageClass } from '#api';
+import {
+  claimNamesOf,
+  isDefaultClass,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  type Pod,
+  type StorageClass,
+  type Volume,
+} from '#api';
 import { ageOf, type KubeObject } from '#apimachinery';
 import type { Description } from './description.ts';
 import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
@@ -39,6 +47,12 @@ export const describeClaim: Description<PersistentVolumeClaim> = async (writer, 
   writer.line(0, `Capacity:\t${isBound ? String(status?.capacity?.['storage'] ?? '') : ''}`);
   writer.line(0, `Access Modes:\t${isBound ? modesText(status?.accessModes) : ''}`);
   if (spec?.volumeMode) writer.line(0, `VolumeMode:\t${spec.volumeMode}`);
+  if (spec?.dataSource) {
+    writer.line(0, 'DataSource:');
+    if (spec.dataSource.apiGroup) writer.line(1, `APIGroup:\t${spec.dataSource.apiGroup}`);
+    writer.line(1, `Kind:\t${spec.dataSource.kind}`);
+    writer.line(1, `Name:\t${spec.dataSource.name}`);
+  }
   if (users.length === 0) writer.line(0, 'Used By:\t<none>');
   users.forEach((user, at) => writer.line(0, `${at === 0 ? 'Used By:' : ''}\t${user}`));
   if (status?.conditions?.length) {
@@ -60,6 +74,11 @@ function sourceLines(spec: PersistentVolume['spec']): string[] {
       `HostPathType:\t${spec.hostPath.type ?? '<none>'}`,
     ];
   if (spec?.local) return ['Type:\tLocalVolume (a persistent volume backed by local storage on a node)', `Path:\t${spec.local.path}`];
+  return networkSourceLines(spec);
+}
+
+/** The same of an nfs or csi volume, a pod's own too. */
+export function networkSourceLines(spec: PersistentVolume['spec'] | Volume): string[] {
   if (spec?.nfs)
     return [
       'Type:\tNFS (an NFS mount that lasts the lifetime of a pod)',
@@ -72,8 +91,11 @@ function sourceLines(spec: PersistentVolume['spec']): string[] {
       'Type:\tCSI (a Container Storage Interface (CSI) volume source)',
       `Driver:\t${spec.csi.driver}`,
       `FSType:\t${spec.csi.fsType ?? ''}`,
-      `VolumeHandle:\t${spec.csi.volumeHandle}`,
+      ...('volumeHandle' in spec.csi ? [`VolumeHandle:\t${spec.csi.volumeHandle}`] : []),
       `ReadOnly:\t${spec.csi.readOnly ?? false}`,
+      ...Object.entries(spec.csi.volumeAttributes ?? {}).map(
+        ([key, value], at) => `${at === 0 ? 'VolumeAttributes:' : ''}\t${key}=${String(value)}`,
+      ),
     ];
   return ['<unknown>'];
 }

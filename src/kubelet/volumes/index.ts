@@ -1,9 +1,11 @@
 /** Volumes of pods on this machine: set up before the containers, refreshed while they run, torn down after the last one has ended. */
-import { volumeClaimName, type Pod, type Volume } from '#api';
-import type { Files } from '#host';
+import { volumeClaimName, type PersistentVolume, type Pod, type Volume } from '#api';
+import { PROVISIONED_BY } from '#client';
+import { isWithin, mountNfs, type Files } from '#host';
 import { podDirectory, type KubeletContext } from '../context.ts';
 import type { NodeFacts } from '../field-values.ts';
 import { writeProjection } from './atomic-writer.ts';
+import { callDriver, driverSpec, expandOnNode, reportDrivers, whyUnregistered } from './csi.ts';
 import { giveToGroup } from './ownership.ts';
 import { volumeContent, type VolumeContent } from './volume-files.ts';
 
@@ -32,15 +34,66 @@ export const isTmpfs = ({ secret, projected, downwardAPI, emptyDir }: Volume): b
   (secret ?? projected ?? downwardAPI) !== undefined || emptyDir?.medium === 'Memory';
 
 /** Where the volumes of claims are that pods of this node use: by pod and volume name, kept from when they were set up. */
-type ClaimPaths = Map<string, string>;
+type ClaimPaths = Map<string, MountedClaim>;
+interface MountedClaim {
+  readonly path: string;
+  readonly bound: PersistentVolume;
+}
 const claimKey = (pod: Pod, { name }: Volume): string => `${pod.metadata.uid ?? ''}/${name}`;
+
+/** A pod's own nfs or csi volume, or a PersistentVolume of these kinds under its name. */
+type NetworkVolume = Pick<Volume, 'name' | 'nfs' | 'csi'>;
+
+const mountPointOf = (pod: Pod, { name, nfs }: NetworkVolume): string =>
+  `${podDirectory(pod.metadata.uid!)}/volumes/kubernetes.io~${nfs ? `nfs/${name}` : `csi/${name}/mount`}`;
+
+/** The kubelet mounts NFS itself, with the node's resolver; for CSI it asks the driver. Answers the mount point. */
+async function mountOverNetwork(
+  context: KubeletContext,
+  pod: Pod,
+  volume: NetworkVolume,
+  mode: 'Persistent' | 'Ephemeral',
+): Promise<string> {
+  const { process } = context;
+  const { name, nfs, csi } = volume;
+  const target = mountPointOf(pod, volume);
+  if (process.kernel?.mounts.has(target)) return target;
+  const readOnly = (nfs ?? csi)?.readOnly === true;
+  const missing = csi && whyUnregistered(process.files, csi.driver);
+  if (missing && mode === 'Persistent')
+    throw new MountError(
+      `MountVolume.MountDevice failed for volume "${name}" : kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: ${missing}`,
+    );
+  try {
+    if (missing) throw new Error(`kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: ${missing}`);
+    if (nfs) await mountNfs(process, { server: nfs.server, share: nfs.path, target, readOnly });
+    if (!csi) return target;
+    const { fsGroupPolicy, volumeLifecycleModes: modes = ['Persistent'] } = (await driverSpec(context, csi.driver)) ?? {};
+    if (!modes.includes(mode))
+      throw new Error(
+        `kubernetes.io/csi: mounter.SetupAt failed to check volume lifecycle mode: volume mode "${mode}" not supported by driver ${csi.driver} (only supports ${JSON.stringify(modes)})`,
+      );
+    await callDriver(context, csi.driver, 'NodePublishVolume', {
+      targetPath: target,
+      readOnly,
+      volumeContext: { ...csi.volumeAttributes },
+    });
+    const fsGroup = pod.spec?.securityContext?.fsGroup;
+    if (fsGroup !== undefined && fsGroupPolicy === 'File' && !readOnly)
+      giveToGroup(process.files, process.files.readLink(target), fsGroup, false);
+    return target;
+  } catch (error) {
+    throw new MountError(`MountVolume.SetUp failed for volume "${name}" : ${(error as Error).message}`);
+  }
+}
 
 function pathOfVolume(pod: Pod, volume: Volume, claims: ClaimPaths): string {
   if (volume.hostPath) return volume.hostPath.path;
   if (volumeClaimName(pod, volume) !== undefined) {
-    const path = claims.get(claimKey(pod, volume));
+    const path = claims.get(claimKey(pod, volume))?.path;
     if (path !== undefined) return path;
   }
+  if (volume.nfs ?? volume.csi) return mountPointOf(pod, volume);
   const plugin = PLUGINS.find(([kind]) => volume[kind] !== undefined);
   if (!plugin) throw new MountError(`MountVolume.SetUp failed for volume "${volume.name}" : no volume plugin matched`);
   return `${podDirectory(pod.metadata.uid!)}/volumes/${plugin[1]}/${volume.name}`;
@@ -66,8 +119,39 @@ function checkHostPath(files: Files, volume: Volume): void {
   else if (type === 'File' && stat?.kind !== 'file') fail(`${path} is not a file`);
 }
 
+async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Promise<MountedClaim> {
+  const { api } = context;
+  const { files } = context.process;
+  const name = volumeClaimName(pod, volume)!;
+  const fail = (text: string): MountError =>
+    new MountError(
+      `Unable to attach or mount volumes: unmounted volumes=[${volume.name}], unattached volumes=[], failed to process volumes=[${volume.name}]: ${text}`,
+    );
+  if (!api) throw fail('the kubelet has no API server to ask');
+  const bound = await api.volumeOfClaim(pod.metadata.namespace ?? '', name).catch((error: unknown) => {
+    throw fail(`error processing PVC ${pod.metadata.namespace ?? ''}/${name}: ${error instanceof Error ? error.message : String(error)}`);
+  });
+  const { hostPath, local, nfs, csi } = bound.spec ?? {};
+  if (nfs ?? csi)
+    return {
+      bound,
+      path: await mountOverNetwork(context, pod, { ...(nfs && { nfs }), ...(csi && { csi }), name: bound.metadata.name }, 'Persistent'),
+    };
+  const path = hostPath?.path ?? local?.path;
+  if (path === undefined) throw fail(`no volume plugin matched for PersistentVolume ${bound.metadata.name}`);
+  // What the provisioner's helper pod does: its directories are open to every user.
+  if (bound.metadata.annotations?.[PROVISIONED_BY] && !files.stat(path)) files.makeDirectory(path, { recursive: true, mode: 0o777 });
+  checkHostPath(files, { name: volume.name, hostPath: { path, type: hostPath?.type ?? 'Directory' } });
+  // A hostPath is nobody's to give away; of other volumes the group becomes the owner.
+  const fsGroup = pod.spec?.securityContext?.fsGroup;
+  if (local && fsGroup !== undefined) giveToGroup(files, path, fsGroup, volume.persistentVolumeClaim?.readOnly === true);
+  return { path, bound };
+}
+
 /** Volumes of a kubelet. */
-export function createVolumes({ process, api }: KubeletContext): Volumes {
+export function createVolumes(context: KubeletContext): Volumes {
+  const { process, api } = context;
+  reportDrivers(context);
   const { files, clock } = process;
   const claims: ClaimPaths = new Map();
   /** The directory of a volume, open to all; in memory (tmpfs) what somebody puts there only they remove. */
@@ -78,28 +162,17 @@ export function createVolumes({ process, api }: KubeletContext): Volumes {
     if (fsGroup !== undefined) giveToGroup(files, path, fsGroup, volume.emptyDir === undefined);
   };
   const setUpClaim = async (pod: Pod, volume: Volume): Promise<void> => {
-    const name = volumeClaimName(pod, volume)!;
-    if (claims.has(claimKey(pod, volume))) return;
-    const fail = (text: string): MountError =>
-      new MountError(
-        `Unable to attach or mount volumes: unmounted volumes=[${volume.name}], unattached volumes=[], failed to process volumes=[${volume.name}]: ${text}`,
-      );
-    if (!api) throw fail('the kubelet has no API server to ask');
-    const bound = await api.volumeOfClaim(pod.metadata.namespace ?? '', name).catch((error: unknown) => {
-      throw fail(`error processing PVC ${pod.metadata.namespace ?? ''}/${name}: ${error instanceof Error ? error.message : String(error)}`);
-    });
-    const { hostPath, local } = bound.spec ?? {};
-    const path = hostPath?.path ?? local?.path;
-    if (path === undefined) throw fail(`no volume plugin matched for PersistentVolume ${bound.metadata.name}`);
-    checkHostPath(files, { name: volume.name, hostPath: { path, type: hostPath?.type ?? 'Directory' } });
-    // A hostPath is nobody's to give away; of other volumes the group becomes the owner.
-    const fsGroup = pod.spec?.securityContext?.fsGroup;
-    if (local && fsGroup !== undefined) giveToGroup(files, path, fsGroup, volume.persistentVolumeClaim?.readOnly === true);
-    claims.set(claimKey(pod, volume), path);
+    const mounted = claims.get(claimKey(pod, volume)) ?? (await mountClaim(context, pod, volume));
+    claims.set(claimKey(pod, volume), mounted);
+    // Not waited for: containers must restart while the API is away, too. The next sync looks again.
+    expandOnNode(context, pod, mounted.bound, mounted.path).catch((error: unknown) =>
+      process.telemetry.log('error', `cannot finish a resize: ${String(error)}`),
+    );
   };
   const setUpOne = async (pod: Pod, volume: Volume, facts: NodeFacts): Promise<void> => {
     if (volume.hostPath) return checkHostPath(files, volume);
     if (volumeClaimName(pod, volume) !== undefined) return setUpClaim(pod, volume);
+    if (volume.nfs ?? volume.csi) return void (await mountOverNetwork(context, pod, volume, 'Ephemeral'));
     const path = pathOfVolume(pod, volume, claims);
     const fsGroup = pod.spec?.securityContext?.fsGroup;
     if (volume.emptyDir) {
@@ -131,6 +204,7 @@ export function createVolumes({ process, api }: KubeletContext): Volumes {
     tearDown(uid) {
       for (const key of claims.keys()) if (key.startsWith(`${uid}/`)) claims.delete(key);
       const directory = podDirectory(uid);
+      for (const [target, mount] of process.kernel?.mounts ?? []) if (isWithin(target, directory)) mount.unmount();
       if (files.stat(directory)) files.remove(directory, { recursive: true });
     },
   };

@@ -1,10 +1,10 @@
 /** VolumeBinding: pods with claims go where their volumes are; claims that wait for their first consumer are bound for the chosen node. */
-import { claimNamesOf, type PersistentVolumeClaim, type Pod } from '#api';
-import { matchesNodeSelectorTerm, resources } from '#client';
+import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type Pod } from '#api';
+import { isControlledBy } from '#apimachinery';
+import { classOf, matchesNodeSelectorTerm, reservedVolume, resources, SELECTED_NODE, volumeFor } from '#client';
 import { unresolvable, type EventInterest, type Handle, type Plugin } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 
-const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 /** How long binding may take (VolumeBindingArgs.bindTimeoutSeconds). */
 const BIND_TIMEOUT_MS = 600_000;
 const CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
@@ -19,16 +19,42 @@ const interests: readonly EventInterest[] = [
 const isBound = ({ spec, metadata, status }: PersistentVolumeClaim): boolean =>
   Boolean(spec?.volumeName) && metadata.annotations?.['pv.kubernetes.io/bind-completed'] !== undefined && status?.phase === 'Bound';
 
+const isReachable = (volume: PersistentVolume | undefined, { node }: NodeInfo): boolean =>
+  volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms.some((term) => matchesNodeSelectorTerm(term, node)) ?? true;
+
+/** Volumes that exist already, by the name of the claim that is to get each. */
+type Matches = Map<string, PersistentVolume>;
+
+function matchesOn(node: NodeInfo, claims: readonly PersistentVolumeClaim[], volumes: readonly PersistentVolume[]): Matches {
+  const matches: Matches = new Map();
+  const free = volumes.filter((volume) => isReachable(volume, node));
+  for (const claim of claims) {
+    const volume = volumeFor(claim, free);
+    if (!volume) continue;
+    matches.set(claim.metadata.name, volume);
+    free.splice(free.indexOf(volume), 1);
+  }
+  return matches;
+}
+
+/** Why a pod cannot use a claim on any node. */
+function claimProblem(pod: Pod, name: string, claim: PersistentVolumeClaim | undefined): string | undefined {
+  const isNamed = pod.spec?.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name);
+  const subject = `persistentvolumeclaim "${name}"`;
+  if (!claim) return isNamed ? `${subject} not found` : `waiting for ephemeral volume controller to create the ${subject}`;
+  if (claim.metadata.deletionTimestamp) return `${subject} is being deleted`;
+  if (claim.status?.phase === 'Lost') return `${subject} bound to non-existent persistentvolume "${claim.spec?.volumeName ?? ''}"`;
+  if (isNamed || isControlledBy(claim, pod)) return undefined;
+  const { namespace = '' } = pod.metadata;
+  return `PVC ${namespace}/${name} was not created for pod ${namespace}/${pod.metadata.name} (pod is not owner)`;
+}
+
 /** The plugin. */
 export function volumeBinding({ client, storage: { claims, volumes, classes, untilClaims } }: Handle): Plugin {
   const claimsOf = (pod: Pod): PersistentVolumeClaim[] =>
     claimNamesOf(pod).flatMap((name) => claims.get(`${pod.metadata.namespace ?? ''}/${name}`) ?? []);
   const isDelayed = ({ spec }: PersistentVolumeClaim): boolean =>
     classes.get(spec?.storageClassName ?? '')?.volumeBindingMode === 'WaitForFirstConsumer';
-  const fits = (claim: PersistentVolumeClaim, { node }: NodeInfo): boolean => {
-    const terms = volumes.get(claim.spec?.volumeName ?? '')?.spec?.nodeAffinity?.required?.nodeSelectorTerms;
-    return !terms || terms.some((term) => matchesNodeSelectorTerm(term, node));
-  };
   return {
     name: 'VolumeBinding',
     interests,
@@ -36,31 +62,34 @@ export function volumeBinding({ client, storage: { claims, volumes, classes, unt
       const names = claimNamesOf(pod);
       if (names.length === 0) return undefined;
       for (const name of names) {
-        const claim = claims.get(`${pod.metadata.namespace ?? ''}/${name}`);
-        if (!claim) {
-          const isNamed = pod.spec?.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name);
-          const awaited = `waiting for ephemeral volume controller to create the persistentvolumeclaim "${name}"`;
-          return { status: unresolvable(isNamed ? `persistentvolumeclaim "${name}" not found` : awaited) };
-        }
-        if (claim.metadata.deletionTimestamp) return { status: unresolvable(`persistentvolumeclaim "${name}" is being deleted`) };
-        if (claim.status?.phase === 'Lost')
-          return {
-            status: unresolvable(
-              `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec?.volumeName ?? ''}"`,
-            ),
-          };
+        const problem = claimProblem(pod, name, claims.get(`${pod.metadata.namespace ?? ''}/${name}`));
+        if (problem) return { status: unresolvable(problem) };
       }
       const isUnbound = claimsOf(pod).some((claim) => !isBound(claim) && !isDelayed(claim));
       return isUnbound ? { status: unresolvable('pod has unbound immediate PersistentVolumeClaims') } : undefined;
     },
-    filter: (_state, pod, node) =>
-      claimsOf(pod).every((claim) => !isBound(claim) || fits(claim, node)) ? undefined : unresolvable(CONFLICT),
-    async preBind(_state, pod, nodeName) {
+    filter(state, pod, node) {
+      const all = claimsOf(pod);
+      if (all.some((claim) => isBound(claim) && !isReachable(volumes.get(claim.spec?.volumeName ?? ''), node)))
+        return unresolvable(CONFLICT);
+      const open = all.filter((claim) => !isBound(claim));
+      if (open.length === 0) return undefined;
+      const matches = matchesOn(node, open, volumes.list());
+      state.set(`VolumeBinding/${node.node.metadata.name}`, matches);
+      const isServed = (claim: PersistentVolumeClaim): boolean =>
+        matches.has(claim.metadata.name) || classes.get(classOf(claim))?.provisioner !== 'kubernetes.io/no-provisioner';
+      return open.every(isServed) ? undefined : unresolvable("node(s) didn't find available persistent volumes to bind");
+    },
+    async preBind(state, pod, nodeName) {
       const open = claimsOf(pod).filter((claim) => !isBound(claim));
       if (open.length === 0) return undefined;
       try {
-        for (const { metadata } of open) {
-          if (metadata.annotations?.[SELECTED_NODE] === nodeName) continue;
+        for (const claim of open) {
+          const { metadata } = claim;
+          const volume = (state.get(`VolumeBinding/${nodeName}`) as Matches | undefined)?.get(metadata.name);
+          // Where another pod was quicker this is a conflict, and the pod is scheduled again.
+          if (volume) await client.update(resources.persistentvolumes, reservedVolume(volume, claim));
+          if (volume || metadata.annotations?.[SELECTED_NODE] === nodeName) continue;
           const patch = { metadata: { annotations: { [SELECTED_NODE]: nodeName } } };
           await client.patch(resources.persistentvolumeclaims, metadata.name, metadata.namespace, 'merge', patch);
         }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PersistentVolume, PersistentVolumeClaim } from '#api';
-import { claimWithVolume, reservedVolume, volumeFor } from '../../../src/controllers/persistentvolume-binder/matching.ts';
+import { claimWithVolume, reservedVolume, volumeFor } from '../../../src/client/volume-matching.ts';
 
 const volume = (name: string, storage: string, spec: object = {}): PersistentVolume =>
   ({

@@ -1,5 +1,5 @@
 /** mount, umount, mountpoint and df, over /proc/mounts. Volumes are mounted by the runtime: here one only looks. */
-import { diskSpace, SYSTEM_DISK_BYTES, type Process } from '#host';
+import { diskSpace, FileError, SYSTEM_DISK_BYTES, type Process } from '#host';
 import { applet, UsageError, type Tool } from '../../applet.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { humanSize } from '../files/attributes.ts';
@@ -87,8 +87,17 @@ async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean
   const mounted = new Set(mounts.map(({ path }) => path));
   const disk = process.kernel?.facts.storageBytes ?? DISK_BYTES;
   const isFull = (await diskSpace(process.disk, disk)).availableBytes === 0;
-  return wanted.map((line) => {
-    const content = process.files.stat(line.path)?.kind === 'directory' ? usedBytes(process, line.path, mounted) : 0;
+  return wanted.flatMap((line) => {
+    let content;
+    try {
+      content = process.files.stat(line.path)?.kind === 'directory' ? usedBytes(process, line.path, mounted) : 0;
+    } catch (error) {
+      if (!(error instanceof FileError) || error.code !== 'EIO') throw error;
+      void process.stderr.write(`df: ${line.path}: Input/output error\n`);
+      return [];
+    }
+    const kib = /\bsize=(\d+)k/.exec(line.options)?.[1];
+    if (kib) return { line, size: Number(kib) * 1024, used: content };
     return line.type === 'tmpfs'
       ? { line, size: TMPFS_BYTES, used: content }
       : { line, size: disk, used: isFull ? disk : SYSTEM_DISK_BYTES + content };

@@ -8,6 +8,7 @@ export const ADDONS = {
   ingress: { plural: 'deployments', namespace: 'ingress-nginx', name: 'ingress-nginx-controller' },
   logging: { plural: 'deployments', namespace: 'logging', name: 'log-store' },
   dashboard: { plural: 'serviceaccounts', namespace: 'dashboard', name: 'viewer' },
+  storage: { plural: 'deployments', namespace: 'storage', name: 'file-server' },
 } as const;
 
 /** As in ~/addons/NAME.yaml. */

@@ -11,6 +11,8 @@ export const addons: Catalogue['addons'] = {
       'Kubernetes hebt seine Metriken nicht auf. Prometheus sammelt sie bei allen Komponenten, speichert sie für Diagramme und schlägt Alarm.',
     ingress:
       'Ein Ingress tut von allein nichts. Dieser Controller liest ihn und reicht Anfragen von außen an Pods weiter, nach Host und Pfad.',
+    storage:
+      'Ein Volume der Klasse standard bleibt auf seinem Node. Ein Dateiserver und ein CSI-Treiber bringen die Klasse shared: Ihre Volumes erreichen jeden Node und können wachsen.',
     logging:
       'Ein Log liegt auf seinem Node und wird mit seinem Pod gelöscht. Ein Agent auf jedem Node kopiert die Zeilen in einen Speicher, wo du sie später durchsuchen kannst.',
     dashboard: 'Ein Dashboard darf, was sein Konto darf. Hier kommen zwei ServiceAccounts dazu: admin darf alles, viewer darf nur lesen.',

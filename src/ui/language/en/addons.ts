@@ -10,6 +10,8 @@ export const english = {
     monitoring:
       'Kubernetes keeps no history of its metrics. Prometheus collects them from all components, keeps them for charts, and raises alerts.',
     ingress: 'An Ingress does nothing by itself. This controller reads it and passes requests from outside on to pods, by host and path.',
+    storage:
+      'A volume of the class standard stays on its node. A file server and a CSI driver bring the class shared: its volumes reach every node and can grow.',
     logging:
       'A log lies on its node and is deleted with its pod. An agent on every node copies the lines to a store, where you can search them later.',
     dashboard: 'A dashboard may do what its account may do. This adds two service accounts: admin may do everything, viewer may only look.',

@@ -1,6 +1,6 @@
 /** Which volume fits a claim, and what binding writes into both (pv_controller, volume util). Pure. */
-import type { PersistentVolume, PersistentVolumeClaim } from '#api';
-import { compareQuantity, parseQuantity, selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '#api';
+import { compareQuantity, parseQuantity, quantityValue, selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
 
 /** Written by the binder: the claim or volume was not bound by its author. */
 const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
@@ -82,3 +82,30 @@ export const boundStatus = ({ spec }: PersistentVolume): NonNullable<PersistentV
   accessModes: [...(spec?.accessModes ?? [])],
   capacity: { ...spec?.capacity },
 });
+
+/** What a provisioner makes for a claim; `source` says where it lies. */
+export function provisionedVolume(
+  claim: PersistentVolumeClaim,
+  storageClass: StorageClass,
+  source: PersistentVolume['spec'],
+  annotations: Readonly<Record<string, string>> = {},
+): PersistentVolume {
+  const { name, namespace = '', uid = '', resourceVersion = '' } = claim.metadata;
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: { name: `pvc-${uid}`, annotations: { ...annotations, [PROVISIONED_BY]: storageClass.provisioner } },
+    spec: {
+      accessModes: [...(claim.spec?.accessModes ?? [])],
+      capacity: { storage: String(claim.spec?.resources?.requests?.['storage'] ?? '0') },
+      claimRef: { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace, name, uid, resourceVersion },
+      ...source,
+      persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
+      storageClassName: storageClass.metadata.name,
+      volumeMode: claim.spec?.volumeMode ?? 'Filesystem',
+    },
+  };
+}
+
+/** Bytes of storage in a capacity or a request. */
+export const storageBytes = (list: Readonly<Record<string, string | number>> | undefined): number => quantityValue(list?.['storage'] ?? 0);

@@ -1,0 +1,217 @@
+/** The manifest of the storage add-on: a file server, a CSI driver for it, and their StorageClass. */
+
+/** As it stands in ~/addons/storage.yaml. */
+export const storageManifest = `# Storage that every node reaches. A claim asks for it with
+#
+#   storageClassName: shared
+#   accessModes: [ReadWriteMany]
+#
+# and a pod or a PersistentVolume can do without the driver:
+#
+#   nfs: {server: 10.96.0.49, path: /}
+#
+# All data: kubectl exec -n storage deploy/file-server -- ls /exports
+# It goes with this add-on, so delete your claims first.
+#
+# Near to NFS, not the same: others see a write some milliseconds later, and there are no locks.
+# Without the server a mount works from memory for about 15 s, then says Input/output error.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: storage
+  labels:
+    # Mounting takes a privileged container.
+    pod-security.kubernetes.io/enforce: privileged
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: shared
+provisioner: files.csi.tabernetes.example
+parameters:
+  server: 10.96.0.49
+  share: /
+reclaimPolicy: Delete
+allowVolumeExpansion: true
+---
+apiVersion: storage.k8s.io/v1
+kind: CSIDriver
+metadata:
+  name: files.csi.tabernetes.example
+spec:
+  # A share is no disk that has to be plugged into a machine.
+  attachRequired: false
+  fsGroupPolicy: File
+  volumeLifecycleModes: [Persistent, Ephemeral]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: file-server
+  namespace: storage
+spec:
+  # Fixed: it is the node that mounts, and a node does not know the names of Services.
+  clusterIP: 10.96.0.49
+  selector:
+    app: file-server
+  ports:
+    - name: nfs
+      port: 2049
+---
+# The server's own disk: a directory on its node.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: exports
+  namespace: storage
+spec:
+  storageClassName: standard
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: 20Gi
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: file-server
+  namespace: storage
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app: file-server
+  template:
+    metadata:
+      labels:
+        app: file-server
+    spec:
+      automountServiceAccountToken: false
+      # On a control plane, so that any worker may fail.
+      nodeSelector:
+        node-role.kubernetes.io/control-plane: ""
+      tolerations:
+        - key: node-role.kubernetes.io/control-plane
+          effect: NoSchedule
+      containers:
+        - name: file-server
+          image: tabernetes.example/file-server:v1.0.0
+          ports:
+            - containerPort: 2049
+          volumeMounts:
+            - name: exports
+              mountPath: /exports
+      volumes:
+        - name: exports
+          persistentVolumeClaim:
+            claimName: exports
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: csi-controller
+  namespace: storage
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: csi-controller
+rules:
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [get, list, watch]
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims/status]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create, patch]
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: csi-controller
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: csi-controller
+subjects:
+  - kind: ServiceAccount
+    name: csi-controller
+    namespace: storage
+---
+# One half of the driver watches claims, and has the server make, grow and remove their directories.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: csi-controller
+  namespace: storage
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app: csi-controller
+  template:
+    metadata:
+      labels:
+        app: csi-controller
+    spec:
+      serviceAccountName: csi-controller
+      nodeSelector:
+        node-role.kubernetes.io/control-plane: ""
+      tolerations:
+        - key: node-role.kubernetes.io/control-plane
+          effect: NoSchedule
+      containers:
+        - name: provisioner
+          image: tabernetes.example/csi-driver:v1.0.0
+          args: [--role=provisioner, --drivername=files.csi.tabernetes.example]
+        - name: resizer
+          image: tabernetes.example/csi-driver:v1.0.0
+          args: [--role=resizer, --drivername=files.csi.tabernetes.example]
+---
+# The other half registers with each kubelet (kubectl get csinodes), and mounts when that asks.
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: csi-node
+  namespace: storage
+spec:
+  selector:
+    matchLabels:
+      app: csi-node
+  template:
+    metadata:
+      labels:
+        app: csi-node
+    spec:
+      automountServiceAccountToken: false
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      tolerations:
+        - operator: Exists
+      containers:
+        - name: node
+          image: tabernetes.example/csi-driver:v1.0.0
+          args: [--role=node, --drivername=files.csi.tabernetes.example]
+          securityContext:
+            privileged: true
+          volumeMounts:
+            - name: registration
+              mountPath: /var/lib/kubelet/plugins_registry
+      volumes:
+        - name: registration
+          hostPath:
+            path: /var/lib/kubelet/plugins_registry
+            type: DirectoryOrCreate
+`;

@@ -1,0 +1,67 @@
+/** A CSI driver after csi-driver-nfs. One program has the driver and what are sidecars elsewhere; `--role` says which it plays. */
+import {
+  eventRecorder,
+  informerFactory,
+  klogTelemetry,
+  PLUGINS_REGISTRY,
+  startController,
+  type NodeExpandRequest,
+  type NodePublishRequest,
+} from '#client';
+import { mountNfs, RpcError, serveRpc, type Process, type Program } from '#host';
+import { clientOf } from '../exporters/exporter.ts';
+import { runDaemon } from '../logging/daemon.ts';
+import { provisioner } from './provisioner.ts';
+import { resizer } from './resizer.ts';
+import { driverOf } from './shares.ts';
+
+async function serveNode(process: Process, name: string, port: number): Promise<void> {
+  const { files, network, kernel } = process;
+  const telemetry = klogTelemetry(process);
+  const unary = {
+    async NodePublishVolume({ targetPath: target, readOnly, volumeContext: { server, share } }: NodePublishRequest): Promise<void> {
+      if (!server || !share) throw new RpcError('InvalidArgument', `${server ? 'share' : 'server'} is a required parameter`);
+      telemetry.log('info', `NodePublishVolume: source(${server}:${share}) targetPath(${target})`);
+      await mountNfs(process, { server, share, target, readOnly }).catch((error: unknown) => {
+        throw new RpcError('Internal', (error as Error).message);
+      });
+    },
+    async NodeExpandVolume({ volumePath, requiredBytes }: NodeExpandRequest): Promise<void> {
+      const mount = kernel?.mounts.get(volumePath);
+      if (!mount) throw new RpcError('NotFound', `${volumePath} is not mounted`);
+      telemetry.log('info', `NodeExpandVolume: volumePath(${volumePath}) requiredBytes(${requiredBytes})`);
+      mount.sizeBytes = requiredBytes;
+    },
+  };
+  if (!files.stat(PLUGINS_REGISTRY)) throw new Error(`${PLUGINS_REGISTRY} is not there: mount it as a hostPath volume`);
+  await network.listen(port, { address: '127.0.0.1' }, (connection) => serveRpc(connection, { unary }));
+  const socket = `${PLUGINS_REGISTRY}/${name}-reg.sock`;
+  files.write(socket, String(port));
+  telemetry.log('info', `Registration Server started at: ${socket}`);
+  await new Promise<void>((resolve) => process.onSignal('TERM', resolve));
+  if (files.stat(socket)) files.remove(socket);
+}
+
+async function control(process: Process, name: string, role: string | undefined): Promise<void> {
+  const controller = [provisioner, resizer].find((each) => each.name === `external-${role}`);
+  if (!controller) throw new Error('--role must be node, provisioner or resizer');
+  const { clock, random, crypto, files } = process;
+  const parts = { client: clientOf(process), clock, random, telemetry: klogTelemetry(process) };
+  const informers = informerFactory(parts);
+  const events = eventRecorder({
+    ...parts,
+    component: controller === provisioner ? `${name}_${process.hostname}` : `${controller.name} ${name}`,
+  });
+  const { signal } = new AbortController();
+  startController(controller, { ...parts, crypto, files, informers, events, signal, settings: driverOf(process, name) });
+  informers.start(signal);
+  await new Promise<void>((resolve) => process.onSignal('TERM', resolve));
+}
+
+/** The program. */
+export const csiDriver: Program = (process) =>
+  runDaemon(process, ['drivername', 'role', 'port'], (_process, flags) => {
+    const [name, role] = [flags.get('drivername'), flags.get('role')];
+    if (!name) throw new Error('--drivername is required');
+    return role === 'node' ? serveNode(process, name, flags.number('port', 29_653)) : control(process, name, role);
+  });

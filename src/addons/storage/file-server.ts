@@ -1,0 +1,172 @@
+/** A file server, in the place of nfsd on a storage appliance: exports /exports to whoever reaches it, and makes directories with a quota. */
+import { klogTelemetry } from '#client';
+import {
+  applyNfsEntry,
+  cleanPath,
+  isWithin,
+  NFS_PORT,
+  NFS_WAIT_MS,
+  nfsEntryAt,
+  pathsBelow,
+  rootedAt,
+  RpcError,
+  serveRpc,
+  type Files,
+  type NfsEntry,
+  type NfsReply,
+  type NfsRequest,
+  type Process,
+  type Program,
+} from '#host';
+import { exporter } from '../exporters/exporter.ts';
+
+const EXPORTS = '/exports';
+/** Beside the data, so that one write to the disk has both. Clients do not see it. */
+const STATE = '/.nfs-state';
+const CLIENTS_MAX = 256;
+const HISTORY_MAX = 4_096;
+
+interface State {
+  readonly quotas: Record<string, number>;
+  /** The number of each client's last batch, the latest client last. */
+  batches: [string, number][];
+}
+
+/** The request of `Provide`, which makes a share or sets its quota; of `Remove` only `share`. */
+export interface ShareWish {
+  readonly share: string;
+  readonly quotaBytes?: number;
+  /** A new share begins as a copy of this one. */
+  readonly from?: string | undefined;
+}
+
+/** A share may be named from the export's root, as in NFS 4, or by its path on the server. */
+const pathOf = (share: string): string => cleanPath(cleanPath(share).replace(/^\/exports(?=\/|$)/, ''));
+
+class FileServer {
+  readonly #files: Files;
+  readonly #state: State;
+  /** The count at which each path changed last; complete for counts from `#oldest` on. */
+  readonly #changed = new Map<string, number>();
+  readonly #waiting = new Set<(path: string) => void>();
+  readonly #epoch: string;
+  #count = 0;
+  #oldest = 0;
+
+  constructor(private readonly process: Process) {
+    process.files.makeDirectory(EXPORTS, { recursive: true });
+    const files = (this.#files = rootedAt(process.files, EXPORTS));
+    this.#state = files.stat(STATE) ? (JSON.parse(files.readText(STATE)) as State) : { quotas: {}, batches: [] };
+    this.#epoch = `${process.hostname}/${process.clock.wallMs()}`;
+    files.watch('/', (path) => this.#note(path));
+  }
+
+  async exchange(request: NfsRequest): Promise<NfsReply> {
+    const { batch } = request;
+    const root = pathOf(request.share);
+    const files = this.#open(root);
+    const { batches, quotas } = this.#state;
+    const isShown = (path: string): boolean => cleanPath(`${root}/${path}`) !== STATE;
+    if (batch && !batches.some(([client, number]) => client === batch.client && number >= batch.number)) {
+      for (const change of batch.changes.filter(({ path }) => isShown(path))) {
+        applyNfsEntry(files, change);
+        // Also where it came to nothing: its writer has to learn that.
+        this.#note(cleanPath(root + change.path));
+      }
+      this.#state.batches = [...batches.filter(([client]) => client !== batch.client).slice(1 - CLIENTS_MAX), [batch.client, batch.number]];
+    }
+    if (batch) await this.#save();
+    const entries = (this.#changesFor(request) ?? pathsBelow(files, '/')).filter(isShown).map((path): NfsEntry => {
+      const entry = nfsEntryAt(files, path);
+      return entry.stat?.kind === 'directory' ? { ...entry, names: files.list(path) } : entry;
+    });
+    return { version: { epoch: this.#epoch, count: this.#count }, entries, quotaBytes: quotas[root] };
+  }
+
+  /** Whether there is something to fetch: as soon as there is, or after a while. */
+  async wait(request: NfsRequest, signal: AbortSignal): Promise<boolean> {
+    const root = pathOf(request.share);
+    this.#open(root);
+    if (this.#changesFor(request)?.length !== 0) return true;
+    return new Promise((resolve) => {
+      const end = (hasNews: boolean): void => {
+        this.#waiting.delete(hear);
+        stop();
+        resolve(hasNews);
+      };
+      const hear = (path: string): void => (isWithin(path, root) ? end(true) : undefined);
+      const stop = this.process.clock.after(NFS_WAIT_MS, () => end(false));
+      signal.addEventListener('abort', () => end(false), { once: true });
+      this.#waiting.add(hear);
+    });
+  }
+
+  provide({ share, quotaBytes, from }: ShareWish): Promise<void> {
+    const root = pathOf(share);
+    if (!this.#files.stat(root)) {
+      const source = from === undefined ? undefined : this.#open(pathOf(from));
+      const entries = source ? pathsBelow(source, '/').map((path) => nfsEntryAt(source, path)) : [];
+      this.#files.makeDirectory(root, { recursive: true, mode: 0o777 });
+      for (const entry of entries) applyNfsEntry(this.#open(root), entry);
+    }
+    if (quotaBytes !== undefined) this.#state.quotas[root] = quotaBytes;
+    klogTelemetry(this.process).log('info', `Exporting ${root}, quota in bytes: ${quotaBytes ?? 'none'}`);
+    return this.#save();
+  }
+
+  remove({ share }: ShareWish): Promise<void> {
+    const root = pathOf(share);
+    if (root === '/') throw new RpcError('InvalidArgument', 'the root of the export cannot be removed');
+    if (this.#files.stat(root)) this.#files.remove(root, { recursive: true });
+    delete this.#state.quotas[root];
+    klogTelemetry(this.process).log('info', `Removed ${root}`);
+    return this.#save();
+  }
+
+  #open(root: string): Files {
+    if (this.#files.stat(root, { follow: false })?.kind !== 'directory')
+      throw new RpcError('NotFound', `${root}: no such file or directory`);
+    return rootedAt(this.#files, root);
+  }
+
+  #save(): Promise<void> {
+    this.#files.write(STATE, JSON.stringify(this.#state));
+    return this.#files.sync();
+  }
+
+  #note(path: string): void {
+    if (path === STATE) return;
+    if (this.#changed.size >= HISTORY_MAX) {
+      this.#changed.clear();
+      this.#oldest = this.#count;
+    }
+    this.#changed.set(path, ++this.#count);
+    for (const hear of this.#waiting) hear(path);
+  }
+
+  /** Paths within the share; undefined where history does not reach back so far. */
+  #changesFor({ share, since }: NfsRequest): string[] | undefined {
+    if (since?.epoch !== this.#epoch || since.count < this.#oldest) return undefined;
+    const root = pathOf(share);
+    return [...this.#changed]
+      .filter(([path, count]) => count > since.count && isWithin(path, root))
+      .map(([path]) => cleanPath(path.slice(root.length)))
+      .sort();
+  }
+}
+
+/** The program. */
+export const fileServer: Program = exporter([], async (process) => {
+  const server = new FileServer(process);
+  await process.network.listen(NFS_PORT, {}, (connection) =>
+    serveRpc(connection, {
+      unary: {
+        Exchange: (request: NfsRequest) => server.exchange(request),
+        Wait: (request: NfsRequest, { signal }) => server.wait(request, signal),
+        Provide: (wish: ShareWish) => server.provide(wish),
+        Remove: (wish: ShareWish) => server.remove(wish),
+      },
+    }),
+  );
+  klogTelemetry(process).log('info', `Serving ${EXPORTS} on :${NFS_PORT}, in the lab's own protocol in the place of NFS`);
+});

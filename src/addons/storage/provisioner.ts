@@ -1,0 +1,105 @@
+/** external-provisioner: a share and a PersistentVolume for each claim that asks for the driver, and their end where the policy is Delete. */
+import type { PersistentVolumeClaim, StorageClass } from '#api';
+import { isAlreadyExists, objectKey } from '#apimachinery';
+import {
+  classOf,
+  PROVISIONED_BY,
+  provisionedVolume,
+  PROVISIONER_ANNOTATIONS,
+  resources,
+  storageBytes,
+  watchObjects,
+  type Controller,
+  type ControllerContext,
+} from '#client';
+import { cleanPath } from '#host';
+import { SIDECAR_BACK_OFF, type Driver } from './shares.ts';
+
+type Context = ControllerContext<Driver>;
+
+/** The share that a claim wants a copy of. */
+async function sourceOf({ client, settings: driver }: Context, { spec, metadata }: PersistentVolumeClaim): Promise<string | undefined> {
+  const source = spec?.dataSource ?? spec?.dataSourceRef;
+  if (!source) return undefined;
+  try {
+    if (source.kind !== 'PersistentVolumeClaim') throw new Error('this driver copies only claims');
+    const origin = await client.get(resources.persistentvolumeclaims, source.name, metadata.namespace);
+    if (!origin.spec?.volumeName) throw new Error(`the PVC DataSource ${source.name} must have a status of Bound`);
+    const [wanted, held] = [storageBytes(spec?.resources?.requests), storageBytes(origin.spec.resources?.requests)];
+    if (wanted < held)
+      throw new Error(
+        `error, new PVC request must be greater than or equal in size to the specified PVC data source, requested ${wanted} but source is ${held}`,
+      );
+    const csi = (await client.get(resources.persistentvolumes, origin.spec.volumeName)).spec?.csi;
+    if (csi?.driver !== driver.name) throw new Error('claim in dataSource not bound or invalid');
+    return csi.volumeAttributes?.['share'];
+  } catch (error) {
+    throw new Error(`error getting handle for DataSource Type ${source.kind} by Name ${source.name}: ${(error as Error).message}`, {
+      cause: error,
+    });
+  }
+}
+
+async function provision(context: Context, claim: PersistentVolumeClaim, storageClass: StorageClass): Promise<void> {
+  const { client, events, settings: driver } = context;
+  const name = `pvc-${claim.metadata.uid!}`;
+  const { server = '', share: parent = '/' } = storageClass.parameters ?? {};
+  const share = cleanPath(`${parent}/${name}`);
+  events.event(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${objectKey(claim)}"`);
+  try {
+    if (claim.spec?.selector) throw new Error('claim Selector is not supported');
+    if (claim.spec?.volumeMode === 'Block')
+      throw new Error('rpc error: code = InvalidArgument desc = block volume capability not supported');
+    await driver.ask(server, 'Provide', {
+      share,
+      quotaBytes: storageBytes(claim.spec?.resources?.requests),
+      from: await sourceOf(context, claim),
+    });
+    const csi = { driver: driver.name, volumeHandle: `${server}#${share}`, volumeAttributes: { server, share } };
+    await client.create(resources.persistentvolumes, provisionedVolume(claim, storageClass, { csi }));
+  } catch (error) {
+    if (isAlreadyExists(error)) return;
+    events.event(
+      claim,
+      'Warning',
+      'ProvisioningFailed',
+      `failed to provision volume with StorageClass "${classOf(claim)}": ${(error as Error).message}`,
+    );
+    throw error;
+  }
+  events.event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
+}
+
+/** The controller. Keys are those of claims and, without a slash, of volumes. */
+export const provisioner: Controller<Driver> = {
+  name: 'external-provisioner',
+  workers: 2,
+  build(context) {
+    const { client, informers, events, settings: driver } = context;
+    const claims = informers.informer(resources.persistentvolumeclaims);
+    const volumes = informers.informer(resources.persistentvolumes);
+    const reclaim = async (name: string): Promise<void> => {
+      const volume = volumes.lister.get(name);
+      if (volume?.metadata.annotations?.[PROVISIONED_BY] !== driver.name || volume.metadata.deletionTimestamp) return;
+      if (volume.status?.phase !== 'Released' || volume.spec?.persistentVolumeReclaimPolicy !== 'Delete') return;
+      const { server, share = '/' } = volume.spec.csi?.volumeAttributes ?? {};
+      await driver.ask(server, 'Remove', { share }).catch((error: unknown) => {
+        events.event(volume, 'Warning', 'VolumeFailedDelete', (error as Error).message);
+        throw error;
+      });
+      await client.delete(resources.persistentvolumes, name);
+    };
+    return {
+      backOff: SIDECAR_BACK_OFF,
+      watches: [watchObjects(claims), watchObjects(volumes)],
+      async reconcile(key) {
+        const claim = claims.lister.get(key);
+        if (!claim) return reclaim(key);
+        const { annotations, deletionTimestamp, uid } = claim.metadata;
+        if (annotations?.[PROVISIONER_ANNOTATIONS[1]] !== driver.name || deletionTimestamp) return;
+        if (claim.spec?.volumeName || volumes.lister.get(`pvc-${uid!}`)) return;
+        await provision(context, claim, await client.get(resources.storageclasses, classOf(claim)));
+      },
+    };
+  },
+};

@@ -1,0 +1,257 @@
+/**
+ * The kernel's NFS client. A file operation cannot wait here, so each mount keeps its whole share in memory, and a process of its own
+ * sends what was written and fetches what others wrote. Only `sync` waits for the server. There are no locks.
+ */
+import type { NetworkMount } from '../machine/kernel.ts';
+import type { Kernel, Process } from '../machine/process.ts';
+import { lookUp } from '../network/dns.ts';
+import { createRpcClient, RpcError, type RpcClient } from '../network/rpc.ts';
+import { isWithin } from './file-tree.ts';
+import { FileError, type Files } from './files.ts';
+import {
+  applyNfsEntry,
+  NFS_PORT,
+  NFS_WAIT_MS,
+  nfsEntryAt,
+  nfsMountProblem,
+  pathsBelow,
+  type NfsEntry,
+  type NfsReply,
+  type NfsRequest,
+  type NfsVersion,
+} from './nfs-protocol.ts';
+import { rootedAt } from './user-files.ts';
+
+/** Changes that come together leave together: nobody else sees a file between its truncation and its first line. */
+const GATHER_MS = 5;
+const RETRY_MS = 1_000;
+/** How long the cache hides that the server is away. */
+const SOFT_TIMEOUT_MS = 15_000;
+/** How long an unmounted share keeps trying to hand in what was written. */
+const LINGER_MS = 120_000;
+const PENDING_MAX = 100_000;
+
+/** What to mount where, in the machine's own tree. */
+export interface NfsMountWish {
+  readonly server: string;
+  readonly share: string;
+  readonly target: string;
+  readonly readOnly: boolean;
+}
+
+const bytesIn = (content: string | Uint8Array): number =>
+  (typeof content === 'string' ? new TextEncoder().encode(content) : content).length;
+
+class NfsMount implements NetworkMount {
+  readonly device: string;
+  readonly readOnly: boolean;
+  readonly files: Files;
+  sizeBytes: number | undefined;
+  readonly #directory: string;
+  readonly #cache: Files;
+  #since: NfsVersion | undefined;
+  #pending: NfsEntry[] = [];
+  #batch: NfsRequest['batch'];
+  /** Those who wait until all that was written before is on the server's disk. */
+  #syncs: (() => void)[] = [];
+  #waiting: AbortController | undefined;
+  /** What the change that the cache is telling of comes from: the server, or an append of this content. */
+  #cause: 'server' | { readonly content: string | Uint8Array } | undefined;
+  #isAway = false;
+  #unmountedMs = Infinity;
+
+  constructor(
+    private readonly process: Process,
+    private readonly kernel: Kernel,
+    private readonly wish: NfsMountWish,
+    first: NfsReply,
+  ) {
+    this.device = `${wish.server}:${wish.share}`;
+    this.readOnly = wish.readOnly;
+    this.sizeBytes = first.quotaBytes;
+    this.#directory = `/run/nfs/${process.pid}`;
+    const { root } = kernel;
+    root.makeDirectory(this.#directory, { recursive: true });
+    this.#cache = rootedAt(root, this.#directory);
+    this.files = this.#guarded();
+    this.#take(first);
+    root.makeDirectory(wish.target.slice(0, wish.target.lastIndexOf('/')), { recursive: true });
+    if (root.stat(wish.target, { follow: false })) root.remove(wish.target);
+    root.symlink(this.#directory, wish.target);
+  }
+
+  unmount(): void {
+    this.kernel.mounts.delete(this.wish.target);
+    this.#unmountedMs = this.process.clock.monotonicMs();
+    this.#waiting?.abort();
+  }
+
+  /** Keeps cache and server alike until the share is unmounted. */
+  async run(server: RpcClient): Promise<number> {
+    const { clock, telemetry } = this.process;
+    const stop = this.kernel.root.watch(this.#directory, (path) => this.#note(path.slice(this.#directory.length) || '/'));
+    let failedMs: number | undefined;
+    for (let number = 1; clock.monotonicMs() < this.#unmountedMs + (this.#isDirty() ? LINGER_MS : 0); number++) {
+      try {
+        if (failedMs !== undefined || this.#isDirty() || (await this.#hasNews(server))) await this.#exchange(server, number);
+        if (this.#isAway) telemetry.log('info', `nfs: server ${this.wish.server} OK`);
+        [failedMs, this.#isAway] = [undefined, false];
+      } catch (error) {
+        if (!(error instanceof RpcError)) throw error;
+        server.close();
+        failedMs ??= clock.monotonicMs();
+        const isAway = error.code === 'NotFound' || clock.monotonicMs() - failedMs >= SOFT_TIMEOUT_MS;
+        if (isAway && !this.#isAway) telemetry.log('warning', `nfs: server ${this.wish.server} not responding, timed out`);
+        this.#isAway = isAway;
+        await clock.sleep(RETRY_MS);
+      }
+    }
+    if (this.#isDirty()) telemetry.log('error', `nfs: writes to ${this.device} are lost`);
+    stop();
+    this.kernel.root.remove(this.#directory, { recursive: true });
+    return 0;
+  }
+
+  #isDirty(): boolean {
+    return this.#batch !== undefined || this.#pending.length + this.#syncs.length > 0;
+  }
+
+  async #hasNews(server: RpcClient): Promise<boolean> {
+    const { signal } = (this.#waiting = new AbortController());
+    try {
+      return await server.call('Wait', { share: this.wish.share, since: this.#since }, { signal, timeoutMs: 2 * NFS_WAIT_MS });
+    } catch (error) {
+      if (!signal.aborted) throw error;
+      return true;
+    }
+  }
+
+  async #exchange(server: RpcClient, number: number): Promise<void> {
+    await this.process.clock.sleep(GATHER_MS);
+    const { hostname, bootedWallMs } = this.kernel.facts;
+    if (this.#pending.length > 0)
+      this.#batch ??= { client: `${hostname}/${bootedWallMs}/${this.process.pid}`, number, changes: this.#pending.splice(0) };
+    const covered = this.#pending.length > 0 ? 0 : this.#syncs.length;
+    const reply = await server.call<NfsReply>('Exchange', {
+      share: this.wish.share,
+      since: this.#since,
+      batch: this.#batch,
+    } satisfies NfsRequest);
+    this.#batch = undefined;
+    // It would undo what was written meanwhile, and the next reply says all of it again.
+    if (this.#pending.length === 0) this.#take(reply);
+    for (const resolve of this.#syncs.splice(0, covered)) resolve();
+  }
+
+  #take({ entries, version }: NfsReply): void {
+    this.#cause = 'server';
+    for (const entry of entries) applyNfsEntry(this.#cache, entry);
+    this.#cause = undefined;
+    this.#since = version;
+  }
+
+  #note(path: string): void {
+    if (this.#cause === 'server') return;
+    const entry = this.#cause
+      ? { path, stat: this.#cache.stat(path)!, content: this.#cause.content.slice(), isAppended: true }
+      : nfsEntryAt(this.#cache, path);
+    if (!entry.isAppended) while (this.#pending.at(-1)?.path === path && this.#pending.at(-1)?.stat?.kind === 'file') this.#pending.pop();
+    this.#pending.push(entry);
+    this.#waiting?.abort();
+  }
+
+  /** The cache as programs meet it. Attributes are always answered. */
+  #guarded(): Files {
+    const cache = this.#cache;
+    const reading =
+      <Rest extends unknown[], Result>(act: (path: string, ...rest: Rest) => Result) =>
+      (path: string, ...rest: Rest): Result => {
+        if (this.#isAway || this.#pending.length > PENDING_MAX || !this.kernel.process(this.process.pid)) throw new FileError('EIO', path);
+        return act(path, ...rest);
+      };
+    const writing = <Rest extends unknown[]>(act: (path: string, ...rest: Rest) => void) =>
+      reading((path: string, ...rest: Rest) => {
+        if (this.readOnly) throw new FileError('EROFS', path);
+        act(path, ...rest);
+      });
+    const demandRoom = (path: string, moreBytes: number): void => {
+      if (this.sizeBytes === undefined || moreBytes <= 0) return;
+      const stats = pathsBelow(this.kernel.root, this.#directory).map((each) => this.kernel.root.stat(each, { follow: false }));
+      if (stats.reduce((sum, stat) => sum + (stat?.kind === 'file' ? stat.sizeBytes : 0), moreBytes) > this.sizeBytes)
+        throw new FileError('ENOSPC', path);
+    };
+    const write: Files['write'] = (path, content, options) => {
+      demandRoom(path, bytesIn(content) - (cache.stat(path)?.sizeBytes ?? 0));
+      cache.write(path, content, options);
+    };
+    const append: Files['append'] = (path, content, options) => {
+      demandRoom(path, bytesIn(content));
+      this.#cause = { content };
+      try {
+        cache.append(path, content, options);
+      } finally {
+        this.#cause = undefined;
+      }
+    };
+    const remove: Files['remove'] = (path, options) => {
+      if (path === '/') throw new FileError('EBUSY', path);
+      cache.remove(path, options);
+    };
+    return {
+      ...cache,
+      readText: reading(cache.readText),
+      readBytes: reading(cache.readBytes),
+      list: reading(cache.list),
+      write: writing(write),
+      append: writing(append),
+      remove: writing(remove),
+      makeDirectory: writing(cache.makeDirectory),
+      rename: writing(cache.rename),
+      symlink: writing(cache.symlink),
+      changeMode: writing(cache.changeMode),
+      changeOwner: writing(cache.changeOwner),
+      changeTime: writing(cache.changeTime),
+      sync: () =>
+        new Promise((resolve) => {
+          this.#syncs.push(resolve);
+          this.#waiting?.abort();
+        }),
+    };
+  }
+}
+
+/** Mounts a share, unless it is mounted. The caller resolves the name, and the mount outlives it. Rejects with an Error in the words of mount-utils. */
+export async function mountNfs(process: Process, wish: NfsMountWish): Promise<void> {
+  const { kernel } = process;
+  const device = `${wish.server}:${wish.share}`;
+  const failure = (why: string): Error =>
+    new Error(
+      `mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs ${wish.readOnly ? '-o ro ' : ''}${device} ${wish.target}\nOutput: mount.nfs: ${why}`,
+    );
+  const fail = (error: unknown): never => {
+    throw failure(nfsMountProblem(device, error));
+  };
+  if (!kernel) throw failure('Operation not permitted');
+  if (kernel.mounts.has(wish.target)) return;
+  const [address] = await lookUp(process, wish.server).catch(fail);
+  const connect = ({ network, clock }: Process): RpcClient => createRpcClient(network, clock, address!, NFS_PORT);
+  const server = connect(process);
+  const first = await server
+    .call<NfsReply>('Exchange', { share: wish.share })
+    .catch(fail)
+    .finally(() => server.close());
+  const daemon = (own: Process): Promise<number> => {
+    const mount = new NfsMount(own, own.kernel!, wish, first);
+    kernel.mounts.set(wish.target, mount);
+    return mount.run(connect(own));
+  };
+  kernel.spawnDetached(daemon, { name: 'nfsiod', argv: [device], privileged: true, namespace: 'host', files: kernel.root });
+  await process.clock.sleep(GATHER_MS);
+  if (!kernel.mounts.has(wish.target)) throw failure('mount system call failed');
+}
+
+/** The network mount that a path of the machine lies in, and the path within it. */
+export function networkMountAt({ mounts }: Kernel, path: string): { readonly mount: NetworkMount; readonly source: string } | undefined {
+  for (const [target, mount] of mounts) if (isWithin(path, target)) return { mount, source: path.slice(target.length) || '/' };
+  return undefined;
+}
