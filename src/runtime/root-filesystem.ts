@@ -96,7 +96,7 @@ export interface Executable {
 export class ExecError extends Error {
   /** There is no such file, as opposed to one that cannot be run. */
   get isMissing(): boolean {
-    return /no such file or directory$|not found in \$PATH$/.test(this.message);
+    return /no such file or directory$|is a directory$|not found in \$PATH$/.test(this.message);
   }
 }
 

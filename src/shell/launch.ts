@@ -30,7 +30,11 @@ function prepareScript(
 /** What is to be started for a name and its arguments; undefined: there is nothing of that name. */
 export function prepareLaunch(name: string, argv: readonly string[], programs: Programs, place: Place): Launch | undefined {
   const found = findExecutable(name, programs, place);
-  if (programs.unknownCommand && name && (!found || (found.kind === 'refused' && found.code === 127)))
+  if (
+    programs.unknownCommand &&
+    name &&
+    (!found || (found.kind === 'refused' && (found.code === 127 || found.reason === 'Is a directory')))
+  )
     return name.includes('bin/')
       ? prepareLaunch(baseName(name), argv, programs, place)
       : { program: programs.unknownCommand, name: baseName(name), argv };

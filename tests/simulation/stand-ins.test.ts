@@ -24,7 +24,7 @@ const MANIFESTS = [
     `args: [--port, "9000"], ${probe('readiness', 'httpGet: {port: 9443, scheme: HTTPS}')}}, {name: beside, image: acme/agent, ${probe('readiness', 'exec: {command: [bash, /opt/ready.sh]}')}`,
   ),
   pod('careful', `${env('STOCK_URL', 'http://stock:9000')}, ${probe('readiness', READY)}`),
-  pod('vital', `${env('STOCK_URL', 'http://stock:9000')}, ${probe('liveness', READY)}`),
+  pod('vital', `command: [/app], ${env('STOCK_URL', 'http://stock:9000')}, ${probe('liveness', READY)}`),
   pod('ping', `${env('PEER_HOST', 'pong')}, ${probe('readiness', READY)}`),
   pod('pong', `${env('PEER_HOSTS', 'ping,pong')}, ${probe('readiness', READY)}`),
   pod('loadgenerator', env('FRONTEND_ADDR', 'front:80')),

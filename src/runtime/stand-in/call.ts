@@ -44,6 +44,8 @@ export interface Dependency {
   /** Empty unless a stand-in has answered. */
   reaches: readonly string[];
   hasAnswered: boolean;
+  /** A port of a database may belong to something else: until one is answered, its hello and HTTP are tried in turn. */
+  triesHttp?: boolean;
   last?: Outcome;
 }
 
@@ -100,7 +102,7 @@ async function askHttp(process: Process, dependency: Dependency, address: string
 async function ask(process: Process, dependency: Dependency, chain: Chain, timeoutMs: number): Promise<Said> {
   const address = await addressOf(process, dependency);
   const { named, port } = dependency;
-  const hello = named.scheme.startsWith('http') ? undefined : greet(process, address, port, timeoutMs);
+  const hello = dependency.triesHttp || named.scheme.startsWith('http') ? undefined : greet(process, address, port, timeoutMs);
   if (hello) return { ok: true, answer: await hello };
   if (/^(https?|grpc|dns|ws|)$/.test(named.scheme)) return askHttp(process, dependency, address, chain);
   await process.network.dial(address, port);
@@ -117,15 +119,15 @@ export async function call(process: Process, dependency: Dependency, chain: Chai
     chain.traceparent,
   );
   let connection: Connection | undefined;
-  let isOver = false;
+  let [hasAddress, isOver] = [false, false];
   const dial: Network['dial'] = async (address, port, options) => {
+    hasAddress = true;
     connection = await process.network.dial(address, port, { ...options, timeoutMs });
     if (isOver) connection.close();
     return connection;
   };
   const said = await new Promise<Said>((resolve, reject) => {
     const stop = process.clock.after(timeoutMs, () => {
-      const hasAddress = (dependency.resolved?.untilMs ?? 0) > process.clock.monotonicMs() - timeoutMs;
       resolve({ ok: false, answer: hasAddress ? 'i/o timeout' : `lookup ${host}: i/o timeout` });
     });
     ask({ ...process, network: { ...process.network, dial } }, dependency, { ...chain, traceparent: span.traceparent }, timeoutMs)
@@ -138,6 +140,7 @@ export async function call(process: Process, dependency: Dependency, chain: Chai
   });
   isOver = true;
   connection?.close();
+  if (!said.ok && connection && !dependency.hasAnswered) dependency.triesHttp = !dependency.triesHttp;
   if (isGuess && !dependency.resolved) return undefined;
   if (!said.ok && dependency.resolved) dependency.resolved.untilMs = 0;
   const { port } = dependency;

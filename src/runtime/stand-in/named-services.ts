@@ -49,6 +49,8 @@ const HOST_KEY = /(HOST(?:_?NAME)?|ADDR(?:ESS)?|SERVER|ENDPOINT|UR[LI]|BROKER|SE
 /** Settings that tell how this very program is reached, or hold what is no address. */
 const OTHER_KEY =
   /^HOSTNAME$|ADVERTISE|LISTEN|BIND|NO_PROXY|ORIGIN|ALLOWED|PUBLIC|VIRTUAL_HOST|(IMAGE|PASSWORD|PASS|SECRET|TOKEN|KEY|AUTH)$/;
+/** Manifests name these whether or not they are installed. */
+const OPTIONAL_KEY = /ZIPKIN|JAEGER|OTEL|OTLP|TRACING|COLLECTOR|STATSD|ASSISTANT/;
 const NO_SERVICE = /^(localhost|true|false|none|null|yes|no|on|off|kubernetes(\.default.*)?|(0|127|169\.254)\..*|.*\.internal)$/;
 const ADDRESS = /^(?:(?:\w+:)?([a-z][\w+]*):\/{2,3})?(?:.*@)?([a-z][a-z\d.-]*|\d+(?:\.\d+){3})(?::(\d{2,5}))?([/?].*)?$/;
 
@@ -104,7 +106,7 @@ function servicesIn(settings: readonly Setting[], { env, builtIn }: Settings, is
         .map(Number)
         .find((number) => number > 0 && number < 65_536);
       const isSure = isBare ? host === inner || /.(HOST|HOSTNAME|ADDR)$/.test(key) : namesHost || scheme !== '';
-      const isGuess = isFile || !isSure || isBeyondLab(host);
+      const isGuess = isFile || !isSure || OPTIONAL_KEY.test(key) || isBeyondLab(host);
       return { host, port: port ?? 0, scheme, path: (scheme.startsWith('http') && path.split('?')[0]) || '/', isGuess };
     });
   });

@@ -9,6 +9,7 @@ it.each<[Partial<Settings>, string]>([
   [{ env: { REDIS_HOST: 'cache', REDIS_PORT: 'tcp://10.96.0.7:6379' } }, 'cache:6379'],
   [{ env: { WORDPRESS_DB_HOST: 'db' } }, 'db:3306'],
   [{ env: { A: 'postgres://me:secret@db/shop?ssl=off', B: 'jdbc:mysql://sql:3307/a' } }, 'db:5432 sql:3307'],
+  [{ env: { ZIPKIN_URL: 'http://zipkin:9411' } }, 'zipkin:9411?'],
   [{ env: { DSN: 'Server=db;Port=5432;User=me' } }, 'db:5432'],
   [{ env: { BROKERS: 'k-0.k:9092,me.k:9092', API_URL: 'http://api.dev/v1' } }, 'k-0.k:9092 api.dev:80?'],
   [{ env: { A_SERVICE_HOST: '10.96.0.7', A_SERVICE_PORT: '80', A_PORT_80_TCP: 'tcp://10.96.0.7:80' } }, ''],
