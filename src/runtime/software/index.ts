@@ -1,16 +1,77 @@
 /** Which software a repository holds, and how a client says hello to it. */
-import type { Process } from '#host';
-import type { Software } from './software.ts';
+import { NetworkError, type Process, type Program } from '#host';
+import { kafka, rabbitmq } from './brokers.ts';
+import { memcached, redis } from './caches.ts';
+import { cassandra } from './cassandra.ts';
+import { mongo } from './mongo.ts';
+import { mysql } from './mysql.ts';
+import { postgres } from './postgres.ts';
+import { complain, type Edition, type Software } from './software.ts';
+import { nextMessage, refusalOf, textIn } from './wire.ts';
+import { zookeeper } from './zookeeper.ts';
 
 export type { Software };
 
-const KNOWN: readonly (readonly [RegExp, (repository: string, version: string | undefined) => Software])[] = [];
-const HELLOS: Readonly<Record<number, (process: Process, address: string, timeoutMs: number) => Promise<string>>> = {};
+/** By the end of the name, so that mongo-express and mysqld-exporter are none of them. */
+const KNOWN: readonly (readonly [RegExp, (edition: Edition) => Software])[] = [
+  [/(mongo(db)?(-community)?|weaveworksdemos\/user-db)$/, mongo],
+  [/(mysql(db)?|mariadb(-galera)?|percona(-xtradb-cluster)?|catalogue-db)$/, mysql],
+  [/(postgres(ql)?(-repmgr)?|postgis|pgvector|timescaledb(-ha)?|(accounts|ledger)-db)$/, postgres],
+  [/(redis(-?(slave|follower|master|leader|stack))?|valkey)$/, redis],
+  [/memcached$/, memcached],
+  [/rabbitmq$/, rabbitmq],
+  [/kafka(-native)?$/, kafka],
+  [/(zookeeper|k8szk)$/, zookeeper],
+  [/cassandra$/, cassandra],
+];
 
-/** The software of a repository (`docker.io/library/mysql`); `version` is its tag or the release that the tag stands for. */
-export const softwareOf = (repository: string, version?: string): Software | undefined =>
-  KNOWN.find(([names]) => names.test(repository))?.[1](repository, version);
+/** Names of what uses such software: gb-frontend-php-redis, ui-for-kafka. */
+const USES_IT = /\b(php|node(js)?|flask|django|python|spring|app|api|frontend|backend|for|with|exporter|operator)\b[^/]*$/;
+
+/** A refusal that nobody took up ends the program with its words. */
+const telling = <Code>(program: (process: Process) => Promise<Code>) => (process: Process): Promise<Code | number> =>
+    program(process).catch((error: unknown) => complain(process, refusalOf(error).message));
+
+/** The software of a repository (`docker.io/library/mysql`); `tag` is its tag or the release that the tag stands for. */
+export function softwareOf(repository: string, tag = ''): Software | undefined {
+  const name = repository.replace(/(-server|(?<!catalogue|user|accounts|ledger)-db|-\d+(-\w+)?)$/, '');
+  const make = KNOWN.find(([names]) => names.test(name))?.[1];
+  if (!make || USES_IT.test(name)) return undefined;
+  const publisher = /\blibrary\//.test(name) ? 'official' : /\bbitnami\w*\//.test(name) ? 'bitnami' : 'other';
+  const software = make({ repository, publisher, version: publisher === 'other' ? undefined : /^\d+(\.\d+)*/.exec(tag)?.[0] });
+  return {
+    ...software,
+    start: telling((process) => software.start(process)),
+    tools: () => Object.fromEntries<Program>(Object.entries(software.tools()).map(([path, tool]) => [path, telling(tool)])),
+  };
+}
+
+/** By port: what is spoken there, what a client says first, and the answer, whose group is worth telling. */
+const HELLOS: Readonly<Record<number, readonly [name: string, hello: string, answer: RegExp]>> = {
+  2181: ['ZooKeeper', 'ruok', /^(imok)/],
+  3306: ['MySQL', '', /\n(\d[\w.-]*)/],
+  5432: ['PostgreSQL', '\0\0\0\b\x04\xd2\x16/', /^N$/],
+  5672: ['RabbitMQ', 'AMQP\0\0\t\x01', /RabbitMQ ([\d.]+)/],
+  6379: ['Redis', 'PING\r\n', /^[+-](PONG|NOAUTH)/],
+  9042: ['Cassandra', '\x04\0\0\0\x05\0\0\0\0', /CQL_VERSION/],
+  9092: ['Kafka', '\0\0\0\n\0\x12\0\0\0\0\0\x01\0\0', /^\0/],
+  11211: ['memcached', 'version\r\n', /^VERSION (\S+)/],
+  27017: ['MongoDB', 'hello', /isWritablePrimary/],
+};
 
 /** A client's hello in the protocol known for a port, and the answer in short; rejects with NetworkError. Undefined: speak HTTP. */
-export const greet = (process: Process, address: string, port: number, timeoutMs: number): Promise<string> | undefined =>
-  HELLOS[port]?.(process, address, timeoutMs);
+export function greet(process: Process, address: string, port: number, timeoutMs: number): Promise<string> | undefined {
+  const known = HELLOS[port];
+  if (!known) return undefined;
+  const [name, hello, answer] = known;
+  return process.network.dial(address, port, { timeoutMs }).then(async (connection) => {
+    try {
+      if (hello) await connection.send(hello);
+      const found = answer.exec(textIn(await nextMessage(process, connection, timeoutMs)) ?? '');
+      if (!found) throw new NetworkError('EPROTO', `what answers there is not ${name}`);
+      return `${name} ${found[1] ?? 'accepts connections'}`;
+    } finally {
+      connection.close();
+    }
+  });
+}

@@ -19,3 +19,50 @@ export interface Software {
   readonly files?: Readonly<Record<string, ImageFile>>;
   readonly env?: Readonly<Record<string, string>>;
 }
+
+/** Whose image it is. Of other publishers' images nobody knows what they have built in, so they demand nothing. */
+export interface Edition {
+  readonly repository: string;
+  readonly publisher: 'official' | 'bitnami' | 'other';
+  readonly version: string | undefined;
+}
+
+/** Names of the scripts by which images start their server. */
+export const ENTRY_SCRIPTS = ['docker-entrypoint.sh', 'entrypoint.sh', 'run.sh'] as const;
+
+/** A directory in which the server may write, whichever user it runs as. */
+export const WRITABLE: ImageFile = { directory: true, mode: 0o777 };
+
+/** Programs by their names, several to a key, as files of each directory. */
+export const installed = (programs: Executables, directories: readonly string[] = ['/usr/bin']): Executables =>
+  Object.fromEntries(Object.entries(programs).flatMap(([names, program]) => names.split(' ').flatMap((name) => directories.map((directory) => [`${directory}/${name}`, program] as const))));
+
+/** The text of a file; empty where there is none. */
+export const textOf = ({ files }: Process, path: string): string => (files.stat(path)?.kind === 'file' ? files.readText(path) : '');
+
+/** The first of these variables that is set, itself or as a file that NAME_FILE names. */
+export function setting(process: Process, ...names: readonly string[]): string | undefined {
+  for (const name of names) {
+    const file = process.env[`${name}_FILE`];
+    const value = process.env[name] || (file?.startsWith('/') && textOf(process, file).trimEnd());
+    if (value) return value;
+  }
+  return undefined;
+}
+
+/** The time for a line of the log. */
+export const isoTime = ({ clock }: Process): string => new Date(clock.wallMs()).toISOString();
+
+/** The same with a blank for the T and without the Z. */
+export const plainTime = (process: Process): string => isoTime(process).replace('T', ' ').slice(0, -1);
+
+/** Writes lines to standard output and gives exit code 0. */
+export const print = (process: Process, ...lines: readonly string[]): Promise<number> => process.stdout.write(lines.map((line) => `${line}\n`).join('')).then(() => 0);
+
+/** Writes a line to standard error and gives the exit code. */
+export const complain = (process: Process, line: string, code = 1): Promise<number> => process.stderr.write(`${line}\n`).then(() => code);
+
+/** What Bitnami's images say without a password; undefined where an empty one is allowed. */
+export const bitnamiDemand = (process: Process, variable: string): string | undefined =>
+  /^(yes|true|1)$/i.test(process.env['ALLOW_EMPTY_PASSWORD'] ?? '') ? undefined
+    : `ERROR ==> The ${variable} environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes to allow the container to be started with blank passwords. This is recommended only for development.`;

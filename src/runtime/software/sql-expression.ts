@@ -1,0 +1,151 @@
+/** The words and expressions of SQL, as MySQL and PostgreSQL read them. No subqueries, casts or dates to compute with. */
+import { unescaped, type Tokens } from './tokens.ts';
+import { Refusal } from './wire.ts';
+
+export type Value = string | number | boolean | null;
+export type Row = Value[];
+/** Aggregates look at `rows`, all else at `row`. */
+export type Expression = (row: Row, rows: readonly Row[]) => Value;
+
+/** A statement that is being read. */
+export interface Scope {
+  readonly tokens: Tokens;
+  readonly isPostgres: boolean;
+  /** Functions without arguments and system variables. */
+  readonly facts: ReadonlyMap<string, Value>;
+  columns: readonly { readonly name: string }[];
+  isAggregate: boolean;
+}
+
+/** Comments, quoted texts, numbers, words and signs. Only MySQL knows backslashes. */
+export const sqlWords = (isPostgres: boolean): RegExp =>
+  isPostgres ? /--.*|\/\*[^]*?\*\/|\$\$[^]*?\$\$|'(?:[^']|'')*'|"[^"]*"|\d+\.\d+|[\p{L}\w]+|[<>!]=|<>|\|\||\S/gu
+    : /--.*|#.*|\/\*[^]*?\*\/|'(?:[^'\\]|''|\\[^])*'|"(?:[^"\\]|\\[^])*"|`[^`]*`|\d+\.\d+|(?:@@)?[\p{L}\w]+|[<>!]=|<>|\\G|\S/gu;
+
+/** The length of a text up to the end of its first statement; 0 while that is open. */
+export function lengthOfStatement(text: string, isPostgres: boolean): number {
+  if (/^(\\|use [^;\n]*\n)/i.test(text)) return text.indexOf('\n');
+  for (const { 0: word, index } of text.matchAll(sqlWords(isPostgres))) {
+    if (word === ';' || word === '\\G') return index + word.length;
+    if (word === "'" || (word.length === 1 && ['$$', '/*'].includes(text.slice(index, index + 2)))) break;
+  }
+  return 0;
+}
+
+/** Refuses in the words of the server at hand; `code` is MySQL's number and state. */
+export function refuse({ isPostgres }: Scope, code: string, mysql: string, postgres: string): never {
+  throw new Refusal(code, isPostgres ? postgres : mysql);
+}
+
+/** The next name or quoted text. */
+export function readName({ tokens, isPostgres }: Scope): string {
+  if (!/^([\p{L}\w]|["'`][^])/u.test(tokens.peek())) tokens.fail();
+  const word = tokens.next();
+  if (!/^["'`]/.test(word)) return isPostgres ? word.toLowerCase() : word;
+  const text = word.slice(1, -1).replaceAll("''", "'");
+  return isPostgres ? text : unescaped(text);
+}
+
+/** The position of the column that is named next. */
+export function readColumn(scope: Scope): number {
+  let name = readName(scope);
+  if (scope.tokens.take('.')) name = readName(scope);
+  const at = scope.columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
+  return at < 0 ? refuse(scope, '1054 (42S22)', `Unknown column '${name}' in 'field list'`, `column "${name}" does not exist`) : at;
+}
+
+/** The order of two values. MySQL ignores case and puts NULL first, PostgreSQL does neither. */
+export function compare({ isPostgres }: Scope, a: Value, b: Value): number {
+  if (a === null || b === null) return (Number(a === null) - Number(b === null)) * (isPostgres ? 1 : -1);
+  if (typeof a !== 'string' || typeof b !== 'string') return Number(a) - Number(b);
+  const [x, y] = isPostgres ? [a, b] : [a.toLowerCase(), b.toLowerCase()];
+  return x < y ? -1 : x > y ? 1 : 0;
+}
+
+/** LIKE, in time that no pattern can blow up. */
+export function isLike(text: string, pattern: string): boolean {
+  let ends = [0];
+  for (const sign of pattern.split('')) {
+    const [first] = ends;
+    if (first === undefined) return false;
+    ends = sign === '%' ? Array.from({ length: text.length - first + 1 }, (_, at) => first + at) : ends.filter((at) => at < text.length && (sign === '_' || text[at] === sign)).map((at) => at + 1);
+  }
+  return ends.includes(text.length);
+}
+
+const rounded = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(15)));
+
+function operate(scope: Scope, sign: string, a: Value, b: Value): Value {
+  if (sign === 'or' && (a || b)) return true;
+  if (sign === 'and' && [a, b].some((value) => value !== null && !value)) return false;
+  if (a === null || b === null) return null;
+  if (sign === 'or' || sign === 'and') return sign === 'and';
+  if (sign === '||') return `${a}${b}`;
+  if (sign.endsWith('like')) {
+    const fold = (value: Value): string => (scope.isPostgres && sign !== 'ilike' ? String(value) : String(value).toLowerCase());
+    return isLike(fold(a), fold(b)) !== (sign === 'not like');
+  }
+  if ('+-*'.includes(sign)) return rounded(sign === '+' ? +a + +b : sign === '-' ? +a - +b : +a * +b);
+  const order = compare(scope, a, b);
+  return sign === '!=' || sign === '<>' ? order !== 0 : !Number.isNaN(order) && sign.includes(order < 0 ? '<' : order > 0 ? '>' : '=');
+}
+
+function readAggregate(scope: Scope, name: string): Expression {
+  const of: Expression = scope.tokens.take('*') ? () => 1 : readExpression(scope);
+  scope.tokens.need(')');
+  scope.isAggregate = true;
+  return (_, rows) => {
+    const values = rows.map((row) => of(row, rows)).filter((value) => value !== null);
+    if (name === 'count') return values.length;
+    if (!values.length) return null;
+    if (name === 'min' || name === 'max') return values.sort((a, b) => compare(scope, a, b)).at(name === 'min' ? 0 : -1)!;
+    return rounded(values.reduce<number>((sum, value) => sum + Number(value), 0) / (name === 'avg' ? values.length : 1));
+  };
+}
+
+function readOperand(scope: Scope): Expression {
+  const { tokens, facts } = scope;
+  const word = tokens.peek().toLowerCase();
+  const constant = (value: Value): Expression => () => value;
+  if (tokens.take('(')) {
+    const inner = readExpression(scope);
+    tokens.need(')');
+    return inner;
+  }
+  if (tokens.take('not', '-')) {
+    const inner = readExpression(scope, word === '-' ? SIGNS.length : COMPARISONS);
+    return (row, rows) => operate(scope, word === '-' ? '-' : '=', 0, inner(row, rows));
+  }
+  if (/^[\d.]*\d$/.test(word)) return constant(Number(tokens.next()));
+  if (word[0] === "'" || (word[0] === '"' && !scope.isPostgres)) return constant(readName(scope));
+  if (tokens.take('null', 'true', 'false')) return constant(word === 'null' ? null : word === 'true');
+  if (tokens.take('count (', 'sum (', 'min (', 'max (', 'avg (')) return readAggregate(scope, word);
+  if (facts.has(word) && (tokens.take(`${word} ( )`) || (/^(@@|current_)/.test(word) && tokens.take(word)))) return constant(facts.get(word)!);
+  if (tokens.peek(1) === '(' || ['select', 'distinct', 'case', 'from'].includes(word)) tokens.fail();
+  const at = readColumn(scope);
+  return (row) => row[at] ?? null;
+}
+
+/** From the weakest to the strongest. */
+const SIGNS = [['or'], ['and'], ['=', '!=', '<>', '<', '>', '<=', '>=', 'like', 'ilike', 'not like', 'is null', 'is not null', 'in ('], ['+', '-', '||'], ['*']] as const;
+const COMPARISONS = 2;
+
+/** Reads an expression over the scope's columns. */
+export function readExpression(scope: Scope, level = 0): Expression {
+  const { tokens } = scope;
+  const signs = SIGNS[level];
+  if (!signs) return tokens.nested(() => readOperand(scope));
+  let whole = readExpression(scope, level + 1);
+  for (;;) {
+    const [left, sign] = [whole, tokens.take(...signs)];
+    if (!sign) return whole;
+    if (sign.startsWith('is ')) whole = (row, rows) => (left(row, rows) === null) === (sign === 'is null');
+    else if (sign === 'in (') {
+      const items = tokens.list(() => readExpression(scope), ')');
+      whole = (row, rows) => items.reduce<Value>((any, item) => operate(scope, 'or', any, operate(scope, '=', left(row, rows), item(row, rows))), false);
+    } else {
+      const right = readExpression(scope, level + 1);
+      whole = (row, rows) => operate(scope, sign, left(row, rows), right(row, rows));
+    }
+  }
+}

@@ -1,0 +1,219 @@
+/** The server of MySQL and PostgreSQL: users, databases, and the way from a statement to its table. Each statement commits by itself. */
+import type { Process } from '#host';
+import type { Store } from './data-directory.ts';
+import { plainTime } from './software.ts';
+import { isLike, readName, refuse, sqlWords, type Row, type Scope, type Value } from './sql-expression.ts';
+import { insert, readDefinition, remove, select, update, type Outcome, type Table } from './sql-table.ts';
+import { named, Tokens } from './tokens.ts';
+import { Refusal, unknown } from './wire.ts';
+
+/** All that a server keeps. `grants` names the databases that a user of MySQL may use; `*`: all, and the users too. */
+export interface SqlData {
+  users: { readonly name: string; password: string; readonly grants: string[] }[];
+  databases: { readonly name: string; readonly owner: string; tables: Table[] }[];
+  /** Nobody is asked for a password. */
+  readonly isTrusting?: boolean;
+}
+
+/** A statement with the session it belongs to. */
+export interface SqlRequest {
+  user: string;
+  password: string;
+  database: string | undefined;
+  readonly sql?: string;
+}
+
+interface Session extends Scope {
+  readonly data: SqlData;
+  readonly user: SqlData['users'][number];
+  readonly database: string | undefined;
+}
+
+const KNOWN = 'CREATE and DROP of databases, tables and users, GRANT, INSERT, UPDATE, DELETE, and SELECT from one table with WHERE, GROUP BY, ORDER BY and LIMIT';
+
+const mayUse = ({ user, isPostgres }: Session, name: string): boolean => isPostgres || name.endsWith('_schema') || user.grants.includes('*') || user.grants.includes(name);
+
+function demandGrant(session: Session, name: string): void {
+  if (!mayUse(session, name)) throw new Refusal('1044 (42000)', `Access denied for user '${session.user.name}'@'%' to database '${name}'`);
+}
+
+function databaseOf(session: Session, name = session.database): SqlData['databases'][number] {
+  if (!name) throw new Refusal('1046 (3D000)', 'No database selected');
+  demandGrant(session, name);
+  return named(session.data.databases, name) ?? refuse(session, '1049 (42000)', `Unknown database '${name}'`, `database "${name}" does not exist`);
+}
+
+function readPlace(session: Session) {
+  const [from, first] = [session.tokens.at, readName(session)];
+  if (!session.tokens.take('.')) return { database: databaseOf(session), name: first };
+  if (session.isPostgres ? first !== 'public' : first.endsWith('_schema')) session.tokens.fail(from);
+  return { database: databaseOf(session, session.isPostgres ? undefined : first), name: readName(session) };
+}
+
+/** The tables in which a server lists its databases and users. */
+function systemTable({ data }: Session, database: string, name: string): Table | undefined {
+  const column = name === 'pg_database' ? 'datname' : name === 'pg_roles' ? 'rolname' : database === 'mysql' && name === 'user' ? 'user' : '';
+  const rows = (name === 'pg_database' ? data.databases : data.users).map((item) => [item.name]);
+  return column ? { name, owner: '', keys: [], columns: [{ name: column, type: 'text' }], rows } : undefined;
+}
+
+function readTable(session: Session, isReading = false): Table {
+  const { database, name } = readPlace(session);
+  const table = named(database.tables, name) ?? (isReading ? systemTable(session, database.name, name) : undefined);
+  if (!table && name.startsWith('pg_')) throw unknown(name, KNOWN);
+  if (!table) refuse(session, '1146 (42S02)', `Table '${database.name}.${name}' doesn't exist`, `relation "${name}" does not exist`);
+  session.columns = table.columns;
+  return table;
+}
+
+function changeDatabase(session: Session, verb: string, isLenient: boolean): void {
+  const { data, tokens, user } = session;
+  const name = readName(session);
+  demandGrant(session, name);
+  const found = named(data.databases, name);
+  if (verb === 'drop') {
+    if (!isLenient) databaseOf(session, name);
+    data.databases = data.databases.filter((each) => each !== found);
+  } else if (!found) data.databases.push({ name, owner: tokens.take('owner =', 'with owner =', 'owner', 'with owner') ? readName(session) : user.name, tables: [] });
+  else if (!isLenient) refuse(session, '1007 (HY000)', `Can't create database '${name}'; database exists`, `database "${name}" already exists`);
+  if (/^(default|character|charset|collate|encoding|with)$/i.test(tokens.peek())) tokens.skipRest();
+}
+
+function changeTable(session: Session, verb: string, isLenient: boolean): void {
+  const { tokens } = session;
+  const { database, name } = readPlace(session);
+  const found = named(database.tables, name);
+  if (verb === 'drop') {
+    if (!found && !isLenient) refuse(session, '1051 (42S02)', `Unknown table '${database.name}.${name}'`, `table "${name}" does not exist`);
+    database.tables = database.tables.filter((each) => each !== found);
+    tokens.take('cascade');
+    return;
+  }
+  if (found && !isLenient) refuse(session, '1050 (42S01)', `Table '${name}' already exists`, `relation "${name}" already exists`);
+  const table: Table = { name, owner: session.user.name, columns: [], keys: [], rows: [] };
+  tokens.need('(');
+  tokens.list(() => readDefinition(session, table), ')');
+  if (tokens.take('engine', 'default', 'character', 'charset')) tokens.skipRest();
+  if (!found) database.tables.push(table);
+}
+
+function changeUser(session: Session, verb: string, isLenient: boolean): void {
+  const { tokens, data } = session;
+  let granted: string | undefined;
+  if (verb === 'grant') while (!tokens.take('to')) if (tokens.next().toLowerCase() === 'on' && !session.isPostgres) granted = tokens.take('*') ?? readName(session);
+  const name = readName(session);
+  if (!session.user.grants.includes('*') && !(verb === 'alter' && name === session.user.name))
+    refuse(session, '1227 (42000)', 'Access denied; you need (at least one of) the CREATE USER privilege(s) for this operation', `permission denied to ${verb} role`);
+  const found = named(data.users, name);
+  if ((verb === 'create') === (found !== undefined)) {
+    if (isLenient) return tokens.skipRest();
+    refuse(session, '1396 (HY000)', `Operation ${verb.toUpperCase()} USER failed for '${name}'@'%'`, `role "${name}" ${found ? 'already exists' : 'does not exist'}`);
+  }
+  const user: Session['user'] = found ?? { name, password: '', grants: [] };
+  data.users = [...data.users.filter((each) => each !== user), ...(verb === 'drop' ? [] : [user])];
+  if (granted) user.grants.push(granted);
+  while (tokens.peek()) {
+    if (tokens.take('by', 'password')) user.password = readName(session);
+    else if (tokens.next().toLowerCase() === 'superuser') user.grants.push('*');
+  }
+}
+
+function showMysql(session: Session): Outcome {
+  const { tokens } = session;
+  const names = (head: string, items: readonly { readonly name: string }[]): Outcome => {
+    const pattern = tokens.take('like') ? readName(session) : '%';
+    return { head: [head], rows: items.filter(({ name }) => isLike(name, pattern)).map(({ name }) => [name]).sort() };
+  };
+  if (tokens.take('use')) return { database: databaseOf(session, readName(session)).name };
+  if (tokens.take('show databases', 'show schemas')) return names('Database', session.data.databases.filter(({ name }) => mayUse(session, name)));
+  if (tokens.take('show tables')) {
+    const { name, tables } = databaseOf(session, tokens.take('from', 'in') && readName(session));
+    return names(`Tables_in_${name}`, tables);
+  }
+  if (tokens.take('show status', 'show global status')) return { head: ['Variable_name', 'Value'], rows: [['Uptime', String(session.facts.get('uptime'))]] };
+  tokens.need('describe', 'desc', 'show columns from');
+  const { columns, keys } = readTable(session);
+  const rows = columns.map(({ name, type, isRequired, preset, serial }, at): Row => {
+    const key = keys.find((each) => each.columns.includes(at));
+    return [name, type, isRequired ? 'NO' : 'YES', key ? (key.isPrimary ? 'PRI' : 'UNI') : '', preset ?? null, serial === undefined ? '' : 'auto_increment'];
+  });
+  return { head: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'], rows };
+}
+
+function showPostgres(session: Session): Outcome {
+  const { tokens, data } = session;
+  if (tokens.take('\\ c', '\\ connect')) return { database: databaseOf(session, readName(session)).name };
+  if (tokens.take('\\ l', '\\ list')) return { title: 'List of databases', head: ['Name', 'Owner', 'Encoding'], rows: data.databases.map(({ name, owner }) => [name, owner, 'UTF8']).sort() };
+  if (tokens.take('\\ du')) return { title: 'List of roles', head: ['Role name', 'Attributes'], rows: data.users.map(({ name, grants }) => [name, grants.includes('*') ? 'Superuser' : '']).sort() };
+  tokens.need('\\ dt', '\\ d');
+  if (tokens.peek()) {
+    const { name, columns } = readTable(session);
+    return { title: `Table "public.${name}"`, head: ['Column', 'Type', 'Nullable', 'Default'], rows: columns.map((each) => [each.name, each.type, each.isRequired ? 'not null' : '', each.preset ?? '']) };
+  }
+  const rows = databaseOf(session).tables.map(({ name, owner }) => ['public', name, 'table', owner]);
+  return rows.length ? { title: 'List of relations', head: ['Schema', 'Name', 'Type', 'Owner'], rows: rows.sort() } : { warning: 'Did not find any relations.' };
+}
+
+function execute(session: Session): Outcome {
+  const { tokens, isPostgres } = session;
+  if (!tokens.peek()) return {};
+  if (tokens.take('select')) return select(session, () => readTable(session, true));
+  if (tokens.take('insert into')) return insert(session, readTable(session));
+  if (tokens.take('update')) return update(session, readTable(session));
+  if (tokens.take('delete from')) return remove(session, readTable(session));
+  if (tokens.take('truncate table', 'truncate')) return { ...remove(session, readTable(session)), tag: 'TRUNCATE TABLE', count: 0 };
+  if (tokens.take('commit', 'flush privileges')) return { tag: 'COMMIT' };
+  const idle = tokens.take('begin', 'start transaction', 'set', 'lock', 'unlock', 'create index', 'create extension')?.toUpperCase();
+  if (idle) {
+    tokens.skipRest();
+    return { tag: idle, warning: `SIMULATED: ${idle} has no effect in the lab.` };
+  }
+  const kinds = ['database', 'table', 'user', isPostgres ? 'role' : 'schema'];
+  const phrase = tokens.take('grant', 'alter user', 'alter role', ...kinds.flatMap((kind) => [`create ${kind}`, `drop ${kind}`]));
+  if (!phrase) return isPostgres ? showPostgres(session) : showMysql(session);
+  const [verb = '', kind] = phrase.split(' ');
+  const change = kind === 'table' ? changeTable : kind === 'database' || kind === 'schema' ? changeDatabase : changeUser;
+  change(session, verb, tokens.take('if not exists', 'if exists') !== undefined);
+  return {
+    tag: phrase.replace('user', 'role').toUpperCase(),
+    count: Number(phrase === 'create database'),
+    ...(/\breferences\b|\bcheck *\(/i.test(tokens.since(0)) ? { warning: 'SIMULATED: the lab does not enforce foreign keys and checks.' } : {}),
+  };
+}
+
+/** How a server answers requests: it lets the user in, then runs the statement. PostgreSQL trusts its own pod, as the image sets it up. */
+export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: boolean, ownFacts: Readonly<Record<string, Value>>) {
+  const startedMs = process.clock.monotonicMs();
+  return ({ user: name, password, database, sql = '' }: SqlRequest, from: string): Promise<Outcome> =>
+    store.transact((data) => {
+      const host = from === '127.0.0.1' ? 'localhost' : from;
+      const isTrusted = isPostgres && (host === 'localhost' || data.isTrusting);
+      const user = named(data.users, name);
+      if (!user || !(isTrusted || (user.password === password && (password || !isPostgres)))) {
+        if (!isPostgres) throw new Refusal('1045 (28000)', `Access denied for user '${name}'@'${host}' (using password: ${password ? 'YES' : 'NO'})`);
+        throw isTrusted ? new Refusal('role', `role "${name}" does not exist`) : new Refusal('password', `password authentication failed for user "${name}"`);
+      }
+      const now = plainTime(process).slice(0, 19);
+      const facts = new Map<string, Value>(Object.entries({
+          ...ownFacts, now, current_timestamp: now, current_date: now.slice(0, 10), current_user: name, user: `${name}@${host}`,
+          [isPostgres ? 'current_database' : 'database']: database ?? null,
+          uptime: Math.floor((process.clock.monotonicMs() - startedMs) / 1000),
+        }));
+      const tokens = new Tokens(sql, sqlWords(isPostgres), KNOWN);
+      const session: Session = { tokens, isPostgres, facts, data, user, database, columns: [], isAggregate: false };
+      if (database && !sql) databaseOf(session);
+      const outcome = execute(session);
+      return tokens.peek() ? tokens.fail() : outcome;
+    });
+}
+
+/** The cells of a result as text, the widths of its columns, and the cells padded to them: numbers to the right. */
+export function gridOf({ head = [], rows = [], scales }: Outcome, words: readonly [ofNull: string, ofFalse: string, ofTrue: string]) {
+  const cells = rows.map((row) => row.map((value, at) => {
+      if (value === null || typeof value === 'boolean') return words[value === null ? 0 : value ? 2 : 1];
+      return typeof value === 'number' && scales?.[at] ? value.toFixed(scales[at]) : String(value);
+    }));
+  const widths = head.map((name, at) => cells.reduce((width, row) => Math.max(width, row[at]!.length), name.length));
+  const areNumbers = head.map((_, at) => rows.some((row) => typeof row[at] === 'number'));
+  return { head, cells, widths, padded: cells.map((row) => row.map((cell, at) => (areNumbers[at] ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!)))) };
+}

@@ -1,0 +1,73 @@
+/** A statement as words that a parser takes one by one: for SQL and for the language of mongosh. */
+import { unknown } from './wire.ts';
+
+const DEPTH_MAX = 100;
+
+/** The words of a statement. What does not fit is refused with a list of what is `known`. */
+export class Tokens {
+  at = 0;
+  private depth = 0;
+  private readonly words: readonly RegExpExecArray[];
+
+  constructor(private readonly text: string, pattern: RegExp, private readonly known: string) {
+    this.words = [...text.matchAll(pattern)].filter(([word]) => !/^(--|\/[*/]|#|;)/.test(word));
+  }
+
+  /** Empty at the end. */
+  peek(ahead = 0): string {
+    return this.words[this.at + ahead]?.[0] ?? '';
+  }
+
+  next(): string {
+    const word = this.peek() || this.fail();
+    this.at++;
+    return word;
+  }
+
+  /** Takes the first of these lower-case phrases that comes next. */
+  take(...phrases: string[]): string | undefined {
+    const found = phrases.find((phrase) => phrase.split(' ').every((word, ahead) => this.peek(ahead).toLowerCase() === word));
+    this.at += found?.split(' ').length ?? 0;
+    return found;
+  }
+
+  need(...phrases: string[]): string {
+    return this.take(...phrases) ?? this.fail();
+  }
+
+  /** Items between commas, up to and with the word `closing` where one is given. */
+  list<Item>(item: () => Item, closing?: string): Item[] {
+    const items: Item[] = [];
+    do if (this.peek() !== closing) items.push(this.nested(item));
+    while (this.take(','));
+    if (closing) this.need(closing);
+    return items;
+  }
+
+  nested<Item>(item: () => Item): Item {
+    if (++this.depth > DEPTH_MAX) this.fail();
+    const read = item();
+    this.depth--;
+    return read;
+  }
+
+  /** The text from an earlier position up to here. */
+  since(from: number): string {
+    const last = this.words[this.at - 1]!;
+    return from < this.at ? this.text.slice(this.words[from]!.index, last.index + last[0].length) : '';
+  }
+
+  skipRest(): void {
+    this.at = this.words.length;
+  }
+
+  fail(from = this.at): never {
+    throw unknown(this.text.slice(this.words[from]?.index ?? 0), this.known);
+  }
+}
+
+/** A text with its backslashes read. */
+export const unescaped = (text: string): string => text.replace(/\\([^])/g, (_, letter: string) => (letter === 'n' ? '\n' : letter === 't' ? '\t' : letter));
+
+/** The item of that name. */
+export const named = <Item extends { readonly name: string }>(items: readonly Item[], name: string | undefined): Item | undefined => items.find((item) => item.name === name);

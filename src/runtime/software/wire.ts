@@ -1,0 +1,108 @@
+/**
+ * How these servers are spoken to. Text and bytes get the greeting of the real protocol; the lab's own clients send their requests as
+ * objects on the same port, so a real driver gets no further than the greeting.
+ */
+import { DnsError, lookUp, NetworkError, type Connection, type Listener, type Message, type Process } from '#host';
+
+/** A request that was not carried out. Kinds of the way there: `name`, `refused`, `timeout`, `lost`; servers have their own. */
+export class Refusal extends Error {
+  constructor(readonly kind: string, message = '') {
+    super(message);
+  }
+}
+
+/** For `catch`: a refusal as a value; anything else is thrown on. */
+export function refusalOf(error: unknown): Refusal {
+  if (error instanceof Refusal) return error;
+  if (error instanceof DnsError) return new Refusal('name', 'Name or service not known');
+  if (!(error instanceof NetworkError)) throw error;
+  if (error.code === 'ECONNREFUSED') return new Refusal('refused', 'Connection refused');
+  return error.code === 'ETIMEDOUT' || error.code === 'EHOSTUNREACH' ? new Refusal('timeout', 'Connection timed out') : new Refusal('lost', 'Connection reset by peer');
+}
+
+/** What the real software may well do, and the lab's does not. */
+export const unknown = (what: string, known: string): Refusal => new Refusal('unknown', `SIMULATED: the lab does not know "${what.trim().replace(/\s+/g, ' ').slice(0, 60)}". It knows ${known}.`);
+
+/** One server's side of the talk. */
+export interface Protocol<Request> {
+  /** A client of another name is hung up on. */
+  readonly name: string;
+  /** Said first, to everybody. */
+  readonly banner?: string;
+  /** The answer to text, after which the connection ends. */
+  hello(text: string): string | Promise<string>;
+  /** Throws Refusal. */
+  answer(request: Request, from: string): unknown;
+}
+
+const REQUEST_CPU_MS = 0.3;
+const ANSWER_TIMEOUT_MS = 10_000;
+
+/** What came as text or bytes; undefined for an object. */
+export const textIn = (message: Message | undefined): string | undefined => typeof message === 'string' ? message : message instanceof Uint8Array ? new TextDecoder().decode(message) : undefined;
+
+/** Listens and has each connection talked with until the talk or the client ends. Throws Refusal where the port cannot be had. */
+export function accept(process: Process, port: number, talk: (connection: Connection) => Promise<void>, address?: string): Promise<Listener> {
+  return process.network.listen(port, address ? { address } : {}, (connection) => {
+      void talk(connection).catch((error: unknown) => {
+          if (!(error instanceof NetworkError)) process.telemetry.log('error', String(error));
+        }).then(() => connection.close());
+    }).catch((error: unknown) => {
+      throw error instanceof NetworkError ? new Refusal('bind', `could not bind to port ${port}: ${error.message}`) : error;
+    });
+}
+
+/** Serves a protocol on a port. */
+export function serve<Request>(process: Process, port: number, protocol: Protocol<Request>, address?: string): Promise<Listener> {
+  const talk = async (connection: Connection): Promise<void> => {
+    if (protocol.banner) await connection.send(protocol.banner);
+    for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
+      process.spendCpu(REQUEST_CPU_MS);
+      const text = textIn(message);
+      if (text !== undefined) return connection.send(await protocol.hello(text));
+      const { to, request } = message as { to?: string; request?: string };
+      if (to !== protocol.name) return;
+      try {
+        await connection.send({ answer: JSON.stringify(await protocol.answer(JSON.parse(request!) as Request, connection.peer.address)) });
+      } catch (error) {
+        const { kind, message: reason } = refusalOf(error);
+        await connection.send({ kind, reason });
+      }
+    }
+  };
+  return accept(process, port, talk, address);
+}
+
+/** The next message. Rejects with NetworkError, also where the other side ends or says nothing in time. */
+export function nextMessage({ clock }: Process, connection: Connection, timeoutMs: number): Promise<Message> {
+  return new Promise((resolve, reject) => {
+    const stop = clock.after(timeoutMs, () => reject(new NetworkError('ETIMEDOUT', 'i/o timeout')));
+    connection.receive().finally(stop).then((message) => (message === undefined ? reject(new NetworkError('ECONNRESET', 'connection reset by peer')) : resolve(message)), reject);
+  });
+}
+
+/** A client of the server named `to`. It connects at its first call, and again after a call that broke the connection. */
+export function clientOf<Request, Answer>(process: Process, to: string, host: string, port: number, timeoutMs = ANSWER_TIMEOUT_MS) {
+  let connection: Connection | undefined;
+  const close = (): void => {
+    connection?.close();
+    connection = undefined;
+  };
+  const call = async (request: Request): Promise<Answer | Refusal> => {
+    try {
+      connection ??= await process.network.dial((await lookUp(process, host))[0]!, port, { timeoutMs });
+      await connection.send({ to, request: JSON.stringify(request) });
+      let message = await nextMessage(process, connection, timeoutMs);
+      if (typeof message === 'string') message = await nextMessage(process, connection, timeoutMs);
+      const { answer, kind = 'lost', reason } = message as { answer?: string; kind?: string; reason?: string };
+      return answer === undefined ? new Refusal(kind, reason) : (JSON.parse(answer) as Answer);
+    } catch (error) {
+      close();
+      return refusalOf(error);
+    }
+  };
+  return { call, close, once: (request: Request) => call(request).finally(close) };
+}
+
+/** Whether no server answered. */
+export const isAway = ({ kind }: Refusal): boolean => ['name', 'refused', 'timeout', 'lost'].includes(kind);

@@ -1,0 +1,141 @@
+/**
+ * ZooKeeper: a tree of znodes that an ensemble shares while a majority of it answers. There is no Zab: each request gathers the
+ * others' znodes and hands the newest back, and the last server of the list that answers is called the leader.
+ */
+import { FileError, type Process, type Program } from '#host';
+import { untilTold } from '../http-server.ts';
+import { converse, flagsOf, partsOfUri } from './command-line.ts';
+import { openStore } from './data-directory.ts';
+import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, textOf, WRITABLE, type Edition, type Software } from './software.ts';
+import { clientOf, isAway, Refusal, serve, unknown } from './wire.ts';
+
+/** By path. A deleted znode stays with null, so that a server that missed it does not bring it back. */
+type Tree = Record<string, { readonly data: string | null; readonly zxid: number }>;
+
+const [CLIENT_PORT, QUORUM_PORT] = [2181, 2888];
+const PEER_TIMEOUT_MS = 1_000;
+const HOME = '/opt/zookeeper';
+const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
+
+function merge(tree: Tree, other: Tree): Tree {
+  for (const [path, node] of Object.entries(other)) {
+    const own = tree[path];
+    if (!own || node.zxid > own.zxid || (node.zxid === own.zxid && String(node.data) > String(own.data))) tree[path] = node;
+  }
+  return tree;
+}
+
+function command(tree: Tree, words: readonly string[]): string[] {
+  const [verb = '', path = '', data = ''] = words;
+  if (!['create', 'get', 'set', 'ls', 'delete'].includes(verb) || path.startsWith('-')) throw unknown(words.join(' '), 'create, get, set, ls and delete, without flags');
+  if (!path.startsWith('/')) throw new Refusal('path', 'Path must start with / character');
+  const parentOf = (each: string): string => each.slice(0, each.lastIndexOf('/')) || '/';
+  const exists = (each: string): boolean => each === '/' || typeof tree[each]?.data === 'string';
+  if (!exists(verb === 'create' ? parentOf(path) : path)) throw new Refusal('node', `Node does not exist: ${path}`);
+  const children = Object.keys(tree).filter((each) => each !== path && exists(each) && parentOf(each) === path);
+  if (verb === 'get') return [tree[path]?.data ?? ''];
+  if (verb === 'ls') return [`[${children.map((each) => each.split('/').pop()).sort().join(', ')}]`];
+  if (verb === 'create' && exists(path)) throw new Refusal('node', `Node already exists: ${path}`);
+  if (verb === 'delete' && children.length) throw new Refusal('node', `Node not empty: ${path}`);
+  tree[path] = { data: verb === 'delete' ? null : data, zxid: Object.values(tree).reduce((last, { zxid }) => Math.max(last, zxid), 0) + 1 };
+  return verb === 'create' ? [`Created ${path}`] : [];
+}
+
+/** The ensemble, from ZOO_SERVERS or, as start-zookeeper does it, from --servers and the pod's own name. */
+function configurationOf(process: Process, usual: string) {
+  const flags = flagsOf(process.argv, '');
+  const [, set, ordinal = '0'] = /^(.*)-(\d+)$/.exec(process.hostname) ?? [];
+  const domain = textOf(process, '/etc/hosts').split(/\s+/).find((name) => name.startsWith(`${process.hostname}.`))?.slice(process.hostname.length);
+  const count = set && domain ? Math.min(Number(flags.get('servers') ?? process.env['ZK_REPLICAS']) || 0, 255) : 0;
+  const listed = setting(process, 'ZOO_SERVERS', 'ZOOKEEPER_SERVERS')?.match(/[\w.-]+(?=:\d+:\d+)/g);
+  return {
+    servers: listed ? [...listed] : Array.from({ length: count }, (_, at) => `${set}-${at}${domain}`),
+    id: Number(setting(process, 'ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID')) || (count || listed ? Number(ordinal) + 1 : 1),
+    port: Number(flags.get('client_port') ?? setting(process, 'ZOOKEEPER_CLIENT_PORT', 'ZOO_PORT_NUMBER')) || CLIENT_PORT,
+    directory: flags.get('data_dir') ?? setting(process, 'ZOO_DATA_DIR') ?? usual,
+  };
+}
+
+async function start(process: Process, version: string, usual: string): Promise<undefined> {
+  const { servers, id, port, directory } = configurationOf(process, usual);
+  const log = (line: string): Promise<number> => print(process, `${plainTime(process).replace('.', ',')} [myid:${id}] - ${line}`);
+  const store = await openStore<Tree>(process, directory, 'znodes', () => ({ '/zookeeper': { data: '', zxid: 0 } }));
+  try {
+    process.files.write(`${directory}/myid`, `${id}\n`);
+    process.files.write(`${HOME}/conf/zoo.cfg`, `clientPort=${port}\ndataDir=${directory}\n${servers.map((host, at) => `server.${at + 1}=${host}:${QUORUM_PORT}:3888\n`).join('')}`);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    await log(`WARN  ${error.path}: ${error.message}`);
+  }
+  const hear = (other: Tree): Promise<Tree> => store.transact((tree) => merge(tree, other));
+  /** Exchanges znodes with all others and gives this server's mode; undefined without a majority. */
+  const exchange = async (): Promise<string | undefined> => {
+    if (servers.length < 2) return 'standalone';
+    const own = await hear({});
+    const answers = await Promise.all(servers.map(async (host, at) => (at + 1 === id ? own : clientOf<Tree, Tree>(process, 'quorum', host, QUORUM_PORT, PEER_TIMEOUT_MS).once(own))));
+    const trees = answers.filter((each): each is Tree => !(each instanceof Refusal));
+    for (const tree of trees) await hear(tree);
+    return trees.length * 2 <= servers.length ? undefined : trees.at(-1) === own ? 'leader' : 'follower';
+  };
+  const hello = async (text: string): Promise<string> => {
+    if (text.startsWith('ruok')) return 'imok';
+    if (!/^(srvr|stat)/.test(text)) return `${text.slice(0, 4)} is not executed because it is not in the whitelist.\n`;
+    const mode = await exchange();
+    return `${mode ? `Zookeeper version: ${version}\nMode: ${mode}` : NOT_SERVING}\n`;
+  };
+  const answer = async (words: string | string[]): Promise<string[]> => {
+    if (typeof words === 'string') return (await hello(words)).split('\n');
+    const lines = (await exchange()) && (await store.transact((tree) => command(tree, words)));
+    if (!lines || !(await exchange())) throw new Refusal('lost', NOT_SERVING);
+    return lines;
+  };
+  await serve(process, QUORUM_PORT, { name: 'quorum', hello: () => '', answer: hear });
+  await serve(process, port, { name: 'zookeeper', hello, answer });
+  await log(`INFO  [main:Environment@100] - Server environment:zookeeper.version=${version}`);
+  await log(`INFO  [main:NIOServerCnxnFactory@89] - binding to port 0.0.0.0/0.0.0.0:${port}`);
+  return undefined;
+}
+
+function ask(process: Process, words: string | readonly string[], server = ''): Promise<string[] | Refusal> {
+  const { host = 'localhost', port = /clientPort=(\d+)/.exec(textOf(process, `${HOME}/conf/zoo.cfg`))?.[1] } = partsOfUri(server);
+  return clientOf<typeof words, string[]>(process, 'zookeeper', host, Number(port) || CLIENT_PORT).once(words);
+}
+
+const ready: Program = async (process) => ((await ask(process, 'ruok', `:${process.argv[0] ?? ''}`)) instanceof Refusal ? 1 : 0);
+
+const zkCli: Program = async (process) => {
+  const [server = 'localhost:2181', ...given] = process.argv[0] === '-server' ? process.argv.slice(1) : ['localhost:2181', ...process.argv];
+  const run = async (words: readonly string[]): Promise<number> => {
+    const answer = await ask(process, words, server);
+    if (!(answer instanceof Refusal)) return print(process, ...answer);
+    return complain(process, isAway(answer) ? `KeeperErrorCode = ConnectionLoss for ${words[1] ?? '/'}` : answer.message);
+  };
+  await print(process, `Connecting to ${server}`);
+  if (given.length) return run(given);
+  let count = 0;
+  await converse(process, {
+    prompt: () => `[zk: ${server} ${count++}] `,
+    lengthOfFirst: (text) => text.length,
+    run: (line) => run([...line.matchAll(/(["'])(.*?)\1|\S+/g)].map((found) => found[2] ?? found[0])).then(() => true),
+  });
+  return 0;
+};
+
+/** ZooKeeper. */
+export function zookeeper({ publisher, version = '3.9.3' }: Edition): Software {
+  const directory = { official: '/data', bitnami: '/bitnami/zookeeper/data', other: '/var/lib/zookeeper/data' }[publisher];
+  const zkServer: Program = async (process) => {
+    if (process.argv[0] === 'start-foreground') return start(process, version, directory).then(() => untilTold(process)).then(() => 0);
+    if (process.argv[0] !== 'status') throw unknown(process.argv.join(' '), 'status and start-foreground');
+    const answer = await ask(process, 'srvr');
+    return answer instanceof Refusal || !answer[1] ? complain(process, 'Error contacting service. It is probably not running.') : print(process, answer[1]);
+  };
+  const programs = { 'zkServer.sh': zkServer, 'zkCli.sh': zkCli, 'zkOk.sh': ready, 'zookeeper-ready': ready };
+  return {
+    name: 'zookeeper', ports: [CLIENT_PORT, QUORUM_PORT], commands: ['start-zookeeper', 'zookeeper-server-start', 'run', ...ENTRY_SCRIPTS],
+    // Links, since the tutorial makes the probe fail by removing the file behind one.
+    files: { [directory]: WRITABLE, [`${HOME}/conf`]: WRITABLE, [`${HOME}/bin`]: WRITABLE, ...Object.fromEntries(Object.keys(programs).map((name) => [`/usr/bin/${name}`, { link: `${HOME}/bin/${name}` }])) },
+    tools: () => installed(programs, [`${HOME}/bin`]),
+    start: (process) => start(process, version, directory),
+  };
+}
