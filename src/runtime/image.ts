@@ -7,7 +7,10 @@ import type { Release, VersionLines } from './version-lines.ts';
 
 /** A file of an image; text alone is a plain file of mode 0644. */
 export type ImageFile =
-  string | { readonly content: string; readonly mode?: number } | { readonly directory: true } | { readonly link: string };
+  | string
+  | { readonly content: string; readonly mode?: number }
+  | { readonly directory: true; readonly mode?: number }
+  | { readonly link: string };
 
 /** Programs by path. */
 export type Executables = Readonly<Record<string, Program>>;

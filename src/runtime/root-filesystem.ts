@@ -9,6 +9,7 @@ const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) 
 function put(files: Files, path: string, file: ImageFile): void {
   if (typeof file !== 'string' && 'directory' in file) {
     files.makeDirectory(path, { recursive: true });
+    if (file.mode !== undefined) files.changeMode(path, file.mode);
     return;
   }
   const parent = parentOf(path);

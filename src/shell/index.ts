@@ -2,6 +2,7 @@
 export { applet, readOptions, UsageError, type GivenOptions } from './applet.ts';
 export { busyboxPrograms } from './programs/busybox.ts';
 export { type Completer } from './completion.ts';
+export { linesOf } from './input.ts';
 export { runInteractive } from './interactive.ts';
 export { unifiedDiff } from './diff-lines.ts';
 export { isBeyondLab, NO_INTERNET } from './outside.ts';
