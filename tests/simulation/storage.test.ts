@@ -175,6 +175,32 @@ describe('storage', { timeout: BOOT_LIMIT_MS }, () => {
     await shows(events('small'), 'requested 8192 but source is 16384');
   });
 
+  it('restores a snapshot as it was taken', async () => {
+    const apiGroup = 'snapshot.storage.k8s.io';
+    const apiVersion = `${apiGroup}/v1`;
+    await apply({
+      ...object('VolumeSnapshot', 'then', { volumeSnapshotClassName: 'shared', source: { persistentVolumeClaimName: 'data' } }),
+      apiVersion,
+    });
+    await shows('kubectl get vs', /then +false/);
+    await apply({ apiVersion, kind: 'VolumeSnapshotClass', metadata: { name: 'shared' }, driver: DRIVER, deletionPolicy: 'Delete' });
+    await shows('kubectl get vs', /then +true +data +16Ki/);
+    await student.sh(inside('b', 'rm -r /v/*; sync'));
+    await apply(
+      claim('back', { ...wish('shared', '16Ki'), dataSource: { apiGroup, kind: 'VolumeSnapshot', name: 'then' } }),
+      pod('back', claimed('back')),
+    );
+    await shows(inside('back', 'cat /v/l'), /^kept\n$/);
+    await student.sh('kubectl delete vs then');
+    await shows('kubectl get vsc', 'No resources');
+  });
+
+  it('keeps a mount when kubelet and driver die, and shows what is written on the server', async () => {
+    await student.sh('ssh worker-1 "sudo pkill -KILL csi-driver && sudo systemctl restart kubelet"');
+    await student.sh(onServer('for share in /exports/pvc-*; do echo news > $share/n; done'));
+    await shows(inside('reader', 'cat /v/*'), /^news\n$/);
+  });
+
   it('deletes or retains by policy, and is removed by its file', async () => {
     const kept = await out('kubectl get pvc copy -o jsonpath={.spec.volumeName}');
     await student.sh(`kubectl patch pv ${kept} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'; kubectl delete pod,pvc --all`);

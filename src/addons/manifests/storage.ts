@@ -134,6 +134,12 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
+  - apiGroups: [snapshot.storage.k8s.io]
+    resources: [volumesnapshots, volumesnapshotclasses]
+    verbs: [get, list, watch]
+  - apiGroups: [snapshot.storage.k8s.io]
+    resources: [volumesnapshots/status, volumesnapshotcontents]
+    verbs: [get, list, watch, create, patch, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -148,7 +154,7 @@ subjects:
     name: csi-controller
     namespace: storage
 ---
-# One half of the driver watches claims, and has the server make, grow and remove their directories.
+# One half of the driver watches claims, and has the server make, grow, copy and remove their directories.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -179,6 +185,9 @@ spec:
         - name: resizer
           image: tabernetes.example/csi-driver:v1.0.0
           args: [--role=resizer, --drivername=files.csi.tabernetes.example]
+        - name: snapshotter
+          image: tabernetes.example/csi-driver:v1.0.0
+          args: [--role=snapshotter, --drivername=files.csi.tabernetes.example]
 ---
 # The other half registers with each kubelet (kubectl get csinodes), and mounts when that asks.
 apiVersion: apps/v1
@@ -214,4 +223,94 @@ spec:
           hostPath:
             path: /var/lib/kubelet/plugins_registry
             type: DirectoryOrCreate
+---
+# Snapshots are no part of Kubernetes itself. Once these definitions stand, give them a class:
+#
+#   apiVersion: snapshot.storage.k8s.io/v1
+#   kind: VolumeSnapshotClass
+#   metadata: {name: shared}
+#   driver: files.csi.tabernetes.example
+#   deletionPolicy: Delete
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: volumesnapshots.snapshot.storage.k8s.io
+  annotations:
+    api-approved.kubernetes.io: unapproved, abridged from external-snapshotter
+spec:
+  group: snapshot.storage.k8s.io
+  scope: Namespaced
+  names: {kind: VolumeSnapshot, plural: volumesnapshots, shortNames: [vs]}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      subresources: {status: {}}
+      additionalPrinterColumns:
+        - {name: ReadyToUse, type: boolean, jsonPath: .status.readyToUse}
+        - {name: SourcePVC, type: string, jsonPath: .spec.source.persistentVolumeClaimName}
+        - {name: RestoreSize, type: string, jsonPath: .status.restoreSize}
+        - {name: SnapshotContent, type: string, jsonPath: .status.boundVolumeSnapshotContentName}
+        - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+          required: [spec]
+          properties:
+            spec: {type: object, required: [source], x-kubernetes-preserve-unknown-fields: true}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: volumesnapshotcontents.snapshot.storage.k8s.io
+  annotations:
+    api-approved.kubernetes.io: unapproved, abridged from external-snapshotter
+spec:
+  group: snapshot.storage.k8s.io
+  scope: Cluster
+  names: {kind: VolumeSnapshotContent, plural: volumesnapshotcontents, shortNames: [vsc]}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - {name: ReadyToUse, type: boolean, jsonPath: .status.readyToUse}
+        - {name: DeletionPolicy, type: string, jsonPath: .spec.deletionPolicy}
+        - {name: VolumeSnapshot, type: string, jsonPath: .spec.volumeSnapshotRef.name}
+        - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+          required: [spec]
+          properties:
+            spec: {type: object, required: [driver, deletionPolicy, volumeSnapshotRef], x-kubernetes-preserve-unknown-fields: true}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: volumesnapshotclasses.snapshot.storage.k8s.io
+  annotations:
+    api-approved.kubernetes.io: unapproved, abridged from external-snapshotter
+spec:
+  group: snapshot.storage.k8s.io
+  scope: Cluster
+  names: {kind: VolumeSnapshotClass, plural: volumesnapshotclasses, shortNames: [vsclass]}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - {name: Driver, type: string, jsonPath: .driver}
+        - {name: DeletionPolicy, type: string, jsonPath: .deletionPolicy}
+        - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+          required: [driver, deletionPolicy]
+          properties:
+            driver: {type: string}
+            deletionPolicy: {type: string, enum: [Delete, Retain]}
 `;

@@ -14,6 +14,7 @@ import { runDaemon } from '../logging/daemon.ts';
 import { provisioner } from './provisioner.ts';
 import { resizer } from './resizer.ts';
 import { driverOf } from './shares.ts';
+import { snapshotter } from './snapshotter.ts';
 
 async function serveNode(process: Process, name: string, port: number): Promise<void> {
   const { files, network, kernel } = process;
@@ -43,8 +44,8 @@ async function serveNode(process: Process, name: string, port: number): Promise<
 }
 
 async function control(process: Process, name: string, role: string | undefined): Promise<void> {
-  const controller = [provisioner, resizer].find((each) => each.name === `external-${role}`);
-  if (!controller) throw new Error('--role must be node, provisioner or resizer');
+  const controller = [provisioner, resizer, snapshotter].find((each) => each.name === `external-${role}`);
+  if (!controller) throw new Error('--role must be node, provisioner, resizer or snapshotter');
   const { clock, random, crypto, files } = process;
   const parts = { client: clientOf(process), clock, random, telemetry: klogTelemetry(process) };
   const informers = informerFactory(parts);

@@ -14,6 +14,7 @@ import {
 } from '#client';
 import { cleanPath } from '#host';
 import { SIDECAR_BACK_OFF, type Driver } from './shares.ts';
+import { snapshotOrigin } from './snapshotter.ts';
 
 type Context = ControllerContext<Driver>;
 
@@ -22,10 +23,16 @@ async function sourceOf({ client, settings: driver }: Context, { spec, metadata 
   const source = spec?.dataSource ?? spec?.dataSourceRef;
   if (!source) return undefined;
   try {
-    if (source.kind !== 'PersistentVolumeClaim') throw new Error('this driver copies only claims');
+    const wanted = storageBytes(spec?.resources?.requests);
+    if (source.kind === 'VolumeSnapshot') {
+      const { share, sizeBytes } = await snapshotOrigin(client, source.name, metadata.namespace);
+      if (wanted >= sizeBytes) return share;
+      throw new Error(`requested volume size ${wanted} is less than the size ${sizeBytes} for the source snapshot ${source.name}`);
+    }
+    if (source.kind !== 'PersistentVolumeClaim') throw new Error('this driver copies only claims and snapshots');
     const origin = await client.get(resources.persistentvolumeclaims, source.name, metadata.namespace);
     if (!origin.spec?.volumeName) throw new Error(`the PVC DataSource ${source.name} must have a status of Bound`);
-    const [wanted, held] = [storageBytes(spec?.resources?.requests), storageBytes(origin.spec.resources?.requests)];
+    const held = storageBytes(origin.spec.resources?.requests);
     if (wanted < held)
       throw new Error(
         `error, new PVC request must be greater than or equal in size to the specified PVC data source, requested ${wanted} but source is ${held}`,

@@ -27,3 +27,9 @@ export const driverOf = (process: Process, name: string): Driver => ({
 
 /** How the sidecars try again. */
 export const SIDECAR_BACK_OFF = { baseDelayMs: 1_000, maxDelayMs: 30_000 } as const;
+
+/** What a new volume is copied from. */
+export interface Origin {
+  readonly share: string | undefined;
+  readonly sizeBytes: number;
+}
