@@ -1,5 +1,5 @@
 /** Shell patterns (`*`, `?`, `[…]`, extended globs) as regular expressions, and pathname expansion over a file tree. */
-import type { Files } from '#host';
+import { FileError, type Files } from '#host';
 import { joinPath, resolvePath } from './paths.ts';
 import { readBracket } from './regular-expression.ts';
 
@@ -71,6 +71,16 @@ export function isPattern(pattern: string): boolean {
   return /[*?[]|[?*+@!]\(/.test(pattern.replace(/\\[^]/g, ''));
 }
 
+/** As in glob(3), a directory that cannot be read has no match. */
+function namesIn(files: Files, directory: string): string[] {
+  try {
+    return files.list(directory);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return [];
+  }
+}
+
 /** The paths a pattern finds, sorted; empty where nothing fits. Hidden names need a dot in the pattern. */
 export function expandPathname(pattern: string, files: Files, cwd: string, findsHidden = false): string[] {
   const absolute = pattern.startsWith('/');
@@ -88,7 +98,7 @@ export function expandPathname(pattern: string, files: Files, cwd: string, finds
       }
       if (files.stat(directory)?.kind !== 'directory') continue;
       const fits = new RegExp(`^(?:${patternSource(part, { path: true })})$`, 'u');
-      for (const name of files.list(directory)) {
+      for (const name of namesIn(files, directory)) {
         if (name.startsWith('.') && !part.startsWith('.') && !findsHidden) continue;
         const path = base === '' ? name : joinPath(base, name);
         if (fits.test(name) && (isLast || files.stat(resolvePath(cwd, path))?.kind === 'directory')) next.push(path);

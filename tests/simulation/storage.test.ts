@@ -89,6 +89,7 @@ describe('storage', { timeout: BOOT_LIMIT_MS }, () => {
     const volume = { ephemeral: { volumeClaimTemplate: { spec: wish('standard') } } };
     await apply(pod('brief', volume), claim('late-v', wish('standard')), pod('late', volume));
     await shows(inside('brief', 'echo here > /v/f; cat /v/f'), /^here/);
+    await shows('kubectl describe pod brief', /EphemeralVolume.*StorageClass: +standard/s);
     await shows(events('late'), /FailedScheduling.*pod is not owner/);
     await student.sh('kubectl delete pod/brief pod/late pvc/late-v pv/disk');
     await shows('kubectl get pv,pvc', 'No resources found');
@@ -149,7 +150,7 @@ describe('storage', { timeout: BOOT_LIMIT_MS }, () => {
     await apply(pod('c', claimed('data')));
     await shows('kubectl describe pod c', /code = Internal desc = mount failed: exit status 32.*mount.nfs: Connection refused/s);
     await shows(inside('a', 'cat /v/l'), 'Input/output error');
-    await shows(inside('a', 'df'), /overlay/);
+    await shows(inside('a', 'echo /v/*; df'), /\/v\/\*\n.*overlay/s);
     await student.sh('kubectl delete pod a c');
     await servers(1);
     await shows(inside('b', 'cat /v/l'), /^x\nlate\n$/);

@@ -204,13 +204,33 @@ function volumeLines(volume: Volume): string[] {
   ];
 }
 
+function writeEphemeral(writer: DescriptionWriter, { volumeClaimTemplate: template }: NonNullable<Volume['ephemeral']>): void {
+  const { labels, annotations } = (template?.metadata ?? {}) as Partial<Pod['metadata']>;
+  const pairs = (map: object = {}): string =>
+    Object.entries(map)
+      .map((pair) => pair.join('='))
+      .join(',') || '<none>';
+  const fields = {
+    Type: 'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
+    StorageClass: template?.spec.storageClassName,
+    Volume: template?.spec.volumeName,
+    Labels: pairs(labels),
+    Annotations: pairs(annotations),
+    Capacity: '',
+    'Access Modes': '',
+    VolumeMode: template?.spec.volumeMode,
+  };
+  for (const [name, value = ''] of Object.entries(fields)) writer.line(2, `${name}:\t${value}`);
+}
+
 /** Volumes of a pod or template. */
 export function writeVolumes(writer: DescriptionWriter, volumes: readonly Volume[] | undefined, space = ''): void {
   if (!volumes?.length) return writer.line(0, `${space}Volumes:\t<none>`);
   writer.line(0, `${space}Volumes:`);
   for (const volume of volumes) {
     writer.line(1, `${space ? ' ' : ''}${volume.name}:`);
-    for (const line of volumeLines(volume)) writer.line(2, line);
+    if (volume.ephemeral) writeEphemeral(writer, volume.ephemeral);
+    else for (const line of volumeLines(volume)) writer.line(2, line);
   }
 }
 

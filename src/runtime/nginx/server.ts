@@ -1,5 +1,6 @@
 /** nginx as a program: `nginx`, `-g`, `-t`, `-v`, `-s`; serves its configuration until TERM or QUIT, reloads it on HUP. */
 import {
+  FileError,
   header,
   costingCpu,
   listenHttp,
@@ -102,7 +103,15 @@ function serveFile(
     return plain(404, version);
   }
   if (request.method !== 'GET' && request.method !== 'HEAD') return plain(405, version);
-  const body = files.readBytes(full);
+  let body;
+  try {
+    body = files.readBytes(full);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    const isDenied = error.code === 'EACCES';
+    logError(surroundings, request, `open() "${full}" failed (${isDenied ? '13: Permission denied' : '5: Input/output error'})`);
+    return plain(isDenied ? 403 : 500, version);
+  }
   const type = contentTypeOf(full, directiveOf(directives, 'default_type')?.args[0] ?? 'application/octet-stream');
   const modified = new Date(files.stat(full)!.modifiedMs).toUTCString();
   return {
