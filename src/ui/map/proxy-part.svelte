@@ -6,6 +6,7 @@
   import { lookOf } from '../words/state-words.ts';
   import { keyOf, podStatusWord, podTone } from '../state/objects.ts';
   import { isSame } from '../state/page-view.svelte.ts';
+  import HopBadge from './hop-badge.svelte';
   import { isProxy } from './pod-owners.ts';
 
   const { machine }: { machine: MachineInfo } = $props();
@@ -20,7 +21,7 @@
   type="button"
   tabindex="-1"
   class:ill={!isWell}
-  class:faded={trace.followed !== undefined}
+  class:faded={trace.followed !== undefined && !trace.numbers.has(`${node}/kube-proxy`)}
   disabled={!pod}
   aria-label={mapWords().parts.proxy(machine.name, status)}
   data-thing="pod"
@@ -29,7 +30,7 @@
   data-pod={pod && keyOf(pod)}
   aria-pressed={pod !== undefined && isSame(page.selection, { kind: 'pod', key: keyOf(pod) })}
   onclick={() => pod && page.select({ kind: 'pod', key: keyOf(pod) })}
-  >{#if !isWell}<span aria-hidden="true">◌</span>{/if} kube-proxy</button
+  >{#if !isWell}<span aria-hidden="true">◌</span>{/if} kube-proxy<HopBadge at="{node}/kube-proxy" /></button
 >
 
 <style>

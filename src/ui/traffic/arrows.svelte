@@ -1,22 +1,25 @@
 <!-- Calls as arrows. One that fails is dashed and has a cross; one that a policy refused has a barred circle. -->
 <script lang="ts">
+  import type { Box } from '../map/link-shapes.ts';
   import type { Edge } from './call-book.ts';
 
   interface Props {
     lines: readonly { readonly edge: Edge; readonly path: string; readonly x: number; readonly y: number }[];
     /** The part whose calls stand out. */
     chosen: string | undefined;
-    /** They lie over other things, which must stay readable. */
-    isFaint?: boolean;
+    /** Where they lie over the machines: what must stay readable. */
+    behind?: readonly Box[];
   }
-  const { lines, chosen, isFaint = false }: Props = $props();
+  const { lines, chosen, behind }: Props = $props();
   const id = $props.id();
+  const outline = ({ x, y, width, height }: Box): string => `M${x} ${y}h${width}v${height}h${-width}z`;
   const toneOf = ({ from, to, isFailed }: Edge): string => (isFailed ? 'failing' : from === chosen || to === chosen ? 'chosen' : 'plain');
 </script>
 
-<svg aria-hidden="true" class:faint={isFaint}>
+<svg aria-hidden="true" class:faint={behind}>
+  {#if behind}<clipPath id="{id}-free"><path clip-rule="evenodd" d="M0 0H99999V99999H0z{behind.map(outline).join('')}" /></clipPath>{/if}
   {#each ['plain', 'chosen', 'failing'] as tone (tone)}
-    <g class={tone}>
+    <g class={tone} clip-path={behind && `url(#${id}-free)`}>
       <marker id="{id}-{tone}" markerUnits="userSpaceOnUse" markerWidth="7" markerHeight="8" refX="7" refY="4" orient="auto">
         <polygon points="0,0 7,4 0,8" />
       </marker>
@@ -73,7 +76,7 @@
   .failing .way {
     stroke-dasharray: 5 4;
   }
-  .faint .failing .way {
+  .faint .way {
     stroke-width: 1px;
   }
 </style>

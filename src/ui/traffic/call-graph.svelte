@@ -14,7 +14,7 @@
     $props();
   const { lab, page } = getViews();
   /** Kept free for the beginning of the list, so that nothing moves when a call fails. */
-  const LIST_PX = 76;
+  const LIST_PX = 92;
   const words = $derived(trafficWords());
   const graph = $derived(graphOf(drawnOf(traffic.edges, chosen), widthPx, heightPx - LIST_PX));
   const hasNamespaces = $derived(new Set(graph.parts.map(({ part }) => namespaceOf(part)).filter(Boolean)).size > 1);
@@ -29,7 +29,7 @@
 
 <div class="graph" role="group" aria-label={words.graph} style:width="{graph.width}px" style:height="{graph.height}px">
   <Arrows lines={graph.lines} {chosen} />
-  {#each graph.parts as { part, x, y }, at (part)}
+  {#each graph.parts as { part, x, y, width }, at (part)}
     {@const pods = traffic.directory.podsOf(part)}
     {@const isFailed = traffic.edges.some((edge) => edge.to === part && edge.isFailed)}
     <button
@@ -41,7 +41,7 @@
       title={part}
       style:left="{x}px"
       style:top="{y}px"
-      style:width="{graph.partWidth}px"
+      style:width="{width}px"
       style:height="{PART_PX}px"
       onclick={() => open(part)}
     >
@@ -96,6 +96,9 @@
   i {
     color: var(--bad);
     font-style: normal;
+  }
+  button :global(.badge) {
+    top: -15px;
   }
   .failing {
     border-color: var(--bad);

@@ -1,5 +1,6 @@
 /** Who calls whom as a drawing: callers left of those they call, and a lane of its own for a line that passes a column. Pure. */
 import type { Edge } from './call-book.ts';
+import { nameOf } from './directory.ts';
 
 /** More lines cannot be read. */
 const EDGES_MAX = 48;
@@ -8,8 +9,13 @@ export const PART_PX = 38;
 const LANE_PX = 4;
 const MARGIN_PX = 12;
 const GAP_PX = { least: 36, most: 110 };
-const WIDTH_PX = { least: 104, most: 160 };
+const WIDTH_PX = { least: 84, most: 180 };
+/** About what a letter of a name takes, and what stands around the name. */
+const LETTER_PX = 6.8;
+const AROUND_PX = 26;
 const SPACE_PX = { least: 6, most: 26 };
+/** Names are cut so far before the drawing has to be scrolled. */
+const SHARE_LEAST = 0.75;
 const SWEEPS = 4;
 
 /** The place of a part, or of a line that passes. `y` is its middle. */
@@ -23,13 +29,13 @@ interface Slot {
 interface Graph {
   readonly width: number;
   readonly height: number;
-  readonly partWidth: number;
-  readonly parts: readonly { readonly part: string; readonly x: number; readonly y: number }[];
+  readonly parts: readonly { readonly part: string; readonly width: number; readonly x: number; readonly y: number }[];
   /** `x`, `y`: where its mark stands. */
   readonly lines: readonly { readonly edge: Edge; readonly path: string; readonly x: number; readonly y: number }[];
 }
 
 const within = ({ least, most }: typeof GAP_PX, px: number): number => Math.floor(Math.max(least, Math.min(most, px)));
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);
 const heightOf = ({ part }: Slot): number => (part === undefined ? LANE_PX : PART_PX);
 const filled = (slots: readonly Slot[], spacePx: number): number => slots.reduce((sum, slot) => sum + heightOf(slot) + spacePx, -spacePx);
 
@@ -92,15 +98,19 @@ export function graphOf(edges: readonly Edge[], roomWidth: number, roomHeight: n
   });
   const height = Math.max(roomHeight, ...columns.map((slots) => filled(slots, SPACE_PX.least) + 2 * MARGIN_PX));
   arrange(columns, height);
-  const count = Math.max(1, columns.length);
+  const gaps = Math.max(1, columns.length - 1);
   const inner = roomWidth - 2 * MARGIN_PX;
-  const partWidth = within(WIDTH_PX, (inner / count) * 0.75);
-  const gap = within(GAP_PX, (inner - count * partWidth) / Math.max(1, count - 1));
-  const used = count * (partWidth + gap) - gap;
+  const wanted = columns.map((slots) =>
+    within(WIDTH_PX, AROUND_PX + LETTER_PX * Math.max(...slots.map(({ part = '' }) => nameOf(part).length))),
+  );
+  const share = (inner - gaps * GAP_PX.least) / sumOf(wanted);
+  const widths = wanted.map((px) => Math.floor(px * Math.max(SHARE_LEAST, Math.min(1, share))));
+  const gap = within(GAP_PX, (inner - sumOf(widths)) / gaps);
+  const used = sumOf(widths) + gaps * gap;
   const width = Math.max(roomWidth, used + 2 * MARGIN_PX);
-  const leftOf = ({ column }: Slot): number => Math.round((width - used) / 2) + column * (partWidth + gap);
+  const leftOf = ({ column }: Slot): number => Math.round((width - used) / 2) + sumOf(widths.slice(0, column)) + column * gap;
   const lines = ways.map(({ edge, way, step }) => {
-    const exit = (slot: Slot): number => leftOf(slot) + (step < 0 ? 0 : partWidth);
+    const exit = (slot: Slot): number => leftOf(slot) + (step < 0 ? 0 : widths[slot.column]!);
     const [first, before, last] = [way[0]!, way.at(-2)!, way.at(-1)!];
     // Pods of one part that call each other.
     if (step === 0) return { edge, path: `M${exit(first)} ${first.y - 14}c24 -6 24 16 0 10`, x: exit(first) + 18, y: first.y - 9 };
@@ -111,6 +121,8 @@ export function graphOf(edges: readonly Edge[], roomWidth: number, roomHeight: n
   });
   const placed = columns
     .flat()
-    .flatMap((slot) => (slot.part === undefined ? [] : [{ part: slot.part, x: leftOf(slot), y: slot.y - PART_PX / 2 }]));
-  return { width, height, partWidth, parts: placed, lines };
+    .flatMap((slot) =>
+      slot.part === undefined ? [] : [{ part: slot.part, width: widths[slot.column]!, x: leftOf(slot), y: slot.y - PART_PX / 2 }],
+    );
+  return { width, height, parts: placed, lines };
 }

@@ -14,6 +14,7 @@
   const { traffic, chosen, boxes }: { traffic: Traffic; chosen: string | undefined; boxes: Boxes } = $props();
   const { lab, page, trace } = getViews();
   let chips = $state.raw<Readonly<Record<string, Box>>>({});
+  let behind = $state.raw<readonly Box[]>([]);
   const hops = $derived(trace.followed?.hops ?? []);
   const lines = $derived(
     drawnOf(traffic.edges, chosen).flatMap((edge) => {
@@ -34,13 +35,14 @@
     const batch = createFrameBatch(() => {
       const origin = layer.getBoundingClientRect();
       const zoom = zoomOf(layer);
-      const found: Record<string, Box> = {};
-      for (const chip of layer.parentElement!.querySelectorAll<HTMLElement>('[data-pod]')) {
-        const { x, y, width, height } = chip.getBoundingClientRect();
-        if (width > 0)
-          found[chip.dataset.pod!] = { x: (x - origin.x) / zoom, y: (y - origin.y) / zoom, width: width / zoom, height: height / zoom };
-      }
-      chips = found;
+      const all = (selector: string): HTMLElement[] =>
+        [...layer.parentElement!.querySelectorAll<HTMLElement>(selector)].filter(({ offsetWidth }) => offsetWidth > 0);
+      const placeOf = (element: HTMLElement): Box => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        return { x: (x - origin.x) / zoom, y: (y - origin.y) / zoom, width: width / zoom, height: height / zoom };
+      };
+      chips = Object.fromEntries(all('[data-pod]').map((chip) => [chip.dataset.pod!, placeOf(chip)]));
+      behind = all('.owner :is(.name > span, i, button)').map(placeOf);
     });
     batch.request();
     return () => batch.cancel();
@@ -48,7 +50,7 @@
 </script>
 
 <div aria-hidden="true" {@attach measure}>
-  {#if hops.length === 0}<Arrows {lines} {chosen} isFaint />{/if}
+  {#if hops.length === 0}<Arrows {lines} {chosen} {behind} />{/if}
   {#each hops as { pod }, at (at)}
     {@const box = hops.findIndex((hop) => hop.pod === pod) === at ? chips[pod ?? ''] : undefined}
     {#if box}<span style:left="{box.x + box.width - 16}px" style:top="{box.y - 2}px">{at + 1}</span>{/if}

@@ -65,7 +65,8 @@
     }
   }
   @container page (max-width: 599.98px) {
-    .calls {
+    .calls,
+    .policies {
       display: none;
     }
   }

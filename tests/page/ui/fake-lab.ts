@@ -154,7 +154,7 @@ export function createFakeLab(options: FakeOptions): Lab {
   };
   /** Has control-plane-3 ask for votes, or win. */
   const elect = (term: number, role: 'candidate' | 'leader' = 'candidate'): void => raftOf('control-plane-3', role, term);
-  Object.assign(globalThis, { asked, elect });
+  Object.assign(globalThis, { asked, elect, emit });
   let isReady: Promise<void> | undefined;
   return {
     version: '0.0.0',

@@ -99,10 +99,10 @@ test('no part covers another, with circles and calls to itself too', () => {
     isFailed: false,
     policies: [],
   }));
-  const { parts, lines, partWidth } = graphOf(edges, 300, 100);
+  const { parts, lines } = graphOf(edges, 300, 100);
   expect(parts).toHaveLength(7);
   for (const one of parts)
-    expect(parts.filter(({ x, y }) => Math.abs(x - one.x) < partWidth && Math.abs(y - one.y) < PART_PX)).toEqual([one]);
+    expect(parts.filter(({ x, y }) => Math.abs(x - one.x) < one.width && Math.abs(y - one.y) < PART_PX)).toEqual([one]);
   expect(lines.map(({ path }) => path).join()).not.toContain('NaN');
 });
 
