@@ -1,5 +1,6 @@
 /** Configuration files of kubeadm: their documents, and the cluster that a ClusterConfiguration describes. */
-import type { Files } from '#host';
+import type { Process } from '#host';
+import { resolvePath } from '#shell';
 import { parse, parseAllDocuments } from 'yaml';
 import { CommandError } from './command-error.ts';
 import { defaultClusterConfiguration, type ClusterConfiguration, type ExtraArgs } from './configuration.ts';
@@ -26,10 +27,11 @@ const OLD_VERSIONS: Readonly<Record<string, string>> = {
 export type ConfigDocument = Readonly<Record<string, unknown>> & { readonly apiVersion?: string; readonly kind?: string };
 
 /** The documents of a configuration file. Throws CommandError for what no kubeadm reads. */
-export function readDocuments(files: Files, path: string | undefined, flag: string): ConfigDocument[] {
+export function readDocuments({ files, cwd }: Process, path: string | undefined, flag: string): ConfigDocument[] {
   if (!path) throw new CommandError(`the --${flag} flag is mandatory`);
-  if (!files.stat(path)) throw new CommandError(`open ${path}: no such file or directory`);
-  const documents = parseAllDocuments(files.readText(path)).map((document) => {
+  const file = resolvePath(cwd, path);
+  if (!files.stat(file)) throw new CommandError(`open ${path}: no such file or directory`);
+  const documents = parseAllDocuments(files.readText(file)).map((document) => {
     if (document.errors.length > 0)
       throw new CommandError(`error converting YAML to JSON: yaml: ${document.errors[0]!.message.split('\n')[0]}`);
     return document.toJS() as ConfigDocument | null;

@@ -166,6 +166,21 @@ it.each([{ trafficDistribution: 'Near' }, { internalTrafficPolicy: 'local' }, { 
   },
 );
 
+it('the trace of a request from outside has node, rule and pod', async () => {
+  await student.simulation.run(1_000);
+  spans.length = 0;
+  await change('curl -s worker-2:30001');
+  const [rule, pod] = ['service.rule', 'pod.accept'].map((wanted) => spans.find(({ name }) => name === wanted));
+  expect(rule).toMatchObject({ machine: 'worker-2', attributes: { 'rule.service': 'default/open', 'rule.verdict': 'masquerade' } });
+  expect(pod).toMatchObject({ machine: 'worker-1', traceId: rule!.traceId, attributes: { 'server.address': addresses['web'] } });
+});
+
+it('kubeadm takes the mode from its file', async () => {
+  const file = JSON.stringify({ apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', mode: 'ipvs' });
+  await student.sh(`echo '${file}' | ssh control-plane 'cat > proxy.json && kubeadm init phase addon kube-proxy --config proxy.json'`);
+  expect(await student.sh('kubectl -n kube-system describe cm kube-proxy')).toContain('mode: ipvs');
+});
+
 it('a node port takes datagrams', async () => {
   expect(
     await student.sh(

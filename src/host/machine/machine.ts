@@ -219,16 +219,8 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     body,
     receive: (from, packet) => stack.receive(from, packet),
   });
-  const stack = createNetworkStack({
-    address: options.address,
-    queue,
-    timers: timersTold,
-    random: random.fork('network'),
-    verifyCache: createVerifyCache(crypto),
-    wallMs,
-    card,
-    recorder,
-  });
+  const means = { address: options.address, queue, timers: timersTold, wallMs, card, recorder };
+  const stack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
   const table: Table = { processes: new Map(), nextPid: 1, ofFile: () => undefined };
   const parts: Parts = { options, body, queue, timers: timersTold, random, crypto, stack, durable, recorder, disk, table, wallMs };
   const facts = factsOf(options, randomUid(random.fork('boot-id')));

@@ -1,5 +1,6 @@
 /** `kubeadm config`: the documents init and join start from, the images of a version, and configuration files as this version reads them. */
 import { releaseOf, writeYaml } from '#client';
+import { resolvePath } from '#shell';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
 import { CommandError } from '../command-error.ts';
 import { readDocuments } from '../configuration-file.ts';
@@ -130,19 +131,19 @@ function migrated(value: unknown, key = ''): unknown {
 
 async function migrate(invocation: Invocation): Promise<string> {
   const { process, flags } = invocation;
-  const documents = readDocuments(invocation.process.files, flags.get('old-config'), 'old-config').map((document) => {
+  const documents = readDocuments(invocation.process, flags.get('old-config'), 'old-config').map((document) => {
     const isOwn = document.apiVersion!.startsWith('kubeadm.k8s.io/');
     return writeYaml(isOwn ? { ...(migrated(document) as object), apiVersion: API_VERSION } : document);
   });
   const target = flags.get('new-config');
   if (target === undefined) return documents.join('---\n');
-  process.files.write(target, documents.join('---\n'), { mode: 0o600 });
+  process.files.write(resolvePath(process.cwd, target), documents.join('---\n'), { mode: 0o600 });
   await process.files.sync();
   return '';
 }
 
 function validate(invocation: Invocation): string {
-  readDocuments(invocation.process.files, invocation.flags.get('config'), 'config');
+  readDocuments(invocation.process, invocation.flags.get('config'), 'config');
   return 'ok\n';
 }
 

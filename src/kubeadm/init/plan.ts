@@ -59,15 +59,22 @@ const clusterOfFlags = (flags: Flags, version: string): ClusterConfiguration => 
   certSANs: flags.list('apiserver-cert-extra-sans'),
 });
 
-/** The two documents of a file that init reads. */
-function configured({ files }: Process, flags: Flags): { readonly cluster?: ConfigurationText; readonly init: InitConfigurationText } {
+/** The documents of a file that init reads. */
+function configured(
+  process: Process,
+  flags: Flags,
+): { readonly cluster?: ConfigurationText; readonly init: InitConfigurationText; readonly proxyMode?: string | undefined } {
   const path = flags.get('config');
   if (path === undefined) return { init: {} };
   const mixed = flags.names.filter((name) => CONFIGURING.includes(name));
   if (mixed.length > 0) throw new CommandError(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
-  const documents = readDocuments(files, path, 'config');
+  const documents = readDocuments(process, path, 'config');
   const of = <Document>(wanted: string): Document | undefined => documents.find(({ kind }) => kind === wanted) as Document | undefined;
-  return { cluster: of<ConfigurationText>('ClusterConfiguration') ?? {}, init: of<InitConfigurationText>('InitConfiguration') ?? {} };
+  return {
+    cluster: of<ConfigurationText>('ClusterConfiguration') ?? {},
+    init: of<InitConfigurationText>('InitConfiguration') ?? {},
+    proxyMode: of<{ mode?: string }>('KubeProxyConfiguration')?.mode,
+  };
 }
 
 const withV = (version: string): string => (/^\d/.test(version) ? `v${version}` : version);
@@ -77,11 +84,12 @@ const withPort = (endpoint: string): string => (endpoint === '' || /:\d+$/.test(
 
 /** Reads flags and file. Throws CommandError where they contradict each other. */
 export function planInit(process: Process, flags: Flags, units: UnitControl | undefined): InitRun {
-  const { cluster: given, init } = configured(process, flags);
+  const { cluster: given, init, proxyMode } = configured(process, flags);
   const release = releaseOf(process);
   const described = given ? clusterConfigurationOf({ kubernetesVersion: release, ...given }) : clusterOfFlags(flags, release);
   const cluster = {
     ...described,
+    ...(proxyMode ? { proxyMode } : {}),
     kubernetesVersion: withV(described.kubernetesVersion),
     controlPlaneEndpoint: withPort(described.controlPlaneEndpoint),
   };

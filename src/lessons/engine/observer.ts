@@ -119,7 +119,7 @@ export class Observer {
   #take(span: LabEvents['span'], onChange: () => void): void {
     // A batch of an earlier step may come late.
     if (span.wallMs + (span.endMs - span.startMs) < this.#sinceMs) return;
-    push(span.name === 'call' || span.name === 'policy.refused' ? this.#traffic : this.#spans, span);
+    push(span.name === 'call' || span.component === 'kernel' ? this.#traffic : this.#spans, span);
     const request = requestOf(span, this.#sinceMs);
     if (request) push(this.#requests, request);
     const look = lookOf(span, request);

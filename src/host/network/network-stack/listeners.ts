@@ -2,7 +2,7 @@
 import { checkClient, shownOf } from '../handshake.ts';
 import type { Life } from '../../machine/life.ts';
 import { NetworkError, type Address, type Connection, type Listener, type ListenOptions, type Peer } from '../network.ts';
-import type { ClientHello, EndId, Endpoint, Packet } from '../packets.ts';
+import type { ClientHello, EndId, Packet } from '../packets.ts';
 import type { BoundListener, Namespace } from './namespaces.ts';
 import { DIAL_TIMEOUT_MS, type StackParts } from './parts.ts';
 import { isWithinValidity, rememberSession, type ServerSession } from './tls-sessions.ts';
@@ -162,7 +162,8 @@ export function createListeners(parts: StackParts): Listeners {
     forget: (id) => void accepting.delete(id),
     onSyn(machine, packet) {
       const { source, destination, from } = packet;
-      const rewritten = machine === undefined ? destination : rules.rewrite(destination, 'TCP', source.address, packet.traceparent);
+      if (machine === undefined) return admit(machine, packet);
+      const rewritten = rules.rewrite(destination, 'TCP', source.address, packet.traceparent);
       if (rewritten === 'drop') return;
       if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
       if (rewritten === destination) return admit(machine, packet);
