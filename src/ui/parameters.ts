@@ -7,7 +7,7 @@ import { addressWords } from './language/en/address.ts';
 import { LANGUAGES, type Language } from './language/languages.ts';
 
 /** Panels that an address may name. */
-const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api'] as const;
+const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser'] as const;
 /** One of them. */
 export type NamedPanel = (typeof PANELS)[number];
 
@@ -201,7 +201,7 @@ export function readParameters(search: string): PageParameters {
   const embed = read.flag('embed');
   const named = [...readPanels(read)];
   // In a whole page these stand at the edge of something.
-  if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api'].includes(name))) named.push('map');
+  if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api', 'browser'].includes(name))) named.push('map');
   return {
     spec: readSpec(read),
     lesson: read.text('lesson') ?? undefined,

@@ -22,10 +22,7 @@ export interface Visit {
 }
 
 const OWN_REASONS: Readonly<Record<number, string>> = {
-  308: 'Permanent Redirect',
   401: 'Authorization Required',
-  413: 'Request Entity Too Large',
-  502: 'Bad Gateway',
   503: 'Service Temporarily Unavailable',
   504: 'Gateway Time-out',
 };

@@ -11,6 +11,7 @@
   import { getDashboard, type AnyObject } from './context.ts';
   import { partsFor } from './details/index.ts';
   import { severalOf, watchPath, type Resource } from './resources.ts';
+  import OpenButton from './open-button.svelte';
   import RolloutBar from './rollout-bar.svelte';
   import { lookingLine, stateSentence } from './state-sentence.ts';
   import Broken from './states/broken.svelte';
@@ -40,7 +41,7 @@
     <h2>{name}</h2>
     {#if state}<span class={state.tone}><Marked text={state.text} /></span>{/if}
     {#if state?.rollout}<RolloutBar rollout={state.rollout} />{/if}
-    {#if shown}<ActionBar {shown} />{/if}
+    {#if shown}<OpenButton {shown} /><ActionBar {shown} />{/if}
     <DeedLines {deed} idleLine={shown && lookingLine(shown)} />
   </header>
   {#if found.problem !== ''}<Broken list={found} />{/if}

@@ -8,6 +8,7 @@ export interface Sight {
   readonly panel: Panel;
   readonly selection: Selection | undefined;
   readonly dashboard: DashboardSight;
+  readonly browsing?: string;
   readonly etcdKey?: string | undefined;
 }
 
@@ -47,10 +48,11 @@ const placeOf = ({ plural, namespace, name }: DashboardSight): readonly string[]
 ];
 
 /** `#map`, `#map/machine/worker-1/kubelet`, `#map/faults`, `#dashboard/deployments/default/web`. */
-export function addressOf({ stage, panel, selection, dashboard, etcdKey }: Sight): string {
+export function addressOf({ stage, panel, selection, dashboard, etcdKey, browsing }: Sight): string {
   if (stage === 'etcd' && etcdKey !== undefined && panel === 'selected' && !selection)
     return `#${join('etcd', 'key', ...etcdKey.split('/'))}`;
   if (stage === 'dashboard') return `#${join(...placeOf(dashboard))}`;
+  if (panel === 'browser' && browsing) return `#${join(stage, panel, browsing)}`;
   return `#${join(stage, ...(panel === 'selected' ? selectionParts(selection) : [panel]))}`;
 }
 
@@ -73,5 +75,5 @@ export function sightFrom(hash: string): Sight | undefined {
   const panel = PANELS.find(({ name }) => name === rest[0])?.name ?? 'selected';
   const selection = panel === 'selected' ? selectionFrom(rest) : undefined;
   const etcdKey = stage === 'etcd' && rest[0] === 'key' ? rest.slice(1).join('/') : undefined;
-  return { stage, panel, selection, etcdKey, dashboard: { plural: 'pods', namespace: '', name: '' } };
+  return { stage, panel, selection, etcdKey, ...(panel === 'browser' && { browsing: rest.slice(1).join('/') }), dashboard: { plural: 'pods', namespace: '', name: '' } };
 }

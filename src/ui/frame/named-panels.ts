@@ -3,7 +3,7 @@ import type { NamedPanel, PageParameters } from '../parameters.ts';
 import type { PageView } from '../state/page-view.svelte.ts';
 
 /** Those that stand beside the stage, with their names in the list of panels. */
-export const BESIDE: Readonly<Partial<Record<NamedPanel, string>>> = { faults: 'faults', api: 'requests' };
+export const BESIDE: Readonly<Partial<Record<NamedPanel, string>>> = { faults: 'faults', api: 'requests', browser: 'browser' };
 
 /** Whether it fills the stage. */
 export const isView = (panel: NamedPanel): panel is 'map' | 'dashboard' | 'etcd' => ['map', 'dashboard', 'etcd'].includes(panel);

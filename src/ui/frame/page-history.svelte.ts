@@ -15,6 +15,7 @@ export function keepHistory(page: PageView, isEmbedded: boolean): void {
     page.panel = sight.panel;
     page.selection = sight.selection;
     if (sight.stage === 'dashboard') page.dashboard = sight.dashboard;
+    if (sight.panel === 'browser') page.browsing = sight.browsing ?? '';
     page.etcdKey = sight.etcdKey;
     page.isPanelOpen = sight.selection || sight.panel !== 'selected' ? true : undefined;
   };

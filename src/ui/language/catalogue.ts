@@ -1,6 +1,7 @@
 /** All texts of the page by region, as types: what a complete language has to say. English is the pattern. */
 import type { english as addons } from './en/addons.ts';
 import type { english as address } from './en/address.ts';
+import type { english as browser } from './en/browser.ts';
 import type { english as compare } from './en/compare.ts';
 import type { english as embed } from './en/embed.ts';
 import type { english as explanations } from './en/explanations.ts';
@@ -37,6 +38,7 @@ import type { english as work } from './en/work.ts';
 export interface Catalogue {
   readonly addons: typeof addons;
   readonly address: typeof address;
+  readonly browser: typeof browser;
   readonly compare: typeof compare;
   readonly embed: typeof embed;
   readonly explanations: typeof explanations;

@@ -14,5 +14,6 @@ export const PANELS: readonly PanelEntry[] = [
   { name: 'selected', title: { en: 'Selected', de: 'Auswahl' }, load: () => import('./selected.svelte') },
   { name: 'faults', title: { en: 'Faults', de: 'Störungen' }, load: () => import('./faults.svelte') },
   { name: 'requests', title: { en: 'Requests', de: 'Anfragen' }, load: () => import('./requests.svelte') },
+  { name: 'browser', title: { en: 'Browser', de: 'Browser' }, load: () => import('./browser.svelte') },
   { name: 'cluster', title: { en: 'Cluster', de: 'Cluster' }, load: () => import('./topology.svelte') },
 ];

@@ -46,13 +46,15 @@
   .tabs {
     flex: none;
     display: flex;
-    padding: 0 var(--s1);
+    flex-wrap: wrap;
+    padding-left: var(--s1);
     border-bottom: 1px solid var(--line);
   }
   .tabs button {
     margin-bottom: -1px;
-    padding: 8px 7px 7px;
-    font-size: 13px;
+    flex: auto;
+    padding: 8px 0 7px;
+    font-size: 12px;
     border: 0;
     border-bottom: 2px solid transparent;
     background: none;
@@ -65,6 +67,7 @@
     font-weight: 600;
   }
   .tabs .shut {
+    flex: 0 0 24px;
     margin-left: auto;
     font-size: 17px;
     line-height: 18px;

@@ -22,7 +22,7 @@
   });
 
   onMount(() => {
-    trace.open();
+    if (!trace.isOpen) trace.open();
     return () => trace.close();
   });
   /** Wherever the focus is; in the terminal Escape is the shell's. */

@@ -54,6 +54,8 @@ export class PageView {
   isSearching = $state(false);
   /** The key that the view of etcd shows. */
   etcdKey = $state<string | undefined>();
+  /** The address that the browser panel shows. */
+  browsing = $state('');
   theme = $state<Theme>('auto');
   /** Undefined: as the system prefers. */
   looks = $state<Looks | undefined>();

@@ -2,6 +2,7 @@
 import type { Catalogue } from '../catalogue.ts';
 import { addons } from './addons.ts';
 import { address } from './address.ts';
+import { browser } from './browser.ts';
 import { compare } from './compare.ts';
 import { embed } from './embed.ts';
 import { explanations } from './explanations.ts';
@@ -37,6 +38,7 @@ import { work } from './work.ts';
 export const de: Catalogue = {
   addons,
   address,
+  browser,
   compare,
   embed,
   explanations,

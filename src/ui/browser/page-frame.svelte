@@ -1,0 +1,37 @@
+<!-- A pod's page in a frame that runs no script and goes nowhere. It shares the origin only so that its clicks can be heard from here. -->
+<script lang="ts">
+  import { browserWords } from '../language/en/browser.ts';
+  import { chosenBy, safeHtml } from './safe-html.ts';
+
+  const { html, follow }: { html: string; follow: (to: string, body?: string) => void } = $props();
+  let isDeaf = $state(false);
+
+  function choose(event: Event): void {
+    const chosen = chosenBy(event);
+    if (!chosen) return;
+    event.preventDefault();
+    follow(chosen.to, chosen.body);
+  }
+
+  function listen({ currentTarget }: Event): void {
+    const { contentDocument, contentWindow } = currentTarget as HTMLIFrameElement;
+    isDeaf = !contentDocument;
+    if (isDeaf) return;
+    contentWindow?.addEventListener('click', choose);
+    contentWindow?.addEventListener('keydown', (event) => {
+      if (event.key === 'Enter' && !event.isComposing) choose(event);
+    });
+  }
+</script>
+
+<iframe title={browserWords().frame} sandbox="allow-same-origin" srcdoc={safeHtml(html)} onload={listen}></iframe>
+{#if isDeaf}<p>{browserWords().deaf}</p>{/if}
+
+<style>
+  iframe {
+    width: 100%;
+    height: max(200px, 42vh);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+  }
+</style>

@@ -1,0 +1,19 @@
+<!-- Opens a Service or an Ingress in the browser panel, beside the map that shows its traffic. -->
+<script lang="ts">
+  import { ingressAddresses, serviceAddresses, type Reachable } from '../browser/ways.ts';
+  import { getViews } from '../context.ts';
+  import { browserWords } from '../language/en/browser.ts';
+  import type { ShownObject } from './context.ts';
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { page } = getViews();
+  const address = $derived({ Service: serviceAddresses, Ingress: ingressAddresses }[shown.resource.kind]?.(shown.object as Reachable)[0]);
+
+  function open(): void {
+    page.browsing = address ?? '';
+    page.go('map');
+    page.open('browser');
+  }
+</script>
+
+{#if address && page.reaches('browser')}<button type="button" class="verb" title={address} onclick={open}>{browserWords().open}</button>{/if}
