@@ -23,7 +23,9 @@ describe.skipIf(!browserPath)('the browser panel', () => {
   }
 
   beforeAll(async () => {
-    tab = await openLab('?controlPlanes=1&workers=0&ephemeral=1&speed=5#dashboard/services/default/guestbook', { viewport: { width: 1280, height: 720 } });
+    tab = await openLab('?controlPlanes=1&workers=0&ephemeral=1&speed=5#dashboard/services/default/guestbook', {
+      viewport: { width: 1280, height: 720 },
+    });
     await tab.ready();
     await tab.sh(`kubectl taint nodes --all node-role.kubernetes.io/control-plane-
       kubectl apply -f guestbook -f addons/ingress.yaml
@@ -51,7 +53,7 @@ describe.skipIf(!browserPath)('the browser panel', () => {
     await sign('by Ingress');
     expect(await seriousViolations(tab.page)).toEqual([]);
     await click('Follow this request');
-    await tab.page.getByRole('listitem').getByText('curl https://book.test/').first().waitFor();
+    await tab.page.getByRole('listitem').getByText('Called by ingress-nginx-controller').first().waitFor();
     await tab.page.goBack();
     await says('does not trust');
   });
