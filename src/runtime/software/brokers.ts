@@ -9,27 +9,37 @@ import { clientOf, isAway, Refusal, serve, unknown } from './wire.ts';
 /** Where Erlang's nodes and tools meet. */
 const DISTRIBUTION_PORT = 25672;
 
+/** Hooks use these, and a hook that fails ends its container. */
+const SETUP_VERB = /^(set_|add_|enable_|import_|wait$|await_)/;
+
 const rabbitTool: Program = async (process) => {
   const flags = flagsOf(process.argv, 'n node t timeout p');
   const host = flags.get('n', 'node')?.split('@')[1];
   const answer = await clientOf<string, string>(process, 'rabbitmq', host ?? '127.0.0.1', DISTRIBUTION_PORT).once(flags.operands[0] ?? '');
   if (!(answer instanceof Refusal)) return print(process, answer);
-  return isAway(answer) ? complain(process, `Error: unable to perform an operation on node 'rabbit@${host ?? process.hostname}'.`, 69) : complain(process, answer.message, 64);
+  return isAway(answer)
+    ? complain(process, `Error: unable to perform an operation on node 'rabbit@${host ?? process.hostname}'.`, 69)
+    : complain(process, answer.message, 64);
 };
 
 /** RabbitMQ. */
 export const rabbitmq = ({ version = '4.1.4' }: Edition): Software => ({
-  name: 'rabbitmq', ports: [5672, DISTRIBUTION_PORT], commands: ['rabbitmq-server', ...ENTRY_SCRIPTS],
+  name: 'rabbitmq',
+  ports: [5672, DISTRIBUTION_PORT],
+  commands: ['rabbitmq-server', ...ENTRY_SCRIPTS],
   tools: () => installed({ 'rabbitmqctl rabbitmq-diagnostics': rabbitTool }),
   async start(process) {
     const node = `rabbit@${process.hostname}`;
     const port = Number(setting(process, 'RABBITMQ_NODE_PORT', 'RABBITMQ_NODE_PORT_NUMBER')) || 5672;
     const running = `RabbitMQ on node ${node} is fully booted and running`;
-    const answers = new Map(Object.entries({
+    const answers = new Map(
+      Object.entries({
         ping: 'Ping succeeded',
         status: `Status of node ${node} ...\nRuntime\n\nOS PID: ${process.pid}\nRabbitMQ version: ${version}\nNode name: ${node}`,
         cluster_status: `Cluster status of node ${node} ...\nRunning Nodes\n\n${node}`,
-        check_running: running, is_running: running, await_startup: running,
+        check_running: running,
+        is_running: running,
+        await_startup: running,
         check_alarms: `Node ${node} reported no alarms, local or clusterwide`,
         check_local_alarms: `Node ${node} reported no local alarms`,
         check_port_connectivity: `Successfully connected to ports ${port}, ${DISTRIBUTION_PORT} on node ${node}`,
@@ -38,11 +48,21 @@ export const rabbitmq = ({ version = '4.1.4' }: Edition): Software => ({
         list_queues: 'Listing queues for vhost / ...',
         list_users: `Listing users ...\nuser\ttags\n${setting(process, 'RABBITMQ_DEFAULT_USER', 'RABBITMQ_USERNAME') ?? 'guest'}\t[administrator]`,
         version,
-      }));
-    const answer = (verb: string) => answers.get(verb) ?? Promise.reject(unknown(verb, [...answers.keys()].join(', ')));
+      }),
+    );
+    const answer = (verb: string) =>
+      answers.get(verb) ??
+      (SETUP_VERB.test(verb)
+        ? `SIMULATED: ${verb} has no effect in the lab.`
+        : Promise.reject(unknown(verb, [...answers.keys()].join(', '))));
     const hello = (text: string): string => (text.startsWith('AMQP') ? `\x01\0\0RabbitMQ ${version}\0PLAIN AMQPLAIN` : 'AMQP\0\0\t\x01');
     for (const each of [port, DISTRIBUTION_PORT]) await serve(process, each, { name: 'rabbitmq', hello, answer });
-    for (const line of [`Starting RabbitMQ ${version}`, `started TCP listener on [::]:${port}`, 'Server startup complete; 0 plugins started.']) await print(process, `${plainTime(process)}+00:00 [info] <0.254.0> ${line}`);
+    for (const line of [
+      `Starting RabbitMQ ${version}`,
+      `started TCP listener on [::]:${port}`,
+      'Server startup complete; 0 plugins started.',
+    ])
+      await print(process, `${plainTime(process)}+00:00 [info] <0.254.0> ${line}`);
     return undefined;
   },
 });
@@ -63,7 +83,10 @@ function topicCommand(topics: { name: string; partitions: number }[], argv: read
     return [`Created topic ${name}.`, ...(Number(flags.get('replication-factor')) > 1 ? ['SIMULATED: only this broker knows it.'] : [])];
   }
   if (name && !found) return flags.has('if-exists') ? [] : fail(`Topic '${name}' does not exist as expected`);
-  if (flags.has('describe')) return (found ? [found] : topics).map((topic) => `Topic: ${topic.name}\tPartitionCount: ${topic.partitions}\tReplicationFactor: 1\tConfigs: `);
+  if (flags.has('describe'))
+    return (found ? [found] : topics).map(
+      (topic) => `Topic: ${topic.name}\tPartitionCount: ${topic.partitions}\tReplicationFactor: 1\tConfigs: `,
+    );
   if (!found || !flags.has('delete')) throw unknown(argv.join(' '), '--list, and --create, --describe and --delete with --topic');
   topics.splice(topics.indexOf(found), 1);
   return [];
@@ -72,24 +95,45 @@ function topicCommand(topics: { name: string; partitions: number }[], argv: read
 const kafkaTool: Program = async (process) => {
   const { host = 'localhost', port = '9092' } = partsOfUri(flagsOf(process.argv, TOPIC_FLAGS).get('bootstrap-server') ?? '');
   const isForTopics = process.name.includes('topics');
-  const answer = await clientOf<readonly string[], string[]>(process, 'kafka', host, Number(port)).once(isForTopics ? process.argv : ['--list']);
+  const answer = await clientOf<readonly string[], string[]>(process, 'kafka', host, Number(port)).once(
+    isForTopics ? process.argv : ['--list'],
+  );
   if (!(answer instanceof Refusal)) return print(process, ...(isForTopics ? answer : [`${host}:${port} -> (ApiVersions(18): 0)`]));
-  return complain(process, isAway(answer) ? `Connection to node -1 (${host}:${port}) could not be established. Node may not be available.` : answer.message);
+  return complain(
+    process,
+    isAway(answer) ? `Connection to node -1 (${host}:${port}) could not be established. Node may not be available.` : answer.message,
+  );
 };
 
 /** Kafka. */
 export function kafka({ version = '3.9.1', publisher }: Edition): Software {
   const [home, directory] = publisher === 'bitnami' ? ['/opt/bitnami/kafka', '/bitnami/kafka/data'] : ['/opt/kafka', '/var/lib/kafka/data'];
   return {
-    name: 'kafka', ports: [9092], commands: ['kafka-server-start.sh', 'kafka-server-start', 'start-kafka.sh', 'run', ...ENTRY_SCRIPTS], files: { [directory]: WRITABLE },
-    tools: () => installed({ 'kafka-topics kafka-topics.sh kafka-broker-api-versions kafka-broker-api-versions.sh': kafkaTool }, ['/usr/bin', `${home}/bin`]),
+    name: 'kafka',
+    ports: [9092],
+    commands: ['kafka-server-start.sh', 'kafka-server-start', 'start-kafka.sh', 'run', ...ENTRY_SCRIPTS],
+    files: { [directory]: WRITABLE },
+    tools: () =>
+      installed({ 'kafka-topics kafka-topics.sh kafka-broker-api-versions kafka-broker-api-versions.sh': kafkaTool }, [
+        '/usr/bin',
+        `${home}/bin`,
+      ]),
     async start(process) {
-      const store = await openStore<Parameters<typeof topicCommand>[0]>(process, setting(process, 'KAFKA_LOG_DIRS')?.split(',')[0] ?? directory, 'topics', () => []);
+      const store = await openStore<Parameters<typeof topicCommand>[0]>(
+        process,
+        setting(process, 'KAFKA_LOG_DIRS')?.split(',')[0] ?? directory,
+        'topics',
+        () => [],
+      );
       const log = (line: string): Promise<number> => print(process, `[${plainTime(process).replace('.', ',')}] INFO ${line}`);
       const listeners = setting(process, 'KAFKA_LISTENERS', 'KAFKA_CFG_LISTENERS', 'KAFKA_ADVERTISED_LISTENERS');
       await log(`Kafka version: ${version} (org.apache.kafka.common.utils.AppInfoParser)`);
       for (const port of new Set(listeners?.match(/(?<=:)\d+/g) ?? ['9092'])) {
-        await serve<string[]>(process, Number(port), { name: 'kafka', hello: (text) => (text[0] === '\0' ? '\0\0\0\n\0\0\0\x01\0\0\0\0\0\0' : ''), answer: (argv) => store.transact((topics) => topicCommand(topics, argv)) });
+        await serve<string[]>(process, Number(port), {
+          name: 'kafka',
+          hello: (text) => (text[0] === '\0' ? '\0\0\0\n\0\0\0\x01\0\0\0\0\0\0' : ''),
+          answer: (argv) => store.transact((topics) => topicCommand(topics, argv)),
+        });
         await log(`Awaiting socket connections on 0.0.0.0:${port}. (kafka.network.DataPlaneAcceptor)`);
       }
       await log('Kafka Server started (kafka.server.KafkaRaftServer)');

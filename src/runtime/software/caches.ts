@@ -20,11 +20,14 @@ function memcachedTalk({ clock }: Process, version: string): (connection: Connec
     if (verb === 'delete') return items.delete(key) ? 'DELETED' : 'NOT_FOUND';
     if (verb !== 'set') return 'ERROR';
     if (new TextEncoder().encode(value).length !== Number(bytes)) return 'CLIENT_ERROR bad data chunk';
-    items.set(key, { text: `VALUE ${key} ${flags} ${bytes}\r\n${value}\r\n`, untilMs: clock.monotonicMs() + (Number(seconds) || Infinity) * 1000 });
+    items.set(key, {
+      text: `VALUE ${key} ${flags} ${bytes}\r\n${value}\r\n`,
+      untilMs: clock.monotonicMs() + (Number(seconds) || Infinity) * 1000,
+    });
     return 'STORED';
   };
   return async (connection) => {
-    for (let pending = ''; pending.length < PENDING_MAX_BYTES; ) {
+    for (let pending = ''; pending.length < PENDING_MAX_BYTES;) {
       const [whole, storing, value = '', line = storing] = /^(?:(set .*)\r?\n(.*)|(?!set )(.*))\r?\n/.exec(pending) ?? [];
       if (line === 'quit') return;
       if (whole) await connection.send(`${answer(line!.split(' '), value)}\r\n`);
@@ -37,8 +40,14 @@ function memcachedTalk({ clock }: Process, version: string): (connection: Connec
 
 /** memcached: set, get, delete, stats, version. Like the real one it logs nothing. */
 export const memcached = ({ version = '1.6.39' }: Edition): Software => ({
-  name: 'memcached', ports: [11211], commands: ['memcached', ...ENTRY_SCRIPTS], tools: () => ({}),
-  start: (process) => accept(process, Number(flagsOf(process.argv, 'p port').get('p', 'port')) || 11211, memcachedTalk(process, version)).then(() => undefined),
+  name: 'memcached',
+  ports: [11211],
+  commands: ['memcached', ...ENTRY_SCRIPTS],
+  tools: () => ({}),
+  start: (process) =>
+    accept(process, Number(flagsOf(process.argv, 'p port').get('p', 'port')) || 11211, memcachedTalk(process, version)).then(
+      () => undefined,
+    ),
 });
 
 /** Redis and its forks. The followers of the guestbook have their leader's name built in. */
@@ -46,14 +55,25 @@ export function redis({ publisher, repository, version = '8.2.1' }: Edition): So
   const directory = publisher === 'bitnami' ? '/bitnami/redis/data' : '/data';
   const builtIn = repository.endsWith('follower') ? 'redis-leader' : repository.endsWith('slave') ? 'redis-master' : undefined;
   return {
-    name: 'redis', ports: [6379], commands: ENTRY_SCRIPTS, env: { REDIS_VERSION: version }, files: { [directory]: WRITABLE },
+    name: 'redis',
+    ports: [6379],
+    commands: ENTRY_SCRIPTS,
+    env: { REDIS_VERSION: version },
+    files: { [directory]: WRITABLE },
     tools: () => installed({ 'redis-cli valkey-cli': redisCli, 'redis-server valkey-server redis-stack-server': redisServer }),
     start(process) {
-      const variable = (name: string): string | undefined => (publisher === 'bitnami' ? setting(process, `REDIS_${name}`, `VALKEY_${name}`) : undefined);
+      const variable = (name: string): string | undefined =>
+        publisher === 'bitnami' ? setting(process, `REDIS_${name}`, `VALKEY_${name}`) : undefined;
       const demand = publisher === 'bitnami' && !variable('PASSWORD') && bitnamiDemand(process, 'REDIS_PASSWORD');
       if (demand) return complain(process, demand);
       const master = variable('MASTER_HOST') ?? builtIn;
-      const settings = { dir: directory, port: variable('PORT_NUMBER'), requirepass: variable('PASSWORD'), masterauth: variable('MASTER_PASSWORD'), replicaof: master && `${master} ${variable('MASTER_PORT_NUMBER') ?? 6379}` };
+      const settings = {
+        dir: directory,
+        port: variable('PORT_NUMBER'),
+        requirepass: variable('PASSWORD'),
+        masterauth: variable('MASTER_PASSWORD'),
+        replicaof: master && `${master} ${variable('MASTER_PORT_NUMBER') ?? 6379}`,
+      };
       const flags = Object.entries(settings).flatMap(([name, value]) => (value ? [`--${name}`, value] : []));
       const first = process.argv.findIndex((word) => word.startsWith('--') || word.endsWith('.conf'));
       const given = first < 0 ? [] : process.argv.slice(first);

@@ -17,14 +17,18 @@ const [CQL_PORT, GOSSIP_PORT, JMX_PORT] = [9042, 7000, 7199];
 const GOSSIP_EVERY_MS = 5_000;
 const GOSSIP_TIMEOUT_MS = 500;
 
-const ask = (process: Process, verb: string, host = '127.0.0.1', port = JMX_PORT) => clientOf<string, string[]>(process, 'cassandra', host, port).once(verb);
+const ask = (process: Process, verb: string, host = '127.0.0.1', port = JMX_PORT) =>
+  clientOf<string, string[]>(process, 'cassandra', host, port).once(verb);
 
 const nodetool: Program = async (process) => {
   const flags = flagsOf(process.argv, 'h host p port u');
   const host = flags.get('h', 'host') ?? '127.0.0.1';
   const answer = await ask(process, flags.operands[0] ?? '', host);
   if (!(answer instanceof Refusal)) return print(process, ...answer);
-  return complain(process, isAway(answer) ? `nodetool: Failed to connect to '${host}:${JMX_PORT}' - ConnectException: '${answer.message}'.` : answer.message);
+  return complain(
+    process,
+    isAway(answer) ? `nodetool: Failed to connect to '${host}:${JMX_PORT}' - ConnectException: '${answer.message}'.` : answer.message,
+  );
 };
 
 const readyProbe: Program = async (process) => ((await ask(process, 'version', undefined, CQL_PORT)) instanceof Refusal ? 1 : 0);
@@ -35,13 +39,23 @@ const cqlsh: Program = async (process) => {
   const [, what] = /^desc(?:ribe)? (cluster|keyspaces);?$/.exec(statement.toLowerCase()) ?? [];
   if (!what) throw unknown(statement, 'no CQL but -e "describe cluster" and -e "describe keyspaces"');
   const answer = await ask(process, `describe${what}`, flags.operands[0], CQL_PORT);
-  return answer instanceof Refusal ? complain(process, `Connection error: ('Unable to connect to any servers', '${answer.message}')`) : print(process, ...answer);
+  return answer instanceof Refusal
+    ? complain(process, `Connection error: ('Unable to connect to any servers', '${answer.message}')`)
+    : print(process, ...answer);
 };
 
 async function start(process: Process, version: string, directory: string): Promise<undefined> {
-  const newId = (): string => Array.from(process.random.bytes(32), (byte) => (byte % 16).toString(16)).join('').replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  const newId = (): string =>
+    Array.from(process.random.bytes(32), (byte) => (byte % 16).toString(16))
+      .join('')
+      .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   const id = await (await openStore(process, directory, 'host-id', newId)).transact((kept) => kept);
-  const self: Member = { id, address: process.network.addresses[0]!, rack: setting(process, 'CASSANDRA_RACK') ?? 'rack1', startedMs: process.clock.wallMs() };
+  const self: Member = {
+    id,
+    address: process.network.addresses[0]!,
+    rack: setting(process, 'CASSANDRA_RACK') ?? 'rack1',
+    startedMs: process.clock.wallMs(),
+  };
   const members = new Map([[id, self]]);
   const hear = (others: readonly Member[]): Member[] => {
     for (const other of others) if (other.startedMs > (members.get(other.id)?.startedMs ?? 0)) members.set(other.id, other);
@@ -67,23 +81,53 @@ async function start(process: Process, version: string, directory: string): Prom
     }
     if (verb !== 'status') throw unknown(verb, 'status, info, version, describecluster and drain');
     const share = `${(100 / members.size).toFixed(1)}%`.padEnd(18);
-    const lines = hear([]).map(async (each) => `${(await gossip(each.address)) === each.id ? 'U' : 'D'}N  ${each.address.padEnd(15)}0 bytes  32      ${share}${each.id}  ${each.rack}`);
-    return [centre, '='.repeat(centre.length), 'Status=Up/Down', '|/ State=Normal/Leaving/Joining/Moving', `--  Address        Load     Tokens  Owns (effective)  ${'Host ID'.padEnd(38)}Rack`, ...(await Promise.all(lines))];
+    const lines = hear([]).map(
+      async (each) =>
+        `${(await gossip(each.address)) === each.id ? 'U' : 'D'}N  ${each.address.padEnd(15)}0 bytes  32      ${share}${each.id}  ${each.rack}`,
+    );
+    return [
+      centre,
+      '='.repeat(centre.length),
+      'Status=Up/Down',
+      '|/ State=Normal/Leaving/Joining/Moving',
+      `--  Address        Load     Tokens  Owns (effective)  ${'Host ID'.padEnd(38)}Rack`,
+      ...(await Promise.all(lines)),
+    ];
   };
-  const protocol = { name: 'cassandra', hello: (text: string) => (text[0] === '\x04' ? '\x84\0\0\0\x06CQL_VERSION 3.4.7' : 'Invalid or unsupported protocol version'), answer };
-  const listeners = [await serve(process, CQL_PORT, protocol), await serve(process, GOSSIP_PORT, { name: 'gossip', hello: () => '', answer: hear })];
-  const stops: (() => void)[] = [process.clock.every(GOSSIP_EVERY_MS, () => void askSeeds()), ...listeners.map((listener) => () => listener.close())];
+  const protocol = {
+    name: 'cassandra',
+    hello: (text: string) => (text[0] === '\x04' ? '\x84\0\0\0\x06CQL_VERSION 3.4.7' : 'Invalid or unsupported protocol version'),
+    answer,
+  };
+  const listeners = [
+    await serve(process, CQL_PORT, protocol),
+    await serve(process, GOSSIP_PORT, { name: 'gossip', hello: () => '', answer: hear }),
+  ];
+  const stops: (() => void)[] = [
+    process.clock.every(GOSSIP_EVERY_MS, () => void askSeeds()),
+    ...listeners.map((listener) => () => listener.close()),
+  ];
   await serve(process, JMX_PORT, protocol);
   void askSeeds();
-  for (const line of [`Cassandra version: ${version}`, `Node /${self.address}:${GOSSIP_PORT} state jump to NORMAL`, `Starting listening for CQL clients on /0.0.0.0:${CQL_PORT} (unencrypted)...`, 'Startup complete']) await print(process, `INFO  [main] ${plainTime(process)} ${line}`);
+  for (const line of [
+    `Cassandra version: ${version}`,
+    `Node /${self.address}:${GOSSIP_PORT} state jump to NORMAL`,
+    `Starting listening for CQL clients on /0.0.0.0:${CQL_PORT} (unencrypted)...`,
+    'Startup complete',
+  ])
+    await print(process, `INFO  [main] ${plainTime(process)} ${line}`);
   return undefined;
 }
 
 /** Cassandra. */
 export function cassandra({ repository, publisher, version = '5.0.5' }: Edition): Software {
-  const directory = publisher === 'bitnami' ? '/bitnami/cassandra' : /google.samples|k8s\.io/.test(repository) ? '/cassandra_data' : '/var/lib/cassandra';
+  const directory =
+    publisher === 'bitnami' ? '/bitnami/cassandra' : /google.samples|k8s\.io/.test(repository) ? '/cassandra_data' : '/var/lib/cassandra';
   return {
-    name: 'cassandra', ports: [CQL_PORT, GOSSIP_PORT, JMX_PORT], commands: ['cassandra', ...ENTRY_SCRIPTS], files: { [directory]: WRITABLE },
+    name: 'cassandra',
+    ports: [CQL_PORT, GOSSIP_PORT, JMX_PORT],
+    commands: ['cassandra', ...ENTRY_SCRIPTS],
+    files: { [directory]: WRITABLE },
     tools: () => ({ ...installed({ nodetool, cqlsh }), '/ready-probe.sh': readyProbe }),
     start: (process) => start(process, version, directory),
   };

@@ -29,7 +29,9 @@ export function flagsOf(argv: readonly string[], valued: string, attached?: stri
 /** The parts of `scheme://user:password@host:port/database`; all but the host may be missing. */
 export function partsOfUri(uri: string): Record<'user' | 'password' | 'host' | 'port' | 'database', string | undefined> {
   const parts = /^(?:\w+:\/\/)?(?:([^:@]*)(?::([^@]*))?@)?([^:/?,]+)?(?::(\d+))?[^/]*(?:\/([^?]+))?/.exec(uri)!;
-  const [, user, password, host, port, database] = parts.map((part: string | undefined) => part?.replace(/%([0-7][\da-f])/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16))));
+  const [, user, password, host, port, database] = parts.map((part: string | undefined) =>
+    part?.replace(/%([0-7][\da-f])/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16))),
+  );
   return { user, password, host, port, database };
 }
 

@@ -55,7 +55,13 @@ export async function openStore<Data>(process: Process, given: string, name: str
 }
 
 /** Runs the shell scripts of the first start, and feeds files with `ending` to the command `client`. A failure may be the lab's, so it ends nothing. */
-export async function runInitScripts(process: Process, tools: Executables, ending: string, client: string, env: Process['env']): Promise<void> {
+export async function runInitScripts(
+  process: Process,
+  tools: Executables,
+  ending: string,
+  client: string,
+  env: Process['env'],
+): Promise<void> {
   if (process.files.stat(SCRIPTS)?.kind !== 'directory') return;
   const programs = userland({ system: 'tools', own: tools });
   const log = { write: (chunk: string | Uint8Array) => process.stdout.write(chunk), close: () => undefined };
@@ -64,7 +70,13 @@ export async function runInitScripts(process: Process, tools: Executables, endin
     const argv = name.endsWith('.sh') ? [path] : name.endsWith(ending) ? ['-c', `${client} < "$0"`, path] : undefined;
     await print(process, `/usr/local/bin/docker-entrypoint.sh: ${argv ? 'running' : 'ignoring'} ${path}`);
     if (!argv) continue;
-    const { code } = await process.spawn(programs()['bash']!, { name: 'bash', argv, env: { ...process.env, ...env }, stdout: log, stderr: log }).exit;
+    const { code } = await process.spawn(programs()['bash']!, {
+      name: 'bash',
+      argv,
+      env: { ...process.env, ...env },
+      stdout: log,
+      stderr: log,
+    }).exit;
     if (code) await print(process, `SIMULATED: ${name} ended with ${code}. The real image would stop here; this one goes on.`);
   }
 }

@@ -29,7 +29,9 @@ const KNOWN: readonly (readonly [RegExp, (edition: Edition) => Software])[] = [
 const USES_IT = /\b(php|node(js)?|flask|django|python|spring|app|api|frontend|backend|for|with|exporter|operator)\b[^/]*$/;
 
 /** A refusal that nobody took up ends the program with its words. */
-const telling = <Code>(program: (process: Process) => Promise<Code>) => (process: Process): Promise<Code | number> =>
+const telling =
+  <Code>(program: (process: Process) => Promise<Code>) =>
+  (process: Process): Promise<Code | number> =>
     program(process).catch((error: unknown) => complain(process, refusalOf(error).message));
 
 /** The software of a repository (`docker.io/library/mysql`); `tag` is its tag or the release that the tag stands for. */

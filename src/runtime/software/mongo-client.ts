@@ -33,7 +33,9 @@ function inspect(value: Json, indent = ''): string {
   if (id || date) return `${id ? 'ObjectId' : 'ISODate'}(${inspect(id ?? date)})`;
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const inner = `${indent}  `;
-  const items = Object.entries(value).map(([name, each]) => `${open === '[' ? '' : /^[a-z_]\w*$/i.test(name) ? `${name}: ` : `'${name}': `}${inspect(each, inner)}`);
+  const items = Object.entries(value).map(
+    ([name, each]) => `${open === '[' ? '' : /^[a-z_]\w*$/i.test(name) ? `${name}: ` : `'${name}': `}${inspect(each, inner)}`,
+  );
   const line = items.join(', ');
   if (inner.length + line.length < LINE_WIDTH - items.length) return line ? `${open} ${line} ${close}` : `${open}${close}`;
   return `${open}\n${inner}${items.join(`,\n${inner}`)}\n${indent}${close}`;
@@ -60,7 +62,8 @@ function readLiteral(tokens: Tokens, process: Process): Json {
 /** Reads what follows `db`, and gives what carries it out. */
 function readChain(tokens: Tokens, shell: Shell): () => Promise<Json> {
   const links: { name: string; args?: Json[] }[] = [];
-  while (tokens.take('.')) links.push({ name: tokens.next(), ...(tokens.take('(') ? { args: tokens.list(() => readLiteral(tokens, shell.process), ')') } : {}) });
+  while (tokens.take('.'))
+    links.push({ name: tokens.next(), ...(tokens.take('(') ? { args: tokens.list(() => readLiteral(tokens, shell.process), ')') } : {}) });
   const argumentOf = (name: string): string | undefined => (links[0]?.name === name ? shown(links.shift()!.args?.[0]) : undefined);
   const database = argumentOf('getSiblingDB') ?? shell.database;
   const collection = argumentOf('getCollection') ?? (links[0]?.args ? undefined : links.shift()?.name);
@@ -73,7 +76,10 @@ function readChain(tokens: Tokens, shell: Shell): () => Promise<Json> {
     if (method.name === 'find') {
       // A cursor sorts, skips and limits in this order, however it was told to.
       const [order, skip, limit] = ['sort', 'skip', 'limit'].map((name) => links.find((link) => link.name === name)?.args?.[0]);
-      value = sorted(value as Json[], order).slice(Number(skip) || 0).slice(0, Number(limit) || undefined).map((each) => projected(each, method.args?.[1]));
+      value = sorted(value as Json[], order)
+        .slice(Number(skip) || 0)
+        .slice(0, Number(limit) || undefined)
+        .map((each) => projected(each, method.args?.[1]));
     }
     for (const { name, args } of links) {
       if (!args || name === 'count') value = valueAt(value, args ? 'length' : name);
@@ -95,7 +101,8 @@ function readValue(tokens: Tokens, shell: Shell): () => Promise<Json> {
     if (!sign) return whole;
     const right = operand();
     const other = sign === '?' && tokens.need(':') && operand();
-    whole = async () => (other ? ((await left()) ? right() : other()) : sign === '||' ? (await left()) || right() : (await left()) === (await right()));
+    whole = async () =>
+      other ? ((await left()) ? right() : other()) : sign === '||' ? (await left()) || right() : (await left()) === (await right());
   }
 }
 
@@ -144,13 +151,26 @@ export const mongosh: Program = async (process) => {
       const answer = await client.call({ login: shell.login, database: database ?? shell.database, collection, method, args });
       if (!(answer instanceof Refusal)) return answer;
       const { kind, message } = answer;
-      const way = kind === 'name' ? `getaddrinfo ENOTFOUND ${host}` : `connect ${kind === 'refused' ? 'ECONNREFUSED' : kind === 'lost' ? 'ECONNRESET' : 'ETIMEDOUT'} ${host}:${port}`;
+      const way =
+        kind === 'name'
+          ? `getaddrinfo ENOTFOUND ${host}`
+          : `connect ${kind === 'refused' ? 'ECONNREFUSED' : kind === 'lost' ? 'ECONNRESET' : 'ETIMEDOUT'} ${host}:${port}`;
       throw new Refusal(kind, isAway(answer) ? `MongoNetworkError: ${way}` : `MongoServerError: ${message}`);
     },
   };
   const version = shown(await shell.call('version'));
-  const scripts = [...flags.all('eval'), ...[...flags.all('f', 'file'), ...flags.operands.filter((word) => word.endsWith('.js'))].map((name) => scriptAt(process, name))];
-  if (!scripts.length && process.terminal) await print(process, `Connecting to:\t\tmongodb://${host}:${port}/`, `Using MongoDB:\t\t${version}`, 'SIMULATED: it knows the common methods of a collection, and no other JavaScript.', '');
+  const scripts = [
+    ...flags.all('eval'),
+    ...[...flags.all('f', 'file'), ...flags.operands.filter((word) => word.endsWith('.js'))].map((name) => scriptAt(process, name)),
+  ];
+  if (!scripts.length && process.terminal)
+    await print(
+      process,
+      `Connecting to:\t\tmongodb://${host}:${port}/`,
+      `Using MongoDB:\t\t${version}`,
+      'SIMULATED: it knows the common methods of a collection, and no other JavaScript.',
+      '',
+    );
   const results: (Json | undefined)[] = [];
   const showLast = async (): Promise<void> => {
     const last = results.pop();
@@ -166,7 +186,11 @@ export const mongosh: Program = async (process) => {
     }
     return shell.exitCode === undefined;
   };
-  await converse(process, { prompt: (isContinued) => (isContinued ? '... ' : `${shell.database}> `), lengthOfFirst, run }, scripts.length ? scripts.join('\n') : undefined);
+  await converse(
+    process,
+    { prompt: (isContinued) => (isContinued ? '... ' : `${shell.database}> `), lengthOfFirst, run },
+    scripts.length ? scripts.join('\n') : undefined,
+  );
   if (flags.has('eval')) await showLast();
   return shell.exitCode ?? 0;
 };

@@ -7,13 +7,17 @@ export interface Document {
   [field: string]: Json;
 }
 
-export const MONGO_KNOWS = 'show dbs, show collections, use, db.createUser, ping and hello; of a collection insertOne, insertMany, find with sort, skip and limit, findOne, countDocuments, updateOne and updateMany with $set and $inc, deleteOne, deleteMany and drop; and no other JavaScript';
+export const MONGO_KNOWS =
+  'show dbs, show collections, use, db.createUser, ping and hello; of a collection insertOne, insertMany, find with sort, skip and limit, findOne, countDocuments, updateOne and updateMany with $set and $inc, deleteOne, deleteMany and drop; and no other JavaScript';
 
 /** The fields of a document; of any other value none. */
 export const fieldsOf = (value: Json | undefined): Document => (typeof value === 'object' && value && !Array.isArray(value) ? value : {});
 
 /** What stands under a path with dots; null where nothing does. */
-export const valueAt = (document: Json | undefined, path: string): Json => path.split('.').reduce<Json>((value, name) => (value && Object.hasOwn(value as object, name) ? (value as Document)[name]! : null), document ?? null);
+export const valueAt = (document: Json | undefined, path: string): Json =>
+  path
+    .split('.')
+    .reduce<Json>((value, name) => (value && Object.hasOwn(value as object, name) ? (value as Document)[name]! : null), document ?? null);
 
 function compare(a: Json, b: Json): number {
   if (typeof a === 'number' && typeof b === 'number') return a - b;
@@ -42,37 +46,56 @@ const matches = (document: Document, filter: Json | undefined): boolean =>
 
 /** Documents in the order of `{ field: 1 | -1 }`. */
 export const sorted = (documents: readonly Json[], order: Json | undefined): Json[] =>
-  [...documents].sort((a, b) => Object.entries(fieldsOf(order)).reduce((found, [path, sign]) => found || Number(sign) * compare(valueAt(a, path), valueAt(b, path)), 0));
+  [...documents].sort((a, b) =>
+    Object.entries(fieldsOf(order)).reduce((found, [path, sign]) => found || Number(sign) * compare(valueAt(a, path), valueAt(b, path)), 0),
+  );
 
 /** A document with the fields that a projection leaves. */
 export function projected(document: Json, projection: Json | undefined): Document {
   const isChoosing = Object.values(fieldsOf(projection)).some(Boolean);
-  return Object.fromEntries(Object.entries(fieldsOf(document)).filter(([name]) => valueAt(projection, name) ?? (name === '_id' || !isChoosing)));
+  return Object.fromEntries(
+    Object.entries(fieldsOf(document)).filter(([name]) => valueAt(projection, name) ?? (name === '_id' || !isChoosing)),
+  );
 }
 
-const withValue = (document: Json, [name = '', ...rest]: string[], value: Json): Document => ({ ...fieldsOf(document), [name]: rest.length ? withValue(valueAt(document, name), rest, value) : value });
+const withValue = (document: Json, [name = '', ...rest]: string[], value: Json): Document => ({
+  ...fieldsOf(document),
+  [name]: rest.length ? withValue(valueAt(document, name), rest, value) : value,
+});
 
 function updated(document: Document, change: Json | undefined): Document {
   for (const [operator, fields] of Object.entries(fieldsOf(change))) {
     if (operator !== '$set' && operator !== '$inc') throw unknown(operator, '$set and $inc');
-    for (const [path, value] of Object.entries(fieldsOf(fields))) document = withValue(document, path.split('.'), operator === '$set' ? value : Number(valueAt(document, path)) + Number(value));
+    for (const [path, value] of Object.entries(fieldsOf(fields)))
+      document = withValue(document, path.split('.'), operator === '$set' ? value : Number(valueAt(document, path)) + Number(value));
   }
   return document;
 }
 
 /** Calls a method of a collection, whose documents it may change. */
-export function callCollection(collection: { readonly name: string; documents: Document[] }, method: string, [first, second, options]: readonly Json[], newId: () => Json): Json {
+export function callCollection(
+  collection: { readonly name: string; documents: Document[] },
+  method: string,
+  [first, second, options]: readonly Json[],
+  newId: () => Json,
+): Json {
   const { documents } = collection;
   if (/^insert(One|Many)?$/.test(method)) {
     const ids = (Array.isArray(first) ? first : [first]).map((given) => {
       if (given !== fieldsOf(given)) throw new Refusal('server', 'a document to insert must be an object');
       const id = valueAt(given, '_id');
-      if (id !== null && documents.some((each) => matches(each, { _id: id }))) throw new Refusal('server', `E11000 duplicate key error collection: ${collection.name} index: _id_ dup key: { _id: ${JSON.stringify(id)} }`);
+      if (id !== null && documents.some((each) => matches(each, { _id: id })))
+        throw new Refusal(
+          'server',
+          `E11000 duplicate key error collection: ${collection.name} index: _id_ dup key: { _id: ${JSON.stringify(id)} }`,
+        );
       const document = { _id: id ?? newId(), ...fieldsOf(given) };
       documents.push(document);
       return document._id;
     });
-    return method === 'insertOne' ? { acknowledged: true, insertedId: ids[0] ?? null } : { acknowledged: true, insertedIds: Object.fromEntries(ids.entries()) };
+    return method === 'insertOne'
+      ? { acknowledged: true, insertedId: ids[0] ?? null }
+      : { acknowledged: true, insertedIds: Object.fromEntries(ids.entries()) };
   }
   const found = documents.filter((each) => matches(each, first)).slice(0, method.endsWith('One') ? 1 : undefined);
   if (method === 'find') return found;

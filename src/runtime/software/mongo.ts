@@ -27,7 +27,11 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
     const found = named(data.collections, name) ?? { name, documents: [] };
     if (/^(insert|create)/.test(method) && !data.collections.includes(found)) data.collections.push(found);
     if (method === 'createCollection') return { ok: 1 };
-    const newId = (): Json => ({ $oid: Math.floor(process.clock.wallMs() / 1000).toString(16) + Array.from(process.random.bytes(16), (byte) => (byte % 16).toString(16)).join('') });
+    const newId = (): Json => ({
+      $oid:
+        Math.floor(process.clock.wallMs() / 1000).toString(16) +
+        Array.from(process.random.bytes(16), (byte) => (byte % 16).toString(16)).join(''),
+    });
     if (method !== 'drop') return callCollection(found, method, args, newId);
     data.collections = data.collections.filter((each) => each !== found);
     return true;
@@ -38,11 +42,17 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
   if (method === 'serverStatus') return { host: process.hostname, process: 'mongod', ok: 1 };
   if (method === 'showDatabases') {
     const names = [...new Set(['admin', 'config', 'local', ...data.collections.map(({ name }) => name.split('.')[0]!)])].sort();
-    return names.map((name) => `${name.padEnd(Math.max(...names.map(({ length }) => length)))}  ${(JSON.stringify(within(name)).length / 1024).toFixed(2)} KiB`).join('\n');
+    return names
+      .map(
+        (name) =>
+          `${name.padEnd(Math.max(...names.map(({ length }) => length)))}  ${(JSON.stringify(within(name)).length / 1024).toFixed(2)} KiB`,
+      )
+      .join('\n');
   }
   if (method === 'dropDatabase') data.collections = data.collections.filter((each) => !own.includes(each));
   else if (method !== 'createUser') throw unknown(method, MONGO_KNOWS);
-  else if (data.users.some(([name]) => name === valueAt(first, 'user'))) throw new Refusal('server', `User ${JSON.stringify(valueAt(first, 'user'))} already exists`);
+  else if (data.users.some(([name]) => name === valueAt(first, 'user')))
+    throw new Refusal('server', `User ${JSON.stringify(valueAt(first, 'user'))} already exists`);
   else data.users.push([valueAt(first, 'user'), valueAt(first, 'pwd')]);
   return { ok: 1 };
 }
@@ -53,24 +63,43 @@ async function start(process: Process, { publisher }: Edition, version: string, 
   const password = bitnami('ROOT_PASSWORD') ?? setting(process, 'MONGO_INITDB_ROOT_PASSWORD');
   const user = bitnami('ROOT_PASSWORD') ? (bitnami('ROOT_USER') ?? 'root') : setting(process, 'MONGO_INITDB_ROOT_USERNAME');
   const store = await openStore(process, flags.get('dbpath') ?? directory, 'mongo', (): Data => {
-    if (!user !== !password) throw new Refusal('demand', "error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'\n       both must be specified for a user to be created");
-    return { users: [[user, password], [bitnami('USERNAME'), bitnami('PASSWORD')]].flatMap(([name, secret]) => (name && secret ? [[name, secret]] : [])), collections: [] };
+    if (!user !== !password)
+      throw new Refusal(
+        'demand',
+        "error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'\n       both must be specified for a user to be created",
+      );
+    return {
+      users: [
+        [user, password],
+        [bitnami('USERNAME'), bitnami('PASSWORD')],
+      ].flatMap(([name, secret]) => (name && secret ? [[name, secret]] : [])),
+      collections: [],
+    };
   });
   let isGuarded = false;
   const answer = (request: MongoRequest, from: string): Promise<Json> =>
     store.transact((data): Json => {
       const [first] = request.args;
-      const method = /^(run|admin)Command$/.test(request.method) ? (typeof first === 'string' ? first : (Object.keys(fieldsOf(first))[0] ?? '')) : request.method;
+      const method = /^(run|admin)Command$/.test(request.method)
+        ? typeof first === 'string'
+          ? first
+          : (Object.keys(fieldsOf(first))[0] ?? '')
+        : request.method;
       const login = method === 'auth' ? request.args : request.login;
-      if (login.length && !data.users.some(([name, secret]) => name === login[0] && secret === login[1])) throw new Refusal('server', 'Authentication failed.');
+      if (login.length && !data.users.some(([name, secret]) => name === login[0] && secret === login[1]))
+        throw new Refusal('server', 'Authentication failed.');
       if (method === 'ping' || method === 'auth') return { ok: 1 };
       if (method === 'version') return version;
       if (/^(hello|ismaster)$/i.test(method)) return HELLO;
       // The localhost exception: somebody has to make the first user.
-      if (isGuarded && !login.length && (data.users.length || from !== '127.0.0.1')) throw new Refusal('server', `Command ${method.replace(/One|Many/, '').replace('show', 'list')} requires authentication`);
+      if (isGuarded && !login.length && (data.users.length || from !== '127.0.0.1'))
+        throw new Refusal('server', `Command ${method.replace(/One|Many/, '').replace('show', 'list')} requires authentication`);
       return callDatabase(process, data, { ...request, method });
     });
-  const hello = (text: string): string => /HTTP\/1/.test(text) ? 'HTTP/1.0 200 OK\r\nConnection: close\r\n\r\nIt looks like you are trying to access MongoDB over HTTP on the native driver port.\r\n' : JSON.stringify(HELLO);
+  const hello = (text: string): string =>
+    /HTTP\/1/.test(text)
+      ? 'HTTP/1.0 200 OK\r\nConnection: close\r\n\r\nIt looks like you are trying to access MongoDB over HTTP on the native driver port.\r\n'
+      : JSON.stringify(HELLO);
   const protocol = { name: 'mongo', hello, answer };
   if (store.isNew) {
     const temporary = await serve(process, 27017, protocol, '127.0.0.1');
@@ -80,9 +109,14 @@ async function start(process: Process, { publisher }: Edition, version: string, 
   isGuarded = flags.has('auth') || password !== undefined;
   const port = Number(flags.get('port') ?? bitnami('PORT_NUMBER')) || 27017;
   await serve(process, port, protocol);
-  const line = (c: string, id: number, msg: string, attr: Json): string => JSON.stringify({ t: { $date: isoTime(process) }, s: 'I', c, id, ctx: 'initandlisten', msg, attr });
+  const line = (c: string, id: number, msg: string, attr: Json): string =>
+    JSON.stringify({ t: { $date: isoTime(process) }, s: 'I', c, id, ctx: 'initandlisten', msg, attr });
   if (flags.has('replSet')) await print(process, 'SIMULATED: --replSet has no effect: each server stands alone.');
-  await print(process, line('CONTROL', 4615611, 'MongoDB starting', { pid: process.pid, port, host: process.hostname }), line('NETWORK', 23016, 'Waiting for connections', { port, ssl: 'off' }));
+  await print(
+    process,
+    line('CONTROL', 4615611, 'MongoDB starting', { pid: process.pid, port, host: process.hostname }),
+    line('NETWORK', 23016, 'Waiting for connections', { port, ssl: 'off' }),
+  );
   return undefined;
 }
 
@@ -90,5 +124,13 @@ async function start(process: Process, { publisher }: Edition, version: string, 
 export function mongo(edition: Edition): Software {
   const version = edition.version ?? '8.0.13';
   const directory = edition.publisher === 'bitnami' ? '/bitnami/mongodb/data/db' : '/data/db';
-  return { name: 'mongo', ports: [27017], commands: ['mongod', ...ENTRY_SCRIPTS], env: { MONGO_VERSION: version }, files: { [directory]: WRITABLE }, tools, start: (process) => start(process, edition, version, directory) };
+  return {
+    name: 'mongo',
+    ports: [27017],
+    commands: ['mongod', ...ENTRY_SCRIPTS],
+    env: { MONGO_VERSION: version },
+    files: { [directory]: WRITABLE },
+    tools,
+    start: (process) => start(process, edition, version, directory),
+  };
 }

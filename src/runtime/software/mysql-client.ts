@@ -15,7 +15,8 @@ async function logIn(process: Process, hasDatabase: boolean) {
   const host = flags.get('h', 'host') ?? env['MYSQL_HOST'] ?? 'localhost';
   const port = Number(flags.get('P', 'port') ?? (host === 'localhost' && textOf(process, MYSQL_SOCKET))) || 3306;
   const given = flags.get('p', 'password');
-  if (given && !env['MARIADB_VERSION']) await complain(process, `${process.name}: [Warning] Using a password on the command line interface can be insecure.`);
+  if (given && !env['MARIADB_VERSION'])
+    await complain(process, `${process.name}: [Warning] Using a password on the command line interface can be insecure.`);
   const session: SqlRequest = {
     user: flags.get('u', 'user') ?? 'root',
     password: given === '' ? await askPassword(process, 'Enter password: ') : (given ?? env['MYSQL_PWD'] ?? ''),
@@ -25,7 +26,8 @@ async function logIn(process: Process, hasDatabase: boolean) {
   const wordsOf = ({ kind, message }: Refusal): readonly [code: string, text: string] => {
     if (kind === 'name') return ['2005 (HY000)', `Unknown MySQL server host '${host}' (-2)`];
     if (kind === 'lost') return ['2013 (HY000)', 'Lost connection to MySQL server during query'];
-    if (kind !== 'refused' && kind !== 'timeout') return [kind === 'unknown' ? '1064 (42000)' : kind === 'file' ? '1026 (HY000)' : kind, message];
+    if (kind !== 'refused' && kind !== 'timeout')
+      return [kind === 'unknown' ? '1064 (42000)' : kind === 'file' ? '1026 (HY000)' : kind, message];
     if (host === 'localhost') return ['2002 (HY000)', `Can't connect to local MySQL server through socket '${MYSQL_SOCKET}' (2)`];
     return ['2003 (HY000)', `Can't connect to MySQL server on '${host}:${port}' (${kind === 'refused' ? 111 : 110})`];
   };
@@ -38,7 +40,10 @@ function rowLines(outcome: Outcome, form: 'table' | 'tabs' | 'vertical', hasHead
   if (form === 'tabs') return [...(hasHead ? [head] : []), ...cells].map((row) => row.join('\t'));
   if (form === 'vertical') {
     const [stars, width] = ['*'.repeat(27), Math.max(...head.map(({ length }) => length))];
-    return cells.flatMap((row, count) => [`${stars} ${count + 1}. row ${stars}`, ...row.map((cell, at) => `${head[at]!.padStart(width)}: ${cell}`)]);
+    return cells.flatMap((row, count) => [
+      `${stars} ${count + 1}. row ${stars}`,
+      ...row.map((cell, at) => `${head[at]!.padStart(width)}: ${cell}`),
+    ]);
   }
   const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+`;
   const line = (row: readonly string[]): string => `| ${row.join(' | ')} |`;
@@ -55,7 +60,8 @@ function summaryOf({ rows, count = 0, database }: Outcome): string {
 export const mysqlClient: Program = async (process) => {
   const { flags, session, query, wordsOf } = await logIn(process, true);
   const mariadb = process.env['MARIADB_VERSION'];
-  if (flags.has('V', 'version')) return print(process, `${process.name}  Ver ${mariadb ?? process.env['MYSQL_VERSION']} for Linux on x86_64 (simulated)`);
+  if (flags.has('V', 'version'))
+    return print(process, `${process.name}  Ver ${mariadb ?? process.env['MYSQL_VERSION']} for Linux on x86_64 (simulated)`);
   const entry = await query('');
   if (entry instanceof Refusal) return complain(process, `ERROR ${wordsOf(entry).join(': ')}`);
   const script = flags.get('e', 'execute');
@@ -75,8 +81,15 @@ export const mysqlClient: Program = async (process) => {
     if (lines.length) await print(process, lines.join('\n'));
     return true;
   };
-  const prompt = (isContinued: boolean): string => (isContinued ? '    -> ' : mariadb ? `MariaDB [${session.database ?? '(none)'}]> ` : 'mysql> ');
-  if (isInteractive) await print(process, `Welcome to the ${mariadb ? 'MariaDB' : 'MySQL'} monitor.  Commands end with ;.`, 'SIMULATED: it knows a small part of SQL.', '');
+  const prompt = (isContinued: boolean): string =>
+    isContinued ? '    -> ' : mariadb ? `MariaDB [${session.database ?? '(none)'}]> ` : 'mysql> ';
+  if (isInteractive)
+    await print(
+      process,
+      `Welcome to the ${mariadb ? 'MariaDB' : 'MySQL'} monitor.  Commands end with ;.`,
+      'SIMULATED: it knows a small part of SQL.',
+      '',
+    );
   await converse(process, { prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, false) }, script);
   return isInteractive ? print(process, 'Bye') : code;
 };
@@ -88,7 +101,8 @@ export const mysqlAdmin: Program = async (process) => {
   if (verb !== 'ping' && verb !== 'status') throw unknown(verb, 'ping and status');
   const outcome = await query('show status');
   if (!(outcome instanceof Refusal)) return print(process, verb === 'ping' ? 'mysqld is alive' : `Uptime: ${outcome.rows?.[0]?.[1]}`);
-  if (!flags.has('s', 'silent')) await complain(process, `${process.name}: connect to server at '${host}' failed\nerror: '${wordsOf(outcome)[1]}'`);
+  if (!flags.has('s', 'silent'))
+    await complain(process, `${process.name}: connect to server at '${host}' failed\nerror: '${wordsOf(outcome)[1]}'`);
   return verb === 'ping' && !isAway(outcome) ? 0 : 1;
 };
 

@@ -20,7 +20,11 @@ function targetOf(process: Process, valued: string, timeoutMs?: number) {
   const port = Number(uri.port ?? keyword('port') ?? flags.get('p', 'port') ?? env['PGPORT']) || 5432;
   const login = new RegExp(`^([^:\n]+):x:${process.credentials.uid}:`, 'm').exec(textOf(process, '/etc/passwd'))?.[1] ?? 'postgres';
   const user = uri.user ?? keyword('user') ?? flags.get('U', 'username') ?? flags.operands[1] ?? env['PGUSER'] ?? login;
-  const session: SqlRequest = { user, password: uri.password ?? keyword('password') ?? env['PGPASSWORD'] ?? '', database: uri.database ?? keyword('dbname') ?? env['PGDATABASE'] ?? user };
+  const session: SqlRequest = {
+    user,
+    password: uri.password ?? keyword('password') ?? env['PGPASSWORD'] ?? '',
+    database: uri.database ?? keyword('dbname') ?? env['PGDATABASE'] ?? user,
+  };
   const client = clientOf<SqlRequest, Outcome>(process, 'postgres', host.startsWith('/') ? '127.0.0.1' : host, port, timeoutMs);
   return { flags, host, port, session, query: (sql: string) => client.call({ ...session, sql }) };
 }
@@ -48,7 +52,9 @@ function tableOf(outcome: Outcome, isBare: boolean, separator: string | undefine
   const rule = widths.map((width) => '-'.repeat(width + 2)).join('+');
   const body = padded.map((row) => ` ${row.join(' | ')}`.trimEnd());
   const title = outcome.title ? [centred(outcome.title, rule.length).trimEnd()] : [];
-  return isBare ? [...body, ''] : [...title, ` ${head.map((name, at) => centred(name, widths[at]!)).join(' | ')} `, rule, ...body, count, ''];
+  return isBare
+    ? [...body, '']
+    : [...title, ` ${head.map((name, at) => centred(name, widths[at]!)).join(' | ')} `, rule, ...body, count, ''];
 }
 
 /** psql [-h HOST] [-U USER] [-d DATABASE] [-tA] [-c STATEMENTS | -f FILE | -l]. */
@@ -66,25 +72,38 @@ export const psql: Program = async (process) => {
   const run = async (statement: string): Promise<boolean> => {
     const outcome = await query(statement);
     if (outcome instanceof Refusal) {
-      code = await (isAway(outcome) ? complain(process, 'server closed the connection unexpectedly', 2) : complain(process, `ERROR:  ${outcome.message}`, failureCode));
+      code = await (isAway(outcome)
+        ? complain(process, 'server closed the connection unexpectedly', 2)
+        : complain(process, `ERROR:  ${outcome.message}`, failureCode));
       return code === 0;
     }
     session.database = outcome.database ?? session.database;
     if (outcome.warning) await complain(process, outcome.warning);
     const said = outcome.database ? `You are now connected to database "${outcome.database}" as user "${session.user}".` : outcome.tag;
-    const lines = outcome.rows ? tableOf(outcome, flags.has('t', 'tuples-only'), flags.has('A', 'no-align') ? (flags.get('F') ?? '|') : undefined) : [];
+    const lines = outcome.rows
+      ? tableOf(outcome, flags.has('t', 'tuples-only'), flags.has('A', 'no-align') ? (flags.get('F') ?? '|') : undefined)
+      : [];
     if (said && !flags.has('q', 'quiet')) lines.push(said);
     if (lines.length) await print(process, lines.join('\n'));
     return true;
   };
   const prompt = (isContinued: boolean): string => `${session.database}${isContinued ? '-' : '='}# `;
-  if (!scripts.length && process.terminal) await print(process, `psql (${process.env['PG_VERSION']})`, 'SIMULATED: it knows a small part of SQL, and \\l \\c \\d \\dt \\du \\q.', '');
-  for (const script of scripts.length ? scripts : [undefined]) await converse(process, { prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, true) }, script);
+  if (!scripts.length && process.terminal)
+    await print(
+      process,
+      `psql (${process.env['PG_VERSION']})`,
+      'SIMULATED: it knows a small part of SQL, and \\l \\c \\d \\dt \\du \\q.',
+      '',
+    );
+  for (const script of scripts.length ? scripts : [undefined])
+    await converse(process, { prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, true) }, script);
   return code;
 };
 
 /** createdb and dropdb. */
-export const databaseTool = (verb: string): Program => (process) => {
+export const databaseTool =
+  (verb: string): Program =>
+  (process) => {
     const [name] = flagsOf(process.argv, `${VALUED} O E`).operands;
     if (!name) return complain(process, `${process.name}: error: missing required argument database name`);
     return psql({ ...process, argv: [...process.argv, '-qdpostgres', '-c', `${verb} database "${name}"`] });

@@ -6,12 +6,18 @@ import { bitnamiDemand, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRI
 import { sqlAnswers, type SqlData } from './sql-server.ts';
 import { Refusal, serve } from './wire.ts';
 
-const DEMAND = 'Error: Database is uninitialized and superuser password is not specified.\n       You must specify POSTGRES_PASSWORD to a non-empty value for the\n       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".\n\n       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all\n       connections without a password. This is *not* recommended.';
+const DEMAND =
+  'Error: Database is uninitialized and superuser password is not specified.\n       You must specify POSTGRES_PASSWORD to a non-empty value for the\n       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".\n\n       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all\n       connections without a password. This is *not* recommended.';
 
-const tools = () => installed({ psql, pg_isready: pgIsReady, createdb: databaseTool('create'), dropdb: databaseTool('drop') }, ['/usr/bin', '/usr/local/bin']);
+const tools = () =>
+  installed({ psql, pg_isready: pgIsReady, createdb: databaseTool('create'), dropdb: databaseTool('drop') }, [
+    '/usr/bin',
+    '/usr/local/bin',
+  ]);
 
 async function start(process: Process, { publisher }: Edition, version: string, directory: string): Promise<undefined> {
-  const variable = (...names: string[]): string | undefined => setting(process, ...names.flatMap((name) => [`POSTGRES_${name}`, ...(publisher === 'official' ? [] : [`POSTGRESQL_${name}`])]));
+  const variable = (...names: string[]): string | undefined =>
+    setting(process, ...names.flatMap((name) => [`POSTGRES_${name}`, ...(publisher === 'official' ? [] : [`POSTGRESQL_${name}`])]));
   const user = variable('USER', 'USERNAME') ?? 'postgres';
   const database = variable('DB', 'DATABASE') ?? user;
   const store = await openStore(process, process.env['PGDATA'] ?? directory, 'postgres', (): SqlData => {
@@ -19,7 +25,10 @@ async function start(process: Process, { publisher }: Edition, version: string, 
     const isTrusting = variable('HOST_AUTH_METHOD') === 'trust';
     const demand = publisher === 'bitnami' ? bitnamiDemand(process, 'POSTGRESQL_PASSWORD') : publisher === 'official' && DEMAND;
     if (demand && !password && !isTrusting) throw new Refusal('demand', demand);
-    const others = publisher === 'official' || user === 'postgres' ? [] : [{ name: 'postgres', password: variable('POSTGRES_PASSWORD') ?? '', grants: ['*'] }];
+    const others =
+      publisher === 'official' || user === 'postgres'
+        ? []
+        : [{ name: 'postgres', password: variable('POSTGRES_PASSWORD') ?? '', grants: ['*'] }];
     return {
       isTrusting: isTrusting || !password,
       users: [{ name: user, password, grants: ['*'] }, ...others],
@@ -30,16 +39,37 @@ async function start(process: Process, { publisher }: Edition, version: string, 
   const banner = `PostgreSQL ${version} on x86_64-pc-linux-gnu, 64-bit`;
   const facts = { version: banner, pg_is_in_recovery: false, inet_server_addr: process.network.addresses[0] ?? null };
   // N: the answer to a client's first question, whether there is TLS.
-  const protocol = { name: 'postgres', hello: (text: string) => (text.startsWith('\0\0\0\b') ? 'N' : ''), answer: sqlAnswers(process, store, true, facts) };
+  const protocol = {
+    name: 'postgres',
+    hello: (text: string) => (text.startsWith('\0\0\0\b') ? 'N' : ''),
+    answer: sqlAnswers(process, store, true, facts),
+  };
   if (store.isNew) {
     await print(process, 'The files belonging to this database system will be owned by user "postgres".');
     const temporary = await serve(process, port, protocol, '127.0.0.1');
-    await runInitScripts(process, tools(), '.sql', 'psql -U "$POSTGRES_USER" -d "$POSTGRES_DB"', { POSTGRES_USER: user, POSTGRES_DB: database, PGHOST: '127.0.0.1', PGPORT: String(port) });
+    await runInitScripts(process, tools(), '.sql', 'psql -U "$POSTGRES_USER" -d "$POSTGRES_DB"', {
+      POSTGRES_USER: user,
+      POSTGRES_DB: database,
+      PGHOST: '127.0.0.1',
+      PGPORT: String(port),
+    });
     temporary.close();
   }
-  await print(process, '', store.isNew ? 'PostgreSQL init process complete; ready for start up.' : 'PostgreSQL Database directory appears to contain a database; Skipping initialization', '');
+  await print(
+    process,
+    '',
+    store.isNew
+      ? 'PostgreSQL init process complete; ready for start up.'
+      : 'PostgreSQL Database directory appears to contain a database; Skipping initialization',
+    '',
+  );
   await serve(process, port, protocol);
-  for (const line of [`starting ${banner}`, `listening on IPv4 address "0.0.0.0", port ${port}`, 'database system is ready to accept connections']) await print(process, `${plainTime(process)} UTC [${process.pid}] LOG:  ${line}`);
+  for (const line of [
+    `starting ${banner}`,
+    `listening on IPv4 address "0.0.0.0", port ${port}`,
+    'database system is ready to accept connections',
+  ])
+    await print(process, `${plainTime(process)} UTC [${process.pid}] LOG:  ${line}`);
   return undefined;
 }
 
@@ -49,7 +79,9 @@ export function postgres(edition: Edition): Software {
   const isBitnami = edition.publisher === 'bitnami';
   const directory = isBitnami ? '/bitnami/postgresql/data' : '/var/lib/postgresql/data';
   return {
-    name: 'postgres', ports: [5432], commands: ['postgres', 'run-postgresql', ...ENTRY_SCRIPTS],
+    name: 'postgres',
+    ports: [5432],
+    commands: ['postgres', 'run-postgresql', ...ENTRY_SCRIPTS],
     env: { PG_VERSION: version, PGDATA: directory },
     // The probe of Bitnami's chart looks for this mark.
     files: { [directory]: WRITABLE, ...(isBitnami ? { '/opt/bitnami/postgresql/tmp/.initialized': '' } : {}) },

@@ -35,7 +35,11 @@ export const WRITABLE: ImageFile = { directory: true, mode: 0o777 };
 
 /** Programs by their names, several to a key, as files of each directory. */
 export const installed = (programs: Executables, directories: readonly string[] = ['/usr/bin']): Executables =>
-  Object.fromEntries(Object.entries(programs).flatMap(([names, program]) => names.split(' ').flatMap((name) => directories.map((directory) => [`${directory}/${name}`, program] as const))));
+  Object.fromEntries(
+    Object.entries(programs).flatMap(([names, program]) =>
+      names.split(' ').flatMap((name) => directories.map((directory) => [`${directory}/${name}`, program] as const)),
+    ),
+  );
 
 /** The text of a file; empty where there is none. */
 export const textOf = ({ files }: Process, path: string): string => (files.stat(path)?.kind === 'file' ? files.readText(path) : '');
@@ -57,12 +61,14 @@ export const isoTime = ({ clock }: Process): string => new Date(clock.wallMs()).
 export const plainTime = (process: Process): string => isoTime(process).replace('T', ' ').slice(0, -1);
 
 /** Writes lines to standard output and gives exit code 0. */
-export const print = (process: Process, ...lines: readonly string[]): Promise<number> => process.stdout.write(lines.map((line) => `${line}\n`).join('')).then(() => 0);
+export const print = (process: Process, ...lines: readonly string[]): Promise<number> =>
+  process.stdout.write(lines.map((line) => `${line}\n`).join('')).then(() => 0);
 
 /** Writes a line to standard error and gives the exit code. */
 export const complain = (process: Process, line: string, code = 1): Promise<number> => process.stderr.write(`${line}\n`).then(() => code);
 
 /** What Bitnami's images say without a password; undefined where an empty one is allowed. */
 export const bitnamiDemand = (process: Process, variable: string): string | undefined =>
-  /^(yes|true|1)$/i.test(process.env['ALLOW_EMPTY_PASSWORD'] ?? '') ? undefined
+  /^(yes|true|1)$/i.test(process.env['ALLOW_EMPTY_PASSWORD'] ?? '')
+    ? undefined
     : `ERROR ==> The ${variable} environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes to allow the container to be started with blank passwords. This is recommended only for development.`;

@@ -19,7 +19,8 @@ export interface Scope {
 
 /** Comments, quoted texts, numbers, words and signs. Only MySQL knows backslashes. */
 export const sqlWords = (isPostgres: boolean): RegExp =>
-  isPostgres ? /--.*|\/\*[^]*?\*\/|\$\$[^]*?\$\$|'(?:[^']|'')*'|"[^"]*"|\d+\.\d+|[\p{L}\w]+|[<>!]=|<>|\|\||\S/gu
+  isPostgres
+    ? /--.*|\/\*[^]*?\*\/|\$\$[^]*?\$\$|'(?:[^']|'')*'|"[^"]*"|\d+\.\d+|[\p{L}\w]+|[<>!]=|<>|\|\||\S/gu
     : /--.*|#.*|\/\*[^]*?\*\/|'(?:[^'\\]|''|\\[^])*'|"(?:[^"\\]|\\[^])*"|`[^`]*`|\d+\.\d+|(?:@@)?[\p{L}\w]+|[<>!]=|<>|\\G|\S/gu;
 
 /** The length of a text up to the end of its first statement; 0 while that is open. */
@@ -68,7 +69,10 @@ export function isLike(text: string, pattern: string): boolean {
   for (const sign of pattern.split('')) {
     const [first] = ends;
     if (first === undefined) return false;
-    ends = sign === '%' ? Array.from({ length: text.length - first + 1 }, (_, at) => first + at) : ends.filter((at) => at < text.length && (sign === '_' || text[at] === sign)).map((at) => at + 1);
+    ends =
+      sign === '%'
+        ? Array.from({ length: text.length - first + 1 }, (_, at) => first + at)
+        : ends.filter((at) => at < text.length && (sign === '_' || text[at] === sign)).map((at) => at + 1);
   }
   return ends.includes(text.length);
 }
@@ -106,7 +110,10 @@ function readAggregate(scope: Scope, name: string): Expression {
 function readOperand(scope: Scope): Expression {
   const { tokens, facts } = scope;
   const word = tokens.peek().toLowerCase();
-  const constant = (value: Value): Expression => () => value;
+  const constant =
+    (value: Value): Expression =>
+    () =>
+      value;
   if (tokens.take('(')) {
     const inner = readExpression(scope);
     tokens.need(')');
@@ -120,14 +127,21 @@ function readOperand(scope: Scope): Expression {
   if (word[0] === "'" || (word[0] === '"' && !scope.isPostgres)) return constant(readName(scope));
   if (tokens.take('null', 'true', 'false')) return constant(word === 'null' ? null : word === 'true');
   if (tokens.take('count (', 'sum (', 'min (', 'max (', 'avg (')) return readAggregate(scope, word);
-  if (facts.has(word) && (tokens.take(`${word} ( )`) || (/^(@@|current_)/.test(word) && tokens.take(word)))) return constant(facts.get(word)!);
+  if (facts.has(word) && (tokens.take(`${word} ( )`) || (/^(@@|current_)/.test(word) && tokens.take(word))))
+    return constant(facts.get(word)!);
   if (tokens.peek(1) === '(' || ['select', 'distinct', 'case', 'from'].includes(word)) tokens.fail();
   const at = readColumn(scope);
   return (row) => row[at] ?? null;
 }
 
 /** From the weakest to the strongest. */
-const SIGNS = [['or'], ['and'], ['=', '!=', '<>', '<', '>', '<=', '>=', 'like', 'ilike', 'not like', 'is null', 'is not null', 'in ('], ['+', '-', '||'], ['*']] as const;
+const SIGNS = [
+  ['or'],
+  ['and'],
+  ['=', '!=', '<>', '<', '>', '<=', '>=', 'like', 'ilike', 'not like', 'is null', 'is not null', 'in ('],
+  ['+', '-', '||'],
+  ['*'],
+] as const;
 const COMPARISONS = 2;
 
 /** Reads an expression over the scope's columns. */
@@ -142,7 +156,8 @@ export function readExpression(scope: Scope, level = 0): Expression {
     if (sign.startsWith('is ')) whole = (row, rows) => (left(row, rows) === null) === (sign === 'is null');
     else if (sign === 'in (') {
       const items = tokens.list(() => readExpression(scope), ')');
-      whole = (row, rows) => items.reduce<Value>((any, item) => operate(scope, 'or', any, operate(scope, '=', left(row, rows), item(row, rows))), false);
+      whole = (row, rows) =>
+        items.reduce<Value>((any, item) => operate(scope, 'or', any, operate(scope, '=', left(row, rows), item(row, rows))), false);
     } else {
       const right = readExpression(scope, level + 1);
       whole = (row, rows) => operate(scope, sign, left(row, rows), right(row, rows));

@@ -29,9 +29,11 @@ interface Session extends Scope {
   readonly database: string | undefined;
 }
 
-const KNOWN = 'CREATE and DROP of databases, tables and users, GRANT, INSERT, UPDATE, DELETE, and SELECT from one table with WHERE, GROUP BY, ORDER BY and LIMIT';
+const KNOWN =
+  'CREATE and DROP of databases, tables and users, GRANT, INSERT, UPDATE, DELETE, and SELECT from one table with WHERE, GROUP BY, ORDER BY and LIMIT';
 
-const mayUse = ({ user, isPostgres }: Session, name: string): boolean => isPostgres || name.endsWith('_schema') || user.grants.includes('*') || user.grants.includes(name);
+const mayUse = ({ user, isPostgres }: Session, name: string): boolean =>
+  isPostgres || name.endsWith('_schema') || user.grants.includes('*') || user.grants.includes(name);
 
 function demandGrant(session: Session, name: string): void {
   if (!mayUse(session, name)) throw new Refusal('1044 (42000)', `Access denied for user '${session.user.name}'@'%' to database '${name}'`);
@@ -40,7 +42,10 @@ function demandGrant(session: Session, name: string): void {
 function databaseOf(session: Session, name = session.database): SqlData['databases'][number] {
   if (!name) throw new Refusal('1046 (3D000)', 'No database selected');
   demandGrant(session, name);
-  return named(session.data.databases, name) ?? refuse(session, '1049 (42000)', `Unknown database '${name}'`, `database "${name}" does not exist`);
+  return (
+    named(session.data.databases, name) ??
+    refuse(session, '1049 (42000)', `Unknown database '${name}'`, `database "${name}" does not exist`)
+  );
 }
 
 function readPlace(session: Session) {
@@ -52,7 +57,8 @@ function readPlace(session: Session) {
 
 /** The tables in which a server lists its databases and users. */
 function systemTable({ data }: Session, database: string, name: string): Table | undefined {
-  const column = name === 'pg_database' ? 'datname' : name === 'pg_roles' ? 'rolname' : database === 'mysql' && name === 'user' ? 'user' : '';
+  const column =
+    name === 'pg_database' ? 'datname' : name === 'pg_roles' ? 'rolname' : database === 'mysql' && name === 'user' ? 'user' : '';
   const rows = (name === 'pg_database' ? data.databases : data.users).map((item) => [item.name]);
   return column ? { name, owner: '', keys: [], columns: [{ name: column, type: 'text' }], rows } : undefined;
 }
@@ -74,8 +80,14 @@ function changeDatabase(session: Session, verb: string, isLenient: boolean): voi
   if (verb === 'drop') {
     if (!isLenient) databaseOf(session, name);
     data.databases = data.databases.filter((each) => each !== found);
-  } else if (!found) data.databases.push({ name, owner: tokens.take('owner =', 'with owner =', 'owner', 'with owner') ? readName(session) : user.name, tables: [] });
-  else if (!isLenient) refuse(session, '1007 (HY000)', `Can't create database '${name}'; database exists`, `database "${name}" already exists`);
+  } else if (!found)
+    data.databases.push({
+      name,
+      owner: tokens.take('owner =', 'with owner =', 'owner', 'with owner') ? readName(session) : user.name,
+      tables: [],
+    });
+  else if (!isLenient)
+    refuse(session, '1007 (HY000)', `Can't create database '${name}'; database exists`, `database "${name}" already exists`);
   if (/^(default|character|charset|collate|encoding|with)$/i.test(tokens.peek())) tokens.skipRest();
 }
 
@@ -100,14 +112,26 @@ function changeTable(session: Session, verb: string, isLenient: boolean): void {
 function changeUser(session: Session, verb: string, isLenient: boolean): void {
   const { tokens, data } = session;
   let granted: string | undefined;
-  if (verb === 'grant') while (!tokens.take('to')) if (tokens.next().toLowerCase() === 'on' && !session.isPostgres) granted = tokens.take('*') ?? readName(session);
+  if (verb === 'grant')
+    while (!tokens.take('to'))
+      if (tokens.next().toLowerCase() === 'on' && !session.isPostgres) granted = tokens.take('*') ?? readName(session);
   const name = readName(session);
   if (!session.user.grants.includes('*') && !(verb === 'alter' && name === session.user.name))
-    refuse(session, '1227 (42000)', 'Access denied; you need (at least one of) the CREATE USER privilege(s) for this operation', `permission denied to ${verb} role`);
+    refuse(
+      session,
+      '1227 (42000)',
+      'Access denied; you need (at least one of) the CREATE USER privilege(s) for this operation',
+      `permission denied to ${verb} role`,
+    );
   const found = named(data.users, name);
   if ((verb === 'create') === (found !== undefined)) {
     if (isLenient) return tokens.skipRest();
-    refuse(session, '1396 (HY000)', `Operation ${verb.toUpperCase()} USER failed for '${name}'@'%'`, `role "${name}" ${found ? 'already exists' : 'does not exist'}`);
+    refuse(
+      session,
+      '1396 (HY000)',
+      `Operation ${verb.toUpperCase()} USER failed for '${name}'@'%'`,
+      `role "${name}" ${found ? 'already exists' : 'does not exist'}`,
+    );
   }
   const user: Session['user'] = found ?? { name, password: '', grants: [] };
   data.users = [...data.users.filter((each) => each !== user), ...(verb === 'drop' ? [] : [user])];
@@ -122,20 +146,38 @@ function showMysql(session: Session): Outcome {
   const { tokens } = session;
   const names = (head: string, items: readonly { readonly name: string }[]): Outcome => {
     const pattern = tokens.take('like') ? readName(session) : '%';
-    return { head: [head], rows: items.filter(({ name }) => isLike(name, pattern)).map(({ name }) => [name]).sort() };
+    return {
+      head: [head],
+      rows: items
+        .filter(({ name }) => isLike(name, pattern))
+        .map(({ name }) => [name])
+        .sort(),
+    };
   };
   if (tokens.take('use')) return { database: databaseOf(session, readName(session)).name };
-  if (tokens.take('show databases', 'show schemas')) return names('Database', session.data.databases.filter(({ name }) => mayUse(session, name)));
+  if (tokens.take('show databases', 'show schemas'))
+    return names(
+      'Database',
+      session.data.databases.filter(({ name }) => mayUse(session, name)),
+    );
   if (tokens.take('show tables')) {
     const { name, tables } = databaseOf(session, tokens.take('from', 'in') && readName(session));
     return names(`Tables_in_${name}`, tables);
   }
-  if (tokens.take('show status', 'show global status')) return { head: ['Variable_name', 'Value'], rows: [['Uptime', String(session.facts.get('uptime'))]] };
+  if (tokens.take('show status', 'show global status'))
+    return { head: ['Variable_name', 'Value'], rows: [['Uptime', String(session.facts.get('uptime'))]] };
   tokens.need('describe', 'desc', 'show columns from');
   const { columns, keys } = readTable(session);
   const rows = columns.map(({ name, type, isRequired, preset, serial }, at): Row => {
     const key = keys.find((each) => each.columns.includes(at));
-    return [name, type, isRequired ? 'NO' : 'YES', key ? (key.isPrimary ? 'PRI' : 'UNI') : '', preset ?? null, serial === undefined ? '' : 'auto_increment'];
+    return [
+      name,
+      type,
+      isRequired ? 'NO' : 'YES',
+      key ? (key.isPrimary ? 'PRI' : 'UNI') : '',
+      preset ?? null,
+      serial === undefined ? '' : 'auto_increment',
+    ];
   });
   return { head: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'], rows };
 }
@@ -143,15 +185,31 @@ function showMysql(session: Session): Outcome {
 function showPostgres(session: Session): Outcome {
   const { tokens, data } = session;
   if (tokens.take('\\ c', '\\ connect')) return { database: databaseOf(session, readName(session)).name };
-  if (tokens.take('\\ l', '\\ list')) return { title: 'List of databases', head: ['Name', 'Owner', 'Encoding'], rows: data.databases.map(({ name, owner }) => [name, owner, 'UTF8']).sort() };
-  if (tokens.take('\\ du')) return { title: 'List of roles', head: ['Role name', 'Attributes'], rows: data.users.map(({ name, grants }) => [name, grants.includes('*') ? 'Superuser' : '']).sort() };
+  if (tokens.take('\\ l', '\\ list'))
+    return {
+      title: 'List of databases',
+      head: ['Name', 'Owner', 'Encoding'],
+      rows: data.databases.map(({ name, owner }) => [name, owner, 'UTF8']).sort(),
+    };
+  if (tokens.take('\\ du'))
+    return {
+      title: 'List of roles',
+      head: ['Role name', 'Attributes'],
+      rows: data.users.map(({ name, grants }) => [name, grants.includes('*') ? 'Superuser' : '']).sort(),
+    };
   tokens.need('\\ dt', '\\ d');
   if (tokens.peek()) {
     const { name, columns } = readTable(session);
-    return { title: `Table "public.${name}"`, head: ['Column', 'Type', 'Nullable', 'Default'], rows: columns.map((each) => [each.name, each.type, each.isRequired ? 'not null' : '', each.preset ?? '']) };
+    return {
+      title: `Table "public.${name}"`,
+      head: ['Column', 'Type', 'Nullable', 'Default'],
+      rows: columns.map((each) => [each.name, each.type, each.isRequired ? 'not null' : '', each.preset ?? '']),
+    };
   }
   const rows = databaseOf(session).tables.map(({ name, owner }) => ['public', name, 'table', owner]);
-  return rows.length ? { title: 'List of relations', head: ['Schema', 'Name', 'Type', 'Owner'], rows: rows.sort() } : { warning: 'Did not find any relations.' };
+  return rows.length
+    ? { title: 'List of relations', head: ['Schema', 'Name', 'Type', 'Owner'], rows: rows.sort() }
+    : { warning: 'Did not find any relations.' };
 }
 
 function execute(session: Session): Outcome {
@@ -177,7 +235,9 @@ function execute(session: Session): Outcome {
   return {
     tag: phrase.replace('user', 'role').toUpperCase(),
     count: Number(phrase === 'create database'),
-    ...(/\breferences\b|\bcheck *\(/i.test(tokens.since(0)) ? { warning: 'SIMULATED: the lab does not enforce foreign keys and checks.' } : {}),
+    ...(/\breferences\b|\bcheck *\(/i.test(tokens.since(0))
+      ? { warning: 'SIMULATED: the lab does not enforce foreign keys and checks.' }
+      : {}),
   };
 }
 
@@ -190,15 +250,25 @@ export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: 
       const isTrusted = isPostgres && (host === 'localhost' || data.isTrusting);
       const user = named(data.users, name);
       if (!user || !(isTrusted || (user.password === password && (password || !isPostgres)))) {
-        if (!isPostgres) throw new Refusal('1045 (28000)', `Access denied for user '${name}'@'${host}' (using password: ${password ? 'YES' : 'NO'})`);
-        throw isTrusted ? new Refusal('role', `role "${name}" does not exist`) : new Refusal('password', `password authentication failed for user "${name}"`);
+        if (!isPostgres)
+          throw new Refusal('1045 (28000)', `Access denied for user '${name}'@'${host}' (using password: ${password ? 'YES' : 'NO'})`);
+        throw isTrusted
+          ? new Refusal('role', `role "${name}" does not exist`)
+          : new Refusal('password', `password authentication failed for user "${name}"`);
       }
       const now = plainTime(process).slice(0, 19);
-      const facts = new Map<string, Value>(Object.entries({
-          ...ownFacts, now, current_timestamp: now, current_date: now.slice(0, 10), current_user: name, user: `${name}@${host}`,
+      const facts = new Map<string, Value>(
+        Object.entries({
+          ...ownFacts,
+          now,
+          current_timestamp: now,
+          current_date: now.slice(0, 10),
+          current_user: name,
+          user: `${name}@${host}`,
           [isPostgres ? 'current_database' : 'database']: database ?? null,
           uptime: Math.floor((process.clock.monotonicMs() - startedMs) / 1000),
-        }));
+        }),
+      );
       const tokens = new Tokens(sql, sqlWords(isPostgres), KNOWN);
       const session: Session = { tokens, isPostgres, facts, data, user, database, columns: [], isAggregate: false };
       if (database && !sql) databaseOf(session);
@@ -209,11 +279,18 @@ export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: 
 
 /** The cells of a result as text, the widths of its columns, and the cells padded to them: numbers to the right. */
 export function gridOf({ head = [], rows = [], scales }: Outcome, words: readonly [ofNull: string, ofFalse: string, ofTrue: string]) {
-  const cells = rows.map((row) => row.map((value, at) => {
+  const cells = rows.map((row) =>
+    row.map((value, at) => {
       if (value === null || typeof value === 'boolean') return words[value === null ? 0 : value ? 2 : 1];
       return typeof value === 'number' && scales?.[at] ? value.toFixed(scales[at]) : String(value);
-    }));
+    }),
+  );
   const widths = head.map((name, at) => cells.reduce((width, row) => Math.max(width, row[at]!.length), name.length));
   const areNumbers = head.map((_, at) => rows.some((row) => typeof row[at] === 'number'));
-  return { head, cells, widths, padded: cells.map((row) => row.map((cell, at) => (areNumbers[at] ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!)))) };
+  return {
+    head,
+    cells,
+    widths,
+    padded: cells.map((row) => row.map((cell, at) => (areNumbers[at] ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!)))),
+  };
 }

@@ -1,5 +1,16 @@
 /** One table of SQL: its definition, INSERT, SELECT, UPDATE and DELETE. Foreign keys and checks are taken with a warning. */
-import { compare, readColumn, readExpression, readName, refuse, sqlWords, type Expression, type Row, type Scope, type Value } from './sql-expression.ts';
+import {
+  compare,
+  readColumn,
+  readExpression,
+  readName,
+  refuse,
+  sqlWords,
+  type Expression,
+  type Row,
+  type Scope,
+  type Value,
+} from './sql-expression.ts';
 import { Tokens } from './tokens.ts';
 
 interface Column {
@@ -51,7 +62,10 @@ export function readDefinition(scope: Scope, table: Table): void {
   };
   if (constraint === 'primary key' || constraint === 'unique') {
     while (!tokens.take('(')) tokens.next();
-    addKey(constraint, tokens.list(() => readColumn(scope), ')'));
+    addKey(
+      constraint,
+      tokens.list(() => readColumn(scope), ')'),
+    );
   }
   if (constraint) {
     while (!isOver()) skip(tokens);
@@ -85,16 +99,31 @@ function scaleOf(type: string): number | null {
 
 /** A value as its column keeps it. */
 function fitted(scope: Scope, table: Table, { name, type, isRequired }: Column, value: Value): Value {
-  if (value === null) return isRequired ? refuse(scope, '1048 (23000)', `Column '${name}' cannot be null`, `null value in column "${name}" of relation "${table.name}" violates not-null constraint`) : null;
+  if (value === null)
+    return isRequired
+      ? refuse(
+          scope,
+          '1048 (23000)',
+          `Column '${name}' cannot be null`,
+          `null value in column "${name}" of relation "${table.name}" violates not-null constraint`,
+        )
+      : null;
   if (type.startsWith('bool')) return /^(t|y|on|[1-9])/i.test(String(value));
   const scale = scaleOf(type);
   if (scale !== null || /^(decimal|numeric|float|double|real)/.test(type)) {
     const kind = scale === 0 ? 'integer' : 'numeric';
-    if (value === '' || !Number.isFinite(+value)) refuse(scope, '1366 (HY000)', `Incorrect ${kind} value: '${value}' for column '${name}' at row 1`, `invalid input syntax for type ${kind}: "${value}"`);
+    if (value === '' || !Number.isFinite(+value))
+      refuse(
+        scope,
+        '1366 (HY000)',
+        `Incorrect ${kind} value: '${value}' for column '${name}' at row 1`,
+        `invalid input syntax for type ${kind}: "${value}"`,
+      );
     return scale === null ? +value : Number((+value).toFixed(scale));
   }
   const limit = Number(/char.*\((\d+)/.exec(type)?.[1]);
-  if ([...String(value)].length > limit) refuse(scope, '1406 (22001)', `Data too long for column '${name}' at row 1`, `value too long for type character varying(${limit})`);
+  if ([...String(value)].length > limit)
+    refuse(scope, '1406 (22001)', `Data too long for column '${name}' at row 1`, `value too long for type character varying(${limit})`);
   return String(value);
 }
 
@@ -104,7 +133,13 @@ function checkKeys(scope: Scope, { name, keys, rows, columns }: Table): void {
     const first = columns[key.columns[0] ?? 0]?.name;
     for (const values of rows.map((row) => key.columns.map((at) => row[at]))) {
       const text = scope.isPostgres ? JSON.stringify(values) : JSON.stringify(values).toLowerCase();
-      if (seen.has(text)) refuse(scope, '1062 (23000)', `Duplicate entry '${values.join('-')}' for key '${name}.${key.isPrimary ? 'PRIMARY' : first}'`, `duplicate key value violates unique constraint "${name}_${key.isPrimary ? 'pkey' : `${first}_key`}"`);
+      if (seen.has(text))
+        refuse(
+          scope,
+          '1062 (23000)',
+          `Duplicate entry '${values.join('-')}' for key '${name}.${key.isPrimary ? 'PRIMARY' : first}'`,
+          `duplicate key value violates unique constraint "${name}_${key.isPrimary ? 'pkey' : `${first}_key`}"`,
+        );
       if (!values.includes(null)) seen.add(text);
     }
   }
@@ -120,16 +155,25 @@ export function insert(scope: Scope, table: Table): Outcome {
     tokens.need('(');
     const values = tokens.list(() => (tokens.take('default') ? undefined : readExpression({ ...scope, columns: [] })([], [])), ')');
     const isMore = values.length > targets.length;
-    if (isMore || (values.length < targets.length && (listed || !isPostgres))) refuse(scope, '1136 (21S01)', "Column count doesn't match value count at row 1", `INSERT has more ${isMore ? 'expressions than target columns' : 'target columns than expressions'}`);
-    table.rows.push(table.columns.map((column, at) => {
+    if (isMore || (values.length < targets.length && (listed || !isPostgres)))
+      refuse(
+        scope,
+        '1136 (21S01)',
+        "Column count doesn't match value count at row 1",
+        `INSERT has more ${isMore ? 'expressions than target columns' : 'target columns than expressions'}`,
+      );
+    table.rows.push(
+      table.columns.map((column, at) => {
         let value = values[targets.indexOf(at)];
-        if (value === undefined && column.preset) value = readExpression({ ...scope, tokens: new Tokens(column.preset, sqlWords(isPostgres), '') })([], []);
+        if (value === undefined && column.preset)
+          value = readExpression({ ...scope, tokens: new Tokens(column.preset, sqlWords(isPostgres), '') })([], []);
         if (column.serial !== undefined) {
           value ??= ++column.serial;
           if (!isPostgres) column.serial = Math.max(column.serial, Number(value));
         }
         return fitted(scope, table, column, value ?? null);
-      }));
+      }),
+    );
   });
   checkKeys(scope, table);
   return { tag: `INSERT 0 ${count}`, count };
@@ -172,7 +216,14 @@ function readOutputs(scope: Scope): { name: string; of: Expression }[] {
   const [from, of] = [tokens.at, readExpression(scope)];
   const text = tokens.since(from).replace(/^[a-z]\w*\.(\w+)$/i, '$1');
   if (tokens.take('as')) return [{ name: readName(scope), of }];
-  return [{ name: scope.isPostgres ? (/^"?([a-z_]\w*)"?(\(.*\))?$/.exec(text.toLowerCase())?.[1] ?? '?column?') : text.replace(/^(['"`])(.*)\1$/, '$2'), of }];
+  return [
+    {
+      name: scope.isPostgres
+        ? (/^"?([a-z_]\w*)"?(\(.*\))?$/.exec(text.toLowerCase())?.[1] ?? '?column?')
+        : text.replace(/^(['"`])(.*)\1$/, '$2'),
+      of,
+    },
+  ];
 }
 
 /** SELECT, after that word. The table is read first, since the outputs name its columns. */

@@ -9,7 +9,11 @@ export class Tokens {
   private depth = 0;
   private readonly words: readonly RegExpExecArray[];
 
-  constructor(private readonly text: string, pattern: RegExp, private readonly known: string) {
+  constructor(
+    private readonly text: string,
+    pattern: RegExp,
+    private readonly known: string,
+  ) {
     this.words = [...text.matchAll(pattern)].filter(([word]) => !/^(--|\/[*/]|#|;)/.test(word));
   }
 
@@ -67,7 +71,9 @@ export class Tokens {
 }
 
 /** A text with its backslashes read. */
-export const unescaped = (text: string): string => text.replace(/\\([^])/g, (_, letter: string) => (letter === 'n' ? '\n' : letter === 't' ? '\t' : letter));
+export const unescaped = (text: string): string =>
+  text.replace(/\\([^])/g, (_, letter: string) => (letter === 'n' ? '\n' : letter === 't' ? '\t' : letter));
 
 /** The item of that name. */
-export const named = <Item extends { readonly name: string }>(items: readonly Item[], name: string | undefined): Item | undefined => items.find((item) => item.name === name);
+export const named = <Item extends { readonly name: string }>(items: readonly Item[], name: string | undefined): Item | undefined =>
+  items.find((item) => item.name === name);

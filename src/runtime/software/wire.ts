@@ -6,7 +6,10 @@ import { DnsError, lookUp, NetworkError, type Connection, type Listener, type Me
 
 /** A request that was not carried out. Kinds of the way there: `name`, `refused`, `timeout`, `lost`; servers have their own. */
 export class Refusal extends Error {
-  constructor(readonly kind: string, message = '') {
+  constructor(
+    readonly kind: string,
+    message = '',
+  ) {
     super(message);
   }
 }
@@ -17,11 +20,14 @@ export function refusalOf(error: unknown): Refusal {
   if (error instanceof DnsError) return new Refusal('name', 'Name or service not known');
   if (!(error instanceof NetworkError)) throw error;
   if (error.code === 'ECONNREFUSED') return new Refusal('refused', 'Connection refused');
-  return error.code === 'ETIMEDOUT' || error.code === 'EHOSTUNREACH' ? new Refusal('timeout', 'Connection timed out') : new Refusal('lost', 'Connection reset by peer');
+  return error.code === 'ETIMEDOUT' || error.code === 'EHOSTUNREACH'
+    ? new Refusal('timeout', 'Connection timed out')
+    : new Refusal('lost', 'Connection reset by peer');
 }
 
 /** What the real software may well do, and the lab's does not. */
-export const unknown = (what: string, known: string): Refusal => new Refusal('unknown', `SIMULATED: the lab does not know "${what.trim().replace(/\s+/g, ' ').slice(0, 60)}". It knows ${known}.`);
+export const unknown = (what: string, known: string): Refusal =>
+  new Refusal('unknown', `SIMULATED: the lab does not know "${what.trim().replace(/\s+/g, ' ').slice(0, 60)}". It knows ${known}.`);
 
 /** One server's side of the talk. */
 export interface Protocol<Request> {
@@ -39,15 +45,25 @@ const REQUEST_CPU_MS = 0.3;
 const ANSWER_TIMEOUT_MS = 10_000;
 
 /** What came as text or bytes; undefined for an object. */
-export const textIn = (message: Message | undefined): string | undefined => typeof message === 'string' ? message : message instanceof Uint8Array ? new TextDecoder().decode(message) : undefined;
+export const textIn = (message: Message | undefined): string | undefined =>
+  typeof message === 'string' ? message : message instanceof Uint8Array ? new TextDecoder().decode(message) : undefined;
 
 /** Listens and has each connection talked with until the talk or the client ends. Throws Refusal where the port cannot be had. */
-export function accept(process: Process, port: number, talk: (connection: Connection) => Promise<void>, address?: string): Promise<Listener> {
-  return process.network.listen(port, address ? { address } : {}, (connection) => {
-      void talk(connection).catch((error: unknown) => {
+export function accept(
+  process: Process,
+  port: number,
+  talk: (connection: Connection) => Promise<void>,
+  address?: string,
+): Promise<Listener> {
+  return process.network
+    .listen(port, address ? { address } : {}, (connection) => {
+      void talk(connection)
+        .catch((error: unknown) => {
           if (!(error instanceof NetworkError)) process.telemetry.log('error', String(error));
-        }).then(() => connection.close());
-    }).catch((error: unknown) => {
+        })
+        .then(() => connection.close());
+    })
+    .catch((error: unknown) => {
       throw error instanceof NetworkError ? new Refusal('bind', `could not bind to port ${port}: ${error.message}`) : error;
     });
 }
@@ -77,7 +93,13 @@ export function serve<Request>(process: Process, port: number, protocol: Protoco
 export function nextMessage({ clock }: Process, connection: Connection, timeoutMs: number): Promise<Message> {
   return new Promise((resolve, reject) => {
     const stop = clock.after(timeoutMs, () => reject(new NetworkError('ETIMEDOUT', 'i/o timeout')));
-    connection.receive().finally(stop).then((message) => (message === undefined ? reject(new NetworkError('ECONNRESET', 'connection reset by peer')) : resolve(message)), reject);
+    connection
+      .receive()
+      .finally(stop)
+      .then(
+        (message) => (message === undefined ? reject(new NetworkError('ECONNRESET', 'connection reset by peer')) : resolve(message)),
+        reject,
+      );
   });
 }
 

@@ -6,7 +6,18 @@ import { FileError, type Process, type Program } from '#host';
 import { untilTold } from '../http-server.ts';
 import { converse, flagsOf, partsOfUri } from './command-line.ts';
 import { openStore } from './data-directory.ts';
-import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, textOf, WRITABLE, type Edition, type Software } from './software.ts';
+import {
+  complain,
+  ENTRY_SCRIPTS,
+  installed,
+  plainTime,
+  print,
+  setting,
+  textOf,
+  WRITABLE,
+  type Edition,
+  type Software,
+} from './software.ts';
 import { clientOf, isAway, Refusal, serve, unknown } from './wire.ts';
 
 /** By path. A deleted znode stays with null, so that a server that missed it does not bring it back. */
@@ -27,14 +38,21 @@ function merge(tree: Tree, other: Tree): Tree {
 
 function command(tree: Tree, words: readonly string[]): string[] {
   const [verb = '', path = '', data = ''] = words;
-  if (!['create', 'get', 'set', 'ls', 'delete'].includes(verb) || path.startsWith('-')) throw unknown(words.join(' '), 'create, get, set, ls and delete, without flags');
+  if (!['create', 'get', 'set', 'ls', 'delete'].includes(verb) || path.startsWith('-'))
+    throw unknown(words.join(' '), 'create, get, set, ls and delete, without flags');
   if (!path.startsWith('/')) throw new Refusal('path', 'Path must start with / character');
   const parentOf = (each: string): string => each.slice(0, each.lastIndexOf('/')) || '/';
   const exists = (each: string): boolean => each === '/' || typeof tree[each]?.data === 'string';
   if (!exists(verb === 'create' ? parentOf(path) : path)) throw new Refusal('node', `Node does not exist: ${path}`);
   const children = Object.keys(tree).filter((each) => each !== path && exists(each) && parentOf(each) === path);
   if (verb === 'get') return [tree[path]?.data ?? ''];
-  if (verb === 'ls') return [`[${children.map((each) => each.split('/').pop()).sort().join(', ')}]`];
+  if (verb === 'ls')
+    return [
+      `[${children
+        .map((each) => each.split('/').pop())
+        .sort()
+        .join(', ')}]`,
+    ];
   if (verb === 'create' && exists(path)) throw new Refusal('node', `Node already exists: ${path}`);
   if (verb === 'delete' && children.length) throw new Refusal('node', `Node not empty: ${path}`);
   tree[path] = { data: verb === 'delete' ? null : data, zxid: Object.values(tree).reduce((last, { zxid }) => Math.max(last, zxid), 0) + 1 };
@@ -45,7 +63,10 @@ function command(tree: Tree, words: readonly string[]): string[] {
 function configurationOf(process: Process, usual: string) {
   const flags = flagsOf(process.argv, '');
   const [, set, ordinal = '0'] = /^(.*)-(\d+)$/.exec(process.hostname) ?? [];
-  const domain = textOf(process, '/etc/hosts').split(/\s+/).find((name) => name.startsWith(`${process.hostname}.`))?.slice(process.hostname.length);
+  const domain = textOf(process, '/etc/hosts')
+    .split(/\s+/)
+    .find((name) => name.startsWith(`${process.hostname}.`))
+    ?.slice(process.hostname.length);
   const count = set && domain ? Math.min(Number(flags.get('servers') ?? process.env['ZK_REPLICAS']) || 0, 255) : 0;
   const listed = setting(process, 'ZOO_SERVERS', 'ZOOKEEPER_SERVERS')?.match(/[\w.-]+(?=:\d+:\d+)/g);
   return {
@@ -62,7 +83,10 @@ async function start(process: Process, version: string, usual: string): Promise<
   const store = await openStore<Tree>(process, directory, 'znodes', () => ({ '/zookeeper': { data: '', zxid: 0 } }));
   try {
     process.files.write(`${directory}/myid`, `${id}\n`);
-    process.files.write(`${HOME}/conf/zoo.cfg`, `clientPort=${port}\ndataDir=${directory}\n${servers.map((host, at) => `server.${at + 1}=${host}:${QUORUM_PORT}:3888\n`).join('')}`);
+    process.files.write(
+      `${HOME}/conf/zoo.cfg`,
+      `clientPort=${port}\ndataDir=${directory}\n${servers.map((host, at) => `server.${at + 1}=${host}:${QUORUM_PORT}:3888\n`).join('')}`,
+    );
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     await log(`WARN  ${error.path}: ${error.message}`);
@@ -72,7 +96,11 @@ async function start(process: Process, version: string, usual: string): Promise<
   const exchange = async (): Promise<string | undefined> => {
     if (servers.length < 2) return 'standalone';
     const own = await hear({});
-    const answers = await Promise.all(servers.map(async (host, at) => (at + 1 === id ? own : clientOf<Tree, Tree>(process, 'quorum', host, QUORUM_PORT, PEER_TIMEOUT_MS).once(own))));
+    const answers = await Promise.all(
+      servers.map(async (host, at) =>
+        at + 1 === id ? own : clientOf<Tree, Tree>(process, 'quorum', host, QUORUM_PORT, PEER_TIMEOUT_MS).once(own),
+      ),
+    );
     const trees = answers.filter((each): each is Tree => !(each instanceof Refusal));
     for (const tree of trees) await hear(tree);
     return trees.length * 2 <= servers.length ? undefined : trees.at(-1) === own ? 'leader' : 'follower';
@@ -125,16 +153,28 @@ const zkCli: Program = async (process) => {
 export function zookeeper({ publisher, version = '3.9.3' }: Edition): Software {
   const directory = { official: '/data', bitnami: '/bitnami/zookeeper/data', other: '/var/lib/zookeeper/data' }[publisher];
   const zkServer: Program = async (process) => {
-    if (process.argv[0] === 'start-foreground') return start(process, version, directory).then(() => untilTold(process)).then(() => 0);
+    if (process.argv[0] === 'start-foreground')
+      return start(process, version, directory)
+        .then(() => untilTold(process))
+        .then(() => 0);
     if (process.argv[0] !== 'status') throw unknown(process.argv.join(' '), 'status and start-foreground');
     const answer = await ask(process, 'srvr');
-    return answer instanceof Refusal || !answer[1] ? complain(process, 'Error contacting service. It is probably not running.') : print(process, answer[1]);
+    return answer instanceof Refusal || !answer[1]
+      ? complain(process, 'Error contacting service. It is probably not running.')
+      : print(process, answer[1]);
   };
   const programs = { 'zkServer.sh': zkServer, 'zkCli.sh': zkCli, 'zkOk.sh': ready, 'zookeeper-ready': ready };
   return {
-    name: 'zookeeper', ports: [CLIENT_PORT, QUORUM_PORT], commands: ['start-zookeeper', 'zookeeper-server-start', 'run', ...ENTRY_SCRIPTS],
+    name: 'zookeeper',
+    ports: [CLIENT_PORT, QUORUM_PORT],
+    commands: ['start-zookeeper', 'zookeeper-server-start', 'run', ...ENTRY_SCRIPTS],
     // Links, since the tutorial makes the probe fail by removing the file behind one.
-    files: { [directory]: WRITABLE, [`${HOME}/conf`]: WRITABLE, [`${HOME}/bin`]: WRITABLE, ...Object.fromEntries(Object.keys(programs).map((name) => [`/usr/bin/${name}`, { link: `${HOME}/bin/${name}` }])) },
+    files: {
+      [directory]: WRITABLE,
+      [`${HOME}/conf`]: WRITABLE,
+      [`${HOME}/bin`]: WRITABLE,
+      ...Object.fromEntries(Object.keys(programs).map((name) => [`/usr/bin/${name}`, { link: `${HOME}/bin/${name}` }])),
+    },
     tools: () => installed(programs, [`${HOME}/bin`]),
     start: (process) => start(process, version, directory),
   };

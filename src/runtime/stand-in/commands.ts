@@ -54,6 +54,9 @@ export const unknownCommand =
     if (/^grpc.health.probe/.test(name)) return grpcHealthProbe(process);
     const given = wrapped(process, programs());
     if (given) return given;
+    // A tool of the software works under any directory, and one that somebody has removed stays missing.
+    const [path, tool] = Object.entries(original.software?.tools() ?? {}).find(([each]) => baseName(each) === name) ?? [];
+    if (path && tool) return files.stat(path) ? tool(process) : stderr.write(`sh: ${name}: not found\n`).then(() => 127);
     const hints = readHints(files);
     const isMain = MAIN_VARIABLE in process.env && !(process.terminal && process.pid !== 1 && !mentions(hints.command, name));
     const isServer = isMain

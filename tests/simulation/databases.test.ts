@@ -1,0 +1,257 @@
+/** The small databases and brokers, typed at as the tutorials of Kubernetes do it. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+
+/** A StatefulSet with its headless Service, a claim at `data`, and a probe. */
+const set = (name: string, image: string, data: string, probe: string, more = '', replicas = 1): string => `---
+{apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {clusterIP: None, selector: {app: ${name}}}}
+---
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: ${name}}, spec: {serviceName: ${name}, replicas: ${replicas}, selector: {matchLabels: {app: ${name}}},
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}],
+  template: {metadata: {labels: {app: ${name}}}, spec: {securityContext: {runAsUser: 1000, fsGroup: 1000}, volumes: [{name: init, configMap: {name: init}}],
+    containers: [{name: main, image: "${image}", readinessProbe: {periodSeconds: 3, exec: {command: [bash, -c, "${probe}"]}},
+      volumeMounts: [{name: data, mountPath: ${data}}, {name: init, mountPath: /docker-entrypoint-initdb.d}], ${more}}]}}}}
+`;
+const env = (variables: Record<string, string>): string =>
+  `env: ${JSON.stringify(Object.entries(variables).map(([name, value]) => ({ name, value })))}`;
+
+const MANIFESTS = [
+  `apiVersion: v1
+kind: ConfigMap
+metadata: {name: init}
+data:
+  a.sql: |
+    -- the shop's goods
+    CREATE TABLE socks (id SERIAL PRIMARY KEY,
+      name VARCHAR(9) NOT NULL, price DECIMAL(5,2) DEFAULT 1);
+    INSERT INTO socks (name, price) VALUES ('red', 12.5), ('it''s;', 3), ('blue', NULL);
+  b.js: |
+    db = db.getSiblingDB('shop');
+    db.socks.insertMany([{_id: 1, n: 5},
+      {_id: 2, n: 20}, {_id: 3, n: 1}])
+`,
+  set(
+    'my',
+    'mysql:8.4',
+    '/var/lib/mysql',
+    'mysqladmin ping',
+    env({ MYSQL_ROOT_PASSWORD: 'pw', MYSQL_DATABASE: 'shop', MYSQL_USER: 'ann', MYSQL_PASSWORD: 'a' }),
+  ),
+  set('pg', 'postgres:17', '/var/lib/postgresql/data', 'pg_isready', env({ POSTGRES_PASSWORD: 'pw' })),
+  set(
+    'mongo',
+    'mongo:7',
+    '/data/db',
+    "mongosh --eval 'db.adminCommand({ping: 1})'",
+    env({ MONGO_INITDB_ROOT_USERNAME: 'u', MONGO_INITDB_ROOT_PASSWORD: 'pw' }),
+  ),
+  set(
+    'zk',
+    'registry.k8s.io/kubernetes-zookeeper:1.0-3.4.10',
+    '/var/lib/zookeeper',
+    'zookeeper-ready 2181',
+    'command: [sh, -c, exec start-zookeeper --servers=3]',
+    3,
+  ),
+  set('ring', 'gcr.io/google-samples/cassandra:v13', '/cassandra_data', '/ready-probe.sh', env({ CASSANDRA_SEEDS: 'ring-0.ring' }), 2),
+].join('');
+
+describe('small databases', () => {
+  let student: Student;
+  /** All that the lines print, each with its exit code unless that is 0. */
+  const typed = async (...lines: string[]): Promise<string> => {
+    let text = '';
+    for (const line of lines) {
+      const { stdout, stderr, exitCode } = (await student.attempt(line, 60_000)) ?? expect.fail(`${line} hangs`);
+      text += `${stdout}${stderr}${exitCode ? `[${exitCode}]\n` : ''}`;
+    }
+    return text.replace(/^command terminated.*\n|^.*Using a password.*\n| It knows.*| +$/gm, '').replace(/10(\.\d+){3}/g, 'IP');
+  };
+  const inPod = (pod: string, ...lines: string[]): Promise<string> => typed(...lines.map((line) => `kubectl exec ${pod} -- ${line}`));
+
+  beforeAll(async () => {
+    student = await bootedCluster('databases', { controlPlanes: 1, workers: 1 });
+    await student.sh(`kubectl apply -f - <<'E'\n${MANIFESTS}E`);
+    await student.sh(
+      'for i in mariadb rabbitmq memcached apache/kafka bitnami/redis; do kubectl run ${i#*/} --image $i --env REDIS_PASSWORD=pw --restart Never; done',
+    );
+    await student.simulation.run(60_000);
+  }, BOOT_LIMIT_MS);
+
+  it('pass their probes, and demand a password', async () => {
+    expect(await typed('kubectl get sts --no-headers | cut -c1-11', 'kubectl logs mariadb | grep -o ".ERROR.*"')).toMatchInlineSnapshot(`
+      "mongo   1/1
+      my      1/1
+      pg      1/1
+      ring    2/2
+      zk      3/3
+      [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified
+      "
+    `);
+  });
+
+  it('MySQL lets users into their databases, and a statement that fails changes nothing', async () => {
+    expect(
+      await inPod(
+        'my-0',
+        `mysql -ppw shop -e "insert into socks (id, name) values (7, 'x'), (1, 'y')"`,
+        `mysql -ppw shop -e "delete from socks limit 1"`,
+        `mysql -h my -uann -pa -te "use shop; insert into socks (name) values ('new'); select * from socks where price > 2 or name like 'N%' order by price desc"`,
+        'mysql -uann -pa -e "create database other"',
+        'mysql -h my -pwrong',
+        'mysqladmin -h pg ping',
+      ),
+    ).toMatchInlineSnapshot(`
+      "ERROR 1062 (23000) at line 1: Duplicate entry '1' for key 'socks.PRIMARY'
+      [1]
+      ERROR 1064 (42000) at line 1: SIMULATED: the lab does not know "limit 1".
+      [1]
+      +----+-------+-------+
+      | id | name  | price |
+      +----+-------+-------+
+      |  1 | red   | 12.50 |
+      |  2 | it's; |  3.00 |
+      |  4 | new   |  1.00 |
+      +----+-------+-------+
+      ERROR 1044 (42000) at line 1: Access denied for user 'ann'@'%' to database 'other'
+      [1]
+      ERROR 1045 (28000): Access denied for user 'root'@'IP' (using password: YES)
+      [1]
+      mysqladmin: connect to server at 'pg' failed
+      error: 'Can't connect to MySQL server on 'pg:3306' (111)'
+      [1]
+      "
+    `);
+  });
+
+  it('MySQL keeps data and password for a new pod that is given none', async () => {
+    await student.sh('kubectl set env sts/my MYSQL_ROOT_PASSWORD- && kubectl rollout status sts/my');
+    await student.simulation.run(31_000);
+    expect(
+      await typed(
+        'echo "select count(*) from shop.socks" | kubectl run -iq --rm --image=mysql:5.6 --restart=Never client -- mysql -h my -ppw',
+      ),
+    ).toMatchInlineSnapshot(`
+      "count(*)
+      4
+      "
+    `);
+  });
+
+  it('PostgreSQL trusts its own pod and asks others for the password', async () => {
+    expect(
+      await inPod(
+        'pg-0',
+        `psql -U postgres -c "update socks set price = price * 2 where id in (1, 3); delete from socks where price is null" -c "select * from socks order by name" -c '\\dt'`,
+        'psql postgres://postgres:pw@pg/postgres -tAc "select count(*), max(id) from socks"',
+        'psql -h pg -U postgres',
+        'psql -U postgres -c "select size from socks"',
+        'pg_isready -h my',
+      ),
+    ).toMatchInlineSnapshot(`
+      "UPDATE 2
+      DELETE 1
+       id | name  | price
+      ----+-------+-------
+        2 | it's; |  3.00
+        1 | red   | 25.00
+      (2 rows)
+
+               List of relations
+       Schema | Name  | Type  |  Owner
+      --------+-------+-------+----------
+       public | socks | table | postgres
+      (1 row)
+
+      2|2
+      psql: error: connection to server at "pg", port 5432 failed: fe_sendauth: no password supplied
+      [2]
+      ERROR:  column "size" does not exist
+      [1]
+      my:5432 - no response
+      [2]
+      "
+    `);
+  });
+
+  it('MongoDB finds, changes and counts for those who log in', async () => {
+    expect(
+      await inPod(
+        'mongo-0',
+        `mongosh mongodb://u:pw@mongo/shop --eval 'db.socks.updateOne({_id: 1}, {$inc: {n: 1}}); db.socks.find({n: {$gt: 1}}).sort({n: -1})'`,
+        `mongosh -u u -p pw shop --eval 'db.socks.deleteMany({n: {$lte: 6}}); db.socks.countDocuments()'`,
+        `mongosh shop --eval 'db.socks.find()'`,
+        `mongosh --eval 'while (true) {}'`,
+        'mongosh --host pg',
+      ),
+    ).toMatchInlineSnapshot(`
+      "[ { _id: 2, n: 20 }, { _id: 1, n: 6 } ]
+      1
+      MongoServerError: Command find requires authentication
+      [1]
+      SIMULATED: the lab does not know "while (true) {}".
+      [1]
+      MongoNetworkError: connect ECONNREFUSED pg:27017
+      [1]
+      "
+    `);
+  });
+
+  it('ZooKeeper shares a znode, and serves only with a majority', async () => {
+    await inPod('zk-0', 'zkCli.sh create /hello world');
+    expect(
+      await inPod(
+        'zk-2',
+        'zkCli.sh get /hello',
+        'cat /var/lib/zookeeper/data/myid',
+        'zkServer.sh status',
+        'rm /opt/zookeeper/bin/zookeeper-ready',
+        'sh -c "zookeeper-ready 2181"',
+      ),
+    ).toMatchInlineSnapshot(`
+      "Connecting to localhost:2181
+      world
+      3
+      Mode: leader
+      "
+    `);
+    await student.sh('kubectl scale sts zk --replicas 1 && kubectl wait --for=delete pod/zk-1');
+    expect(await inPod('zk-0', 'zkCli.sh get /hello', 'sh -c "echo ruok | nc localhost 2181"')).toMatchInlineSnapshot(`
+      "Connecting to localhost:2181
+      KeeperErrorCode = ConnectionLoss for /hello
+      [1]
+      imok"
+    `);
+  });
+
+  it('Cassandra shows a drained node as down', async () => {
+    expect(await inPod('ring-1', 'nodetool status | grep -c ^UN', 'nodetool drain', '/ready-probe.sh')).toBe('2\n[1]\n');
+    expect(await inPod('ring-0', 'nodetool status | grep -o ^[UD]N')).toBe('UN\nDN\n');
+  });
+
+  it('brokers and caches answer their tools', async () => {
+    expect(
+      await typed(
+        'kubectl exec rabbitmq -- rabbitmq-diagnostics -q ping',
+        'kubectl exec rabbitmq -- rabbitmqctl -n rabbit@pg status',
+        'kubectl exec kafka -- sh -c "kafka-topics.sh --create --topic orders; kafka-topics.sh --list"',
+        'kubectl exec redis -- sh -c "redis-cli ping; redis-cli -a pw ping"',
+        `printf 'set a 0 0 2\\nhi\\nget a\\nquit\\n' | kubectl exec -i memcached -- nc localhost 11211 | tr -d '\\r'`,
+      ),
+    ).toMatchInlineSnapshot(`
+      "Ping succeeded
+      Error: unable to perform an operation on node 'rabbit@pg'.
+      [69]
+      Created topic orders.
+      orders
+      NOAUTH Authentication required.
+
+      PONG
+      STORED
+      VALUE a 0 2
+      hi
+      END
+      "
+    `);
+  });
+});
