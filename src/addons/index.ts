@@ -11,3 +11,6 @@ export { ingressNginx, waitShutdown } from './ingress/controller.ts';
 export { webhookCertgen } from './ingress/certgen.ts';
 export { csiDriver } from './storage/csi-driver.ts';
 export { fileServer } from './storage/file-server.ts';
+export { BALANCER_RANGE, INSTANCES_FILE, type Instance } from './cloud/cloud-api.ts';
+export { cloudControllerManager } from './cloud/cloud-controller-manager.ts';
+export { labCloud } from './cloud/lab-cloud.ts';

@@ -1,10 +1,12 @@
-/** The images only the control plane's hosts carry: etcd, kube-apiserver and kube-controller-manager, as kubeadm's manifests name them. */
+/** The images only the control plane's hosts carry: etcd, kube-apiserver and the controller managers, as their manifests name them. */
+import { cloudControllerManager } from '#addons';
 import { kubeApiserver } from '#apiserver';
 import { kubeControllerManager } from '#controllers';
 import { etcd } from '#etcd';
 import { etcdctl } from '#etcdctl';
 import type { Program } from '#host';
 import { createCatalogue, genericServer, type Catalogue } from '#runtime';
+import { CLOUD_MANAGER_REPOSITORY } from './cloud-manager-objects.ts';
 import { withManual } from './component-command-line.ts';
 import { apiServerFlags } from './component-flags/kube-apiserver.ts';
 import { controllerManagerFlags } from './component-flags/leading-components.ts';
@@ -61,6 +63,15 @@ export const controlPlaneCatalogue = (kubernetesVersion: string): Catalogue =>
         sizeBytes: 27_635_030,
         cpuMillis: 15,
         memoryBytes: 60 * MIB,
+      }),
+      componentImage({
+        repository: CLOUD_MANAGER_REPOSITORY,
+        version: kubernetesVersion,
+        program: cloudControllerManager,
+        path: '/usr/local/bin/cloud-controller-manager',
+        sizeBytes: 21_400_000,
+        cpuMillis: 3,
+        memoryBytes: 25 * MIB,
       }),
       ...nodeImages(kubernetesVersion),
     ],

@@ -5,6 +5,7 @@
 import { loadKubeconfig, resources, restClient } from '#client';
 import { applyInitObjects, createOrUpdate, initObjects, markControlPlane, newToken } from '#kubeadm';
 import type { Process } from '#host';
+import { cloudManagerObjects } from './cloud-manager-objects.ts';
 import { nodeNetworkObjects } from './node-network-access.ts';
 import type { PlannedCluster } from './provisioning.ts';
 import { standardStorageClass } from './standard-storage-class.ts';
@@ -31,7 +32,7 @@ async function until(process: Process, act: () => Promise<unknown>): Promise<voi
 }
 
 /** The unit; it ends with 0 when everything stands and is not restarted then. */
-export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluster): Unit => ({
+export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluster, cloudAddress?: string): Unit => ({
   name: 'kubeadm-init',
   argv: [],
   restartMs: RETRY_MS,
@@ -59,6 +60,7 @@ export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluste
       ...initObjects(crypto, pki, configuration, controlPlanes[0]!, newToken(process), clock.wallMs()),
       ...nodeNetworkObjects(),
       standardStorageClass(),
+      ...(cloudAddress ? cloudManagerObjects(configuration, cloudAddress) : []),
     ];
     await until(process, async () => {
       await client.get(resources.namespaces, 'kube-public');

@@ -3,6 +3,7 @@ import { RELEASE_VARIABLE } from '#client';
 import type { management } from '#contracts';
 import type { Program } from '#host';
 import { installedRelease } from '#node-tools';
+import { cloudAddressOf } from './cloud-machines.ts';
 import type { Unit } from './systemd.ts';
 import { LOCAL_UNITS, VENDOR_UNITS } from './unit-files.ts';
 
@@ -41,7 +42,7 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
 const STANDALONE_DROP_IN = '[Service]\nEnvironment="KUBELET_KUBECONFIG_ARGS="\n';
 
 /** The unit on a machine; `withApi` where the kubelet has an API server. */
-export const kubeletUnit = ({ zone }: management.BootMessage, program: Program, withApi: boolean): Unit => ({
+export const kubeletUnit = (boot: management.BootMessage, program: Program, withApi: boolean): Unit => ({
   name: 'kubelet',
   description: 'kubelet: The Kubernetes Node Agent',
   program,
@@ -51,7 +52,7 @@ export const kubeletUnit = ({ zone }: management.BootMessage, program: Program, 
     [`${VENDOR_UNITS}/kubelet.service`]: UNIT,
     [`${VENDOR_UNITS}/kubelet.service.d/10-kubeadm.conf`]: KUBEADM_DROP_IN,
     ...(withApi ? {} : { [`${LOCAL_UNITS}/kubelet.service.d/20-etcd-service-manager.conf`]: STANDALONE_DROP_IN }),
-    '/etc/default/kubelet': `KUBELET_EXTRA_ARGS=--node-labels=topology.kubernetes.io/zone=${zone}\n`,
+    '/etc/default/kubelet': `KUBELET_EXTRA_ARGS=${cloudAddressOf(boot) ? '--cloud-provider=external' : `--node-labels=topology.kubernetes.io/zone=${boot.zone}`}\n`,
   },
   environmentOf: (files) => ({ [RELEASE_VARIABLE]: installedRelease(files, 'kubelet') }),
 });

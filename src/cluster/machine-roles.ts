@@ -1,5 +1,6 @@
 /** What each kind of machine runs from power-on, the control plane's hosts included: its systemd units. */
 import type { management } from '#contracts';
+import { cloudAddressOf } from './cloud-machines.ts';
 import { controlPlaneCatalogue } from './control-plane-images.ts';
 import { kubeadmInit } from './kubeadm-init.ts';
 import { KUBERNETES_VERSION, type PlannedCluster } from './provisioning.ts';
@@ -12,7 +13,7 @@ export function unitsOf(boot: management.BootMessage, cluster: PlannedCluster): 
     case 'control-plane':
       return [
         ...nodeUnits(boot, controlPlaneCatalogue(KUBERNETES_VERSION), true),
-        ...(cluster.controlPlanes[0]?.name === boot.machine ? [kubeadmInit(cluster)] : []),
+        ...(cluster.controlPlanes[0]?.name === boot.machine ? [kubeadmInit(cluster, cloudAddressOf(boot))] : []),
       ];
     case 'etcd':
       return nodeUnits(boot, controlPlaneCatalogue(KUBERNETES_VERSION), false);

@@ -38,6 +38,7 @@ export interface ProvisionedSpec {
 export interface ProvisionedMachine extends NodeConfiguration {
   readonly role: management.BootMessage['role'];
   readonly zone: string;
+  readonly isInCloud?: boolean;
   /** Added to a running cluster: it joins it by itself at its first boot instead of being part of it from the start. */
   readonly joins?: boolean;
   /** `kubeadm join …` with a token, for machines that join. */
@@ -48,6 +49,8 @@ export interface ProvisionedMachine extends NodeConfiguration {
 export interface Provisioning {
   readonly spec: ProvisionedSpec;
   readonly machines: readonly ProvisionedMachine[];
+  /** Names of those without power. */
+  readonly off?: readonly string[];
   readonly createdWallMs: number;
 }
 

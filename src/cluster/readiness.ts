@@ -49,16 +49,23 @@ const belongsTo = (pod: Pod, owner: DaemonSet | Deployment): boolean =>
   pod.metadata.namespace === owner.metadata.namespace &&
   Object.entries(owner.spec?.selector?.matchLabels ?? { '': '' }).every(([key, value]) => pod.metadata.labels?.[key] === value);
 
+const isOpenedByCloud = ({ spec, status }: Node): boolean =>
+  Boolean(spec?.providerID) &&
+  !isTrue(status?.conditions, 'NetworkUnavailable') &&
+  !spec?.taints?.some(({ key }) => key.endsWith('/network-unavailable'));
+
 /** What is still waited for, a phrase each; empty when the cluster is ready. Pure. */
 export function whatIsMissing(observed: Observed, expected: Expected): string[] {
   const { nodes, leases, pods, deployments, daemonSets } = observed;
   const missing: string[] = [];
+  const hasCloud = daemonSets.some(({ metadata }) => metadata.name === 'cloud-controller-manager');
   for (const name of expected.nodes) {
     const node = nodes.find((candidate) => candidate.metadata.name === name);
     const renewed = Date.parse(leases.find((lease) => lease.metadata.name === name)?.spec?.renewTime ?? '');
     if (!node) missing.push(`node ${name} has not registered`);
     else if (!(renewed >= expected.sinceWallMs)) missing.push(`the kubelet of ${name} has not renewed its lease`);
     else if (!isTrue(node.status?.conditions, 'Ready')) missing.push(`node ${name} is not Ready`);
+    else if (hasCloud && !isOpenedByCloud(node)) missing.push(`node ${name} waits for the cloud`);
   }
   const placeable = pods.filter(
     (pod) => !pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed',
@@ -82,7 +89,10 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     const own = placeable.filter((pod) => belongsTo(pod, deployment));
     const ready = own.filter((pod) => isOnHere(pod) && startedSince(pod, expected.sinceWallMs)).length;
     const wanted = deployment.spec?.replicas ?? 1;
-    const excused = own.filter(isExcused).length;
+    // In a cloud DNS fits nowhere at first.
+    const excused = own.filter(
+      (pod) => isExcused(pod) && !(hasCloud && deployment.metadata.name === 'coredns' && !pod.spec?.nodeName),
+    ).length;
     if (ready < Math.max(0, wanted - excused) || own.length < wanted)
       missing.push(`deployment ${deployment.metadata.name}: ${ready} of ${wanted} ready`);
   }

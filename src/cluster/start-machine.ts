@@ -3,6 +3,7 @@ import type { management } from '#contracts';
 import type { Machine, Process } from '#host';
 import { sshd, type NodeServices } from '#node-tools';
 import { executableKey, executableText, type Programs } from '#shell';
+import { routeToBalancers, writeInstances } from './cloud-machines.ts';
 import { componentLog } from './component-log.ts';
 import { joinUnit } from './join.ts';
 import { journalOf } from './journal.ts';
@@ -87,6 +88,8 @@ export async function startMachineOf(kind: MachineKind, machine: Machine, boot: 
   const cluster = await provision(machine, boot);
   provideMachineFiles(machine.files, boot.role, machine.facts);
   const init = await startInit(machine);
+  writeInstances(machine.files, boot);
+  routeToBalancers(init.kernel!, boot);
   const systemd: Systemd = startSystemd(init, []);
   for (const unit of kind.units(boot, cluster)) systemd.add(unit);
   const joining = joinUnit(boot, cluster, systemd);
@@ -114,6 +117,7 @@ export async function startMachineOf(kind: MachineKind, machine: Machine, boot: 
     },
     async planChanged(provisioning) {
       writePlan(machine.files, boot.role, (provisioning as unknown as Provisioning).machines);
+      writeInstances(machine.files, { role: boot.role, provisioning });
       await machine.files.sync();
     },
     pageCache: () => Promise.resolve(machine.pageCache()),

@@ -8,7 +8,19 @@ const TAG = 'tabernetes-lab';
 /** Attributes that are parameters of the lab's address, where `control-planes` is `controlPlanes`. */
 const PARAMETERS: readonly string[] = [
   ...['lesson', 'step', 'panels', 'theme', 'looks', 'lang', 'readonly', 'start', 'paused', 'speed', 'run', 'embed'],
-  ...['topology', 'controlPlanes', 'workers', 'etcdMembers', 'addons', 'zones', 'seed', 'cluster', 'ephemeral'],
+  ...[
+    'topology',
+    'controlPlanes',
+    'workers',
+    'etcdMembers',
+    'addons',
+    'proxyMode',
+    'cloudProvider',
+    'zones',
+    'seed',
+    'cluster',
+    'ephemeral',
+  ],
 ];
 /** Attributes that a running lab follows, by these methods. Any other starts it anew. */
 const LIVE: Readonly<Record<string, string>> = { theme: 'setTheme', lang: 'setLang', lesson: 'load' };

@@ -36,6 +36,8 @@ export interface KubeletSettings {
   readonly nodeLabels: Readonly<Record<string, string>>;
   readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
   readonly providerId: string;
+  /** `--cloud-provider=external`: its Node is not for pods until a cloud-controller-manager has initialized it. */
+  readonly hasCloudProvider: boolean;
 }
 
 const CRI_PORT: cri.Port = 10010;
@@ -160,6 +162,7 @@ export function readSettings(
     fileCheckFrequencyMs: durationMs(file['fileCheckFrequency'], 20_000),
     nodeLabels: Object.fromEntries(labels.map(([key, value]) => [key, value ?? ''])),
     taints: file.registerWithTaints ?? taints,
+    hasCloudProvider: flags.get('cloud-provider') === 'external',
     providerId: textOf(file['providerID'], flags.get('provider-id') ?? ''),
   };
 }

@@ -127,12 +127,17 @@ export function nodeStatusOf(
 /** The Node object a kubelet registers itself with. */
 export function initialNode(facts: MachineFacts, settings: KubeletSettings, status: NodeStatus): Node {
   const taints = settings.taints.map((taint) => ({ key: taint.key, ...(taint.value ? { value: taint.value } : {}), effect: taint.effect }));
+  if (settings.hasCloudProvider)
+    taints.push({ key: 'node.cloudprovider.kubernetes.io/uninitialized', value: 'true', effect: 'NoSchedule' });
   return {
     apiVersion: 'v1',
     kind: 'Node',
     metadata: {
       name: settings.nodeName,
-      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+      annotations: {
+        ...(settings.hasCloudProvider ? { 'alpha.kubernetes.io/provided-node-ip': settings.nodeIp } : {}),
+        'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
+      },
       labels: {
         'beta.kubernetes.io/arch': 'amd64',
         'beta.kubernetes.io/os': 'linux',

@@ -46,6 +46,8 @@ export interface PlannedMachine {
   readonly role: MachineRole;
   readonly address: string;
   readonly zone: string;
+  /** It stands in the lab's cloud. This counts, not the spec: stored clusters may name a provider and have been built without. */
+  readonly isInCloud?: true;
   /** Added to the running cluster, which it joins at its first boot. */
   readonly joins?: true;
   /** `kubeadm join …`, for machines of the cluster that join. */
@@ -55,8 +57,25 @@ export interface PlannedMachine {
 const within = (value: unknown, least: number, most: number): value is number =>
   Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
 
-/** What is wrong with a spec, a sentence each; empty when nothing is. */
-export function whySpecInvalid(spec: ClusterSpec): string[] {
+/** What a new cluster can be built with. A stored one may name anything else. */
+const BUILT = { proxyMode: ['iptables', 'ipvs', 'nftables'], runtime: ['containerd'], cloudProvider: ['none', 'lab'] } as const;
+
+const unbuiltOf = (spec: ClusterSpec) =>
+  (Object.keys(BUILT) as (keyof typeof BUILT)[]).filter((name) => !BUILT[name].some((value) => value === spec[name]));
+
+/** The spec with defaults in place of what the lab does not build. */
+export const buildable = (spec: ClusterSpec): ClusterSpec => ({
+  ...spec,
+  ...Object.fromEntries(unbuiltOf(spec).map((name) => [name, DEFAULT_SPEC[name]])),
+});
+
+/** Why no new cluster can be made of a spec, a sentence each; empty when one can. */
+export const whySpecInvalid = (spec: ClusterSpec): string[] => [
+  ...whyShapeInvalid(spec),
+  ...unbuiltOf(spec).map((name) => `${name}: the lab has no ${JSON.stringify(spec[name])}, only "${BUILT[name].join('", "')}"`),
+];
+
+function whyShapeInvalid(spec: ClusterSpec): string[] {
   const wrong: string[] = [];
   if (spec.topology !== 'stacked' && spec.topology !== 'external')
     wrong.push(`topology: ${JSON.stringify(spec.topology)} is neither "stacked" nor "external"`);
@@ -82,13 +101,14 @@ export function planMachines(spec: ClusterSpec): PlannedMachine[] {
       address: `10.0.0.${first + index}`,
       zone: zone(index),
     }));
-  return [
+  const plan: PlannedMachine[] = [
     { name: 'load-balancer', role: 'load-balancer', address: '10.0.0.10', zone: zone(0) },
     ...numbered('control-plane', 'control-plane', spec.controlPlanes, 11, true),
     ...(spec.topology === 'external' ? numbered('etcd', 'etcd', spec.etcdMembers, 31, false) : []),
     ...numbered('worker', 'worker', spec.workers, 41, false),
     { name: 'workstation', role: 'workstation', address: '10.0.0.5', zone: zone(0) },
   ];
+  return spec.cloudProvider === 'lab' ? plan.map((machine) => ({ ...machine, isInCloud: true })) : plan;
 }
 
 /** A machine to be added. */
@@ -135,5 +155,12 @@ export function planAddition(
   const zones = Array.from({ length: spec.zones }, (_, index) => `zone-${String.fromCharCode(97 + index)}`);
   const inZone = (zone: string): number => peers.filter((machine) => machine.zone === zone).length;
   const zone = zones.reduce((best, candidate) => (inZone(candidate) < inZone(best) ? candidate : best));
-  return { name: name ?? `${role}-${number}`, role, address: `10.0.0.${last}`, zone, joins: true };
+  return {
+    name: name ?? `${role}-${number}`,
+    role,
+    address: `10.0.0.${last}`,
+    zone,
+    joins: true,
+    ...(plan[0]?.isInCloud && { isInCloud: true }),
+  };
 }

@@ -4,7 +4,7 @@
  */
 import { addMachine, removeMachine, type Hands } from './add-and-remove.ts';
 import { lessonsFrom, withLessons } from './classroom.ts';
-import { planMachines, whySpecInvalid, type PlannedMachine } from './cluster-spec.ts';
+import { buildable, planMachines, whySpecInvalid, type PlannedMachine } from './cluster-spec.ts';
 import { createConnections } from './connections.ts';
 import { createEvents, tellWork } from './events.ts';
 import { LabError, remarksOn, remarksOnAddons, toldOf } from './facts.ts';
@@ -51,7 +51,7 @@ class RunningLab implements Lab {
     this.version = options.version;
     this.cluster = options.cluster;
     this.storage = options.storage;
-    this.#plan = stored.plan ?? planMachines(stored.spec);
+    this.#plan = stored.plan ?? planMachines({ ...stored.spec, cloudProvider: 'none' });
     this.#time = createLabTime({
       keeper: dataCentre.time,
       events: this.#events,
@@ -223,7 +223,7 @@ class RunningLab implements Lab {
   };
 
   async reset(spec: Partial<ClusterSpec> = {}): Promise<void> {
-    const wanted = completeSpec(spec, this.spec);
+    const wanted = completeSpec(spec, buildable(this.spec));
     const wrong = whySpecInvalid(wanted);
     if (wrong.length > 0) throw new InvalidSpecError(wrong);
     await this.#inTurn(() => this.#beginAnew(wanted));
@@ -332,11 +332,15 @@ async function storedWhole(options: LabOptions): Promise<StoredLab | undefined> 
 /** Opens the stored cluster of that name, or creates one. Resolves when its machines begin to boot; `lab.ready` tells when they are done. Rejects with InvalidSpecError. */
 export async function createLab(options: LabOptions): Promise<Lab> {
   const spec = completeSpec(options.spec ?? {});
-  const wrong = whySpecInvalid(spec);
-  if (wrong.length > 0) throw new InvalidSpecError(wrong);
   const stored = await storedWhole(options);
+  const wrong = whySpecInvalid(stored ? buildable(spec) : spec);
+  if (wrong.length > 0) throw new InvalidSpecError(wrong);
+  const plan = spec.cloudProvider === 'lab' ? { plan: planMachines(spec) } : {};
   const createdWallMs = Math.ceil(freshWallMs(options));
-  const lab = new RunningLab(options, stored ?? { format: 1, spec, createdWallMs, lastWallMs: createdWallMs, machines: {}, links: {} });
+  const lab = new RunningLab(
+    options,
+    stored ?? { format: 1, spec, createdWallMs, lastWallMs: createdWallMs, machines: {}, links: {}, ...plan },
+  );
   if (options.lessons) return withLessons(lab, () => lab.boot(), options.lessons);
   lab.boot();
   return lab;

@@ -25,6 +25,8 @@ export interface MachineInfo {
   readonly state: 'running' | 'booting' | 'off' | 'down' | 'frozen';
   readonly address: string;
   readonly zone: string;
+  /** It stands in the lab's cloud. */
+  readonly isInCloud?: true;
   readonly components: readonly ComponentInfo[];
 }
 

@@ -61,8 +61,12 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
   const running = new Map<string, RunningMachine>();
   const booting = new Map<string, Boot>();
   const provisioning = (): Readonly<Record<string, unknown>> => {
-    const { spec, createdWallMs } = state.stored;
-    return { spec, machines: plan(), createdWallMs };
+    const { spec, createdWallMs, machines } = state.stored;
+    return { spec, machines: plan(), createdWallMs, off: Object.keys(machines).filter((name) => machines[name]!.power === 'off') };
+  };
+  /** No switch waits for the cloud: one that is off or out of order hears of it at its next boot. */
+  const tellCloud = (): void => {
+    if (plan()[0]?.isInCloud) void Promise.allSettled([running.get('load-balancer')?.planChanged(provisioning())]);
   };
   const isLife = (name: string, incarnation: number): boolean => {
     const kept = state.stored.machines[name];
@@ -154,6 +158,7 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
       for (const { machine, incarnation } of lives)
         void begin(machine, incarnation, workersTurn && machine.role === 'worker' ? Promise.all([stored, workersTurn]) : stored);
       const outcomes = await Promise.allSettled(machines.map(({ name }) => booting.get(name)?.done));
+      tellCloud();
       await onBooted();
       const failed = outcomes.find((outcome) => outcome.status === 'rejected');
       if (failed) throw failed.reason;
@@ -163,6 +168,7 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
       cutOff(name);
       roster.setState(name, 'off');
       await state.save({ machines: { ...state.stored.machines, [name]: { power: 'off', incarnation } } });
+      tellCloud();
     },
     async signal(name, component, signal) {
       const found = await power.on(name).signal(component, signal);

@@ -37,6 +37,7 @@ export function createRoster(onChange: (machine: MachineInfo) => void): Roster {
     state,
     address: planned.address,
     zone: planned.zone,
+    ...(planned.isInCloud && { isInCloud: true }),
     components: [...components.values()].map(toInfo),
   });
   return {

@@ -1,6 +1,6 @@
 /** What a saved cluster consists of, and the check of one that anybody may have written. Pure. */
 import type { management } from '#contracts';
-import { isMachineName, MAX_MACHINES, whySpecInvalid, type ClusterSpec } from './cluster-spec.ts';
+import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, type ClusterSpec } from './cluster-spec.ts';
 import { LabError } from './facts.ts';
 import type { StoredLab } from './lab-store.ts';
 
@@ -69,7 +69,7 @@ const specFields = having({
 });
 
 const STATE: Readonly<Record<keyof SavedState, Check>> = {
-  spec: (value) => specFields(value) && whySpecInvalid(value as ClusterSpec).length === 0,
+  spec: (value) => specFields(value) && whySpecInvalid(buildable(value as ClusterSpec)).length === 0,
   createdWallMs: upTo(WALL_MS_MAX),
   lastWallMs: upTo(WALL_MS_MAX),
   machines: mapOf(machineName, having({ power: oneOf('on', 'off'), incarnation: upTo(LIVES_MAX) })),

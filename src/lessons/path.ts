@@ -39,5 +39,6 @@ export const PATH: readonly string[] = [
   'one-pod-two-containers',
   'joining-by-hand',
   'add-ons-are-guests',
+  'cloud-controller',
   'find-the-fault',
 ];

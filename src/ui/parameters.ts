@@ -156,6 +156,9 @@ function readSpec(read: Reader): Partial<ClusterSpec> {
     controlPlanes: read.number('controlPlanes', 1, 5, shape),
     workers: read.number('workers', 0, 57, shape),
     etcdMembers: read.number('etcdMembers', 1, 5, shape),
+    proxyMode: read.choice('proxyMode', ['iptables', 'ipvs', 'nftables'], shape),
+    cloudProvider: read.choice('cloudProvider', ['none', 'lab'], shape),
+    runtime: read.choice('runtime', ['containerd'], shape),
     zones: read.number('zones', 1, 9, shape),
     seed: read.number('seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER, shape),
     addons: addons?.every((name) => /^[a-z0-9-]+$/.test(name)) ? addons : undefined,
@@ -231,7 +234,8 @@ export function readParameters(search: string): PageParameters {
 export function specAddress(search: string, shape: Partial<ClusterSpec>): string {
   const query = new URLSearchParams(search);
   for (const [name, value] of Object.entries(shape)) {
-    if (name === 'etcdMembers' && shape.topology === 'stacked') query.delete(name);
+    const isUsual = (name === 'proxyMode' && value === 'iptables') || (name === 'cloudProvider' && value === 'none');
+    if (isUsual || (name === 'etcdMembers' && shape.topology === 'stacked')) query.delete(name);
     else query.set(name, String(value));
   }
   return `?${query}`;

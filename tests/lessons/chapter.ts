@@ -1,8 +1,8 @@
 /** The statements of the chapter on Kubernetes' architecture, and docs/CHAPTER.md as it follows from them and the lessons' `covers`. */
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 
-/** What is said, and the address of the screen that shows it; none where that comes with an add-on. */
-type Statement = readonly [says: string, screen?: string];
+/** What is said, and the address of the screen that shows it. */
+type Statement = readonly [says: string, screen: string];
 
 const onControlPlane = (component: string): string => `#map/machine/control-plane-1/${component}`;
 const onWorker = (component: string): string => `#map/machine/worker-1/${component}`;
@@ -22,7 +22,10 @@ export const STATEMENTS: Readonly<Record<string, Statement>> = {
   'apiserver-alone-talks-to-store': ['The API server alone talks to the store', onControlPlane('kube-apiserver')],
   scheduler: ['The scheduler assigns pods to nodes', onControlPlane('kube-scheduler')],
   'controller-manager': ['Controllers bring what is towards what is wanted', onControlPlane('kube-controller-manager')],
-  'cloud-controller-manager': ["The cloud's controller manager deals with the provider's machines, routes and load balancers"],
+  'cloud-controller-manager': [
+    "The cloud's controller manager deals with the provider's machines, routes and load balancers",
+    '?cloudProvider=lab',
+  ],
   'container-runtime': ['A container runtime runs the containers', onWorker('containerd')],
   kubelet: ['The kubelet has the pods of its node run, and reports on them', onWorker('kubelet')],
   'kube-proxy': ['kube-proxy keeps the rules that lead from Services to pods', onWorker('kube-proxy')],
@@ -47,7 +50,7 @@ export function chapterOf(lessons: readonly Lesson[]): string {
     const links = lessons
       .filter(({ covers }) => covers.includes(statement))
       .map(({ id, title }) => `[${title}](../src/lessons/${id}/lesson.md)`);
-    return `| ${says} | \`${statement}\` | ${screen ? `${links.join(' · ')} | \`${screen}\`` : 'comes with its add-on | –'} |`;
+    return `| ${says} | \`${statement}\` | ${links.join(' · ')} | \`${screen}\` |`;
   });
   return `# The chapter, covered
 

@@ -66,7 +66,7 @@ function commandOf(stored: string): string {
 }
 
 async function readShape(lab: Lab): Promise<Work['shape']> {
-  const { topology, zones, seed, addons } = lab.spec;
+  const { topology, zones, seed, addons, proxyMode, cloudProvider } = lab.spec;
   const roles = (await lab.machines.list()).flatMap((machine) => machine.roles);
   const count = (role: string): string => `${roles.filter((each) => each === role).length}`;
   return {
@@ -75,6 +75,8 @@ async function readShape(lab: Lab): Promise<Work['shape']> {
     workers: count('worker'),
     zones: `${zones}`,
     seed: `${seed}`,
+    ...(proxyMode === 'iptables' ? {} : { proxyMode }),
+    ...(cloudProvider === 'lab' ? { cloudProvider } : {}),
     ...(addons.length > 0 ? { addons: addons.join() } : {}),
   };
 }

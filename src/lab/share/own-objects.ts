@@ -9,7 +9,7 @@ const OF_THIS_CLUSTER = /^(events|nodes|csinodes|ipaddresses|leases|volumeattach
 /** Managers of what a cluster is born with. */
 const INSTALLS = /^(addon-manager|kubeadm|kube-apiserver|api-priority-and-fairness-.*|kubernetes-service-cidr-controller)$/;
 /** Managers that also write to what others have made. */
-const CONTROLS = /^(kube-controller-manager|kube-scheduler|kubelet)$/;
+const CONTROLS = /^((kube|cloud)-controller-manager|kube-scheduler|kubelet)$/;
 /** What admission looks for comes before all other kinds, and what would refuse them comes after. */
 const ORDER = [
   'Namespace',

@@ -86,6 +86,12 @@ export class Observer {
     this.#sinceMs = lab.time.now;
     this.#lists = new ObjectLists(lab, onHeard);
     this.#ends.push(
+      lab.on('notice', ({ fact }) => {
+        if (fact?.what !== 'taken-away') return;
+        this.#machines.delete(fact.machine);
+        this.#noteServing();
+        onChange();
+      }),
       lab.on('machine', (machine) => {
         this.#machines.set(machine.name, factOf(machine));
         this.#noteServing();

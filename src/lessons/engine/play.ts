@@ -64,6 +64,11 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
       await (play.do === 'fault' ? lab.faults.begin(play.name, place) : lab.faults.end(play.name, place));
       return;
     }
+    case 'remove': {
+      const machine = filled(play.machine, values);
+      if ((await lab.machines.list()).some(({ name }) => name === machine)) await lab.machines.remove(machine);
+      return;
+    }
     case 'wait':
       return forward(hands, play);
     case 'request': {

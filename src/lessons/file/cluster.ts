@@ -10,6 +10,7 @@ const SPEC = [
   'addons',
   'zones',
   'seed',
+  'proxyMode',
   'cloudProvider',
   'etcd',
   'extraArgs',

@@ -30,6 +30,8 @@ export type Play =
       readonly component?: string;
       readonly other?: Template;
     }
+  /** Takes a machine away for good. */
+  | { readonly do: 'remove'; readonly machine: Template }
   /** Lets lab time pass, fast: until the expression is true where there is one, at most `ms`. */
   | { readonly do: 'wait'; readonly ms: number; readonly until?: CelProgram }
   | {

@@ -54,6 +54,7 @@ function readPlay(field: Field): Play {
   if (names.includes('end')) return readFault('end', field);
   if (names.includes('request')) return readRequest(field);
   if (names.includes('cluster')) return { do: 'cluster', spec: readCluster(field.need(field.fields('cluster'), 'cluster')) };
+  if (names.includes('remove')) return { do: 'remove', machine: template(field.need(field.fields('remove'), 'remove')) };
   if (names.includes('run')) {
     const fields = field.fields('run', 'may-fail');
     return { do: 'run', line: template(field.need(fields, 'run')), mayFail: fields['may-fail']?.text() === 'true' };
@@ -67,7 +68,7 @@ function readPlay(field: Field): Play {
     return { do: 'guess', answer: guess.isList ? guess.list().map((each) => each.text()) : guess.isNumber ? guess.number() : guess.text() };
   }
   return field.fail(
-    `"${names.join(', ')}" is nothing that can be done: there are a line to run, run, fault, end, wait, request, cluster, guess and act`,
+    `"${names.join(', ')}" is nothing that can be done: there are a line to run, run, fault, end, remove, wait, request, cluster, guess and act`,
   );
 }
 

@@ -1,7 +1,20 @@
 /** The address of a stored cluster. Pure. */
 
 /** Parameters that would make another cluster of it, or act on it. */
-const OF_ONE_CLUSTER = ['topology', 'controlPlanes', 'workers', 'etcdMembers', 'zones', 'seed', 'addons', 'run', 'lesson', 'step'];
+const OF_ONE_CLUSTER = [
+  'topology',
+  'controlPlanes',
+  'workers',
+  'etcdMembers',
+  'proxyMode',
+  'cloudProvider',
+  'zones',
+  'seed',
+  'addons',
+  'run',
+  'lesson',
+  'step',
+];
 
 /** The query that opens a cluster as it is stored, in a page that looks as this one does. */
 export function clusterAddress(search: string, cluster: string): string {

@@ -13,6 +13,7 @@ export const LESSONS_ABOUT: Readonly<Record<string, string>> = {
   etcd: 'kill-the-etcd-leader',
   'kube-scheduler': 'scheduler-writes-a-name',
   'kube-controller-manager': 'who-makes-the-pods',
+  'cloud-controller-manager': 'cloud-controller',
   kubelet: 'node-goes-silent',
   containerd: 'down-to-the-container',
   'kube-proxy': 'service-is-a-rule',

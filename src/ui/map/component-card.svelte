@@ -24,7 +24,7 @@
   // The lease is the API's, so it stays on view as last heard when its holder dies: that is what the standbys wait for.
   const election = $derived(shown.leader === undefined ? undefined : electionLease(lab.leases.items, name, lab.nowMs));
   const lease = $derived(election?.machine === machine.name ? election : undefined);
-  const isLoop = $derived(name === 'kube-scheduler' || name === 'kube-controller-manager');
+  const isLoop = $derived(name === 'kube-scheduler' || name.endsWith('-controller-manager'));
   const words = $derived(mapWords().parts);
   const hasWords = $derived(!isSlim && !isAgent);
 </script>

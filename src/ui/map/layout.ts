@@ -34,6 +34,8 @@ const AGENTS_LAST: readonly Detail[] = [...DETAILS.map((detail) => ({ ...detail,
 export interface RowNeeds {
   readonly machines: number;
   readonly hasPlane: boolean;
+  /** With a cloud-controller-manager, on a line of its own. */
+  readonly hasCloud?: boolean;
   readonly hasEtcd: boolean;
   /** Lines of pods, one for each owner and version, of the machine that has the most. */
   readonly podLines: number;
@@ -96,12 +98,13 @@ const isPlaneRow = ({ hasPlane, hasEtcd }: RowNeeds): boolean => hasPlane || has
 
 function cardHeight(row: RowNeeds, detail: Detail, form: 'card' | 'slim', podLines: number): number {
   if (form === 'slim') {
-    const parts = (row.hasPlane ? 3 : 0) + (row.hasEtcd ? 1 : 0);
+    const parts = (row.hasPlane ? 3 : 0) + (row.hasCloud ? 1 : 0) + (row.hasEtcd ? 1 : 0);
     return SLIM.frame + SLIM.part * parts + SLIM.podLine * podLines + (row.hasFault ? SLIM.fault : 0);
   }
   return (
     PART.frame +
     (row.hasPlane ? PART.api + PART.loops : 0) +
+    (row.hasCloud ? PART.loops : 0) +
     (row.hasEtcd ? PART.etcd + (detail.log ? PART.log : 0) : 0) +
     (detail.agents ? PART.agents : 0) +
     PART.podLine * podLines

@@ -41,7 +41,7 @@
           : look.word,
   );
   /** A tile stands for its components, too. */
-  const components = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked'));
+  const components = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked', machine.isInCloud));
   const isOnWay = $derived([...trace.numbers.keys()].some((at) => at.startsWith(`${machine.name}/`)));
   const boxName = $derived(machine.name);
   const hasEtcd = $derived(componentOf(machine, 'etcd') !== undefined);

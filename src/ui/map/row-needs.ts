@@ -15,6 +15,7 @@ export function rowNeeds(
   return rows.map(({ role, machines }) => ({
     machines: machines.length,
     hasPlane: role === 'control-plane',
+    ...(role === 'control-plane' && machines[0]?.isInCloud && { hasCloud: true }),
     hasEtcd: role === 'etcd' || (role === 'control-plane' && topology !== 'external'),
     hasFault: machines.some((machine) => isUrgent(tagOf(machine))),
     podLines: Math.max(0, ...machines.map(({ name }) => owners.get(name)?.length ?? 0)),

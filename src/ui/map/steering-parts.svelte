@@ -41,10 +41,11 @@
   <div class="part loops" class:wired={!isSlim}>
     <Note isShown={hasNotes} text={notes.loops} />
     {@render part('kube-scheduler')}{@render part('kube-controller-manager')}
+    {#if machine.isInCloud}{@render part('cloud-controller-manager')}{/if}
   </div>
 {/if}
 {#if names.includes('etcd')}
-  <div class="part" class:store={hasPlane && !isSlim}>
+  <div class="part" class:store={hasPlane && !isSlim} class:far={machine.isInCloud}>
     <Note isShown={hasNotes} text={notes.etcd} />
     <EtcdCard {machine} {boxes} {isSlim} {hasLog} {width} />
   </div>
@@ -103,6 +104,12 @@
   }
   :global(.roomy) .store::before {
     height: 70px;
+  }
+  .far::before {
+    height: 108px;
+  }
+  :global(.roomy) .far::before {
+    height: 124px;
   }
   :global(.roomy) .wired::before {
     height: 12px;

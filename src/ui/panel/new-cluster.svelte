@@ -16,6 +16,8 @@
     controlPlanes: present.controlPlanes,
     etcdMembers: present.etcdMembers,
     workers: present.workers,
+    proxyMode: present.proxyMode,
+    cloudProvider: present.cloudProvider,
     seed: present.seed,
   });
   const even = $derived(evenNotice(wanted));
@@ -62,6 +64,18 @@
     <label>{words.members} <input class="verb" type="number" min="1" max="5" required bind:value={wanted.etcdMembers} /></label>
   {/if}
   <label>{words.workers} <input class="verb" type="number" min="0" max="57" required bind:value={wanted.workers} /></label>
+  <label
+    >{words.proxyMode}
+    <select class="verb" required bind:value={wanted.proxyMode}
+      >{#each ['iptables', 'ipvs', 'nftables'] as mode (mode)}<option value={mode}>{mode}</option>{/each}</select
+    ></label
+  >
+  <label
+    >{words.cloud}
+    <select class="verb" required bind:value={wanted.cloudProvider}
+      ><option value="none">{words.noCloud}</option><option value="lab">{words.labCloud}</option></select
+    ></label
+  >
   <label>{words.seed} <input class="verb" type="number" step="1" required bind:value={wanted.seed} /></label>
   <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
   {#if even}<p class="even" role="status">{even}</p>{/if}

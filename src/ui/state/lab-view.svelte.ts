@@ -4,7 +4,7 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { ClusterSpec, Lab, LabEvents, LabFact, LabFault, MachineInfo } from '#lab';
-import { differsOnlyInFigures, healthyBackends, readyNodeNames } from '../words/cluster-summary.ts';
+import { changedParts, differsOnlyInFigures, healthyBackends, readyNodeNames } from '../words/cluster-summary.ts';
 import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../story/failover-story.ts';
 import type { LeaseObject } from '../words/leases.ts';
 import { faultChanges, happenings, isMarked, type Fact, type Happening } from '../words/happenings.ts';
@@ -164,17 +164,22 @@ export class LabView {
       }),
       lab.on('faults', (faults) => this.#takeFaults(faults)),
       lab.on('raft', ({ term }) => this.until.hearTerm(term)),
-      lab.on('notice', ({ message, fact }) => this.notify(() => (fact ? labWords().told(fact, message) : message))),
+      lab.on('notice', ({ message, fact }) => {
+        this.notify(() => (fact ? labWords().told(fact, message) : message));
+        if (fact?.what !== 'taken-away') return;
+        this.#show();
+        this.machines.delete(fact.machine);
+      }),
       lab.on('error', ({ machine, message, fact }) =>
         this.notify(() => {
           const text = fact ? labWords().told(fact, message) : message;
           return machine ? labWords().machineSays(machine, text) : text;
         }, 'bad'),
       ),
-      lab.on('cluster', (spec) => this.#begin(spec)),
+      lab.on('cluster', (spec) => this.#begin(lab, spec)),
       startTicker(this.#beat, () => this.#tick(), CLOCK_PERIOD_MS),
     );
-    this.#begin(lab.spec);
+    this.#begin(lab, lab.spec);
   }
 
   /** The lab could not be made. */
@@ -222,9 +227,7 @@ export class LabView {
     return this.pace.every(ms, this.phase === 'booting');
   }
 
-  #begin(spec: ClusterSpec): void {
-    const { lab } = this;
-    if (!lab) return;
+  #begin(lab: Lab, spec: ClusterSpec): void {
     this.spec = spec;
     this.nowMs = lab.time.now;
     this.time = { ...this.time, rate: lab.time.rate };
@@ -386,11 +389,7 @@ export class LabView {
     for (const [name, machine] of this.#changed.take()) {
       const before = this.machines.get(name);
       facts.push(...happenings(before, machine));
-      if (before?.state !== machine.state) this.since.set(name, now);
-      for (const component of machine.components) {
-        const old = before?.components.find((each) => each.name === component.name);
-        if (old?.state !== component.state) this.since.set(`${name}/${component.name}`, now);
-      }
+      for (const part of changedParts(before, machine)) this.since.set(part, now);
       this.machines.set(name, machine);
     }
     this.#tell(facts);

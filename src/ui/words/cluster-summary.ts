@@ -10,11 +10,18 @@ export const topologyText = ({ topology, controlPlanes, etcdMembers, workers }: 
   topologyWords().shape(controlPlanes, topology === 'stacked' ? 0 : etcdMembers, workers);
 
 /** The components that a machine of a role has when all is well, in the order of the map. */
-export function expectedComponents(roles: readonly MachineRole[], topology: ClusterSpec['topology']): readonly string[] {
+export function expectedComponents(roles: readonly MachineRole[], topology: ClusterSpec['topology'], isInCloud = false): readonly string[] {
   const agents = ['kubelet', 'containerd'];
   if (roles.includes('control-plane')) {
     const etcd = topology === 'stacked' ? ['etcd'] : [];
-    return ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager', ...etcd, ...agents];
+    return [
+      'kube-apiserver',
+      'kube-scheduler',
+      'kube-controller-manager',
+      ...(isInCloud ? ['cloud-controller-manager'] : []),
+      ...etcd,
+      ...agents,
+    ];
   }
   if (roles.includes('etcd')) return ['etcd', ...agents];
   return roles.includes('worker') ? agents : [];
@@ -45,6 +52,12 @@ export function differsOnlyInFigures(before: MachineInfo | undefined, after: Mac
     );
   });
 }
+
+/** What is in another state than before: `machine`, `machine/component`. */
+export const changedParts = (before: MachineInfo | undefined, { name, state, components }: MachineInfo): string[] => [
+  ...(before?.state === state ? [] : [name]),
+  ...components.filter((each) => componentOf(before, each.name)?.state !== each.state).map((each) => `${name}/${each.name}`),
+];
 
 /** The etcd leader of the newest term among members that run. */
 export function etcdLeader(machines: Iterable<MachineInfo>): { readonly machine: string; readonly term: number } | undefined {
@@ -123,7 +136,7 @@ export function bootWaits(machines: readonly MachineInfo[], topology: ClusterSpe
       waits.push(texts.machine(machine.name, lookOf(machine.state).word));
       continue;
     }
-    const missing = expectedComponents(machine.roles, topology).find(
+    const missing = expectedComponents(machine.roles, topology, machine.isInCloud).find(
       (name) => lookOf(componentOf(machine, name)?.state ?? 'absent').tone !== 'serving',
     );
     if (missing) waits.push(texts.component(missing, machine.name, lookOf(componentOf(machine, missing)?.state ?? 'absent').word));

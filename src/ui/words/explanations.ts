@@ -49,6 +49,11 @@ export function talksTo(
     case 'kube-scheduler':
     case 'kube-controller-manager':
       return [{ machine, component: 'kube-apiserver', about: about.watches }];
+    case 'cloud-controller-manager':
+      return [
+        { machine, component: 'kube-apiserver', about: about.watches },
+        { machine: 'load-balancer', component: 'lab-cloud', about: about.cloud },
+      ];
     case 'etcd':
       return members.filter((member) => member !== machine).map((member) => ({ machine: member, component: 'etcd', about: about.raft }));
     case 'kubelet':

@@ -69,7 +69,7 @@ export function componentWords(component: ComponentInfo): string {
   const look = lookOf(component.state);
   if (look.tone !== 'serving') return look.word;
   if (component.raft) return roleWord(component.raft.role);
-  if (component.name === 'kube-scheduler' || component.name === 'kube-controller-manager') {
+  if (component.name === 'kube-scheduler' || component.name.endsWith('-controller-manager')) {
     if (component.leader !== undefined) return component.leader ? stateWords().active : stateWords().standby;
   }
   return look.word;

@@ -37,6 +37,7 @@ export function withoutComponent(name: string, machine: string, seen: Seen): str
       return withoutMember(machine, seen);
     case 'kube-apiserver':
       return others > 0 ? words.apiserver(others) : words.onlyApiserver;
+    case 'cloud-controller-manager':
     case 'kube-scheduler':
     case 'kube-controller-manager': {
       const own = words[name];
@@ -46,6 +47,7 @@ export function withoutComponent(name: string, machine: string, seen: Seen): str
     case 'kubelet':
       return seen.machines.get(machine)?.roles.includes('etcd') ? words.kubeletOfEtcd : words.kubelet;
     case 'containerd':
+    case 'lab-cloud':
     case 'kube-proxy':
     case 'load-balancer':
       return words[name];

@@ -11,12 +11,11 @@ it('is as "npm run chapter" writes it', () => {
   expect(readFileSync('docs/CHAPTER.md', 'utf8')).toBe(chapterOf(lessons));
 });
 
-it('has a lesson for each statement that waits for no add-on, and lessons name no other', () => {
-  const shown = Object.entries(STATEMENTS).flatMap(([id, [, screen]]) => (screen ? id : []));
-  expect([...new Set(lessons.flatMap(({ covers }) => covers))].sort()).toEqual(shown.sort());
+it('has a lesson for each statement, and lessons name no other', () => {
+  expect([...new Set(lessons.flatMap(({ covers }) => covers))].sort()).toEqual(Object.keys(STATEMENTS).sort());
 });
 
-it.each([...new Set(Object.values(STATEMENTS).flatMap(([, screen]) => screen ?? []))])('%s is an address of the page', (screen) => {
+it.each([...new Set(Object.values(STATEMENTS).map(([, screen]) => screen))])('%s is an address of the page', (screen) => {
   if (screen.startsWith('?')) expect(readParameters(screen).notices).toEqual([]);
   else expect(addressOf(sightFrom(screen)!)).toContain(screen);
 });

@@ -9,6 +9,10 @@ export const explanations: Catalogue['explanations'] = {
       'Die eine Tür zum Cluster: kubectl, Controller, Scheduler und Kubelets fragen alle hier, und nur er liest und schreibt etcd.',
     'kube-scheduler':
       'Entscheidet, auf welchem Node ein neuer Pod läuft, und schreibt den Namen des Nodes in den Pod. Selbst startet er nichts.',
+    'cloud-controller-manager':
+      'Führt die Controller aus, die mit der Cloud sprechen: Sie bestellen Load Balancer und Routen, geben neuen Nodes Labels und löschen einen Node, dessen Maschine weg ist.',
+    'lab-cloud':
+      'Die simulierte Cloud, kein Teil von Kubernetes: Sie kennt die Maschinen und betreibt Routen und die Load Balancer der Services.',
     'kube-controller-manager':
       'Viele kleine Schleifen: Jede vergleicht, was gewünscht ist, mit dem, was da ist, und verlangt vom API-Server den Unterschied.',
     etcd: 'Das Gedächtnis des Clusters: Nur API-Server lesen und schreiben es, und seine Mitglieder geben einander jeden Schreibvorgang weiter.',
@@ -40,6 +44,7 @@ export const explanations: Catalogue['explanations'] = {
     nothing: 'Diese beiden haben einander wenig zu sagen.',
   },
   about: {
+    cloud: 'Maschinen, Routen, Load Balancer',
     door: 'um einen API-Server zu erreichen',
     asks: 'fragt, meldet',
     stores: 'liest, schreibt',

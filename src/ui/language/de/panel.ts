@@ -42,6 +42,7 @@ export const panel: Catalogue['panel'] = {
   ports: {
     'kube-apiserver': '6443: alle, die den Cluster etwas fragen',
     'kube-scheduler': '10259: nur Zustand und Metriken',
+    'cloud-controller-manager': '10258: nur Zustand',
     'kube-controller-manager': '10257: nur Zustand und Metriken',
     etcd: '2379: API-Server; 2380: Mitglieder',
     kubelet: '10250: API-Server, für Logs und exec',
@@ -171,6 +172,10 @@ export const panel: Catalogue['panel'] = {
     another: 'Ein anderer Cluster',
   },
   newCluster: {
+    proxyMode: 'Modus von kube-proxy',
+    cloud: 'Cloud',
+    noCloud: 'keine',
+    labCloud: 'simuliert',
     topology: 'Topologie',
     stacked: 'etcd auf den Control Planes (stacked)',
     external: 'etcd auf eigenen Maschinen (external)',

@@ -29,7 +29,12 @@ export const states: Catalogue['states'] = {
   roles: { leader: 'Leader', follower: 'Follower', candidate: 'Kandidat', 'pre-candidate': 'Vorkandidat', learner: 'Learner' },
   active: 'aktiv',
   standby: 'Standby',
-  shortNames: { 'kube-apiserver': 'API-Server', 'kube-scheduler': 'Scheduler', 'kube-controller-manager': 'Controller' },
+  shortNames: {
+    'cloud-controller-manager': 'Cloud',
+    'kube-apiserver': 'API-Server',
+    'kube-scheduler': 'Scheduler',
+    'kube-controller-manager': 'Controller',
+  },
   inStep: 'gleichauf',
   behind: (entries) => `${entries} zurück`,
 };

@@ -24,6 +24,12 @@ export const without: Catalogue['without'] = {
       standby: 'Nichts: Er steht nur bereit, ein anderer handelt.',
       only: 'Es gibt keinen anderen: Neue Pods bleiben Pending, bis er zurück ist. Laufende merken nichts.',
     },
+    'cloud-controller-manager': {
+      active: 'Sobald seine Lease abgelaufen ist, nach etwa 15\u00a0s, übernimmt ein anderer. Load Balancer arbeiten weiter.',
+      standby: 'Nichts: Er steht nur bereit, ein anderer handelt.',
+      only: 'Es gibt keinen anderen: Neue Services bekommen keinen Load Balancer, neue Nodes behalten ihren Taint. Was da ist, arbeitet weiter.',
+    },
+    'lab-cloud': 'Bei der Cloud lässt sich nichts bestellen. Ihre Load Balancer arbeiten weiter, bemerken aber keinen toten Node.',
     'kube-controller-manager': {
       active:
         'Sobald seine Lease abgelaufen ist, nach etwa 15\u00a0s, übernimmt ein anderer. Bis dahin wird nichts ersetzt, skaliert oder ausgerollt.',

@@ -8,6 +8,9 @@ export const english = {
     'kube-apiserver':
       'The one door to the cluster: kubectl, controllers, scheduler and kubelets all ask here, and it alone reads and writes etcd.',
     'kube-scheduler': 'Decides on which node a new pod runs, and writes the name of the node into the pod. It starts nothing itself.',
+    'cloud-controller-manager':
+      'Runs the controllers that talk to the cloud: they order load balancers and routes, label new nodes, and delete a node whose machine is gone.',
+    'lab-cloud': 'The simulated cloud, no part of Kubernetes: it knows the machines, and keeps routes and the load balancers of Services.',
     'kube-controller-manager':
       'Many small loops: each compares what is wanted with what there is, and asks the API server for the difference.',
     etcd: 'The memory of the cluster: only API servers read and write it, and its members copy each write to one another.',
@@ -39,6 +42,7 @@ export const english = {
   },
   /** What two components talk about. */
   about: {
+    cloud: 'machines, routes, load balancers',
     door: 'to reach an API server',
     asks: 'asks, reports',
     stores: 'reads, writes',

@@ -44,6 +44,7 @@ export const english = {
   ports: {
     'kube-apiserver': '6443: everybody who asks the cluster',
     'kube-scheduler': '10259: health and figures only',
+    'cloud-controller-manager': '10258: health only',
     'kube-controller-manager': '10257: health and figures only',
     etcd: '2379: API servers; 2380: members',
     kubelet: '10250: API servers, for logs and exec',
@@ -171,6 +172,10 @@ export const english = {
     another: 'Another cluster',
   },
   newCluster: {
+    proxyMode: 'Mode of kube-proxy',
+    cloud: 'Cloud',
+    noCloud: 'none',
+    labCloud: 'simulated',
     topology: 'Topology',
     stacked: 'stacked etcd',
     external: 'external etcd',

@@ -33,7 +33,12 @@ export const english = {
   active: 'active',
   standby: 'standby',
   /** Names that fit small cards. */
-  shortNames: { 'kube-apiserver': 'API server', 'kube-scheduler': 'scheduler', 'kube-controller-manager': 'controllers' },
+  shortNames: {
+    'cloud-controller-manager': 'cloud',
+    'kube-apiserver': 'API server',
+    'kube-scheduler': 'scheduler',
+    'kube-controller-manager': 'controllers',
+  },
   inStep: 'in step',
   behind: (entries: number) => `${entries} behind`,
 };

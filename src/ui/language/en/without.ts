@@ -25,6 +25,12 @@ export const english = {
       standby: 'Nothing: it only stands by, another one acts.',
       only: 'There is no other: new pods stay Pending until it is back. Running ones do not notice.',
     },
+    'cloud-controller-manager': {
+      active: 'A standby takes over once its lease has run out, after some 15\u00a0s. Load balancers go on working.',
+      standby: 'Nothing: it only stands by, another one acts.',
+      only: 'There is no other: new Services get no load balancer, and new nodes stay tainted. What is there goes on working.',
+    },
+    'lab-cloud': 'Nothing can be ordered from the cloud. Its load balancers go on working, but notice no dead node.',
     'kube-controller-manager': {
       active:
         'A standby takes over once its lease has run out, after some 15\u00a0s. Until then nothing is replaced, scaled or rolled out.',

@@ -1,0 +1,47 @@
+/** The health checks of the cloud's load balancers: /healthz on a port of a machine, asked once for all that lead there. */
+import { createHttpClient, NetworkError, type Process } from '#host';
+
+const TIMEOUT_MS = 1_000;
+/** Failures in a row after which a machine gets no more connections. */
+const FALL = 2;
+
+/** Targets are `address:port`. */
+interface HealthChecks {
+  isHealthy(target: string): boolean;
+  /** Asks each once, and forgets all others. */
+  check(targets: ReadonlySet<string>): Promise<unknown>;
+}
+
+async function answers({ network, clock }: Process, target: string): Promise<boolean> {
+  const [address = '', port] = target.split(':');
+  const client = createHttpClient(network, clock, { address, port: Number(port) });
+  try {
+    return (await client.request({ method: 'GET', path: '/healthz', headers: [] }, { timeoutMs: TIMEOUT_MS })).status === 200;
+  } catch (error) {
+    if (error instanceof NetworkError) return false;
+    throw error;
+  } finally {
+    client.close();
+  }
+}
+
+/** None is healthy before it has answered. */
+export function healthChecks(process: Process, onChange: () => void): HealthChecks {
+  const failures = new Map<string, number>();
+  const isHealthy = (target: string): boolean => (failures.get(target) ?? FALL) < FALL;
+  const checkOne = async (target: string): Promise<void> => {
+    const isGood = await answers(process, target);
+    const was = isHealthy(target);
+    failures.set(target, isGood ? 0 : (failures.get(target) ?? FALL) + 1);
+    if (was === isHealthy(target)) return;
+    process.telemetry.log(was ? 'warning' : 'info', `target ${target} is ${was ? 'unhealthy' : 'healthy'}`);
+    onChange();
+  };
+  return {
+    isHealthy,
+    check(targets) {
+      for (const known of failures.keys()) if (!targets.has(known)) failures.delete(known);
+      return Promise.all([...targets].map(checkOne));
+    },
+  };
+}

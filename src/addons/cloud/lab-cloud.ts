@@ -1,0 +1,118 @@
+/**
+ * The lab's cloud: an API of instances, routes and load balancers, which knows nothing of Kubernetes. Its balancers pass packets on
+ * with the client's address, as network load balancers do. It has no accounts, and neither starts nor ends machines.
+ */
+import { listenHttp, type Process, type Program } from '#host';
+import { CLOUD_PORT, INSTANCES_FILE, type Balancer, type CloudRoute, type Instance } from './cloud-api.ts';
+import { healthChecks } from './health-checks.ts';
+import { orderBalancer, orderRoute, readOrder } from './orders.ts';
+
+const ORDERS_FILE = '/var/lib/lab-cloud/orders.json';
+const CHECK_INTERVAL_MS = 2_000;
+
+interface Orders {
+  readonly routes: readonly CloudRoute[];
+  readonly 'load-balancers': readonly Balancer[];
+}
+
+const refusal = (status: number, text: string) => ({ status, headers: [], body: `${text}\n` });
+const json = (value: unknown) => ({
+  status: 200,
+  headers: [['content-type', 'application/json'] as const],
+  body: `${JSON.stringify(value, null, 2)}\n`,
+});
+
+/** What was ordered: kept on the disk, and in force in the machine's kernel. */
+class CloudNetwork {
+  orders: Orders = { routes: [], 'load-balancers': [] };
+  readonly #process: Process;
+  readonly #health: ReturnType<typeof healthChecks>;
+
+  constructor(process: Process) {
+    this.#process = process;
+    this.#health = healthChecks(process, () => this.enforce());
+    if (process.files.stat(ORDERS_FILE)) this.orders = JSON.parse(process.files.readText(ORDERS_FILE)) as Orders;
+  }
+
+  instances(names?: readonly string[]): Instance[] {
+    const all = JSON.parse(this.#process.files.readText(INSTANCES_FILE)) as Instance[];
+    return all.filter(({ name }) => names?.includes(name) ?? true);
+  }
+
+  healthy({ instances, healthPort }: Balancer): Instance[] {
+    return this.instances(instances).filter(({ address }) => this.#health.isHealthy(`${address}:${healthPort}`));
+  }
+
+  check(): Promise<unknown> {
+    const targetsOf = ({ instances, healthPort }: Balancer) => this.instances(instances).map(({ address }) => `${address}:${healthPort}`);
+    return this.#health.check(new Set(this.orders['load-balancers'].flatMap(targetsOf)));
+  }
+
+  enforce(): void {
+    const kernel = this.#process.kernel!;
+    kernel.setRoutes(
+      this.orders.routes.flatMap(({ cidr, instance }) => this.instances([instance]).map(({ address }) => ({ cidr, via: address }))),
+    );
+    const rules = this.orders['load-balancers'].flatMap((balancer) =>
+      balancer.listeners.map(({ protocol, port, instancePort }) => ({
+        address: balancer.address,
+        port,
+        protocol,
+        backends: this.healthy(balancer).map(({ address }) => ({ address, port: instancePort })),
+        withoutBackends: 'drop' as const,
+        affinityMs: balancer.affinitySeconds * 1_000,
+        ...(balancer.sourceRanges.length > 0 ? { sourceRanges: balancer.sourceRanges } : {}),
+        comment: balancer.description,
+      })),
+    );
+    kernel.setServiceRules('lab-cloud', rules);
+  }
+
+  /** Without an item, the one of that name goes. Resolves when it is durable. */
+  async keep(collection: keyof Orders, name: string, item?: CloudRoute | Balancer): Promise<void> {
+    const { files, telemetry } = this.#process;
+    const others = this.orders[collection].filter((each) => each.name !== name);
+    const orders = { ...this.orders, [collection]: item ? [...others, item] : others };
+    files.write(ORDERS_FILE, JSON.stringify(orders));
+    this.orders = orders;
+    this.enforce();
+    telemetry.log('info', `${collection}/${name} ${item ? 'set up' : 'deleted'}`);
+    await Promise.all([files.sync(), this.check()]);
+  }
+}
+
+async function answer(cloud: CloudNetwork, method: string, path: string, body: string) {
+  const [, collection, name] = /^\/([\w-]+)\/?([\w.-]+)?(\?|$)/.exec(path) ?? [];
+  if (collection !== 'instances' && collection !== 'routes' && collection !== 'load-balancers')
+    return refusal(404, 'the cloud has /instances, /routes and /load-balancers');
+  const { routes, 'load-balancers': balancers } = cloud.orders;
+  if (method === 'GET') {
+    const withHealth = (each: Balancer) => ({ ...each, healthy: cloud.healthy(each).map((instance) => instance.name) });
+    const all = collection === 'instances' ? cloud.instances() : collection === 'routes' ? routes : balancers.map(withHealth);
+    const found = name ? all.find((each) => each.name === name) : all;
+    return found ? json(found) : refusal(404, `${collection}/${name} does not exist`);
+  }
+  if (collection === 'instances' || !name || (method !== 'PUT' && method !== 'DELETE'))
+    return refusal(405, 'only /routes/NAME and /load-balancers/NAME are changed, by PUT and DELETE');
+  const ordered = () =>
+    collection === 'routes' ? orderRoute(name, readOrder(body), routes) : orderBalancer(name, readOrder(body), balancers);
+  const item = method === 'PUT' ? ordered() : undefined;
+  if (typeof item === 'string') return refusal(400, item);
+  await cloud.keep(collection, name, item);
+  return json(item ?? {});
+}
+
+/** The program; it needs the machine's kernel. When it ends, the balancers go on as they were last set. */
+export const labCloud: Program = async (process) => {
+  const cloud = new CloudNetwork(process);
+  process.files.watch(INSTANCES_FILE, () => cloud.enforce());
+  cloud.enforce();
+  await listenHttp(
+    process.network,
+    CLOUD_PORT,
+    {},
+    async (request) => answer(cloud, request.method, request.path, await request.text()),
+    (error) => process.telemetry.log('error', String(error)),
+  );
+  for (;;) await Promise.all([cloud.check(), process.clock.sleep(CHECK_INTERVAL_MS)]);
+};

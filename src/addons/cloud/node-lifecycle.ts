@@ -1,0 +1,43 @@
+/** cloud-node-lifecycle-controller: asks the cloud about each Node that is not Ready. Switched off, it is tainted; gone, it is deleted. */
+import { findCondition } from '#apimachinery';
+import { resources, watchObjects, type Controller } from '#client';
+import type { Cloud } from './cloud-api.ts';
+import { hasTaint, instanceNameOf, taintsWithout } from './cloud-nodes.ts';
+
+const SHUTDOWN = 'node.cloudprovider.kubernetes.io/shutdown';
+/** A cloud cannot be watched. */
+const MONITOR_PERIOD_MS = 5_000;
+
+/** The controller. While the cloud does not answer, no Node is deleted. */
+export const cloudNodeLifecycleController: Controller<Cloud> = {
+  name: 'cloud-node-lifecycle-controller',
+  workers: 1,
+  build({ client, informers, events, telemetry, settings: cloud }) {
+    const nodes = informers.informer(resources.nodes);
+    return {
+      watches: [watchObjects(nodes)],
+      backOff: { baseDelayMs: MONITOR_PERIOD_MS, maxDelayMs: MONITOR_PERIOD_MS },
+      async reconcile(name) {
+        const node = nodes.lister.get(name);
+        if (!node || node.metadata.deletionTimestamp) return {};
+        const setTaints = (taints: readonly unknown[]) =>
+          client.patch(resources.nodes, name, undefined, 'merge', {
+            metadata: { resourceVersion: node.metadata.resourceVersion },
+            spec: { taints },
+          });
+        if (findCondition(node.status?.conditions, 'Ready')?.status === 'True') {
+          if (hasTaint(node, SHUTDOWN)) await setTaints(taintsWithout(node, SHUTDOWN));
+          return {};
+        }
+        const instance = (await cloud.list('instances')).find((each) => each.name === instanceNameOf(node));
+        if (!instance) {
+          telemetry.log('info', `deleting node since it is no longer present in cloud provider: ${name}`);
+          events.event(node, 'Normal', 'DeletingNode', `Deleting node ${name} because it does not exist in the cloud provider`);
+          await client.delete(resources.nodes, name);
+        } else if (instance.state === 'stopped' && !hasTaint(node, SHUTDOWN))
+          await setTaints([...(node.spec?.taints ?? []), { key: SHUTDOWN, effect: 'NoSchedule' }]);
+        return { requeueAfterMs: MONITOR_PERIOD_MS };
+      },
+    };
+  },
+};

@@ -1,0 +1,54 @@
+/** cloud-node-controller: writes into a new Node what only the cloud knows, and takes away the taint that its kubelet registered with. */
+import type { Node } from '#api';
+import { isConflict } from '#apimachinery';
+import { resources, watchObjects, type Controller } from '#client';
+import type { Cloud } from './cloud-api.ts';
+import { hasTaint, instanceNameOf, providerIdOf, taintsWithout, tellOfRoute } from './cloud-nodes.ts';
+
+const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
+
+/** Marking a control plane replaces its taints, so the kubelet's annotation counts as well. */
+const waitsForCloud = (node: Node): boolean =>
+  hasTaint(node, UNINITIALIZED) || (!node.spec?.providerID && 'alpha.kubernetes.io/provided-node-ip' in (node.metadata.annotations ?? {}));
+
+/** The controller; `hasRoutes` where a node has no network until its route is there. */
+export const cloudNodeController = (hasRoutes: boolean): Controller<Cloud> => ({
+  name: 'cloud-node-controller',
+  workers: 1,
+  build(context) {
+    const { client, informers, events, telemetry, settings: cloud } = context;
+    const nodes = informers.informer(resources.nodes);
+    return {
+      watches: [watchObjects(nodes, (node) => (waitsForCloud(node) ? [node.metadata.name] : []))],
+      async reconcile(name) {
+        const cached = nodes.lister.get(name);
+        if (!cached || !waitsForCloud(cached)) return;
+        const instance = (await cloud.list('instances')).find((each) => each.name === instanceNameOf(cached));
+        if (!instance) throw new Error(`failed to get instance metadata for node ${name}: instance not found`);
+        let node = await client.get(resources.nodes, name);
+        if (!waitsForCloud(node)) return;
+        if (hasRoutes) node = await tellOfRoute(context, node, 'none');
+        const labels = {
+          'beta.kubernetes.io/instance-type': instance.type,
+          'failure-domain.beta.kubernetes.io/region': instance.region,
+          'failure-domain.beta.kubernetes.io/zone': instance.zone,
+          'node.kubernetes.io/instance-type': instance.type,
+          'topology.kubernetes.io/region': instance.region,
+          'topology.kubernetes.io/zone': instance.zone,
+        };
+        try {
+          await client.patch(resources.nodes, name, undefined, 'merge', {
+            metadata: { labels, resourceVersion: node.metadata.resourceVersion },
+            spec: { providerID: node.spec?.providerID || providerIdOf(instance), taints: taintsWithout(node, UNINITIALIZED) },
+          });
+        } catch (error) {
+          // Many write to a new Node, and each change brings it here again.
+          if (isConflict(error)) return;
+          throw error;
+        }
+        telemetry.log('info', `Successfully initialized node ${name} with cloud provider`);
+        events.event(node, 'Normal', 'Synced', 'Node synced successfully');
+      },
+    };
+  },
+});

@@ -1,0 +1,45 @@
+/** What the cloud makes of an order, which anybody may have written: the thing to keep, or a sentence that refuses it. Pure. */
+import { BALANCER_RANGE, type Balancer, type CloudRoute } from './cloud-api.ts';
+
+type Order = Readonly<Record<string, unknown>>;
+
+/** Of load balancers, and of routes. */
+const QUOTA = 254;
+
+const isPort = (value: unknown): boolean => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
+const isText = (value: unknown): value is string => typeof value === 'string';
+const isCidr = (value: unknown): value is string => isText(value) && /^(\d{1,3}\.){3}\d{1,3}\/([12]?\d|3[012])$/.test(value);
+const isListOf = (value: unknown, isItem: (item: Order | null) => boolean): boolean => Array.isArray(value) && value.every(isItem);
+
+/** The fields of a JSON object; none of any other text. */
+export function readOrder(text: string): Order {
+  try {
+    return { ...(JSON.parse(text) as Order) };
+  } catch (error) {
+    if (error instanceof SyntaxError) return {};
+    throw error;
+  }
+}
+
+/** A route beside those that there are. */
+export function orderRoute(name: string, { cidr, instance }: Order, routes: readonly CloudRoute[]): CloudRoute | string {
+  if (!isCidr(cidr) || !isText(instance)) return 'a route needs a cidr and an instance';
+  return routes.length < QUOTA ? { name, cidr, instance } : `the quota of ${QUOTA} routes is used up`;
+}
+
+/** A load balancer beside those that there are, or in place of the one of its name, whose address it keeps. */
+export function orderBalancer(name: string, order: Order, balancers: readonly Balancer[]): Balancer | string {
+  const { description = '', listeners, instances, healthPort, sourceRanges = [], affinitySeconds = 0 } = order;
+  if (!isListOf(listeners, (each) => isPort(each?.port) && isPort(each?.instancePort)))
+    return 'listeners need a port and an instancePort (a node port)';
+  if (!isListOf(listeners, (each) => each?.protocol === 'TCP' || each?.protocol === 'UDP')) return 'only TCP and UDP are balanced';
+  if (!isListOf(instances, isText) || !isPort(healthPort)) return 'a load balancer needs instances and a healthPort';
+  if (!isListOf(sourceRanges, isCidr)) return 'sourceRanges are IPv4 ranges, such as 10.0.0.0/24';
+  if (!isText(description) || !Number.isInteger(affinitySeconds)) return 'description is a text, affinitySeconds a whole number';
+  const taken = new Set(balancers.filter((each) => each.name !== name).map((each) => each.address));
+  const free = Array.from({ length: QUOTA }, (_, at) => BALANCER_RANGE.replace('0/24', `${at + 1}`)).filter((each) => !taken.has(each));
+  const address = order.address || (balancers.find((each) => each.name === name)?.address ?? free[0]);
+  if (address === undefined) return `the quota of ${QUOTA} load balancers is used up`;
+  if (!isText(address) || !free.includes(address)) return `${JSON.stringify(address)} is no free address of ${BALANCER_RANGE}`;
+  return { name, description, address, listeners, instances, healthPort, sourceRanges, affinitySeconds } as Balancer;
+}

@@ -1,0 +1,113 @@
+/** service-lb-controller: a load balancer of the cloud for each Service of that type, and a finalizer so that none is left behind. */
+import type { Node, Service } from '#api';
+import { deepEqual, isNotFound, objectKey } from '#apimachinery';
+import { resources, watchObjects, type Controller, type ControllerContext } from '#client';
+import type { Balancer, Cloud } from './cloud-api.ts';
+import { hasTaint, instanceNameOf } from './cloud-nodes.ts';
+
+const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
+const KUBE_PROXY_HEALTH_PORT = 10_256;
+
+/** One with a class is another controller's. */
+const wantsBalancer = ({ spec, metadata }: Service): boolean =>
+  spec?.type === 'LoadBalancer' && !spec.loadBalancerClass && !metadata.deletionTimestamp;
+const hasFinalizer = ({ metadata }: Service): boolean => metadata.finalizers?.includes(FINALIZER) ?? false;
+const balancerNameOf = ({ metadata }: Service): string => `a${metadata.uid!.replaceAll('-', '')}`.slice(0, 32);
+
+/** Whether it is Ready is left to the health checks (KEP-3458). */
+const isBalancedTo = (node: Node): boolean =>
+  Boolean(node.spec?.providerID) &&
+  !node.metadata.deletionTimestamp &&
+  !('node.kubernetes.io/exclude-from-external-load-balancers' in (node.metadata.labels ?? {})) &&
+  !hasTaint(node, 'ToBeDeletedByClusterAutoscaler');
+
+function orderOf(service: Service, nodes: readonly Node[]): Balancer {
+  const spec = service.spec!;
+  return {
+    name: balancerNameOf(service),
+    description: objectKey(service),
+    address: spec.loadBalancerIP ?? '',
+    listeners: (spec.ports ?? []).map(({ protocol, port, nodePort }) => ({
+      protocol: protocol as 'TCP' | 'UDP',
+      port,
+      instancePort: nodePort ?? 0,
+    })),
+    instances: nodes.filter(isBalancedTo).map(instanceNameOf).sort(),
+    healthPort: spec.healthCheckNodePort || KUBE_PROXY_HEALTH_PORT,
+    sourceRanges: (spec.loadBalancerSourceRanges ?? []).map((range) => range.trim()),
+    affinitySeconds: spec.sessionAffinity === 'ClientIP' ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 0) : 0,
+  };
+}
+
+type Context = ControllerContext<Cloud>;
+
+const patch = ({ client }: Context, { metadata }: Service, body: object) =>
+  client.patch(resources.services, metadata.name, metadata.namespace, 'strategic', body, 'status' in body ? { subresource: 'status' } : {});
+
+async function ensure(context: Context, service: Service, order: Balancer, last: Balancer | undefined): Promise<void> {
+  const { events, settings: cloud } = context;
+  const isOnlyHosts = deepEqual({ ...last, instances: order.instances }, order);
+  if (!isOnlyHosts) events.event(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
+  if (!hasFinalizer(service)) await patch(context, service, { metadata: { finalizers: [FINALIZER] } });
+  if (order.instances.length === 0)
+    events.event(service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer');
+  const ingress = [{ ip: (await cloud.put('load-balancers', order)).address, ipMode: 'VIP' }];
+  if (!deepEqual(service.status?.loadBalancer?.ingress, ingress)) await patch(context, service, { status: { loadBalancer: { ingress } } });
+  if (isOnlyHosts) events.event(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
+  else events.event(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
+}
+
+async function cleanUp(context: Context, service: Service): Promise<void> {
+  const { events, settings: cloud } = context;
+  const name = balancerNameOf(service);
+  if ((await cloud.list('load-balancers')).some((each) => each.name === name)) {
+    events.event(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+    await cloud.delete('load-balancers', name);
+    events.event(service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+  }
+  await patch(context, service, { status: { loadBalancer: { ingress: null } } });
+  await patch(context, service, { metadata: { '$deleteFromPrimitiveList/finalizers': [FINALIZER] } });
+}
+
+/** The controller. */
+export const serviceController: Controller<Cloud> = {
+  name: 'service-lb-controller',
+  eventSource: 'service-controller',
+  workers: 1,
+  build(context) {
+    const { informers, events, settings: cloud } = context;
+    const services = informers.informer(resources.services);
+    const nodes = informers.informer(resources.nodes);
+    /** What the cloud last accepted, by the Service's key. */
+    const ordered = new Map<string, Balancer>();
+    return {
+      watches: [watchObjects(services), watchObjects(nodes, () => services.lister.list().filter(wantsBalancer).map(objectKey))],
+      backOff: { baseDelayMs: 5_000, maxDelayMs: 300_000 },
+      async reconcile(key) {
+        const service = services.lister.get(key);
+        const last = ordered.get(key);
+        // Somebody took the finalizer away.
+        if (last && (!service || last.name !== balancerNameOf(service))) {
+          await cloud.delete('load-balancers', last.name);
+          ordered.delete(key);
+        }
+        if (!service) return;
+        const order = wantsBalancer(service) ? orderOf(service, nodes.lister.list()) : undefined;
+        if (order && deepEqual(order, last)) return;
+        // After a failure nobody knows what the cloud has.
+        ordered.delete(key);
+        try {
+          if (order) {
+            await ensure(context, service, order, last);
+            ordered.set(key, order);
+          } else if (last || (hasFinalizer(service) && !service.spec?.loadBalancerClass)) await cleanUp(context, service);
+        } catch (error) {
+          if (!order && isNotFound(error)) return;
+          const why = `failed to ${order ? 'ensure' : 'delete'} load balancer: ${error instanceof Error ? error.message : String(error)}`;
+          events.event(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${why}`);
+          throw error;
+        }
+      },
+    };
+  },
+};

@@ -1,0 +1,35 @@
+/** What is different on machines that stand in the lab's cloud, which itself lives on the load balancer's machine. */
+import { BALANCER_RANGE, INSTANCES_FILE, type Instance } from '#addons';
+import type { management } from '#contracts';
+import type { Files, Kernel } from '#host';
+import { writeFiles } from '#kubeadm';
+import type { Provisioning } from './provisioning.ts';
+
+type Told = Pick<management.BootMessage, 'role' | 'provisioning'>;
+
+/** The address of the cloud's own machine; undefined where there is no cloud. */
+export const cloudAddressOf = ({ provisioning }: Told): string | undefined =>
+  (provisioning as unknown as Provisioning).machines.find(({ role, isInCloud }) => role === 'load-balancer' && isInCloud)?.address;
+
+/** On the cloud's own machine: writes down which machines there are, and which have power. */
+export function writeInstances(files: Files, told: Told): void {
+  if (told.role !== 'load-balancer' || !cloudAddressOf(told)) return;
+  const { machines, off = [] } = told.provisioning as unknown as Provisioning;
+  const instances = machines
+    .filter(({ role }) => role !== 'load-balancer' && role !== 'workstation')
+    .map(({ name, address, zone }): Instance => ({
+      name,
+      state: off.includes(name) ? 'stopped' : 'running',
+      address,
+      type: 'lab.standard',
+      region: 'lab-1',
+      zone,
+    }));
+  writeFiles(files, [{ path: INSTANCES_FILE, content: JSON.stringify(instances), mode: 0o644 }]);
+}
+
+/** The way to the cloud's load balancers. Nodes need none: kube-proxy leads their addresses straight to the pods. */
+export function routeToBalancers(kernel: Kernel, told: Told): void {
+  const via = cloudAddressOf(told);
+  if (via && (told.role === 'workstation' || told.role === 'etcd')) kernel.setRoutes([{ cidr: BALANCER_RANGE, via }]);
+}
