@@ -128,7 +128,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     const { config } = request;
     const { record: image, resolved } = images.require(config.image);
     const id = idFrom(process.random.bytes(32));
-    const reference = image.repoTags[0] ?? image.repoDigests[0]!;
+    const reference = image.repoTags[0] ?? image.pulledAs ?? image.repoDigests[0]!;
     const task = taskOf(id, request, reference, resolved, sandbox);
     if (!task.argv.length)
       throw new RpcError('Unknown', 'failed to generate container "' + id + '" spec: failed to generate spec: no command specified');

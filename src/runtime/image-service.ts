@@ -16,6 +16,8 @@ export interface ImageRecord {
   readonly id: string;
   readonly repoTags: readonly string[];
   readonly repoDigests: readonly string[];
+  /** Tag and digest, where it was pulled by both: by a real image's digest alone the catalogue finds nothing. */
+  readonly pulledAs?: string;
   readonly sizeBytes: number;
   readonly uid: number;
   /** Of an own image, as it was at the pull. */
@@ -74,6 +76,7 @@ function localImages({ catalogue, store, crypto }: ImageServiceOptions) {
       id,
       repoTags: [...tags].sort(),
       repoDigests: [`${repository}@${manifestDigest(crypto, resolved)}`],
+      ...(parsed.tag && parsed.digest ? { pulledAs: formatReference(parsed) } : {}),
       sizeBytes: sizeOf(resolved),
       uid: resolved.image.uid ?? 0,
       ...(definition ? { definition } : {}),
@@ -101,7 +104,10 @@ export function createImageService(options: ImageServiceOptions): ImageService {
     require(reference) {
       const record = find(reference);
       if (!record) throw new RpcError('NotFound', `failed to get image from containerd "${reference}": image "${reference}": not found`);
-      return { record, resolved: asDefined(catalogue.resolve(record.repoTags[0] ?? record.repoDigests[0]!, crypto), record.definition) };
+      return {
+        record,
+        resolved: asDefined(catalogue.resolve(record.repoTags[0] ?? record.pulledAs ?? record.repoDigests[0]!, crypto), record.definition),
+      };
     },
     preload: (reference) => void (find(reference) ?? keep(reference)),
     unary: {

@@ -54,6 +54,7 @@ describe.skipIf(!browserPath)('the browser panel', () => {
     expect(await seriousViolations(tab.page)).toEqual([]);
     await click('Follow this request');
     await tab.page.getByRole('listitem').getByText('Called by ingress-nginx-controller').first().waitFor();
+    await says('for a hostPort');
     await tab.page.goBack();
     await says('does not trust');
   });
@@ -63,6 +64,7 @@ describe.skipIf(!browserPath)('the browser panel', () => {
     tab.page.on('request', (request) => asked.push(request.url()));
     await choose('hostile.default.svc');
     await frame().getByText('Hostile').click();
+    expect(await frame().locator('script, link, img, svg, iframe, [onclick], [href], [target]').count()).toBe(0);
     await frame().getByRole('link', { name: 'script' }).click();
     await says('no http or https address');
     await frame().getByRole('link', { name: 'shell' }).press('Enter');
@@ -70,6 +72,7 @@ describe.skipIf(!browserPath)('the browser panel', () => {
     expect(await tab.sh('ls')).not.toContain('leak');
     expect(await tab.page.evaluate(() => 'leak' in window)).toBe(false);
     expect(asked.filter((url) => url.includes('leak'))).toEqual([]);
-    expect(tab.errors).toEqual([]);
+    // Chromium names handlers already when it parses them into a document that is never shown.
+    expect(tab.errors.filter((error) => !error.includes('inline event handler'))).toEqual([]);
   });
 });

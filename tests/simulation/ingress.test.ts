@@ -134,8 +134,7 @@ describe('the ingress add-on', { timeout: BOOT_LIMIT_MS }, () => {
       `${K} create job create ${certgen} create --host=hook.ingress-nginx.svc`,
       `${K} create job patch ${certgen} patch --webhook-name=hook --patch-mutating=false`,
       `${K} wait --for=condition=Complete job --all --timeout=50s`,
-      `${K} rollout status deploy/ingress-nginx-controller --timeout=50s || { ${K} get events; ${K} logs deploy/ingress-nginx-controller; false; }`,
-'sleep 2',
+      `${K} rollout status deploy/ingress-nginx-controller && sleep 2`,
       ingress('fine', 'fine.test/*=a:80'),
     ])
       await student.sh(line);

@@ -201,7 +201,6 @@ const PORTS: Readonly<Record<string, readonly number[]>> = Object.freeze({
   'openzipkin/zipkin': [9411],
   'quay.io/prometheus/prometheus': [9090],
   'registry.k8s.io/goproxy': [8080],
-  'registry.k8s.io/ingress-nginx/controller': [80, 443, 8443, 10254],
   'registry.k8s.io/kube-state-metrics/kube-state-metrics': [8080, 8081],
 });
 

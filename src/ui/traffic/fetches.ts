@@ -53,6 +53,8 @@ function stationHop({ span, to }: Station): Hop {
   if (isRefusal(span)) return hopAt(to, hops.refused(text(span, 'policy.names')));
   if (span.name === 'pod.accept') return hopAt(to, hops.taken);
   const service = text(span, 'rule.service');
+  if (service.startsWith('hostport '))
+    return { at: span.machine, title: traceWords().places.on('portmap', span.machine), did: hops.hostPort(nameOf(to.pod ?? to.part)) };
   return {
     at: `${span.machine}/kube-proxy`,
     title: traceWords().places.on(text(span, 'rule.mode'), span.machine),

@@ -200,7 +200,7 @@ async function fetchUrl(process: Process, text: string, options: GivenOptions, o
     const location = header(fetched.response.headers, 'location');
     if (location === undefined) break;
     if (hops >= MAX_REDIRECTS) throw new CurlError(47, 'Maximum (50) redirects followed');
-    if (options.has('i')) await process.stdout.write(headText(fetched.response));
+    if (options.has('i') || options.has('I')) await process.stdout.write(headText(fetched.response));
     fetched.close();
     body = fetched.response.status === 307 || fetched.response.status === 308 ? body : undefined;
     const next = new URL(location, fetched.url);

@@ -17,6 +17,7 @@ export const traffic: Catalogue['traffic'] = {
   hops: {
     fetched: (url, code) => `Fragt nach ${url} und bekommt ${code ? `die Antwort ${code}` : 'keine Antwort'}.`,
     forwarded: (service, pod) => `Die Regel, die kube-proxy für ${service} geschrieben hat, lenkt die Verbindung zu ${pod}.`,
+    hostPort: (pod) => `Die Regel, die das Netzwerk-Plugin für einen hostPort geschrieben hat, lenkt die Verbindung zu ${pod}.`,
     noEndpoint: (service) => `✕ Die Regel, die kube-proxy für ${service} geschrieben hat, hat für diese Verbindung keinen Endpoint.`,
     refused: (policies) => `⊘ Das Paket erreicht den Pod nicht: abgewiesen von NetworkPolicy ${policies}.`,
     taken: 'Nimmt die Anfrage an.',

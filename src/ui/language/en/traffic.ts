@@ -18,6 +18,7 @@ export const english = {
     /** `code` is empty where no answer came. */
     fetched: (url: string, code: string): string => `Asks for ${url} and gets ${code ? `the answer ${code}` : 'no answer'}.`,
     forwarded: (service: string, pod: string): string => `The rule that kube-proxy wrote for ${service} sends the connection to ${pod}.`,
+    hostPort: (pod: string): string => `The rule that the network plugin wrote for a hostPort sends the connection to ${pod}.`,
     noEndpoint: (service: string): string => `✕ The rule that kube-proxy wrote for ${service} has no endpoint for this connection.`,
     refused: (policies: string): string => `⊘ The packet does not reach the pod: refused by NetworkPolicy ${policies}.`,
     taken: 'Takes the request.',
