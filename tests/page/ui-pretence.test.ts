@@ -223,7 +223,15 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.getByRole('button', { name: 'Delete it and begin this one' }).click();
     await expect
       .poll(() => page.evaluate(() => (globalThis as unknown as { asked: object }).asked))
-      .toEqual({ topology: 'external', controlPlanes: 3, etcdMembers: 4, workers: 3, seed: 1 });
+      .toEqual({
+        topology: 'external',
+        controlPlanes: 3,
+        etcdMembers: 4,
+        workers: 3,
+        proxyMode: 'iptables',
+        cloudProvider: 'none',
+        seed: 1,
+      });
     expect(new URL(page.url()).searchParams.get('etcdMembers')).toBe('4');
   });
 

@@ -21,6 +21,7 @@
   {:else if play.do === 'wait'}<p>{(play.until ? words.waitAtMost : words.wait)(ageText(play.ms))}</p>
   {:else if play.do === 'guess'}<p>{words.answer} <code>{[play.answer].flat().join(', ')}</code></p>
   {:else if play.do === 'cluster'}<p>{words.cluster} <code>{JSON.stringify(play.spec)}</code></p>
+  {:else if play.do === 'remove'}<p>{words.remove} <code>{templateText(play.machine)}</code></p>
   {:else}
     {@const fault = faults.find(({ name }) => name === play.name)!}
     {@const place = [templateText(play.machine), play.component, play.other && templateText(play.other)]}

@@ -48,6 +48,7 @@ export const teach: Catalogue['teach'] = {
     solution: 'Lösung',
     wait: (time) => `Warte ${time}.`,
     waitAtMost: (time) => `Warte auf das Ergebnis, höchstens ${time}.`,
+    remove: 'Nimm die Maschine weg:',
     cluster: 'Beginne einen anderen Cluster:',
   },
 };

@@ -48,6 +48,7 @@ export const english = {
     solution: 'Solution',
     wait: (time: string) => `Wait ${time}.`,
     waitAtMost: (time: string) => `Wait for the result, at most ${time}.`,
+    remove: 'Take the machine away:',
     cluster: 'Begin another cluster:',
   },
 };
