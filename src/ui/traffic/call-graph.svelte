@@ -51,7 +51,7 @@
       >
       {#if namespaceOf(part)}
         <small
-          >{words.pods(pods.filter((pod) => podTone(pod) === 'ready').length, pods.length)}{hasNamespaces
+          >{words.pods(pods.filter((pod) => podTone(pod) === 'ready').length, pods.length)}{hasNamespaces && namespaceOf(part) !== 'default'
             ? ` · ${namespaceOf(part)}`
             : ''}</small
         >

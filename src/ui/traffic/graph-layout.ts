@@ -9,7 +9,7 @@ export const PART_PX = 38;
 const LANE_PX = 4;
 const MARGIN_PX = 12;
 const GAP_PX = { least: 36, most: 110 };
-const WIDTH_PX = { least: 84, most: 180 };
+const WIDTH_PX = { least: 96, most: 180 };
 /** About what a letter of a name takes, and what stands around the name. */
 const LETTER_PX = 6.8;
 const AROUND_PX = 26;
@@ -104,7 +104,7 @@ export function graphOf(edges: readonly Edge[], roomWidth: number, roomHeight: n
     within(WIDTH_PX, AROUND_PX + LETTER_PX * Math.max(...slots.map(({ part = '' }) => nameOf(part).length))),
   );
   const share = (inner - gaps * GAP_PX.least) / sumOf(wanted);
-  const widths = wanted.map((px) => Math.floor(px * Math.max(SHARE_LEAST, Math.min(1, share))));
+  const widths = wanted.map((px) => Math.floor(px * (share < SHARE_LEAST ? 1 : Math.min(1, share))));
   const gap = within(GAP_PX, (inner - sumOf(widths)) / gaps);
   const used = sumOf(widths) + gaps * gap;
   const width = Math.max(roomWidth, used + 2 * MARGIN_PX);
