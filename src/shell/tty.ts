@@ -2,7 +2,7 @@
  * A terminal's line discipline: while programs run, typed lines are echoed, edited and handed on, Ctrl-C, Ctrl-Z and Ctrl-D mean
  * something; a program may take it away (raw) to see every key. Output gets its carriage returns here.
  */
-import { createPipe, type ByteReader, type ByteWriter, type Pipe, type Terminal } from '#host';
+import { createPipe, type ByteReader, type ByteWriter, type Pipe, type Program, type Terminal } from '#host';
 import type { Signal } from '#host';
 
 /** What a terminal is made of. */
@@ -166,6 +166,22 @@ class LineDiscipline implements Tty {
 export function createTty(parts: TtyParts): Tty {
   return new LineDiscipline(parts);
 }
+
+const INTERRUPTED_EXIT_CODE = 130;
+
+/** A program that brings the discipline along where no shell stands between it and the terminal (`kubectl exec -it db -- psql`). */
+export const withLineDiscipline =
+  (program: Program): Program =>
+  (process) => {
+    if (!process.terminal || process.terminal.setRaw) return program(process);
+    const tty = createTty({ input: process.stdin, output: process.stdout, terminal: process.terminal });
+    return new Promise((resolve, reject) => {
+      const stdin = tty.attach((signal) => {
+        if (signal === 'INT') resolve(INTERRUPTED_EXIT_CODE);
+      });
+      program({ ...process, stdin, stdout: tty.output, stderr: tty.output, terminal: tty.terminal }).then(resolve, reject);
+    });
+  };
 
 function withCarriageReturns(bytes: Uint8Array): Uint8Array {
   let newlines = 0;

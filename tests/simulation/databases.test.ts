@@ -197,6 +197,40 @@ describe('small databases', () => {
     `);
   });
 
+  it('the clients hold a dialogue on a terminal, and do not show the password', async () => {
+    let screen = '';
+    const show = async (data: string): Promise<void> => void (screen += data.replaceAll('\r', ''));
+    const terminal = await student.settle(
+      student.lab.terminal({ columns: 200, rows: 24 }, show, () => undefined),
+      5_000,
+      'a terminal',
+    );
+    for (const [line, answer] of [
+      ['kubectl exec -it my-0 -- mysql -p', /Enter password: $/],
+      ['pw', /^\nWelcome[^]*mysql> $/],
+      ['use shop', /Database changed\nmysql> $/],
+      ['select name', /-> $/],
+      ['from socks limit 1;', /\| red {2}\|\n.*\n1 row in set/],
+      ['exit', /Bye[^]*\$/],
+      ['kubectl exec -it pg-0 -- psql -h pg -U postgres', /Password for user postgres: $/],
+      ['pw', /postgres=# $/],
+      ['\\c template1', /template1=# $/],
+      ['\\q', /\$/],
+      ['kubectl exec -it mongo-0 -- mongosh -u u -p pw shop', /shop> $/],
+      ['show collections', /^show collections\nsocks\nshop> $/],
+      ['exit', /\$/],
+      ['kubectl run -it --rm --image=mysql:5.6 --restart=Never client -- mysql -h my -ppw', /try pressing enter|mysql> $/],
+      ['show databases;', /5 rows in set/],
+      ['exit', /pod "client" deleted/],
+    ] as const) {
+      screen = '';
+      terminal.write(`${line}\r`);
+      await student.simulation.run(line.includes(' run ') ? 5_000 : 1_000);
+      expect(screen).toMatch(answer);
+    }
+    terminal.close();
+  });
+
   it('ZooKeeper shares a znode, and serves only with a majority', async () => {
     await inPod('zk-0', 'zkCli.sh create /hello world');
     expect(
@@ -213,6 +247,8 @@ describe('small databases', () => {
       world
       3
       Mode: leader
+      sh: zookeeper-ready: not found
+      [127]
       "
     `);
     await student.sh('kubectl scale sts zk --replicas 1 && kubectl wait --for=delete pod/zk-1');

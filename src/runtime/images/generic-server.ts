@@ -67,6 +67,7 @@ export function genericServer(reference: ImageReference): Image | undefined {
     ...fallback,
     env: software?.env ?? {},
     files: software?.files ?? (isInterpreter ? {} : { '/app': { directory: true }, '/usr/src/app': { directory: true } }),
+    ...(software?.user ? { user: software.user } : {}),
     usage: IDLE_USAGE,
     programs,
   };

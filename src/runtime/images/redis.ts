@@ -1,4 +1,5 @@
 /** docker.io/library/redis: a key-value server on port 6379 that keeps its data in /data, and redis-cli. */
+import { withLineDiscipline } from '#shell';
 import { ON_ALPINE, type Image } from '../image.ts';
 import { entrypoint } from '../entrypoint.ts';
 import { redisCli } from '../redis/cli.ts';
@@ -11,7 +12,7 @@ function programsOn(system: System): Image['programs'] {
     system,
     own: {
       '/usr/local/bin/redis-server': redisServer,
-      '/usr/local/bin/redis-cli': redisCli,
+      '/usr/local/bin/redis-cli': withLineDiscipline(redisCli),
       '/usr/local/bin/docker-entrypoint.sh': entrypoint(
         'docker-entrypoint.sh',
         () => programs,

@@ -1,5 +1,6 @@
 /** Which software a repository holds, and how a client says hello to it. */
 import { NetworkError, type Process, type Program } from '#host';
+import { withLineDiscipline } from '#shell';
 import { kafka, rabbitmq } from './brokers.ts';
 import { memcached, redis } from './caches.ts';
 import { cassandra } from './cassandra.ts';
@@ -44,7 +45,8 @@ export function softwareOf(repository: string, tag = ''): Software | undefined {
   return {
     ...software,
     start: telling((process) => software.start(process)),
-    tools: () => Object.fromEntries<Program>(Object.entries(software.tools()).map(([path, tool]) => [path, telling(tool)])),
+    tools: () =>
+      Object.fromEntries<Program>(Object.entries(software.tools()).map(([path, tool]) => [path, withLineDiscipline(telling(tool))])),
   };
 }
 

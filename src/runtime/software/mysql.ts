@@ -134,6 +134,7 @@ export function mysql(edition: Edition): Software {
   return {
     name,
     ports: [PORT],
+    user: 'mysql:x:999:999::/var/lib/mysql:/bin/bash',
     commands: ['mysqld', 'mysqld_safe', 'mariadbd', ...ENTRY_SCRIPTS],
     env: { [`${name.toUpperCase()}_VERSION`]: version },
     files: { [directory]: WRITABLE, '/var/run/mysqld': WRITABLE, '/etc/mysql/conf.d': { directory: true } },

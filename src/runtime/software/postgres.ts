@@ -82,6 +82,7 @@ export function postgres(edition: Edition): Software {
     name: 'postgres',
     ports: [5432],
     commands: ['postgres', 'run-postgresql', ...ENTRY_SCRIPTS],
+    user: 'postgres:x:999:999::/var/lib/postgresql:/bin/bash',
     env: { PG_VERSION: version, PGDATA: directory },
     // The probe of Bitnami's chart looks for this mark.
     files: { [directory]: WRITABLE, ...(isBitnami ? { '/opt/bitnami/postgresql/tmp/.initialized': '' } : {}) },

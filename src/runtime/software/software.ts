@@ -17,6 +17,8 @@ export interface Software {
   /** Its clients and the programs of its probes, by absolute path. */
   tools(): Executables;
   readonly files?: Readonly<Record<string, ImageFile>>;
+  /** Its line of /etc/passwd. */
+  readonly user?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 

@@ -168,12 +168,11 @@ export function zookeeper({ publisher, version = '3.9.3' }: Edition): Software {
     name: 'zookeeper',
     ports: [CLIENT_PORT, QUORUM_PORT],
     commands: ['start-zookeeper', 'zookeeper-server-start', 'run', ...ENTRY_SCRIPTS],
-    // Links, since the tutorial makes the probe fail by removing the file behind one.
+    env: { PATH: `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:${HOME}/bin` },
     files: {
       [directory]: WRITABLE,
       [`${HOME}/conf`]: WRITABLE,
       [`${HOME}/bin`]: WRITABLE,
-      ...Object.fromEntries(Object.keys(programs).map((name) => [`/usr/bin/${name}`, { link: `${HOME}/bin/${name}` }])),
     },
     tools: () => installed(programs, [`${HOME}/bin`]),
     start: (process) => start(process, version, directory),
