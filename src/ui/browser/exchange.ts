@@ -3,6 +3,7 @@ import type { Lab } from '#lab';
 import { quoted } from '../etcd/etcdctl.ts';
 import { portOf, type Way } from './ways.ts';
 
+const ACCEPTED = 'text/html,*/*';
 const TIMEOUT_SECONDS = 20;
 /** Characters after which an answer is broken off. */
 const ANSWER_MAX = 200_000;
@@ -45,8 +46,12 @@ export function curlLine({ url, body, cookie, isTrusted }: Asked, way: Way): str
 }
 
 async function byProxy(lab: Lab, { url, body }: Asked, { at }: Way, signal: AbortSignal): Promise<Answer> {
-  const headers = { accept: 'text/html,*/*', ...(body !== undefined && { 'content-type': 'application/x-www-form-urlencoded' }) };
-  const response = await lab.fetch(at + url.pathname + url.search, { signal, headers, ...(body !== undefined && { method: 'POST', body }) });
+  const headers = { accept: ACCEPTED, ...(body !== undefined && { 'content-type': 'application/x-www-form-urlencoded' }) };
+  const response = await lab.fetch(at + url.pathname + url.search, {
+    signal,
+    headers,
+    ...(body !== undefined && { method: 'POST', body }),
+  });
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   let text = '';
   while (reader && text.length <= ANSWER_MAX) {
@@ -68,13 +73,18 @@ export async function exchange(lab: Lab, asked: Asked, way: Way, signal: AbortSi
     length += text.length;
     if (length > ANSWER_MAX) enough.abort();
   };
-  const line = `${curlLine(asked, way)} -sS -m ${TIMEOUT_SECONDS} -H 'Accept: text/html,*/*'`;
+  const line = `${curlLine(asked, way)} -sS -m ${TIMEOUT_SECONDS} -H 'Accept: ${ACCEPTED}'`;
   const { stdout, stderr, exitCode } = await lab.run(line, { session: 'browser', signal: enough.signal, onOutput });
   const end = stdout.indexOf('\r\n\r\n');
-  if (end < 0) return { headers: [], text: stderr.split('\nMore details')[0]!, exitCode };
+  if (end < 0) return { headers: [], text: stderr.split(/\nMore details/)[0]!, exitCode };
   const [first = '', ...lines] = stdout.slice(0, end).split('\r\n');
   const headers = lines.map((each) => [each.split(':')[0]!.toLowerCase(), each.slice(each.indexOf(':') + 1).trim()] as const);
-  return { status: first.replace(/^\S+ /, ''), headers, text: stdout.slice(end + 4, ANSWER_MAX), isCut: length > ANSWER_MAX || exitCode !== 0 };
+  return {
+    status: first.replace(/^\S+ /, ''),
+    headers,
+    text: stdout.slice(end + 4, ANSWER_MAX),
+    isCut: length > ANSWER_MAX || exitCode !== 0,
+  };
 }
 
 /** The first value of a header. */

@@ -2,12 +2,13 @@
  * A pod's HTML, written anew from a list of harmless elements and attributes. No address is left that the real browser would follow: links
  * and forms carry theirs as data. The policy in its head and the frame's sandbox hold even if this list fails.
  */
+import head from './page-head.html?raw';
 
-const KEPT = /^(a|b|i|u|s|p|q|br|hr|h[1-6]|[uod]l|li|d[dt]|em|strong|small|su[bp]|code|pre|kbd|span|div|center|blockquote|header|footer|main|nav|section|article|aside|details|summary|table|caption|t(head|body|foot|[rdh])|form|fieldset|legend|label|input|button|select|option|textarea|body)$/;
+const KEPT =
+  /^(a|b|i|u|s|p|q|br|hr|h[1-6]|[uod]l|li|d[dt]|em|strong|small|su[bp]|code|pre|kbd|span|div|center|blockquote|header|footer|main|nav|section|article|aside|details|summary|table|caption|t(head|body|foot|[rdh])|form|fieldset|legend|label|input|button|select|option|textarea|body)$/;
 const DROPPED = /^(script|title|template|iframe|svg|math|noembed|noframes)$/;
-const ATTRIBUTES = /^(id|class|style|title|lang|for|name|value|type|placeholder|checked|selected|disabled|readonly|hidden|multiple|open|rows|cols|(col|row)span|align|bgcolor|method|aria-label)$/;
-const HEAD = `<!doctype html><meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<style>html{background:Canvas;font:14px sans-serif;overflow-wrap:anywhere}body{max-width:calc(100% - 16px)}[role=link]{color:LinkText;text-decoration:underline;cursor:pointer}</style>`;
+const ATTRIBUTES =
+  /^(id|class|style|title|lang|for|name|value|type|placeholder|checked|selected|disabled|readonly|hidden|multiple|open|rows|cols|(col|row)span|align|bgcolor|method|aria-label)$/;
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 /** Spares the console the policy's complaints. */
@@ -36,14 +37,14 @@ function written(node: Node): string {
 
 /** A whole document for a frame's `srcdoc`. */
 export const safeHtml = (html: string): string =>
-  HEAD + written(Reflect.get(Document.prototype, 'documentElement', new DOMParser().parseFromString(html, 'text/html')));
+  head + written(Reflect.get(Document.prototype, 'documentElement', new DOMParser().parseFromString(html, 'text/html')));
 
 /** Where a click or Enter in such a document leads; undefined: nowhere. */
 export function chosenBy({ target, type }: Event): { to: string; body?: string } | undefined {
   const closest = (selector: string): Element | null => Element.prototype.closest.call(target, selector);
   const link = closest('a[data-to]');
   if (link) return { to: link.getAttribute('data-to')! };
-  const field = closest('button, input') as HTMLInputElement | null;
+  const field = closest('button,input') as HTMLInputElement | null;
   if (!field?.form || (field.type !== 'submit' && (type === 'click' || /button|reset/.test(field.type)))) return undefined;
   const ofForm = (name: string): string => Element.prototype.getAttribute.call(field.form, name) ?? '';
   const body = new URLSearchParams([...new FormData(field.form, field.type === 'submit' ? field : null)] as string[][]).toString();

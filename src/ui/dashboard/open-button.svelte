@@ -7,7 +7,10 @@
 
   const { shown }: { shown: ShownObject } = $props();
   const { page } = getViews();
-  const address = $derived({ Service: serviceAddresses, Ingress: ingressAddresses }[shown.resource.kind]?.(shown.object as Reachable)[0]);
+  const addressesOf = $derived(
+    shown.resource.kind === 'Service' ? serviceAddresses : shown.resource.kind === 'Ingress' ? ingressAddresses : undefined,
+  );
+  const address = $derived(addressesOf?.(shown.object as Reachable)[0]);
 
   function open(): void {
     page.browsing = address ?? '';
@@ -16,4 +19,5 @@
   }
 </script>
 
-{#if address && page.reaches('browser')}<button type="button" class="verb" title={address} onclick={open}>{browserWords().open}</button>{/if}
+{#if address && page.reaches('browser')}<button type="button" class="verb" title={address} onclick={open}>{browserWords().open}</button
+  >{/if}
