@@ -36,6 +36,7 @@ export const PATH: readonly string[] = [
   'dns-is-an-add-on',
   'static-pods',
   'four-networking-problems',
+  'from-outside-in',
   'one-pod-two-containers',
   'joining-by-hand',
   'add-ons-are-guests',

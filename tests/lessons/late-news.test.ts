@@ -40,6 +40,10 @@ it('the pause of an election is measured although the writer has ended before it
   expect(Number(truth)).toBeLessThan(10);
 });
 
+it('the way of a request from outside counts whenever it is heard of', async () => {
+  expect(await truthsOf((await lessonOf('from-outside-in'))!, 15_000)).toEqual(['passed', 'second', 'first', 'none']);
+});
+
 it('a step waits for a truth that comes after its checks, and not for ever', async () => {
   const step = (name: string, truth: string): string => `
 ## ${name}

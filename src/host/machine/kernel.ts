@@ -55,8 +55,6 @@ export interface ServiceRule {
   readonly mode?: 'ipvs' | 'nftables';
   /** How IPVS chooses: `sh` and `mh` by the client's address, all others in turn. Without one, chance does. */
   readonly scheduler?: string;
-  /** It leads a port of the machine to a pod of it: the portmap plug-in's, not kube-proxy's. */
-  readonly isHostPort?: true;
   /** `namespace/service:port`, shown by iptables-save and traces. */
   readonly comment: string;
 }

@@ -158,7 +158,7 @@ function createKernel(
     setRoutes: (routes) => stack.setRoutes(routes),
     routes: () => stack.routes(),
     setServiceRules: (owner, rules) => stack.setServiceRules(owner, rules),
-    serviceRules: () => stack.serviceRules(),
+    serviceRules: (owner) => stack.serviceRules(owner),
     setTrafficPolicies: (policies) => stack.setTrafficPolicies(policies),
     createTmpfs: () => createFileTree({ nowMs: parts.wallMs }),
     overlay: (base, mounts, overlayOptions) => createOverlay(base, mounts, parts.wallMs, overlayOptions),

@@ -167,7 +167,7 @@ export interface Kernel {
   routes(): readonly Route[];
   /** Replaces all rules of one table owner (`kube-proxy`). */
   setServiceRules(owner: string, rules: readonly ServiceRule[]): void;
-  serviceRules(): readonly ServiceRule[];
+  serviceRules(owner?: string): readonly ServiceRule[];
   /** Says who may talk with the pods of this machine; undefined: everybody. */
   setTrafficPolicies(policies: TrafficPolicies | undefined): void;
   /** A file tree in memory only (tmpfs), empty. */

@@ -51,7 +51,7 @@ export interface NetworkStack {
   setRoutes(routes: readonly Route[]): void;
   routes(): readonly Route[];
   setServiceRules(owner: string, rules: readonly ServiceRule[]): void;
-  serviceRules(): readonly ServiceRule[];
+  serviceRules(owner?: string): readonly ServiceRule[];
   setTrafficPolicies(policies: TrafficPolicies | undefined): void;
   readonly connectionCount: number;
   /** This machine's ends of established connections. */
@@ -143,7 +143,7 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
       rules.set(owner, rulesOfOwner);
       traffic.retry();
     },
-    serviceRules: () => rules.list(),
+    serviceRules: (owner) => rules.list(owner),
     setTrafficPolicies: (policies) => traffic.set(policies),
     connections: () => connections.list(),
     get connectionCount() {

@@ -33,7 +33,6 @@ const hostPortRules = ({ containerId, portMappings = [] }: Attachment, address: 
     backends: [{ address, port: containerPort }],
     withoutBackends: 'drop',
     affinityMs: 0,
-    isHostPort: true,
     comment: `hostport ${containerId}`,
   }));
 

@@ -26,7 +26,7 @@ export const isOutside = ({ address, kind }: ServiceRule): boolean => address ==
 
 /** What kube-proxy has written in that mode. */
 export const rulesOf = ({ kernel }: Process, wanted: 'iptables' | 'ipvs' | 'nftables'): ServiceRule[] =>
-  (kernel?.serviceRules() ?? []).filter(({ isHostPort, mode = 'iptables' }) => !isHostPort && mode === wanted);
+  (kernel?.serviceRules('kube-proxy') ?? []).filter(({ mode = 'iptables' }) => mode === wanted);
 
 /** Groups rules. */
 export function servicePorts(rules: readonly ServiceRule[]): ServicePort[] {

@@ -29,7 +29,9 @@ interface Station {
 }
 
 /** In the order in which they happen; the clocks of two machines do not tell it. */
-const STATIONS = ['service.rule', 'policy.refused', 'pod.accept'];
+const STATIONS = ['balancer', 'service.rule', 'policy.refused', 'pod.accept'];
+/** The cloud's balancers are rules too, on the one machine that has rules and is no node. */
+const stationOf = ({ machine, name }: Span): string => (machine === 'load-balancer' ? 'balancer' : name);
 
 const took = ({ startMs, endMs }: Span): number => endMs - startMs;
 
@@ -55,6 +57,10 @@ function stationHop({ span, to }: Station): Hop {
   const service = text(span, 'rule.service');
   if (service.startsWith('hostport '))
     return { at: span.machine, title: traceWords().places.on('portmap', span.machine), did: hops.hostPort(nameOf(to.pod ?? to.part)) };
+  if (stationOf(span) === 'balancer') {
+    const did = text(span, 'network.peer.address') ? hops.balanced(service, to.part) : hops.noNode(service);
+    return { at: span.machine, title: traceWords().places.balancer, did };
+  }
   return {
     at: `${span.machine}/kube-proxy`,
     title: traceWords().places.on(text(span, 'rule.mode'), span.machine),
@@ -97,7 +103,7 @@ export class Fetches {
     if (span.name !== 'call') {
       const address = text(span, 'network.peer.address') || text(span, 'server.address');
       // A packet that is dropped is sent again and again.
-      if (span.parentSpanId !== root.spanId || way.some((each) => each.span.name === span.name)) return false;
+      if (span.parentSpanId !== root.spanId || way.some((each) => stationOf(each.span) === stationOf(span))) return false;
       way.push({ span, to: this.#directory().at(address) ?? { part: address } });
       return true;
     }
@@ -122,7 +128,7 @@ export class Fetches {
     const isAccepted = kept.way.some(({ span }) => span.name === 'pod.accept');
     const hops: Hop[] = [
       { at: root.machine, title: places.on(root.name, root.machine), did, afterMs: 0, tookMs: took(root) },
-      ...STATIONS.flatMap((name) => kept.way.filter(({ span }) => span.name === name)).map(stationHop),
+      ...STATIONS.flatMap((name) => kept.way.filter(({ span }) => stationOf(span) === name)).map(stationHop),
       ...(steps[0] && !isAccepted ? [hopAt(steps[0].call.from, words.hops.taken)] : []),
       ...steps.map(({ span, call: { from, to, asked, answer, isFailed, policies } }) => {
         const called = words.hops[isFailed ? 'failed' : 'called'](nameOf(from.part), asked, answer || words.noAnswer);

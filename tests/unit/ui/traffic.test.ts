@@ -77,6 +77,8 @@ test('a curl is followed through its calls, and neither background calls nor a l
   const below = { traceId: 'mine', parentSpanId: 'root' };
   fetches.note(span('pod.accept', 1, { 'server.address': FRONT }, below));
   fetches.note(span('service.rule', 1, { 'rule.mode': 'ipvs', 'rule.service': 'shop/front', 'network.peer.address': FRONT }, below));
+  const balanced = { 'rule.service': 'shop/front', 'network.peer.address': '10.0.0.41' };
+  fetches.note(span('service.rule', 1, balanced, { ...below, machine: 'load-balancer' }));
   fetches.note(span('call', 1, OK, { traceId: 'mine', parentSpanId: 'root' }));
   for (let at = 0; at < 10_000; at++) fetches.note(span('call', 2, OK, { parentSpanId: 'other' }));
   for (let at = 0; at < 30; at++) fetches.note(curl(`loop-${at}`, 'http://shop.test/loop'));
@@ -84,6 +86,7 @@ test('a curl is followed through its calls, and neither background calls nor a l
   expect(fetches.roots.map(({ traceId }) => traceId)).toEqual(['mine', 'loop-27', 'loop-28', 'loop-29']);
   expect(fetches.follow(root, [])?.hops.map(({ title, did }) => `${title}: ${did}`)).toEqual([
     'curl on workstation: Asks for http://shop.test/ and gets the answer 200.',
+    expect.stringContaining("The cloud's balancer for shop/front sends the connection to 10.0.0.41."),
     'ipvs on worker-1: The rule that kube-proxy wrote for shop/front sends the connection to front-0.',
     'front-0 on worker-1: Takes the request.',
     'cart-0 on worker-1: Called by front as carts:7070. Answers: 200 OK',

@@ -30,7 +30,8 @@ export interface ServiceRules {
   holdsForLoopback(destination: Endpoint): boolean;
   /** Replaces all rules of `owner`. */
   set(owner: string, rules: readonly ServiceRule[]): void;
-  list(): readonly ServiceRule[];
+  /** Those of one owner, or all. */
+  list(owner?: string): readonly ServiceRule[];
 }
 
 /** What IPVS keeps of a rule, also while its backends change. */
@@ -112,6 +113,6 @@ export function createServiceRules(machineAddress: Address, timers: TimerHeap, r
       const virtual = all.filter(({ scheduler }) => scheduler).map(keyOf);
       servers = new Map(virtual.map((key) => [key, servers.get(key) ?? { turn: 0, scheduled: [] }]));
     },
-    list: () => [...tables.values()].flat().map(counted),
+    list: (owner) => (owner === undefined ? [...tables.values()].flat() : (tables.get(owner) ?? [])).map(counted),
   };
 }

@@ -16,6 +16,8 @@ export const traffic: Catalogue['traffic'] = {
   notDrawn: (count) => `Ausgelassene Pfeile: ${count}. Wähle einen Pod, um seine zu sehen.`,
   hops: {
     fetched: (url, code) => `Fragt nach ${url} und bekommt ${code ? `die Antwort ${code}` : 'keine Antwort'}.`,
+    balanced: (service, node) => `Der Load Balancer der Cloud für ${service} leitet die Verbindung zu ${node}.`,
+    noNode: (service) => `✕ Der Load Balancer der Cloud für ${service} hat keinen gesunden Node oder lässt diesen Absender nicht zu.`,
     forwarded: (service, pod) => `Die Regel, die kube-proxy für ${service} geschrieben hat, lenkt die Verbindung zu ${pod}.`,
     hostPort: (pod) => `Die Regel, die das Netzwerk-Plugin für einen hostPort geschrieben hat, lenkt die Verbindung zu ${pod}.`,
     noEndpoint: (service) => `✕ Die Regel, die kube-proxy für ${service} geschrieben hat, hat für diese Verbindung keinen Endpoint.`,

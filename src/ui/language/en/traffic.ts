@@ -17,6 +17,8 @@ export const english = {
   hops: {
     /** `code` is empty where no answer came. */
     fetched: (url: string, code: string): string => `Asks for ${url} and gets ${code ? `the answer ${code}` : 'no answer'}.`,
+    balanced: (service: string, node: string): string => `The cloud's balancer for ${service} sends the connection to ${node}.`,
+    noNode: (service: string): string => `✕ The cloud's balancer for ${service} has no healthy node, or does not admit this sender.`,
     forwarded: (service: string, pod: string): string => `The rule that kube-proxy wrote for ${service} sends the connection to ${pod}.`,
     hostPort: (pod: string): string => `The rule that the network plugin wrote for a hostPort sends the connection to ${pod}.`,
     noEndpoint: (service: string): string => `✕ The rule that kube-proxy wrote for ${service} has no endpoint for this connection.`,
