@@ -67,7 +67,7 @@ const serving = (port: number, probe: string): string => `ports:
 const environment = (port: number, calls?: string): string => `\n        env:${variable('PORT', port)}${addresses(calls)}`;
 
 const HEAD = `# A shop of ten services, a Redis and its customers. Stand-ins run for the services, and call what their variables name.
-#   curl control-plane-1:30081
+#   curl worker-1:30081
 #   kubectl scale deploy/cartservice --replicas=0
 #   kubectl logs deploy/frontend
 `;

@@ -1,5 +1,5 @@
 # A shop of ten services, a Redis and its customers. Stand-ins run for the services, and call what their variables name.
-#   curl control-plane-1:30081
+#   curl worker-1:30081
 #   kubectl scale deploy/cartservice --replicas=0
 #   kubectl logs deploy/frontend
 ---
