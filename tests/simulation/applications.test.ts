@@ -125,4 +125,10 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
     }
     expect(await unwell()).toEqual([]);
   });
+
+  it("may have the backup sidecar of the tutorial on replicated MySQL", async () => {
+    const command = 'bash -c "exec ncat --listen --send-only 3307 -c xtrabackup"';
+    await student.sh(`kubectl run backup --image=gcr.io/google-samples/xtrabackup:1.0 --port=3307 --command -- ${command} && sleep 5`);
+    expect(await student.sh('kubectl logs backup')).toMatch(/accepts connections.* port 3307/);
+  });
 });

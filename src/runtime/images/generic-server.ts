@@ -53,6 +53,8 @@ export function genericServer(reference: ImageReference): Image | undefined {
     own: {
       [SERVER_PATH]: application,
       '/usr/bin/grpc_health_probe': grpcHealthProbe,
+      // In the tutorial on replicated MySQL, ncat is the server of backups, which the lab's small MySQL does not make.
+      ...(path.endsWith('/xtrabackup') ? { '/usr/bin/ncat': application } : {}),
       ...interpretersOf(onHub, version, application),
       ...software?.tools(),
     },

@@ -15,7 +15,7 @@ const DEMOS: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = 
   [
     /weaveworksdemos\/(.+)/,
     {
-      'front-end': '8079 catalogue:80 carts:80 orders:80 user:80',
+      'front-end': '8079 catalogue:80 carts:80 orders:80 user:80 session-db:6379?',
       catalogue: '80 catalogue-db:3306',
       carts: '80 carts-db:27017',
       orders: '80 orders-db:27017 user:80 carts:80 payment:80 shipping:80',
@@ -25,6 +25,7 @@ const DEMOS: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = 
     },
   ],
   [/example-?voting-?app[-_](.+)/, { vote: '80 REDIS_HOST=redis:6379', result: '80 db:5432', worker: '0 REDIS_HOST=redis:6379 db:5432' }],
+  [/\/gb-redis-?(.+)/, { follower: '0 redis-leader:6379', slave: '0 redis-master:6379' }],
   [/\/gb-(frontend)/, { frontend: '80 redis-leader:6379? redis-follower:6379? redis-master:6379? redis-slave:6379? redis-replica:6379?' }],
   [
     /robotshop\/rs-(.+)/,

@@ -53,6 +53,8 @@ export async function serve(process: Process, { repository, tag, ports: usual, s
     return 0;
   }
   const told = untilTold(process);
+  // Before the software, since the start of Redis lasts as long as Redis does.
+  if (services.length) clock.every(TOUCH_MS, () => void dependencies.keepInTouch());
   const refusal = await software?.start(process);
   if (refusal !== undefined) return refusal;
   const traffic = createTraffic(process, hints.memoryLimitBytes, log);
@@ -69,7 +71,6 @@ export async function serve(process: Process, { repository, tag, ports: usual, s
   else clock.after(NEIGHBOURS_FIRST_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
   if (services.length) {
     void dependencies.keepInTouch();
-    clock.every(TOUCH_MS, () => void dependencies.keepInTouch());
     const pauseMs = LOAD_GENERATOR.test(`${repository} ${hints.name} ${process.name}`) ? loadPauseMs(process) : Infinity;
     if (pauseMs < Infinity) {
       await say(
