@@ -52,7 +52,10 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
   const pods = async (): Promise<Seen[]> => (await student.list('/api/v1/pods')).filter((pod) => NAMES.includes(namespaceOf(pod)));
   const unwell = async (): Promise<string[]> =>
     (await pods())
-      .filter((pod) => !isRunningAndReady(pod) || pod.status.containerStatuses.some(({ restartCount }: { restartCount: number }) => restartCount > 0))
+      .filter(
+        (pod) =>
+          !isRunningAndReady(pod) || pod.status.containerStatuses.some(({ restartCount }: { restartCount: number }) => restartCount > 0),
+      )
       .map((pod) => `${namespaceOf(pod)}/${pod.metadata.name}`);
 
   /** The calls of the next `ms` in the form of CALLS, by the addresses of the pods at both ends. */
@@ -100,7 +103,9 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
   });
 
   it('are reached through their Ingresses, by host and path, and with the certificate of the Secret', async () => {
-    await student.sh('openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj /CN=site.example.com -addext subjectAltName=DNS:site.example.com');
+    await student.sh(
+      'openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj /CN=site.example.com -addext subjectAltName=DNS:site.example.com',
+    );
     await student.sh('kubectl -n tls create secret tls site --key key --cert crt && kubectl apply -f addons/ingress.yaml && sleep 20');
     const address = await student.sh('kubectl -n tls get ingress site -o jsonpath={.status.loadBalancer.ingress[0].ip}');
     const site = `curl -sS --cacert crt --resolve site.example.com:443:${address} https://site.example.com`;
@@ -111,22 +116,26 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
 
   it("show a part that is switched off in its callers' pages and logs, and heal", async () => {
     for (const replicas of [0, 1]) {
-      for (const [name, part] of FAULTS) await student.sh(`kubectl -n ${name} scale deploy ${part}${name === 'books' ? '-v1' : ''} --replicas=${replicas}`);
+      for (const [name, part] of FAULTS)
+        await student.sh(`kubectl -n ${name} scale deploy ${part}${name === 'books' ? '-v1' : ''} --replicas=${replicas}`);
       await student.sh(`kubectl -n cassandra scale statefulset cassandra --replicas=${2 + replicas}`);
       await student.simulation.run(45_000);
-      expect.soft((await student.sh('kubectl -n cassandra exec cassandra-0 -- nodetool status')).match(/^UN /gm)).toHaveLength(2 + replicas);
+      expect
+        .soft((await student.sh('kubectl -n cassandra exec cassandra-0 -- nodetool status')).match(/^UN /gm))
+        .toHaveLength(2 + replicas);
       for (const [name, part, caller, port] of FAULTS) {
         const broken = new RegExp(`\\b${part}:\\d+.*(refused|no such host|no route to host)`);
         const page = await student.sh(`kubectl -n ${name} exec deploy/${caller} -- curl -s localhost:${port}`);
         const log = await student.sh(`kubectl -n ${name} logs deploy/${caller} --since=${replicas === 0 ? 50 : 5}s`);
         expect.soft(page).toContain(`${part}:`);
-        for (const text of [page, log]) expect.soft(broken.test(text), `${name} with ${replicas} ${part}:\n${text.slice(-900)}`).toBe(replicas === 0);
+        for (const text of [page, log])
+          expect.soft(broken.test(text), `${name} with ${replicas} ${part}:\n${text.slice(-900)}`).toBe(replicas === 0);
       }
     }
     expect(await unwell()).toEqual([]);
   });
 
-  it("may have the backup sidecar of the tutorial on replicated MySQL", async () => {
+  it('may have the backup sidecar of the tutorial on replicated MySQL', async () => {
     const command = 'bash -c "exec ncat --listen --send-only 3307 -c xtrabackup"';
     await student.sh(`kubectl run backup --image=gcr.io/google-samples/xtrabackup:1.0 --port=3307 --command -- ${command} && sleep 5`);
     expect(await student.sh('kubectl logs backup')).toMatch(/accepts connections.* port 3307/);
