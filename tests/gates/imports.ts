@@ -51,7 +51,7 @@ function isTypeImport({ importClause }: ts.ImportDeclaration): boolean {
 
 function relativeProblem(file: SourceFile, room: string, specifier: string): string | undefined {
   const bare = specifier.replace(/\?(raw|url|inline)$/, '');
-  if (!/\.(ts|svelte|json|css|svg|yaml|txt|md)$/.test(bare)) return `names "${specifier}" without its ending`;
+  if (!/\.(ts|svelte|json|css|html|svg|yaml|txt|md)$/.test(bare)) return `names "${specifier}" without its ending`;
   const target = roomOf(posix.join(posix.dirname(file.path), bare));
   if (target === room) return undefined;
   if (target !== undefined && innerRooms[room]?.mayUseEnclosing && room.startsWith(`${target}/`)) return undefined;

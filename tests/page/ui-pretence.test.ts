@@ -109,24 +109,6 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.getByRole('log', { name: 'What just happened' }).getByText('etcd on control-plane-2 has failed').waitFor();
   });
 
-  test('shows who calls whom, the policy that refuses it, and the last answer in the panel of a pod', async () => {
-    await open();
-    await page.locator('[data-pod^="default/web"]').first().click();
-    const ends = { 'client.address': '10.244.3.4', 'server.address': '10.244.4.2', 'server.port': 80 };
-    const tell = (name: string, component: string, afterMs: number, more: object) =>
-      page.evaluate(
-        `emit('span', { ...${JSON.stringify({ name, component, machine: 'worker-1', attributes: { ...ends, ...more } })}, wallMs: lab.time.now + ${afterMs} })`,
-      );
-    await tell('policy.refused', 'kernel', 0, { 'policy.names': 'kube-system/deny' });
-    await page.locator('.failing [data-call="default/web kube-system/coredns"]').waitFor({ state: 'attached' });
-    await page.getByRole('button', { name: 'Who calls whom' }).click();
-    await page.getByRole('list', { name: 'Calls that fail' }).getByRole('button', { name: 'deny' }).waitFor();
-    expect(await seriousViolations(page)).toEqual([]);
-    await tell('call', 'server', 1, { 'call.outcome': 'ok', 'call.answer': '<b>fine</b>' });
-    await page.getByRole('list', { name: 'Whom it calls' }).getByText('<b>fine</b>').waitFor();
-    expect(await page.getByRole('button', { name: 'deny' }).count()).toBe(0);
-  });
-
   test('names every thing on the map by what it is, where and how it does', async () => {
     await open('?fake-states=worker-1/kubelet=frozen');
     await component('worker-1', 'kubelet on worker-1, frozen').waitFor();

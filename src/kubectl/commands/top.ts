@@ -47,6 +47,7 @@ async function metrics<T>(invocation: Invocation, what: 'node' | 'pod', path: st
   if (!['', 'cpu', 'memory'].includes(flags.text('sort-by'))) throw new CommandError('--sort-by accepts only cpu or memory');
   if (args[0] && Object.values(query).some(Boolean))
     throw new CommandError(`only one of NAME or ${what === 'node' ? '--' : ''}selector can be provided`);
+  if (flags.on('use-protocol-buffers')) await session.err('Warning: --use-protocol-buffers has no effect here: metrics come as JSON\n');
   const groups = await session.discovery.groupVersions();
   if (!groups.includes('metrics.k8s.io/v1beta1')) throw new CommandError('Metrics API not available');
   const found = await session.json<{ items?: T[] } & T>({ method: 'GET', path: `/apis/metrics.k8s.io/v1beta1/${path}`, query });
