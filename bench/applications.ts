@@ -7,7 +7,8 @@ import type { Benchmark, Figures } from './simulation.ts';
 
 const REQUESTS = 3_000;
 const IDLE_SECONDS = 15;
-const SETTLE_MS = 3_000;
+/** The browser takes about so long to collect the garbage of the fast minute. */
+const SETTLE_MS = 35_000;
 
 const run = (name: string, node: string, rest: string): string =>
   `kubectl run ${name} --overrides='{"spec":{"nodeName":"${node}"}}' ${rest} && kubectl wait --for=condition=Ready pod/${name}`;
@@ -15,7 +16,8 @@ const run = (name: string, node: string, rest: string): string =>
 /** One curl on `node` asks the cluster IP, one request after the other; the answers are counted. The first round warms the code up. */
 async function requestsPerSecond(tab: PlainTab, node: string): Promise<number> {
   await tab.sh(`${run(node, node, '--image=curlimages/curl --command -- sleep 3600')} && sleep 1`);
-  const line = `kubectl exec ${node} -- sh -c 'test $(curl -s $(yes $WEB_SERVICE_HOST:5678 | head -n ${REQUESTS}) | grep -c hello) = ${REQUESTS}'`;
+  // Into a file: a busy reader of a pipe is slowed down on purpose.
+  const line = `kubectl exec ${node} -- sh -c 'curl -s $(yes $WEB_SERVICE_HOST:5678 | head -n ${REQUESTS}) > /tmp/answers; test $(grep -c hello /tmp/answers) = ${REQUESTS}'`;
   await tab.sh(line);
   return REQUESTS / (await tab.sh(line)).real;
 }
