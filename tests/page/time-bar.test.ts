@@ -15,7 +15,8 @@ describe.skipIf(!browserPath)('the time bar', () => {
   const rate = () => page.evaluate(() => lab.time.rate);
 
   beforeAll(async () => {
-    opened = await openLab(`${SMALL}&ephemeral=1`, { viewport: { width: 1280, height: 720 } });
+    // High enough that the map shows kubelets wherever CoreDNS lands, also below the sentence about the past.
+    opened = await openLab(`${SMALL}&ephemeral=1`, { viewport: { width: 1280, height: 1000 } });
     ({ page } = opened);
     await opened.ready();
     await mark('boot finished').waitFor();
