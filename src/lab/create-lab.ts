@@ -22,7 +22,6 @@ import { beginLoad, copyDisks, finishLoad, stateAfter } from './save-and-load.ts
 import { checkSaved, type SavedCluster } from './saved-cluster.ts';
 import { createTerminals } from './terminals.ts';
 import { survives, type TopologyFacts } from './topology.ts';
-import { workersTurn } from './workers-turn.ts';
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -34,7 +33,7 @@ class RunningLab implements Lab {
   #ready: Promise<void> = Promise.reject(new Error('the lab has not booted'));
   /** Raised by each boot of a whole cluster, so that what an earlier one still reports is dropped. */
   #generation = 0;
-  readonly #closing = new AbortController();
+  #isClosed = false;
   #lastTurn: Promise<unknown> = Promise.resolve();
   readonly #options: LabOptions;
   readonly #events = createEvents();
@@ -117,7 +116,7 @@ class RunningLab implements Lab {
       await this.#time.hurry(this.time.rate > 0);
       demandGeneration();
       const sinceWallMs = this.#time.nowMs;
-      await this.#power.switchOn(on, this.#workersTurn()).finally(() => this.#time.begin());
+      await this.#power.switchOn(on).finally(() => this.#time.begin());
       demandGeneration();
       this.#demandQuorum(on);
       if (!on.some(({ role }) => role === 'control-plane')) throw new LabError({ what: 'no-control-plane' });
@@ -133,13 +132,6 @@ class RunningLab implements Lab {
       // However the boot ended; unless another has begun, whose hurry it is now.
       if (generation === this.#generation) await this.#time.hurry(false);
     }
-  }
-
-  #workersTurn(): Promise<void> | undefined {
-    const { controlPlanesFirst, dataCentre } = this.#options;
-    const isFirstBoot = Object.keys(this.#state.stored.machines).length === 0;
-    if (!controlPlanesFirst || !isFirstBoot || this.time.rate === 0 || this.spec.workers === 0) return undefined;
-    return workersTurn(this.#events, dataCentre.time.status().labMs, this.#closing.signal);
   }
 
   /** Without a quorum the cluster cannot become ready, and nobody need wait for it. */
@@ -232,7 +224,7 @@ class RunningLab implements Lab {
 
   /** Resets, saves and loads come one after the other. */
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const begin = (): Promise<T> => (this.#closing.signal.aborted ? Promise.reject(new Error('the lab was closed')) : work());
+    const begin = (): Promise<T> => (this.#isClosed ? Promise.reject(new Error('the lab was closed')) : work());
     const turn = this.#lastTurn.then(begin);
     this.#lastTurn = Promise.allSettled([turn]).then(() => undefined);
     return turn;
@@ -314,7 +306,7 @@ class RunningLab implements Lab {
   }
 
   close(): void {
-    this.#closing.abort();
+    this.#isClosed = true;
     this.#generation++;
     this.#options.dataCentre.close();
   }

@@ -24,8 +24,6 @@ export interface LabOptions {
    * what they see must not come from the future. Default 0.
    */
   readonly headStartMs?: number;
-  /** In a first boot workers are switched on when the API answers: for data centres where starting a machine is dear. */
-  readonly controlPlanesFirst?: boolean;
   /** Asset name → absolute URL. */
   readonly assets?: Readonly<Record<string, string>>;
   /** `lab.fetch` over the workstation that is on; from `#lab/fetch`, which stands on the platform's Request and Response. */

@@ -27,9 +27,9 @@ export interface Power {
   workstation(): workstation.WorkstationManagement;
   /**
    * Switches machines on, those that boot already only once. Resolves when all have booted. Rejects with the first that did not, when
-   * the others are done. Workers begin when it is their turn.
+   * the others are done.
    */
-  switchOn(machines: readonly PlannedMachine[], workersTurn?: Promise<void>): Promise<void>;
+  switchOn(machines: readonly PlannedMachine[]): Promise<void>;
   /** Takes the power away: nothing is flushed, and a boot that is under way ends. */
   switchOff(name: string): Promise<void>;
   /** The same without storing it: for machines that are about to be no more. */
@@ -98,7 +98,7 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
     roster.setState(name, 'running');
   };
   /** One boot of a machine, from the moment it is stored. */
-  const begin = (machine: PlannedMachine, incarnation: number, stored: Promise<unknown>): Promise<void> => {
+  const begin = (machine: PlannedMachine, incarnation: number, stored: Promise<void>): Promise<void> => {
     const { name } = machine;
     roster.setState(name, 'booting');
     const done = stored
@@ -150,13 +150,12 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
       if (!machine) throw new LabError({ what: booting.has('workstation') ? 'booting' : 'off', machine: 'workstation' });
       return machine as workstation.WorkstationManagement;
     },
-    async switchOn(machines, workersTurn) {
+    async switchOn(machines) {
       const fresh = machines.filter(({ name }) => !running.has(name) && !booting.has(name));
       const lives = fresh.map((machine) => ({ machine, incarnation: (state.stored.machines[machine.name]?.incarnation ?? 0) + 1 }));
       // In one write, so that the last one need not wait for all others'.
       const stored = lives.length === 0 ? Promise.resolve() : state.save({ machines: withLives(state.stored.machines, lives) });
-      for (const { machine, incarnation } of lives)
-        void begin(machine, incarnation, workersTurn && machine.role === 'worker' ? Promise.all([stored, workersTurn]) : stored);
+      for (const { machine, incarnation } of lives) void begin(machine, incarnation, stored);
       const outcomes = await Promise.allSettled(machines.map(({ name }) => booting.get(name)?.done));
       tellCloud();
       await onBooted();

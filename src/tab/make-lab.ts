@@ -47,7 +47,6 @@ export async function makeLab(made: MadeLab): Promise<Lab> {
       explain: new URL('../api/schema/descriptions.json', import.meta.url).href,
       examples: new URL('../kubectl/documentation/examples.txt', import.meta.url).href,
     },
-    controlPlanesFirst: true,
     headStartMs: HEAD_START_MS,
     fetchThrough: labFetch,
     file: labFile,
