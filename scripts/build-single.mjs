@@ -5,6 +5,7 @@ import { dirname, join, posix, resolve } from 'node:path';
 import { build } from 'vite';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
+import { graphOf } from './worker-entries.mjs';
 import { buildWorkers } from './workers.mjs';
 
 /** As much of CommonJS as built chunks need. Their names are unique without their folders. */
@@ -20,15 +21,12 @@ function require(path) {
 function packWorkers(chunks) {
   const pieces = [REQUIRE];
   const add = (piece) => pieces.push(piece) - 1;
-  const byName = new Map();
-  for (const { fileName, code, imports } of chunks)
-    byName.set(fileName, { imports, number: add(`chunks['${posix.basename(fileName)}'] = (function (exports) {${code}\n});\n`) });
+  const numbers = new Map(
+    chunks.map((chunk) => [chunk, add(`chunks['${posix.basename(chunk.fileName)}'] = (function (exports) {${chunk.code}\n});\n`)]),
+  );
   const entries = {};
-  for (const { name, fileName } of chunks.filter(({ isEntry }) => isEntry)) {
-    const needed = new Set([fileName]);
-    for (const each of needed) for (const imported of byName.get(each).imports) needed.add(imported);
-    entries[name] = [0, ...[...needed].map((each) => byName.get(each).number), add(`require('${fileName}');`)];
-  }
+  for (const entry of chunks.filter(({ isEntry }) => isEntry))
+    entries[entry.name] = [0, ...graphOf(entry, chunks, true).map((chunk) => numbers.get(chunk)), add(`require('${entry.fileName}');`)];
   return JSON.stringify({ pieces, entries }).replace(/<(?=[!/])/g, '\\u003c');
 }
 

@@ -9,23 +9,12 @@ import { build } from 'vite';
 import { scriptsInAscii } from './ascii.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
+import { withEntries } from './worker-entries.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
 export const workerEntries = readdirSync(join(root, 'workers'))
   .filter((name) => name.endsWith('.ts') && !name.startsWith('expose-'))
   .map((name) => basename(name, '.ts'));
-
-/**
- * What workers share, by room, from the bottom up: a part takes along what it needs of the rooms below it. Each part is divided
- * further by which entries use it, so that no worker fetches what it does not run; its file is named after the part and those entries.
- */
-const sharedParts = [
-  { name: 'libraries', test: /node_modules[\\/](?!unbash)/ },
-  { name: 'foundation', test: /[\\/]src[\\/](host|apimachinery|api|client|lifecycle)[\\/]/ },
-  { name: 'shell', test: /[\\/]src[\\/]shell[\\/]|node_modules[\\/]unbash/ },
-  { name: 'kubectl', test: /[\\/]src[\\/]kubectl[\\/]/ },
-  { name: 'node', test: /[\\/]src[\\/](runtime|kubelet|network)[\\/]/ },
-].map((part, index, { length }) => ({ ...part, priority: length - index, entriesAware: true }));
 
 /** Where a built page finds workers: pages' scripts are in page/, workers in workers/. */
 const fromPage = (fileName) => `../${fileName}`;
@@ -38,7 +27,11 @@ export async function buildWorkers(format = 'es') {
     logLevel: 'warn',
     publicDir: false,
     plugins: [scriptsInAscii()],
+    // As for a server, because Vite then leaves `import()` as it is written.
+    ssr: { noExternal: true, target: 'webworker' },
     build: {
+      ssr: true,
+      minify: true,
       write: false,
       target: 'es2023',
       modulePreload: false,
@@ -48,9 +41,9 @@ export async function buildWorkers(format = 'es') {
         preserveEntrySignatures: false,
         output: {
           format,
-          entryFileNames: 'workers/[name]-[hash].js',
-          chunkFileNames: ({ name }) => `workers/shared/${name.replaceAll('~', '-')}-[hash].js`,
-          codeSplitting: { groups: sharedParts },
+          entryFileNames: 'workers/shared/[name]-[hash].js',
+          chunkFileNames: 'workers/shared/[name]-[hash].js',
+          dynamicImportInCjs: false,
         },
       },
     },
@@ -60,7 +53,8 @@ export async function buildWorkers(format = 'es') {
 
 /** Builds the workers before the page, hands their files to the page's build, and puts their built URLs into the page. */
 export function workersInOneBuild() {
-  let files = [];
+  let chunks = [];
+  let files = {};
   let isSingle = false;
   return {
     name: 'workers-in-one-build',
@@ -69,22 +63,27 @@ export function workersInOneBuild() {
     async buildStart() {
       // The lab in one file packs its workers itself, and uses none of their addresses.
       isSingle = this.environment.config.mode === 'single';
-      if (!isSingle) files = await buildWorkers();
+      if (isSingle) return;
+      chunks = await buildWorkers();
+      files = await withEntries(chunks);
     },
     transform: {
       filter: { code: /new Worker\(/ },
       handler(code) {
-        return code.replace(/new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g, (written, entry) => {
-          if (isSingle) return `new URL('about:blank')`;
-          const chunk = files.find((file) => file.isEntry && file.name === entry);
-          if (!chunk) this.error(`there is no worker ${entry}: ${written}`);
-          return `new URL(/* @vite-ignore */ '${fromPage(chunk.fileName)}', import.meta.url)`;
-        });
+        return code.replace(
+          /(new Worker\()?new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g,
+          (written, starting = '', entry) => {
+            if (isSingle) return `${starting}new URL('about:blank')`;
+            const chunk = (starting ? files.lean : files.whole).find(({ name }) => name === entry);
+            if (!chunk) this.error(`there is no worker ${entry}: ${written}`);
+            return `${starting}new URL(/* @vite-ignore */ '${fromPage(chunk.fileName)}', import.meta.url)`;
+          },
+        );
       },
     },
     generateBundle(_options, page) {
-      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: licencesOf([...Object.values(page), ...files]) });
-      for (const file of files) this.emitFile({ type: 'asset', fileName: file.fileName, source: file.code ?? file.source });
+      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: licencesOf([...Object.values(page), ...chunks]) });
+      for (const file of Object.values(files).flat()) this.emitFile({ type: 'asset', fileName: file.fileName, source: file.code });
     },
   };
 }

@@ -21,3 +21,4 @@ export { customResourceCleanup } from './apiextensions/customresourcedefinition.
 export { approvalOf, isProtectedGroup } from './apiextensions/definition-validation.ts';
 export { kindsOfDefinition } from './apiextensions/custom-kind.ts';
 export { ownImageOf, type OwnImage } from './own-images.ts';
+export { applyPodDefaults } from './core/pod-with-defaults.ts';

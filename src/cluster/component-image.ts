@@ -2,8 +2,8 @@
 import { RELEASE_VARIABLE, releaseOf } from '#client';
 import type { Program } from '#host';
 import { executablesOf, type Image } from '#runtime';
-import { shell } from '#shell';
 import { withManual, type ComponentManual } from './component-command-line.ts';
+import { lateTool } from './late/programs.ts';
 
 /** What a container of a component weighs. */
 interface Weight {
@@ -57,7 +57,7 @@ export function withShell(image: Image, tools: Readonly<Record<string, Program>>
   const byName = new Map<string, Program>();
   const programs: Record<string, Program> = { ...executablesOf(image.programs), ...tools };
   for (const [path, program] of Object.entries(programs)) byName.set(path.slice(path.lastIndexOf('/') + 1), program);
-  const sh = shell({ programs: byName });
+  const sh = lateTool(({ shell }) => shell({ programs: byName }));
   byName.set('sh', sh);
   return { ...image, programs: { ...programs, '/bin/sh': sh } };
 }

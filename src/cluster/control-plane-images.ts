@@ -1,79 +1,76 @@
 /** The images only the control plane's hosts carry: etcd, kube-apiserver and the controller managers, as their manifests name them. */
-import { cloudControllerManager } from '#addons';
 import { kubeApiserver } from '#apiserver';
 import { kubeControllerManager } from '#controllers';
 import { etcd } from '#etcd';
-import { etcdctl } from '#etcdctl';
 import type { Program } from '#host';
-import { createCatalogue, genericServer, type Catalogue } from '#runtime';
+import type { Catalogue } from '#runtime';
 import { CLOUD_MANAGER_REPOSITORY } from './cloud-manager-objects.ts';
 import { withManual } from './component-command-line.ts';
 import { apiServerFlags } from './component-flags/kube-apiserver.ts';
 import { controllerManagerFlags } from './component-flags/leading-components.ts';
 import { rareApiServerFlags, rareControllerManagerFlags } from './component-flags/rare-flags.ts';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
-import { etcdSnapshotTool } from './etcd-tools.ts';
-import { nodeImages } from './images.ts';
+import { nodeCatalogue } from './images.ts';
+import { lateAddon, lateTool } from './late/programs.ts';
+import { schedulerImage } from './scheduler-image.ts';
 
 const MIB = 1024 ** 2;
 const ETCD_VERSION = 'etcd Version: 3.5.21\nGit SHA: a17edfd\nGo Version: go1.23.7\nGo OS/Arch: linux/amd64';
 
 /** Tools of the etcd image; `etcdctl watch -- COMMAND` finds them as well. */
 function etcdTools(): Record<string, Program> {
-  const byName = new Map([['etcdutl', etcdSnapshotTool]]);
-  const client = etcdctl(byName);
+  const etcdutl = lateTool(({ etcdSnapshotTool }) => etcdSnapshotTool);
+  const byName = new Map([['etcdutl', etcdutl]]);
+  const client = lateTool(({ etcdctl }) => etcdctl(byName));
   byName.set('etcdctl', client);
-  return { '/usr/local/bin/etcdctl': client, '/usr/local/bin/etcdutl': etcdSnapshotTool };
+  return { '/usr/local/bin/etcdctl': client, '/usr/local/bin/etcdutl': etcdutl };
 }
 
 /** What the registries hold for a control-plane or etcd host: the whole cluster's images. */
 export const controlPlaneCatalogue = (kubernetesVersion: string): Catalogue =>
-  createCatalogue(
-    [
-      withShell(
-        componentImage({
-          repository: 'registry.k8s.io/etcd',
-          version: '3.5.21-0',
-          program: withManual(etcd, undefined, () => ETCD_VERSION),
-          path: '/usr/local/bin/etcd',
-          sizeBytes: 58_938_593,
-          cpuMillis: 20,
-          memoryBytes: 48 * MIB,
-        }),
-        etcdTools(),
-      ),
-      kubernetesImage(kubernetesVersion, {
-        name: 'kube-apiserver',
-        about:
-          'The API server checks and stores the objects of the API and answers requests for them; every other component goes through it.',
-        flags: apiServerFlags,
-        rareFlags: rareApiServerFlags,
-        program: kubeApiserver,
-        sizeBytes: 30_071_307,
-        cpuMillis: 40,
-        memoryBytes: 260 * MIB,
-      }),
-      kubernetesImage(kubernetesVersion, {
-        name: 'kube-controller-manager',
-        about: 'The controller manager runs the loops that bring the cluster from the state it is in to the state that is asked for.',
-        flags: controllerManagerFlags,
-        rareFlags: rareControllerManagerFlags,
-        tellsUsage: true,
-        program: kubeControllerManager,
-        sizeBytes: 27_635_030,
-        cpuMillis: 15,
-        memoryBytes: 60 * MIB,
-      }),
+  nodeCatalogue(kubernetesVersion, [
+    withShell(
       componentImage({
-        repository: CLOUD_MANAGER_REPOSITORY,
-        version: kubernetesVersion,
-        program: cloudControllerManager,
-        path: '/usr/local/bin/cloud-controller-manager',
-        sizeBytes: 21_400_000,
-        cpuMillis: 3,
-        memoryBytes: 25 * MIB,
+        repository: 'registry.k8s.io/etcd',
+        version: '3.5.21-0',
+        program: withManual(etcd, undefined, () => ETCD_VERSION),
+        path: '/usr/local/bin/etcd',
+        sizeBytes: 58_938_593,
+        cpuMillis: 20,
+        memoryBytes: 48 * MIB,
       }),
-      ...nodeImages(kubernetesVersion),
-    ],
-    { fallback: genericServer },
-  );
+      etcdTools(),
+    ),
+    kubernetesImage(kubernetesVersion, {
+      name: 'kube-apiserver',
+      about:
+        'The API server checks and stores the objects of the API and answers requests for them; every other component goes through it.',
+      flags: apiServerFlags,
+      rareFlags: rareApiServerFlags,
+      program: kubeApiserver,
+      sizeBytes: 30_071_307,
+      cpuMillis: 40,
+      memoryBytes: 260 * MIB,
+    }),
+    kubernetesImage(kubernetesVersion, {
+      name: 'kube-controller-manager',
+      about: 'The controller manager runs the loops that bring the cluster from the state it is in to the state that is asked for.',
+      flags: controllerManagerFlags,
+      rareFlags: rareControllerManagerFlags,
+      tellsUsage: true,
+      program: kubeControllerManager,
+      sizeBytes: 27_635_030,
+      cpuMillis: 15,
+      memoryBytes: 60 * MIB,
+    }),
+    componentImage({
+      repository: CLOUD_MANAGER_REPOSITORY,
+      version: kubernetesVersion,
+      program: lateAddon('cloudControllerManager'),
+      path: '/usr/local/bin/cloud-controller-manager',
+      sizeBytes: 21_400_000,
+      cpuMillis: 3,
+      memoryBytes: 25 * MIB,
+    }),
+    schedulerImage(kubernetesVersion),
+  ]);

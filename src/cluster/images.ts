@@ -1,19 +1,14 @@
 /**
- * Which image is which program, for the images that any node may run: kube-proxy and CoreDNS, a scheduler beside the first
- * ("Configure Multiple Schedulers"), and the generic ones. What only the control plane's hosts carry is in control-plane-images.ts.
+ * Which image is which program, for those that every node boots from. What only the control plane's hosts carry is in
+ * control-plane-images.ts, all others are in late/published-images.ts.
  */
 import { coreDns, kubeProxy, nodeNetwork } from '#network';
 import type { Program } from '#host';
-import { iptables, iptablesSave, nft } from '#node-tools';
-import { createCatalogue, genericImages, genericServer, type Catalogue, type Image } from '#runtime';
-import { kubeScheduler } from '#scheduler';
-import { genericPrograms } from '#shell';
-import { addonImages } from './addon-images.ts';
-import { kubectlImages } from './kubectl-images.ts';
+import { createCatalogue, pause, type Catalogue, type Image } from '#runtime';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
-import { schedulerFlags } from './component-flags/leading-components.ts';
 import { proxyFlags } from './component-flags/node-components.ts';
-import { rareProxyFlags, rareSchedulerFlags } from './component-flags/rare-flags.ts';
+import { rareProxyFlags } from './component-flags/rare-flags.ts';
+import { lateTool } from './late/programs.ts';
 
 const MIB = 1024 ** 2;
 /** As kube-flannel.yml has it. */
@@ -23,28 +18,19 @@ const FLANNEL_VERSION = 'v0.27.4';
 const PROXY_PROGRAMS: readonly string[] = ['cat', 'grep', 'ls'];
 
 function proxyTools(): Record<string, Program> {
-  const generic = genericPrograms();
   return {
-    '/usr/sbin/iptables': iptables,
-    '/usr/sbin/iptables-save': iptablesSave,
-    '/usr/sbin/nft': nft,
-    ...Object.fromEntries(PROXY_PROGRAMS.map((name) => [`/usr/bin/${name}`, generic.get(name)!])),
+    '/usr/sbin/iptables': lateTool(({ iptables }) => iptables),
+    '/usr/sbin/iptables-save': lateTool(({ iptablesSave }) => iptablesSave),
+    '/usr/sbin/nft': lateTool(({ nft }) => nft),
+    ...Object.fromEntries(
+      PROXY_PROGRAMS.map((name) => [`/usr/bin/${name}`, lateTool(({ genericPrograms }) => genericPrograms().get(name)!)]),
+    ),
   };
 }
 
-/** The images any node may run, for `kubernetesVersion`. */
-export const nodeImages = (kubernetesVersion: string): readonly Image[] => [
-  kubernetesImage(kubernetesVersion, {
-    name: 'kube-scheduler',
-    about: 'The scheduler finds a node for each pod: it filters those where the pod may run, and takes the best of them.',
-    flags: schedulerFlags,
-    rareFlags: rareSchedulerFlags,
-    tellsUsage: true,
-    program: kubeScheduler,
-    sizeBytes: 21_775_548,
-    cpuMillis: 4,
-    memoryBytes: 30 * MIB,
-  }),
+/** The images of every node, for `kubernetesVersion`. */
+const nodeImages = (kubernetesVersion: string): readonly Image[] => [
+  pause,
   componentImage({
     repository: 'registry.k8s.io/coredns/coredns',
     version: 'v1.12.0',
@@ -81,11 +67,10 @@ export const nodeImages = (kubernetesVersion: string): readonly Image[] => [
     }),
     pullMs: 2_000,
   },
-  ...addonImages(),
-  ...genericImages,
-  ...kubectlImages(),
 ];
 
-/** What the registries hold for a worker machine. */
-export const nodeCatalogue = (kubernetesVersion: string): Catalogue =>
-  createCatalogue(nodeImages(kubernetesVersion), { fallback: genericServer });
+/** What the registries hold for a node; `own` are the images of its role. */
+export const nodeCatalogue = (kubernetesVersion: string, own: readonly Image[] = []): Catalogue =>
+  createCatalogue([...own, ...nodeImages(kubernetesVersion)], {
+    late: () => import('./late/published-images.ts').then(({ publishedImages }) => publishedImages(kubernetesVersion)),
+  });

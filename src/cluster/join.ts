@@ -1,8 +1,8 @@
 /** What a machine that was added to a running cluster does by itself at its first boot: `kubeadm join`, or for an etcd host joining the members. */
-import { joinEtcd, kubeadmWith } from '#kubeadm';
 import type { management } from '#contracts';
 import type { Process, Program } from '#host';
 import type { ServiceManager } from '#node-tools';
+import { lateTool } from './late/programs.ts';
 import type { PlannedCluster, Provisioning } from './provisioning.ts';
 import type { Unit } from './systemd.ts';
 
@@ -21,14 +21,16 @@ const joinCommand =
   async (process) => {
     if (process.files.stat(MARKER)) return 0;
     const said = { write: (chunk: Uint8Array | string) => process.stderr.write(chunk), close: () => undefined };
-    const child = process.spawn(kubeadmWith(units), { name: 'kubeadm', argv, stdout: said, stderr: said, privileged: true });
+    const child = process.spawn(
+      lateTool(({ kubeadmWith }) => kubeadmWith(units)),
+      { name: 'kubeadm', argv, stdout: said, stderr: said, privileged: true },
+    );
     const { code } = await child.exit;
     return code === 0 ? finish(process) : code;
   };
 
-const joinMembers =
-  (boot: management.BootMessage, { configuration, etcdHosts }: PlannedCluster): Program =>
-  async (process) => {
+const joinMembers = (boot: management.BootMessage, { configuration, etcdHosts }: PlannedCluster): Program =>
+  lateTool(({ joinEtcd }) => async (process) => {
     if (process.files.stat(MARKER)) return 0;
     await joinEtcd(
       process,
@@ -37,7 +39,7 @@ const joinMembers =
       etcdHosts.map(({ address }) => `https://${address}:2379`),
     );
     return finish(process);
-  };
+  });
 
 /** The unit; undefined for a machine that was there from the start. It ends with 0 once joined and is not restarted then. */
 export function joinUnit(boot: management.BootMessage, cluster: PlannedCluster, systemd: ServiceManager): Unit | undefined {

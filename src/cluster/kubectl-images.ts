@@ -1,6 +1,6 @@
 /** Images whose program is kubectl, as jobs and pods with a service account run it. They take the cluster from the pod they are in. */
-import { kubectl } from '#kubectl';
 import { userland, type Image } from '#runtime';
+import { lateTool } from './late/programs.ts';
 
 const REPOSITORIES: readonly string[] = [
   'docker.io/bitnami/kubectl',
@@ -14,7 +14,11 @@ const REPOSITORIES: readonly string[] = [
 
 /** The images, all with the same kubectl. */
 export const kubectlImages = (): readonly Image[] => {
-  const programs = userland({ system: 'debian', with: ['curl', 'jq'], own: { '/usr/local/bin/kubectl': kubectl } });
+  const programs = userland({
+    system: 'debian',
+    with: ['curl', 'jq'],
+    own: { '/usr/local/bin/kubectl': lateTool(({ kubectl }) => kubectl) },
+  });
   return REPOSITORIES.map((repository) => ({
     repository,
     releases: [],

@@ -101,7 +101,7 @@ export async function startMachineOf(kind: MachineKind, machine: Machine, boot: 
       name: 'ssh',
       executable: '/usr/sbin/sshd',
       description: 'OpenBSD Secure Shell server',
-      program: sshd(programs),
+      program: sshd(programs.get('bash')!),
       argv: [],
       restartMs: SSH_RESTART_MS,
       isHidden: true,

@@ -1,5 +1,4 @@
 /** What machines without a control plane run from power-on, and what every node runs: its systemd units. The kubelet starts the rest. */
-import { labCloud } from '#addons';
 import { kubelet } from '#kubelet';
 import { bridgeNetwork, loadBalancer, nodeNetwork } from '#network';
 import { containerd, type Catalogue } from '#runtime';
@@ -8,6 +7,7 @@ import { cloudAddressOf } from './cloud-machines.ts';
 import { nodeCatalogue } from './images.ts';
 import { afterJoin } from './kubeadm-join.ts';
 import { kubeletUnit } from './kubelet-unit.ts';
+import { lateAddon } from './late/programs.ts';
 import { NODE_NETWORK_KUBECONFIG } from './node-network-access.ts';
 import { BACKENDS_FILE, KUBERNETES_VERSION } from './provisioning.ts';
 import type { Unit } from './systemd.ts';
@@ -51,7 +51,7 @@ export function workerUnitsOf(boot: management.BootMessage): Unit[] {
           argv: ['--listen=6443', '--check=readyz', '--ca-file=/etc/haproxy/ca.crt', `--backends-file=${BACKENDS_FILE}`],
           restartMs: 1_000,
         },
-        ...(cloudAddressOf(boot) ? [{ name: 'lab-cloud', program: labCloud, argv: [], restartMs: 1_000 }] : []),
+        ...(cloudAddressOf(boot) ? [{ name: 'lab-cloud', program: lateAddon('labCloud'), argv: [], restartMs: 1_000 }] : []),
       ];
     case 'workstation':
       return [];

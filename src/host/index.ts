@@ -18,6 +18,7 @@ export * from './network/multiplex.ts';
 export * from './network/network.ts';
 export { MACHINE_PROCESSES } from './machine/pid-namespaces.ts';
 export * from './machine/process.ts';
+export { lateProgram } from './machine/late-code.ts';
 export { costingCpu } from './machine/process-usage.ts';
 export * from './machine/random.ts';
 export * from './network/rpc.ts';

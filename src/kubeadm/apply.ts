@@ -1,9 +1,6 @@
-/** The effects of kubeadm's phases: files written to a machine, objects created in the API. Safe to do again: what is there stays. */
-import { isAlreadyExists, StatusError } from '#apimachinery';
-import { resources, type Resource, type RestClient } from '#client';
-import { kindOf } from '#api';
+/** The effects of kubeadm's phases: files written to a machine, marks on its Node. Safe to do again. */
+import { resources, type RestClient } from '#client';
 import type { Files } from '#host';
-import type { ApiObject } from './api-objects.ts';
 import { markControlPlanePatch, runtimeSocketAnnotation } from './bootstrap-objects.ts';
 import type { GeneratedFile } from './configuration.ts';
 
@@ -15,39 +12,6 @@ export function writeFiles(files: Files, generated: readonly GeneratedFile[]): v
     else {
       if (files.stat(path, { follow: false })) files.remove(path);
       files.symlink(linkTo, path);
-    }
-  }
-}
-
-/** Creates objects in order; one that exists already is left as it is, one whose kind the API does not have is answered for the caller to tell. Rejects as the client does. */
-export async function applyInitObjects(client: RestClient, objects: readonly ApiObject[]): Promise<ApiObject[]> {
-  const unknown: ApiObject[] = [];
-  for (const object of objects) {
-    const kind = kindOf(object.apiVersion, object.kind);
-    if (!kind) {
-      unknown.push(object);
-      continue;
-    }
-    try {
-      await client.create(kind as Resource, object);
-    } catch (error) {
-      if (!(error instanceof StatusError) || !isAlreadyExists(error)) throw error;
-    }
-  }
-  return unknown;
-}
-
-/** Creates objects in order, or brings those that exist to what is given. Rejects as the client does. */
-export async function createOrUpdate(client: RestClient, objects: readonly ApiObject[]): Promise<void> {
-  for (const object of objects) {
-    const kind = kindOf(object.apiVersion, object.kind) as Resource | undefined;
-    if (!kind) throw new Error(`the API has no ${object.kind}`);
-    try {
-      await client.create(kind, object);
-    } catch (error) {
-      if (!(error instanceof StatusError) || !isAlreadyExists(error)) throw error;
-      const { name, namespace } = object.metadata;
-      await client.patch(kind, name, namespace, 'merge', object);
     }
   }
 }

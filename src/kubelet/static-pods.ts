@@ -2,7 +2,7 @@
  * Static pods: manifests in a directory, made pods of this node without an API server; and their mirrors, the objects by which
  * the API shows them. A manifest that does not read keeps nothing running and is logged, as with the real kubelet.
  */
-import { applyDefaults, kindOf, type Pod } from '#api';
+import { applyPodDefaults, type Pod } from '#api';
 import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
 import { readYaml, resources, whyUnreadable } from '#client';
 import type { Crypto, Files, Stop } from '#host';
@@ -62,8 +62,7 @@ export function podOfManifest(text: string, path: string, nodeName: string, cryp
     },
   };
   pod.spec = { ...pod.spec!, nodeName };
-  const kind = kindOf('v1', 'Pod');
-  if (kind) applyDefaults(kind, pod);
+  applyPodDefaults(pod);
   // A node's own trouble must not evict what the node itself runs.
   if (
     !pod.spec.tolerations?.some((toleration) => toleration.operator === 'Exists' && toleration.effect === 'NoExecute' && !toleration.key)

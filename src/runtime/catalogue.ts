@@ -1,7 +1,6 @@
 /** The catalogue: every image the lab's registries know. It stands for Docker Hub, registry.k8s.io and the rest of the Internet. */
-import { RpcError, type Crypto, type Files } from '#host';
+import { RpcError, type Crypto, type Files, type Importer, type Process } from '#host';
 import { manifestDigest, type Image, type ImageVariant, type ResolvedImage } from './image.ts';
-import { ownImage } from './own-image/registry.ts';
 import { formatReference, parseReference, repositoryOf, type ImageReference } from './reference.ts';
 import { isPrivate, isRegistry, servedReference } from './registries.ts';
 import { allReleases, releaseOfTag, type Release } from './version-lines.ts';
@@ -13,7 +12,8 @@ export interface Catalogue {
    * `failed to pull and unpack image` on: unknown repository (`Unknown`), unknown tag or digest (`NotFound`), unknown host.
    */
   resolve(reference: string, crypto: Crypto): ResolvedImage;
-  readonly images: readonly Image[];
+  /** Loads the late images, if `resolve` needs them for this reference. Rejects with RpcError. */
+  prepare(reference: string, load: Process['load']): Promise<void>;
   /** The unpacked files of a release, which all its containers share as their lower layer; `unpack` is called for the first. */
   layer(resolved: ResolvedImage, unpack: () => Files): Files;
 }
@@ -22,6 +22,8 @@ export interface Catalogue {
 export interface CatalogueOptions {
   /** An image for a repository the catalogue does not hold (a generic server, marked as such). */
   readonly fallback?: (reference: ImageReference) => Image | undefined;
+  /** Further images and their fallback, which are loaded when one is asked for that is not there. */
+  readonly late?: Importer<{ readonly images: readonly Image[] } & Pick<CatalogueOptions, 'fallback'>>;
 }
 
 function unresolved(code: 'Unknown' | 'NotFound', reference: ImageReference, cause: string): RpcError {
@@ -62,25 +64,28 @@ function releaseOf(image: Image, { tag, digest }: ImageReference, crypto: Crypto
   return undefined;
 }
 
+function referenceOf(text: string): ImageReference {
+  try {
+    return parseReference(text);
+  } catch (error) {
+    throw new RpcError('InvalidArgument', `failed to parse image reference "${text}": ${(error as Error).message}`);
+  }
+}
+
 /** References whose release is remembered. */
 const RESOLVED_MAX = 256;
 
 /** A catalogue of `images`; of two with the same repository the later one counts. */
-export function createCatalogue(images: readonly Image[], options: CatalogueOptions = {}): Catalogue {
+export function createCatalogue(images: readonly Image[], { fallback, late }: CatalogueOptions = {}): Catalogue {
   const byRepository = new Map(images.map((image) => [image.repository, image]));
   const variants = new Map<ImageVariant, Image>();
   const layers = new Map<string, Files>();
   const resolved = new Map<string, ResolvedImage>();
   const lookUp: Catalogue['resolve'] = (text, crypto) => {
-    let reference: ImageReference;
-    try {
-      reference = parseReference(text);
-    } catch (error) {
-      throw new RpcError('InvalidArgument', `failed to parse image reference "${text}": ${(error as Error).message}`);
-    }
+    const reference = referenceOf(text);
     const served = servedReference(reference);
     if (isPrivate(repositoryOf(served))) throw accessDenied(reference);
-    const image = byRepository.get(repositoryOf(served)) ?? ownImage(served) ?? options.fallback?.(served);
+    const image = byRepository.get(repositoryOf(served)) ?? fallback?.(served);
     if (!image) throw unknownRepository(reference);
     const release = releaseOf(image, reference, crypto);
     if (!release) throw unresolved('NotFound', reference, `${formatReference(reference)}: not found`);
@@ -91,7 +96,16 @@ export function createCatalogue(images: readonly Image[], options: CatalogueOpti
     return { image: varied, release };
   };
   return {
-    images: [...byRepository.values()],
+    async prepare(text, load) {
+      if (!late || byRepository.has(repositoryOf(servedReference(referenceOf(text))))) return;
+      const more = await load(late).catch((error: unknown) => {
+        throw unresolved('Unknown', referenceOf(text), `failed to do request: ${String(error)}`);
+      });
+      if (!late) return;
+      for (const image of more.images) byRepository.set(image.repository, image);
+      fallback = more.fallback;
+      late = undefined;
+    },
     layer({ image, release }, unpack) {
       const key = `${image.repository} ${release.version}`;
       const known = layers.get(key) ?? unpack();

@@ -12,7 +12,7 @@ import type {
   UpdateContainerRequest,
 } from './cri-types.ts';
 import { environmentOf, type ResolvedImage } from './image.ts';
-import type { ImageService } from './image-service.ts';
+import { nameOf, type ImageService } from './image-service.ts';
 import { idFrom, logDirectoryOf, matchesLabels, podUidOf, type ContainerRecord, type SandboxRecord } from './records.ts';
 import type { RecordStore } from './record-store.ts';
 import { resolvConfOf } from './sandbox-service.ts';
@@ -122,13 +122,14 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     return client;
   };
   const create = async (request: CreateContainerRequest): Promise<ContainerReference> => {
+    await images.prepare(request.config.image);
     const sandbox = options.sandboxOf(request.podSandboxId);
     if (sandbox.state !== 'SANDBOX_READY')
       throw new RpcError('Unknown', `failed to get sandbox container task: no running task found: task ${sandbox.id} not found: not found`);
     const { config } = request;
     const { record: image, resolved } = images.require(config.image);
     const id = idFrom(process.random.bytes(32));
-    const reference = image.repoTags[0] ?? image.pulledAs ?? image.repoDigests[0]!;
+    const reference = nameOf(image);
     const task = taskOf(id, request, reference, resolved, sandbox);
     if (!task.argv.length)
       throw new RpcError('Unknown', 'failed to generate container "' + id + '" spec: failed to generate spec: no command specified');
@@ -266,7 +267,10 @@ export function createContainerService(options: ContainerServiceOptions): Contai
       'Runtime/ContainerStatus': async ({ containerId }: ContainerReference) => {
         return { status: statusOf(require(containerId)) };
       },
-      'Runtime/ContainerStats': async ({ containerId }: ContainerReference) => ({ stats: stats(require(containerId)) }),
+      'Runtime/ContainerStats': async ({ containerId }: ContainerReference) => {
+        await images.prepare(require(containerId).image);
+        return { stats: stats(require(containerId)) };
+      },
       'Runtime/ListContainerStats': async (filter: ContainerFilter) => ({
         stats: matching({ ...filter, state: 'CONTAINER_RUNNING' }).map(stats),
       }),

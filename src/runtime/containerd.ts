@@ -63,7 +63,7 @@ export function containerd(catalogue: Catalogue, cni: Cni): Program {
         createdAt: clock.wallMs(),
       });
     const shims = createShims(process, kernel, catalogue);
-    const images = createImageService({ catalogue, store: imageStore, clock, crypto: process.crypto });
+    const images = createImageService({ catalogue, store: imageStore, clock, crypto: process.crypto, load: process.load });
     const lifecycle = lifecyclePublisher(process);
 
     const containers: ContainerService = createContainerService({

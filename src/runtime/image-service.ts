@@ -1,5 +1,5 @@
 /** The image service of the CRI: images on this machine, pulled from the catalogue in the time their size takes. */
-import { RpcError, type Clock, type Crypto } from '#host';
+import { RpcError, type Clock, type Crypto, type Process } from '#host';
 import type { Catalogue } from './catalogue.ts';
 import type { CriImage, ImageRequest } from './cri-types.ts';
 import { configDigest, manifestDigest, pullDurationMs, sizeOf, type ResolvedImage } from './image.ts';
@@ -30,6 +30,8 @@ export interface ImageService {
   readonly unary: Readonly<Record<string, (request: never) => Promise<unknown>>>;
   /** The record and the release of an image that is here; throws RpcError NotFound otherwise. */
   require(reference: string): { readonly record: ImageRecord; readonly resolved: ResolvedImage };
+  /** Comes before `require`, where the image may have been pulled in an earlier life of the machine. */
+  prepare(reference: string): Promise<void>;
   /** Puts an image here without waiting, as a machine image brings it (pause). */
   preload(reference: string): void;
 }
@@ -40,7 +42,11 @@ export interface ImageServiceOptions {
   readonly store: RecordStore<ImageRecord>;
   readonly clock: Clock;
   readonly crypto: Crypto;
+  readonly load: Process['load'];
 }
+
+/** The reference by which the catalogue finds an image again. */
+export const nameOf = (record: ImageRecord): string => record.repoTags[0] ?? record.pulledAs ?? record.repoDigests[0]!;
 
 /** Images that are here: found by id, tag or digest, and put here. */
 function localImages({ catalogue, store, crypto }: ImageServiceOptions) {
@@ -90,10 +96,11 @@ function localImages({ catalogue, store, crypto }: ImageServiceOptions) {
 
 /** Makes the image service. */
 export function createImageService(options: ImageServiceOptions): ImageService {
-  const { catalogue, store, clock, crypto } = options;
+  const { catalogue, store, clock, crypto, load } = options;
   const { find, keep } = localImages(options);
   const pulling = new Map<string, Promise<string>>();
   const pull = async (reference: string, definition?: Definition): Promise<string> => {
+    await catalogue.prepare(reference, load);
     const resolved = asDefined(catalogue.resolve(reference, crypto), definition);
     const known = store.get(configDigest(crypto, resolved));
     // Layers that are here are not sent again; the registry is asked nevertheless.
@@ -106,8 +113,12 @@ export function createImageService(options: ImageServiceOptions): ImageService {
       if (!record) throw new RpcError('NotFound', `failed to get image from containerd "${reference}": image "${reference}": not found`);
       return {
         record,
-        resolved: asDefined(catalogue.resolve(record.repoTags[0] ?? record.pulledAs ?? record.repoDigests[0]!, crypto), record.definition),
+        resolved: asDefined(catalogue.resolve(nameOf(record), crypto), record.definition),
       };
+    },
+    async prepare(reference) {
+      const record = find(reference);
+      if (record) await catalogue.prepare(nameOf(record), load);
     },
     preload: (reference) => void (find(reference) ?? keep(reference)),
     unary: {

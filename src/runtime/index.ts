@@ -4,3 +4,5 @@ export { createCatalogue, type Catalogue } from './catalogue.ts';
 export { executablesOf, type Image } from './image.ts';
 export * from './images/index.ts';
 export { userland } from './userland.ts';
+export { ownImage } from './own-image/image.ts';
+export { pause } from './images/pause.ts';

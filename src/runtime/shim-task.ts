@@ -24,8 +24,7 @@ import { environmentOf, type ResolvedImage } from './image.ts';
 import { procMounts } from './proc-files.ts';
 import { idFrom } from './records.ts';
 import { ExecError, findExecutable, hostMount, sandboxMounts, textMount, unpack, type Executable } from './root-filesystem.ts';
-import { mentions } from './stand-in/commands.ts';
-import { HINTS_PATH, isOfConfigMap, MAIN_VARIABLE } from './stand-in/hints.ts';
+import { HINTS_PATH, isOfConfigMap, MAIN_VARIABLE, mentions } from './stand-in/hints.ts';
 import type { CreateTaskRequest, TaskState } from './task.ts';
 
 /** A container of a shim. */

@@ -2,6 +2,7 @@
 import type { Address } from '../network/network.ts';
 import type { LinkFrame } from '../network/packets.ts';
 import type { Disk } from '../storage/disk.ts';
+import type { Process } from './process.ts';
 import type { IdleWatch, Turn } from './run-queue.ts';
 
 /** What a machine stands on; made by `host/browser` or `host/simulated`. */
@@ -17,6 +18,8 @@ export interface MachineBody {
   /** Asks the data centre for a link; `machine.link` is called when it is there. */
   requestLink(address: Address): void;
   asset(name: string): Promise<string>;
+  /** Given where it must not depend on the platform when late code is there. */
+  readonly load?: Process['load'];
   /** The machine has timers anew: whoever drives its clock looks at `nextTimerAtMs`. */
   onTimerSet(): void;
   /** Who keeps the machine's time, as long as it must hear of every end of its work (and then asks `isIdle`, since a disk may be busy still). */

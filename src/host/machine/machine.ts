@@ -2,7 +2,8 @@
  * A machine: one run queue, one clock, a process table, files, a network stack. It models hardware and Linux kernel together and
  * knows no Kubernetes. What differs between a Web Worker and the simulator is its body.
  */
-import { countedAs, countingDisk, type CountedDisk } from '../storage/counted-disk.ts';
+import { countingDisk, createUnderWay, type UnderWay } from '../storage/counted-disk.ts';
+import { loadingOnce } from './late-code.ts';
 import type { Crypto } from '../crypto/crypto.ts';
 import { withDelayedWrites } from '../storage/delayed-writes.ts';
 import { createDurableFiles, WRITE_BACK_MS, type DurableFiles } from '../storage/file-persistence.ts';
@@ -79,7 +80,7 @@ export interface Machine {
   nextTimerAtMs(): number | undefined;
   /** Run queue empty, disk quiet, nothing under way inside the machine. */
   readonly isIdle: boolean;
-  /** What its disk has been asked and has not answered. */
+  /** What its disk has been asked and has not answered, late code included. */
   readonly pendingDiskOperations: number;
   readonly isFrozen: boolean;
   readonly card: NetworkCard;
@@ -116,16 +117,16 @@ interface Parts {
   readonly stack: NetworkStack;
   readonly durable: DurableFiles;
   readonly recorder: Recorder;
-  readonly disk: CountedDisk;
+  readonly disk: WriteBackDisk;
   readonly table: Table;
   readonly wallMs: () => number;
 }
 
 /** The disk as the machine's processes have it: counted, and with logs that wait for no fsync. */
-function diskOf({ disk, writeDelayMs }: MachineBody, queue: RunQueue, timers: TimerHeap): CountedDisk & WriteBackDisk {
-  const counted = countingDisk(disk, () => queue.look());
+function diskOf({ disk, writeDelayMs }: MachineBody, queue: RunQueue, timers: TimerHeap, underWay: UnderWay): WriteBackDisk {
+  const counted = countingDisk(disk, underWay);
   const after = (ms: number, run: () => void): void => void timers.set(ms, () => queue.enqueue(run));
-  return countedAs(counted, withWriteBack(writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted, after));
+  return withWriteBack(writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted, after);
 }
 
 function createKernel(
@@ -206,7 +207,9 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const ecdsa = createEcdsa();
   const crypto = createCrypto(random.fork('crypto'), ecdsa);
   const timersTold = tellingTimers(timers, () => body.onTimerSet());
-  const disk = diskOf(body, queue, timersTold);
+  const underWay = createUnderWay(() => queue.look());
+  const load = loadingOnce(body.load ?? ((importer) => underWay.count(importer())));
+  const disk = diskOf(body, queue, timersTold, underWay);
   const durable = createDurableFiles(disk, wallMs, () => {
     // A failed write-back is told to whoever syncs; the paths stay dirty and are tried again with the next change.
     timersTold.set(WRITE_BACK_MS, () => void durable.flush().catch((error: unknown) => recorder.fault(error)));
@@ -239,6 +242,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
       program,
       spawnOptions,
       spawnAs,
+      load,
       machineProgram: (text) => table.ofFile(text),
       onEnd: () => table.processes.delete(pid),
     });
@@ -292,10 +296,10 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     },
     nextTimerAtMs: () => (frozen ? undefined : timers.nextAtMs()),
     get isIdle() {
-      return queue.isIdle && disk.pendingCount === 0;
+      return queue.isIdle && underWay.size === 0;
     },
     get pendingDiskOperations() {
-      return disk.pendingCount;
+      return underWay.size;
     },
     get isFrozen() {
       return frozen;

@@ -17,6 +17,9 @@ import type { ResourceUsage, UsageLedger } from './usage-ledger.ts';
 /** What a program is: it is given a process, and ends with an exit code. It touches nothing else. */
 export type Program = (process: Process) => Promise<number>;
 
+/** `() => import(…)`, as a constant: a machine knows its late code by this function. */
+export type Importer<Module> = () => Promise<Module>;
+
 /** Signals a program may handle. TERM, INT and HUP end a process that has no handler for them (exit code 128 + number). */
 export type CatchableSignal = 'TERM' | 'HUP' | 'INT' | 'USR1';
 
@@ -146,6 +149,8 @@ export interface Process {
   machineProgram(text: string): Program | undefined;
   /** Late data of the built lab by name (e.g. `explain`), fetched once per machine. Rejects with an Error naming the asset. */
   asset(name: string): Promise<string>;
+  /** Late code. Granted and simulated time wait for it, as for a disk. Rejects where it cannot be fetched. */
+  load<Module>(importer: Importer<Module>): Promise<Module>;
 }
 
 /** The kernel facet of a privileged process. */

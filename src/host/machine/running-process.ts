@@ -57,6 +57,7 @@ export interface ProcessParts {
   readonly program: Program;
   readonly spawnOptions: SpawnOptions;
   readonly spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child;
+  readonly load: Process['load'];
   readonly onEnd: () => void;
   readonly machineProgram: Process['machineProgram'];
 }
@@ -269,6 +270,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     peers: place.peers,
     yield: () => life.guard(new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()))),
     machineProgram: parts.machineProgram,
+    load: (importer) => life.guard(parts.load(importer)),
     asset: (name) => life.guard(parts.body.asset(name)),
   };
   if (options.component) recorder.lifecycle(options.component, 'running', { exitCode: undefined, isFrozen: false });

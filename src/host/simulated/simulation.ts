@@ -119,6 +119,9 @@ export function createSimulation(options: SimulationOptions): Simulation {
     a.machine?.card.link(b.options.address, b.incarnation);
     b.machine?.card.link(a.options.address, a.incarnation);
   };
+  /** Late code comes when all else is done, one after the other: how long Node takes for it changes no history. */
+  const loads: (() => Promise<void>)[] = [];
+
   const drainAll = async (): Promise<void> => {
     for (let isQuiet = false; !isQuiet;) {
       isQuiet = true;
@@ -129,6 +132,9 @@ export function createSimulation(options: SimulationOptions): Simulation {
         isQuiet = false;
         await site.machine.queue.drained();
       }
+      if (!isQuiet || loads.length === 0) continue;
+      isQuiet = false;
+      await loads.shift()!();
     }
   };
   const nextAtMs = (): number | undefined => {
@@ -239,6 +245,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
             if (target?.machine) machine.queue.enqueue(() => target.machine && link(powered, target));
           },
           asset: options.asset ?? ((name) => Promise.reject(new Error(`no asset ${name}`))),
+          load: (importer) => new Promise((resolve, reject) => loads.push(() => importer().then(resolve, reject))),
           onTimerSet: () => undefined,
         },
       );

@@ -1,21 +1,31 @@
 /** A disk that counts what is under way on it, so that its machine can tell when it is idle. */
 import type { Disk } from './disk.ts';
 
-/** A disk and its count. */
-export type CountedDisk = Disk & { readonly pendingCount: number };
+/** What a machine waits for that takes real time and none of the lab's. */
+export interface UnderWay {
+  readonly size: number;
+  count<T>(operation: Promise<T>): Promise<T>;
+}
 
-/** Counts what is under way on a disk, so that idleness can be told. */
-export function countingDisk(disk: Disk, onSettled: () => void): CountedDisk {
-  let pending = 0;
-  const count = <T>(operation: Promise<T>): Promise<T> => {
-    pending++;
-    const settled = (): void => {
-      pending--;
-      onSettled();
-    };
-    operation.then(settled, settled);
-    return operation;
+/** Nothing is under way yet. */
+export function createUnderWay(onSettled: () => void): UnderWay {
+  const settled = (): void => {
+    underWay.size--;
+    onSettled();
   };
+  const underWay = {
+    size: 0,
+    count<T>(operation: Promise<T>): Promise<T> {
+      underWay.size++;
+      operation.then(settled, settled);
+      return operation;
+    },
+  };
+  return underWay;
+}
+
+/** The same disk, with each of its operations counted. */
+export function countingDisk(disk: Disk, { count }: UnderWay): Disk {
   return {
     log(name) {
       const log = disk.log(name);
@@ -35,16 +45,5 @@ export function countingDisk(disk: Disk, onSettled: () => void): CountedDisk {
       };
     },
     remove: (name) => count(disk.remove(name)),
-    get pendingCount() {
-      return pending;
-    },
   };
 }
-
-/** A disk over a counted one, with its count. */
-export const countedAs = <Over extends Disk>(counted: { readonly pendingCount: number }, disk: Over): Over & CountedDisk => ({
-  ...disk,
-  get pendingCount() {
-    return counted.pendingCount;
-  },
-});

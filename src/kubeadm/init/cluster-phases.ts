@@ -1,7 +1,8 @@
 /** The phases of `kubeadm init` that change the cluster through its API: configuration, certificates, marks, tokens and add-ons. */
 import { coreDnsObjects } from '../addons/coredns.ts';
 import { kubeProxyObjects } from '../addons/kube-proxy.ts';
-import { createOrUpdate, markControlPlane } from '../apply.ts';
+import { markControlPlane } from '../apply.ts';
+import { createOrUpdate } from '../create-objects.ts';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { uploadCertificates } from '../certificates-secret.ts';
 import { clusterServer, IMAGE_TAGS } from '../configuration.ts';

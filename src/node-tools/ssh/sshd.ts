@@ -10,7 +10,6 @@ import {
   type RpcStream,
   type Terminal,
 } from '#host';
-import { shell, type Programs } from '#shell';
 import {
   ALIVE,
   HOST_CERTIFICATE,
@@ -66,7 +65,7 @@ function remoteTerminal(size: { columns: number; rows: number }): {
 
 async function serveSession(
   process: Process,
-  programs: Programs,
+  shell: Program,
   stream: RpcStream<OpenRequest | FromClient, FromServer>,
   call: RpcCall,
 ): Promise<void> {
@@ -86,7 +85,7 @@ async function serveSession(
     close: () => undefined,
   });
   if (!process.files.stat('/root')) process.files.makeDirectory('/root', { recursive: true, mode: 0o700 });
-  const child = process.spawn(shell({ programs }), {
+  const child = process.spawn(shell, {
     name: 'bash',
     argv: opening.command === undefined ? [] : ['-c', opening.command],
     env: { ...loginEnvironment(process.files, opening.env['TERM']) },
@@ -112,9 +111,9 @@ async function serveSession(
   await stream.send({ exitCode: code });
 }
 
-/** The program of the unit `ssh`; the shells it starts find `programs`. Ends with 255 where its keys are missing. */
+/** The program of the unit `ssh`; each login gets `shell`. Ends with 255 where its keys are missing. */
 export const sshd =
-  (programs: Programs): Program =>
+  (shell: Program): Program =>
   async (process) => {
     const { files, crypto, network } = process;
     if (![HOST_CERTIFICATE, HOST_KEY, USER_CA].every((path) => files.stat(path))) {
@@ -130,7 +129,7 @@ export const sshd =
       serveRpc(connection, {
         unary: { [ALIVE]: () => Promise.resolve({}) },
         streaming: {
-          [OPEN]: (stream: RpcStream<OpenRequest | FromClient, FromServer>, call) => serveSession(process, programs, stream, call),
+          [OPEN]: (stream: RpcStream<OpenRequest | FromClient, FromServer>, call) => serveSession(process, shell, stream, call),
         },
       }),
     );

@@ -20,7 +20,7 @@ import { perlImage } from './perl.ts';
 import { polinuxStress, progriumStress, vishStressImage } from './stress.ts';
 import { curlImage, debian, dnsutils, netshoot, networkTools, ubuntu } from './userlands.ts';
 
-export { alpine, busybox, genericServer, httpd, nginx, pause, redis };
+export { alpine, busybox, genericServer, httpd, nginx, redis };
 
 /** Images that know nothing of Kubernetes. */
 export const genericImages: readonly Image[] = Object.freeze([

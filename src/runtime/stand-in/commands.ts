@@ -7,7 +7,7 @@ import { baseName, resolvePath } from '#shell';
 import { commandOf } from '../entrypoint.ts';
 import type { Image } from '../image.ts';
 import { grpcHealthProbe } from './grpc-health-probe.ts';
-import { configFiles, MAIN_VARIABLE, readHints, type Hints } from './hints.ts';
+import { configFiles, MAIN_VARIABLE, readHints, type Hints, mentions } from './hints.ts';
 import { serve, type Original } from './server.ts';
 
 /** The entry point of a stand-in's image. */
@@ -42,9 +42,6 @@ function wrapped(process: Process, programs: Image['programs']): Promise<number>
   const isScript = word.endsWith('.sh') && process.files.stat(resolvePath(process.cwd, word));
   return isScript ? process.exec(commandOf(programs, 'bash')!, { name: 'bash', argv: [word, ...argv] }) : undefined;
 }
-
-/** Whether a command's name is a word of a text. */
-export const mentions = (text: string, command: string): boolean => text.split(/[^\w.+-]+/).includes(baseName(command));
 
 /** The program behind every command that an image's `programs` lack, and behind its entry point. */
 export const unknownCommand =

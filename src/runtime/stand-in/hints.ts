@@ -1,6 +1,7 @@
 /** How a stand-in hears of its pod: by a file that the shim mounts, and by the ConfigMaps that this file points to. */
 import type { cri } from '#contracts';
 import { FileError, type Files } from '#host';
+import { baseName } from '#shell';
 
 /** Where the hints are, as JSON. */
 export const HINTS_PATH = '/etc/stand-in.json';
@@ -20,6 +21,9 @@ export function readHints(files: Files): Hints {
   const lists = { ports: [], tlsPorts: [], neighbourPorts: [], configPaths: [] };
   return { ...lists, name: '', command: '', checks: '', vitalChecks: '', isAlone: true, isOneShot: false, memoryLimitBytes: 0 };
 }
+
+/** Whether a command's name is a word of a text. */
+export const mentions = (text: string, command: string): boolean => text.split(/[^\w.+-]+/).includes(baseName(command));
 
 /** Whether a file is a ConfigMap's to bring: if it is missing, the manifest is wrong. */
 export const isOfConfigMap = (hints: cri.StandInHints | undefined, path: string): boolean =>

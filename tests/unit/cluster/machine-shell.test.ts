@@ -5,6 +5,7 @@ import type { NodeServices } from '#node-tools';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { provideMachineFiles } from '../../../src/cluster/machine-files.ts';
 import { nodePrograms } from '../../../src/cluster/node-shell.ts';
+import { rootShell as lateShell } from '../../../src/cluster/root-shell.ts';
 
 const services: NodeServices = {
   services: {
@@ -23,7 +24,7 @@ async function rootShell() {
   const simulation = createSimulation({ seed: 'root shell', turn: (run) => void setImmediate(run) });
   const machine = await simulation.powerOn({ name: 'worker-1', address: '10.0.0.41', zone: 'a' });
   provideMachineFiles(machine.files, 'worker', machine.facts);
-  const programs = nodePrograms(services);
+  const programs = lateShell(services);
   const run = async (line: string): Promise<string> => {
     let text = '';
     const output = {
@@ -76,6 +77,10 @@ describe('a root shell on a node', () => {
     ['ls /opt/cni/bin | head -2; ls /run/containerd', 'bandwidth\nbridge\ncontainerd.sock\n'],
   ])('%s', async (line, answer) => {
     expect(await site.run(line)).toBe(answer);
+  });
+
+  it('knows the name of each program before their code is loaded', () => {
+    expect([...lateShell(services).keys()]).toEqual([...nodePrograms(services).keys()].sort());
   });
 
   it('names the process that listens on a port', async () => {

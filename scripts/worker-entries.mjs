@@ -1,0 +1,49 @@
+/**
+ * The files that workers are started from. Built modules ask a global `importLate` for late code, and an entry says what that is: a lean
+ * one fetches, a whole one has imported everything before. So bundlers and sandboxed frames, which take the whole ones, meet no `import()`.
+ */
+import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
+import { plainScript } from './plain-script.mjs';
+
+/** A chunk and all that it imports; `withLate`: by `import()` too. */
+export function graphOf(entry, chunks, withLate = false) {
+  const graph = new Set([entry]);
+  for (const { imports, dynamicImports } of graph)
+    for (const name of withLate ? [...imports, ...dynamicImports] : imports) graph.add(chunks.find(({ fileName }) => fileName === name));
+  return [...graph];
+}
+
+const nameOf = ({ fileName }) => posix.basename(fileName);
+
+function fileOf(folder, name, code) {
+  return { name, code, fileName: `${folder}/${name}-${createHash('sha256').update(code).digest('base64url').slice(0, 8)}.js` };
+}
+
+function wholeEntry(entry, chunks) {
+  const late = [...new Set(graphOf(entry, chunks, true).flatMap(({ dynamicImports }) => dynamicImports))].map((path) =>
+    posix.basename(path),
+  );
+  const imports = late.map((name, at) => `import*as m${at} from"./shared/${name}";`).join('');
+  const modules = late.map((name, at) => `"./${name}":m${at}`).join();
+  return fileOf('workers', entry.name, `import"./shared/${nameOf(entry)}";${imports}self.importLate=async name=>({${modules}})[name];`);
+}
+
+function leanEntry(entry, chunks, loader) {
+  const early = graphOf(entry, chunks).map(nameOf);
+  const late = graphOf(entry, chunks, true)
+    .map(nameOf)
+    .filter((name) => !early.includes(name));
+  return fileOf('workers/lean', entry.name, `const FILES=${JSON.stringify({ early, late })},importFile=address=>import(address);${loader}`);
+}
+
+/** Of chunks that are ES modules: `{ shared, whole, lean }`, each a list of `{ name, fileName, code }`. */
+export async function withEntries(chunks) {
+  const loader = await plainScript('workers/lean/loader.ts');
+  const entries = chunks.filter(({ isEntry }) => isEntry);
+  return {
+    shared: chunks.map(({ name, fileName, code }) => ({ name, fileName, code: code.replace(/\bimport(?=\(["`]\.\/)/g, 'importLate') })),
+    whole: entries.map((entry) => wholeEntry(entry, chunks)),
+    lean: entries.map((entry) => leanEntry(entry, chunks, loader)),
+  };
+}

@@ -1,0 +1,28 @@
+/** The root shell of a machine from its boot on: the programs are files at once, their code (node-shell.ts) comes with their first use. */
+import type { Program } from '#host';
+import type { NodeServices } from '#node-tools';
+import type { Programs } from '#shell';
+import { lateTool } from './late/programs.ts';
+
+/** Those of `nodePrograms`; a test holds the two together. */
+const NAMES = `[ apk apt apt-cache apt-get apt-mark arp awk base64 basename bash benchmark bridge cat chgrp chmod chown chroot cksum
+clear cmp comm conntrack containerd cp crictl ctr curl cut date dd df diff dig dirname dpkg du echo egrep env etcdctl
+expand expr factor false find fold free getent grep groups gunzip gzip halt hd head hexdump host hostname hostnamectl id
+ifconfig ip iptables iptables-save ipvsadm join journalctl jq k kill killall kube-proxy kubeadm kubectl kubelet less ln
+logname ls lsmod lsof md5sum mkdir mktemp modprobe more mount mountpoint mv nano nc ncat netcat netstat nft nice nl
+nohup nproc nslookup od openssl paste pgrep pidof ping pkill poweroff printenv printf ps pwd readlink realpath reboot
+rev rm rmdir route runc scp sed seq service setsid sh sha1sum sha256sum sha512sum shuf shutdown sleep sort split ss ssh
+stat stdbuf strings su sudo swapoff swapon sync sysctl systemctl tac tail tar tcpdump tee telnet test time timedatectl
+timeout top touch tr traceroute true truncate tty umount uname unexpand uniq unlink uptime vi vim watch wc wget whereis
+which whoami xargs xxd yes zcat`;
+
+/** By name. */
+export function rootShell(node: NodeServices, hasEtcd = false): Programs {
+  let loaded: Programs | undefined;
+  const programOf = (name: string): Program =>
+    lateTool(({ nodePrograms, etcdSnapshotTool }) => {
+      loaded ??= nodePrograms(node, new Map(hasEtcd ? [['etcdutl', etcdSnapshotTool]] : []));
+      return loaded.get(name)!;
+    });
+  return new Map([...NAMES.split(/\s/), ...(hasEtcd ? ['etcdutl'] : [])].map((name) => [name, programOf(name)]));
+}

@@ -1,0 +1,20 @@
+/** The image of kube-scheduler: a control plane boots from it, other nodes load it when they are asked to. */
+import type { Image } from '#runtime';
+import { kubeScheduler } from '#scheduler';
+import { schedulerFlags } from './component-flags/leading-components.ts';
+import { rareSchedulerFlags } from './component-flags/rare-flags.ts';
+import { kubernetesImage } from './component-image.ts';
+
+/** For `kubernetesVersion`. */
+export const schedulerImage = (kubernetesVersion: string): Image =>
+  kubernetesImage(kubernetesVersion, {
+    name: 'kube-scheduler',
+    about: 'The scheduler finds a node for each pod: it filters those where the pod may run, and takes the best of them.',
+    flags: schedulerFlags,
+    rareFlags: rareSchedulerFlags,
+    tellsUsage: true,
+    program: kubeScheduler,
+    sizeBytes: 21_775_548,
+    cpuMillis: 4,
+    memoryBytes: 30 * 1024 ** 2,
+  });

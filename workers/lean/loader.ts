@@ -1,0 +1,54 @@
+/**
+ * How a machine's worker begins on a site: it imports what a boot needs, and the rest when that is asked for. Chromium keeps compiled
+ * code for what a worker takes by `import()`, and for nothing else that it loads.
+ */
+
+/** Written in by scripts/worker-entries.mjs: files of workers/shared. */
+declare const FILES: { readonly early: readonly string[]; readonly late: readonly string[] };
+/** `import()`, out of the bundler's sight. */
+declare const importFile: (address: string) => Promise<unknown>;
+
+/** How built modules name each other. */
+const IMPORTED = /(?<=\b(?:from|import) ?")\.\/[\w.-]+\.js(?=")/g;
+
+const addressOf = (name: string): string => new URL(`../shared/${name}`, location.href).href;
+
+/** The page's copies of the late files, by address (src/tab/spare-copies.ts). */
+const { port1, port2 } = new MessageChannel();
+const spares = new Promise<ReadonlyMap<string, Blob>>((resolve) => (port1.onmessage = ({ data }) => resolve(data)));
+const blobs = new Map<string, string>();
+
+async function textOf(address: string): Promise<string> {
+  const found = (await spares).get(address) ?? (await fetch(address));
+  if (found instanceof Response && !found.ok) throw new Error(`${address}: HTTP ${found.status}`);
+  return found.text();
+}
+
+/** Where a module is to be imported from: its site, or a blob of its copy where the network or the file is gone by now. */
+function reachable(name: string): Promise<string> | string {
+  const address = addressOf(name);
+  const fromCopy = async (): Promise<string> => {
+    const text = await textOf(address);
+    const imported = await Promise.all((text.match(IMPORTED) ?? []).map(reachable));
+    const linked = new Blob([text.replace(IMPORTED, () => imported.shift()!)], { type: 'text/javascript' });
+    if (!blobs.has(address)) blobs.set(address, URL.createObjectURL(linked));
+    return blobs.get(address)!;
+  };
+  return blobs.get(address) ?? importFile(address).then(() => address, fromCopy);
+}
+
+Object.assign(self, { importLate: async (name: string) => importFile(await reachable(name)) });
+
+// What the page sends meanwhile waits, and is heard by nobody else.
+const waiting: MessageEvent[] = [];
+self.onmessage = (event) => {
+  event.stopImmediatePropagation();
+  waiting.push(new MessageEvent('message', { data: event.data, ports: [...event.ports] }));
+};
+Promise.all(FILES.early.map((name) => importFile(addressOf(name)))).then(() => {
+  self.onmessage = null;
+  for (const event of waiting.splice(0)) dispatchEvent(event);
+  postMessage({ lateFiles: FILES.late.map(addressOf) }, [port2]);
+}, reportError);
+
+export {};
