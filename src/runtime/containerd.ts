@@ -25,11 +25,19 @@ const CRI_PORT: cri.Port = 10010;
 const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
 
 const STATE_DIRECTORY = '/var/lib/containerd/io.containerd.grpc.v1.cri';
+/** Changes so close together are one write, as in bolt's batches. */
+const SYNC_AFTER_MS = 50;
 
 /** Opens what containerd keeps on its disk. Each change is synced; a disk that takes nothing any more is told of in the log, and the record stays in memory until it does. */
-const openStores = (files: Process['files'], telemetry: Process['telemetry']) => {
+const openStores = ({ files, telemetry, clock }: Process) => {
   const onTorn = (path: string): void => telemetry.log('warning', `dropped the unreadable record ${path}`);
+  let isDue = false;
   const written = (): void => {
+    if (!isDue) clock.after(SYNC_AFTER_MS, sync);
+    isDue = true;
+  };
+  const sync = (): void => {
+    isDue = false;
     files
       .sync()
       .catch((error: unknown) =>
@@ -52,7 +60,7 @@ export function containerd(catalogue: Catalogue, cni: Cni): Program {
       await process.stderr.write('containerd: must be run as root\n');
       return 1;
     }
-    const { sandboxStore, containerStore, imageStore } = openStores(files, telemetry);
+    const { sandboxStore, containerStore, imageStore } = openStores(process);
     const events = createEventStream();
     const emit = (type: ContainerEvent['type'], containerId: string, podSandboxId: string): void =>
       events.emit({

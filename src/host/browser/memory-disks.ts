@@ -4,6 +4,7 @@
  */
 import { DiskError, type Disk, type LogBatch } from '../storage/disk.ts';
 import { imageOf, type DiskImage } from '../storage/disk-image.ts';
+import { withoutJournal } from '../storage/stored-files.ts';
 import { admitWrite, type BrowserDiskFault } from './disk-fault.ts';
 import { readStoredDisk, writeStoredDisk, type BrowserDisk } from './indexeddb-disk.ts';
 
@@ -92,14 +93,14 @@ export function createMemoryDisks(): MemoryDisks {
         port.postMessage({ id, value: perform(...args) } satisfies Answer);
       };
     },
-    read: (machine) => (platters.get(machine) ?? createPlatter()).image(),
+    read: (machine) => withoutJournal((platters.get(machine) ?? createPlatter()).image()),
     write(machine, { batches, records }) {
       const platter = createPlatter();
       for (const { log, ...batch } of batches) platter.append(log, batch);
       for (const { set, key, value } of records) platter.put(set, { [key]: value });
       platters.set(machine, platter);
     },
-    readStored: readStoredDisk,
+    readStored: (cluster, machine) => readStoredDisk(cluster, machine).then(withoutJournal),
     writeStored: writeStoredDisk,
     forget(machines) {
       for (const machine of machines) {

@@ -4,6 +4,7 @@
  */
 import { DiskError, type Disk, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import { imageOf, type DiskImage } from '../storage/disk-image.ts';
+import { withoutJournal } from '../storage/stored-files.ts';
 import { hashText, type Random } from '../machine/random.ts';
 import type { TraceHash } from './plain-clone.ts';
 
@@ -161,7 +162,7 @@ export function createSimulatedDisk(
       platter.logs.clear();
       platter.records.clear();
     },
-    image: () => imageOf(platter.logs, platter.records),
+    image: () => withoutJournal(imageOf(platter.logs, platter.records)),
     fill: (image) => fill(platter, image),
     get writeCount() {
       return writes;

@@ -200,7 +200,7 @@ export function createFileTree(options: TreeOptions): FileTree {
       }
       const existing = directory.entries.get(parts.at(-1)!);
       if (existing?.kind === 'directory' && node.kind === 'directory')
-        Object.assign(existing, { mode: node.mode, uid: node.uid, gid: node.gid });
+        Object.assign(existing, { mode: node.mode, modifiedMs: node.modifiedMs, uid: node.uid, gid: node.gid });
       else directory.entries.set(parts.at(-1)!, node);
     },
     stat(path, statOptions = {}): FileStat | undefined {

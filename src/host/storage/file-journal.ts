@@ -1,0 +1,71 @@
+/** Writes the changes of a file tree into its journal, and the whole tree in its place when that has grown too long. */
+import type { Records } from './disk.ts';
+import { isWithin, type FileTree, type Node } from './file-tree.ts';
+import { changesIn, JOURNAL, journalOf, nodeIn, nodesOf, replay, storedOf, type Change } from './stored-files.ts';
+
+/** In characters: what a path and a record count for, and by how much a journal may be longer than twice its tree. */
+const WEIGHT = { path: 100, record: 2_000, slack: 500_000 } as const;
+/** Of a text so long, only what was appended is written. */
+const LONG_TEXT = 1_000;
+
+const weightOfNode = (node: Node): number => WEIGHT.path + (node.kind === 'file' ? node.content.length : 0);
+const weightOf = (changes: readonly Change[]): number =>
+  changes.reduce<number>((sum, [, node]) => sum + WEIGHT.path + (node?.c ?? node?.a ?? node?.b ?? '').length, WEIGHT.record);
+
+/** One write at a time, and none before `load` has resolved. */
+export class FileJournal {
+  /** Of all records that may be on the disk. */
+  private keys: string[] = [];
+  private number = 0;
+  /** Infinity: the next write replaces everything. */
+  private weight = 0;
+  private readonly longTexts = new Map<string, string>();
+
+  constructor(
+    private readonly records: Records,
+    private readonly tree: FileTree,
+    private readonly isVolatile: (path: string) => boolean,
+  ) {}
+
+  async load(): Promise<void> {
+    for (const [key, value] of await this.records.entries('')) {
+      const changes = changesIn(key, value);
+      for (const change of changes) if (!this.isVolatile(change[0])) replay(this.tree, change);
+      this.keys.push(key);
+      this.weight += weightOf(changes);
+      if (key.startsWith(JOURNAL)) this.number = Number(key.slice(JOURNAL.length));
+      else this.weight = Infinity;
+    }
+  }
+
+  /** `gone`: directories that went, whatever stands there now. All or nothing; rejects with DiskError. */
+  async write(dirty: readonly string[], gone: readonly string[]): Promise<void> {
+    const { root } = this.tree;
+    const nodes = this.weight > WEIGHT.slack ? nodesOf(root, this.isVolatile) : [];
+    const isWhole = this.weight > WEIGHT.slack + 2 * nodes.reduce((sum, [, node]) => sum + weightOfNode(node), 0);
+    for (const directory of isWhole ? ['/'] : gone)
+      for (const path of this.longTexts.keys()) if (isWithin(path, directory)) this.longTexts.delete(path);
+    const changes = isWhole
+      ? nodes.map(([path, node]) => this.changeOf(path, node))
+      : [...gone.map((path): Change => [path]), ...dirty.map((path) => this.changeOf(path, nodeIn(root, path)))];
+    const added = journalOf(changes).map((value, at) => [JOURNAL + String(this.number + at + 1).padStart(10, '0'), value] as const);
+    const dropped = isWhole ? this.keys.map((key) => [key, undefined] as const) : [];
+    const keys = added.map(([key]) => key);
+    const weight = (isWhole ? 0 : this.weight) + weightOf(changes);
+    // A write that fails may have happened, and on a full disk only the whole tree gives room back.
+    this.keys = [...new Set([...this.keys, ...keys])];
+    this.weight = Infinity;
+    await this.records.put(Object.fromEntries<string | undefined>([...dropped, ...added]));
+    this.number += keys.length;
+    this.weight = weight;
+    if (isWhole) this.keys = keys;
+  }
+
+  private changeOf(path: string, node: Node | undefined): Change {
+    const before = this.longTexts.get(path);
+    const text = node?.kind === 'file' && typeof node.content === 'string' ? node.content : '';
+    if (text.length >= LONG_TEXT) this.longTexts.set(path, text);
+    else this.longTexts.delete(path);
+    return node ? [path, storedOf(node, before)] : [path];
+  }
+}

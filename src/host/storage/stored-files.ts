@@ -1,0 +1,106 @@
+/**
+ * How a file tree stands in a disk's records. Format 2 is a journal, many changes to a record, since IndexedDB's cost goes by records.
+ * Format 1 has a record for each path; saved clusters hold that, and it is read as what came before the journal.
+ */
+import type { DiskImage } from './disk-image.ts';
+import { createFileTree, pathParts, type FileTree, type Node } from './file-tree.ts';
+
+/** The set of records. */
+export const FILES = 'files';
+/** Before the number of a journal's record. Sorts after every path. */
+export const JOURNAL = 'journal-';
+/** From 64 KiB on Chromium compresses a value, or makes a file of it. */
+const RECORD_CHARACTERS = 48_000;
+
+/** Directory, link, text, bytes, or `a`: text appended to what was there. An owner that is not named is root. */
+interface StoredNode {
+  d?: 1;
+  l?: string;
+  c?: string;
+  b?: string;
+  a?: string;
+  m: number;
+  t: number;
+  u?: number;
+  g?: number;
+}
+
+/** What stands at a path now. Without a node it is gone, with all below it. */
+export type Change = readonly [path: string, node?: StoredNode];
+
+/** `before`: the text that is stored of it. */
+export function storedOf(node: Node, before?: string): StoredNode {
+  const stored: StoredNode = { m: node.mode, t: node.modifiedMs };
+  if (node.uid) stored.u = node.uid;
+  if (node.gid) stored.g = node.gid;
+  if (node.kind === 'directory') stored.d = 1;
+  else if (node.kind === 'symlink') stored.l = node.target;
+  else if (typeof node.content !== 'string') {
+    let binary = '';
+    for (const byte of node.content) binary += String.fromCharCode(byte);
+    stored.b = btoa(binary);
+  } else if (before && node.content.slice(0, before.length) === before) stored.a = node.content.slice(before.length);
+  else stored.c = node.content;
+  return stored;
+}
+
+function nodeOf({ d, l, c, b, a, m: mode, t: modifiedMs, u: uid = 0, g: gid = 0 }: StoredNode, before: Node | undefined): Node {
+  if (d) return { kind: 'directory', entries: new Map(), mode, modifiedMs, uid, gid };
+  if (l !== undefined) return { kind: 'symlink', target: l, mode, modifiedMs, uid, gid };
+  const text = a !== undefined && before?.kind === 'file' ? `${before.content as string}${a}` : (c ?? '');
+  const content = b === undefined ? text : Uint8Array.from(atob(b), (character) => character.charCodeAt(0));
+  return { kind: 'file', content, mode, modifiedMs, uid, gid };
+}
+
+/** What stands at a path itself, without following links on the way there. */
+export function nodeIn(root: Node, path: string): Node | undefined {
+  let node: Node | undefined = root;
+  for (const part of pathParts(path)) node = node?.kind === 'directory' ? node.entries.get(part) : undefined;
+  return node;
+}
+
+/** Every node below `root` by its path, parents first. */
+export function nodesOf(root: Node, isLeftOut: (path: string) => boolean): (readonly [path: string, node: Node])[] {
+  const found: (readonly [string, Node])[] = [['', root]];
+  for (const [directory, node] of found)
+    if (node.kind === 'directory')
+      for (const [name, entry] of node.entries) if (!isLeftOut(`${directory}/${name}`)) found.push([`${directory}/${name}`, entry]);
+  return found.slice(1);
+}
+
+/** The values of the journal's records for these changes. */
+export function journalOf(changes: readonly Change[]): string[] {
+  const values = [''];
+  for (const change of changes) {
+    const text = JSON.stringify(change);
+    const last = values.pop()!;
+    if (last && last.length + text.length > RECORD_CHARACTERS) values.push(last, text);
+    else values.push(last ? `${last},${text}` : text);
+  }
+  return values.map((value) => `[${value}]`);
+}
+
+/** The changes in a record of either format. */
+export const changesIn = (key: string, value: string): Change[] =>
+  key.startsWith(JOURNAL) ? (JSON.parse(value) as Change[]) : [[key, JSON.parse(value) as StoredNode]];
+
+/** Makes a change in a tree that is being loaded. */
+export function replay(tree: FileTree, [path, stored]: Change): void {
+  if (path === '/') return;
+  if (stored) return tree.load(path, nodeOf(stored, stored.a === undefined ? undefined : nodeIn(tree.root, path)));
+  const slash = path.lastIndexOf('/');
+  const parent = nodeIn(tree.root, path.slice(0, slash));
+  if (parent?.kind === 'directory') parent.entries.delete(path.slice(slash + 1));
+}
+
+/** A tree in format 1. */
+export const recordsOf = (root: Node, isLeftOut: (path: string) => boolean): DiskImage['records'] =>
+  nodesOf(root, isLeftOut).map(([key, node]) => ({ set: FILES, key, value: JSON.stringify(storedOf(node)) }));
+
+/** A disk as a saved cluster holds it: its files in format 1. */
+export function withoutJournal({ batches, records }: DiskImage): DiskImage {
+  const tree = createFileTree({ nowMs: () => 0 });
+  const ofFiles = records.filter(({ set }) => set === FILES).sort((one, other) => (one.key < other.key ? -1 : 1));
+  for (const { key, value } of ofFiles) for (const change of changesIn(key, value)) replay(tree, change);
+  return { batches, records: [...records.filter(({ set }) => set !== FILES), ...recordsOf(tree.root, () => false)] };
+}
