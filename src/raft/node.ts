@@ -59,7 +59,7 @@ export class RaftNode {
     becomeFollower(r, r.term, NONE);
     this.#r = r;
     this.#ready = new ReadyTracker(r);
-    this.#view = viewOf(r);
+    this.#view = new LiveView(r);
   }
 
   /** One beat of the host's clock: may start an election, or send heartbeats. */
@@ -211,53 +211,59 @@ function afterMembershipChange(r: RaftState): void {
   if (leadTransferee !== NONE && !voters.includes(leadTransferee) && !outgoing.includes(leadTransferee)) abortLeaderTransfer(r);
 }
 
-function viewOf(r: RaftState): RaftView {
-  return {
-    id: r.id,
-    get role() {
-      return r.role;
-    },
-    get term() {
-      return r.term;
-    },
-    get vote() {
-      return r.vote;
-    },
-    get lead() {
-      return r.lead;
-    },
-    get commit() {
-      return r.log.committed;
-    },
-    get applied() {
-      return r.log.applied;
-    },
-    get firstIndex() {
-      return r.log.firstIndex();
-    },
-    get lastIndex() {
-      return r.log.lastIndex();
-    },
-    get log() {
-      return r.log.entries(r.log.firstIndex(), NO_LIMIT);
-    },
-    get config() {
-      return r.confState();
-    },
-    get progress() {
-      return r.role === 'leader' ? r.membership.progress : noProgress;
-    },
-    get leadTransferee() {
-      return r.leadTransferee;
-    },
-    get electionElapsed() {
-      return r.electionElapsed;
-    },
-    get electionTimeout() {
-      return r.randomizedElectionTimeout;
-    },
-    termAt: (index) => r.log.maybeTerm(index),
-  };
+class LiveView implements RaftView {
+  readonly #r: RaftState;
+
+  constructor(r: RaftState) {
+    this.#r = r;
+  }
+
+  get id() {
+    return this.#r.id;
+  }
+  get role() {
+    return this.#r.role;
+  }
+  get term() {
+    return this.#r.term;
+  }
+  get vote() {
+    return this.#r.vote;
+  }
+  get lead() {
+    return this.#r.lead;
+  }
+  get commit() {
+    return this.#r.log.committed;
+  }
+  get applied() {
+    return this.#r.log.applied;
+  }
+  get firstIndex() {
+    return this.#r.log.firstIndex();
+  }
+  get lastIndex() {
+    return this.#r.log.lastIndex();
+  }
+  get log() {
+    return this.#r.log.entries(this.#r.log.firstIndex(), NO_LIMIT);
+  }
+  get config() {
+    return this.#r.confState();
+  }
+  get progress() {
+    return this.#r.role === 'leader' ? this.#r.membership.progress : noProgress;
+  }
+  get leadTransferee() {
+    return this.#r.leadTransferee;
+  }
+  get electionElapsed() {
+    return this.#r.electionElapsed;
+  }
+  get electionTimeout() {
+    return this.#r.randomizedElectionTimeout;
+  }
+  readonly termAt: RaftView['termAt'] = (index) => this.#r.log.maybeTerm(index);
 }
 
 /** Makes a member that goes on from what its disk holds; a fresh disk needs a snapshot with the initial voters. */

@@ -141,7 +141,7 @@ describe('a hundred kills of components, beginning while the cluster boots', () 
       for (const { pid } of machine.kernel.processes()) machine.kernel.signal(pid, 'KILL');
       await simulation.run(5_000);
       expect(machine.counts(), name).toEqual({ processes: 0, timers: 0, listeners: 0, connections: 0, pendingPromises: 0 });
-      expect(machine.timers.size, `${name}: timers set on the machine`).toBe(0);
+      expect(machine.timers.count(), `${name}: timers set on the machine`).toBe(0);
       expect(simulation.disk(name).underWayCount).toBe(0);
     }
   });

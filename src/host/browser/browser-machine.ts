@@ -6,6 +6,7 @@ import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
 import { openIndexedDbDisk, type BrowserDisk } from './indexeddb-disk.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
 import { createTimeDriver } from './time-driver.ts';
+import { createTurns } from './turns.ts';
 
 /** What a worker is told to become. */
 export interface BrowserMachineOptions extends MachineOptions {
@@ -33,19 +34,8 @@ export interface BrowserMachine {
   setDiskFault(fault: BrowserDiskFault): void;
 }
 
-/** Gives back control to the platform: a message to oneself is the quickest macrotask that no timer throttling touches. */
-function messageTurn(): (callback: () => void) => void {
-  const { port1, port2 } = new MessageChannel();
-  const waiting: (() => void)[] = [];
-  port1.onmessage = () => waiting.shift()?.();
-  return (callback) => {
-    waiting.push(callback);
-    port2.postMessage(undefined);
-  };
-}
-
 /** Frames on a port, which joins two lives. A list, since names are copied with each message. */
-type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncarnation: number, packets: readonly Packet[]];
+type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncarnation: number, packets: Packet[]];
 
 /**
  * The ports to other machines. What leaves for one of them in one stretch of work is one message, since messages cost more than frames.
@@ -104,17 +94,20 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     () => driver.labMs(),
     () => machine.queue.look(),
   );
-  const driver = createTimeDriver(() => machine, options.bootedLabMs);
+  const turns = createTurns();
+  const driver = createTimeDriver(() => machine, options.bootedLabMs, turns);
   const assets = new Map<string, Promise<string>>();
-  const turn = messageTurn();
   let isDiskSlow = false;
   const atTheRightTime = (callback: () => void) => (): void => {
     driver.onWork();
     callback();
   };
+  // The clock was set when the message came.
+  const soonAfter = (callback: () => void) => (turns.isInMessage() ? callback : atTheRightTime(callback));
   const machine: Machine = createMachine(options, {
-    turn: (callback) => turn(atTheRightTime(callback)),
-    soon: (callback) => void Promise.resolve().then(atTheRightTime(callback)),
+    turn: (callback) => turns.turn(atTheRightTime(callback)),
+    settled: (callback) => turns.settled(soonAfter(callback)),
+    soon: (callback) => void Promise.resolve().then(soonAfter(callback)),
     disk,
     writeDelayMs: () => (isDiskSlow ? SLOW_MS : 0),
     transmit: links.send,
@@ -140,13 +133,14 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     storage,
     connect(address, incarnation, port) {
       links.open(address, port);
-      port.onmessage = ({ data: [sentLabMs, fromIncarnation, toIncarnation, packets] }: MessageEvent<LinkMessage>) => {
+      turns.listen<LinkMessage>(port, ([sentLabMs, fromIncarnation, toIncarnation, packets]) => {
         machine.queue.inTurn(() => {
           driver.onWork();
           driver.onFrames(sentLabMs);
-          for (const packet of packets) machine.card.arrive(address, { fromIncarnation, toIncarnation, packet });
+          // Emptied, since the event holds them until the next full collection.
+          for (const packet of packets.splice(0)) machine.card.arrive(address, { fromIncarnation, toIncarnation, packet });
         });
-      };
+      });
       machine.card.link(address, incarnation);
     },
     disconnect(address) {

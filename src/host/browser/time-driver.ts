@@ -2,6 +2,7 @@
 import type { Machine } from '../machine/machine.ts';
 import type { IdleWatch } from '../machine/run-queue.ts';
 import { realNowMs, SLEEP_GAP_MS, type KeeperMessage, type MachineTimeMessage, type TimeMode } from './time-protocol.ts';
+import type { BrowserTurns } from './turns.ts';
 
 /** The driver of one machine's clock. */
 export interface TimeDriver {
@@ -19,7 +20,7 @@ export interface TimeDriver {
 }
 
 /** A driver for `machine`, which was switched on at `bootedLabMs`. Until it is attached the machine is paused. */
-export function createTimeDriver(machine: () => Machine, bootedLabMs: number): TimeDriver {
+export function createTimeDriver(machine: () => Machine, bootedLabMs: number, turns: BrowserTurns): TimeDriver {
   let mode: TimeMode = { kind: 'paused', labMs: bootedLabMs };
   let port: MessagePort | undefined;
   let timeout: ReturnType<typeof setTimeout> | undefined;
@@ -115,7 +116,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number): T
     },
     attach(newPort) {
       port = newPort;
-      port.onmessage = ({ data }: MessageEvent<KeeperMessage>) => {
+      turns.listen<KeeperMessage>(port, (data) => {
         // A turn of the queue, whose end reports.
         if (data.kind === 'ask') return machine().queue.enqueue(() => undefined);
         if (data.kind !== 'grant') return enter(data);
@@ -135,7 +136,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number): T
             // Not idle yet (its disk is busy, a frame came): the end of that reports.
             report();
           });
-      };
+      });
     },
   };
 }

@@ -18,115 +18,92 @@ export interface LifeOwner {
   readonly name: string;
 }
 
-/** The life of one process. */
-export interface Life {
-  readonly owner: LifeOwner;
-  readonly state: 'running' | 'stopped' | 'dead';
+/** The life of one process; the exceptions of its callbacks go to `onCrash`. */
+export class Life {
+  state: 'running' | 'stopped' | 'dead' = 'running';
   /** Promises handed out and not settled. */
-  readonly pendingCount: number;
-  resourceCount(kind: ResourceKind): number;
-  /** Hands a promise to the program: settles only while the life is running. */
-  guard<T>(promise: Promise<T>): Promise<T>;
-  /** Calls into the program now, later (stopped) or never (dead). An exception is the process's crash. */
-  deliver(callback: () => void): void;
-  /** Ties a resource to the life; returned function lets go of it without releasing. */
-  hold(kind: ResourceKind, release: () => void): Stop;
-  stop(): void;
-  resume(): void;
-  /** Ends the life and releases what it holds. */
-  end(): void;
-}
+  pendingCount = 0;
+  private sinceTurn = 0;
+  private held: (() => void)[] = [];
+  private readonly resources = new Map<() => void, ResourceKind>();
 
-/** A life whose callbacks' exceptions go to `onCrash`. */
-export function createLife(queue: RunQueue, owner: LifeOwner, onCrash: (error: unknown) => void): Life {
-  let state: Life['state'] = 'running';
-  let pending = 0;
-  let sinceTurn = 0;
-  let held: (() => void)[] = [];
-  const resources = new Map<() => void, ResourceKind>();
-  const call = (callback: () => void): void => {
+  constructor(
+    private readonly queue: RunQueue,
+    readonly owner: LifeOwner,
+    private readonly onCrash: (error: unknown) => void,
+  ) {}
+
+  resourceCount(kind: ResourceKind): number {
+    let count = 0;
+    for (const held of this.resources.values()) if (held === kind) count++;
+    return count;
+  }
+
+  /** Hands a promise to the program: settles only while the life is running. */
+  guard<T>(promise: Promise<T>): Promise<T> {
+    if (this.state === 'dead') {
+      // Nobody is left to hear how it ends, not even of a failure.
+      promise.catch(() => undefined);
+      return new Promise(() => undefined);
+    }
+    this.pendingCount++;
+    return new Promise((resolve, reject) => {
+      promise.then(
+        (value) => this.settleInTurn(() => resolve(value)),
+        (reason: unknown) => this.settleInTurn(() => reject(reason)),
+      );
+    });
+  }
+
+  private settleInTurn(act: () => void): void {
+    if (this.state !== 'running' || ++this.sinceTurn < COMPLETIONS_PER_TURN) return this.settle(act);
+    this.sinceTurn = 0;
+    this.queue.enqueue(() => this.settle(act));
+  }
+
+  private settle(act: () => void): void {
+    if (this.state === 'dead') return;
+    this.pendingCount--;
+    if (this.state === 'stopped') this.held.push(act);
+    else act();
+  }
+
+  /** Calls into the program now, later (stopped) or never (dead). An exception is the process's crash. */
+  deliver(callback: () => void): void {
+    if (this.state === 'stopped') this.held.push(callback);
+    if (this.state !== 'running') return;
     try {
       callback();
     } catch (error) {
-      onCrash(error);
+      this.onCrash(error);
     }
-  };
-  const deliver = (callback: () => void): void => {
-    if (state === 'running') call(callback);
-    else if (state === 'stopped') held.push(callback);
-  };
-  const settle = (act: () => void): void => {
-    if (state === 'dead') return;
-    pending--;
-    if (state === 'stopped') {
-      held.push(act);
-    } else if (++sinceTurn >= COMPLETIONS_PER_TURN) {
-      sinceTurn = 0;
-      pending++;
-      queue.enqueue(() => {
-        if (state === 'dead') return;
-        pending--;
-        if (state === 'stopped') held.push(act);
-        else act();
-      });
-    } else {
-      act();
-    }
-  };
-  return {
-    owner,
-    get state() {
-      return state;
-    },
-    get pendingCount() {
-      return pending;
-    },
-    resourceCount(kind) {
-      let count = 0;
-      for (const held of resources.values()) if (held === kind) count++;
-      return count;
-    },
-    guard(promise) {
-      if (state === 'dead') {
-        // Nobody is left to hear how it ends, not even of a failure.
-        promise.catch(() => undefined);
-        return new Promise(() => undefined);
-      }
-      pending++;
-      return new Promise((resolve, reject) => {
-        promise.then(
-          (value) => settle(() => resolve(value)),
-          (reason: unknown) => settle(() => reject(reason)),
-        );
-      });
-    },
-    deliver,
-    hold(kind, release) {
-      if (state === 'dead') {
-        release();
-        return () => undefined;
-      }
-      resources.set(release, kind);
-      return () => void resources.delete(release);
-    },
-    stop() {
-      if (state === 'running') state = 'stopped';
-    },
-    resume() {
-      if (state !== 'stopped') return;
-      state = 'running';
-      const waiting = held;
-      held = [];
-      for (const callback of waiting) deliver(callback);
-    },
-    end() {
-      if (state === 'dead') return;
-      state = 'dead';
-      pending = 0;
-      held = [];
-      const releases = [...resources.keys()];
-      resources.clear();
-      for (const release of releases) release();
-    },
-  };
+  }
+
+  /** Ties a resource to the life; returned function lets go of it without releasing. */
+  hold(kind: ResourceKind, release: () => void): Stop {
+    if (this.state === 'dead') release();
+    else this.resources.set(release, kind);
+    return () => void this.resources.delete(release);
+  }
+
+  stop(): void {
+    if (this.state === 'running') this.state = 'stopped';
+  }
+
+  resume(): void {
+    if (this.state !== 'stopped') return;
+    this.state = 'running';
+    for (const callback of this.held.splice(0)) this.deliver(callback);
+  }
+
+  /** Ends the life and releases what it holds. */
+  end(): void {
+    if (this.state === 'dead') return;
+    this.state = 'dead';
+    this.pendingCount = 0;
+    this.held = [];
+    const releases = [...this.resources.keys()];
+    this.resources.clear();
+    for (const release of releases) release();
+  }
 }

@@ -10,6 +10,8 @@ export interface MachineBody {
   readonly turn: Turn;
   /** A microtask at whose beginning the machine's clock is right; given where the clock runs by itself. */
   readonly soon?: Turn;
+  /** As in `Turns`. */
+  readonly settled?: Turn;
   readonly disk: Disk;
   /** Lab time that a write has to wait now, for a disk that knows no lab time itself. */
   readonly writeDelayMs?: () => number;

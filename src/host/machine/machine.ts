@@ -166,22 +166,6 @@ function createKernel(
   };
 }
 
-/** The same timers, and whoever drives the machine is told of each new one. */
-const tellingTimers = (timers: TimerHeap, onSet: () => void): TimerHeap => ({
-  ...timers,
-  get nowMs() {
-    return timers.nowMs;
-  },
-  get size() {
-    return timers.size;
-  },
-  set(delayMs, run) {
-    const stop = timers.set(delayMs, run);
-    onSet();
-    return stop;
-  },
-});
-
 /** What a machine tells of itself: its own id stays over all its boots, `bootId` is this boot's. */
 const factsOf = (options: MachineOptions, bootId: string): MachineFacts => ({
   hostname: options.name,
@@ -199,33 +183,32 @@ const factsOf = (options: MachineOptions, bootId: string): MachineFacts => ({
 export function createMachine(options: MachineOptions, body: MachineBody): Machine {
   let skewMs = 0;
   let frozen = false;
-  const timers = createTimerHeap();
+  const timers = createTimerHeap(() => body.onTimerSet());
   const recorder = createRecorder(() => timers.nowMs);
   const queue = createRunQueue(body, (error) => recorder.fault(error), body.idleWatch);
   const wallMs = (): number => options.wallMs + timers.nowMs + skewMs;
   const random = seededRandom(`${options.seed}/${options.name}/${options.incarnation}`);
   const ecdsa = createEcdsa();
   const crypto = createCrypto(random.fork('crypto'), ecdsa);
-  const timersTold = tellingTimers(timers, () => body.onTimerSet());
   const underWay = createUnderWay(() => queue.look());
   const load = loadingOnce(body.load ?? ((importer) => underWay.count(importer())));
-  const disk = diskOf(body, queue, timersTold, underWay);
+  const disk = diskOf(body, queue, timers, underWay);
   const durable = createDurableFiles(disk, wallMs, () => {
     // A failed write-back is told to whoever syncs; the paths stay dirty and are tried again with the next change.
-    timersTold.set(WRITE_BACK_MS, () => void durable.flush().catch((error: unknown) => recorder.fault(error)));
+    timers.set(WRITE_BACK_MS, () => void durable.flush().catch((error: unknown) => recorder.fault(error)));
   });
   const card = createNetworkCard({
     incarnation: options.incarnation,
     queue,
-    timers: timersTold,
+    timers,
     random: random.fork('card'),
     body,
     receive: (from, packet) => stack.receive(from, packet),
   });
-  const means = { address: options.address, queue, timers: timersTold, wallMs, card, recorder };
+  const means = { address: options.address, queue, timers, wallMs, card, recorder };
   const stack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
   const table: Table = { processes: new Map(), nextPid: 1, ofFile: () => undefined };
-  const parts: Parts = { options, body, queue, timers: timersTold, random, crypto, stack, durable, recorder, disk, table, wallMs };
+  const parts: Parts = { options, body, queue, timers, random, crypto, stack, durable, recorder, disk, table, wallMs };
   const facts = factsOf(options, randomUid(random.fork('boot-id')));
   const pidNamespaces = createPidNamespaces(table.processes);
   const spawnAs = (parentPid: number, program: Program, spawnOptions: SpawnOptions): Child => {
@@ -258,7 +241,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     name: options.name,
     facts,
     queue,
-    timers: timersTold,
+    timers,
     files: durable.files,
     kernel,
     ecdsa,

@@ -37,30 +37,37 @@ interface Task {
   readonly barrier: boolean;
 }
 
+interface Link<T> {
+  readonly item: T;
+  next: Link<T> | undefined;
+}
+
 /** A first-in first-out list whose removal costs nothing. */
-function createFifo<T>(): { push(item: T): void; shift(): T | undefined; peek(): T | undefined; readonly size: number } {
-  let items: T[] = [];
-  let head = 0;
-  return {
-    push: (item) => void items.push(item),
-    shift() {
-      if (head >= items.length) return undefined;
-      const item = items[head++]!;
-      if (head > 1024 && head * 2 > items.length) {
-        items = items.slice(head);
-        head = 0;
-      }
-      if (head === items.length) {
-        items = [];
-        head = 0;
-      }
-      return item;
-    },
-    peek: () => items[head],
-    get size() {
-      return items.length - head;
-    },
-  };
+class Fifo<T> {
+  size = 0;
+  private first: Link<T> | undefined;
+  private last: Link<T> | undefined;
+
+  push(item: T): void {
+    const link = { item, next: undefined };
+    if (this.last) this.last.next = link;
+    else this.first = link;
+    this.last = link;
+    this.size++;
+  }
+
+  shift(): T | undefined {
+    const { first } = this;
+    if (!first) return undefined;
+    this.first = first.next;
+    first.next = undefined;
+    if (--this.size === 0) this.last = undefined;
+    return first.item;
+  }
+
+  peek(): T | undefined {
+    return this.first?.item;
+  }
 }
 
 /** Whoever waits for a queue to become idle. */
@@ -79,14 +86,20 @@ export interface Turns {
   readonly turn: Turn;
   /** A microtask; given where something is to be done at its beginning. */
   readonly soon?: Turn;
+  /** When all microtasks have run, though nobody else has had a turn; given where that is cheaper. */
+  readonly settled?: Turn;
 }
 
 const microtask: Turn = (callback) => void Promise.resolve().then(callback);
 
 /** A run queue on the platform's turns. `onFault` gets exceptions of tasks: bugs of the machine itself. */
-export function createRunQueue({ turn, soon = microtask }: Turns, onFault: (error: unknown) => void, watch = ALWAYS): RunQueue {
-  const urgent = createFifo<Task>();
-  const normal = createFifo<Task>();
+export function createRunQueue(
+  { turn, soon = microtask, settled = turn }: Turns,
+  onFault: (error: unknown) => void,
+  watch = ALWAYS,
+): RunQueue {
+  const urgent = new Fifo<Task>();
+  const normal = new Fifo<Task>();
   /** A stretch of work is on its way, as a microtask or in the next turn. */
   let scheduled = false;
   /** A turn is on its way; when it comes, every microtask of what ran before it has run. */
@@ -105,16 +118,19 @@ export function createRunQueue({ turn, soon = microtask }: Turns, onFault: (erro
     }
   };
   const head = (): Task | undefined => (urgent.size > 0 ? urgent : normal).peek();
+  const mustYield = (): boolean => left <= 0 || forNextTurn.length > 0;
+  const beginTurn = (): void => {
+    awaitsTurn = false;
+    left = TASKS_PER_TURN;
+    for (const task of forNextTurn) normal.push(task);
+    forNextTurn = [];
+    run(true);
+  };
   const takeTurn = (): void => {
     if (awaitsTurn) return;
     awaitsTurn = true;
-    turn(() => {
-      awaitsTurn = false;
-      left = TASKS_PER_TURN;
-      for (const task of forNextTurn) normal.push(task);
-      forNextTurn = [];
-      run(true);
-    });
+    if (settled === turn || mustYield()) turn(beginTurn);
+    else settled(() => (mustYield() ? turn(beginTurn) : beginTurn()));
   };
   const schedule = (): void => {
     if (paused) return watch.onIdle();

@@ -6,7 +6,7 @@ import type { Files } from '../storage/files.ts';
 import type { Kernel } from './process.ts';
 import { processUsage } from './process-usage.ts';
 import type { MachineFacts, ProcessInfo } from './kernel.ts';
-import { createLife, type Life } from './life.ts';
+import { Life } from './life.ts';
 import { createMetrics } from './metrics.ts';
 import type { PidNamespaces } from './pid-namespaces.ts';
 import type { CatchableSignal, Child, ExitStatus, Process, Program, Signal, SpawnOptions } from './process.ts';
@@ -116,18 +116,23 @@ function guardKernel(life: Life, kernel: Kernel): Kernel {
   };
 }
 
-function guardChild(life: Life, child: Child, pid = child.pid): Child {
-  const exit = life.guard(child.exit);
-  return {
-    pid,
-    name: child.name,
-    kill: (signal) => child.kill(signal),
-    exit,
-    get state() {
-      return child.state;
-    },
-  };
+/** A class, since an object with a getter of its own keeps its whole process from the collector of young garbage. */
+class ChildProcess implements Child {
+  constructor(
+    readonly pid: number,
+    readonly name: string,
+    readonly kill: Child['kill'],
+    readonly exit: Child['exit'],
+    private readonly life: Pick<Child, 'state'>,
+  ) {}
+
+  get state(): Child['state'] {
+    return this.life.state;
+  }
 }
+
+const guardChild = (life: Life, child: Child, pid = child.pid): Child =>
+  new ChildProcess(pid, child.name, child.kill, life.guard(child.exit), child);
 
 function createTelemetry(component: string, random: Random, recorder: Recorder, clock: Clock, exit: Promise<unknown>): Telemetry {
   return {
@@ -218,7 +223,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     // In a turn of its own, so that nothing else of the program is under way.
     queue.enqueue(() => end({ code: CRASH_EXIT_CODE }), { barrier: true });
   };
-  const life = createLife(queue, { pid, name: options.name }, crash);
+  const life = new Life(queue, { pid, name: options.name }, crash);
   const signal = (name: Signal): void => {
     if (life.state === 'dead') return;
     if (name === 'STOP') life.stop();
@@ -294,15 +299,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     exit,
     signal,
     handles: (name) => handlers.has(name),
-    child: {
-      pid,
-      name: options.name,
-      kill: signal,
-      exit,
-      get state() {
-        return life.state;
-      },
-    },
+    child: new ChildProcess(pid, options.name, signal, exit, life),
     info: () => ({
       pid,
       parentPid: parts.parentPid,

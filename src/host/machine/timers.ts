@@ -4,7 +4,7 @@ import type { Stop } from './clock.ts';
 interface Timer {
   readonly atMs: number;
   readonly order: number;
-  readonly run: () => void;
+  run: (() => void) | undefined;
   cancelled: boolean;
   inHeap: boolean;
 }
@@ -14,7 +14,7 @@ export interface TimerHeap {
   /** Monotonic lab time of this machine in milliseconds. */
   readonly nowMs: number;
   /** Timers set and not yet due or stopped. */
-  readonly size: number;
+  count(): number;
   set(delayMs: number, run: () => void): Stop;
   /** When the next one is due, undefined where there is none. */
   nextAtMs(): number | undefined;
@@ -24,10 +24,9 @@ export interface TimerHeap {
   takeDue(untilMs: number): readonly (() => void)[] | undefined;
 }
 
-/** An empty heap at time 0. */
-export function createTimerHeap(): TimerHeap {
+/** An empty heap at time 0. `onSet` hears of each new timer that may be the earliest. */
+export function createTimerHeap(onSet: () => void = () => undefined): TimerHeap {
   const heap: Timer[] = [];
-  let nowMs = 0;
   let nextOrder = 0;
   let cancelledCount = 0;
   const before = (a: Timer, b: Timer): boolean => a.atMs < b.atMs || (a.atMs === b.atMs && a.order < b.order);
@@ -78,20 +77,19 @@ export function createTimerHeap(): TimerHeap {
     heap.push(...live);
     cancelledCount = 0;
   };
-  return {
-    get nowMs() {
-      return nowMs;
-    },
-    get size() {
-      return heap.length - cancelledCount;
-    },
+  const timers: TimerHeap & { nowMs: number } = {
+    nowMs: 0,
+    count: () => heap.length - cancelledCount,
     set(delayMs, run) {
-      const timer: Timer = { atMs: nowMs + Math.max(0, delayMs), order: nextOrder++, run, cancelled: false, inHeap: true };
+      const timer: Timer = { atMs: timers.nowMs + Math.max(0, delayMs), order: nextOrder++, run, cancelled: false, inHeap: true };
       heap.push(timer);
       up(heap.length - 1);
+      if (heap[0] === timer || heap[0]!.cancelled) onSet();
       return () => {
         if (timer.cancelled) return;
         timer.cancelled = true;
+        // It may stay in the heap for long, and what it would have run holds a whole request.
+        timer.run = undefined;
         if (!timer.inHeap) return;
         cancelledCount++;
         maybeSweep();
@@ -102,15 +100,15 @@ export function createTimerHeap(): TimerHeap {
       return heap[0]?.atMs;
     },
     moveTo(ms) {
-      if (ms > nowMs) nowMs = ms;
+      if (ms > timers.nowMs) timers.nowMs = ms;
     },
     takeDue(untilMs) {
       skipCancelled();
       const dueMs = heap[0]?.atMs;
       if (dueMs === undefined || dueMs > untilMs) return undefined;
-      if (dueMs > nowMs) nowMs = dueMs;
+      if (dueMs > timers.nowMs) timers.nowMs = dueMs;
       const due: (() => void)[] = [];
-      while (heap.length > 0 && heap[0]!.atMs <= nowMs) {
+      while (heap.length > 0 && heap[0]!.atMs <= timers.nowMs) {
         const timer = pop();
         if (timer.cancelled) {
           cancelledCount--;
@@ -118,11 +116,10 @@ export function createTimerHeap(): TimerHeap {
         }
         timer.inHeap = false;
         // One that is due at the same time may still stop it before its turn.
-        due.push(() => {
-          if (!timer.cancelled) timer.run();
-        });
+        due.push(() => timer.run?.());
       }
       return due;
     },
   };
+  return timers;
 }

@@ -79,7 +79,8 @@ export interface VerifyCache {
 export function createVerifyCache(crypto: Crypto): VerifyCache {
   const parsed = createNewest<Certificate>();
   const verdicts = createNewest<boolean>();
-  const nameOf = (der: Uint8Array): string => der.join();
+  const bytes = new TextDecoder('latin1');
+  const nameOf = (der: Uint8Array): string => bytes.decode(der);
   return {
     parse(der) {
       const name = nameOf(der);

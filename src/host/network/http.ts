@@ -17,6 +17,7 @@ import {
   type HttpResponse,
   type IncomingRequest,
 } from './http-messages.ts';
+import { Cancellation } from './cancellation.ts';
 import { createMultiplexer, type WireStream } from './multiplex.ts';
 import { NetworkError } from './network.ts';
 
@@ -86,7 +87,7 @@ function duplexOf(stream: WireStream): Duplex {
 async function serveExchange(stream: WireStream, connection: Connection, handler: HttpHandler): Promise<void> {
   const head = (await stream.receive()) as unknown as (HttpRequestHead & { readonly body?: string }) | undefined;
   if (!head) return stream.cancel('no request');
-  const aborter = new AbortController();
+  const aborter = new Cancellation();
   stream.onCancel(() => aborter.abort(new NetworkError('ECANCELED', 'the client cancelled the request')));
   const { method, path } = head;
   const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);

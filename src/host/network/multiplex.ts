@@ -32,7 +32,6 @@ export interface Multiplexer {
   /** The other side hears of it with what is first sent on it. */
   open(): WireStream;
   close(): void;
-  readonly streamCount: number;
 }
 
 /** Messages a stream may have under way before its sender waits. */
@@ -231,8 +230,5 @@ export function createMultiplexer(
       return stream;
     },
     close: () => connection.close(),
-    get streamCount() {
-      return streams.size;
-    },
   };
 }

@@ -3,6 +3,7 @@
  * after gRPC: a method name, a request object, a response object, an error with a code. Objects cross as they are and must be plain data.
  */
 import type { Clock } from '../machine/clock.ts';
+import { Cancellation } from './cancellation.ts';
 import { createMultiplexer, type WireStream } from './multiplex.ts';
 import { NetworkError, type Connection, type DialOptions, type Network, type Peer } from './network.ts';
 
@@ -111,7 +112,7 @@ function streamOver(wire: WireStream): RpcStream {
 async function serveCall(wire: WireStream, connection: Connection, service: RpcService): Promise<void> {
   const opening = (await wire.receive()) as Opening | undefined;
   if (!opening) return wire.cancel('no call');
-  const aborter = new AbortController();
+  const aborter = new Cancellation();
   wire.onCancel((reason) => aborter.abort(reason));
   const { traceparent, metadata = {} } = opening;
   const call: RpcCall = { peer: connection.peer, traceparent, metadata, signal: aborter.signal };

@@ -1,13 +1,14 @@
 /** A slow disk is slow by its machine's clock. */
 import { expect, it } from 'vitest';
 import { createMemoryDisks, connectMemoryDisk } from '../../../src/host/browser/memory-disks.ts';
-import { countingDisk } from '../../../src/host/storage/counted-disk.ts';
+import { countingDisk, createUnderWay } from '../../../src/host/storage/counted-disk.ts';
 import { withDelayedWrites } from '../../../src/host/storage/delayed-writes.ts';
 
 it('leaves the machine idle while a write waits, and keeps the order when the disk is healed meanwhile', async () => {
   const { port1, port2 } = new MessageChannel();
   createMemoryDisks().open('machine', port2);
-  const counted = countingDisk(connectMemoryDisk(port1), () => undefined);
+  const underWay = createUnderWay(() => undefined);
+  const counted = countingDisk(connectMemoryDisk(port1), underWay);
   const timers: { ms: number; run: () => void }[] = [];
   let delayMs = 400;
   const log = withDelayedWrites(
@@ -18,7 +19,7 @@ it('leaves the machine idle while a write waits, and keeps the order when the di
   const slow = log.append(1, ['slow'], '');
   delayMs = 0;
   const behind = log.append(2, ['behind'], '');
-  expect(counted.pendingCount).toBe(0);
+  expect(underWay.size).toBe(0);
   expect(timers.map(({ ms }) => ms)).toEqual([400]);
   timers[0]!.run();
   await Promise.all([slow, behind, log.append(3, ['fast'], '')]);
