@@ -41,9 +41,12 @@ function leanEntry(entry, chunks, loader) {
 export async function withEntries(chunks) {
   const loader = await plainScript('workers/lean/loader.ts');
   const entries = chunks.filter(({ isEntry }) => isEntry);
+  const isAlone = ({ isEntry, imports }) => isEntry && imports.length === 0;
   return {
-    shared: chunks.map(({ name, fileName, code }) => ({ name, fileName, code: code.replace(/\bimport(?=\(["`]\.\/)/g, 'importLate') })),
-    whole: entries.map((entry) => wholeEntry(entry, chunks)),
-    lean: entries.map((entry) => leanEntry(entry, chunks, loader)),
+    shared: chunks
+      .filter((chunk) => !isAlone(chunk))
+      .map(({ name, fileName, code }) => ({ name, fileName, code: code.replace(/\bimport(?=\(["`]\.\/)/g, 'importLate') })),
+    whole: entries.map((entry) => (isAlone(entry) ? fileOf('workers', entry.name, entry.code) : wholeEntry(entry, chunks))),
+    lean: entries.filter((entry) => !isAlone(entry)).map((entry) => leanEntry(entry, chunks, loader)),
   };
 }

@@ -9,7 +9,7 @@ import { build } from 'vite';
 import { scriptsInAscii } from './ascii.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
-import { withEntries } from './worker-entries.mjs';
+import { graphOf, withEntries } from './worker-entries.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
 export const workerEntries = readdirSync(join(root, 'workers'))
@@ -19,8 +19,7 @@ export const workerEntries = readdirSync(join(root, 'workers'))
 /** Where a built page finds workers: pages' scripts are in page/, workers in workers/. */
 const fromPage = (fileName) => `../${fileName}`;
 
-/** The files of all workers, as modules of a format; nothing is written. */
-export async function buildWorkers(format = 'es') {
+async function bundle(entries, output) {
   const built = await build({
     root,
     configFile: false,
@@ -37,10 +36,10 @@ export async function buildWorkers(format = 'es') {
       modulePreload: false,
       reportCompressedSize: false,
       rolldownOptions: {
-        input: Object.fromEntries(workerEntries.map((name) => [name, join(root, `workers/${name}.ts`)])),
+        input: Object.fromEntries(entries.map((name) => [name, join(root, `workers/${name}.ts`)])),
         preserveEntrySignatures: false,
         output: {
-          format,
+          ...output,
           entryFileNames: 'workers/shared/[name]-[hash].js',
           chunkFileNames: 'workers/shared/[name]-[hash].js',
           dynamicImportInCjs: false,
@@ -48,7 +47,37 @@ export async function buildWorkers(format = 'es') {
       },
     },
   });
-  return built.output;
+  return built.output.filter(({ type }) => type === 'chunk');
+}
+
+/** They run no machine and are small, so each is one file. */
+const ALONE = ['clock', 'memory-disks'];
+/** A request costs a worker as much as reading several times so much. */
+const SMALL_BYTES = 4_000;
+
+/** The bundler divides code by who uses it, late code too. What all machines or all nodes boot from is better one file each. */
+function groupsOf(chunks) {
+  const graph = (entry) =>
+    graphOf(
+      chunks.find(({ name, isEntry }) => isEntry && name === entry),
+      chunks,
+    ).slice(1);
+  const [ofNode, ofWorkstation] = [graph('worker-host'), graph('workstation')];
+  const common = ofNode.filter((chunk) => ofWorkstation.includes(chunk));
+  const isSmall = (chunk) => !chunk.isEntry && !chunk.isDynamicEntry && chunk.code.length < SMALL_BYTES;
+  const group = (name, parts) => {
+    const fits = (chunk) => graphOf(chunk, chunks).every((each) => parts.includes(each) || isSmall(each));
+    const modules = new Set(chunks.filter(fits).flatMap(({ moduleIds }) => moduleIds));
+    return { name, test: (id) => modules.has(id) };
+  };
+  return { includeDependenciesRecursively: false, groups: [group('foundation', common), group('node', ofNode)] };
+}
+
+/** The chunks of all workers, as modules of a format; nothing is written. */
+export async function buildWorkers(format = 'es') {
+  const machines = workerEntries.filter((name) => !ALONE.includes(name));
+  const codeSplitting = groupsOf(await bundle(machines, { format }));
+  return (await Promise.all([bundle(machines, { format, codeSplitting }), ...ALONE.map((name) => bundle([name], { format }))])).flat();
 }
 
 /** Builds the workers before the page, hands their files to the page's build, and puts their built URLs into the page. */
@@ -74,7 +103,7 @@ export function workersInOneBuild() {
           /(new Worker\()?new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g,
           (written, starting = '', entry) => {
             if (isSingle) return `${starting}new URL('about:blank')`;
-            const chunk = (starting ? files.lean : files.whole).find(({ name }) => name === entry);
+            const chunk = [...(starting ? files.lean : []), ...files.whole].find(({ name }) => name === entry);
             if (!chunk) this.error(`there is no worker ${entry}: ${written}`);
             return `${starting}new URL(/* @vite-ignore */ '${fromPage(chunk.fileName)}', import.meta.url)`;
           },

@@ -5,7 +5,7 @@ import { parseJson } from './json.ts';
 const LINE_LENGTH_MAX = 8 * 1024 * 1024;
 
 /** Yields the value of each line as it arrives, the last one also without its newline. Throws for a line that is no JSON. */
-export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>): AsyncGenerator<unknown> {
+export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>, parse = parseJson): AsyncGenerator<unknown> {
   const decoder = new TextDecoder();
   let rest = '';
   for await (const chunk of chunks) {
@@ -14,11 +14,21 @@ export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>): As
     for (let end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n', start)) {
       const line = rest.slice(start, end).trim();
       start = end + 1;
-      if (line !== '') yield parseJson(line);
+      if (line !== '') yield parse(line);
     }
     rest = rest.slice(start);
     if (rest.length > LINE_LENGTH_MAX) throw new Error(`a line of the stream is longer than ${LINE_LENGTH_MAX} letters`);
   }
   rest += decoder.decode();
-  if (rest.trim() !== '') yield parseJson(rest);
+  if (rest.trim() !== '') yield parse(rest);
+}
+
+/**
+ * An object with a spec, or its watch event, without the managed fields: they are half of a pod, and a write without them leaves them as
+ * they are. No string can hold either mark, for its quotes would be escaped.
+ */
+export function parseTrimmed(text: string): unknown {
+  const start = text.indexOf(',"managedFields":[{');
+  const end = text.indexOf('},"spec":');
+  return parseJson(start >= 0 && end > start && text.indexOf('}]},"', start) === end - 2 ? text.slice(0, start) + text.slice(end) : text);
 }

@@ -22,7 +22,7 @@ import type { ApiServerOptions, Core, Exchange } from './core.ts';
 import { dispatch } from './dispatch.ts';
 import { createClassifier } from './flowcontrol/classification.ts';
 import { createHealthChecks } from './health/checks.ts';
-import { etcdCheck } from './health/etcd-check.ts';
+import { etcdCheck, sharedLook } from './health/etcd-check.ts';
 import { createServerMetrics } from './health/server-metrics.ts';
 import { createInFlight, isLongRunning, type InFlight, readLimitedBody, withTimeout } from './limits.ts';
 import { mediaOfError } from './media-types.ts';
@@ -99,9 +99,10 @@ function createCore(options: ApiServerOptions): Core {
   );
   const served = createServedKinds(caches, clock, crypto);
   const rules = createRbac(caches);
+  const look = sharedLook(clock, () => store.currentRevision());
   const health = createHealthChecks({
-    etcd: etcdCheck(clock, () => store.currentRevision()),
-    etcdReadiness: etcdCheck(clock, () => store.currentRevision()),
+    etcd: etcdCheck(clock, look),
+    etcdReadiness: etcdCheck(clock, look),
     informersUnsynced: () => caches.unsynced,
     log: (message) => options.log('info', message),
     onReadiness: (isReady) => options.onReadiness?.(isReady),

@@ -27,6 +27,8 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly clock: Clock;
   readonly random: Random;
   readonly telemetry?: Telemetry;
+  /** Nobody here reads them. */
+  readonly trimsManagedFields?: boolean;
 }
 
 const LIST_PAGE_SIZE = 500;
@@ -86,6 +88,7 @@ class Reflector<T extends KubeObject> {
       ...this.selectors,
       resourceVersion: this.lastVersion ?? '',
       allowWatchBookmarks: true,
+      isTrimmed: this.options.trimsManagedFields === true,
       timeoutSeconds,
       signal,
     });

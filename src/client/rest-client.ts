@@ -71,6 +71,8 @@ export interface ListOptions extends RequestOptions {
 export interface WatchOptions extends ListOptions {
   readonly allowWatchBookmarks?: boolean;
   readonly timeoutSeconds?: number;
+  /** Objects may come without their managed fields. */
+  readonly isTrimmed?: boolean;
 }
 /** How to write. */
 export interface WriteOptions extends RequestOptions {
@@ -325,7 +327,7 @@ function readVerbs(wire: Wire, json: Json, server: string): Pick<RestClient, 'ge
       const path = resourcePath(resource as Resource, watch.namespace, undefined, undefined, query);
       const response = await wire.request({ method: 'GET', path, ...limitsOf(watch) });
       if (response.status >= 400) throw statusErrorOf(response.status, await response.text(), 'GET', path);
-      return decodeWatch(response, (error) => requestErrorOf(error, 'GET', server + path, server));
+      return decodeWatch(response, (error) => requestErrorOf(error, 'GET', server + path, server), watch.isTrimmed);
     },
   };
 }

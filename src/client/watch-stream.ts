@@ -1,5 +1,5 @@
 /** A watch answer as events: newline-separated JSON, decoded as it comes. */
-import { jsonLines, type KubeObject, type WatchEvent } from '#apimachinery';
+import { jsonLines, parseTrimmed, type KubeObject, type WatchEvent } from '#apimachinery';
 import { NetworkError, type HttpResponse } from '#host';
 
 /** The events of one watch. Iterating ends when the server ends it or `stop` was called, and throws RequestError when the connection broke. */
@@ -8,11 +8,15 @@ export interface WatchStream<T extends KubeObject = KubeObject> extends AsyncIte
 }
 
 /** Decodes the body of a watch answer. `explain` makes the thrown error of a NetworkError. */
-export function decodeWatch<T extends KubeObject>(response: HttpResponse, explain: (error: NetworkError) => unknown): WatchStream<T> {
+export function decodeWatch<T extends KubeObject>(
+  response: HttpResponse,
+  explain: (error: NetworkError) => unknown,
+  isTrimmed = false,
+): WatchStream<T> {
   let stopped = false;
   async function* events(): AsyncGenerator<WatchEvent<T>> {
     try {
-      for await (const event of jsonLines(response.chunks())) {
+      for await (const event of jsonLines(response.chunks(), isTrimmed ? parseTrimmed : undefined)) {
         if (stopped) return;
         yield event as WatchEvent<T>;
       }

@@ -109,7 +109,7 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
   if (!expected.hasControlPlane) return Promise.reject(new Error('no control plane is switched on'));
   const { clock, random, telemetry } = process;
   const aborter = new AbortController();
-  const options = { client, clock, random, telemetry };
+  const options = { client, clock, random, telemetry, trimsManagedFields: true };
   const { addonNamespaces } = expected;
   const ofWorkloads = addonNamespaces ? options : { ...options, namespace: 'kube-system' };
   // Leases are renewed, so somebody looks again after that.

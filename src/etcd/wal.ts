@@ -2,7 +2,7 @@
  * The member's log on disk: each append is all waiting entries with the hard state and the member's identity, in one durable record.
  * After etcd's wal package; segments and their preallocation have no counterpart, the disk keeps batches.
  */
-import { DiskError, hashText, type Log } from '#host';
+import { DiskError, hashText, hashTexts, type Log } from '#host';
 import type { Entry, HardState } from '#raft';
 
 /** Who this log belongs to. */
@@ -47,11 +47,7 @@ function decodeEntry(text: string, index: number): Entry {
   return { index, term, kind: text[termEnd + 1] === 'c' ? 'conf' : 'normal', data: text.slice(termEnd + 3) };
 }
 
-const checksum = (firstIndex: number, texts: readonly string[]): number => {
-  let crc = hashText(String(firstIndex));
-  for (const text of texts) crc = hashText(text, crc);
-  return crc;
-};
+const checksum = (firstIndex: number, texts: readonly string[]): number => hashTexts(texts, hashText(String(firstIndex)));
 
 /** Reads a whole log; throws WalCorruptError in etcd's words. */
 export async function readWal(log: Log): Promise<WalContent> {

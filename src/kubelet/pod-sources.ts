@@ -68,6 +68,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
   const informer =
     client &&
     createInformer(resources.pods, {
+      trimsManagedFields: true,
       client,
       clock,
       random: process.random.fork('pods'),

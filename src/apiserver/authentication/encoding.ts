@@ -3,8 +3,8 @@
 /** Bytes as base64url without padding. */
 export function toBase64Url(bytes: Uint8Array | string): string {
   const data = typeof bytes === 'string' ? new TextEncoder().encode(bytes) : bytes;
-  let binary = '';
-  for (const byte of data) binary += String.fromCharCode(byte);
+  const binary =
+    typeof bytes === 'string' && data.length === bytes.length ? bytes : Array.from(data, (byte) => String.fromCharCode(byte)).join('');
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 

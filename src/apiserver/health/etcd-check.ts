@@ -38,3 +38,13 @@ export function etcdCheck(clock: Clock, look: () => Promise<unknown>): Check {
     }
   };
 }
+
+/** `look`, once for all who ask in one instant: /readyz has two checks of etcd, and each read is a round among the members. */
+export function sharedLook(clock: Clock, look: () => Promise<unknown>): () => Promise<unknown> {
+  let last: { readonly atMs: number; readonly found: Promise<unknown> } | undefined;
+  return () => {
+    const atMs = clock.monotonicMs();
+    if (last?.atMs !== atMs) last = { atMs, found: look() };
+    return last.found;
+  };
+}

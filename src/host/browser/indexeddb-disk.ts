@@ -6,7 +6,7 @@ import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import { DiskError, type Disk, type DiskErrorCode, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
 import { admitWrite, type BrowserDiskFault } from './disk-fault.ts';
-import { hashText } from '../machine/random.ts';
+import { hashText, hashTexts } from '../machine/random.ts';
 
 interface StoredBatch {
   readonly firstIndex: number;
@@ -27,8 +27,7 @@ interface Schema extends DBSchema {
 const FORMAT = 1;
 const MAX_KEY = '\uffff';
 
-const checksumOf = (batch: LogBatch): number =>
-  batch.entries.reduce((sum, entry) => hashText(entry, sum), hashText(batch.meta, batch.firstIndex >>> 0));
+const checksumOf = (batch: LogBatch): number => hashTexts(batch.entries, hashText(batch.meta, batch.firstIndex >>> 0));
 
 /** Where a batch of a log ends: its last index and one. */
 interface BatchEnd {

@@ -60,7 +60,8 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
     const nextMs = machine().nextTimerAtMs() ?? Infinity;
     const delayMs = Math.min((nextMs - freeNowMs()) / mode.rate, HEARTBEAT_MS);
     waitsUntilMs = nextMs;
-    timeout = setTimeout(runDue, Math.max(0, delayMs));
+    // Browsers drop fractions, and would wake the machine twice.
+    timeout = setTimeout(runDue, Math.max(0, Math.ceil(delayMs)));
   };
   const report = (): void => {
     const { isIdle, card } = machine();

@@ -3,6 +3,7 @@
  * goes through its life. `running`: delivered. `stopped`: kept in order until SIGCONT. `dead`: dropped, so nothing of the
  * program continues (no catch, no finally); its closures become garbage. Resources hang on the life and are released with it.
  */
+import { ByNumber } from './by-number.ts';
 import type { RunQueue } from './run-queue.ts';
 import type { Stop } from './clock.ts';
 
@@ -25,7 +26,8 @@ export class Life {
   pendingCount = 0;
   private sinceTurn = 0;
   private held: (() => void)[] = [];
-  private readonly resources = new Map<() => void, ResourceKind>();
+  private resources = new ByNumber<{ readonly kind: ResourceKind; readonly release: () => void }>();
+  private holds = 0;
 
   constructor(
     private readonly queue: RunQueue,
@@ -35,7 +37,7 @@ export class Life {
 
   resourceCount(kind: ResourceKind): number {
     let count = 0;
-    for (const held of this.resources.values()) if (held === kind) count++;
+    for (const held of this.resources.values()) if (held.kind === kind) count++;
     return count;
   }
 
@@ -81,9 +83,10 @@ export class Life {
 
   /** Ties a resource to the life; returned function lets go of it without releasing. */
   hold(kind: ResourceKind, release: () => void): Stop {
+    const number = this.holds++;
     if (this.state === 'dead') release();
-    else this.resources.set(release, kind);
-    return () => void this.resources.delete(release);
+    else this.resources.set(number, { kind, release });
+    return () => void this.resources.delete(number);
   }
 
   stop(): void {
@@ -102,8 +105,8 @@ export class Life {
     this.state = 'dead';
     this.pendingCount = 0;
     this.held = [];
-    const releases = [...this.resources.keys()];
-    this.resources.clear();
-    for (const release of releases) release();
+    const releases = this.resources.values();
+    this.resources = new ByNumber();
+    for (const { release } of releases) release();
   }
 }

@@ -3,6 +3,7 @@
  * knows no Kubernetes. What differs between a Web Worker and the simulator is its body.
  */
 import { countingDisk, createUnderWay, type UnderWay } from '../storage/counted-disk.ts';
+import { ByNumber } from './by-number.ts';
 import { loadingOnce } from './late-code.ts';
 import type { Crypto } from '../crypto/crypto.ts';
 import { withDelayedWrites } from '../storage/delayed-writes.ts';
@@ -101,7 +102,7 @@ const DEFAULT_MEMORY_BYTES = 8 * 1024 ** 3;
 const DEFAULT_STORAGE_BYTES = 100 * 1024 ** 3;
 
 interface Table {
-  readonly processes: Map<number, RunningProcess>;
+  readonly processes: ByNumber<RunningProcess>;
   nextPid: number;
   /** The program of an executable file. */
   ofFile: Process['machineProgram'];
@@ -140,7 +141,7 @@ function createKernel(
     usage: createUsageLedger(facts.cpus, () => parts.timers.nowMs),
     root: durable.files,
     mounts: new Map(),
-    processes: (): readonly ProcessInfo[] => [...table.processes.values()].map((running) => running.info()),
+    processes: (): readonly ProcessInfo[] => table.processes.values().map((running) => running.info()),
     process: (pid) => table.processes.get(pid)?.info(),
     signal(pid, signal) {
       const running = table.processes.get(pid);
@@ -207,7 +208,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   });
   const means = { address: options.address, queue, timers, wallMs, card, recorder };
   const stack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
-  const table: Table = { processes: new Map(), nextPid: 1, ofFile: () => undefined };
+  const table: Table = { processes: new ByNumber(), nextPid: 1, ofFile: () => undefined };
   const parts: Parts = { options, body, queue, timers, random, crypto, stack, durable, recorder, disk, table, wallMs };
   const facts = factsOf(options, randomUid(random.fork('boot-id')));
   const pidNamespaces = createPidNamespaces(table.processes);
@@ -234,9 +235,9 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   };
   const kernel: Kernel = createKernel(parts, facts, spawnAs);
   const sumOver = (of: (running: RunningProcess) => number): number =>
-    [...table.processes.values()].reduce((sum, running) => sum + of(running), 0);
+    table.processes.values().reduce((sum, running) => sum + of(running), 0);
   const ofComponent = (component: string): RunningProcess[] =>
-    [...table.processes.values()].filter((running) => running.component === component);
+    table.processes.values().filter((running) => running.component === component);
   return {
     name: options.name,
     facts,

@@ -1,4 +1,5 @@
 /** Process ids inside containers: each pid namespace counts from 1, sees only its own processes, and its first process is as unimpressed by their signals as Linux' init is. */
+import type { ByNumber } from './by-number.ts';
 import type { ProcessInfo } from './kernel.ts';
 import type { CatchableSignal, ProcessView, Signal } from './process.ts';
 
@@ -29,12 +30,12 @@ interface Namespace {
 }
 
 /** Namespaces over the machine's process table. */
-export function createPidNamespaces(processes: ReadonlyMap<number, Member>): PidNamespaces {
+export function createPidNamespaces(processes: ByNumber<Member>): PidNamespaces {
   const namespaces = new Map<string, Namespace>();
   const localPid = (namespace: string, pid: number): number | undefined =>
     namespace === MACHINE_PROCESSES ? pid : namespaces.get(namespace)?.local.get(pid);
   const ofMachine: ProcessView = {
-    processes: () => [...processes.values()].map((member) => member.info()),
+    processes: () => processes.values().map((member) => member.info()),
     signal(pid, signal) {
       processes.get(pid)?.signal(signal);
       return processes.has(pid);

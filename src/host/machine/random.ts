@@ -24,6 +24,16 @@ export function hashText(text: string, seed = 0x811c9dc5): number {
   return hash >>> 0;
 }
 
+/** As `hashText` of the texts joined. Bytes are read much faster than the characters of strings of many makes. */
+export function hashTexts(texts: readonly string[], seed: number): number {
+  const text = texts.join('');
+  const bytes = text.length > 2_000 ? new TextEncoder().encode(text) : undefined;
+  if (bytes?.length !== text.length) return hashText(text, seed);
+  let hash = seed | 0;
+  for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
+  return hash >>> 0;
+}
+
 /** A stream seeded by `seed` (any text): xoshiro128** with splitmix32 seeding. */
 export function seededRandom(seed: string): Random {
   return randomOfHash(hashText(seed));

@@ -27,13 +27,16 @@ type BodyReader = Pick<IncomingRequest, 'text' | 'chunks'>;
 
 const tooLarge = (maxBytes: number): RangeError => new RangeError(`the body is larger than ${maxBytes} bytes`);
 
-async function* once(whole: string): AsyncGenerator<BodyChunk> {
-  if (whole !== '') yield whole;
+async function* once(whole: BodyChunk): AsyncGenerator<BodyChunk> {
+  if (whole.length > 0) yield whole;
 }
 
 /** A body that came with its head. */
-const wholeBody = (whole: string): BodyReader => ({
-  text: (maxBytes = DEFAULT_MAX_BODY_BYTES) => (whole.length > maxBytes ? Promise.reject(tooLarge(maxBytes)) : Promise.resolve(whole)),
+const wholeBody = (whole: BodyChunk): BodyReader => ({
+  text: (maxBytes = DEFAULT_MAX_BODY_BYTES) =>
+    whole.length > maxBytes
+      ? Promise.reject(tooLarge(maxBytes))
+      : Promise.resolve(typeof whole === 'string' ? whole : new TextDecoder().decode(whole)),
   chunks: () => once(whole),
 });
 
@@ -93,7 +96,7 @@ async function serveExchange(stream: WireStream, connection: Connection, handler
   const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);
   const answer = await handler({ method, path, headers: head.headers, text, chunks, peer: connection.peer, signal: aborter.signal });
   const { status, headers, body = '' } = answer;
-  if (typeof body === 'string' && !answer.upgrade) return stream.send({ status, headers, body }, true);
+  if ((typeof body === 'string' || body instanceof Uint8Array) && !answer.upgrade) return stream.send({ status, headers, body }, true);
   await stream.send({ status, headers });
   await (answer.upgrade ? answer.upgrade(duplexOf(stream)) : sendBody(stream, body));
 }
@@ -171,7 +174,7 @@ async function exchange(stream: WireStream, request: HttpRequest, peer: Peer): P
   // The answer may come before the whole body was taken, so the body goes out beside waiting for the head.
   if (!isWhole && !wantsUpgrade)
     sendBody(stream, body).catch((error: unknown) => stream.cancel(error instanceof Error ? error.message : String(error)));
-  const head = (await stream.receive()) as unknown as { status: number; headers: HeaderPairs; body?: string } | undefined;
+  const head = (await stream.receive()) as unknown as { status: number; headers: HeaderPairs; body?: BodyChunk } | undefined;
   if (!head) throw new NetworkError('ECONNRESET', 'EOF');
   if (wantsUpgrade && head.status !== 101) stream.end();
   const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);

@@ -3,6 +3,7 @@
  * neither the others nor grows the sender's memory. Frames: { stream, seq, open?, data?, end?, cancel?, credit? }.
  * The first frame opens a stream and the last one may end it, so a question and its answer are one frame each.
  */
+import { ByNumber } from '../machine/by-number.ts';
 import { NetworkError, type Connection, type Message, type Peer } from './network.ts';
 
 /** What a stream carries. */
@@ -71,7 +72,7 @@ class Stream implements WireStream {
   constructor(
     private readonly id: number,
     private readonly isOurs: boolean,
-    private readonly streams: Map<number, Stream>,
+    private readonly streams: ByNumber<Stream>,
     private readonly transmit: (frame: Frame) => void,
   ) {
     streams.set(id, this);
@@ -200,7 +201,7 @@ export function createMultiplexer(
   accept: (stream: WireStream) => void,
   onBytes?: (first: string | Uint8Array) => void,
 ): Multiplexer {
-  const streams = new Map<number, Stream>();
+  const streams = new ByNumber<Stream>();
   let nextStream = 1;
   // Streams have credit of their own, and the end of the connection fails each of them.
   const transmit = connection.post;
@@ -219,7 +220,7 @@ export function createMultiplexer(
   let endedBy: (() => NetworkError) | undefined;
   connection.onEnd((reason) => {
     endedBy = () => reason ?? new NetworkError('ECONNRESET', 'EOF');
-    for (const stream of [...streams.values()]) stream.fail(endedBy());
+    for (const stream of streams.values()) stream.fail(endedBy());
   });
   return {
     peer: connection.peer,

@@ -1,5 +1,6 @@
 /** The established connections of a machine: their ends by number, packets to them, and keep-alives that notice a silent other side. */
 import { createConnectionEnd, type ConnectionEnd } from '../connection-end.ts';
+import { ByNumber } from '../../machine/by-number.ts';
 import type { Life, LifeOwner } from '../../machine/life.ts';
 import { NetworkError, type Address, type Peer } from '../network.ts';
 import type { EndId, Endpoint, Packet } from '../packets.ts';
@@ -63,7 +64,7 @@ export interface Connections {
   deliver(machine: Address | undefined, packet: ConnectionPacket): boolean;
   /** Resets every connection of a namespace. */
   resetAll(namespace: string): void;
-  /** This machine's ends of all connections, in the order they came about. */
+  /** This machine's ends of all connections, in the order they were begun. */
   list(): readonly EstablishedConnection[];
   readonly count: number;
 }
@@ -96,7 +97,7 @@ function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: Pac
 
 /** No connection yet. */
 export function createConnections({ queue, timers, random, transmit }: ConnectionsOptions): Connections {
-  const ends = new Map<EndId, Held>();
+  const ends = new ByNumber<Held>();
   let nextEnd: EndId = 1 + random.below(0x7fff_ffff);
   let remoteEnds = 0;
   let endsWithUserTimeout = 0;
@@ -108,7 +109,7 @@ export function createConnections({ queue, timers, random, transmit }: Connectio
   };
   const sweep = (): void => {
     sweeping = false;
-    for (const { end, machine, remoteId, userTimeoutMs } of [...ends.values()]) {
+    for (const { end, machine, remoteId, userTimeoutMs } of ends.values()) {
       if (machine === undefined) continue;
       const unheardMs = end.unheardSinceMs === undefined ? 0 : timers.nowMs - end.unheardSinceMs;
       if (unheardMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out'));
@@ -169,7 +170,7 @@ export function createConnections({ queue, timers, random, transmit }: Connectio
       return true;
     },
     resetAll(namespace) {
-      for (const held of [...ends.values()]) if (held.namespace === namespace) held.end.connection.reset();
+      for (const held of ends.values()) if (held.namespace === namespace) held.end.connection.reset();
     },
     list: () =>
       Array.from(ends.values(), ({ owner, end: { connection } }) => ({

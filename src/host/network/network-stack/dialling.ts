@@ -1,6 +1,7 @@
 /** The dialling side: finding the way, the handshake as a client sees it, hand-overs to a backend, deadlines. */
 import type { ConnectionEnd } from '../connection-end.ts';
 import { shownOf, whyServerRefused } from '../handshake.ts';
+import { ByNumber } from '../../machine/by-number.ts';
 import type { Life } from '../../machine/life.ts';
 import { NetworkError, type Address, type Connection, type DialOptions, type Peer } from '../network.ts';
 import type { ClientHello, EndId, Endpoint, Packet, ServerHello } from '../packets.ts';
@@ -70,7 +71,7 @@ const tracing = ({ traceparent }: DialOptions): { traceparent?: string } => (tra
 /** Nobody dials yet. */
 export function createDiallers(parts: StackParts): Diallers {
   const { namespaces, connections, transmit, queue, timers, verifyCache, wallMs } = parts;
-  const dialling = new Map<EndId, Dialling>();
+  const dialling = new ByNumber<Dialling>();
   const sessions = new Map<string, ClientSession>();
   const fail = (id: EndId, error: NetworkError): void => {
     const dial = dialling.get(id);
