@@ -13,42 +13,48 @@ const IMPORTED = /(?<=\b(?:from|import) ?")\.\/[\w.-]+\.js(?=")/g;
 
 const addressOf = (name: string): string => new URL(`../shared/${name}`, location.href).href;
 
-/** The page's copies of the late files, by address (src/tab/spare-copies.ts). */
-const { port1, port2 } = new MessageChannel();
-const spares = new Promise<ReadonlyMap<string, Blob>>((resolve) => (port1.onmessage = ({ data }) => resolve(data)));
-const blobs = new Map<string, string>();
+/** The import of late code. On `port` come the page's copies of the files, by address (src/tab/spare-copies.ts). */
+function lateImport(port: MessagePort): (name: string) => Promise<unknown> {
+  const spares = new Promise<ReadonlyMap<string, Blob>>((resolve) => (port.onmessage = ({ data }) => resolve(data)));
+  const blobs = new Map<string, string>();
 
-async function textOf(address: string): Promise<string> {
-  const found = (await spares).get(address) ?? (await fetch(address));
-  if (found instanceof Response && !found.ok) throw new Error(`${address}: HTTP ${found.status}`);
-  return found.text();
+  async function textOf(address: string): Promise<string> {
+    const found = (await spares).get(address) ?? (await fetch(address));
+    if (found instanceof Response && !found.ok) throw new Error(`${address}: HTTP ${found.status}`);
+    return found.text();
+  }
+
+  /** Where a module is to be imported from: its site, or a blob of its copy where the network or the file is gone by now. */
+  function reachable(name: string): Promise<string> | string {
+    const address = addressOf(name);
+    const fromCopy = async (): Promise<string> => {
+      const text = await textOf(address);
+      const imported = await Promise.all((text.match(IMPORTED) ?? []).map(reachable));
+      const linked = new Blob([text.replace(IMPORTED, () => imported.shift()!)], { type: 'text/javascript' });
+      if (!blobs.has(address)) blobs.set(address, URL.createObjectURL(linked));
+      return blobs.get(address)!;
+    };
+    return blobs.get(address) ?? importFile(address).then(() => address, fromCopy);
+  }
+
+  return async (name) => importFile(await reachable(name));
 }
 
-/** Where a module is to be imported from: its site, or a blob of its copy where the network or the file is gone by now. */
-function reachable(name: string): Promise<string> | string {
-  const address = addressOf(name);
-  const fromCopy = async (): Promise<string> => {
-    const text = await textOf(address);
-    const imported = await Promise.all((text.match(IMPORTED) ?? []).map(reachable));
-    const linked = new Blob([text.replace(IMPORTED, () => imported.shift()!)], { type: 'text/javascript' });
-    if (!blobs.has(address)) blobs.set(address, URL.createObjectURL(linked));
-    return blobs.get(address)!;
+async function begin(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  Object.assign(self, { importLate: lateImport(port1) });
+  // What the page sends meanwhile waits, and is heard by nobody else.
+  const waiting: MessageEvent[] = [];
+  self.onmessage = (event) => {
+    event.stopImmediatePropagation();
+    waiting.push(new MessageEvent('message', { data: event.data, ports: [...event.ports] }));
   };
-  return blobs.get(address) ?? importFile(address).then(() => address, fromCopy);
-}
-
-Object.assign(self, { importLate: async (name: string) => importFile(await reachable(name)) });
-
-// What the page sends meanwhile waits, and is heard by nobody else.
-const waiting: MessageEvent[] = [];
-self.onmessage = (event) => {
-  event.stopImmediatePropagation();
-  waiting.push(new MessageEvent('message', { data: event.data, ports: [...event.ports] }));
-};
-Promise.all(FILES.early.map((name) => importFile(addressOf(name)))).then(() => {
+  await Promise.all(FILES.early.map((name) => importFile(addressOf(name))));
   self.onmessage = null;
   for (const event of waiting.splice(0)) dispatchEvent(event);
   postMessage({ lateFiles: FILES.late.map(addressOf) }, [port2]);
-}, reportError);
+}
+
+begin().catch(reportError);
 
 export {};

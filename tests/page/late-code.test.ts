@@ -1,0 +1,30 @@
+/** Machines load shells, tools and images late. A lab that is open has them all the same when its site is gone. */
+import { expect, test } from 'vitest';
+import { createProfile } from './chromium.ts';
+import { serveLab } from './serve.ts';
+
+test('runs a first pod and a first login without server, cache or service worker', async () => {
+  const [server, profile] = await Promise.all([serveLab(), createProfile()]);
+  const { context, page } = await profile.launch();
+  try {
+    await page.addInitScript(() => void (navigator.serviceWorker.register = () => new Promise(() => undefined)));
+    await page.goto(`${server.url}?controlPlanes=1&workers=1`);
+    await page.waitForFunction(() => 'lab' in window);
+    await page.evaluate(() => lab.ready);
+    await server.close();
+    await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+    const failed: string[] = [];
+    context.on('requestfailed', (request) => failed.push(request.url()));
+    const { stdout, stderr } = await page.evaluate(() =>
+      lab.run(
+        'kubectl run web --image=nginx:1.27 && kubectl wait pod/web --for=condition=Ready && kubectl exec web -- sh -c "echo in a pod" && ssh worker-1 crictl ps',
+      ),
+    );
+    expect(stdout, stderr).toMatch(/in a pod\n.* web /s);
+    expect(failed.join()).toMatch(/published-images.*tools/);
+  } finally {
+    await context.close();
+    await server.close();
+    await profile.remove();
+  }
+});
