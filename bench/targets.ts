@@ -20,12 +20,16 @@ async function largeBoot(tab: PlainTab): Promise<Figures> {
   const fresh = await tab.boot(withWorkers(3), 'kubectl get nodes');
   await tab.sh('sleep 2');
   const again = await tab.boot();
+  await tab.sh('sleep 2');
+  // From the third load on, the browser has the code compiled.
+  const third = await tab.boot();
   return {
     'fresh, first answer to kubectl, s': fresh.answer,
     'fresh, ready, s': fresh.real,
     'fresh, processor s': fresh.processor,
     'reload, ready, s': again.real,
     'reload, processor s': again.processor,
+    'second reload, ready, s': third.real,
   };
 }
 

@@ -136,6 +136,9 @@ export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster 
   demand(disks.length === plan.length, 'disks');
   const images = disks as management.DiskImage[];
   for (const [at, image] of images.entries())
-    demand(disk(image) && image.records.every(({ set, value }) => set !== FILES || isFile(value)), plan[at]!.name);
+    demand(
+      disk(image) && image.records.every(({ set, key, value }) => set !== FILES || (key.startsWith('/') && isFile(value))),
+      plan[at]!.name,
+    );
   return [state, ...images];
 }

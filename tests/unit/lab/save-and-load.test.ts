@@ -68,6 +68,10 @@ test('a bad file is refused with a sentence', async () => {
     [await edited('10.0.0.41', '10.0.0.11'), '"plan"'],
     [await edited('"links":{}', '"links":{"a>b":{}}'), '"links"'],
     [await edited('"records":[]', '"records":[{"set":"files","key":"/a","value":"{"}]'), '"load-balancer"'],
+    [
+      await edited('"records":[]', `"records":${JSON.stringify([{ set: 'files', key: 'journal-1', value: '{"c":"","m":420,"t":1}' }])}`),
+      '"load-balancer"',
+    ],
   ];
   for (const [bad, sentence] of refused) await expect(lab.load(bad)).rejects.toThrow(sentence);
   await expectUntouched();
