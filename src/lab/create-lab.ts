@@ -113,9 +113,10 @@ class RunningLab implements Lab {
       if (generation !== this.#generation) throw new Error('another cluster was begun');
     };
     try {
+      await this.#time.hurry(this.time.rate > 0);
+      demandGeneration();
       const sinceWallMs = this.#time.nowMs;
-      // Both are stored first, in this order: time is granted before any machine asks for it.
-      await Promise.all([this.#time.hurry(this.time.rate > 0), this.#power.switchOn(on).finally(() => this.#time.begin())]);
+      await this.#power.switchOn(on).finally(() => this.#time.begin());
       demandGeneration();
       this.#demandQuorum(on);
       if (!on.some(({ role }) => role === 'control-plane')) throw new LabError({ what: 'no-control-plane' });
