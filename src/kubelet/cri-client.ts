@@ -14,7 +14,7 @@ export const ANNOTATION_TERMINATION_POLICY = 'io.kubernetes.container.terminatio
 export const ANNOTATION_RESOURCES = 'io.kubernetes.container.resources';
 export const ANNOTATION_GRACE_PERIOD = 'io.kubernetes.pod.terminationGracePeriod';
 
-/** What the runtime has of one pod, newest first. */
+/** What the runtime has of one pod; of each name the newest comes first. */
 export interface RuntimePod {
   readonly uid: string;
   readonly name: string;
@@ -61,6 +61,11 @@ const RUNTIME_TIMEOUT_MS = 120_000;
 /** A pull ends by its own progress in reality; here by a deadline far above any image of the catalogue. */
 const PULL_TIMEOUT_MS = 600_000;
 
+type Instance = cri.PodSandboxStatus | cri.ContainerStatus;
+
+/** By attempt before time, since the machine's clock may have been set back between two of them. */
+const newestFirst = (a: Instance, b: Instance): number => b.metadata.attempt - a.metadata.attempt || b.createdAt - a.createdAt;
+
 /** A client of the runtime on this machine. */
 export function criClient(process: Process, port: number): CriClient {
   const rpc = createRpcClient(process.network, process.clock, '127.0.0.1', port);
@@ -83,8 +88,8 @@ export function criClient(process: Process, port: number): CriClient {
       if (uid) podOf(uid, status.labels[LABEL_POD_NAME] ?? '', status.labels[LABEL_POD_NAMESPACE] ?? '').containers.push(status);
     }
     for (const pod of pods.values()) {
-      pod.sandboxes.sort((a, b) => b.createdAt - a.createdAt || b.metadata.attempt - a.metadata.attempt);
-      pod.containers.sort((a, b) => b.createdAt - a.createdAt || b.metadata.attempt - a.metadata.attempt);
+      pod.sandboxes.sort(newestFirst);
+      pod.containers.sort(newestFirst);
     }
     return [...pods.values()];
   };

@@ -135,7 +135,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
 
   /** Answers in how long to try again; undefined: all volumes are there. */
   const setUpVolumes = async (record: PodRecord, facts: NodeFacts): Promise<number | undefined> => {
-    const now = context.process.clock.wallMs();
+    const now = context.process.clock.monotonicMs();
     const before = record.mountBackOff;
     if (before && now < before.untilMs) return before.untilMs - now;
     try {

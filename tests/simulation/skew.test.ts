@@ -55,6 +55,18 @@ describe('a machine whose clock is wrong', () => {
     await skew('worker-1', 0);
   });
 
+  it.each([
+    ['container', 'crictl stop $(crictl ps -q --name container)'],
+    ['sandbox', 'crictl stopp $(crictl pods -q --name sandbox)'],
+  ])('knows a new %s from the dead one before it, though the clock went back between them', async (name, stop) => {
+    await student.sh(`kubectl run ${name} --image=nginx:1.27 && kubectl wait --for=condition=Ready pod/${name}`);
+    await skew('worker-1', -2 * MINUTE_MS);
+    await student.sh(`ssh worker-1 '${stop}'; sleep 30`);
+    await skew('worker-1', 0);
+    expect(await student.sh(`kubectl get pod ${name}`)).toMatch(/1\/1 +Running +1 /);
+    expect(await student.sh(`kubectl exec ${name} -- hostname`)).toContain(name);
+  });
+
   it('leaves etcd leases and elections alone, which count by no wall clock', async () => {
     const terms = async (): Promise<(number | undefined)[]> =>
       (await student.lab.machines.list()).flatMap(({ components }) =>
