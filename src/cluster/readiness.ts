@@ -1,8 +1,9 @@
 /**
  * When a cluster counts as ready: every Node that is on is Ready by a Lease renewed since this boot, and what kubeadm installs is available
- * with containers started since then. Seen through informers, as anybody else would see it.
+ * with containers started since then; the control plane leads again and has told Services where their pods are now.
+ * Seen through informers, as anybody else would see it.
  */
-import type { DaemonSet, Deployment, Lease, Node, Pod } from '#api';
+import type { DaemonSet, Deployment, EndpointSlice, Lease, Node, Pod } from '#api';
 import { createInformer, resources, type Informer, type RestClient } from '#client';
 import type { KubeObject } from '#apimachinery';
 import type { Process } from '#host';
@@ -33,6 +34,11 @@ const ADDONS_DEADLINE_MS = 2 * 60 * 1_000;
 const OF_KUBEADM: readonly string[] = ['coredns', 'kube-proxy'];
 /** What else stands in kube-system is waited for so long: a cluster with a broken guest is ready all the same. */
 const GUESTS_MS = 60_000;
+
+/** Who acts only while it holds the Lease of its name. */
+const LEADERS: readonly string[] = ['kube-controller-manager', 'kube-scheduler'];
+/** Twice the time in which a Lease from before the boot runs out: a cluster whose controllers were taken away is ready all the same. */
+const LEADERS_MS = 30_000;
 
 const isTrue = (conditions: readonly { type: string; status: string }[] | undefined, type: string): boolean =>
   conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;
@@ -104,6 +110,27 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
   return missing;
 }
 
+/**
+ * After a power cut nobody leads until the old Leases have run out, and pods come back under new addresses: so long nothing is scheduled,
+ * and Services, DNS among them, lead nowhere. `leases` are those of kube-system. Pure.
+ */
+function whatIsBehind(pods: readonly Pod[], leases: readonly Lease[], slices: readonly EndpointSlice[], expected: Expected): string[] {
+  const here = pods.filter((pod) => expected.nodes.includes(pod.spec?.nodeName ?? ''));
+  const runsHere = (name: string): boolean => here.some(({ metadata }) => metadata.labels?.component === name);
+  const leaderless = leases
+    .filter(({ spec }) => Date.parse(spec?.renewTime ?? '') < expected.sinceWallMs)
+    .map(({ metadata }) => metadata.name)
+    .filter((name) => LEADERS.includes(name) && runsHere(name));
+  const addressOf = new Map(here.map(({ metadata, status }) => [metadata.uid, status?.podIP]));
+  const stale = slices.filter(({ endpoints }) =>
+    endpoints?.some(({ targetRef, addresses: [address] }) => (addressOf.get(targetRef?.uid) ?? address) !== address),
+  );
+  return [
+    ...leaderless.map((name) => `${name} has no leader`),
+    ...stale.map(({ metadata }) => `endpointslice ${metadata.name} has addresses from before this boot`),
+  ];
+}
+
 /** Resolves when nothing is missing. Rejects with a sentence that names the state: no control plane, or what was still missing at the deadline. */
 export function awaitClusterReady(process: Process, client: RestClient, expected: Expected): Promise<void> {
   if (!expected.hasControlPlane) return Promise.reject(new Error('no control plane is switched on'));
@@ -114,16 +141,20 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
   const ofWorkloads = addonNamespaces ? options : { ...options, namespace: 'kube-system' };
   // Leases are renewed, so somebody looks again after that.
   const guestsUntilMs = addonNamespaces ? Infinity : clock.monotonicMs() + GUESTS_MS;
+  const leadersUntilMs = addonNamespaces ? 0 : clock.monotonicMs() + LEADERS_MS;
   const counts = ({ metadata }: Deployment | DaemonSet): boolean =>
     (OF_KUBEADM.includes(metadata.name) || clock.monotonicMs() < guestsUntilMs) &&
     ['kube-system', ...(addonNamespaces ?? [])].includes(metadata.namespace ?? '');
   const informers = {
     nodes: createInformer(resources.nodes, options),
-    leases: createInformer(resources.leases, { ...options, namespace: 'kube-node-lease' }),
+    leases: createInformer(resources.leases, options),
+    slices: createInformer(resources.endpointslices, options),
     pods: createInformer(resources.pods, options),
     deployments: createInformer(resources.deployments, ofWorkloads),
     daemonSets: createInformer(resources.daemonsets, ofWorkloads),
   };
+  const leasesIn = (namespace: string): Lease[] =>
+    informers.leases.lister.list().filter(({ metadata }) => metadata.namespace === namespace);
   return new Promise((resolve, reject) => {
     let missing: string[] = ['the API server does not answer'];
     telemetry.lifecycle('cluster', 'starting', { waitingFor: missing });
@@ -138,13 +169,15 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
       missing = whatIsMissing(
         {
           nodes: informers.nodes.lister.list(),
-          leases: informers.leases.lister.list(),
+          leases: leasesIn('kube-node-lease'),
           pods: informers.pods.lister.list(),
           deployments: informers.deployments.lister.list().filter(counts),
           daemonSets: informers.daemonSets.lister.list().filter(counts),
         },
         expected,
       );
+      if (missing.length === 0 && clock.monotonicMs() < leadersUntilMs)
+        missing = whatIsBehind(informers.pods.lister.list(), leasesIn('kube-system'), informers.slices.lister.list(), expected);
       telemetry.lifecycle('cluster', missing.length > 0 ? 'starting' : 'ready', { waitingFor: missing });
       if (missing.length > 0) return;
       stop();
