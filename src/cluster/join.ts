@@ -16,10 +16,14 @@ async function finish({ files }: Process): Promise<number> {
   return 0;
 }
 
+const unlessJoined =
+  (join: Program): Program =>
+  (process) =>
+    process.files.stat(MARKER) ? Promise.resolve(0) : join(process);
+
 const joinCommand =
   (argv: readonly string[], units: ServiceManager): Program =>
   async (process) => {
-    if (process.files.stat(MARKER)) return 0;
     const said = { write: (chunk: Uint8Array | string) => process.stderr.write(chunk), close: () => undefined };
     const child = process.spawn(
       lateTool(({ kubeadmWith }) => kubeadmWith(units)),
@@ -31,7 +35,6 @@ const joinCommand =
 
 const joinMembers = (boot: management.BootMessage, { configuration, etcdHosts }: PlannedCluster): Program =>
   lateTool(({ joinEtcd }) => async (process) => {
-    if (process.files.stat(MARKER)) return 0;
     await joinEtcd(
       process,
       configuration,
@@ -52,12 +55,12 @@ export function joinUnit(boot: management.BootMessage, cluster: PlannedCluster, 
     restartMs: RETRY_MS,
     isOneShot: true,
   } as const;
-  if (boot.role === 'etcd') return { ...shape, program: joinMembers(boot, cluster) };
+  if (boot.role === 'etcd') return { ...shape, program: unlessJoined(joinMembers(boot, cluster)) };
   // A join that a power cut broke off goes on where it was.
   const argv = [
     ...(own.joinCommand ?? '').trim().split(/\s+/).slice(1),
     ...(boot.role === 'control-plane' ? ['--control-plane'] : []),
     '--ignore-preflight-errors=all',
   ];
-  return { ...shape, program: joinCommand(argv, systemd) };
+  return { ...shape, program: unlessJoined(joinCommand(argv, systemd)) };
 }

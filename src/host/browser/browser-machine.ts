@@ -6,7 +6,7 @@ import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
 import { openIndexedDbDisk, type BrowserDisk } from './indexeddb-disk.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
 import { createTimeDriver } from './time-driver.ts';
-import { createTurns } from './turns.ts';
+import { createTurns, type BrowserTurns } from './turns.ts';
 
 /** What a worker is told to become. */
 export interface BrowserMachineOptions extends MachineOptions {
@@ -41,7 +41,7 @@ type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncar
  * The ports to other machines. What leaves for one of them in one stretch of work is one message, since messages cost more than frames.
  * `onSent` is called when such a message has gone.
  */
-function createLinks(labMs: () => number, onSent: () => void) {
+function createLinks(turns: BrowserTurns, labMs: () => number, onSent: () => void) {
   const links = new Map<Address, { readonly port: MessagePort; waiting: Packet[] }>();
   return {
     send(address: Address, frame: LinkFrame): boolean {
@@ -50,7 +50,7 @@ function createLinks(labMs: () => number, onSent: () => void) {
       link.waiting.push(frame.packet);
       // The end of this stretch of work, whatever the machine's clock does.
       if (link.waiting.length === 1)
-        queueMicrotask(() => {
+        turns.atEndOfWork(() => {
           const packets = link.waiting;
           link.waiting = [];
           const { fromIncarnation, toIncarnation } = frame;
@@ -89,12 +89,13 @@ async function openDisk(options: BrowserMachineOptions): Promise<{ disk: Browser
 /** Switches the machine on in this worker and loads its files. */
 export async function createBrowserMachine(options: BrowserMachineOptions): Promise<BrowserMachine> {
   const { disk, storage } = await openDisk(options);
+  const turns = createTurns();
   // What the page or a late asset set off was no turn of the queue, but whoever keeps time must hear of its frames.
   const links = createLinks(
+    turns,
     () => driver.labMs(),
     () => machine.queue.look(),
   );
-  const turns = createTurns();
   const driver = createTimeDriver(() => machine, options.bootedLabMs, turns);
   const assets = new Map<string, Promise<string>>();
   let isDiskSlow = false;

@@ -3,6 +3,7 @@
  * for steps and during a boot, time is granted: all get the same next instant when all are idle and no frame is under way.
  * A machine with nothing due is not woken for it: a frame brings the time along.
  */
+import { MessageLitter } from './message-litter.ts';
 import { realNowMs, SLEEP_GAP_MS, type KeeperMessage, type MachineTimeMessage, type TimeMode } from './time-protocol.ts';
 
 /** How far one grant goes, lab milliseconds. */
@@ -57,6 +58,7 @@ export interface TimeKeeper {
 export function createTimeKeeper(): TimeKeeper {
   const charges = new Map<string, Charge>();
   const expected = new Set<string>();
+  const litter = new MessageLitter();
   let rate = 1;
   let hurry = false;
   let mode: TimeStatus['mode'] = 'free';
@@ -192,6 +194,7 @@ export function createTimeKeeper(): TimeKeeper {
       const charge: Charge = { port, report: undefined, askedMs: realNowMs(), round: 0, untilMs: 0 };
       charges.set(name, charge);
       port.onmessage = ({ data }: MessageEvent<MachineTimeMessage>) => {
+        litter.add();
         if (data.kind === 'idle') {
           charge.report = data;
           consider();

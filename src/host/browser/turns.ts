@@ -3,6 +3,7 @@
  * microtasks after each listener of an event, so a further listener is such a moment, and nearly free.
  */
 import type { Turn } from '../machine/run-queue.ts';
+import { MessageLitter } from './message-litter.ts';
 
 /** Listeners behind the one that works; after so many moments others get their turn. */
 const MOMENTS_PER_MESSAGE = 24;
@@ -13,6 +14,8 @@ export interface BrowserTurns {
   readonly turn: Turn;
   /** When all microtasks have run: in the handling of the present message, if there is one. */
   readonly settled: Turn;
+  /** As `settled` where that is free, else in a microtask. */
+  readonly atEndOfWork: Turn;
   /** Whether a message is being handled. */
   isInMessage(): boolean;
   listen<Data>(port: MessagePort, take: (data: Data) => void): void;
@@ -23,6 +26,7 @@ export function createTurns(): BrowserTurns {
   const { port1, port2 } = new MessageChannel();
   const forTurn: (() => void)[] = [];
   const forMoment: (() => void)[] = [];
+  const litter = new MessageLitter();
   let momentsLeft = 0;
   const turn: Turn = (callback) => {
     forTurn.push(callback);
@@ -37,6 +41,7 @@ export function createTurns(): BrowserTurns {
   const listen: BrowserTurns['listen'] = (port, take) => {
     port.onmessage = ({ data }) => {
       momentsLeft = MOMENTS_PER_MESSAGE;
+      litter.add();
       take(data);
     };
     for (let at = 0; at < MOMENTS_PER_MESSAGE; at++) port.addEventListener('message', (event) => moment(event));
@@ -46,6 +51,7 @@ export function createTurns(): BrowserTurns {
     turn,
     listen,
     settled: (callback) => (forMoment.length < momentsLeft ? void forMoment.push(callback) : turn(callback)),
+    atEndOfWork: (callback) => (forMoment.length < momentsLeft ? void forMoment.push(callback) : queueMicrotask(callback)),
     isInMessage: () => momentsLeft > 0,
   };
 }
