@@ -74,19 +74,17 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
   const pending = new Set<string>();
   const sending = new Map<string, Promise<void>>();
 
-  /** Sends the newest status once. True: nothing more to send. */
-  const sendOnce = async (uid: string): Promise<boolean> => {
-    const status = statuses.get(uid);
+  /** False: the API has no such pod. */
+  const sendOnce = async (uid: string, status: PodStatus | undefined): Promise<boolean> => {
     const known = apiPod(uid);
-    if (!client || !status || !known) return true;
-    if (isSameStatus(known.status, over(known, status))) return true;
-    if (!(await sendStatus(client, known, status))) return true;
-    return statuses.get(uid) === status;
+    if (!client || !status || !known) return false;
+    return isSameStatus(known.status, over(known, status)) || (await sendStatus(client, known, status));
   };
   const run = async (uid: string): Promise<void> => {
     while (pending.has(uid)) {
       try {
-        if (await sendOnce(uid)) pending.delete(uid);
+        const status = statuses.get(uid);
+        if (!(await sendOnce(uid, status)) || statuses.get(uid) === status) pending.delete(uid);
       } catch (error) {
         telemetry.log('warning', `Failed to update status for pod: ${error instanceof Error ? error.message : String(error)}`, {
           podUID: uid,
