@@ -88,7 +88,12 @@ for (const { name, run, runBuild } of benchmarks) {
   const [todays, others]: [Figures[], Figures[]] = [[], []];
   for (let at = 0; at < runs; at++) {
     const turns = [async () => todays.push(await run(at))];
-    if (other && runBuild) turns.push(async () => others.push(await runBuild(other)));
+    // A fault of the other build costs it a run, and not today's its figures.
+    const failed = (error: unknown): Figures => {
+      console.log(`${name}: run ${at + 1} of ${against} failed and is left out: ${String(error)}`);
+      return {};
+    };
+    if (other && runBuild) turns.push(async () => others.push(await runBuild(other).catch(failed)));
     // Neither always has the warmer machine.
     for (const turn of at % 2 === 0 ? turns : turns.toReversed()) await turn();
   }
