@@ -17,22 +17,14 @@ const UINT32 = 0x1_0000_0000;
 /** FNV-1a over UTF-16 code units, 32 bits; for seeds and cheap checks, never for security. */
 export function hashText(text: string, seed = 0x811c9dc5): number {
   let hash = seed | 0;
-  for (let at = 0; at < text.length; at++) {
-    hash ^= text.charCodeAt(at);
-    hash = Math.imul(hash, 0x01000193);
-  }
+  // Strings come in so many makes that V8 would look `length` and `charCodeAt` up for each character, at several times the cost.
+  const { length } = text;
+  for (let at = 0; at < length; at++) hash = Math.imul(hash ^ String.prototype.charCodeAt.call(text, at), 0x01000193);
   return hash >>> 0;
 }
 
-/** As `hashText` of the texts joined. Bytes are read much faster than the characters of strings of many makes. */
-export function hashTexts(texts: readonly string[], seed: number): number {
-  const text = texts.join('');
-  const bytes = text.length > 2_000 ? new TextEncoder().encode(text) : undefined;
-  if (bytes?.length !== text.length) return hashText(text, seed);
-  let hash = seed | 0;
-  for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
-  return hash >>> 0;
-}
+/** As `hashText` of the texts joined. */
+export const hashTexts = (texts: readonly string[], seed: number): number => hashText(texts.join(''), seed);
 
 /** A stream seeded by `seed` (any text): xoshiro128** with splitmix32 seeding. */
 export function seededRandom(seed: string): Random {
