@@ -1,8 +1,11 @@
 /** What a worker does around each message. That browsers run microtasks between listeners is for the page's tests. */
+import { setMaxListeners } from 'node:events';
 import { afterEach, expect, it, vi } from 'vitest';
 import { MessageLitter } from '../../../src/host/browser/message-litter.ts';
 import { createTurns } from '../../../src/host/browser/turns.ts';
 
+// Node takes the many listeners of a port for a leak.
+setMaxListeners(100);
 afterEach(() => void vi.unstubAllGlobals());
 
 it.each(['settled', 'atEndOfWork'] as const)('calls back once for each %s, also beyond the moments of a message', async (way) => {
