@@ -143,7 +143,8 @@ async function applyWhenReady(
   if (parameters.lesson !== undefined) await Promise.allSettled([lab.lessons.state()]);
   try {
     if (parameters.paused) await lab.time.setRate(0);
-    else if (parameters.speed !== lab.time.rate) await lab.time.setRate(parameters.speed);
+    // Any other lab began at that speed, and may have been given another since.
+    else if (parameters.lesson !== undefined && parameters.speed !== lab.time.rate) await lab.time.setRate(parameters.speed);
     if (parameters.panels.includes('terminal')) terminals.waitingLines = lines();
     else for (const line of lines()) await lab.run(line);
   } catch (error) {
