@@ -17,6 +17,7 @@ type Syn = Extract<Packet, { t: 'syn' }>;
 interface Accepting {
   readonly listener: BoundListener;
   readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination' | 'traceparent'>;
+  readonly stopTimer: () => void;
 }
 
 /** The listening side of one machine. */
@@ -89,6 +90,10 @@ function bind(
 export function createListeners(parts: StackParts): Listeners {
   const { namespaces, connections, rules, transmit, timers, randomBytes, verifyCache, wallMs } = parts;
   const accepting = new Map<EndId, Accepting>();
+  const forget = (id: EndId): void => {
+    accepting.get(id)?.stopTimer();
+    accepting.delete(id);
+  };
   const accept = (
     listener: BoundListener,
     syn: Accepting['syn'],
@@ -120,8 +125,7 @@ export function createListeners(parts: StackParts): Listeners {
     }
     const { identity, identityFor, clientCas = [] } = listener.options;
     const answer = { ...shownOf(identityFor?.(hello.serverName) ?? identity), wantsCertificate: clientCas.length > 0 };
-    accepting.set(id, { listener, syn: packet });
-    timers.set(DIAL_TIMEOUT_MS, () => accepting.delete(id));
+    accepting.set(id, { listener, syn: packet, stopTimer: timers.set(DIAL_TIMEOUT_MS, () => forget(id)) });
     transmit(machine, { t: 'accepted', to: packet.from, from: id, backend: packet.destination.address, hello: answer });
   };
   const answer = (listener: BoundListener, machine: Address | undefined, packet: Syn): void => {
@@ -159,7 +163,7 @@ export function createListeners(parts: StackParts): Listeners {
   };
   return {
     listen: (life, space, port, options, onConnection) => bind(parts, life, space, port, options, onConnection),
-    forget: (id) => void accepting.delete(id),
+    forget,
     onSyn(machine, packet) {
       const { source, destination, from } = packet;
       if (machine === undefined) return admit(machine, packet);
@@ -177,7 +181,7 @@ export function createListeners(parts: StackParts): Listeners {
       if (!half) return;
       const { listener, syn } = half;
       listener.life.deliver(() => {
-        accepting.delete(packet.to);
+        forget(packet.to);
         const { clientCas = [], clientAuth } = listener.options;
         const demands = { clientCas, required: clientAuth === 'require' };
         const verdict = checkClient(packet.shown, demands, verifyCache, wallMs());
