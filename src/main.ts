@@ -4,6 +4,7 @@ import type { Ownership } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
 import { labParts, makeLab, openStore, pageWorkers, realWallMs, storedSpec } from '#tab';
 import { FIRST_CLUSTER, mountPage, ownText, platformProgress, readParameters, speakFirst, type PageParameters } from '#ui';
+import { errorMessage } from '#stdlib';
 
 declare global {
   interface Window {
@@ -38,9 +39,7 @@ function lessonsOf({ lesson, step }: PageParameters, page: Page): LessonOptions 
       page.teach(course);
       return course;
     },
-    ...(lesson === undefined
-      ? {}
-      : { first: { id: lesson, step, onRefused: (error) => page.notify(error instanceof Error ? error.message : String(error)) } }),
+    ...(lesson === undefined ? {} : { first: { id: lesson, step, onRefused: (error) => page.notify(errorMessage(error)) } }),
   };
 }
 

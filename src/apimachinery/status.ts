@@ -1,5 +1,6 @@
 // The API Status object (meta/v1 Status), the one error of the API, and the constructors and predicates for each reason.
 // Texts, codes and details are those of a real API server (k8s.io/apimachinery api/errors).
+import { errorMessage } from '#stdlib';
 import { formatFieldErrors, type FieldError } from './field-errors.ts';
 import { formatGroupResource, type GroupResource } from './group-version.ts';
 import type { ListMeta } from './meta.ts';
@@ -193,7 +194,7 @@ export function serviceUnavailable(message: string): StatusError {
 /** The Status of anything thrown: that of a StatusError, else an InternalError with the error's text. */
 export function statusOf(error: unknown): Status {
   if (error instanceof StatusError) return error.status;
-  return internalError(error instanceof Error ? error.message : String(error)).status;
+  return internalError(errorMessage(error)).status;
 }
 /** Whether a decoded body is a Status object. */
 export function isStatus(value: unknown): value is Status {

@@ -3,6 +3,7 @@
  * revision of the round before, so that nothing younger than five minutes is lost.
  */
 import type { Clock, Stop } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Etcd } from './store/etcd.ts';
 
 const PERIOD_MS = 5 * 60_000;
@@ -32,6 +33,6 @@ export function startCompaction(etcd: Etcd, clock: Clock, log: (message: string)
     log(`etcd: compacted rev (${before}), endpoints`);
   };
   return clock.every(PERIOD_MS, () => {
-    compact().catch((error: unknown) => log(`etcd: endpoint compact failed: ${error instanceof Error ? error.message : String(error)}`));
+    compact().catch((error: unknown) => log(`etcd: endpoint compact failed: ${errorMessage(error)}`));
   });
 }

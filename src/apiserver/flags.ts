@@ -2,6 +2,7 @@
 import { releaseOf } from '#client';
 import { parseDuration } from '#apimachinery';
 import { parseFlags, type Certificate, type Flags, type Identity, type Process } from '#host';
+import { errorMessage } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
 import { parseAuditPolicy, type AuditPolicy } from './audit/policy.ts';
 import { authorizationModeErrors } from './authorization/authorizer.ts';
@@ -72,7 +73,7 @@ class FileReader {
     try {
       return this.process.files.readText(path);
     } catch (error) {
-      throw new Error(`open ${path}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+      throw new Error(`open ${path}: ${errorMessage(error)}`, { cause: error });
     }
   }
 
@@ -160,7 +161,7 @@ function readAudit({ files }: Process, flags: Flags): AuditSettings | undefined 
     if (!files.stat(file)) throw new Error(`failed to read file path "${file}": open ${file}: no such file or directory`);
     policy = parseAuditPolicy(files.readText(file));
   } catch (error) {
-    throw new Error(`loading audit policy file: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new Error(`loading audit policy file: ${errorMessage(error)}`, { cause: error });
   }
   const sizes = { maxSizeMb: flags.number('audit-log-maxsize', 0), maxBackups: flags.number('audit-log-maxbackup', 0) };
   return path ? { policy, path, ...sizes } : undefined;
@@ -175,7 +176,7 @@ function readEncryption({ files, random }: Process, flags: Flags): readonly Encr
   try {
     return parseEncryption(files.readText(file), random.fork('encryption'));
   } catch (error) {
-    throw failed(error instanceof Error ? error.message : String(error));
+    throw failed(errorMessage(error));
   }
 }
 

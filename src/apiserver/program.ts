@@ -2,6 +2,7 @@
 import { createEtcdClient } from '#etcd/client';
 import { createHttpClient, listenHttp, type Process, type Program } from '#host';
 import { componentMachine, startActor } from '#lifecycle';
+import { errorMessage } from '#stdlib';
 import { admissionFor, idleAdmission } from './admission/index.ts';
 import { createAuditor } from './audit/auditor.ts';
 import { auditLog } from './audit/log.ts';
@@ -107,7 +108,7 @@ export const kubeApiserver: Program = async (process) => {
   try {
     settings = readSettings(process);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = errorMessage(error);
     // Flags that cannot be read end it before there is a log.
     if (why.startsWith('invalid argument')) await process.stderr.write(`Error: ${why}\n`);
     else log('error', `"command failed" err=${JSON.stringify(why)}`, 'run.go:72');
@@ -148,13 +149,13 @@ export const kubeApiserver: Program = async (process) => {
       ...(isAnyAddress ? {} : { address: settings.bindAddress! }),
     },
     server.handler,
-    (error) => log('error', `apiserver panic'd on a request: ${error instanceof Error ? error.message : String(error)}`),
+    (error) => log('error', `apiserver panic'd on a request: ${errorMessage(error)}`),
   );
   log('info', `Serving securely on [::]:${config.securePort}`);
   const asked = new Promise<'asked'>((resolve) => process.onSignal('TERM', () => resolve('asked')));
   server.start().then(
     () => life.send({ type: 'READY' }),
-    (error: unknown) => fail(error instanceof Error ? error.message : String(error)),
+    (error: unknown) => fail(errorMessage(error)),
   );
   const ended = await Promise.race([asked, failed]);
   if (ended === 'failed') return FATAL_EXIT_CODE;

@@ -5,6 +5,7 @@
 import type { StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { header, randomSuffix, randomUid, type HeaderPairs, type HttpAnswer, type HttpHandler, type IncomingRequest } from '#host';
+import { errorMessage } from '#stdlib';
 import { admissionFor } from './admission/index.ts';
 import { createServedKinds } from './apiextensions/served-kinds.ts';
 import { auditFacts } from './audit/facts.ts';
@@ -57,7 +58,7 @@ async function descriptionsOf({ descriptions, log }: ApiServerOptions): Promise<
   try {
     return JSON.parse(await descriptions()) as Descriptions;
   } catch (error) {
-    log('warning', `OpenAPI is served without descriptions: ${error instanceof Error ? error.message : String(error)}`);
+    log('warning', `OpenAPI is served without descriptions: ${errorMessage(error)}`);
     return {};
   }
 }
@@ -204,8 +205,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       answer = await runChain(core, inFlight, audited?.request ?? request, info, warnings, receivedMs, told);
     } catch (error) {
       answer = renderError(error, mediaOfError(request.headers, info.query));
-      if (answer.status === 500)
-        core.log('error', `${request.method} ${request.path}: ${error instanceof Error ? error.message : String(error)}`);
+      if (answer.status === 500) core.log('error', `${request.method} ${request.path}: ${errorMessage(error)}`);
     }
     const impersonated = span && header(request.headers, 'impersonate-user');
     span?.end({

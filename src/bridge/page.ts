@@ -3,6 +3,7 @@
  * network to the control-plane endpoint, and carries the answers back as they come.
  */
 import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
 import { callLab } from './lab-calls.ts';
 import {
   createSendWindow,
@@ -102,7 +103,7 @@ class Attachment {
           ? this.#connect(message, exchange)
           : callLab(this.#lab, message.method, message.args).then((value) => this.#tell({ type: 'result', id, value: value ?? null }));
     work
-      .catch((error: unknown) => this.#tell({ type: 'error', id, message: error instanceof Error ? error.message : String(error) }))
+      .catch((error: unknown) => this.#tell({ type: 'error', id, message: errorMessage(error) }))
       .finally(() => this.#exchanges.delete(id));
   }
 

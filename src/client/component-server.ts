@@ -18,6 +18,7 @@ import {
   type Network,
   type Telemetry,
 } from '#host';
+import { errorMessage } from '#stdlib';
 import type { RestClient } from './rest-client.ts';
 
 /** What a component's port serves. */
@@ -141,7 +142,7 @@ export function serveComponent(options: ComponentServerOptions): Promise<Listene
     ...(options.clientCas ? { clientCas: options.clientCas } : {}),
   };
   return listenHttp(network, options.port, listen, handle, (error) =>
-    telemetry.log('error', `http: panic serving: ${error instanceof Error ? error.message : String(error)}`),
+    telemetry.log('error', `http: panic serving: ${errorMessage(error)}`),
   );
 }
 

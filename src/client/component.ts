@@ -11,6 +11,7 @@ import { leaderElect } from './leader-election.ts';
 import { RELEASE, releaseOf } from './release.ts';
 import { restClient, type RestClient } from './rest-client.ts';
 import { parseDuration } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 
 /** What a leading component is given. */
 export interface LeadingContext {
@@ -150,7 +151,7 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     return 1;
   } catch (error) {
     if (terminating.signal.aborted) return 0;
-    telemetry.log('error', `"command failed" err="${error instanceof Error ? error.message : String(error)}"`);
+    telemetry.log('error', `"command failed" err="${errorMessage(error)}"`);
     return 1;
   }
 }

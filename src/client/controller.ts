@@ -5,6 +5,7 @@
 import type { KubeObject } from '#apimachinery';
 import { objectKey } from '#apimachinery';
 import type { Clock, Crypto, Files, Random, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 import type { EventRecorder } from './event-recorder.ts';
 import type { Informer, InformerFactory } from './informer.ts';
 import type { RestClient } from './rest-client.ts';
@@ -95,7 +96,7 @@ async function work(controller: Controller<never>, body: ControllerBody, queue: 
       if (result?.requeueAfterMs !== undefined) queue.addAfter(key, result.requeueAfterMs);
       span.end();
     } catch (error) {
-      const text = error instanceof Error ? error.message : String(error);
+      const text = errorMessage(error);
       telemetry.log('error', `Unhandled Error err="error syncing '${key}': ${text}, requeuing" logger="${controller.name}"`);
       queue.addRateLimited(key);
       span.end({ error: text });

@@ -1,5 +1,6 @@
 /** What the API server serves, asked of it (client-go discovery): groups, versions, resources and their verbs. */
 import { StatusError, type KubeObject } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { Resource } from './resource.ts';
 import type { RestClient } from './rest-client.ts';
 
@@ -35,8 +36,7 @@ export async function preferredResources(client: RestClient): Promise<{ resource
     const groupVersion = versions[at]!;
     if (answer.status === 'rejected' && answer.reason instanceof StatusError && answer.reason.status.code === 503)
       return failures.push(`${groupVersion}: stale GroupVersion discovery: ${groupVersion}`);
-    if (answer.status === 'rejected')
-      return failures.push(`${groupVersion}: ${answer.reason instanceof Error ? answer.reason.message : String(answer.reason)}`);
+    if (answer.status === 'rejected') return failures.push(`${groupVersion}: ${errorMessage(answer.reason)}`);
     const slash = groupVersion.indexOf('/');
     const [group, version] = slash < 0 ? ['', groupVersion] : [groupVersion.slice(0, slash), groupVersion.slice(slash + 1)];
     for (const served of answer.value.resources ?? []) {

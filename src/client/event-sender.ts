@@ -1,6 +1,7 @@
 /** Brings a component's events to the API server (client-go's recordToSink), so that they take little from its other work. */
 import { StatusError } from '#apimachinery';
 import type { Clock, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 
 const MAX_QUEUED = 5_000;
 const MAX_TRIES = 12;
@@ -30,7 +31,7 @@ export function eventSender(clock: Clock, telemetry: Telemetry | undefined): (na
       await queued.write();
       return [];
     } catch (error) {
-      const text = error instanceof Error ? error.message : String(error);
+      const text = errorMessage(error);
       if (error instanceof StatusError) telemetry?.log('warning', `Server rejected event (will not retry!): ${text}`);
       else telemetry?.log('error', `Unable to write event (may retry after sleeping): ${text}`);
       return error instanceof StatusError || ++queued.tries >= MAX_TRIES ? [] : [queued];

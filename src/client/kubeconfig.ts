@@ -5,6 +5,7 @@
 import type { Certificate, Crypto, Files, Identity } from '#host';
 import { FileError } from '#host';
 import { YAMLParseError } from 'yaml';
+import { errorMessage } from '#stdlib';
 import { readYaml } from './yaml.ts';
 
 /** A cluster entry of a kubeconfig, as it stands in the file. */
@@ -88,9 +89,7 @@ export function parseKubeconfig(text: string, path: string): Kubeconfig {
     return config as Kubeconfig;
   } catch (error) {
     const reason =
-      error instanceof YAMLParseError
-        ? `yaml: line ${error.linePos?.[0].line ?? 1}: ${error.message.split('\n')[0]}`
-        : String(error instanceof Error ? error.message : error);
+      error instanceof YAMLParseError ? `yaml: line ${error.linePos?.[0].line ?? 1}: ${error.message.split('\n')[0]}` : errorMessage(error);
     throw new Error(`error loading config file "${path}": ${reason}`, { cause: error });
   }
 }

@@ -5,6 +5,7 @@
 import type { Lease } from '#api';
 import { formatMicroTime, isNotFound } from '#apimachinery';
 import type { Clock, Random, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 import type { EventRecorder } from './event-recorder.ts';
 import { resources } from './resource.ts';
 import type { RestClient } from './rest-client.ts';
@@ -100,10 +101,7 @@ async function maybeAcquire(attempt: Attempt): Promise<boolean> {
     try {
       return await write(observed.lease);
     } catch (error) {
-      options.telemetry.log(
-        'error',
-        `Failed to update lease optimistically, falling back to slow path: ${String(error instanceof Error ? error.message : error)}`,
-      );
+      options.telemetry.log('error', `Failed to update lease optimistically, falling back to slow path: ${errorMessage(error)}`);
     }
   }
   let current: Lease | undefined;
@@ -124,7 +122,7 @@ async function tryOnce(attempt: Attempt): Promise<boolean> {
     if (!attempt.signal.aborted)
       options.telemetry.log(
         'error',
-        `error retrieving resource lock ${options.namespace ?? 'kube-system'}/${options.name}: ${error instanceof Error ? error.message : String(error)}`,
+        `error retrieving resource lock ${options.namespace ?? 'kube-system'}/${options.name}: ${errorMessage(error)}`,
       );
     return false;
   }

@@ -5,6 +5,7 @@
 import { apiVersionOf } from '#api';
 import { isExpired, isResourceVersionTooLarge, StatusError, type KubeObject } from '#apimachinery';
 import type { Clock, Random, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 import { backOff, type BackOff } from './back-off.ts';
 import type { Resource } from './resource.ts';
 import type { ListOptions, RestClient } from './rest-client.ts';
@@ -134,7 +135,7 @@ class Reflector<T extends KubeObject> {
       } catch (error) {
         if (signal.aborted) return;
         if (this.recover(error, isListing)) {
-          const text = error instanceof Error ? error.message : String(error);
+          const text = errorMessage(error);
           telemetry?.log('warning', `Failed to ${isListing ? 'list' : 'watch'} *${resource.version}.${resource.kind}: ${text}`);
           await pause(clock, this.delay.next(), request.signal);
         }

@@ -3,6 +3,7 @@ import { addonManifests } from '#addons';
 import type { RestClient } from '#client';
 import type { workstation } from '#contracts';
 import type { Process } from '#host';
+import { errorMessage } from '#stdlib';
 import { ORIGINALS } from './addon-files.ts';
 import { awaitClusterReady, type Expected } from './readiness.ts';
 
@@ -42,7 +43,7 @@ export async function startAddons(means: Means, names: readonly string[], expect
   try {
     await awaitClusterReady(init, client, { ...expected, addonNamespaces });
   } catch (error) {
-    problem ??= error instanceof Error ? error.message : String(error);
+    problem ??= errorMessage(error);
   }
   // The API server notices only some time after the pod is ready.
   if (manifests.includes('kind: APIService'))

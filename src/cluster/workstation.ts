@@ -7,6 +7,7 @@ import { kubeadm } from '#kubeadm';
 import { completeKubectl, examplePage, kubectl } from '#kubectl';
 import { commonTools, ssh, sudo } from '#node-tools';
 import { createShellSession, genericPrograms, runInteractive, shell, type Programs, type ShellSession, curlWith, wgetWith } from '#shell';
+import { errorMessage } from '#stdlib';
 import { provideAddonFiles } from './addon-files.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
 import { startAddons } from './ordered-addons.ts';
@@ -176,11 +177,7 @@ function keepHome({ files, clock, telemetry }: Process): void {
     isScheduled = true;
     clock.after(SAVE_MS, () => {
       isScheduled = false;
-      files
-        .sync()
-        .catch((error: unknown) =>
-          telemetry.log('error', `the home directory could not be saved: ${error instanceof Error ? error.message : String(error)}`),
-        );
+      files.sync().catch((error: unknown) => telemetry.log('error', `the home directory could not be saved: ${errorMessage(error)}`));
     });
   });
 }

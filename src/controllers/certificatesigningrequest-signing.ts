@@ -2,6 +2,7 @@
 import type { CertificateSigningRequest } from '#api';
 import { formatTime, isConflict, isNotFound } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
+import { errorMessage } from '#stdlib';
 import { isToBeSigned, planCertificate } from './certificatesigningrequest-signing/plan.ts';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
 
@@ -26,7 +27,7 @@ function signed({ crypto, files, settings, clock }: ManagerContext, csr: Certifi
   try {
     request = crypto.certificateRequestFromPem(atob(csr.spec.request));
   } catch (error) {
-    return fail(`unable to parse csr "${csr.metadata.name}": ${error instanceof Error ? error.message : String(error)}`);
+    return fail(`unable to parse csr "${csr.metadata.name}": ${errorMessage(error)}`);
   }
   const plan = planCertificate(csr, request, clock.wallMs(), authority.notAfterMs);
   if ('problem' in plan) return fail(plan.problem);

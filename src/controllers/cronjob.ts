@@ -2,6 +2,7 @@
 import { parseSchedule, timeZoneNamed, type CronJob, type Job, type Schedule, type TimeZone } from '#api';
 import { asDouble, deepEqual, formatTime, isAlreadyExists, isConflict, isControlledBy, isNotFound, parseTime } from '#apimachinery';
 import { defineController, resources, watchObjects, type EventRecorder, type ReconcileResult, type RestClient } from '#client';
+import { errorMessage } from '#stdlib';
 import { dueTime, hasFailed, isOver, jobOf, referenceOf, reviewJobs } from './cronjob/plan.ts';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
 
@@ -77,7 +78,7 @@ class Pass {
       this.tell('Normal', 'SuccessfulCreate', `Created job ${made.metadata.name}`);
     } catch (error) {
       if (!isAlreadyExists(error)) {
-        this.tell('Warning', 'FailedCreate', `Error creating job: ${error instanceof Error ? error.message : String(error)}`);
+        this.tell('Warning', 'FailedCreate', `Error creating job: ${errorMessage(error)}`);
         throw error;
       }
       // Made in a pass whose end was not written; or it is somebody else's, and this time is passed over.

@@ -2,6 +2,7 @@
 import type { Endpoints, Pod, Service } from '#api';
 import { deepEqual, isAlreadyExists, isConflict, isNotFound } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
+import { errorMessage } from '#stdlib';
 import { hasSelector, inheritedLabels, isPodReady, podsOf, resolvePorts, servicesSelecting } from './services/service-endpoints.ts';
 import type { ManagerController } from './manager/settings.ts';
 import { createTriggerTimes, withTriggerTime } from './services/trigger-time.ts';
@@ -108,12 +109,7 @@ export const endpointsController: ManagerController = defineController({
           if (isConflict(error) || isAlreadyExists(error)) return { requeueAfterMs: BATCH_MS };
           if (isNotFound(error)) return undefined;
           if (service)
-            events.event(
-              service,
-              'Warning',
-              'FailedToUpdateEndpoint',
-              `Failed to update endpoint ${key}: ${error instanceof Error ? error.message : String(error)}`,
-            );
+            events.event(service, 'Warning', 'FailedToUpdateEndpoint', `Failed to update endpoint ${key}: ${errorMessage(error)}`);
           throw error;
         }
         return undefined;

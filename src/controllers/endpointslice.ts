@@ -2,6 +2,7 @@
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '#api';
 import { deepEqual, isAlreadyExists, isConflict, isNotFound, newControllerRef, semanticEqual } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
+import { errorMessage } from '#stdlib';
 import {
   hasSelector,
   inheritedLabels,
@@ -248,7 +249,7 @@ export const endpointSliceController: ManagerController = defineController({
             service,
             'Warning',
             'FailedToUpdateEndpointSlices',
-            `Error updating Endpoint Slices for Service ${key}: ${error instanceof Error ? error.message : String(error)}`,
+            `Error updating Endpoint Slices for Service ${key}: ${errorMessage(error)}`,
           );
           throw error;
         }

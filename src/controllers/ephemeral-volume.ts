@@ -2,6 +2,7 @@
 import type { PersistentVolumeClaim, Pod } from '#api';
 import { isControlledBy, newControllerRef, type KubeObject } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
+import { errorMessage } from '#stdlib';
 import type { ManagerController } from './manager/settings.ts';
 
 /** The claims a pod's ephemeral volumes stand for, with the volumes' names. */
@@ -41,7 +42,7 @@ export const ephemeralVolumeController: ManagerController = defineController({
       try {
         await client.create(resources.persistentvolumeclaims, claim);
       } catch (error) {
-        throw new Error(`create PVC ${claim.metadata.name}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+        throw new Error(`create PVC ${claim.metadata.name}: ${errorMessage(error)}`, { cause: error });
       }
     };
     return {
@@ -58,7 +59,7 @@ export const ephemeralVolumeController: ManagerController = defineController({
           try {
             await provide(pod, claim);
           } catch (error) {
-            const why = `ephemeral volume ${volume}: ${error instanceof Error ? error.message : String(error)}`;
+            const why = `ephemeral volume ${volume}: ${errorMessage(error)}`;
             events.event(pod, 'Warning', 'FailedBinding', why);
             throw new Error(`pod ${key}, ${why}`, { cause: error });
           }

@@ -6,6 +6,7 @@ import type { HorizontalPodAutoscaler } from '#api';
 import { deepEqual, formatTime, isConflict, isNotFound, parseSelector, setCondition, type Condition } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
 import { kindByGroupKind } from '#api';
+import { errorMessage } from '#stdlib';
 import { judgeMetric, type Judged } from './horizontal-pod-autoscaler/metrics.ts';
 import { pace, type Memory, type Paced } from './horizontal-pod-autoscaler/pace.ts';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
@@ -18,8 +19,6 @@ interface Scale {
   readonly spec: { readonly replicas?: number };
   readonly status?: { readonly replicas?: number; readonly selector?: string };
 }
-
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** The path of the target's scale subresource; undefined for a kind nobody serves. */
 function scalePath(autoscaler: HorizontalPodAutoscaler): string | undefined {
@@ -122,8 +121,13 @@ class Pass {
       try {
         await client.json({ method: 'PUT', path, body: { ...scale, spec: { ...scale.spec, replicas: desired } } });
       } catch (error) {
-        events.event(this.autoscaler, 'Warning', 'FailedRescale', `New size: ${desired}; reason: ${why}; error: ${textOf(error)}`);
-        this.say('AbleToScale', 'False', 'FailedUpdateScale', `the HPA controller was unable to update the target scale: ${textOf(error)}`);
+        events.event(this.autoscaler, 'Warning', 'FailedRescale', `New size: ${desired}; reason: ${why}; error: ${errorMessage(error)}`);
+        this.say(
+          'AbleToScale',
+          'False',
+          'FailedUpdateScale',
+          `the HPA controller was unable to update the target scale: ${errorMessage(error)}`,
+        );
         return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, ...(metrics ? { metrics } : {}) };
       }
       this.memory.changes.push({ atMs: nowMs, by: desired - current });
@@ -176,8 +180,13 @@ export const horizontalPodAutoscalerController: ManagerController = defineContro
         if (path === undefined) throw new Error(`no matches for kind "${kind}" in group "${apiVersion}"`);
         found = await new Pass(context, autoscaler, memoryOf(autoscaler), say).run(path);
       } catch (error) {
-        say('AbleToScale', 'False', 'FailedGetScale', `the HPA controller was unable to get the target's current scale: ${textOf(error)}`);
-        events.event(autoscaler, 'Warning', 'FailedGetScale', textOf(error));
+        say(
+          'AbleToScale',
+          'False',
+          'FailedGetScale',
+          `the HPA controller was unable to get the target's current scale: ${errorMessage(error)}`,
+        );
+        events.event(autoscaler, 'Warning', 'FailedGetScale', errorMessage(error));
       }
       const status = statusOf(autoscaler, found, conditions, now);
       if (deepEqual(status, autoscaler.status)) return;

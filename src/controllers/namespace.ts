@@ -5,6 +5,7 @@
 import type { Namespace } from '#api';
 import { asDouble, deepEqual, formatTime, isConflict, isMethodNotSupported, isNotFound, type KubeObject } from '#apimachinery';
 import { defineController, preferredResources, resourcePath, resources, watchObjects, type RestClient, type ServedResource } from '#client';
+import { errorMessage } from '#stdlib';
 import { namespaceConditions, type Remaining } from './namespace/conditions.ts';
 import type { ManagerController } from './manager/settings.ts';
 
@@ -13,8 +14,6 @@ const FINALIZER = 'kubernetes';
 const DELETION_GRACE_MS = 5_000;
 /** How long content with finalizers is taken to need (finalizerEstimateSeconds). It looks again after half of what the slowest needs, and a second. */
 const FINALIZER_SECONDS = 15;
-
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Deletes what a namespace holds of a resource; answers what is left. */
 async function deleteAll(client: RestClient, resource: ServedResource, namespace: string): Promise<readonly KubeObject[]> {
@@ -58,7 +57,7 @@ async function deleteContent(client: RestClient, namespace: string): Promise<Rem
         for (const finalizer of object.metadata.finalizers ?? []) byFinalizer.set(finalizer, (byFinalizer.get(finalizer) ?? 0) + 1);
       }
     } catch (error) {
-      deletionFailures.push(textOf(error));
+      deletionFailures.push(errorMessage(error));
     }
   };
   const isPods = (resource: ServedResource): boolean => resource.group === '' && resource.plural === 'pods';

@@ -10,14 +10,13 @@ import {
   type LabelSelector,
 } from '#apimachinery';
 import { defineController, resources, watchObjects, type EventRecorder, type RestClient } from '#client';
+import { errorMessage } from '#stdlib';
 import { createMissingClaims, keepClaimOwners, type ClaimControl } from './statefulset/claims.ts';
 import { claim, slowStart, watchOwnedPods } from './workloads/pod-control.ts';
 import type { ManagerController } from './manager/settings.ts';
 import { planStatefulSet, statusOf, type StatefulSetPlan } from './statefulset/plan.ts';
 import { isGoing, ordinalOf, ordinalRange, podOf, REVISION } from './statefulset/pods.ts';
 import { keepRevisions, revisionResource, type Revisions } from './statefulset/revisions.ts';
-
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Makes a pod with its claims, of the revision its ordinal is due. */
 async function createPod(control: ClaimControl, set: StatefulSet, ordinal: number, revisions: Revisions): Promise<void> {
@@ -32,7 +31,7 @@ async function createPod(control: ClaimControl, set: StatefulSet, ordinal: numbe
     events.event(set, 'Normal', 'SuccessfulCreate', `create ${subject} successful`);
   } catch (error) {
     // Mostly one of an earlier set of this name that is still going: the next try will find it gone.
-    if (!isAlreadyExists(error)) events.event(set, 'Warning', 'FailedCreate', `create ${subject} failed error: ${textOf(error)}`);
+    if (!isAlreadyExists(error)) events.event(set, 'Warning', 'FailedCreate', `create ${subject} failed error: ${errorMessage(error)}`);
     throw error;
   }
 }
@@ -44,7 +43,7 @@ async function deletePod(client: RestClient, events: EventRecorder, set: Statefu
     events.event(set, 'Normal', 'SuccessfulDelete', `delete ${subject} successful`);
   } catch (error) {
     if (isNotFound(error)) return;
-    events.event(set, 'Warning', 'FailedDelete', `delete ${subject} failed error: ${textOf(error)}`);
+    events.event(set, 'Warning', 'FailedDelete', `delete ${subject} failed error: ${errorMessage(error)}`);
     throw error;
   }
 }

@@ -3,6 +3,7 @@
  * and progress; the cluster is only for listed origins, and for the lab's own, which could reach into the frame anyway.
  */
 import { argumentsFor, methodNamed } from '#bridge';
+import { errorMessage } from '#stdlib';
 import { methods, OPEN_METHODS, type Frame, type FramedPage } from './methods.ts';
 import { platformMessages } from './platforms.ts';
 import { isEnvelope, PROTOCOL, type Envelope, type FrameEvents } from './protocol.ts';
@@ -36,7 +37,6 @@ export interface LinkOptions {
   allowedOrigins(): Promise<readonly string[]>;
 }
 
-const sentenceOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 /** Sandboxed pages and files all have the same origin by name, so it says nothing of them. */
 const isNamed = (origin: string | undefined): origin is string => /^https?:/.test(origin ?? '');
 
@@ -66,7 +66,7 @@ export class ParentLink implements Frame {
       if (++this.#openCalls > OPEN_CALLS_MAX) throw new Error(`${OPEN_CALLS_MAX} calls are waiting for their answers already`);
       this.#post({ tabernetes: PROTOCOL, id, result: (await this.#call(data)) ?? null });
     } catch (error) {
-      this.#post({ tabernetes: PROTOCOL, id, error: sentenceOf(error) });
+      this.#post({ tabernetes: PROTOCOL, id, error: errorMessage(error) });
     } finally {
       this.#openCalls--;
     }
@@ -115,7 +115,7 @@ export class ParentLink implements Frame {
     const origin = this.#origin;
     if (!isNamed(origin)) return 'a file or a sandboxed page has no origin that embed.json could list';
     if (origin === this.#options.ownOrigin) return undefined;
-    const allowed = await (this.#allowed ??= this.#options.allowedOrigins().catch(sentenceOf));
+    const allowed = await (this.#allowed ??= this.#options.allowedOrigins().catch(errorMessage));
     if (typeof allowed === 'string') {
       // The network may be back next time.
       this.#allowed = undefined;

@@ -1,4 +1,5 @@
 /** etcd's own auto-compaction (`--auto-compaction-*`), off unless asked for: Kubernetes' API servers compact by themselves. */
+import { errorMessage } from '#stdlib';
 import type { EtcdConfig } from './config.ts';
 import { isEtcdError } from './errors.ts';
 import type { EtcdMember } from './member.ts';
@@ -17,7 +18,7 @@ function compact(member: EtcdMember, revision: number): void {
       if (!isEtcdError(error, 'compacted'))
         member.telemetry.log('warning', 'failed auto compaction', {
           revision,
-          error: error instanceof Error ? error.message : String(error),
+          error: errorMessage(error),
         });
     },
   );

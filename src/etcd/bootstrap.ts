@@ -5,6 +5,7 @@
 import type { etcd } from '#contracts';
 import { createRpcClient, type Clock, type Crypto, type DialOptions, type Network, type Telemetry } from '#host';
 import type { Entry, HardState, Snapshot } from '#raft';
+import { errorMessage } from '#stdlib';
 import type { EtcdConfig } from './config.ts';
 import type { DataDirectory } from './data-directory.ts';
 import { clusterIdOf, memberIdOf, urlTarget } from './identity.ts';
@@ -59,7 +60,7 @@ async function askMembers(parts: BootstrapParts, peerUrls: readonly string[]): P
       try {
         return await client.call<PeerMembers>('Raft/Members', {}, { timeoutMs: MEMBERS_TIMEOUT_MS });
       } catch (error) {
-        telemetry.log('warning', 'failed to get cluster response', { url, error: error instanceof Error ? error.message : String(error) });
+        telemetry.log('warning', 'failed to get cluster response', { url, error: errorMessage(error) });
         return undefined;
       } finally {
         client.close();

@@ -5,6 +5,7 @@
 import type { etcd, raftPeer } from '#contracts';
 import type { Clock, Random, RpcCall, Telemetry } from '#host';
 import type { Message, RaftNode, ReadState, Ready } from '#raft';
+import { errorMessage } from '#stdlib';
 import { SimpleTokens } from './auth/simple-tokens.ts';
 import { timeoutCause } from './connectivity.ts';
 import { EntryApplier, type ApplyListener } from './entry-applier.ts';
@@ -378,7 +379,7 @@ export class EtcdMember {
 
   /** The member cannot go on. */
   fatal(message: string, error: unknown): void {
-    this.telemetry.log('error', message, { error: error instanceof Error ? error.message : String(error) });
+    this.telemetry.log('error', message, { error: errorMessage(error) });
     this.#parts.lifecycle.end('STOP');
     this.stop(1);
   }

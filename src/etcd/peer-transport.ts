@@ -6,6 +6,7 @@
 import type { raftPeer } from '#contracts';
 import { createRpcClient, type Clock, type DialOptions, type Network, type Random, type RpcClient, type RpcStream } from '#host';
 import type { Message, RaftId } from '#raft';
+import { errorMessage } from '#stdlib';
 import { isEtcdError } from './errors.ts';
 import { urlTarget } from './identity.ts';
 
@@ -99,7 +100,7 @@ class Peer {
     this.#attempt++;
     this.#dropConnection();
     if (isEtcdError(error, 'memberRemoved')) return this.events.removed();
-    this.events.warning('lost TCP streaming connection with remote peer', this.id, error instanceof Error ? error.message : String(error));
+    this.events.warning('lost TCP streaming connection with remote peer', this.id, errorMessage(error));
     const pauseMs = this.#redialMs * (0.75 + this.settings.random.next() / 2);
     this.#redialMs = Math.min(this.#redialMs * 2, REDIAL_MS_MAX);
     this.settings.clock.after(pauseMs, () => this.#connect());

@@ -15,6 +15,7 @@ import {
   type RpcClient,
   type RpcService,
 } from '#host';
+import { errorMessage } from '#stdlib';
 import { parseEtcdFlags, type EtcdConfig, type TlsFiles } from './config.ts';
 import { urlTarget } from './identity.ts';
 import { insideOf } from './inside.ts';
@@ -145,8 +146,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   const inside = { ...started, watch, register, snapshotCount: config.snapshotCount };
   telemetry.onInspect((question) => insideOf(inside, question as etcdInside.Question | undefined));
   const callers = new Callers(member, config.clientTls.clientCertAuth);
-  const onFault = (error: unknown): void =>
-    telemetry.log('error', 'failed to serve a request', { error: error instanceof Error ? error.message : String(error) });
+  const onFault = (error: unknown): void => telemetry.log('error', 'failed to serve a request', { error: errorMessage(error) });
   begun.resolve(peerService(member, settings));
   for (const url of config.listenMetricsUrls) {
     const { address, port, isTls } = urlTarget(url);
@@ -188,7 +188,7 @@ async function shutDown(process: Process, member: EtcdMember, signal: string): P
     try {
       await member.moveLeader(target.id);
     } catch (error) {
-      process.telemetry.log('warning', 'leadership transfer failed', { error: error instanceof Error ? error.message : String(error) });
+      process.telemetry.log('warning', 'leadership transfer failed', { error: errorMessage(error) });
     }
   }
   member.stop(0);
@@ -201,7 +201,7 @@ async function shutDown(process: Process, member: EtcdMember, signal: string): P
 export const etcd: Program = async (started) => {
   const process = withLogLines(started);
   const fail = async (message: string, error: unknown): Promise<number> => {
-    const text = error instanceof Error ? error.message : String(error);
+    const text = errorMessage(error);
     started.telemetry.log('error', message, { error: text });
     await process.stderr.write(logLine('fatal', process.clock.wallMs(), message, { error: text }));
     return 1;

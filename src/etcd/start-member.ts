@@ -1,6 +1,7 @@
 /** Puts a member together from its configuration, its disk and its network, and keeps its clock ticking. */
 import type { DialOptions, Process } from '#host';
 import { create } from '#raft';
+import { errorMessage } from '#stdlib';
 import { bootstrap, type Bootstrap } from './bootstrap.ts';
 import type { EtcdConfig } from './config.ts';
 import { openDataDirectory, type DataDirectory } from './data-directory.ts';
@@ -132,7 +133,7 @@ async function publish(process: MemberGround, member: EtcdMember): Promise<void>
       return;
     } catch (error) {
       process.telemetry.log('warning', 'failed to publish local member to cluster through raft', {
-        error: error instanceof Error ? error.message : String(error),
+        error: errorMessage(error),
       });
       await process.clock.sleep(member.settings.heartbeatMs);
     }
@@ -205,9 +206,9 @@ export async function runMember(
       applied: (readStates) => member.roundApplied(readStates),
       appending: (entries) => traceAppend(member, entries),
       synced: (durationMs) => {
-member.metrics.walFsync.observe(durationMs / 1000);
-warnOfSync(durationMs);
-},
+        member.metrics.walFsync.observe(durationMs / 1000);
+        warnOfSync(durationMs);
+      },
       snapshotSaved: (index) => telemetry.log('info', 'saved snapshot', { 'snapshot-index': index }),
       nowMs: () => clock.monotonicMs(),
       yield: () => process.yield(),

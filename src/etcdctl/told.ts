@@ -2,6 +2,7 @@
 import type { etcd } from '#contracts';
 import type { EtcdClient } from '#etcd/client';
 import type { Attributes, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 
 /** Calls of one client that are told: `check perf` makes thousands. */
 const TOLD_MAX = 20;
@@ -39,7 +40,7 @@ export function toldClient(client: EtcdClient, telemetry: Telemetry): EtcdClient
         span.end(answered?.(response));
         return response;
       } catch (error) {
-        span.end({ 'error.message': error instanceof Error ? error.message : String(error) });
+        span.end({ 'error.message': errorMessage(error) });
         throw error;
       }
     };

@@ -3,6 +3,7 @@
  * Machines of the lab are set up by provisioning; this is for looking and for doing the same by hand.
  */
 import { parseFlags, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { CommandError, type UnitControl } from './command-error.ts';
 import { COMMON_SWITCHES, COMMON_VALUES, type KubeadmCommand } from './commands/command.ts';
 import { commands } from './commands/index.ts';
@@ -96,7 +97,7 @@ export const kubeadmWith =
       return 0;
     } catch (error) {
       await process.stderr.write(
-        `${error instanceof Error ? error.message : String(error)}\n${error instanceof CommandError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
+        `${errorMessage(error)}\n${error instanceof CommandError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
       );
       return 1;
     }

@@ -2,6 +2,7 @@
 import { RequestError } from '#client';
 import { NetworkError } from '#host';
 import { StatusError } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 
 /** A failure of kubectl itself: `error: message`. */
 export class CommandError extends Error {
@@ -44,7 +45,7 @@ export class CodedError extends Error {
     override readonly cause: unknown,
     readonly exitCode: number,
   ) {
-    super(cause instanceof Error ? cause.message : String(cause));
+    super(errorMessage(cause));
   }
 }
 
@@ -64,7 +65,7 @@ export class WrappedError extends Error {
     readonly prefix: string,
     override readonly cause: unknown,
   ) {
-    super(`${prefix}: ${cause instanceof Error ? cause.message : String(cause)}`);
+    super(`${prefix}: ${errorMessage(cause)}`);
     this.name = 'WrappedError';
   }
 }
@@ -72,7 +73,7 @@ export class WrappedError extends Error {
 /** Several failures told one after the other. */
 export class ErrorList extends Error {
   constructor(readonly errors: readonly unknown[]) {
-    super(errors.map((error) => (error instanceof Error ? error.message : String(error))).join('\n'));
+    super(errors.map((error) => errorMessage(error)).join('\n'));
   }
 }
 
@@ -100,7 +101,7 @@ export function errorText(error: unknown): string {
     const invalid = error === root ? invalidText(root) : undefined;
     if (invalid) return invalid;
     if (error instanceof WrappedError && root.status.reason === 'Invalid') return invalidText(root) ?? error.message;
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessage(error);
     const { reason, status } = root.status;
     if (status && status !== 'Failure') return `error: ${message}`;
     if (reason === 'Unauthorized') return 'error: You must be logged in to the server (Unauthorized)';
@@ -108,7 +109,7 @@ export function errorText(error: unknown): string {
   }
   if (root instanceof RequestError) return requestErrorText(root);
   if (error instanceof UsageError) return `error: ${error.message}\nSee '${error.commandPath} -h' for help and examples`;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorMessage(error);
   return message.startsWith('error: ') ? message : `error: ${message}`;
 }
 

@@ -1,5 +1,6 @@
 /** Command-line flags as kubectl reads them (spf13/pflag): long and short forms, defaults without a value, typed values and their error texts. */
 import { parseDuration } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 
 /** What a flag holds. `list` repeats and splits at commas (stringSlice), `array` repeats and does not (stringArray). */
 export type FlagType = 'string' | 'bool' | 'int' | 'duration' | 'list' | 'array';
@@ -64,7 +65,7 @@ function checkValue(spec: FlagSpec, value: string): string {
     try {
       parseDuration(value);
     } catch (error) {
-      return refuse(error instanceof Error ? error.message : String(error));
+      return refuse(errorMessage(error));
     }
   }
   return value;

@@ -2,6 +2,7 @@
 import { restClient, restConfigOf, statusErrorOf, type RawRequest, type RestClient, type RestConfig } from '#client';
 import { header, type HttpResponse, type Process, type Program } from '#host';
 import { failure, isStatus, parseJson, StatusError } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import { createDiscovery, type Discovery } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
@@ -167,7 +168,7 @@ export function openSession(process: Process, flags: Flags, program?: Program): 
         return parseJson(text) as T;
       } catch (error) {
         throw new CommandError(
-          `couldn't get version/kind; json parse error: ${error instanceof Error ? error.message : String(error)} (${header(response.headers, 'content-type') ?? ''})`,
+          `couldn't get version/kind; json parse error: ${errorMessage(error)} (${header(response.headers, 'content-type') ?? ''})`,
         );
       }
     },

@@ -2,6 +2,7 @@
 import type { Container, Pod } from '#api';
 import { formatDuration } from '#apimachinery';
 import { RpcError } from '#host';
+import { errorMessage } from '#stdlib';
 import { keyedBackOff, type KeyedBackOff } from './back-off.ts';
 import { containerConfigOf } from './container-config.ts';
 import { podLogDirectory } from './container-logs.ts';
@@ -81,7 +82,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
       }
       if (error instanceof ContainerConfigError || error instanceof MountError) return failed('CreateContainerConfigError', error.message);
       if (error instanceof RpcError) return failed('CreateContainerError', rpcText(error, true));
-      return failed('CreateContainerConfigError', error instanceof Error ? error.message : String(error));
+      return failed('CreateContainerConfigError', errorMessage(error));
     }
     try {
       await cri.startContainer(containerId);

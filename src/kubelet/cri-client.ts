@@ -1,6 +1,7 @@
 /** The kubelet's side of the CRI: typed calls, and what runs of each pod in one view. */
 import type { cri } from '#contracts';
 import { createRpcClient, RpcError, type Process, type RpcClient, type RpcStream } from '#host';
+import { errorMessage } from '#stdlib';
 
 /** Labels and annotations by which the kubelet knows its containers again. */
 export const LABEL_POD_NAME = 'io.kubernetes.pod.name';
@@ -53,7 +54,7 @@ export interface CriClient {
 
 /** An error of the runtime as gRPC prints it; the code Unknown is left out where the kubelet strips it. */
 export function rpcText(error: unknown, stripUnknown = false): string {
-  if (!(error instanceof RpcError)) return error instanceof Error ? error.message : String(error);
+  if (!(error instanceof RpcError)) return errorMessage(error);
   return stripUnknown && error.code === 'Unknown' ? error.message : `rpc error: code = ${error.code} desc = ${error.message}`;
 }
 

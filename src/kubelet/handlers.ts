@@ -2,6 +2,7 @@
 import type { Container, LifecycleHandler, Pod, Probe } from '#api';
 import { asDouble } from '#apimachinery';
 import { createHttpClient, createRpcClient, NetworkError, RpcError, type HttpClient } from '#host';
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import { rpcText } from './cri-client.ts';
 
@@ -21,7 +22,7 @@ function portOf(port: string | number | undefined, container: Container): number
 const OUTPUT_MAX = 10 * 1024;
 
 function dialFailure(error: unknown, host: string, port: number): string {
-  if (!(error instanceof NetworkError)) return error instanceof Error ? error.message : String(error);
+  if (!(error instanceof NetworkError)) return errorMessage(error);
   if (error.code === 'ETIMEDOUT') return `dial tcp ${host}:${port}: i/o timeout`;
   if (error.message.startsWith('dial ')) return error.message;
   return `dial tcp ${host}:${port}: ${error.code === 'ECONNREFUSED' ? 'connect: connection refused' : error.message}`;

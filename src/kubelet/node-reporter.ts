@@ -3,6 +3,7 @@ import type { Lease, Node } from '#api';
 import { findCondition, formatMicroTime, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
 import { resources } from '#client';
 import type { cri } from '#contracts';
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import { provideCsiNode } from './csi-node.ts';
 import { differsBeyondHeartbeat, initialNode, networkProblemOf, nodeStatusOf, type NodeObservation } from './node-status.ts';
@@ -68,7 +69,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
       const runtime = lastRuntime();
       return { nowMs: clock.wallMs(), runtime, runtimeVersion: version.runtimeVersion.replace(/^v/, ''), images, pressures: pressures() };
     } catch (error) {
-      telemetry.log('error', `Container runtime sanity check failed: ${error instanceof Error ? error.message : String(error)}`);
+      telemetry.log('error', `Container runtime sanity check failed: ${errorMessage(error)}`);
       return { nowMs: clock.wallMs(), runtime: lastRuntime(), runtimeVersion: 'Unknown', images: [], pressures: pressures() };
     }
   };
@@ -101,7 +102,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
         recorder.event(nodeSubject, 'Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
         return;
       } catch (error) {
-        telemetry.log('warning', `Unable to register node with API server: ${error instanceof Error ? error.message : String(error)}`);
+        telemetry.log('warning', `Unable to register node with API server: ${errorMessage(error)}`);
         await clock.sleep(delayMs);
       }
     }
@@ -150,7 +151,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
       try {
         await work();
       } catch (error) {
-        telemetry.log('error', `${what}: ${error instanceof Error ? error.message : String(error)}`);
+        telemetry.log('error', `${what}: ${errorMessage(error)}`);
       }
       await clock.sleep(Math.max(1, periodMs - (clock.monotonicMs() - startedMs)));
     }
@@ -163,14 +164,12 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
       try {
         await checkRuntime();
       } catch (error) {
-        telemetry.log('error', `Container runtime sanity check failed: ${error instanceof Error ? error.message : String(error)}`);
+        telemetry.log('error', `Container runtime sanity check failed: ${errorMessage(error)}`);
       }
       wasEverReady ||= isNetworkReady();
       const now = JSON.stringify(lastRuntime());
       if (client && uid && before !== now) {
-        await report().catch((error: unknown) =>
-          telemetry.log('error', `Error updating node status, will retry: ${error instanceof Error ? error.message : String(error)}`),
-        );
+        await report().catch((error: unknown) => telemetry.log('error', `Error updating node status, will retry: ${errorMessage(error)}`));
       }
       before = now;
       await clock.sleep(wasEverReady ? RUNTIME_CHECK_MS : FIRST_RUNTIME_CHECK_MS);
@@ -185,9 +184,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
     nodeUid: () => uid,
     reportNow() {
       if (!client || !uid) return;
-      report().catch((error: unknown) =>
-        telemetry.log('error', `Error updating node status, will retry: ${error instanceof Error ? error.message : String(error)}`),
-      );
+      report().catch((error: unknown) => telemetry.log('error', `Error updating node status, will retry: ${errorMessage(error)}`));
     },
     start() {
       void watchRuntime();

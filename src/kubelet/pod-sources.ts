@@ -1,6 +1,7 @@
 /** Where pods come from: the API (those bound to this node) and files; and what becomes of pods no source knows any more. */
 import type { Pod } from '#api';
 import { createInformer, resources, type Lister } from '#client';
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import type { RuntimePod } from './cri-client.ts';
 import { LABEL_CONTAINER_NAME } from './cri-client.ts';
@@ -95,7 +96,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
       }
       for (const pod of lister?.list() ?? []) if (isMirrorPod(pod) && !staticByName(fullName(pod)) && filesRead) await mirrors.remove(pod);
     } catch (error) {
-      telemetry.log('warning', `Failed creating a mirror pod: ${error instanceof Error ? error.message : String(error)}`);
+      telemetry.log('warning', `Failed creating a mirror pod: ${errorMessage(error)}`);
       clock.after(MIRROR_RETRY_MS, () => void syncMirrors());
     } finally {
       syncingMirrors = false;
@@ -163,7 +164,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
       }
     } catch (error) {
       mayHaveOrphans = true;
-      telemetry.log('warning', `Failed cleaning pods: ${error instanceof Error ? error.message : String(error)}`);
+      telemetry.log('warning', `Failed cleaning pods: ${errorMessage(error)}`);
     }
   };
   return {

@@ -2,6 +2,7 @@
 import type { Pod } from '#api';
 import { RpcError, type Stop } from '#host';
 import { podMachine, startActor, type PodEvent } from '#lifecycle';
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import type { RuntimePod } from './cri-client.ts';
 import type { Rejection } from './eviction/thresholds.ts';
@@ -92,7 +93,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
         else retryMs = await options.sync(worker.record);
       } catch (error) {
         // The runtime (or the API, while a token is asked for) was away: the state is looked at anew later.
-        const text = error instanceof Error ? error.message : String(error);
+        const text = errorMessage(error);
         telemetry.log('error', `Error syncing pod, skipping: ${text}`, { podUID: uid });
         if (!(error instanceof RpcError)) telemetry.log('error', `unexpected: ${error instanceof Error ? (error.stack ?? text) : text}`);
         retryMs = RUNTIME_RETRY_MS;

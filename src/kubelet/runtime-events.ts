@@ -1,4 +1,5 @@
 /** The runtime's container events (evented PLEG, KEP-3386), with a relist whenever the stream broke: after it nobody knows what was missed. */
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 
 const RETRY_MS = 1_000;
@@ -20,10 +21,7 @@ export function followRuntime(context: KubeletContext, wake: (uid: string | unde
           if (event.podUid) wake(event.podUid);
         }
       } catch (error) {
-        process.telemetry.log(
-          'warning',
-          `Evented PLEG: failed to get container events: ${error instanceof Error ? error.message : String(error)}`,
-        );
+        process.telemetry.log('warning', `Evented PLEG: failed to get container events: ${errorMessage(error)}`);
       }
       changed(undefined);
       await process.clock.sleep(RETRY_MS);

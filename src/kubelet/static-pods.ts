@@ -6,6 +6,7 @@ import { applyPodDefaults, type Pod } from '#api';
 import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
 import { readYaml, resources, whyUnreadable } from '#client';
 import type { Crypto, Files, Stop } from '#host';
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 
 /** Annotations of static and mirror pods. */
@@ -99,7 +100,7 @@ export function watchManifests(
       try {
         pod = podOfManifest(text, path, settings.nodeName, process.crypto, clock.wallMs());
       } catch (error) {
-        const reason = error instanceof Error ? error.message : String(error);
+        const reason = errorMessage(error);
         onBroken(path, `${path}: couldn't parse as pod(${reason}), please check config file`);
       }
       seen.set(path, { text, pod });

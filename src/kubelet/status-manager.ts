@@ -2,6 +2,7 @@
 import type { Pod, PodStatus } from '#api';
 import { isConflict, isNotFound, StatusError } from '#apimachinery';
 import { resources, type RestClient } from '#client';
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import { mergedConditions } from './pod-status.ts';
 
@@ -86,7 +87,7 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
         const status = statuses.get(uid);
         if (!(await sendOnce(uid, status)) || statuses.get(uid) === status) pending.delete(uid);
       } catch (error) {
-        telemetry.log('warning', `Failed to update status for pod: ${error instanceof Error ? error.message : String(error)}`, {
+        telemetry.log('warning', `Failed to update status for pod: ${errorMessage(error)}`, {
           podUID: uid,
         });
         await clock.sleep(RETRY_MS);
@@ -120,7 +121,7 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
           return;
         } catch (error) {
           if (error instanceof StatusError && (isNotFound(error) || isConflict(error))) return;
-          telemetry.log('warning', `Failed to delete status for pod: ${error instanceof Error ? error.message : String(error)}`, {
+          telemetry.log('warning', `Failed to delete status for pod: ${errorMessage(error)}`, {
             podUID: uid ?? '',
           });
           await clock.sleep(RETRY_MS);

@@ -9,6 +9,7 @@ import { createConnections } from './connections.ts';
 import { createEvents, tellWork } from './events.ts';
 import { LabError, remarksOn, remarksOnAddons, toldOf } from './facts.ts';
 import { faultActs } from '#lab/faults';
+import { errorMessage } from '#stdlib';
 import type { ClusterSpec } from './cluster-spec.ts';
 import type { Lab } from './lab.ts';
 import { completeSpec, freshWallMs, InvalidSpecError, type LabOptions } from './lab-options.ts';
@@ -22,8 +23,6 @@ import { beginLoad, copyDisks, finishLoad, stateAfter } from './save-and-load.ts
 import { checkSaved, type SavedCluster } from './saved-cluster.ts';
 import { createTerminals } from './terminals.ts';
 import { survives, type TopologyFacts } from './topology.ts';
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 class RunningLab implements Lab {
   readonly version: string;
@@ -102,7 +101,7 @@ class RunningLab implements Lab {
     this.#ready = this.#bootAll(generation);
     this.#ready.catch((error: unknown) => {
       if (generation === this.#generation)
-        this.#events.emit('error', error instanceof LabError ? toldOf(error.fact) : { message: messageOf(error) });
+        this.#events.emit('error', error instanceof LabError ? toldOf(error.fact) : { message: errorMessage(error) });
     });
   }
 

@@ -1,5 +1,6 @@
 /** The lab's events: typed listeners by name, called in the order they came. A listener that throws is told about as an error event, and harms no other. */
 import type { management } from '#contracts';
+import { errorMessage } from '#stdlib';
 import type { LabEvents } from './lab.ts';
 
 /** An emitter over LabEvents. */
@@ -24,7 +25,7 @@ export function createEvents(): Events {
           (listener as (event: unknown) => void)(event);
         } catch (error) {
           if (type === 'error') throw error;
-          events.emit('error', { message: `a listener of "${type}" failed: ${error instanceof Error ? error.message : String(error)}` });
+          events.emit('error', { message: `a listener of "${type}" failed: ${errorMessage(error)}` });
         }
       }
     },

@@ -1,5 +1,6 @@
 /** `lab.fetch`: the Kubernetes REST API with the signature of the platform's own fetch, sent from the workstation. */
 import type { workstation } from '#contracts';
+import { errorMessage } from '#stdlib';
 
 /** Where requests go when they name no host. */
 const ORIGIN = 'https://10.0.0.10:6443';
@@ -99,7 +100,7 @@ async function send(
       .then(
         () => request.signal.aborted || controller?.close(),
         (error: unknown) => {
-          const failure = new TypeError(error instanceof Error ? error.message : String(error));
+          const failure = new TypeError(errorMessage(error));
           reject(failure);
           if (!request.signal.aborted) controller?.error(failure);
         },

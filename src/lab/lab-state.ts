@@ -1,4 +1,5 @@
 /** What the data centre remembers, as it is now: changes count at once, and are stored in the order they came. */
+import { errorMessage } from '#stdlib';
 import type { Events } from './events.ts';
 import { toldOf } from './facts.ts';
 import type { LabStore, StoredLab } from './lab-store.ts';
@@ -40,9 +41,7 @@ export function createLabState(store: LabStore, stored: StoredLab, events: Event
       const write = (): Promise<void> | undefined => (before === replaced ? store.save(kept) : undefined);
       const saved = saving.then(write, write);
       saving = saved;
-      saved.catch((error: unknown) =>
-        events.emit('error', toldOf({ what: 'not-stored', reason: error instanceof Error ? error.message : String(error) })),
-      );
+      saved.catch((error: unknown) => events.emit('error', toldOf({ what: 'not-stored', reason: errorMessage(error) })));
       return saved;
     },
   };

@@ -3,6 +3,7 @@
  * and counts only as long as nothing newer is stored of its machine.
  */
 import type { management, workstation } from '#contracts';
+import { errorMessage } from '#stdlib';
 import type { PlannedMachine } from './cluster-spec.ts';
 import { LabError } from './facts.ts';
 import type { LabOptions } from './lab-options.ts';
@@ -109,7 +110,7 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
           cutOff(name);
           roster.setState(name, 'down');
         }
-        const reason = error instanceof Error ? error.message : String(error);
+        const reason = errorMessage(error);
         throw new LabError({ what: 'not-booted', machine: name, reason }, { cause: error });
       })
       .finally(() => {

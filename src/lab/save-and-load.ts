@@ -3,6 +3,7 @@
  * so a load keeps a journal: one write of the lab's state decides between the old cluster and the new, whenever the tab may end.
  */
 import type { management } from '#contracts';
+import { errorMessage } from '#stdlib';
 import type { PlannedMachine } from './cluster-spec.ts';
 import { LabError } from './facts.ts';
 import type { LabOptions } from './lab-options.ts';
@@ -60,7 +61,7 @@ export async function beginLoad(
     await commit();
   } catch (cause) {
     await dataCentre.wipe(cluster, [JOURNAL, ROOM]);
-    throw new LabError({ what: 'not-loaded', reason: cause instanceof Error ? cause.message : String(cause) }, { cause });
+    throw new LabError({ what: 'not-loaded', reason: errorMessage(cause) }, { cause });
   }
 }
 
@@ -77,6 +78,6 @@ export async function finishLoad(
     await done();
     await dataCentre.wipe(cluster, [JOURNAL]);
   } catch (cause) {
-    throw new LabError({ what: 'load-unfinished', reason: cause instanceof Error ? cause.message : String(cause) }, { cause });
+    throw new LabError({ what: 'load-unfinished', reason: errorMessage(cause) }, { cause });
   }
 }

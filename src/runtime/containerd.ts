@@ -4,6 +4,7 @@
  */
 import type { cri } from '#contracts';
 import { RpcError, serveRpc, type Process, type Program, type RpcClient, type RpcService, type RpcStream } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Catalogue } from './catalogue.ts';
 import type { Cni } from './cni.ts';
 import { createContainerService, type ContainerService } from './container-service.ts';
@@ -38,11 +39,7 @@ const openStores = ({ files, telemetry, clock }: Process) => {
   };
   const sync = (): void => {
     isDue = false;
-    files
-      .sync()
-      .catch((error: unknown) =>
-        telemetry.log('warning', `metadata not synced: ${error instanceof Error ? error.message : String(error)}`),
-      );
+    files.sync().catch((error: unknown) => telemetry.log('warning', `metadata not synced: ${errorMessage(error)}`));
   };
   const podOf = ({ config }: SandboxRecord | ContainerRecord): string | undefined => podUidOf(config.labels);
   return {

@@ -1,5 +1,6 @@
 /** What containerd writes into its log about the CRI calls that change something, in its own words: when one comes and when it has been done. */
 import type { RpcService, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 import type {
   ContainerReference,
   CreateContainerRequest,
@@ -67,7 +68,7 @@ export function withLog(service: RpcService, telemetry: Telemetry): RpcService {
         telemetry.log('info', words.answer?.(answer as never) ?? `${words.call} returns successfully`);
         return answer;
       } catch (error) {
-        telemetry.log('error', `${words.call} failed`, { error: error instanceof Error ? error.message : String(error) });
+        telemetry.log('error', `${words.call} failed`, { error: errorMessage(error) });
         throw error;
       }
     };

@@ -1,6 +1,7 @@
 /** The front door of scheduler: kube-scheduler as a program, and its plugins. */
 import { klogTelemetry, runLeaderComponent } from '#client';
 import { parseFlags, type Process, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { readConfiguration, type Configuration } from './configuration.ts';
 import { startScheduler } from './scheduler.ts';
 export { plugins } from './plugins/index.ts';
@@ -28,7 +29,7 @@ export const kubeScheduler: Program = (process) => {
   try {
     configuration = configurationOf(process);
   } catch (error) {
-    klogTelemetry(process).log('error', `"command failed" err=${JSON.stringify(error instanceof Error ? error.message : String(error))}`);
+    klogTelemetry(process).log('error', `"command failed" err=${JSON.stringify(errorMessage(error))}`);
     return Promise.resolve(1);
   }
   // The last word counts: flags of the election go before the file, the file goes before --kubeconfig.

@@ -6,6 +6,7 @@ import type { Node, Pod } from '#api';
 import { formatTime } from '#apimachinery';
 import { resources, type RestClient, type SeriesEventRecorder } from '#client';
 import type { Clock, Histogram, Counter, Random, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 import type { SchedulerCache } from './cache.ts';
 import { fitMessage } from './fit-message.ts';
 import type { CycleState, PluginStatus, QueuedPod } from './framework.ts';
@@ -116,10 +117,7 @@ async function handleFailure(
   try {
     await patchCondition(scheduler, pod, reason, message, nominatedNodeName);
   } catch (error) {
-    telemetry.log(
-      'error',
-      `Error updating pod pod="${pod.metadata.namespace}/${pod.metadata.name}" err="${error instanceof Error ? error.message : String(error)}"`,
-    );
+    telemetry.log('error', `Error updating pod pod="${pod.metadata.namespace}/${pod.metadata.name}" err="${errorMessage(error)}"`);
   }
 }
 
@@ -212,7 +210,7 @@ export async function scheduleOne(scheduler: SchedulerState, queued: QueuedPod):
       telemetry.log('error', `binding cycle of pod "${key}" failed: ${String(error)}`),
     );
   } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
+    const text = errorMessage(error);
     telemetry.log('error', `Error scheduling pod; retrying pod="${key}" err="${text}"`);
     metrics.attempts.add(1, 'error', profile.schedulerName);
     await handleFailure(scheduler, current, 'SchedulerError', text, new Set());

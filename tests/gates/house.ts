@@ -7,6 +7,7 @@ const words = ['apimachinery', 'api', 'client', 'host'] as const;
 
 /** Rooms that any room of the list may enter, by the front door. A right that nobody uses is taken back. */
 export const mayEnter: Readonly<Record<string, readonly string[]>> = {
+  stdlib: [],
   apimachinery: [],
   raft: [],
   lifecycle: [],
@@ -52,6 +53,9 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   main: ['lab', 'lessons', 'tab', 'ui', 'bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts'],
 };
+
+/** Every folder may import the standard library and its parts, so the table above doesn't list them. */
+export const isStandardLibrary = (room: string): boolean => room === 'stdlib' || room.startsWith('stdlib/');
 
 /** Rooms inside another folder (a folder, or one file): they may use the enclosing folder's own files where true, and never the other way round. */
 export const innerRooms: Readonly<Record<string, { readonly mayUseEnclosing: boolean }>> = {

@@ -1,7 +1,7 @@
 /** Who imports whom: the table of house.ts, front doors only, packages only where they have a reason. */
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { innerRooms, mayEnter, packages } from './house.ts';
+import { innerRooms, isStandardLibrary, mayEnter, packages } from './house.ts';
 import { at, walk, type SourceFile } from './source.ts';
 
 /** One import of a file. */
@@ -62,6 +62,7 @@ function doorProblem(room: string, specifier: string, doors: readonly string[]):
   const target = specifier.slice(1);
   if (!doors.includes(specifier)) return `knocks at "${specifier}", which is no front door`;
   if (target === room) return `enters its own folder by "${specifier}"; inside a folder use relative imports`;
+  if (isStandardLibrary(target) && !isStandardLibrary(room)) return undefined;
   return mayEnter[room]?.includes(target) ? undefined : `${room} may not import ${target}`;
 }
 

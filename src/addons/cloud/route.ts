@@ -2,6 +2,7 @@
 import type { Node } from '#api';
 import { resources, watchObjects, type Controller } from '#client';
 import { cidrContains } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Cloud, CloudRoute } from './cloud-api.ts';
 import { instanceNameOf, tellOfRoute } from './cloud-nodes.ts';
 
@@ -24,7 +25,7 @@ export const routeController = (clusterCidr: string): Controller<Cloud> => ({
         telemetry.log('info', `Created route for node ${node.metadata.name} ${route.cidr} with hint ${route.name}`);
         return 'created';
       } catch (error) {
-        const why = error instanceof Error ? error.message : String(error);
+        const why = errorMessage(error);
         events.event(
           node,
           'Warning',

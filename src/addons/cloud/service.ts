@@ -2,6 +2,7 @@
 import type { Node, Service } from '#api';
 import { deepEqual, isNotFound, objectKey } from '#apimachinery';
 import { resources, watchObjects, type Controller, type ControllerContext } from '#client';
+import { errorMessage } from '#stdlib';
 import type { Balancer, Cloud } from './cloud-api.ts';
 import { hasTaint, instanceNameOf } from './cloud-nodes.ts';
 
@@ -103,7 +104,7 @@ export const serviceController: Controller<Cloud> = {
           } else if (last || (hasFinalizer(service) && !service.spec?.loadBalancerClass)) await cleanUp(context, service);
         } catch (error) {
           if (!order && isNotFound(error)) return;
-          const why = `failed to ${order ? 'ensure' : 'delete'} load balancer: ${error instanceof Error ? error.message : String(error)}`;
+          const why = `failed to ${order ? 'ensure' : 'delete'} load balancer: ${errorMessage(error)}`;
           events.event(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${why}`);
           throw error;
         }

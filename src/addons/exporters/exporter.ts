@@ -1,13 +1,27 @@
 /** What the programs that Prometheus scrapes have in common: flags, a port, a log, and an end. */
 import { inClusterConfig, klogTelemetry, restClient, type RestClient } from '#client';
-import { listenHttp, parseFlags, type Flags, type HttpAnswer, type HttpHandler, type ListenOptions, type Process, type Program } from '#host';
+import {
+  listenHttp,
+  parseFlags,
+  type Flags,
+  type HttpAnswer,
+  type HttpHandler,
+  type ListenOptions,
+  type Process,
+  type Program,
+} from '#host';
+import { errorMessage } from '#stdlib';
 
 /** An answer in plain text. */
-export const plain = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
+export const plain = (status: number, body: string): HttpAnswer => ({
+  status,
+  headers: [['content-type', 'text/plain; charset=utf-8']],
+  body,
+});
 
 /** Writes a line of the container's log. */
 export const logError = (process: Process, error: unknown, prefix = ''): void =>
-  klogTelemetry(process).log('error', prefix + (error instanceof Error ? error.message : String(error)));
+  klogTelemetry(process).log('error', prefix + errorMessage(error));
 
 /** A client with the pod's service account. Throws where the pod has none. */
 export const clientOf = ({ network, clock, files, env, crypto, name }: Process): RestClient =>

@@ -3,6 +3,7 @@ import type { Secret } from '#api';
 import { isNotFound, type KubeObject } from '#apimachinery';
 import { resources, type Resource, type RestClient } from '#client';
 import { parseFlags, type CertificateTemplate, type Flags, type Identity, type Process, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { clientOf } from '../exporters/exporter.ts';
 
 const VALID_MS = 10 * 365 * 86_400_000;
@@ -74,7 +75,7 @@ export const webhookCertgen: Program = async (process) => {
     await log('info', await done);
     return 0;
   } catch (error) {
-    await log('fatal', error instanceof Error ? error.message : String(error));
+    await log('fatal', errorMessage(error));
     return 1;
   }
 };

@@ -1,6 +1,7 @@
 /** The node-level logging agent of "Logging Architecture": ships the node's container logs to the store in batches, and tells it what was lost. */
 import { createHttpClient, lookUp, type Flags, type HttpClient, type Process, type Program } from '#host';
-import { bytesOf, runDaemon, say, textOf } from './daemon.ts';
+import { errorMessage } from '#stdlib';
+import { bytesOf, runDaemon, say } from './daemon.ts';
 import { GAPS_MAX, HEARTBEAT_MS, type Gap, type Push } from './push.ts';
 import { LINKS, Tail, type Position } from './tail.ts';
 
@@ -43,7 +44,7 @@ function sender(process: Process, store: string): (push: Push) => Promise<number
     } catch (error) {
       client?.close();
       client = undefined;
-      if (!isFailing) await say(process, 'warning', `Cannot ship to ${store}, lines wait on this node: ${textOf(error)}`);
+      if (!isFailing) await say(process, 'warning', `Cannot ship to ${store}, lines wait on this node: ${errorMessage(error)}`);
       isFailing = true;
       return undefined;
     }

@@ -1,9 +1,7 @@
 /** What agent and store do alike: flags, their own log, and an end in one sentence where they cannot work. */
 import { klogLine } from '#client';
 import { parseFlags, type Flags, type Process } from '#host';
-
-/** What an error says. */
-export const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+import { errorMessage } from '#stdlib';
 
 /** Writes a line into the program's own log. */
 export const say = ({ stderr, clock, pid, name }: Process, level: 'info' | 'warning' | 'error', text: string): Promise<void> =>
@@ -22,7 +20,7 @@ export async function runDaemon(
     await serve(process, flags);
     return 0;
   } catch (error) {
-    await say(process, 'error', textOf(error));
+    await say(process, 'error', errorMessage(error));
     return 1;
   }
 }

@@ -1,8 +1,9 @@
 /** The logging backend, in the place of Loki or Elasticsearch: takes the agents' pushes and answers searches over HTTP, to whoever reaches it. */
 import { badRequest } from '#apimachinery';
 import { listenHttp, type Flags, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { Archive, type Line } from './archive.ts';
-import { bytesOf, runDaemon, say, textOf } from './daemon.ts';
+import { bytesOf, runDaemon, say } from './daemon.ts';
 import { HEARTBEAT_MS, readPush, type Gap, type Push } from './push.ts';
 import { MANUAL, readSearch, type Search } from './search.ts';
 
@@ -47,7 +48,11 @@ class Store {
       }
     } catch (error) {
       // As a Status: kubectl shows no other reason.
-      return plain(400, `${JSON.stringify(badRequest(`${textOf(error)} (GET / explains the parameters)`).status)}\n`, 'application/json');
+      return plain(
+        400,
+        `${JSON.stringify(badRequest(`${errorMessage(error)} (GET / explains the parameters)`).status)}\n`,
+        'application/json',
+      );
     }
     if (path !== '/status') return plain(path === '/' ? 200 : 404, MANUAL);
     const agents = [...this.#heardMs].map(([node, ms]) => `${node}: last heard ${iso(ms)}\n`).sort();
@@ -123,7 +128,7 @@ async function serve(process: Process, flags: Flags): Promise<void> {
     port,
     {},
     (request) => store.answer(request),
-    (error) => void say(process, 'error', textOf(error)),
+    (error) => void say(process, 'error', errorMessage(error)),
   );
   await say(process, 'info', `Serving on :${port} with ${usageText(archive)}`);
   await new Promise<void>((resolve) => process.onSignal('TERM', resolve));

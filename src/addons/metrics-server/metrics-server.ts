@@ -5,6 +5,7 @@ import type { Node } from '#api';
 import { parseDuration, StatusError } from '#apimachinery';
 import { inClusterConfig, klogLine, resources, restClient, servingIdentity, type RestClient } from '#client';
 import { createHttpClient, header, listenHttp, parseFlags, type Flags, type HttpAnswer, type Process, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { readAccess, type Access } from './access.ts';
 import { serveMetrics, type Looks } from './api.ts';
 import { readLook, type Look } from './usage.ts';
@@ -12,7 +13,6 @@ import { readLook, type Look } from './usage.ts';
 const KUBELET_PORT = 10_250;
 const SWITCHES = ['kubelet-insecure-tls', 'kubelet-use-node-status-port'] as const;
 
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 const plain = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
 
 /** One look at a node. Rejects with the cause where its kubelet does not answer. */
@@ -32,7 +32,7 @@ async function lookAt(process: Process, client: RestClient, node: Node, isTrusti
     if (answer.status !== 200) throw new Error(`request failed, status: "${answer.status} ${page.trim()}"`);
     return readLook(page, process.clock.wallMs());
   } catch (error) {
-    throw new Error(`Get "${url}": ${textOf(error)}`, { cause: error });
+    throw new Error(`Get "${url}": ${errorMessage(error)}`, { cause: error });
   } finally {
     kubelet.close();
   }
@@ -58,12 +58,12 @@ function watchNodes(process: Process, client: RestClient, flags: Flags): Looks {
             looks.set(name, { now, ...(before ? { before } : {}) });
           } catch (error) {
             looks.delete(name);
-            await log(`"Failed to scrape node" err=${JSON.stringify(textOf(error))} node="${name}"`);
+            await log(`"Failed to scrape node" err=${JSON.stringify(errorMessage(error))} node="${name}"`);
           }
         }),
       );
     } catch (error) {
-      await log(`"Failed to list nodes" err=${JSON.stringify(textOf(error))}`);
+      await log(`"Failed to list nodes" err=${JSON.stringify(errorMessage(error))}`);
     }
   };
   void scrape();
@@ -81,7 +81,7 @@ export const metricsServer: Program = async (process) => {
     client = restClient({ network, clock, files, config: inClusterConfig(files, env, crypto), userAgent: 'metrics-server/v0.7.2' });
     access = await readAccess(client, crypto);
   } catch (error) {
-    return stderr.write(`panic: ${textOf(error)}\n`).then(() => 1);
+    return stderr.write(`panic: ${errorMessage(error)}\n`).then(() => 1);
   }
   const looks = watchNodes(process, client, flags);
   const hasLooked = (): boolean => [...looks.values()].some(({ before }) => before !== undefined);
@@ -113,7 +113,7 @@ export const metricsServer: Program = async (process) => {
         span?.end();
       }
     },
-    (error) => telemetry.log('error', textOf(error)),
+    (error) => telemetry.log('error', errorMessage(error)),
   );
   await stderr.write(klogLine('info', clock.wallMs(), process.pid, 'secure_serving.go:213', `Serving securely on [::]:${port}`));
   return new Promise((resolve) => process.onSignal('TERM', () => resolve(0)));

@@ -1,6 +1,7 @@
 /** Prometheus' HTTP API under /api/v1. */
+import { errorMessage } from '#stdlib';
 import { within, type Config } from './config.ts';
-import { durationMs, fail, own, showNumber, textOf, Unsupported, type Labels } from './model.ts';
+import { durationMs, fail, own, showNumber, Unsupported, type Labels } from './model.ts';
 import { evaluate, stepsOf } from './promql/engine.ts';
 import { parseQuery } from './promql/parser.ts';
 import { TYPES, type Expression } from './promql/syntax.ts';
@@ -41,7 +42,7 @@ function execute({ storage }: Asked, expression: Expression, steps: readonly num
   try {
     return evaluate(storage, expression, steps);
   } catch (error) {
-    throw new ExecutionError(textOf(error), { cause: error });
+    throw new ExecutionError(errorMessage(error), { cause: error });
   }
 }
 
@@ -128,6 +129,6 @@ export function answerApi(endpoint: string, asked: Asked): { status: number; bod
     return { status: 200, body: JSON.stringify({ status: 'success', data: answer(asked) }) };
   } catch (error) {
     const [status, errorType] = !answer ? [404, 'not_found'] : error instanceof ExecutionError ? [422, 'execution'] : [400, 'bad_data'];
-    return { status, body: JSON.stringify({ status: 'error', errorType, error: textOf(error) }) };
+    return { status, body: JSON.stringify({ status: 'error', errorType, error: errorMessage(error) }) };
   }
 }

@@ -1,6 +1,7 @@
 /** prometheus.yml and the rule files that it names. */
 import type { Files } from '#host';
-import { fail, textOf, Unsupported, type Labels } from './model.ts';
+import { errorMessage } from '#stdlib';
+import { fail, Unsupported, type Labels } from './model.ts';
 import { compilePattern } from './regexp.ts';
 import { readRelabel, type Relabel } from './relabel.ts';
 import { readGroups, type Group } from './rules.ts';
@@ -51,7 +52,7 @@ export function within<T>(context: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
-    throw new Error(`${context}: ${textOf(error)}`, { cause: error });
+    throw new Error(`${context}: ${errorMessage(error)}`, { cause: error });
   }
 }
 

@@ -18,9 +18,6 @@ export function fail(message: string): never {
   throw new Error(message);
 }
 
-/** What an error says. */
-export const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 /** The entry of a table under a name that a user chose, which may be `constructor`. */
 export const own = <T>(table: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(table, name) ? table[name] : undefined;

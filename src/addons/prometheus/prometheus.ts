@@ -10,9 +10,10 @@ import {
   type Program,
   type Stop,
 } from '#host';
+import { errorMessage } from '#stdlib';
 import { answerApi } from './api.ts';
 import { DEFAULT_PATH, loadConfig, resolvePath, type Config } from './config.ts';
-import { durationMs, fail, showTime, textOf, type Log } from './model.ts';
+import { durationMs, fail, showTime, type Log } from './model.ts';
 import { runGroups } from './rules.ts';
 import { Storage } from './storage.ts';
 import { Targets } from './targets.ts';
@@ -68,9 +69,9 @@ class Server {
     try {
       this.config = loadConfig(process.files, filename);
     } catch (error) {
-      const complaint = `couldn't load configuration (--config.file="${filename}"): ${textOf(error)}`;
+      const complaint = `couldn't load configuration (--config.file="${filename}"): ${errorMessage(error)}`;
       if (this.stopRules) log('ERROR', 'Error reloading config', { err: complaint });
-      else log('ERROR', `Error loading config (--config.file=${filename})`, { file: filename, err: textOf(error) });
+      else log('ERROR', `Error loading config (--config.file=${filename})`, { file: filename, err: errorMessage(error) });
       return complaint;
     }
     const { jobs, groups, ignored } = this.config;
@@ -158,12 +159,12 @@ export const prometheus: Program = async (process) => {
       port,
       {},
       (request) => server.serve(request),
-      (error) => log('ERROR', 'Error serving a request', { err: textOf(error) }),
+      (error) => log('ERROR', 'Error serving a request', { err: errorMessage(error) }),
     );
     process.onSignal('HUP', () => void server.load());
     clock.every(TRUNCATE_EVERY_MS, () => server.truncate());
   } catch (error) {
-    log('ERROR', 'Fatal error', { err: textOf(error) });
+    log('ERROR', 'Fatal error', { err: errorMessage(error) });
     return written.then(() => 1);
   }
   log('INFO', 'Server is ready to receive web requests.');

@@ -1,6 +1,7 @@
 /** Recording and alerting rules. An alert is pending while its expression holds, and fires once it has held for `for`. Nobody is notified. */
 import type { Clock, Stop } from '#host';
-import { fail, INTERVAL_MIN_MS, pick, showNumber, showTime, textOf, unnamed, Unsupported, type Labels, type Log } from './model.ts';
+import { errorMessage } from '#stdlib';
+import { fail, INTERVAL_MIN_MS, pick, showNumber, showTime, unnamed, Unsupported, type Labels, type Log } from './model.ts';
 import { evaluate } from './promql/engine.ts';
 import { parseQuery } from './promql/parser.ts';
 import type { Expression } from './promql/syntax.ts';
@@ -58,7 +59,7 @@ function readRule(section: Section, place: string, shared: Labels): Rule {
     return { ...rule, expression: parseQuery(query), run: { alerts: new Map(), error: '' } };
   } catch (error) {
     if (error instanceof Unsupported) throw error;
-    return refuse(`could not parse expression: ${textOf(error)}`);
+    return refuse(`could not parse expression: ${errorMessage(error)}`);
   }
 }
 
@@ -112,8 +113,9 @@ export function evaluateGroup(storage: Storage, group: Group, nowMs: number, log
       for (const { labels, state } of run.alerts.values()) appender.series({ ...labels, __name__: 'ALERTS', alertstate: state }).next = 1;
       run.error = '';
     } catch (error) {
-      if (run.error !== textOf(error)) log('WARN', 'Evaluating rule failed', { group: group.name, name: rule.name, err: textOf(error) });
-      run.error = textOf(error);
+      if (run.error !== errorMessage(error))
+        log('WARN', 'Evaluating rule failed', { group: group.name, name: rule.name, err: errorMessage(error) });
+      run.error = errorMessage(error);
       appender.rollBack();
     }
     appender.commit((run.atMs = nowMs));

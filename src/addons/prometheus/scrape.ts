@@ -1,8 +1,9 @@
 /** The scrape loop of one target, over a kept connection. What a scrape does not bring is stale at once. */
 import { createHttpClient, HTTP_REASONS, lookUp, type HttpClient, type Process, type Stop } from '#host';
+import { errorMessage } from '#stdlib';
 import { readFile, within, type Job } from './config.ts';
 import { pageReader, type PageReader } from './exposition.ts';
-import { fail, INTERVAL_MIN_MS, showTime, textOf, type Labels } from './model.ts';
+import { fail, INTERVAL_MIN_MS, showTime, type Labels } from './model.ts';
 import type { Appender, Series } from './storage.ts';
 
 /** What is scraped, after relabelling. */
@@ -108,7 +109,7 @@ export class ScrapeLoop {
       .catch((error: unknown) => {
         this.client?.close();
         this.client = undefined;
-        return fail(`Get "${this.target.url}": ${deadline.signal.aborted ? 'context deadline exceeded' : textOf(error)}`);
+        return fail(`Get "${this.target.url}": ${deadline.signal.aborted ? 'context deadline exceeded' : errorMessage(error)}`);
       });
     return status === 200 ? page : fail(`server returned HTTP status ${status} ${HTTP_REASONS[status] ?? ''}`);
   }
@@ -137,7 +138,7 @@ export class ScrapeLoop {
       if (counts.kept > target.job.sampleLimit) fail('sample limit exceeded');
     } catch (cause) {
       if (this.isStopped) return this.stop();
-      error = textOf(cause);
+      error = errorMessage(cause);
       this.reader = undefined;
       appender.rollBack();
     }

@@ -1,9 +1,10 @@
 /** The scrape manager: turns what discovery finds into targets, and keeps a scrape loop for each. */
 import { inClusterConfig, informerFactory, restClient, type InformerFactory, type RestClient } from '#client';
 import type { Process, Stop, Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Job } from './config.ts';
 import { discover } from './discovery.ts';
-import { pick, textOf, type Labels, type Log } from './model.ts';
+import { pick, type Labels, type Log } from './model.ts';
 import { ScrapeLoop, type Target } from './scrape.ts';
 import type { Storage } from './storage.ts';
 
@@ -65,7 +66,7 @@ export class Targets {
     try {
       this.client ??= restClient({ network, clock, files, config: inClusterConfig(files, env, crypto), userAgent: 'Prometheus/3.5.0' });
     } catch (error) {
-      this.log('ERROR', 'Cannot create service discovery', { err: textOf(error) });
+      this.log('ERROR', 'Cannot create service discovery', { err: errorMessage(error) });
       return undefined;
     }
     const telemetry: Telemetry = {

@@ -1,5 +1,6 @@
 /** Templates of alerts: `$labels` and `$value`, through printf and the humanize functions. No conditions, loops or queries. */
-import { own, showNumber, textOf, Unsupported, type Labels } from './model.ts';
+import { errorMessage } from '#stdlib';
+import { own, showNumber, Unsupported, type Labels } from './model.ts';
 
 const short = (value: number): string => showNumber(Number(value.toPrecision(4)));
 
@@ -64,6 +65,6 @@ export function expandTemplate(template: string, labels: Labels, value: number):
       action.split('|').reduce(command, []).join(''),
     );
   } catch (error) {
-    return `<error expanding template: ${textOf(error)}>`;
+    return `<error expanding template: ${errorMessage(error)}>`;
   }
 }

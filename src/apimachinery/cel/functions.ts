@@ -1,4 +1,5 @@
 // The functions of CEL and those Kubernetes adds to it: strings, lists, regular expressions, quantities, times, URLs.
+import { errorMessage } from '#stdlib';
 import { parseDuration } from '../duration.ts';
 import { addQuantity, maybeParseQuantity, parseQuantity, quantityValue, subtractQuantity } from '../quantity.ts';
 import { maybeParseTime, parseTime } from '../time.ts';
@@ -30,7 +31,7 @@ function pattern(text: unknown, flags = ''): RegExp {
   try {
     return new RegExp(str(text), `u${flags}`);
   } catch (error) {
-    throw new CelError(`error parsing regexp: ${error instanceof Error ? error.message : String(error)}`);
+    throw new CelError(`error parsing regexp: ${errorMessage(error)}`);
   }
 }
 

@@ -1,6 +1,7 @@
 /** CertificateApproval, CertificateSigning and CertificateSubjectRestriction: who may decide on signing requests, and what nobody is signed. */
 import type { CertificateSigningRequest } from '#api';
 import { deepEqual } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
@@ -54,7 +55,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
     try {
       ({ organizations } = core.crypto.certificateRequestFromPem(atob(request)).subject);
     } catch (error) {
-      throw refuse(attributes, `failed to parse CSR: ${error instanceof Error ? error.message : String(error)}`);
+      throw refuse(attributes, `failed to parse CSR: ${errorMessage(error)}`);
     }
     if (organizations.includes('system:masters'))
       throw refuse(attributes, `use of ${CLIENT_SIGNER} signer with system:masters group is not allowed`);

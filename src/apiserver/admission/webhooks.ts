@@ -14,6 +14,7 @@ import {
   type KubeObject,
   type StatusReason,
 } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { isExempt, isRuled, isSelected, requestOf, type ResourceRule, type Selectors } from '../dynamic-admission/matching.ts';
 import { askWebhook, type WebhookAnswer } from '../dynamic-admission/webhook-call.ts';
@@ -83,7 +84,7 @@ async function ask(
   try {
     answer = await askWebhook(core, webhook, attributes, isMutating);
   } catch (error) {
-    const text = `failed calling webhook "${name}": ${error instanceof Error ? error.message : String(error)}`;
+    const text = `failed calling webhook "${name}": ${errorMessage(error)}`;
     const isIgnored = failurePolicy === 'Ignore';
     core.log('warning', `Failed calling webhook, failing ${isIgnored ? 'open' : 'closed'} ${name}: ${text}`);
     if (!isIgnored) throw internalError(text);

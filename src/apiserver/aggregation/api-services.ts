@@ -4,6 +4,7 @@
  */
 import { kindByGroupKind, type APIService, type Kind } from '#api';
 import { formatTime, isNotFound } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import { ensureReported } from '../bootstrap/ensure.ts';
 import type { Core } from '../core.ts';
 import { deleteObject } from '../registry/delete.ts';
@@ -79,7 +80,7 @@ export async function registerApiServices(core: Core): Promise<void> {
   };
   let known = groupVersions(core.served.all);
   const tell = (work: Promise<void>): void =>
-    void work.catch((error: unknown) => core.log('warning', `apiservice: ${error instanceof Error ? error.message : String(error)}`));
+    void work.catch((error: unknown) => core.log('warning', `apiservice: ${errorMessage(error)}`));
   const follow = (kinds: readonly Kind[]): void => {
     const now = groupVersions(kinds);
     for (const [name, kind] of now) if (!known.has(name)) tell(register(kind));

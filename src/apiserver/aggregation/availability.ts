@@ -1,6 +1,7 @@
 /** Whether the servers behind APIServices can be reached: their condition Available (kube-aggregator AvailableConditionController). */
 import { kindByGroupKind, storageKey, type APIService, type Endpoints, type Service } from '#api';
 import { deepCopy, deepEqual, formatTime, isConflict, isNotFound, setCondition, type Condition, type KubeObject } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
@@ -31,7 +32,7 @@ async function judge(core: Core, service: APIService): Promise<Verdict> {
     core.remoteResources.set(service.metadata.name, await discover(core, service));
     return ['True', 'Passed', 'all checks passed'];
   } catch (error) {
-    const cause = error instanceof Error ? error.message : String(error);
+    const cause = errorMessage(error);
     const url = `https://${found.spec?.clusterIP}:${port}/apis/${service.spec?.group}/${service.spec?.version}`;
     return ['False', 'FailedDiscoveryCheck', `failing or missing response from ${url}: ${cause}`];
   }
@@ -65,7 +66,7 @@ export function watchAvailability(core: Core): { stop(): void } {
         if (!services.some(({ metadata }) => metadata.name === name)) core.remoteResources.delete(name);
       await Promise.all(services.map((service) => look(core, service)));
     } catch (error) {
-      core.log('warning', `availability of APIServices: ${error instanceof Error ? error.message : String(error)}`);
+      core.log('warning', `availability of APIServices: ${errorMessage(error)}`);
     } finally {
       isLooking = false;
     }

@@ -4,6 +4,7 @@
  */
 import { kindByGroupKind, storageKey, type APIService } from '#api';
 import type { BodyChunk, HeaderPairs, HttpAnswer, HttpRequest, HttpResponse } from '#host';
+import { errorMessage } from '#stdlib';
 import type { User } from '../authentication/user.ts';
 import type { Core, Exchange, RemoteResource } from '../core.ts';
 import { authoritiesOf, placeOf } from '../proxy/service-place.ts';
@@ -108,7 +109,7 @@ export function remoteVersions(core: Core): Promise<RemoteVersion[]> {
       try {
         return { group, version, resources: core.remoteResources.get(service.metadata.name) ?? (await discover(core, service)) };
       } catch (error) {
-        core.log('warning', `discovery of ${service.metadata.name}: ${error instanceof Error ? error.message : String(error)}`);
+        core.log('warning', `discovery of ${service.metadata.name}: ${errorMessage(error)}`);
         return { group, version };
       }
     }),
@@ -145,7 +146,7 @@ export async function serveRemotely(core: Core, exchange: Exchange): Promise<Htt
     const sentBack = answered.response.headers.filter(([name]) => !notSentBack.test(name));
     return { status: answered.response.status, headers: sentBack, body: bodyOf(answered) };
   } catch (error) {
-    return unavailable(`error trying to reach service: ${error instanceof Error ? error.message : String(error)}`);
+    return unavailable(`error trying to reach service: ${errorMessage(error)}`);
   } finally {
     span?.end();
   }

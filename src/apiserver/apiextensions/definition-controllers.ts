@@ -24,6 +24,7 @@ import {
   type Condition,
   type KubeObject,
 } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { deleteObject } from '../registry/delete.ts';
 import { updateObject } from '../registry/update.ts';
@@ -157,8 +158,7 @@ class Controllers {
       await this.reconcile(name);
     } catch (error) {
       if (isNotFound(error)) return;
-      if (!isConflict(error))
-        this.core.log('warning', `customresourcedefinition ${name}: ${error instanceof Error ? error.message : String(error)}`);
+      if (!isConflict(error)) this.core.log('warning', `customresourcedefinition ${name}: ${errorMessage(error)}`);
       this.again.add(name);
       await this.core.clock.sleep(RETRY_MS);
     } finally {

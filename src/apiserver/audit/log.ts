@@ -1,5 +1,6 @@
 /** The file of --audit-log-path: a line of JSON per event; a full file gets the time in its name, and the oldest of those go. */
 import type { Process } from '#host';
+import { errorMessage } from '#stdlib';
 
 /** The lab's files are in memory: a log turns at this size though --audit-log-maxsize allows more. */
 const SIZE_MAX = 4 * 1024 * 1024;
@@ -12,8 +13,7 @@ export function auditLog(
   path: string,
   { maxSizeMb, maxBackups }: { readonly maxSizeMb: number; readonly maxBackups: number },
 ): (line: string) => void {
-  const lost = (error: unknown): void =>
-    telemetry.log('error', `audit event lost: ${error instanceof Error ? error.message : String(error)}`);
+  const lost = (error: unknown): void => telemetry.log('error', `audit event lost: ${errorMessage(error)}`);
   if (path === '-') return (line) => void stdout.write(line).catch(lost);
   const folder = path.slice(0, path.lastIndexOf('/')) || '/';
   const [, stem = path, ending = ''] = /^(.*?)(\.[^./]*)?$/.exec(path.slice(path.lastIndexOf('/') + 1)) ?? [];

@@ -1,6 +1,7 @@
 /** The post-start hooks: what an API server sets up by itself once it serves, each retried until it is done. */
 import { formatTime } from '#apimachinery';
 import type { Stop } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { postStartHooks } from '../health/checks.ts';
 import { registerApiServices } from '../aggregation/api-services.ts';
@@ -47,7 +48,7 @@ function createHookRunner(core: Core): { run(name: string, work: () => Promise<v
               resolve();
             },
             (error: unknown) => {
-              core.log('warning', `poststarthook/${name}: ${error instanceof Error ? error.message : String(error)}`);
+              core.log('warning', `poststarthook/${name}: ${errorMessage(error)}`);
               if (!isStopped) stops.push(core.clock.after(RETRY_MS, attempt));
             },
           );

@@ -5,6 +5,7 @@
 import { kindOf, storageKey, type EndpointSlice, type Kind, type Service } from '#api';
 import { deepCopy, deepEqual, isAlreadyExists, isConflict, type KubeObject } from '#apimachinery';
 import type { Stop } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { createObject } from '../registry/create.ts';
 import { updateObject } from '../registry/update.ts';
@@ -133,7 +134,7 @@ export function createKubernetesService(core: Core): KubernetesService {
       await etcd.txn({ compare: [], success: [{ deleteRange: { key } }], failure: [] });
       await publish();
     } catch (error) {
-      core.log('warning', `could not withdraw from the kubernetes service: ${error instanceof Error ? error.message : String(error)}`);
+      core.log('warning', `could not withdraw from the kubernetes service: ${errorMessage(error)}`);
     }
   };
 

@@ -1,5 +1,6 @@
 /** Work that is done again and again, one round at a time, as wait.Until does it. */
 import type { Clock, Stop } from '#host';
+import { errorMessage } from '#stdlib';
 
 /** Runs `work` every `ms` from `ms` from now on; a round that takes longer delays the next one. */
 export function repeat(clock: Clock, ms: number, work: () => Promise<void>, onError: (message: string) => void): Stop {
@@ -8,7 +9,7 @@ export function repeat(clock: Clock, ms: number, work: () => Promise<void>, onEr
     if (isBusy) return;
     isBusy = true;
     work()
-      .catch((error: unknown) => onError(error instanceof Error ? error.message : String(error)))
+      .catch((error: unknown) => onError(errorMessage(error)))
       .finally(() => {
         isBusy = false;
       });

@@ -6,6 +6,7 @@
 import { apiVersionOf, applyDefaults, decodeObject, kindOf, type Kind } from '#api';
 import { badRequest, formatJson, invalid, invalidObject, type KubeObject, parseJson, parseJsonStrict } from '#apimachinery';
 import { header } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Exchange } from '../core.ts';
 import { staged } from '../trace.ts';
 import { bodyFormat } from '../media-types.ts';
@@ -35,7 +36,7 @@ export function parseBody(exchange: Exchange, text: string, wanted: string): Par
   try {
     return parseJsonBody(text);
   } catch (error) {
-    const detail = error instanceof Error ? error.message : String(error);
+    const detail = errorMessage(error);
     throw badRequest(
       `the object provided is unrecognized (must be of type ${wanted}): couldn't get version/kind; json parse error: ${detail} (${bodyShown(text)})`,
     );

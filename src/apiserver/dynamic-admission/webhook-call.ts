@@ -6,6 +6,7 @@ import type { MutatingWebhook } from '#api';
 import { decodeJsonPatch, formatJson, parseJson, type JsonPatchOperation, type Status } from '#apimachinery';
 import { requestErrorOf } from '#client';
 import { NetworkError, randomUid } from '#host';
+import { errorMessage } from '#stdlib';
 import type { AdmissionAttributes } from '../admission/chain.ts';
 import { fromBase64Url } from '../authentication/encoding.ts';
 import type { Core } from '../core.ts';
@@ -61,7 +62,7 @@ async function send(core: Core, webhook: MutatingWebhook, review: object): Promi
     if (!/^[\d.]+$/.test(place.address)) throw new Error(`dial tcp: lookup ${place.address}: no such host`);
     if (!core.connect) throw new Error('this server has no way to pods');
   } catch (error) {
-    throw new Error(`failed to call webhook: Post "${url}": ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new Error(`failed to call webhook: Post "${url}": ${errorMessage(error)}`, { cause: error });
   }
   const client = core.connect({ scheme: 'https', ...place, serverName: hostname, rootCas });
   try {

@@ -1,5 +1,6 @@
 /** etcd with values that only an API server can read: they are encrypted on their way in and decrypted on their way out. */
 import type { etcd } from '#contracts';
+import { errorMessage } from '#stdlib';
 import type { Etcd } from '../store/etcd.ts';
 import type { EncryptedKinds, Provider } from './configuration.ts';
 
@@ -34,7 +35,7 @@ function opened(providers: readonly Provider[], key: string, value: string): str
     const bytes = Uint8Array.from(atob(value.slice(provider.prefix.length)), (letter) => letter.charCodeAt(0));
     return new TextDecoder().decode(provider.cipher.decrypt(bytes, key));
   } catch (error) {
-    throw new Error(`unable to transform key ${JSON.stringify(key)}: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new Error(`unable to transform key ${JSON.stringify(key)}: ${errorMessage(error)}`, {
       cause: error,
     });
   }

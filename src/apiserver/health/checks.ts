@@ -1,5 +1,6 @@
 /** /healthz, /livez and /readyz: named checks, told one by one with ?verbose or at /livez/<check>. */
 import type { HttpAnswer } from '#host';
+import { errorMessage } from '#stdlib';
 
 /** A check; resolves when all is well, rejects with the reason. */
 export type Check = () => Promise<void>;
@@ -85,7 +86,7 @@ const lookOf =
   () =>
     check().then(
       () => undefined,
-      (error: unknown) => (error instanceof Error ? error.message : String(error)),
+      (error: unknown) => errorMessage(error),
     );
 
 /** The outcomes of checks, as Prometheus reads them. */

@@ -1,6 +1,7 @@
 /** ComponentStatus (v1, deprecated): nothing stored, the components are asked when somebody looks (registry/core/componentstatus). */
 import type { Kind } from '#api';
 import { notFound, type KubeObject } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { Core, Exchange, ObjectReply } from '../core.ts';
 import { objectReply } from '../core.ts';
 import type { ListResult } from './list.ts';
@@ -28,7 +29,7 @@ async function conditionOf(core: Core, name: string): Promise<Condition> {
     }
     return { type: 'Healthy', status: 'True', message: 'ok' };
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     const message = port === undefined ? reason : `Get "https://127.0.0.1:${port}/healthz": ${reason}`;
     return { type: 'Healthy', status: 'False', message };
   }

@@ -1,5 +1,6 @@
 /** Continue tokens: where the next page of a list starts and at which revision; base64url of Kubernetes' own JSON form. */
 import { badRequest, parseJsonStrict } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import { fromBase64Url, toBase64Url } from '../authentication/encoding.ts';
 
 /** What a token says. */
@@ -26,7 +27,7 @@ export function parseContinueToken(text: string): ContinueToken {
     // Byte by byte, as Go's decoder names the first wrong byte.
     value = parseJsonStrict(String.fromCharCode(...bytes)).value as typeof value;
   } catch (error) {
-    throw fail(error instanceof Error ? error.message : String(error));
+    throw fail(errorMessage(error));
   }
   if (value.v !== 'meta.k8s.io/v1') throw fail(`server does not recognize this encoded version "${String(value.v ?? '')}"`);
   if (typeof value.rv !== 'number' || value.rv === 0) throw fail('incorrect encoded start resourceVersion (version meta.k8s.io/v1)');

@@ -22,6 +22,7 @@ import {
   unsupportedMediaType,
 } from '#apimachinery';
 import { header } from '#host';
+import { errorMessage } from '#stdlib';
 import { decodeValue, parseJsonBody } from '../chain/3-decoding.ts';
 import { faultsOf, strictText, type ParsedBody } from '../chain/strict-faults.ts';
 import type { Core, Exchange } from '../core.ts';
@@ -69,7 +70,7 @@ function decodePatchText(text: string, type: PatchType): ParsedBody {
   try {
     return parseJsonBody(text);
   } catch (error) {
-    throw badRequest(`${decodingPrefix(type)}${error instanceof Error ? error.message : String(error)}`);
+    throw badRequest(`${decodingPrefix(type)}${errorMessage(error)}`);
   }
 }
 
@@ -110,7 +111,7 @@ function strategic(kind: Kind, document: JsonObject, patch: JsonObject): JsonObj
     return applyStrategicMergePatch(document, patch, schemaOf(kind));
   } catch (error) {
     if (error instanceof StatusError) throw error;
-    throw badRequest(error instanceof Error ? error.message : String(error));
+    throw badRequest(errorMessage(error));
   }
 }
 

@@ -1,6 +1,7 @@
 /** Which objects a list or watch is about: namespace, name, labels and fields. */
 import { selectableFieldOf, type Kind } from '#api';
 import { badRequest, parseFieldSelector, parseSelector, type FieldSelector, type KubeObject, type Selector } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { RequestInfo } from '../request-info.ts';
 import type { WatchScope } from '../watch-cache/watchers.ts';
 
@@ -17,7 +18,7 @@ function readSelector(text: string | null): Selector | undefined {
   try {
     return parseSelector(text);
   } catch (error) {
-    throw badRequest(error instanceof Error ? error.message : String(error));
+    throw badRequest(errorMessage(error));
   }
 }
 
@@ -27,7 +28,7 @@ function readFieldSelector(kind: Kind, text: string | null): FieldSelector | und
   try {
     selector = parseFieldSelector(text);
   } catch (error) {
-    throw badRequest(error instanceof Error ? error.message : String(error));
+    throw badRequest(errorMessage(error));
   }
   for (const { field } of selector.requirements) {
     if (field === 'metadata.name' || (field === 'metadata.namespace' && kind.scope === 'Namespaced')) continue;

@@ -2,6 +2,7 @@
 import { kindByGroupKind, storageKey, type Kind, type Node, type Pod, type Subresource } from '#api';
 import { badRequest, failure, notFound, serviceUnavailable, type StatusError, type StatusReason } from '#apimachinery';
 import { header, type Duplex, type HeaderPairs, type HttpAnswer, type HttpRequest, type HttpResponse } from '#host';
+import { errorMessage } from '#stdlib';
 import type { Core, Exchange } from '../core.ts';
 import { isSet } from '../request-info.ts';
 import { chooseProtocol, chooseReaderProtocol, internalErrorMessage, isTranslated, readAs, speakAs } from './channel-protocols.ts';
@@ -68,7 +69,7 @@ async function askKubelet(core: Core, exchange: Exchange, nodeName: string, requ
     return await core.kubelets.request(address, port, request, exchange.signal);
   } catch (error) {
     const verb = request.method === 'GET' ? 'Get' : 'Post';
-    const detail = error instanceof Error ? error.message : String(error);
+    const detail = errorMessage(error);
     throw failure(500, '', `${verb} "https://${address}:${port}${request.path}": ${detail}`);
   }
 }

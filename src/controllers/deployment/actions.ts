@@ -2,6 +2,7 @@
 import type { Deployment, ReplicaSet } from '#api';
 import { compareInt64, controllerOf, deepEqual, isAlreadyExists, isNotFound, maxInt64 } from '#apimachinery';
 import { resources } from '#client';
+import { errorMessage } from '#stdlib';
 import { newReplicas, sizeOf } from './plan.ts';
 import {
   findNewReplicaSet,
@@ -143,7 +144,7 @@ export class DeploymentActions {
         });
         return undefined;
       }
-      const message = `Failed to create new replica set "${planned.metadata.name}": ${error instanceof Error ? error.message : String(error)}`;
+      const message = `Failed to create new replica set "${planned.metadata.name}": ${errorMessage(error)}`;
       await this.writeConditions(deployment, { type: 'Progressing', status: 'False', reason: 'ReplicaSetCreateError', message });
       this.context.events.event(deployment, 'Warning', 'ReplicaSetCreateError', message);
       throw error;

@@ -2,6 +2,7 @@
 import type { HorizontalPodAutoscaler, Pod } from '#api';
 import { StatusError } from '#apimachinery';
 import type { RestClient } from '#client';
+import { errorMessage } from '#stdlib';
 import { proposeReplicas, type PodMetrics, type ResourceTarget } from './replicas.ts';
 
 type MetricSpec = NonNullable<NonNullable<HorizontalPodAutoscaler['spec']>['metrics']>[number];
@@ -22,8 +23,6 @@ export interface Surroundings {
   readonly nowMs: number;
 }
 
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 async function podMetrics({ client, namespace, selector }: Surroundings): Promise<readonly PodMetrics[]> {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods?labelSelector=${encodeURIComponent(selector)}`;
   const failed = (cause: string): Error => new Error(`unable to fetch metrics from resource metrics API: ${cause}`);
@@ -34,7 +33,7 @@ async function podMetrics({ client, namespace, selector }: Surroundings): Promis
     const code = error instanceof StatusError ? error.status.code : undefined;
     if (code === 404) throw failed('the server could not find the requested resource (get pods.metrics.k8s.io)');
     if (code === 503) throw failed('the server is currently unable to handle the request (get pods.metrics.k8s.io)');
-    throw failed(textOf(error));
+    throw failed(errorMessage(error));
   }
   if (items.length === 0) throw new Error('no metrics returned from resource metrics API');
   return items;
@@ -63,7 +62,7 @@ export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings
   const measure = isUtilization ? 'utilization' : container ? 'value' : 'usage';
   try {
     const metrics = await podMetrics(surroundings).catch((error: unknown) => {
-      throw new Error(`unable to get metrics for resource ${name}: ${textOf(error)}`, { cause: error });
+      throw new Error(`unable to get metrics for resource ${name}: ${errorMessage(error)}`, { cause: error });
     });
     const { replicas, current } = proposeReplicas(surroundings.pods, metrics, target, surroundings.replicas, surroundings.nowMs);
     const field = container ? 'containerResource' : 'resource';
@@ -73,7 +72,7 @@ export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings
       status: { type, [field]: { name, ...(container ? { container } : {}), current } },
     };
   } catch (error) {
-    const message = `failed to get ${name} ${measure}: ${textOf(error)}`;
+    const message = `failed to get ${name} ${measure}: ${errorMessage(error)}`;
     const reason = container ? 'FailedGetContainerResourceMetric' : 'FailedGetResourceMetric';
     return { reason, failure: `failed to get ${name} ${kind} metric value`, message };
   }

@@ -15,6 +15,7 @@ import {
 } from '#client';
 import { parseFlags, type Flags, type Process, type Program } from '#host';
 import { parseDuration } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import type { ControllerSettings, ManagerController } from './settings.ts';
 
 const SWITCHES = ['leader-elect', 'allocate-node-cidrs', 'use-service-account-credentials'] as const;
@@ -123,10 +124,7 @@ async function serviceAccountToken(process: Process, leading: LeadingContext, ro
     try {
       waitMs = await request();
     } catch (error) {
-      leading.telemetry.log(
-        'error',
-        `unable to get token for service account "kube-system/${account}": ${error instanceof Error ? error.message : String(error)}`,
-      );
+      leading.telemetry.log('error', `unable to get token for service account "kube-system/${account}": ${errorMessage(error)}`);
     }
     const stop = clock.after(waitMs, () => void renew());
     leading.signal.addEventListener('abort', stop, { once: true });

@@ -2,6 +2,7 @@
 import type { Pod, PodTemplateSpec } from '#api';
 import { controllerOf, deepEqual, isConflict, isNotFound, objectKey, type Selector } from '#apimachinery';
 import { resources, watchObjects, type ControllerBody, type Resource } from '#client';
+import { errorMessage } from '#stdlib';
 import type { ManagerContext } from '../manager/settings.ts';
 import { createExpectations } from '../workloads/expectations.ts';
 import {
@@ -67,7 +68,7 @@ export function keepReplicas<T extends Replicated>(
       const active = await claim(client, pods, owner, selectorOf(owner), candidates);
       const mayAct = expectations.areMet(key) && !owner.metadata.deletionTimestamp;
       const { error, reason } = mayAct ? await adjust(owner, active) : { error: undefined, reason: '' };
-      const failure = error === undefined ? undefined : { reason, message: error instanceof Error ? error.message : String(error) };
+      const failure = error === undefined ? undefined : { reason, message: errorMessage(error) };
       const now = clock.wallMs();
       await writeStatus(owner, replicaStatus(owner, active, failure, now));
       if (error !== undefined) throw error;

@@ -2,9 +2,8 @@
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '#api';
 import { deepEqual, isAlreadyExists, newControllerRef, type KubeObject } from '#apimachinery';
 import { resources, type EventRecorder, type Lister, type RestClient } from '#client';
+import { errorMessage } from '#stdlib';
 import { claimsOf } from './pods.ts';
-
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 type OwnerReferences = NonNullable<KubeObject['metadata']['ownerReferences']>;
 
@@ -38,7 +37,7 @@ export async function createMissingClaims({ client, events, claims }: ClaimContr
       events.event(set, 'Normal', 'SuccessfulCreate', `create ${subject} success`);
     } catch (error) {
       if (isAlreadyExists(error)) continue;
-      events.event(set, 'Warning', 'FailedCreate', `create ${subject} failed error: ${textOf(error)}`);
+      events.event(set, 'Warning', 'FailedCreate', `create ${subject} failed error: ${errorMessage(error)}`);
       throw error;
     }
   }

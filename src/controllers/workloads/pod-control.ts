@@ -2,6 +2,7 @@
 import type { Pod, PodTemplateSpec } from '#api';
 import { controllerOf, deepEqual, isNotFound, newControllerRef, objectKey, parseTime, type KubeObject, type Selector } from '#apimachinery';
 import { resources, type EventRecorder, type Informer, type RestClient, type Watch } from '#client';
+import { errorMessage } from '#stdlib';
 import type { Expectations } from './expectations.ts';
 
 /** A pod of a template, owned by `owner`. */
@@ -31,8 +32,6 @@ export interface PodControl {
   readonly expectations: Expectations;
 }
 
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 /** Makes a pod and tells of it; rejects, having told, where the API server refuses. */
 async function createPod(control: PodControl, owner: KubeObject, pod: Pod): Promise<void> {
   try {
@@ -40,7 +39,7 @@ async function createPod(control: PodControl, owner: KubeObject, pod: Pod): Prom
     control.events.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${created.metadata.name}`);
   } catch (error) {
     control.expectations.created(objectKey(owner));
-    control.events.event(owner, 'Warning', 'FailedCreate', `Error creating: ${textOf(error)}`);
+    control.events.event(owner, 'Warning', 'FailedCreate', `Error creating: ${errorMessage(error)}`);
     throw error;
   }
 }
@@ -53,7 +52,7 @@ async function deletePod(control: PodControl, owner: KubeObject, pod: Pod): Prom
   } catch (error) {
     control.expectations.deleted(objectKey(owner), pod.metadata.name);
     if (isNotFound(error)) return;
-    control.events.event(owner, 'Warning', 'FailedDelete', `Error deleting: ${textOf(error)}`);
+    control.events.event(owner, 'Warning', 'FailedDelete', `Error deleting: ${errorMessage(error)}`);
     throw error;
   }
 }

@@ -1,5 +1,6 @@
 /** What a member serves over plain HTTP on `--listen-metrics-urls` (2381): /health, /livez and /readyz with a path for each of their checks, /metrics, /version. */
 import type { HttpAnswer, IncomingRequest } from '#host';
+import { errorMessage } from '#stdlib';
 import type { EtcdMember } from '../member.ts';
 import { ETCD_VERSION } from './maintenance.ts';
 
@@ -23,7 +24,7 @@ function checksOf(member: EtcdMember): Record<'dataCorruption' | 'serializableRe
       run: () =>
         member.linearize().then(
           () => undefined,
-          (error: unknown) => (error instanceof Error ? error.message : String(error)),
+          (error: unknown) => errorMessage(error),
         ),
     },
     nonLearner: {

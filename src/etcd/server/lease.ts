@@ -1,6 +1,7 @@
 /** The Lease service. Grants and revokes go through the log; keep-alives and remaining times are the leader's, others pass them on. */
 import type { etcd } from '#contracts';
 import type { Random, RpcClient, RpcStream } from '#host';
+import { errorMessage } from '#stdlib';
 import { ROOT } from '../auth/auth-store.ts';
 import { etcdError, isEtcdError } from '../errors.ts';
 import { LEASE_TTL_SECONDS_MAX } from '../lease/lessor.ts';
@@ -46,7 +47,7 @@ async function askLeader<Response>(
         if (!isEtcdError(error, 'notLeader'))
           member.telemetry.log('warning', 'failed to ask the leader', {
             method,
-            error: error instanceof Error ? error.message : String(error),
+            error: errorMessage(error),
           });
       }
     }
@@ -156,7 +157,7 @@ async function revoke(member: EtcdMember, id: string): Promise<void> {
     member.metrics.leasesRevoked.add();
   } catch (error) {
     if (isEtcdError(error, 'leaseNotFound')) return;
-    const text = error instanceof Error ? error.message : String(error);
+    const text = errorMessage(error);
     member.telemetry.log('warning', 'failed to revoke lease', { 'lease-id': id, error: text });
   }
 }

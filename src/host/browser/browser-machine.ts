@@ -1,4 +1,5 @@
 /** A machine in its worker: the body that stands on MessagePorts, IndexedDB and real time. */
+import { errorMessage } from '#stdlib';
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
 import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
@@ -81,7 +82,7 @@ async function openDisk(options: BrowserMachineOptions): Promise<{ disk: Browser
   try {
     return { disk: await openIndexedDbDisk(options.cluster, options.name, options.onTrouble), storage: 'indexeddb' };
   } catch (error) {
-    options.onTrouble(`storage is not available, this machine runs from memory: ${error instanceof Error ? error.message : String(error)}`);
+    options.onTrouble(`storage is not available, this machine runs from memory: ${errorMessage(error)}`);
     return { disk: openMemoryDisk(options), storage: 'memory' };
   }
 }

@@ -3,6 +3,7 @@
  * complete event. A fencing number, raised at each power-on and checked in every write, keeps two lives of a machine apart.
  */
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
+import { errorMessage } from '#stdlib';
 import { DiskError, type Disk, type DiskErrorCode, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
 import { admitWrite, type BrowserDiskFault } from './disk-fault.ts';
@@ -72,7 +73,7 @@ function toDiskError(error: unknown): DiskError {
   if (error instanceof DiskError) return error;
   const name = error instanceof DOMException ? error.name : '';
   const code: DiskErrorCode = name === 'QuotaExceededError' ? 'full' : 'failed';
-  const detail = error instanceof Error ? error.message : String(error);
+  const detail = errorMessage(error);
   return new DiskError(code, code === 'full' ? 'no space left on device' : `input/output error: ${detail}`);
 }
 

@@ -2,6 +2,7 @@
  * HTTP between processes: many requests over one connection, bodies as streams with credit of their own. The wire
  * objects are in `contracts/http.ts` in spirit and here in fact, because host knows no other room; header names are lower case.
  */
+import { errorMessage } from '#stdlib';
 import type { Identity, Certificate } from '../crypto/crypto.ts';
 import type { Clock } from '../machine/clock.ts';
 import type { Connection, Listener, ListenOptions, Network, Peer } from './network.ts';
@@ -120,7 +121,7 @@ export function serveHttp(
     connection,
     (stream) => {
       serveExchange(stream, connection, handler).catch((error: unknown) => {
-        stream.cancel(error instanceof Error ? error.message : String(error));
+        stream.cancel(errorMessage(error));
         if (!(error instanceof NetworkError)) onFault(error);
       });
     },
@@ -172,8 +173,7 @@ async function exchange(stream: WireStream, request: HttpRequest, peer: Peer): P
   const isWhole = typeof body === 'string' && !wantsUpgrade;
   await stream.send(isWhole ? { method, path, headers, body } : { method, path, headers }, isWhole);
   // The answer may come before the whole body was taken, so the body goes out beside waiting for the head.
-  if (!isWhole && !wantsUpgrade)
-    sendBody(stream, body).catch((error: unknown) => stream.cancel(error instanceof Error ? error.message : String(error)));
+  if (!isWhole && !wantsUpgrade) sendBody(stream, body).catch((error: unknown) => stream.cancel(errorMessage(error)));
   const head = (await stream.receive()) as unknown as { status: number; headers: HeaderPairs; body?: BodyChunk } | undefined;
   if (!head) throw new NetworkError('ECONNRESET', 'EOF');
   if (wantsUpgrade && head.status !== 101) stream.end();

@@ -2,6 +2,7 @@
  * Calls between components (etcd's KV, Watch, Lease …, Raft messages, the CRI): unary and streaming, over one connection,
  * after gRPC: a method name, a request object, a response object, an error with a code. Objects cross as they are and must be plain data.
  */
+import { errorMessage } from '#stdlib';
 import type { Clock } from '../machine/clock.ts';
 import { Cancellation } from './cancellation.ts';
 import { createMultiplexer, type WireStream } from './multiplex.ts';
@@ -85,7 +86,7 @@ const toRpcError = (error: unknown): RpcError => {
     if (error.code === 'ECANCELED') return new RpcError('Canceled', 'context canceled');
     return new RpcError('Unavailable', error.message);
   }
-  return new RpcError('Unknown', error instanceof Error ? error.message : String(error));
+  return new RpcError('Unknown', errorMessage(error));
 };
 
 function streamOver(wire: WireStream): RpcStream {

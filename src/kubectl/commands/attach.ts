@@ -1,5 +1,6 @@
 /** kubectl attach: joins the standard streams of a container's main process. */
 import type { Pod } from '#api';
+import { errorMessage } from '#stdlib';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError, isToldError, SilentExit, UsageError } from '../errors.ts';
@@ -53,7 +54,7 @@ export async function attachOrPrintLog({ session, flags }: Invocation, pod: Pod,
     await attachTo(session, pod, { container, stdin, tty, quiet });
   } catch (error) {
     if (!isToldError(error)) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     await session.err(`warning: couldn't attach to pod/${pod.metadata.name}, falling back to streaming logs: ${reason}\n`);
     await printLog(session, pod, container);
   }

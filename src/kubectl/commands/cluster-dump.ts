@@ -2,6 +2,7 @@
 import type { KubeObject } from '#apimachinery';
 import type { Pod } from '#api';
 import { directoryName, joinPath, resolvePath } from '#shell';
+import { errorMessage } from '#stdlib';
 import { allNamespacesFlag, defineFlag, outputFlags } from '../common-flags.ts';
 import type { Invocation } from '../command.ts';
 import type { FlagSpec } from '../flags.ts';
@@ -31,7 +32,7 @@ async function dumpLogs(invocation: Invocation, namespace: string, { metadata, s
       .send({ method: 'GET', path, query: { container: name }, accept: '*/*' })
       .then((response) => response.text())
       // A container that never ran has no log; the reason stands in its place, as in the real dump.
-      .catch((error: unknown) => `Request log error: ${error instanceof Error ? error.message : String(error)}\n`);
+      .catch((error: unknown) => `Request log error: ${errorMessage(error)}\n`);
     const title = `logs for container ${name} of pod ${namespace}/${metadata.name} ====\n`;
     text += `==== START ${title}${log}==== END ${title}`;
   }

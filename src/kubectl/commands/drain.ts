@@ -1,6 +1,7 @@
 /** kubectl drain: cordons nodes and evicts their pods, as disruption budgets allow. */
 import { formatDuration, StatusError, type KubeObject } from '#apimachinery';
 import type { Pod } from '#api';
+import { errorMessage } from '#stdlib';
 import { defineFlag, dryRunFlag, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound } from '../discovery.ts';
@@ -86,7 +87,7 @@ async function evict({ session, flags }: Invocation, pod: Pod, deadline: Deadlin
       return;
     } catch (error) {
       if (isNotFound(error)) return;
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       if (!(error instanceof StatusError) || error.status.code !== 429)
         throw new CommandError(`error when evicting ${placeOf(pod)}: ${reason}`);
       await session.err(`error when evicting ${placeOf(pod)} (will retry after 5s): ${reason}\n`);
@@ -197,7 +198,7 @@ async function drainNode(invocation: Invocation, { name }: Info, dryRun: DryRun)
     await emptyNode(invocation, evicted, dryRun);
   } catch (error) {
     const left = (await find()).evicted;
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     if (left.length > 0)
       await session.err(
         `There are pending pods in node "${name}" when an error occurred: ${reason}\n${left.map(({ metadata }) => `pod/${metadata.name}\n`).join('')}`,

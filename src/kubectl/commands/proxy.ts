@@ -1,5 +1,6 @@
 /** kubectl proxy: a local HTTP server that hands requests to the API server under kubectl's identity. */
 import { listenHttp, NetworkError, type HttpAnswer, type IncomingRequest } from '#host';
+import { errorMessage } from '#stdlib';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
@@ -43,7 +44,7 @@ async function run(invocation: Invocation): Promise<number> {
   const { session, flags } = invocation;
   const [address, port] = [flags.text('address'), flags.number('port')];
   const { network } = session.process;
-  const tell = (error: unknown): void => void session.err(`${error instanceof Error ? error.message : String(error)}\n`);
+  const tell = (error: unknown): void => void session.err(`${errorMessage(error)}\n`);
   try {
     const listener = await listenHttp(network, port, { address }, (request) => handOn(invocation, request), tell);
     await session.out(`Starting to serve on ${address}:${listener.port}\n`);

@@ -10,6 +10,7 @@ import type {
   NetworkPolicyPort,
   Service,
 } from '#api';
+import { errorMessage } from '#stdlib';
 import type { Session } from '../session.ts';
 import type { Description } from './description.ts';
 import { writeEvents, type DescriptionWriter } from './writer.ts';
@@ -24,7 +25,7 @@ async function backendText(session: Session, namespace: string, { service, resou
   try {
     found = await session.json<Service>({ method: 'GET', path: `${root}/services/${name}` });
   } catch (error) {
-    return `${label} (<error: ${error instanceof Error ? error.message : String(error)}>)`;
+    return `${label} (<error: ${errorMessage(error)}>)`;
   }
   const wanted = found.spec?.ports?.find((each) => (port?.name ? each.name === port.name : each.port === port?.number));
   const slices = await session.json<{ items: EndpointSlice[] }>({

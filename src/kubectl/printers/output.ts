@@ -1,6 +1,7 @@
 /** -o: json, yaml, name, jsonpath, go-template, custom-columns. Tables are elsewhere; these print whole objects. */
 import { type JsonPath, type KubeObject, parseGroupVersion, parseJsonPath, relaxedJsonPath } from '#apimachinery';
 import { resolvePath } from '#shell';
+import { errorMessage } from '#stdlib';
 import { CommandError, PrintError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 import { executeTemplate, TemplateError } from '../go-template/execute.ts';
@@ -48,7 +49,7 @@ function jsonPathPrinter(template: string, flags: Flags, asJson: boolean): Objec
   try {
     path = parseJsonPath(template);
   } catch (error) {
-    throw new CommandError(`error parsing jsonpath ${template}, ${error instanceof Error ? error.message : String(error)}`);
+    throw new CommandError(`error parsing jsonpath ${template}, ${errorMessage(error)}`);
   }
   const allowMissingKeys = flags.on('allow-missing-template-keys');
   return {
@@ -59,7 +60,7 @@ function jsonPathPrinter(template: string, flags: Flags, asJson: boolean): Objec
         return path.execute(object, { allowMissingKeys });
       } catch (error) {
         throw new CommandError(
-          `error executing jsonpath "${template}": Error executing template: ${error instanceof Error ? error.message : String(error)}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSource(object)}\n\n`,
+          `error executing jsonpath "${template}": Error executing template: ${errorMessage(error)}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSource(object)}\n\n`,
         );
       }
     },
@@ -72,7 +73,7 @@ function templatePrinter(source: string, flags: Flags, clean: (object: KubeObjec
   try {
     template = parseTemplate(source);
   } catch (error) {
-    throw new CommandError(`error parsing template ${source}, ${error instanceof Error ? error.message : String(error)}`);
+    throw new CommandError(`error parsing template ${source}, ${errorMessage(error)}`);
   }
   const allowMissingKeys = flags.on('allow-missing-template-keys');
   return {

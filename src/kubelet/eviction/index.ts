@@ -1,6 +1,7 @@
 /** The eviction manager: looks at memory and disk every ten seconds, sets the node's pressure conditions, and evicts one pod at a time until there is room. */
 import type { Pod } from '#api';
 import { hasRoom } from '#host';
+import { errorMessage } from '#stdlib';
 import type { KubeletContext } from '../context.ts';
 import { LABEL_CONTAINER_NAME, LABEL_POD_UID } from '../cri-client.ts';
 import { systemMemoryBytes } from '../stats.ts';
@@ -122,12 +123,7 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
         if (isBusy) return;
         isBusy = true;
         synchronize()
-          .catch((error: unknown) =>
-            telemetry.log(
-              'error',
-              `Eviction manager: failed to get summary stats: ${error instanceof Error ? error.message : String(error)}`,
-            ),
-          )
+          .catch((error: unknown) => telemetry.log('error', `Eviction manager: failed to get summary stats: ${errorMessage(error)}`))
           .finally(() => (isBusy = false));
       });
     },

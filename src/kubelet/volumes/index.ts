@@ -2,6 +2,7 @@
 import { volumeClaimName, type PersistentVolume, type Pod, type Volume } from '#api';
 import { PROVISIONED_BY } from '#client';
 import { isWithin, mountNfs, type Files } from '#host';
+import { errorMessage } from '#stdlib';
 import { podDirectory, type KubeletContext } from '../context.ts';
 import type { NodeFacts } from '../field-values.ts';
 import { writeProjection } from './atomic-writer.ts';
@@ -129,7 +130,7 @@ async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Pr
     );
   if (!api) throw fail('the kubelet has no API server to ask');
   const bound = await api.volumeOfClaim(pod.metadata.namespace ?? '', name).catch((error: unknown) => {
-    throw fail(`error processing PVC ${pod.metadata.namespace ?? ''}/${name}: ${error instanceof Error ? error.message : String(error)}`);
+    throw fail(`error processing PVC ${pod.metadata.namespace ?? ''}/${name}: ${errorMessage(error)}`);
   });
   const { hostPath, local, nfs, csi } = bound.spec ?? {};
   if (nfs ?? csi)
@@ -185,7 +186,7 @@ export function createVolumes(context: KubeletContext): Volumes {
     } catch (error) {
       // What stands already goes on being used while the API is away or the object is gone.
       if (files.stat(path) !== undefined) return;
-      const message = error instanceof Error ? error.message : String(error);
+      const message = errorMessage(error);
       throw new MountError(`MountVolume.SetUp failed for volume "${volume.name}" : ${message}`);
     }
     if (!content) return;

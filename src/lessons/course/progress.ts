@@ -1,4 +1,5 @@
 /** How far the learner has come in each lesson, kept on this device. Other tabs write there too, so each change begins by reading. */
+import { errorMessage } from '#stdlib';
 import type { PassedStep } from '../engine/session-state.ts';
 
 /** The newest attempt at a lesson. */
@@ -81,7 +82,7 @@ export class Progress {
       work();
       this.problem = '';
     } catch (error) {
-      this.problem = error instanceof Error ? error.message : String(error);
+      this.problem = errorMessage(error);
     }
   }
 }

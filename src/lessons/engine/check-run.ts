@@ -1,5 +1,6 @@
 /** One check while its step is open: looks at the cluster until it passes, and remembers that it did. */
 import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
 import type { Check } from '../file/lesson.ts';
 import { isTrue, textOf, valueOf, type Values } from './values.ts';
 
@@ -88,7 +89,7 @@ export class CheckRun {
       this.#printed = { out: stdout, code: exitCode };
     } catch (error) {
       // The workstation is off: that is an answer, too.
-      this.#printed = { out: error instanceof Error ? error.message : String(error), code: -1 };
+      this.#printed = { out: errorMessage(error), code: -1 };
     }
     this.#isProbing = false;
   }

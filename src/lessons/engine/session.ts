@@ -4,6 +4,7 @@
  */
 import type { ClusterSpec, Lab } from '#lab';
 import { lessonMachine, startActor } from '#lifecycle';
+import { errorMessage } from '#stdlib';
 import type { Lesson, Play, Step, Template } from '../file/lesson.ts';
 import { CheckRun } from './check-run.ts';
 import { Observer } from './observer.ts';
@@ -134,7 +135,7 @@ export class LessonSession {
       if (!this.#isClosed) this.#life.send({ type: 'PREPARED' });
     } catch (error) {
       if (this.#isClosed) return;
-      this.#problem = error instanceof Error ? error.message : String(error);
+      this.#problem = errorMessage(error);
       this.#life.send({ type: 'FAILED' });
       throw error;
     } finally {

@@ -12,6 +12,7 @@ import {
   type Process,
   type Program,
 } from '#host';
+import { errorMessage } from '#stdlib';
 import { parseCorefile, type ServerBlock } from './corefile.ts';
 import { answerBy, blockFor, type PluginSurroundings } from './plugins.ts';
 import { endpointName, type ClusterNames } from './records.ts';
@@ -138,7 +139,12 @@ async function serveHealth(process: Process, isSynced: () => boolean): Promise<v
 }
 
 const durationHistogram = ({ telemetry }: Process) =>
-  telemetry.metrics.histogram('coredns_dns_request_duration_seconds', 'Histogram of the time (in seconds) each request took per zone.', Array.from({ length: 16 }, (_, at) => 0.00025 * 2 ** at), ['server', 'view', 'zone']);
+  telemetry.metrics.histogram(
+    'coredns_dns_request_duration_seconds',
+    'Histogram of the time (in seconds) each request took per zone.',
+    Array.from({ length: 16 }, (_, at) => 0.00025 * 2 ** at),
+    ['server', 'view', 'zone'],
+  );
 
 /** The program; `-conf PATH`. Ends with TERM after the lame-duck time of the Corefile (0), or with 1 for a Corefile it cannot read. */
 export const coreDns: Program = async (process) => {
@@ -149,7 +155,7 @@ export const coreDns: Program = async (process) => {
   try {
     first = blocksOf(files.readText(path), path);
   } catch (error) {
-    await process.stdout.write(`${error instanceof Error ? error.message : String(error)}\n`);
+    await process.stdout.write(`${errorMessage(error)}\n`);
     return 1;
   }
   const block = first.find(({ plugins }) => plugins.some(({ name }) => name === 'kubernetes')) ?? first[0]!;

@@ -18,6 +18,7 @@ import {
   type RestConfig,
 } from '#client';
 import { parseFlags, type HttpAnswer, type Process, type Program, type Telemetry } from '#host';
+import { errorMessage } from '#stdlib';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
 import { planServiceRules } from './rules.ts';
 import { planHealthChecks, serveHealthChecks } from './service-health.ts';
@@ -193,7 +194,7 @@ export const kubeProxy: Program = async (process) => {
     await terminated;
     return 0;
   } catch (error) {
-    telemetry.log('error', `"Error running ProxyServer" err=${JSON.stringify(error instanceof Error ? error.message : String(error))}`);
+    telemetry.log('error', `"Error running ProxyServer" err=${JSON.stringify(errorMessage(error))}`);
     return 1;
   }
 };

@@ -1,5 +1,6 @@
 /** agnhost mounttest: what the conformance suite asks of volumes: their type, who may do what with a file, whose it is, what it says. */
 import type { Files, Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { goFlag } from '../go-program.ts';
 
 const CONTENT = 'mount-tester new file\n';
@@ -34,7 +35,6 @@ export const mounttest: Program = async ({ argv, files, stdout, clock }) => {
     await said(text);
   };
   const missing = (path: string, call: string): string => `${call} ${path}: no such file or directory`;
-  const reason = (error: unknown): string => (error instanceof Error ? error.message : String(error));
   const read = async (path: string): Promise<void> => {
     if (files.stat(path)) return said(`content of file "${path}": ${files.readText(path)}`);
     return failed(`error reading file content for "${path}": ${missing(path, 'open')}`);
@@ -52,7 +52,7 @@ export const mounttest: Program = async ({ argv, files, stdout, clock }) => {
       files.write(path, CONTENT, { mode: Number.parseInt(mode, 8) });
       await read(path);
     } catch (error) {
-      await failed(`error writing new file "${path}": ${reason(error)}`);
+      await failed(`error writing new file "${path}": ${errorMessage(error)}`);
     }
   }
   for (const [flag, what] of [

@@ -1,5 +1,6 @@
 /** agnhost netexec: the test suite's server for everything one wants to see of a network: echo, host name, dial on to others, shell, a controlled end. */
 import { createHttpClient, createPipe, header, readAll, type IncomingRequest, type HttpAnswer, type Process, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { durationMs, goFlag, goLog } from '../go-program.ts';
 import { json, listenOn, targetOf, text, untilTold } from '../http-server.ts';
 
@@ -60,7 +61,7 @@ async function dial({ process }: Surroundings, query: URLSearchParams): Promise<
     try {
       responses.push(await (protocol === 'http' ? dialHttp(process, host, port, wanted) : dialUdp(process, host, port, wanted)));
     } catch (error) {
-      errors.push(error instanceof Error ? error.message : String(error));
+      errors.push(errorMessage(error));
     }
   }
   return json({ ...(responses.length ? { responses } : {}), ...(errors.length ? { errors } : {}) });

@@ -1,5 +1,6 @@
 /** redis-cli: one command of its arguments, or lines of its input; replies formatted for a terminal, raw for a pipe. */
 import { NetworkError, type Process, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { connectRedis, type RedisClient } from './client.ts';
 import { inlineWords, isError, type Reply } from './resp.ts';
 
@@ -58,7 +59,7 @@ function rawReply(reply: Reply): string {
 }
 
 const reasonOf = (error: unknown): string => {
-  if (!(error instanceof NetworkError)) return error instanceof Error ? error.message : String(error);
+  if (!(error instanceof NetworkError)) return errorMessage(error);
   if (error.code === 'ECONNREFUSED') return 'Connection refused';
   return error.code === 'ETIMEDOUT' ? 'Connection timed out' : error.message;
 };

@@ -1,5 +1,6 @@
 /** redis-server: RESP on its port, its files in its directory, pub/sub, replicas by SYNC. Clusters, sentinels, scripts, streams and modules are left out. */
 import { lookUp, NetworkError, type Connection, type Process, type Program } from '#host';
+import { errorMessage } from '#stdlib';
 import { createDatabase } from './database.ts';
 import { createPersistence, type Persistence } from './persistence.ts';
 import { encodeCommand, encodeReply, ProtocolError, respReader, type Reply } from './resp.ts';
@@ -85,7 +86,7 @@ async function follow(process: Process, server: ServerState, say: Say): Promise<
       await takeFromMaster(connection, server, process, say);
       await say('S', '* Connection with master lost.');
     } catch (error) {
-      await say('S', `# Error condition on socket for SYNC: ${error instanceof Error ? error.message : String(error)}`);
+      await say('S', `# Error condition on socket for SYNC: ${errorMessage(error)}`);
     }
     master.isLinkUp = false;
     await process.clock.sleep(MASTER_RETRY_MS);

@@ -1,6 +1,7 @@
 /** DefaultBinder: tells the API server which node a pod goes to (pods/binding). */
 import type { Binding } from '#api';
 import { resources, type Resource } from '#client';
+import { errorMessage } from '#stdlib';
 import type { Handle, Plugin } from '../framework.ts';
 
 /** The plugin. */
@@ -19,7 +20,7 @@ export function defaultBinder({ client }: Handle): Plugin {
         await client.create(resources.pods as unknown as Resource<Binding>, binding, { subresource: 'binding' });
         return undefined;
       } catch (error) {
-        return { code: 'Error', reasons: [error instanceof Error ? error.message : String(error)] };
+        return { code: 'Error', reasons: [errorMessage(error)] };
       }
     },
   };

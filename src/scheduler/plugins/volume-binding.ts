@@ -2,6 +2,7 @@
 import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type Pod } from '#api';
 import { isControlledBy } from '#apimachinery';
 import { classOf, matchesNodeSelectorTerm, reservedVolume, resources, SELECTED_NODE, volumeFor } from '#client';
+import { errorMessage } from '#stdlib';
 import { unresolvable, type EventInterest, type Handle, type Plugin } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 
@@ -94,7 +95,7 @@ export function volumeBinding({ client, storage: { claims, volumes, classes, unt
           await client.patch(resources.persistentvolumeclaims, metadata.name, metadata.namespace, 'merge', patch);
         }
       } catch (error) {
-        return { code: 'Error', reasons: [error instanceof Error ? error.message : String(error)] };
+        return { code: 'Error', reasons: [errorMessage(error)] };
       }
       const isDone = await untilClaims(() => claimsOf(pod).every(isBound), BIND_TIMEOUT_MS);
       return isDone ? undefined : { code: 'Error', reasons: ['binding volumes: context deadline exceeded'] };

@@ -1,5 +1,6 @@
 /** What makes requests a browser's: redirects are followed, cookies and accepted certificates kept by host while the panel is open. */
 import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
 import { exchange, headerOf, type Answer, type Asked } from './exchange.ts';
 import { urlOf, wayTo, type Known, type Way } from './ways.ts';
 
@@ -39,12 +40,15 @@ export class Tab {
     const { signal } = (this.#running = new AbortController());
     this.isLoading = true;
     const redirects: string[] = [];
-    for (let { url, body } = first; ; ) {
+    for (let { url, body } = first; ;) {
       const { hostname } = url;
       const cookie = this.#cookies.flatMap(({ host, pair }) => (host === hostname ? pair : [])).join('; ');
       const asked = { url, body, cookie, isTrusted: this.trusted.includes(hostname) };
       const way = wayTo(url, known);
-      const answer = await exchange(lab, asked, way, signal).catch((error: unknown): Answer => ({ headers: [], text: error instanceof Error ? error.message : String(error) }));
+      const answer = await exchange(lab, asked, way, signal).catch((error: unknown): Answer => ({
+        headers: [],
+        text: errorMessage(error),
+      }));
       if (signal.aborted) return;
       this.#keepCookies(hostname, answer);
       const visited = { asked, way, answer, redirects };
@@ -66,7 +70,9 @@ export class Tab {
       // No control characters: the line may be typed into a terminal.
       const [pair, key = ''] = /^([\w.-]+=)[!-:<-~]*/.exec(value) ?? [];
       if (name !== 'set-cookie' || !pair) continue;
-      this.#cookies = [...this.#cookies.filter((kept) => kept.host !== host || !kept.pair.startsWith(key)), { host, pair }].slice(-COOKIES_MAX);
+      this.#cookies = [...this.#cookies.filter((kept) => kept.host !== host || !kept.pair.startsWith(key)), { host, pair }].slice(
+        -COOKIES_MAX,
+      );
     }
   }
 }

@@ -1,5 +1,6 @@
 <!-- Puts a text on the clipboard. -->
 <script lang="ts">
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
 
@@ -10,7 +11,7 @@
     try {
       await navigator.clipboard.writeText(text);
     } catch (error) {
-      lab.notify(dashboardWords().same.noClipboard(error instanceof Error ? error.message : String(error)));
+      lab.notify(dashboardWords().same.noClipboard(errorMessage(error)));
     }
   }
 </script>

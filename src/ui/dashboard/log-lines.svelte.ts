@@ -1,5 +1,6 @@
 /** The logs of several containers as one, followed as they grow, in the order of their times. */
 import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
 import { chunksOf } from '../state/body-chunks.ts';
 import type { Batched, FrameBatch } from '../state/frame-batch.ts';
 import { refusalOf } from '../state/refusal.ts';
@@ -55,7 +56,7 @@ export class LogLines {
   /** Begins to follow a container. */
   follow(fetch: Lab['fetch'], source: LogSource, options: { readonly previous: boolean; readonly sinceSeconds: number }): void {
     this.#read(fetch, source, options).catch((error: unknown) => {
-      if (!this.#abort.signal.aborted) this.problem = `${source.pod}: ${error instanceof Error ? error.message : String(error)}`;
+      if (!this.#abort.signal.aborted) this.problem = `${source.pod}: ${errorMessage(error)}`;
     });
   }
 

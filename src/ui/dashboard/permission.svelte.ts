@@ -1,4 +1,5 @@
 /** Whether the dashboard's user may do something, asked of the API server before it is tried. */
+import { errorMessage } from '#stdlib';
 import { actionWords } from '../language/en/dashboard-actions.ts';
 import type { Access } from './api.svelte.ts';
 import { getDashboard } from './context.ts';
@@ -22,7 +23,7 @@ export function refusalsOf(accesses: () => readonly Access[]): () => readonly (s
       const what = [access.resource, access.subresource].filter(Boolean).join('/');
       return (await api.may(access)) ? undefined : actionWords().mayNot(`${access.verb} ${what}`);
     } catch (error) {
-      return error instanceof Error ? error.message : String(error);
+      return errorMessage(error);
     }
   }
   $effect(() => {

@@ -1,6 +1,7 @@
 <!-- Finds views, kinds and objects by any of their words. Opened with Ctrl K. -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../context.ts';
   import { dashboardWords } from '../language/en/dashboard.ts';
   import { getDashboard } from './context.ts';
@@ -47,7 +48,7 @@
     for (const resource of resources.filter(({ plural }) => !LEFT_OUT.includes(plural)))
       readNames(resource).then(
         (names) => (objects = [...objects, ...names]),
-        (error: unknown) => (problems = [...problems, error instanceof Error ? error.message : String(error)]),
+        (error: unknown) => (problems = [...problems, errorMessage(error)]),
       );
   });
 

@@ -1,6 +1,7 @@
 <!-- The last lines of a log. Read again when `grown` changes: when the lab says that the log has grown, or may have. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../context.ts';
   import { followEnd } from '../state/follow-end.svelte.ts';
   import { panelWords } from '../language/en/panel.ts';
@@ -31,7 +32,7 @@
         lines = await read();
         problem = '';
       } catch (error) {
-        problem = error instanceof Error ? error.message : String(error);
+        problem = errorMessage(error);
       }
       isRead = true;
     }

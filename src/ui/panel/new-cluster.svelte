@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { ClusterSpec } from '#lab';
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../context.ts';
   import { specAddress } from '../parameters.ts';
   import { evenNotice, machineCosts } from '../words/topology.ts';
@@ -44,7 +45,7 @@
       await begun;
     } catch (error) {
       // What keeps a begun cluster from being ready is told at the top; here, what kept it from beginning.
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorMessage(error);
     } finally {
       isUnderWay = false;
       isAsking = false;

@@ -1,5 +1,6 @@
 <!-- The newest events of a pod, asked of the API. Whatever changes a pod leaves an event, and tells by a new version. -->
 <script lang="ts">
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../context.ts';
   import { timeWords } from '../language/en/time.ts';
   import { panelWords } from '../language/en/panel.ts';
@@ -22,7 +23,7 @@
       events = (JSON.parse(await askApi(lab.lab, asked)) as { items: EventObject[] }).items.slice(-SHOWN).reverse();
       problem = '';
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorMessage(error);
     }
   }
 

@@ -1,5 +1,6 @@
 <!-- What can be done to the selected thing. A verb that fails says why, here. Absent where nothing may be done. -->
 <script lang="ts">
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../context.ts';
   import { panelWords } from '../language/en/panel.ts';
   import type { Verb } from './verb.ts';
@@ -15,7 +16,7 @@
     try {
       await verb.act();
     } catch (error) {
-      problem = `${verb.title}: ${error instanceof Error ? error.message : String(error)}`;
+      problem = `${verb.title}: ${errorMessage(error)}`;
     } finally {
       underWay = '';
     }

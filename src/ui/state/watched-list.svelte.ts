@@ -5,6 +5,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { jsonLines } from '#apimachinery';
 import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
 import type { Batched, FrameBatch } from './frame-batch.ts';
 import { Gathered } from './gathered.ts';
 import { chunksOf } from './body-chunks.ts';
@@ -129,7 +130,7 @@ export class WatchedList<T extends KubeObject> {
         version = undefined;
         if (error instanceof Expired) continue;
         this.state = this.state === 'waiting' ? 'waiting' : 'broken';
-        this.problem = error instanceof Error ? error.message : String(error);
+        this.problem = errorMessage(error);
         this.problemCode = error instanceof Refusal ? error.code : 0;
         await this.#nudged();
       }

@@ -1,5 +1,6 @@
 <!-- One invitation: cut the power of the machine that leads etcd, then watch in words who takes over, then switch it on again. `isBrief`: one line, for where the inspector is not in sight. -->
 <script lang="ts">
+  import { errorMessage } from '#stdlib';
   import { etcdLeader } from '../words/cluster-summary.ts';
   import { getViews } from '../context.ts';
   import { storyWords } from '../language/en/story.ts';
@@ -26,7 +27,7 @@
     try {
       await action();
     } catch (error) {
-      lab.notify(`${what}: ${error instanceof Error ? error.message : String(error)}`, 'bad');
+      lab.notify(`${what}: ${errorMessage(error)}`, 'bad');
     } finally {
       isBusy = false;
     }

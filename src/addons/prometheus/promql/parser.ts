@@ -1,5 +1,6 @@
 /** Reads PromQL and checks its types, complaining as Prometheus does. */
-import { durationMs, fail, own, readNumber, textOf, Unsupported } from '../model.ts';
+import { errorMessage } from '#stdlib';
+import { durationMs, fail, own, readNumber, Unsupported } from '../model.ts';
 import { compilePattern } from '../regexp.ts';
 import type { Matcher } from '../storage.ts';
 import { isAggregation, signatureOf, TYPES, type Expression, type Grouping, type Type } from './syntax.ts';
@@ -75,7 +76,7 @@ class Parser {
       return read();
     } catch (error) {
       if (error instanceof Unsupported) throw error;
-      return this.refuse(textOf(error), at);
+      return this.refuse(errorMessage(error), at);
     }
   }
 

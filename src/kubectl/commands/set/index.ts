@@ -1,5 +1,6 @@
 /** kubectl set: image, env, resources, selector, serviceaccount, subject. */
 import { canonicalQuantity, deepCopy, type KubeObject } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import { defineFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
@@ -46,7 +47,7 @@ function amounts(text: string): Record<string, string> | undefined {
       try {
         return [name, canonicalQuantity(value)];
       } catch (error) {
-        throw new CommandError(error instanceof Error ? error.message : String(error));
+        throw new CommandError(errorMessage(error));
       }
     }),
   );

@@ -1,4 +1,5 @@
 /** Cordon, uncordon and drain a node. */
+import { errorMessage } from '#stdlib';
 import { actionWords } from '../../language/en/dashboard-actions.ts';
 import type { PodObject } from '../../state/objects.ts';
 import type { Client } from '../deed.svelte.ts';
@@ -48,7 +49,7 @@ async function evictAll(shown: ShownObject, api: Client): Promise<string> {
     try {
       await api.send({ method: 'POST', path: `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/eviction`, body: eviction });
     } catch (error) {
-      refusals.push(`${metadata.name}: ${error instanceof Error ? error.message : String(error)}`);
+      refusals.push(`${metadata.name}: ${errorMessage(error)}`);
     }
   }
   const told = actionWords().drained(moved.length - refusals.length, moved.length);

@@ -1,4 +1,5 @@
 /** What the nodes use, by the metrics API. That has no watch, so it is asked as often as it has news. */
+import { errorMessage } from '#stdlib';
 import { getViews } from '../../context.ts';
 import { getDashboard } from '../context.ts';
 import { Addon } from './addon.svelte.ts';
@@ -33,7 +34,7 @@ export class NodeUsage {
       this.problem = '';
     } catch (error) {
       this.items = [];
-      this.problem = error instanceof Error ? error.message : String(error);
+      this.problem = errorMessage(error);
     } finally {
       this.#isAsking = false;
     }

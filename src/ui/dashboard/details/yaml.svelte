@@ -1,5 +1,6 @@
 <!-- An object as YAML: read, edited, checked by the API server, shown as what would change, and sent. -->
 <script lang="ts">
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../../context.ts';
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import { getDashboard, type ShownObject } from '../context.ts';
@@ -31,7 +32,7 @@
       text = withoutManagedFields(await api.text(from, 'application/yaml'));
       problem = '';
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorMessage(error);
     }
   }
   $effect(() => {

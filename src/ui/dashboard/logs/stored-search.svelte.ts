@@ -1,5 +1,6 @@
 /** A search of the logging add-on's store, followed through the API server's service proxy. */
 import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
 import { chunksOf } from '../../state/body-chunks.ts';
 import { refusalOf } from '../../state/refusal.ts';
 
@@ -58,7 +59,7 @@ export class StoredSearch {
     this.hasEnded = false;
     this.#read(fetch, path, abort.signal).then(
       () => end(''),
-      (error: unknown) => end(error instanceof Error ? error.message : String(error)),
+      (error: unknown) => end(errorMessage(error)),
     );
     return () => abort.abort();
   }

@@ -1,0 +1,6 @@
+/** Helpers for values that were thrown. */
+
+/** Returns the message of an Error, or the text form of any other thrown value. */
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
