@@ -1,5 +1,4 @@
 /** Starts the page: paints it first, then builds the data centre of workers, and gives the lab to the page and to `window.lab`. */
-import { attachBridge } from '#bridge';
 import type { Ownership } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions } from '#lab';
 import { labParts, makeLab, openStore, pageWorkers, realWallMs, storedSpec } from '#tab';
@@ -80,15 +79,19 @@ const target = document.getElementById('page');
 if (!target) throw new Error('index.html has no element "page"');
 const place = target;
 
+async function openBridge(page: Page, lab: Lab): Promise<void> {
+  const { attachBridge } = await import('#bridge');
+  attachBridge(lab, ({ state, detail }) => {
+    if (state !== 'connecting') page.notify(({ bridge }) => bridge(detail));
+  });
+}
+
 async function openLab(page: Page, parameters: PageParameters): Promise<Lab> {
   const lab = await buildLab(parameters, page);
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
   page.attach(lab);
-  if (parameters.bridge)
-    attachBridge(lab, ({ state, detail }) => {
-      if (state !== 'connecting') page.notify(({ bridge }) => bridge(detail));
-    });
+  if (parameters.bridge) openBridge(page, lab).catch((error: unknown) => page.notify(({ bridge }) => bridge(errorMessage(error))));
   return lab;
 }
 

@@ -7,8 +7,8 @@
   import { atOneMoment } from '../words/etcd-reach.ts';
   import { componentSentence } from '../words/explanations.ts';
   import { ageText, clockText, groupedNumber } from '../words/lab-clock.ts';
-  import { electionLease, leaseSentence, nodeLease } from '../words/leases.ts';
-  import { whyComponent } from '../words/reasons.ts';
+  import { electionLease, nodeLease } from '../words/leases.ts';
+  import { leaseSentence, whyComponent } from '../words/reasons.ts';
   import { componentWords, lookOf, RAFT_MARKS, roleWord } from '../words/state-words.ts';
   import { withoutComponent } from '../words/without.ts';
   import LessonAbout from '../learn/lesson-about.svelte';

@@ -7,8 +7,8 @@
   import { ownComponents } from '../words/cluster-summary.ts';
   import { machineSentence } from '../words/explanations.ts';
   import { ageText, clockText } from '../words/lab-clock.ts';
-  import { nodeLease, leaseSentence } from '../words/leases.ts';
-  import { whyMachine } from '../words/reasons.ts';
+  import { nodeLease } from '../words/leases.ts';
+  import { leaseSentence, whyMachine } from '../words/reasons.ts';
   import { componentWords, lookOf } from '../words/state-words.ts';
   import { withoutMachine } from '../words/without.ts';
   import LessonAbout from '../learn/lesson-about.svelte';

@@ -5,7 +5,7 @@
   import { timeWords } from '../language/en/time.ts';
   import { clockText } from '../words/lab-clock.ts';
   import type { Hop } from '../trace/followed-request.ts';
-  import { tookText } from '../trace/hops.ts';
+  import { commandOf, commandsIn, followRequest, tookText } from '../trace/hops.ts';
   import { panelWords } from '../language/en/panel.ts';
 
   const { lab, page, trace } = getViews();
@@ -18,7 +18,7 @@
 
   $effect(() => {
     void lab.traffic?.fetchChanges;
-    untrack(() => trace.include(lab.traffic));
+    untrack(() => trace.readWith({ commandOf, commandsIn, followRequest }, lab.traffic));
   });
 
   onMount(() => {

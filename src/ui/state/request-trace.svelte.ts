@@ -3,8 +3,8 @@
  * a push; hops are put together only for who looks, and at the page's beat.
  */
 import type { Lab } from '#lab';
-import type { FollowedRequest, Span } from '../trace/followed-request.ts';
-import { commandOf, commandsIn, followRequest, hopNumbers } from '../trace/hops.ts';
+import { hopNumbers, type FollowedRequest, type Span } from '../trace/followed-request.ts';
+import type * as hops from '../trace/hops.ts';
 import { isTraffic } from '../trace/span-fields.ts';
 import type { Traffic } from '../traffic/traffic.svelte.ts';
 import type { Batched, FrameBatch } from './frame-batch.ts';
@@ -20,6 +20,9 @@ export interface Command {
   readonly command: string;
   readonly wallMs: number;
 }
+
+/** Turns spans into commands and hops. The Requests panel supplies it, which keeps it out of the first paint. */
+type SpanReader = Pick<typeof hops, 'commandOf' | 'commandsIn' | 'followRequest'>;
 
 /** The command that is looked at, and what was known when it was last shown. */
 interface Shown {
@@ -37,7 +40,10 @@ export class RequestTrace {
   /** What is looked at, in words; undefined while closed or while there is no command. */
   readonly followed = $derived.by((): FollowedRequest | undefined => {
     const shown = this.#shown;
-    return shown && (this.#traffic?.fetches.follow(shown.root, shown.spans) ?? followRequest(shown.spans, shown.root, shown.loadBalancer));
+    return (
+      shown &&
+      (this.#traffic?.fetches.follow(shown.root, shown.spans) ?? this.#reader?.followRequest(shown.spans, shown.root, shown.loadBalancer))
+    );
   });
   /** Numbers of hops by what they stand at on the map. */
   readonly numbers = $derived(hopNumbers(this.followed));
@@ -45,6 +51,7 @@ export class RequestTrace {
   #chosen: string | undefined;
   #loadBalancer: () => string | undefined = () => undefined;
   #traffic: Traffic | undefined;
+  #reader: SpanReader | undefined;
   #spans: Span[] = [];
   readonly #batch: FrameBatch;
 
@@ -76,8 +83,9 @@ export class RequestTrace {
     this.#show();
   }
 
-  /** Lists the requests to applications, too; called again when they have changed. */
-  include(traffic: Traffic | undefined): void {
+  /** Reads the spans with `reader`, and lists the requests to applications, too; called again when they have changed. */
+  readWith(reader: SpanReader, traffic: Traffic | undefined): void {
+    this.#reader = reader;
     this.#traffic = traffic;
     this.#show();
   }
@@ -96,7 +104,8 @@ export class RequestTrace {
   }
 
   #show(): void {
-    if (!this.isOpen) return;
+    if (!this.isOpen || !this.#reader) return;
+    const { commandOf, commandsIn } = this.#reader;
     if (this.#traffic) this.#traffic.chosen = this.#chosen;
     const endOf = ({ wallMs, startMs, endMs }: Span): number => wallMs + endMs - startMs;
     const roots = [...(this.#traffic?.fetches.roots.reverse() ?? []), ...commandsIn(this.#spans)].sort((a, b) => endOf(b) - endOf(a));

@@ -1,5 +1,4 @@
 /** Leases as the map and the inspector read them: who holds one, and how long it lasts if it is not renewed again. Pure. */
-import { panelWords } from '../language/en/panel.ts';
 import type { KubeObject } from '../state/objects.ts';
 
 /** A Lease as far as it is shown. */
@@ -44,7 +43,3 @@ export function electionLease(leases: ReadonlyMap<string, LeaseObject>, componen
 export function nodeLease(leases: ReadonlyMap<string, LeaseObject>, node: string, nowMs: number): LeaseView | undefined {
   return viewOf(leases.get(`${NODES}/${node}`), nowMs);
 }
-
-/** `renewed 4 s ago, runs out in 36 s unless renewed`. */
-export const leaseSentence = ({ ageMs, leftMs }: LeaseView): string =>
-  panelWords().lease(Math.floor(ageMs / 1_000), Math.ceil(leftMs / 1_000));

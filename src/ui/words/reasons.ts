@@ -1,10 +1,11 @@
 /** Why a component or a machine is as it is, in a sentence. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
+import { panelWords } from '../language/en/panel.ts';
 import { reasonWords } from '../language/en/reasons.ts';
 import type { NodeObject } from '../state/objects.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
-import { leaseSentence, type LeaseView } from './leases.ts';
+import type { LeaseView } from './leases.ts';
 import { lookOf, outerState } from './state-words.ts';
 
 /** What is seen of the cluster. */
@@ -50,3 +51,7 @@ export function whyMachine({ state }: MachineInfo, node: NodeObject | undefined)
   if (ready && ready.status !== 'True') return words.notReady(ready.message ?? ready.reason ?? ready.status);
   return node?.spec?.unschedulable ? words.cordoned : '';
 }
+
+/** `renewed 4 s ago, runs out in 36 s unless renewed`. */
+export const leaseSentence = ({ ageMs, leftMs }: LeaseView): string =>
+  panelWords().lease(Math.floor(ageMs / 1_000), Math.ceil(leftMs / 1_000));

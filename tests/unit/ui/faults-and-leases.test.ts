@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { LabFault } from '#lab';
 import { faultText, linkBetween, linkFaultWords, partitionGroups, toldFaults } from '../../../src/ui/words/fault-words.ts';
-import { electionLease, leaseSentence, nodeLease, type LeaseObject } from '../../../src/ui/words/leases.ts';
+import { electionLease, nodeLease, type LeaseObject } from '../../../src/ui/words/leases.ts';
+import { leaseSentence } from '../../../src/ui/words/reasons.ts';
 import { factText, faultChanges } from '../../../src/ui/words/happenings.ts';
 import { evenNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../src/ui/words/topology.ts';
 
