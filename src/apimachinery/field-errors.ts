@@ -1,5 +1,6 @@
 // Field errors: what validation returns (k8s.io/apimachinery field.Error), one per field, with Kubernetes' texts.
 // Values are formatted as the API server prints them: text quoted, numbers plain, maps and lists in Go's notation.
+import { quoteGo } from '#stdlib';
 import { formatJson } from './json.ts';
 
 /** The reason a cause of a Status carries (StatusDetails.causes[].reason). */
@@ -80,27 +81,6 @@ export function formatBadValue(value: unknown): string {
 export function formatGoStringMap(map: Record<string, string>): string {
   const keys = Object.keys(map).sort();
   return `map[string]string{${keys.map((key) => `${quoteGo(key)}:${quoteGo(map[key] ?? '')}`).join(', ')}}`;
-}
-
-/** Text in double quotes with Go's escapes (%q). */
-export function quoteGo(text: string): string {
-  let out = '"';
-  for (const char of text) {
-    const code = char.codePointAt(0) ?? 0;
-    if (char === '"' || char === '\\') out += `\\${char}`;
-    else if (char === '\n') out += '\\n';
-    else if (char === '\t') out += '\\t';
-    else if (char === '\r') out += '\\r';
-    else if (code === 7) out += '\\a';
-    else if (code === 8) out += '\\b';
-    else if (code === 11) out += '\\v';
-    else if (code === 12) out += '\\f';
-    else if (code < 0x20 || code === 0x7f) out += `\\x${code.toString(16).padStart(2, '0')}`;
-    else if ((code >= 0x80 && code < 0xa0) || code === 0xad || code === 0x2028 || code === 0x2029)
-      out += `\\u${code.toString(16).padStart(4, '0')}`;
-    else out += char;
-  }
-  return `${out}"`;
 }
 
 type Path = FieldPath | string;

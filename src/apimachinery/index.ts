@@ -7,7 +7,6 @@ export * from './fields.ts';
 export * from './int64.ts';
 export * from './quantity.ts';
 export * from './int-or-string.ts';
-export * from './duration.ts';
 export * from './time.ts';
 export * from './conditions.ts';
 export * from './owner-references.ts';

@@ -1,6 +1,6 @@
 // Field ownership (field managers, KEP-555): metadata.managedFields after updates and server-side applies.
 // One entry per manager, operation, apiVersion and subresource. Sets that do not change keep their encoding.
-import { quoteGo } from './field-errors.ts';
+import { quoteGo } from '#stdlib';
 import type { FieldSchema } from './field-schema.ts';
 import {
   decodeFieldsV1,

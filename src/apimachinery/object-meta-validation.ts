@@ -1,4 +1,5 @@
 // Validation of ObjectMeta and of label selectors (k8s.io/apimachinery api/validation, meta/v1/validation).
+import { quoteGo } from '#stdlib';
 import { deepEqual } from './equality.ts';
 import {
   type FieldPath,
@@ -6,7 +7,6 @@ import {
   goValue,
   immutableFieldMessage,
   invalid,
-  quoteGo,
   required,
   tooLong,
   type FieldError,

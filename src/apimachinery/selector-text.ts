@@ -1,5 +1,6 @@
 // The lexer and parser of label selector texts, with Kubernetes' error texts.
-import { formatFieldErrors, goValue, invalid, path, quoteGo, type FieldError } from './field-errors.ts';
+import { quoteGo } from '#stdlib';
+import { formatFieldErrors, goValue, invalid, path, type FieldError } from './field-errors.ts';
 import type { Requirement, SelectorOperator } from './selector-requirement.ts';
 import { isQualifiedName, isValidLabelValue } from './validation.ts';
 

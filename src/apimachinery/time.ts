@@ -1,6 +1,5 @@
 // Times of the API: RFC 3339 with seconds (Time) or microseconds (MicroTime), always UTC.
-import { humanDuration } from './duration.ts';
-import { quoteGo } from './field-errors.ts';
+import { humanDuration, quoteGo } from '#stdlib';
 
 /** 2006-01-02T15:04:05Z of milliseconds since 1970. */
 export function formatTime(ms: number): string {

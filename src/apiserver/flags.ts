@@ -1,8 +1,7 @@
 /** kube-apiserver's command line, as kubeadm writes it, read into settings. Files are read and keys parsed here. */
 import { releaseOf } from '#client';
-import { parseDuration } from '#apimachinery';
 import { parseFlags, type Certificate, type Flags, type Identity, type Process } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, parseDuration } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
 import { parseAuditPolicy, type AuditPolicy } from './audit/policy.ts';
 import { authorizationModeErrors } from './authorization/authorizer.ts';

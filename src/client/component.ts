@@ -10,8 +10,7 @@ import { inClusterConfig, loadKubeconfig, type RestConfig } from './kubeconfig.t
 import { leaderElect } from './leader-election.ts';
 import { RELEASE, releaseOf } from './release.ts';
 import { restClient, type RestClient } from './rest-client.ts';
-import { parseDuration } from '#apimachinery';
-import { errorMessage } from '#stdlib';
+import { errorMessage, parseDuration } from '#stdlib';
 
 /** What a leading component is given. */
 export interface LeadingContext {

@@ -3,6 +3,10 @@
  * command they come to. After systemd.unit(5) and systemd.exec(5), as far as services of a node use them.
  */
 import type { Files } from '#host';
+import { parseTimeSpan } from '#stdlib';
+
+/** systemd uses this delay if `RestartSec` is missing or isn't a time span. */
+const RESTART_DEFAULT_MS = 100;
 
 /** Where packages put units, and where administrators do; the later one counts. */
 export const VENDOR_UNITS = '/usr/lib/systemd/system';
@@ -60,15 +64,6 @@ function* assignments(text: string): Generator<readonly [key: string, value: str
   }
 }
 
-/** A time span: `10`, `10s`, `1min 30s`. */
-function spanMs(text: string): number {
-  const units: Readonly<Record<string, number>> = { ms: 1, s: 1_000, sec: 1_000, m: 60_000, min: 60_000, h: 3_600_000 };
-  let totalMs = 0;
-  for (const [, amount, unit = ''] of text.matchAll(/(\d+(?:\.\d+)?)\s*([a-z]*)/g))
-    totalMs += Number(amount) * (units[unit || 's'] ?? 1_000);
-  return totalMs;
-}
-
 /** Words as systemd splits them: quotes hold them together. */
 export function splitWords(text: string): string[] {
   return [...text.matchAll(/(?:"([^"]*)"|'([^']*)'|[^\s"']+)+/g)].map(([word]) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
@@ -90,7 +85,7 @@ export function loadUnit(files: Files, name: string): UnitDefinition | undefined
     environment: (values.get('Environment') ?? []).flatMap(splitWords),
     environmentFiles: values.get('EnvironmentFile') ?? [],
     restart: last('Restart', 'no'),
-    restartMs: spanMs(last('RestartSec', '100ms')),
+    restartMs: parseTimeSpan(last('RestartSec', '')) ?? RESTART_DEFAULT_MS,
     isOneShot: last('Type') === 'oneshot',
     text,
   };

@@ -10,7 +10,7 @@ export function columns(rows: readonly (readonly string[])[]): string {
 }
 
 /** A duration in words, as Docker's units package says it. */
-export function humanDuration(ms: number): string {
+export function durationInWords(ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   const minutes = Math.floor(seconds / 60);
   const hours = Math.floor(seconds / 3_600 + 0.5);

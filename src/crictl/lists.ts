@@ -2,7 +2,7 @@
 import type { cri } from '#contracts';
 import type { Process } from '#host';
 import { readOptions, type GivenOptions } from '#shell';
-import { columns, humanDuration, humanSize, shortId } from './format.ts';
+import { columns, durationInWords, humanSize, shortId } from './format.ts';
 import type { Runtime } from './runtime-client.ts';
 
 /** One command of crictl. */
@@ -15,7 +15,7 @@ const STATES: Readonly<Record<string, string>> = {
   CONTAINER_UNKNOWN: 'Unknown',
 };
 
-const age = (process: Process, createdAt: number): string => `${humanDuration(process.clock.wallMs() - createdAt)} ago`;
+const age = (process: Process, createdAt: number): string => `${durationInWords(process.clock.wallMs() - createdAt)} ago`;
 
 const LIST_OPTIONS = {
   flags: 'aqvrlL',

@@ -1,5 +1,6 @@
 /** etcd's command line: the flags of etcd 3.5 that kubeadm and the documentation use, with their defaults and error texts. */
 import { parseFlags, type Flags } from '#host';
+import { parseDuration } from '#stdlib';
 import { checkUrl, parseInitialCluster, type InitialMember } from './identity.ts';
 
 /** Files of one TLS side. */
@@ -136,16 +137,6 @@ const IGNORED = [
   'enable-pprof',
 ];
 
-/** A duration as Go's flags write it: `5s`, `1m30s`, `500ms`. Milliseconds; throws an Error in Go's words. */
-function parseGoDuration(text: string): number {
-  const units: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-  if (text === '0') return 0;
-  if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text)) throw new Error(`time: invalid duration "${text}"`);
-  let totalMs = 0;
-  for (const [, amount, , unit] of text.matchAll(/(\d+(\.\d+)?)(ms|s|m|h)/g)) totalMs += Number(amount) * units[unit!]!;
-  return totalMs;
-}
-
 function urls(flags: Flags, name: string, fallback: string): readonly string[] {
   const given = flags.list(name);
   const list = given.length > 0 ? given : [fallback];
@@ -159,7 +150,7 @@ function autoCompaction(flags: Flags): EtcdConfig['autoCompaction'] {
   if (mode === 'revision') return { mode, retention: Number(retention) };
   if (mode !== 'periodic') throw new Error(`unknown auto-compaction-mode "${mode}"`);
   // A bare number counts hours.
-  return { mode, retention: /^\d+$/.test(retention) ? Number(retention) * 3_600_000 : parseGoDuration(retention) };
+  return { mode, retention: /^\d+$/.test(retention) ? Number(retention) * 3_600_000 : parseDuration(retention) };
 }
 
 const tlsFiles = (flags: Flags, prefix: '' | 'peer-'): TlsFiles => ({
@@ -210,7 +201,7 @@ export function parseEtcdFlags(argv: readonly string[]): EtcdConfig {
     preVote: flags.boolean('pre-vote', true),
     isFsyncOff: flags.boolean('unsafe-no-fsync', false),
     strictReconfigCheck: flags.boolean('strict-reconfig-check', true),
-    watchProgressNotifyMs: parseGoDuration(flags.get('experimental-watch-progress-notify-interval') ?? '10m'),
+    watchProgressNotifyMs: parseDuration(flags.get('experimental-watch-progress-notify-interval') ?? '10m'),
     autoCompaction: autoCompaction(flags),
     ignoredFlags: flags.names.filter((given) => !READ.includes(given)),
   };

@@ -1,10 +1,9 @@
 /** What a member says in its log when work takes too long, in etcd's words. */
 import type { Attributes, Process } from '#host';
+import { formatDuration } from '#stdlib';
 
 /** Of one kind of warning there is one in this time at the most: the log lies on the disk that is slow. */
 const QUIET_MS = 5_000;
-
-const duration = (ms: number): string => (ms < 1000 ? `${Number(ms.toFixed(6))}ms` : `${Number((ms / 1000).toFixed(9))}s`);
 
 /** Makes what is told how long each piece of work took, and warns of those beyond `expectedMs`. */
 export function slowWorkWarning(
@@ -16,6 +15,6 @@ export function slowWorkWarning(
   return (tookMs, details) => {
     if (tookMs <= expectedMs || clock.monotonicMs() < quietUntilMs) return;
     quietUntilMs = clock.monotonicMs() + QUIET_MS;
-    telemetry.log('warning', message, { took: duration(tookMs), 'expected-duration': duration(expectedMs), ...details?.() });
+    telemetry.log('warning', message, { took: formatDuration(tookMs), 'expected-duration': formatDuration(expectedMs), ...details?.() });
   };
 }

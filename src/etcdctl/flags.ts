@@ -1,4 +1,5 @@
 /** etcdctl's command line as cobra reads it: global flags and those of a command, in any order, and ETCDCTL_ variables for the global ones. */
+import { parseDuration } from '#stdlib';
 
 /** A flag: its default as text; the default `false` or `true` makes it a switch. */
 export interface FlagSpec {
@@ -60,31 +61,6 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
   { name: 'write-out', shorthand: 'w', fallback: 'simple', usage: 'set the output format (fields, json, protobuf, simple, table)' },
 ] as const);
 
-/** A duration as Go's flags write it, in milliseconds. Throws an Error in Go's words. */
-export function goDurationMs(text: string): number {
-  const units: Record<string, number> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
-  if (text === '0') return 0;
-  if (!/^-?(\d+(\.\d+)?(ns|us|µs|ms|s|m|h))+$/.test(text))
-    throw new Error(/^\d+$/.test(text) ? `time: missing unit in duration "${text}"` : `time: invalid duration "${text}"`);
-  let totalMs = 0;
-  for (const [, amount, , unit] of text.matchAll(/(\d+(\.\d+)?)(ns|us|µs|ms|s|m|h)/g)) totalMs += Number(amount) * units[unit!]!;
-  return text.startsWith('-') ? -totalMs : totalMs;
-}
-
-/** A duration as Go prints it: `1.234567ms`, `2m0s`, `0s`. */
-export function goDurationText(ms: number): string {
-  const ns = Math.round(ms * 1e6);
-  const trimmed = (value: number, digits: number): string => (digits === 0 ? String(value) : value.toFixed(digits).replace(/\.?0+$/, ''));
-  if (ns === 0) return '0s';
-  if (ns < 1e3) return `${ns}ns`;
-  if (ns < 1e6) return `${trimmed(ns / 1e3, 3)}µs`;
-  if (ns < 1e9) return `${trimmed(ns / 1e6, 6)}ms`;
-  const seconds = ns / 1e9;
-  const hours = Math.floor(seconds / 3600);
-  const minutes = Math.floor((seconds % 3600) / 60);
-  return `${hours > 0 ? `${hours}h` : ''}${hours > 0 || minutes > 0 ? `${minutes}m` : ''}${trimmed(seconds % 60, 9)}s`;
-}
-
 /** Name of the variable of a flag: ETCDCTL_DIAL_TIMEOUT. */
 export const variableOf = (name: string): string => `ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`;
 
@@ -130,7 +106,7 @@ function checkValue(spec: FlagSpec, value: string): void {
   if (spec.type === 'int' && !/^[-+]?\d+$/.test(value)) throw wrong(`strconv.ParseInt: parsing "${value}": invalid syntax`);
   if (spec.type !== 'duration') return;
   try {
-    goDurationMs(value);
+    parseDuration(value);
   } catch (error) {
     throw error instanceof Error ? wrong(error.message) : error;
   }
@@ -150,7 +126,7 @@ export function readFlags(argv: readonly string[], specs: readonly FlagSpec[], e
     text,
     switch: (name) => /^(true|1|t)$/i.test(text(name)),
     int: (name) => Number(text(name)),
-    duration: (name) => goDurationMs(text(name)),
+    duration: (name) => parseDuration(text(name)),
     list: (name) => (values.get(name) ?? [text(name)]).flatMap((value) => value.split(',')).filter((value) => value !== ''),
     isGiven: (name) => values.has(name),
     args,

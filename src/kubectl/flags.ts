@@ -1,6 +1,5 @@
 /** Command-line flags as kubectl reads them (spf13/pflag): long and short forms, defaults without a value, typed values and their error texts. */
-import { parseDuration } from '#apimachinery';
-import { errorMessage } from '#stdlib';
+import { errorMessage, parseDuration } from '#stdlib';
 
 /** What a flag holds. `list` repeats and splits at commas (stringSlice), `array` repeats and does not (stringArray). */
 export type FlagType = 'string' | 'bool' | 'int' | 'duration' | 'list' | 'array';

@@ -1,8 +1,8 @@
 /** What the kubelet is told: its flags and the KubeletConfiguration file that kubeadm writes (kubelet.config.k8s.io/v1beta1). What does not read keeps it from starting; an unknown field is only warned of. */
-import { parseDuration } from '#apimachinery';
 import { readYaml, RELEASE } from '#client';
 import type { cri } from '#contracts';
 import { parseFlags, type Crypto, type Files } from '#host';
+import { parseDuration } from '#stdlib';
 import { typeProblem, unknownFields } from './configuration-fields.ts';
 
 /** Settings of one kubelet, with Kubernetes' defaults filled in. */

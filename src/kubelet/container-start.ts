@@ -1,8 +1,7 @@
 /** Starting one container: back-off, image, configuration, create, start, postStart; each failure is an event and a waiting reason (kuberuntime's startContainer). */
 import type { Container, Pod } from '#api';
-import { formatDuration } from '#apimachinery';
 import { RpcError } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, formatDuration } from '#stdlib';
 import { keyedBackOff, type KeyedBackOff } from './back-off.ts';
 import { containerConfigOf } from './container-config.ts';
 import { podLogDirectory } from './container-logs.ts';

@@ -1,8 +1,8 @@
 /** Images for containers: pull policy, pulls with their events, and the back-off after failures (the kubelet's image manager; parallel pulls, no credentials). */
 import { ownImageOf, type Container, type Pod } from '#api';
-import { formatDuration } from '#apimachinery';
 import type { EventSubject, EventType } from '#client';
 import { RpcError } from '#host';
+import { formatDuration } from '#stdlib';
 import { keyedBackOff } from './back-off.ts';
 import type { KubeletContext } from './context.ts';
 import { rpcText } from './cri-client.ts';

@@ -1,7 +1,7 @@
 /** journalctl over the machine's own journal: -u -n -f -r -e --no-pager --since --until -o short|cat|short-iso. The journal is of this boot and bounded (see DIFFERENCES). */
-import { goDuration } from './go-duration.ts';
 import { readOptions, UsageError } from '#shell';
 import type { Program } from '#host';
+import { parseTimeSpan } from '#stdlib';
 import type { Journal, JournalEntry } from './service-manager.ts';
 
 /** How often -f looks for new lines. */
@@ -28,10 +28,12 @@ export function journalLine(hostname: string, { unit, wallMs, pid, message }: Jo
 
 /** A time as --since takes it: `2026-01-05 09:00:00`, `-5m`, `5 min ago`, `today`. */
 function timeOf(text: string, nowMs: number): number {
-  const ago = /^(\d+)\s*(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?)\s+ago$/.exec(text);
-  const units: Record<string, number> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-  if (ago) return nowMs - Number(ago[1]) * units[ago[2]![0]!]!;
-  if (text.startsWith('-')) return nowMs - goDuration(text.slice(1));
+  const isPast = text.startsWith('-') || text.endsWith(' ago');
+  if (isPast || text.startsWith('+')) {
+    const spanMs = parseTimeSpan(/^[+-]/.test(text) ? text.slice(1) : text.slice(0, -' ago'.length));
+    if (spanMs === undefined) throw new UsageError(`Failed to parse timestamp: ${text}`);
+    return isPast ? nowMs - spanMs : nowMs + spanMs;
+  }
   if (text === 'today') return nowMs - (nowMs % 86_400_000);
   if (text === 'now') return nowMs;
   const parsed = Date.parse(/\d\d:\d\d/.test(text) ? `${text.replace(' ', 'T')}Z` : text);

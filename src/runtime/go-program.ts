@@ -14,14 +14,6 @@ export function goFlag(argv: readonly string[], name: string): string | undefine
 export const goSwitch = (argv: readonly string[], name: string): boolean =>
   argv.some((word) => [`-${name}`, `--${name}`, `-${name}=true`, `--${name}=true`].includes(word));
 
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-
-/** `1m30s`, `500ms` in milliseconds; undefined for what is no duration. */
-export function durationMs(text: string): number | undefined {
-  if (!/^(0|(\d+(\.\d+)?(ms|s|m|h))+)$/.test(text)) return undefined;
-  return [...text.matchAll(/([\d.]+)(ms|s|m|h)/g)].reduce((sum, [, amount, unit]) => sum + Number(amount) * UNIT_MS[unit!]!, 0);
-}
-
 /** 2026/11/20 10:50:10 */
 export const goLogTime = (wallMs: number): string => new Date(wallMs).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
 

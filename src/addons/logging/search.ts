@@ -1,5 +1,6 @@
 /** A search of the log store: its parameters, and which lines and gaps it finds. */
-import { maybeParseTime, parseDuration } from '#apimachinery';
+import { maybeParseTime } from '#apimachinery';
+import { parseDuration } from '#stdlib';
 import type { Line } from './archive.ts';
 import { LEVELS } from './level.ts';
 import type { Gap } from './push.ts';

@@ -2,10 +2,10 @@
  * metrics-server 0.7: looks at every kubelet's /metrics/resource each `--metric-resolution` and serves what nodes and pods use between two looks.
  */
 import type { Node } from '#api';
-import { parseDuration, StatusError } from '#apimachinery';
+import { StatusError } from '#apimachinery';
 import { inClusterConfig, klogLine, resources, restClient, servingIdentity, type RestClient } from '#client';
 import { createHttpClient, header, listenHttp, parseFlags, type Flags, type HttpAnswer, type Process, type Program } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, parseDuration } from '#stdlib';
 import { readAccess, type Access } from './access.ts';
 import { serveMetrics, type Looks } from './api.ts';
 import { readLook, type Look } from './usage.ts';

@@ -1,5 +1,6 @@
 // The formats that a schema's strings are checked against (kube-openapi strfmt); formats nobody knows hold for every string.
-import { isValidCidr, isValidIp, parseDuration } from '#apimachinery';
+import { isValidCidr, isValidIp } from '#apimachinery';
+import { tryParseDuration } from '#stdlib';
 
 const uuid = (version: string): RegExp => new RegExp(`^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}-?[0-9a-f]{4}-?[0-9a-f]{12}$`, 'i');
 const anyUuid = uuid('[0-9a-f]{4}');
@@ -14,14 +15,9 @@ function isDate(text: string): boolean {
   return !Number.isNaN(time.getTime()) && time.toISOString().startsWith(text);
 }
 
-function isDuration(text: string): boolean {
-  try {
-    parseDuration(text);
-    return true;
-  } catch {
-    return /^\d+ *(ns|us|µs|ms|s|m|h|d|w|nanos?|micros?|millis?|seconds?|minutes?|hours?|days?|weeks?)$/.test(text);
-  }
-}
+const isDuration = (text: string): boolean =>
+  tryParseDuration(text) !== undefined ||
+  /^\d+ *(ns|us|µs|ms|s|m|h|d|w|nanos?|micros?|millis?|seconds?|minutes?|hours?|days?|weeks?)$/.test(text);
 
 function isUri(text: string): boolean {
   return /^[a-zA-Z][a-zA-Z0-9+.-]*:.+$/.test(text) || text.startsWith('/');

@@ -1,5 +1,6 @@
 // Job: pods that run to an end (registry/batch/job).
-import { humanDuration, isConditionTrue, maybeParseTime } from '#apimachinery';
+import { isConditionTrue, maybeParseTime } from '#apimachinery';
+import { humanDuration } from '#stdlib';
 import { workloadColumns, type Workload } from '../apps/workload.ts';
 import { defaultPodSpec } from '../core/pod-defaults.ts';
 import { defineKind } from '../define-kind.ts';

@@ -5,12 +5,12 @@ import {
   invalidWithoutValue,
   isQualifiedName,
   notSupported,
-  quoteGo,
   required,
   tooMany,
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
+import { quoteGo } from '#stdlib';
 import { goSyntax } from '../go/syntax.ts';
 import type { Job } from '../types.ts';
 

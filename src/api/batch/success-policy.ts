@@ -1,5 +1,6 @@
 // spec.successPolicy of Indexed Jobs: which indexes are enough (validateSuccessPolicy, validateIndexesFormat).
-import { invalid, quoteGo, required, tooMany, type FieldError, type FieldPath } from '#apimachinery';
+import { invalid, required, tooMany, type FieldError, type FieldPath } from '#apimachinery';
+import { quoteGo } from '#stdlib';
 import { validateNotNegative } from '../apps/workload.ts';
 import type { Job } from '../types.ts';
 

@@ -1,5 +1,6 @@
 // CertificateSigningRequest: the wish for a certificate, its approval and the certificate (registry/certificates/certificates).
-import { ageOf, formatTime, humanDuration, invalid, path, required, notSupported, type FieldError } from '#apimachinery';
+import { ageOf, formatTime, invalid, path, required, notSupported, type FieldError } from '#apimachinery';
+import { humanDuration } from '#stdlib';
 import { defineKind } from '../define-kind.ts';
 import type { StrategyContext, Subresource } from '../kind.ts';
 import { clearStatus, keepOld, keepOldStatus, readWriteVerbs, statusSubresource } from '../status-subresource.ts';

@@ -1,5 +1,6 @@
 // Event: what a component tells about an object (registry/core/event), served as v1 and as events.k8s.io/v1, stored as v1.
-import { humanDuration, invalid, maybeParseTime, path, required, type FieldError, type KubeObject } from '#apimachinery';
+import { invalid, maybeParseTime, path, required, type FieldError, type KubeObject } from '#apimachinery';
+import { humanDuration } from '#stdlib';
 import { defineKind } from '../define-kind.ts';
 import type { Column, SelectableField } from '../kind.ts';
 import { nameColumn, textColumn } from '../tables.ts';

@@ -1,5 +1,6 @@
 // What `kubectl get pods` shows, by the rules of the server's pod printer (printers/internalversion printPod).
-import { humanDuration, isConditionTrue, maybeParseTime, type TableRowCondition } from '#apimachinery';
+import { isConditionTrue, maybeParseTime, type TableRowCondition } from '#apimachinery';
+import { humanDuration } from '#stdlib';
 import type { Column } from '../kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ContainerStatus, Pod } from '../types.ts';

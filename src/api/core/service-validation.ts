@@ -12,11 +12,11 @@ import {
   isValidPortNumber,
   notSupported,
   path,
-  quoteGo,
   required,
   validateLabels,
   type FieldError,
 } from '#apimachinery';
+import { quoteGo } from '#stdlib';
 import type { Service, ServicePort } from '../types.ts';
 
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];

@@ -1,6 +1,7 @@
 // A difference of two values as go-cmp's Diff prints it: changed fields with their neighbours, the number of those left out, and of what is
 // not shown in full as much as its place allows.
-import { parseQuantity, quantityValue, quoteGo } from '#apimachinery';
+import { parseQuantity, quantityValue } from '#apimachinery';
+import { quoteGo } from '#stdlib';
 import { compare, fieldValue, isZero, type Comparison } from './comparison.ts';
 import { ellipsis, line, textOf, type Sign, type TextNode, type TextRecord } from './text.ts';
 import { goFields, goTypeName } from './types.ts';

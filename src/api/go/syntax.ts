@@ -1,5 +1,6 @@
 // Bad values as Go prints them with %#v: what an error says of a value that is neither text nor number.
-import { formatGoStringMap, goValue, maybeParseQuantity, maybeParseTime, quoteGo, type GoValue } from '#apimachinery';
+import { formatGoStringMap, goValue, maybeParseQuantity, maybeParseTime, type GoValue } from '#apimachinery';
+import { quoteGo } from '#stdlib';
 import { fieldValue } from './comparison.ts';
 import { goFields, goTypeName } from './types.ts';
 

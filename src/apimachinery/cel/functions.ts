@@ -1,6 +1,5 @@
 // The functions of CEL and those Kubernetes adds to it: strings, lists, regular expressions, quantities, times, URLs.
-import { errorMessage } from '#stdlib';
-import { parseDuration } from '../duration.ts';
+import { errorMessage, parseDuration } from '#stdlib';
 import { addQuantity, maybeParseQuantity, parseQuantity, quantityValue, subtractQuantity } from '../quantity.ts';
 import { maybeParseTime, parseTime } from '../time.ts';
 import { Double } from './syntax.ts';

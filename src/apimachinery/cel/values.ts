@@ -1,5 +1,5 @@
 // Values of CEL beside those of JSON, and what all of them share: equality, order, text. A whole JavaScript number is an int.
-import { formatDuration } from '../duration.ts';
+import { formatDuration } from '#stdlib';
 import { compareQuantity, type Quantity } from '../quantity.ts';
 import { formatTime } from '../time.ts';
 import { Double } from './syntax.ts';

@@ -3,7 +3,8 @@
  * has; a name once accepted is kept. Pure.
  */
 import type { CustomResourceDefinition } from '#api';
-import { findCondition, isConditionTrue, setCondition, quoteGo, type Condition } from '#apimachinery';
+import { findCondition, isConditionTrue, setCondition, type Condition } from '#apimachinery';
+import { quoteGo } from '#stdlib';
 
 type Status = NonNullable<CustomResourceDefinition['status']>;
 type Names = CustomResourceDefinition['spec']['names'];

@@ -14,8 +14,7 @@ import {
   type RestClient,
 } from '#client';
 import { parseFlags, type Flags, type Process, type Program } from '#host';
-import { parseDuration } from '#apimachinery';
-import { errorMessage } from '#stdlib';
+import { errorMessage, parseDuration } from '#stdlib';
 import type { ControllerSettings, ManagerController } from './settings.ts';
 
 const SWITCHES = ['leader-elect', 'allocate-node-cidrs', 'use-service-account-credentials'] as const;

@@ -1,9 +1,10 @@
 /** `etcdctl endpoint`: status, health and hashkv of each endpoint, or with --cluster of every member. */
 import type { EtcdClient } from '#etcd/client';
 import { RpcError } from '#host';
+import { formatDuration } from '#stdlib';
 import { CommandError, EXIT, type Command, type Context } from '../command.ts';
 import { failureOf } from '../failure.ts';
-import { goDurationText, type FlagSpec } from '../flags.ts';
+import type { FlagSpec } from '../flags.ts';
 import type { EndpointHash, EndpointHealth, EndpointStatus } from '../printers/index.ts';
 
 const CLUSTER_FLAG: FlagSpec = {
@@ -54,7 +55,7 @@ async function healthOf({ client, timeoutMs, process }: Context, endpoint: strin
       // Who may not read has been told so by a member in agreement with the others.
       async (failure) => (isDenied(failure) ? '' : failureOf(process, failure, endpoint)),
     )) || (await alarmsAt(own, timeoutMs));
-  return { endpoint, isHealthy: error === '', took: goDurationText(process.clock.monotonicMs() - startedMs), error };
+  return { endpoint, isHealthy: error === '', took: formatDuration(process.clock.monotonicMs() - startedMs), error };
 }
 
 const health: Command = {

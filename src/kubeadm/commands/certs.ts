@@ -1,7 +1,7 @@
 /** `kubeadm certs`: what is left of this machine's certificates, new ones in their place, and a key to hand them on with. */
-import { shortHumanDuration } from '#apimachinery';
 import type { Certificate, Identity, Process } from '#host';
 import { parse } from 'yaml';
+import { shortHumanDuration } from '#stdlib';
 import { newCertificateKey } from '../certificates-secret.ts';
 import { CommandError } from '../command-error.ts';
 import type { GeneratedFile } from '../configuration.ts';

@@ -1,5 +1,5 @@
 /** `kubeadm kubeconfig user`: a kubeconfig for somebody more, signed by the cluster's authority on this control plane. */
-import { parseDuration } from '#apimachinery';
+import { parseDuration } from '#stdlib';
 import { CommandError } from '../command-error.ts';
 import { clusterServer } from '../configuration.ts';
 import { planInit } from '../init/plan.ts';

@@ -1,7 +1,8 @@
 /** `kubeadm token`: bootstrap tokens as Secrets in kube-system. */
 import type { Secret } from '#api';
-import { humanDuration, isNotFound, parseDuration, StatusError } from '#apimachinery';
+import { isNotFound, StatusError } from '#apimachinery';
 import { loadKubeconfig, resources } from '#client';
+import { humanDuration, parseDuration } from '#stdlib';
 import { clientOf, kubeconfigPath, persist } from '../api-access.ts';
 import { bootstrapTokenSecret } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';

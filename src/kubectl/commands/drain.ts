@@ -1,7 +1,7 @@
 /** kubectl drain: cordons nodes and evicts their pods, as disruption budgets allow. */
-import { formatDuration, StatusError, type KubeObject } from '#apimachinery';
+import { StatusError, type KubeObject } from '#apimachinery';
 import type { Pod } from '#api';
-import { errorMessage } from '#stdlib';
+import { errorMessage, formatDuration } from '#stdlib';
 import { defineFlag, dryRunFlag, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound } from '../discovery.ts';

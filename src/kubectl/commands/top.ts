@@ -1,6 +1,7 @@
 /** kubectl top: what nodes and pods use, from the metrics API (served by the metrics-server add-on where it is installed). */
-import { formatDuration, parseQuantity, parseTime, type KubeObject } from '#apimachinery';
+import { parseQuantity, parseTime, type KubeObject } from '#apimachinery';
 import type { Node } from '#api';
+import { formatDuration } from '#stdlib';
 import { allNamespacesFlag, defineFlag, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError, UsageError } from '../errors.ts';

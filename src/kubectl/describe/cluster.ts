@@ -1,6 +1,7 @@
 /** kubectl describe for what belongs to the cluster as a whole: signing requests, ranges and addresses of services, CSI's view of a node. */
-import { humanDuration, type KubeObject } from '#apimachinery';
+import { type KubeObject } from '#apimachinery';
 import type { CertificateSigningRequest } from '#api';
+import { humanDuration } from '#stdlib';
 import type { Description } from './description.ts';
 import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
 

@@ -1,6 +1,7 @@
 /** kubectl describe for workloads: deployment, replica set, daemon set, stateful set, job, cron job; and their pod templates. */
 import { formatLabelSelector, type KubeObject, type LabelSelector } from '#apimachinery';
 import type { CronJob, DaemonSet, Deployment, Job, Pod, PodTemplateSpec, ReplicaSet, ReplicationController } from '#api';
+import { humanDuration } from '#stdlib';
 import type { Session } from '../session.ts';
 import { writeContainers, writePlacement, writeSpreading, writeVolumes } from './containers.ts';
 import { writeHead } from './core.ts';
@@ -175,16 +176,6 @@ export const describeStatefulSet: Description<StatefulSet> = async (writer, obje
   }
   writeEvents(writer, events, nowMs);
 };
-
-/** A duration as people read it: 45s, 2m3s, 1h. */
-function humanDuration(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1000));
-  if (seconds < 120) return `${seconds}s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 10) return `${minutes}m${seconds % 60 ? `${seconds % 60}s` : ''}`;
-  if (minutes < 180) return `${minutes}m`;
-  return `${Math.floor(minutes / 60)}h`;
-}
 
 /** A job. */
 export const describeJob: Description<Job> = (writer, object, { events, nowMs }) => {

@@ -1,5 +1,6 @@
 /** Reads what is done to the cluster: the items of `act`, `solution`, `trick` and of the head's `setup`. */
 import { faults } from '#lab/faults';
+import { tryParseDuration } from '#stdlib';
 import { readCluster } from './cluster.ts';
 import type { Field } from './fields.ts';
 import { readExpression, readTemplate } from './expressions.ts';
@@ -9,9 +10,8 @@ const WAIT_MAX_MS = 60 * 60 * 1_000;
 
 /** `30s`, `5m`, `250ms`. */
 export function readDuration(field: Field): number {
-  const [, count, unit] = /^(\d+(?:\.\d+)?)(ms|s|m)$/.exec(field.text()) ?? [];
-  const ms = Number(count) * (unit === 'm' ? 60_000 : unit === 's' ? 1_000 : 1);
-  return count !== undefined && ms <= WAIT_MAX_MS ? ms : field.fail(`"${field.text()}" is no time of at most an hour, such as 30s or 5m`);
+  const ms = tryParseDuration(field.text()) ?? -1;
+  return ms >= 0 && ms <= WAIT_MAX_MS ? ms : field.fail(`"${field.text()}" is no time of at most an hour, such as 30s or 5m`);
 }
 
 const template = (field: Field) => readTemplate(field.text(), field.place);

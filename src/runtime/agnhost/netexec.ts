@@ -1,7 +1,7 @@
 /** agnhost netexec: the test suite's server for everything one wants to see of a network: echo, host name, dial on to others, shell, a controlled end. */
 import { createHttpClient, createPipe, header, readAll, type IncomingRequest, type HttpAnswer, type Process, type Program } from '#host';
-import { errorMessage } from '#stdlib';
-import { durationMs, goFlag, goLog } from '../go-program.ts';
+import { errorMessage, tryParseDuration } from '#stdlib';
+import { goFlag, goLog } from '../go-program.ts';
 import { json, listenOn, targetOf, text, untilTold } from '../http-server.ts';
 
 /** What the server stands on. */
@@ -89,12 +89,12 @@ const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
   '/exit': (surroundings, _request, query) => {
     for (const name of ['timeout', 'wait']) {
       const given = query.get(name) ?? '';
-      if (given !== '' && durationMs(given) === undefined)
+      if (given !== '' && tryParseDuration(given) === undefined)
         return text(`argument '${name}' must be a valid golang duration or empty, got ${JSON.stringify(given)}\n`);
     }
     const code = query.get('code') || '0';
     if (!/^\d+$/.test(code)) return text(`argument 'code' must be an integer [0-127] or empty, got ${JSON.stringify(code)}\n`);
-    surroundings.exit(Number(code), durationMs(query.get('wait') ?? '') ?? 0);
+    surroundings.exit(Number(code), tryParseDuration(query.get('wait') ?? '') ?? 0);
     return text('');
   },
   '/healthz': ({ isShuttingDown }) => (isShuttingDown ? text('', 503) : text('')),

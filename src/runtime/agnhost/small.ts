@@ -1,6 +1,7 @@
 /** agnhost's small subcommands: those that print and end, and servers of a few lines. */
 import { DnsError, lookUp, NetworkError, readResolverConfiguration, serveRpc, type DatagramSocket, type Program } from '#host';
-import { durationMs, goFlag, goLog, goSwitch, klogHead } from '../go-program.ts';
+import { tryParseDuration } from '#stdlib';
+import { goFlag, goLog, goSwitch, klogHead } from '../go-program.ts';
 import { json, listenOn, serveUntilTold, text, untilTold } from '../http-server.ts';
 
 /** Does nothing until told to end. */
@@ -108,7 +109,7 @@ export const logsGenerator: Program = async (process) => {
   const { argv, clock, random, stderr } = process;
   const total = Number(goFlag(argv, 'log-lines-total') ?? goFlag(argv, 't') ?? 0);
   const duration = goFlag(argv, 'run-duration') ?? goFlag(argv, 'd') ?? '0s';
-  const lastMs = durationMs(duration) ?? 0;
+  const lastMs = tryParseDuration(duration) ?? 0;
   const refusal = total > 0 ? (lastMs > 0 ? undefined : `Invalid duration: ${duration}`) : `Invalid total number of lines: ${total}`;
   if (refusal !== undefined) return stderr.write(`${klogHead(process, 'F')} logs_generator.go:64] ${refusal}\n`).then(() => 255);
   const lines = random.fork('lines');
@@ -129,7 +130,7 @@ export const logsGenerator: Program = async (process) => {
 export const connect: Program = async (process) => {
   const target =
     process.argv.filter((word, at) => !word.startsWith('-') && !process.argv[at - 1]?.match(/^--(timeout|protocol)$/)).at(-1) ?? '';
-  const timeoutMs = durationMs(goFlag(process.argv, 'timeout') ?? '2s') ?? 2000;
+  const timeoutMs = tryParseDuration(goFlag(process.argv, 'timeout') ?? '2s') ?? 2000;
   const [host = '', port = ''] = target.split(':');
   try {
     const [address = host] = await lookUp(process, host);

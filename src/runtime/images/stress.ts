@@ -1,7 +1,8 @@
 /** docker.io/polinux/stress and docker.io/vish/stress: they take memory and processor, here by saying so; limits then end or slow them. */
 import type { Program } from '#host';
+import { tryParseDuration } from '#stdlib';
 import { quantityBytes } from '../quantity-bytes.ts';
-import { durationMs, goFlag, klogHead } from '../go-program.ts';
+import { goFlag, klogHead } from '../go-program.ts';
 import { untilTold } from '../http-server.ts';
 import type { Image } from '../image.ts';
 import { userland } from '../userland.ts';
@@ -37,7 +38,7 @@ export const vishStress: Program = async (process) => {
   const cpus = Number(goFlag(argv, 'cpus') ?? 0);
   const total = quantityBytes(goFlag(argv, 'mem-total') ?? '0');
   const step = quantityBytes(goFlag(argv, 'mem-alloc-size') ?? '4Ki');
-  const sleepMs = durationMs(goFlag(argv, 'mem-alloc-sleep') ?? '1ms') ?? 1;
+  const sleepMs = tryParseDuration(goFlag(argv, 'mem-alloc-sleep') ?? '1ms') ?? 1;
   const told = untilTold(process).then(() => true);
   await stderr.write(
     `${klogHead(process)} main.go:26] Allocating "${goFlag(argv, 'mem-total') ?? '0'}" memory, in "${goFlag(argv, 'mem-alloc-size') ?? '4Ki'}" chunks, with a ${goFlag(argv, 'mem-alloc-sleep') ?? '1ms'} sleep between allocations\n`,

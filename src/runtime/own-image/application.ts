@@ -1,6 +1,7 @@
 /** The program of every own image: an HTTP server that starts, answers, takes memory and fails as its definition says. */
 import type { HttpHandler, Process, Program } from '#host';
-import { durationMs, goLog } from '../go-program.ts';
+import { parseDuration } from '#stdlib';
+import { goLog } from '../go-program.ts';
 import { listenOn, targetOf, text, untilTold } from '../http-server.ts';
 import { quantityBytes } from '../quantity-bytes.ts';
 import { problemsOf, settingsOf, type Settings } from './definition.ts';
@@ -11,7 +12,7 @@ const HANG_MS = 600_000;
 
 function handler(process: Process, settings: Settings, hasFailed: () => boolean): HttpHandler {
   const answer = `${settings.answer.replace(/\$\((\w+)\)/g, (whole, name: string) => process.env[name] ?? whole).trimEnd()}\n`;
-  const delayMs = durationMs(settings.delay)!;
+  const delayMs = parseDuration(settings.delay);
   // Errors are spread evenly, not drawn: ten requests show the share.
   let owedPercent = 0;
   return async ({ method, path }) => {
@@ -35,11 +36,11 @@ async function live(process: Process, settings: Settings): Promise<number> {
   let hasFailed = false;
   process.declareUsage({ cpuMillis, memoryBytes });
   await goLog(process, 'starting');
-  await clock.sleep(durationMs(settings.startup)!);
+  await clock.sleep(parseDuration(settings.startup));
   const answer = handler(process, settings, () => hasFailed);
   if (!(await listenOn(process, Number(settings.port), answer))) return 1;
   await goLog(process, `listening on :${settings.port}`);
-  await clock.sleep(durationMs(settings.failAfter)!);
+  await clock.sleep(parseDuration(settings.failAfter));
   hasFailed = true;
   if (settings.failure === 'crash') return goLog(process, `exiting with code ${settings.exitCode}`).then(() => Number(settings.exitCode));
   // The container's limit ends this, or the kubelet when the node runs short.

@@ -1,5 +1,5 @@
 /** What a ConfigMap says of an own image. Each key becomes a variable of the image (`failAfter`: APP_FAIL_AFTER), as by ENV in a Dockerfile. */
-import { durationMs } from '../go-program.ts';
+import { tryParseDuration } from '#stdlib';
 
 /** The data of the ConfigMap. */
 export type Definition = Readonly<Record<string, string>>;
@@ -13,7 +13,7 @@ const between = (least: number, most: number): Form => [
   (value) => /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most,
 ];
 const TEXT: Form = ['text', () => true];
-const DURATION: Form = ['a duration such as 20s', (value) => durationMs(value) !== undefined];
+const DURATION: Form = ['a duration such as 20s', (value) => (tryParseDuration(value) ?? -1) >= 0];
 
 /** Every key, with its default and its form. */
 const KEYS = {

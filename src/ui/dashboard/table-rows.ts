@@ -1,4 +1,5 @@
 /** The API server's own Tables: columns and rows, looked through and put in order. Pure. */
+import { parseTimeSpan } from '#stdlib';
 import { ageText } from '../words/lab-clock.ts';
 import type { ListForm } from '../state/watched-list.svelte.ts';
 import type { KubeObject } from '../state/objects.ts';
@@ -41,17 +42,15 @@ export function tableForm(onColumns: (columns: readonly Column[]) => void, nowMs
 }
 
 const AGEING_COLUMNS = /^(Last Seen|First Seen|Last Schedule)$/;
-const AGE = /(?:\d+[smhd])+/;
-const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-const msOf = (age: string): number =>
-  [...age.matchAll(/(\d+)([smhd])/g)].reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit!]!, 0);
+const AGE = /(?:\d+[smhdy])+/;
+const ageMs = (text: string): number => parseTimeSpan(AGE.exec(text)?.[0] ?? '') ?? 0;
 
 /** What a cell shows: ages go on by themselves, everything else is as the server said. */
 export function cellText(column: Column, index: number, { cells, metadata, heardMs }: TableRow, nowMs: number): string {
   if (column.name === 'Age' && metadata.creationTimestamp) return ageText(nowMs - Date.parse(metadata.creationTimestamp));
   const text = String(cells[index] ?? '');
   if (heardMs === undefined || !(column.name === 'Restarts' || AGEING_COLUMNS.test(column.name))) return text;
-  return text.replace(AGE, (age) => ageText(msOf(age) + Math.max(0, nowMs - heardMs)));
+  return text.replace(AGE, (age) => ageText(ageMs(age) + Math.max(0, nowMs - heardMs)));
 }
 
 /** Tone and mark of a status, beside its word. */
@@ -77,7 +76,7 @@ function keyFor(columns: readonly Column[], { column }: Order): (row: TableRow) 
   if (column === 'Age') return ({ metadata }) => String(Number.MAX_SAFE_INTEGER - Date.parse(metadata.creationTimestamp ?? ''));
   const index = columns.findIndex(({ name }) => name === column);
   if (AGEING_COLUMNS.test(column))
-    return ({ cells, heardMs = 0 }) => String(Number.MAX_SAFE_INTEGER - Math.round(heardMs) + msOf(String(cells[index])));
+    return ({ cells, heardMs = 0 }) => String(Number.MAX_SAFE_INTEGER - Math.round(heardMs) + ageMs(String(cells[index])));
   return ({ cells, metadata }) => String(cells[index] ?? metadata.name);
 }
 

@@ -1,4 +1,5 @@
 /** Lab time in words and figures. By hand, so that what is shown never depends on the reader's language or time zone: the lab lives in UTC. */
+import { humanDuration } from '#stdlib';
 
 const two = (value: number): string => String(value).padStart(2, '0');
 
@@ -13,18 +14,8 @@ export function dateText(wallMs: number): string {
   return `${new Date(wallMs).toISOString().slice(0, 10)} ${clockText(wallMs)} UTC`;
 }
 
-/** An age as kubectl prints it: two units at the most (`45s`, `2m14s`, `12m`, `3h5m`, `2d`). */
-export function ageText(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1_000));
-  if (seconds < 120) return `${seconds}s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 10) return seconds % 60 === 0 ? `${minutes}m` : `${minutes}m${seconds % 60}s`;
-  if (minutes < 180) return `${minutes}m`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 8) return minutes % 60 === 0 ? `${hours}h` : `${hours}h${minutes % 60}m`;
-  if (hours < 48) return `${hours}h`;
-  return `${Math.floor(hours / 24)}d`;
-}
+/** Formats an age as kubectl does. A time that is still ahead, as on a machine with a skewed clock, is shown as `0s`. */
+export const ageText = (ms: number): string => humanDuration(Math.max(0, ms));
 
 /** A rate of time for people: `1×`, `0.1×`, `58×`. */
 export function rateText(rate: number): string {

@@ -1,6 +1,6 @@
 /** etcdctl's command line: where flags stand, what they take, and what is said of wrong ones. */
 import { describe, expect, it } from 'vitest';
-import { FlagError, GLOBAL_FLAGS, goDurationMs, goDurationText, readFlags, variableOf } from '../../../src/etcdctl/flags.ts';
+import { FlagError, GLOBAL_FLAGS, readFlags, variableOf } from '../../../src/etcdctl/flags.ts';
 import { GET_FLAGS } from '../../../src/etcdctl/commands/get.ts';
 
 const specs = [...GET_FLAGS, ...GLOBAL_FLAGS];
@@ -40,22 +40,5 @@ describe('flags of etcdctl', () => {
     [['--command-timeout=5'], 'invalid argument "5" for "--command-timeout" flag: time: missing unit in duration "5"'],
   ])('%j is refused with: %s', (argv, text) => {
     expect(() => readFlags(argv, specs, {})).toThrow(new FlagError(text));
-  });
-
-  it.each([
-    [0, '0s'],
-    [0.0005, '500ns'],
-    [1.5, '1.5ms'],
-    [2_345.678, '2.345678s'],
-    [60_000, '1m0s'],
-    [3_661_000, '1h1m1s'],
-  ])('%d ms are %s', (ms, text) => {
-    expect(goDurationText(ms)).toBe(text);
-  });
-
-  it('read durations as Go does', () => {
-    expect(goDurationMs('1m30s')).toBe(90_000);
-    expect(goDurationMs('1.5s')).toBe(1_500);
-    expect(() => goDurationMs('soon')).toThrow('time: invalid duration "soon"');
   });
 });

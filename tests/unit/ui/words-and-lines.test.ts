@@ -18,7 +18,7 @@ describe('lab time', () => {
     [12 * 60_000, '12m'],
     [185 * 60_000, '3h5m'],
     [9 * 3_600_000 + 60_000, '9h'],
-    [50 * 3_600_000, '2d'],
+    [50 * 3_600_000, '2d2h'],
   ])('an age of %d ms reads %s', (ms, text) => {
     expect(ageText(ms)).toBe(text);
   });
