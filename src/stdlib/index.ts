@@ -2,4 +2,7 @@
 export { humanDuration, shortHumanDuration } from './age.ts';
 export { DurationError, formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from './duration.ts';
 export { errorMessage } from './errors.ts';
+export type { FlagType } from './flag-values.ts';
+export { declareFlags, FlagError, parseFlags, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
 export { quoteGo } from './quote.ts';
+export { parseGoBool, StrconvError } from './strconv.ts';

@@ -1,0 +1,190 @@
+/**
+ * The command lines of Go programs: spf13/pflag, which Kubernetes uses, and Go's own `flag` package.
+ * A program declares its flags, and the reader refuses everything else with the library's error text.
+ */
+import { parseDuration } from './duration.ts';
+import { errorMessage } from './errors.ts';
+import { plainValue, splitCsv, type FlagType } from './flag-values.ts';
+import { quoteGo } from './quote.ts';
+import { StrconvError } from './strconv.ts';
+
+/** One flag of a program. */
+export interface FlagSpec {
+  readonly name: string;
+  /** With pflag, the one-letter shorthand. With Go's `flag` package, a second name of any length. */
+  readonly short?: string;
+  readonly type: FlagType;
+  /** The value of the flag when it stands alone (pflag's NoOptDefVal); any other value then needs `=`. It is `true` for booleans. */
+  readonly bare?: string;
+  /** The default, as text. */
+  readonly initial?: string;
+}
+
+/** How a program reads its command line. */
+export interface FlagOptions {
+  /** `go` is Go's `flag` package: one dash or two before any name, no grouped shorthands, and the first argument ends the flags. */
+  readonly dialect?: 'pflag' | 'go';
+  /** Whether flags may follow arguments. The default is true for pflag and false for Go's `flag` package. */
+  readonly isInterspersed?: boolean;
+  /** Whether `--a_b` means `--a-b`, as it does in Kubernetes' programs. */
+  readonly normalizesUnderscores?: boolean;
+  /** Keeps undeclared flags as text instead of refusing them. Such a flag takes the next word unless that begins with a dash. */
+  readonly keepsUnknown?: boolean;
+}
+
+/** A command line that has been read. A flag that was not given has the `fallback`, else its `initial` value, else its type's zero. */
+export interface Flags {
+  /** Whether the flag was on the command line. */
+  given(name: string): boolean;
+  /** The last value on the command line, or undefined. */
+  get(name: string): string | undefined;
+  text(name: string): string;
+  /** The value of a boolean flag. */
+  on(name: string, fallback?: boolean): boolean;
+  number(name: string, fallback?: number): number;
+  durationMs(name: string, fallback?: number): number;
+  /** Every value in order. They are split at commas, without empty items, unless the flag's type is `array`. */
+  list(name: string): readonly string[];
+  /** The long names of the flags that were given. */
+  readonly names: readonly string[];
+  /** The words that are not flags, including those after `--`. */
+  readonly args: readonly string[];
+  /** How many of `args` came before `--`; -1 without one. */
+  readonly dashAt: number;
+}
+
+/** A command line that cannot be read. The message is the one that the Go library prints. */
+export class FlagError extends Error {}
+
+/** Declares flags by type, for programs that need no defaults or help: `{ bool: 'force,f dry-run', int: 'port' }`. */
+export function declareFlags(namesByType: Readonly<Partial<Record<FlagType, string>>>): FlagSpec[] {
+  return Object.entries(namesByType).flatMap(([type, names]) =>
+    (names.match(/\S+/g) ?? []).map((entry) => {
+      const [name = '', short] = entry.split(',');
+      return { name, type: type as FlagType, ...(short ? { short } : {}) };
+    }),
+  );
+}
+
+/** The state of reading one command line. */
+interface Reading {
+  readonly words: readonly string[];
+  readonly specs: readonly FlagSpec[];
+  readonly options: FlagOptions;
+  /** The plain values by long name. */
+  readonly values: Map<string, string[]>;
+  /** The index of the next word. */
+  at: number;
+}
+
+const bareOf = (spec: FlagSpec): string | undefined => spec.bare ?? (spec.type === 'bool' ? 'true' : undefined);
+
+function invalidValue({ options }: Reading, spec: FlagSpec, name: string, value: string, error: unknown): FlagError {
+  if (options.dialect !== 'go') {
+    const shown = `${spec.short ? `-${spec.short}, ` : ''}--${spec.name}`;
+    return new FlagError(`invalid argument ${quoteGo(value)} for "${shown}" flag: ${errorMessage(error)}`);
+  }
+  if (spec.type === 'bool') return new FlagError(`invalid boolean value ${quoteGo(value)} for -${name}: parse error`);
+  const reason = error instanceof StrconvError && error.reason === 'value out of range' ? error.reason : 'parse error';
+  return new FlagError(`invalid value ${quoteGo(value)} for flag -${name}: ${reason}`);
+}
+
+function set(reading: Reading, spec: FlagSpec, value: string, name = spec.name): void {
+  const values = reading.values.get(spec.name) ?? [];
+  try {
+    values.push(plainValue(spec.type, value));
+  } catch (error) {
+    throw invalidValue(reading, spec, name, value, error);
+  }
+  reading.values.set(spec.name, values);
+}
+
+function keepUnknown(reading: Reading, name: string, attached: string | undefined): void {
+  const hasValueWord = reading.words[reading.at]?.startsWith('-') === false;
+  set(reading, { name, type: 'string' }, attached ?? (hasValueWord ? reading.words[reading.at++]! : 'true'));
+}
+
+/** Reads `--name`, `--name=value` or `--name value`; in Go's dialect also with one dash. */
+function readNamed(reading: Reading, word: string): void {
+  const { specs, options } = reading;
+  const isGo = options.dialect === 'go';
+  const body = word.slice(word.startsWith('--') ? 2 : 1);
+  if (/^[-=]/.test(body)) throw new FlagError(`bad flag syntax: ${word}`);
+  const equals = body.indexOf('=');
+  const [name, attached] = equals < 0 ? [body, undefined] : [body.slice(0, equals), body.slice(equals + 1)];
+  const wanted = options.normalizesUnderscores ? name.replaceAll('_', '-') : name;
+  const spec = specs.find((one) => one.name === wanted || (isGo && one.short === wanted));
+  if (!spec && options.keepsUnknown) return keepUnknown(reading, wanted, attached);
+  if (!spec) throw new FlagError(isGo ? `flag provided but not defined: -${name}` : `unknown flag: --${name}`);
+  const value = attached ?? bareOf(spec) ?? reading.words[reading.at++];
+  if (value === undefined) throw new FlagError(`flag needs an argument: ${isGo ? `-${name}` : word}`);
+  set(reading, spec, value, name);
+}
+
+/** pflag reads shorthands byte by byte, and quotes the byte as if it were a character. */
+function quoteShorthand(letters: string): string {
+  const [byte = 0] = new TextEncoder().encode(letters.slice(0, 2));
+  return `'${byte === 0x22 ? '"' : quoteGo(String.fromCharCode(byte)).slice(1, -1).replace("'", "\\'")}'`;
+}
+
+/** Reads `-f`, `-abc`, `-v2`, `-v=2` or `-v 2`. */
+function readShorthands(reading: Reading, word: string): void {
+  for (let index = 1; index < word.length; index++) {
+    const spec = reading.specs.find(({ short }) => short === word[index]);
+    const rest = word.slice(index + 1);
+    const afterEquals = rest.length > 1 && rest.startsWith('=') ? rest.slice(1) : undefined;
+    const where = (): string => `${quoteShorthand(word.slice(index))} in -${word.slice(index)}`;
+    if (!spec && reading.options.keepsUnknown) return keepUnknown(reading, word[index]!, afterEquals ?? (rest || undefined));
+    if (!spec) throw new FlagError(`unknown shorthand flag: ${where()}`);
+    const bare = afterEquals === undefined ? bareOf(spec) : undefined;
+    const value = bare ?? afterEquals ?? (rest || reading.words[reading.at++]);
+    if (value === undefined) throw new FlagError(`flag needs an argument: ${where()}`);
+    set(reading, spec, value);
+    if (bare === undefined) return;
+  }
+}
+
+function flagsOf({ specs, values }: Reading, args: readonly string[], dashAt: number): Flags {
+  const specOf = (name: string): FlagSpec | undefined => specs.find((one) => one.name === name);
+  const get = (name: string): string | undefined => values.get(name)?.at(-1);
+  const text = (name: string): string => get(name) ?? specOf(name)?.initial ?? '';
+  const read = <T>(name: string, fallback: T | undefined, convert: (value: string) => T): T =>
+    fallback !== undefined && !values.has(name) ? fallback : convert(text(name));
+  return {
+    given: (name) => values.has(name),
+    get,
+    text,
+    on: (name, fallback) => read(name, fallback, (value) => value === 'true'),
+    number: (name, fallback) => read(name, fallback, Number),
+    durationMs: (name, fallback) => read(name, fallback, (value) => parseDuration(value || '0s')),
+    list(name) {
+      const { type, initial } = specOf(name) ?? {};
+      const given = values.get(name) ?? (initial ? [initial] : []);
+      if (type === 'array') return given;
+      return given.flatMap((value) => (type === 'list' ? splitCsv(value) : value.split(','))).filter((item) => item !== '');
+    },
+    names: [...values.keys()],
+    args,
+    dashAt,
+  };
+}
+
+/**
+ * Reads a command line, without the program's name. Where two specs have the same name, the first one counts.
+ * `--help` is a flag like any other: declare it to accept it. Throws FlagError and nothing else.
+ */
+export function parseFlags(words: readonly string[], specs: readonly FlagSpec[], options: FlagOptions = {}): Flags {
+  const reading: Reading = { words, specs, options, values: new Map(), at: 0 };
+  const isGo = options.dialect === 'go';
+  const args: string[] = [];
+  while (reading.at < words.length) {
+    const word = words[reading.at++]!;
+    if (word === '--') return flagsOf(reading, args.concat(words.slice(reading.at)), args.length);
+    if (word.length < 2 || !word.startsWith('-')) {
+      args.push(word);
+      if (!(options.isInterspersed ?? !isGo)) break;
+    } else if (isGo || word.startsWith('--')) readNamed(reading, word);
+    else readShorthands(reading, word);
+  }
+  return flagsOf(reading, args.concat(words.slice(reading.at)), -1);
+}
