@@ -3,7 +3,7 @@
  * network to the control-plane endpoint, and carries the answers back as they come.
  */
 import type { Lab } from '#lab';
-import { errorMessage } from '#stdlib';
+import { decodeBase64, errorMessage } from '#stdlib';
 import { callLab } from './lab-calls.ts';
 import {
   createSendWindow,
@@ -39,9 +39,6 @@ interface OpenExchange {
   send?(payload: Uint8Array): Promise<void>;
   end?(): void;
 }
-
-/** The bytes of base64. */
-const bytesOf = (base64: string): Uint8Array<ArrayBuffer> => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
 
 const pairsOf = (headers: Headers): HeaderPair[] => [...headers.entries()];
 
@@ -114,7 +111,7 @@ class Attachment {
       method,
       headers,
       signal: aborter.signal,
-      ...(body === undefined ? {} : { body: bytesOf(body) }),
+      ...(body === undefined ? {} : { body: decodeBase64(body) }),
     });
     this.#tell({ type: 'head', id, status: response.status, headers: pairsOf(response.headers) });
     const reader = response.body?.getReader();

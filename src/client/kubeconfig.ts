@@ -5,7 +5,7 @@
 import type { Certificate, Crypto, Files, Identity } from '#host';
 import { FileError } from '#host';
 import { YAMLParseError } from 'yaml';
-import { errorMessage } from '#stdlib';
+import { decodeBase64Text, errorMessage } from '#stdlib';
 import { readYaml } from './yaml.ts';
 
 /** A cluster entry of a kubeconfig, as it stands in the file. */
@@ -94,11 +94,6 @@ export function parseKubeconfig(text: string, path: string): Kubeconfig {
   }
 }
 
-const decoder = (base64: string): string => {
-  const binary = atob(base64);
-  return new TextDecoder().decode(Uint8Array.from(binary, (character) => character.charCodeAt(0)));
-};
-
 /** Data given inline or by file; a relative path starts at the kubeconfig's directory. */
 function readPart(
   files: Files,
@@ -108,7 +103,7 @@ function readPart(
   what: string,
   owner: string,
 ): string | undefined {
-  if (data) return decoder(data);
+  if (data) return decodeBase64Text(data);
   if (!file) return undefined;
   const path = file.startsWith('/') ? file : `${directory}/${file}`;
   try {

@@ -6,24 +6,19 @@ import type { ConfigMap } from '#api';
 import { deepEqual, isConflict } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
 import type { Crypto } from '#host';
+import { encodeBase64Url } from '#stdlib';
 import { bootstrapTokenOf, isBootstrapToken, type BootstrapToken } from './bootstrap-signer/bootstrap-token.ts';
 import type { ManagerController } from './manager/settings.ts';
 
 const KEY = 'kube-public/cluster-info';
 const PREFIX = 'jws-kubeconfig-';
 
-const base64Url = (bytes: Uint8Array): string =>
-  btoa(String.fromCharCode(...bytes))
-    .replace(/\+/g, '-')
-    .replace(/\//g, '_')
-    .replace(/=+$/, '');
-
 /** A detached JSON Web Signature (HS256) of `content`: the middle part is left out. */
 export function detachedSignature(crypto: Pick<Crypto, 'hmacSha256'>, content: string, { id, secret }: BootstrapToken): string {
   const encoder = new TextEncoder();
-  const head = base64Url(encoder.encode(JSON.stringify({ alg: 'HS256', kid: id })));
-  const payload = base64Url(encoder.encode(content));
-  return `${head}..${base64Url(crypto.hmacSha256(encoder.encode(secret), encoder.encode(`${head}.${payload}`)))}`;
+  const head = encodeBase64Url(encoder.encode(JSON.stringify({ alg: 'HS256', kid: id })));
+  const payload = encodeBase64Url(encoder.encode(content));
+  return `${head}..${encodeBase64Url(crypto.hmacSha256(encoder.encode(secret), encoder.encode(`${head}.${payload}`)))}`;
 }
 
 /** The data of cluster-info with a signature of each signing token and no others. */

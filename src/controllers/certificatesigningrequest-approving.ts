@@ -6,6 +6,7 @@ import type { CertificateSigningRequest } from '#api';
 import { formatTime, isConflict, isNotFound } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
 import type { CertificateRequest } from '#host';
+import { decodeBase64Text } from '#stdlib';
 import { KUBELET_CLIENT, kubeletClientError } from './certificatesigningrequest-signing/plan.ts';
 import type { ManagerController } from './manager/settings.ts';
 
@@ -59,7 +60,7 @@ export const certificateApproving: ManagerController = defineController({
         if (!csr || !isOpen(csr)) return undefined;
         const tried: string[] = [];
         try {
-          for (const { subresource, message } of approvals(csr, crypto.certificateRequestFromPem(atob(csr.spec.request)))) {
+          for (const { subresource, message } of approvals(csr, crypto.certificateRequestFromPem(decodeBase64Text(csr.spec.request)))) {
             tried.push(subresource);
             if (await mayCreate(csr, subresource)) return await approve(csr, message);
           }

@@ -2,7 +2,7 @@
 import type { CertificateSigningRequest } from '#api';
 import { formatTime, isConflict, isNotFound } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
-import { errorMessage } from '#stdlib';
+import { decodeBase64Text, encodeBase64, errorMessage } from '#stdlib';
 import { isToBeSigned, planCertificate } from './certificatesigningrequest-signing/plan.ts';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
 
@@ -25,14 +25,14 @@ function signed({ crypto, files, settings, clock }: ManagerContext, csr: Certifi
   const key = crypto.keyFromPem(files.readText(settings.clusterSigningKeyFile));
   let request: ReturnType<typeof crypto.certificateRequestFromPem>;
   try {
-    request = crypto.certificateRequestFromPem(atob(csr.spec.request));
+    request = crypto.certificateRequestFromPem(decodeBase64Text(csr.spec.request));
   } catch (error) {
     return fail(`unable to parse csr "${csr.metadata.name}": ${errorMessage(error)}`);
   }
   const plan = planCertificate(csr, request, clock.wallMs(), authority.notAfterMs);
   if ('problem' in plan) return fail(plan.problem);
   const certificate = crypto.issueCertificate(plan, request.publicKey, key, authority);
-  return { ...csr.status, certificate: btoa(crypto.certificatesToPem([certificate])) };
+  return { ...csr.status, certificate: encodeBase64(crypto.certificatesToPem([certificate])) };
 }
 
 /** The controller. */

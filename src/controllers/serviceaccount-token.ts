@@ -5,6 +5,7 @@
 import type { Secret, ServiceAccount } from '#api';
 import { isConflict, isNotFound, objectKey } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
+import { encodeBase64 } from '#stdlib';
 import type { ManagerController } from './manager/settings.ts';
 import { legacyToken } from './serviceaccount-token/legacy-token.ts';
 
@@ -17,13 +18,12 @@ const accountOf = ({ metadata }: Secret): string => metadata.annotations?.[NAME]
 
 /** The Secret as it should be; undefined where it is. `token` signs one. */
 export function filledSecret(secret: Secret, account: ServiceAccount, rootCa: string, token: () => string): Secret | undefined {
-  const encode = (text: string): string => btoa(String.fromCharCode(...new TextEncoder().encode(text)));
   const data = (secret.data ?? {}) as Record<string, string>;
   const wanted = {
     ...data,
-    ...(rootCa ? { 'ca.crt': encode(rootCa) } : {}),
-    namespace: encode(secret.metadata.namespace ?? ''),
-    ...(data['token'] ? {} : { token: encode(token()) }),
+    ...(rootCa ? { 'ca.crt': encodeBase64(rootCa) } : {}),
+    namespace: encodeBase64(secret.metadata.namespace ?? ''),
+    ...(data['token'] ? {} : { token: encodeBase64(token()) }),
   };
   const uid = account.metadata.uid ?? '';
   const isRight = Object.entries(wanted).every(([name, value]) => data[name] === value) && secret.metadata.annotations?.[UID] === uid;

@@ -4,11 +4,11 @@
  */
 import { writeYaml } from '#client';
 import type { Crypto } from '#host';
+import { encodeBase64 } from '#stdlib';
 import { clusterRoleBinding, configMap, group, type ApiObject } from './api-objects.ts';
 import { coreDnsObjects } from './addons/coredns.ts';
 import { kubeProxyObjects } from './addons/kube-proxy.ts';
 import { IMAGE_TAGS, clusterServer, type ClusterConfiguration, type ExtraArgs, type NodeConfiguration } from './configuration.ts';
-import { base64 } from './kubeconfigs.ts';
 import { kubeletConfiguration } from './kubelet-start.ts';
 import type { KnownCa } from './pki.ts';
 
@@ -122,7 +122,7 @@ export function bootstrapTokenSecret(
     apiVersion: 'v1',
     kind: 'Secret',
     metadata: { name: `bootstrap-token-${id}`, namespace: SYSTEM },
-    data: Object.fromEntries(Object.entries(data).map(([key, value]) => [key, base64(value)])),
+    data: Object.fromEntries(Object.entries(data).map(([key, value]) => [key, encodeBase64(value)])),
     type: 'bootstrap.kubernetes.io/token',
   };
 }
@@ -136,7 +136,7 @@ export function bootstrapTokenObjects(
   token: string,
   nowMs: number,
 ): ApiObject[] {
-  const caData = base64(crypto.certificatesToPem([pki.ca.certificate]));
+  const caData = encodeBase64(crypto.certificatesToPem([pki.ca.certificate]));
   const info = {
     apiVersion: 'v1',
     clusters: [{ cluster: { 'certificate-authority-data': caData, server: clusterServer(cluster, first) }, name: '' }],

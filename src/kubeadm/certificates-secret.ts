@@ -6,6 +6,7 @@ import type { Secret } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { Crypto, Files, Process } from '#host';
+import { decodeBase64, encodeBase64 } from '#stdlib';
 import { writeFiles } from './apply.ts';
 import { createOrUpdate } from './create-objects.ts';
 import { bootstrapTokenSecret, secretReaders } from './bootstrap-objects.ts';
@@ -58,11 +59,11 @@ function seal(process: Process, key: Uint8Array, text: string): string {
   const nonce = process.random.bytes(NONCE_BYTES);
   const hidden = streamed(process.crypto, key, nonce, new TextEncoder().encode(text));
   const tag = process.crypto.hmacSha256(key, joined(nonce, hidden));
-  return btoa(String.fromCharCode(...nonce, ...tag, ...hidden));
+  return encodeBase64(Uint8Array.from([...nonce, ...tag, ...hidden]));
 }
 
 function unseal(crypto: Crypto, key: Uint8Array, sealed: string): string {
-  const bytes = Uint8Array.from(atob(sealed), (char) => char.charCodeAt(0));
+  const bytes = decodeBase64(sealed);
   const [nonce, tag, hidden] = [
     bytes.subarray(0, NONCE_BYTES),
     bytes.subarray(NONCE_BYTES, NONCE_BYTES + BLOCK_BYTES),

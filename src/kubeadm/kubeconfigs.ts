@@ -1,16 +1,9 @@
 /** Kubeconfig files of a machine (kubeadm's phase kubeconfig): credentials as client certificates, inline. */
 import { writeYaml } from '#client';
 import type { Crypto, Identity } from '#host';
+import { encodeBase64 } from '#stdlib';
 import { API_SERVER_PORT, clusterServer, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 import { issue, type ClusterPki, type KnownCa } from './pki.ts';
-
-/** Base64 of a text. */
-export function base64(text: string): string {
-  const bytes = new TextEncoder().encode(text);
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary);
-}
 
 /** The text of a kubeconfig for one user of one cluster, who proves himself with a token, a certificate, or what is in a file. */
 export function kubeconfigText(
@@ -28,13 +21,16 @@ export function kubeconfigText(
       : 'file' in credentials
         ? { 'client-certificate': credentials.file, 'client-key': credentials.file }
         : {
-            'client-certificate-data': base64(crypto.certificatesToPem(credentials.chain)),
-            'client-key-data': base64(crypto.keyToPem(credentials.key)),
+            'client-certificate-data': encodeBase64(crypto.certificatesToPem(credentials.chain)),
+            'client-key-data': encodeBase64(crypto.keyToPem(credentials.key)),
           };
   return writeYaml({
     apiVersion: 'v1',
     clusters: [
-      { cluster: { 'certificate-authority-data': base64(crypto.certificatesToPem([pki.ca.certificate])), server }, name: clusterName },
+      {
+        cluster: { 'certificate-authority-data': encodeBase64(crypto.certificatesToPem([pki.ca.certificate])), server },
+        name: clusterName,
+      },
     ],
     contexts: [{ context: { cluster: clusterName, user }, name: context }],
     'current-context': context,

@@ -1,6 +1,7 @@
 /** What a YAML document means to Kubernetes: YAML 1.1 as sigs.k8s.io/yaml turns it into JSON (yes is true, 08:30 and dates are text, keys are texts). */
 import { int64Of, type Int64 } from '#apimachinery';
 import { isAlias, isMap, isScalar, isSeq, Scalar, type Document, type Node, type Pair } from 'yaml';
+import { decodeBase64Text } from '#stdlib';
 
 const TRUE = /^(?:y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/;
 const FALSE = /^(?:n|N|no|No|NO|false|False|FALSE|off|Off|OFF)$/;
@@ -60,7 +61,7 @@ function scalarValue(node: Scalar): unknown {
         : fail(`yaml: cannot decode !!str \`${text}\` as a !!${node.tag.slice('tag:yaml.org,2002:'.length)}`);
     }
     case 'tag:yaml.org,2002:binary':
-      return new TextDecoder().decode(Uint8Array.from(atob(text.replace(/\s/g, '')), (char) => char.charCodeAt(0)));
+      return decodeBase64Text(text.replace(/\s/g, ''));
     default:
       return text;
   }

@@ -5,6 +5,7 @@
 import type { CertificateSigningRequest } from '#api';
 import { createInformer, loadKubeconfig, parseKubeconfig, resources, restClient, writeYaml, type RestClient } from '#client';
 import type { Identity, PrivateKey, Process } from '#host';
+import { decodeBase64Text, encodeBase64 } from '#stdlib';
 import type { KubeletSettings } from './configuration.ts';
 
 const SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';
@@ -16,8 +17,6 @@ const WAIT_MS = 15 * 60_000;
 const RETRY_MS = 10_000;
 /** Looks at the clock between two looks at a certificate that is still good. */
 const LONGEST_SLEEP_MS = 24 * 3_600_000;
-
-const encode = (text: string): string => btoa(text);
 
 function clientOf(process: Process, kubeconfigPath: string, userAgent: string): RestClient {
   const { network, clock, files, crypto } = process;
@@ -45,7 +44,7 @@ async function answerOf(process: Process, client: RestClient, name: string): Pro
             `certificate signing request ${name} ${refused.type === 'Denied' ? 'is denied' : 'failed'}, reason: ${refused.reason ?? ''}, message: ${refused.message ?? ''}`,
           ),
         );
-      else if (status?.certificate) resolve(atob(status.certificate as unknown as string));
+      else if (status?.certificate) resolve(decodeBase64Text(status.certificate as unknown as string));
     };
     informer.addHandler({ added: look, updated: look, deleted: () => reject(new Error(`certificate signing request ${name} is gone`)) });
   });
@@ -67,7 +66,7 @@ async function requestCertificate(process: Process, client: RestClient, nodeName
     kind: 'CertificateSigningRequest',
     metadata: { generateName: 'csr-' } as never,
     spec: {
-      request: encode(process.crypto.certificateRequestToPem({ subject, dnsNames: [], ipAddresses: [] }, key)) as never,
+      request: encodeBase64(process.crypto.certificateRequestToPem({ subject, dnsNames: [], ipAddresses: [] }, key)) as never,
       signerName: SIGNER,
       usages: ['digital signature', 'client auth'],
     },

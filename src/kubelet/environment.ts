@@ -1,6 +1,7 @@
 /** The environment of a container: services, envFrom, env with its references, and $(VAR) expansion, in the kubelet's order. */
 import type { Container, Pod, Service } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
+import { decodeBase64Text } from '#stdlib';
 import type { ApiReader } from './context.ts';
 import { fieldValue, resourceValue, type NodeFacts } from './field-values.ts';
 
@@ -64,8 +65,6 @@ async function readOptional<T>(read: Promise<T>, optional: boolean | undefined):
   }
 }
 
-const decode = (base64: string): string => new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
-
 interface Sources {
   configMap(name: string, optional: boolean | undefined): Promise<Readonly<Record<string, string>> | undefined>;
   secret(name: string, optional: boolean | undefined): Promise<Readonly<Record<string, string>> | undefined>;
@@ -81,7 +80,7 @@ function sourcesOf(api: ApiReader | undefined, namespace: string): Sources {
       await readOptional(require().configMap(namespace, name), optional).then((object) => object && { ...object.data }),
     async secret(name, optional) {
       const object = await readOptional(require().secret(namespace, name), optional);
-      return object && Object.fromEntries(Object.entries(object.data ?? {}).map(([key, value]) => [key, decode(value)]));
+      return object && Object.fromEntries(Object.entries(object.data ?? {}).map(([key, value]) => [key, decodeBase64Text(value)]));
     },
   };
 }

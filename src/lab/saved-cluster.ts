@@ -1,5 +1,6 @@
 /** What a saved cluster consists of, and the check of one that anybody may have written. Pure. */
 import type { management } from '#contracts';
+import { checkBase64 } from '#stdlib';
 import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, type ClusterSpec } from './cluster-spec.ts';
 import { LabError } from './facts.ts';
 import type { StoredLab } from './lab-store.ts';
@@ -100,7 +101,7 @@ const fileFields = having({
   t: number,
   c: optional(text),
   l: optional(text),
-  b: optional((bytes) => text(atob(bytes as string))),
+  b: optional((bytes) => text(checkBase64(bytes as string))),
 });
 
 /** A machine does not boot with a file that it cannot read. */

@@ -1,5 +1,15 @@
 /** The standard library: small, pure helpers that every folder may import. It imports no other folder. */
 export { humanDuration, shortHumanDuration } from './age.ts';
+export {
+  Base64Error,
+  binaryString,
+  checkBase64,
+  decodeBase64,
+  decodeBase64Text,
+  decodeBase64Url,
+  encodeBase64,
+  encodeBase64Url,
+} from './base64.ts';
 export { DurationError, formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from './duration.ts';
 export { errorMessage } from './errors.ts';
 export type { FlagType } from './flag-values.ts';

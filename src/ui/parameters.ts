@@ -3,6 +3,7 @@
  * says so; names that nobody knows are ignored, so that links made for a later version still open.
  */
 import type { ClusterSpec } from '#lab';
+import { decodeBase64Url } from '#stdlib';
 import { addressWords } from './language/en/address.ts';
 import { LANGUAGES, type Language } from './language/languages.ts';
 
@@ -82,15 +83,13 @@ export const CLUSTER_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const RUN_BYTES_MAX = 16_384;
 
 /** The text of base64url, or undefined when it is none. */
-function decodeBase64Url(text: string): string | undefined {
+function decodeCommands(text: string): string | undefined {
   if (!/^[A-Za-z0-9_-]*={0,2}$/.test(text) || text.length > RUN_BYTES_MAX) return undefined;
+  const bytes = decodeBase64Url(text);
   try {
-    const bytes = Uint8Array.from(atob(text.replace(/=+$/, '').replaceAll('-', '+').replaceAll('_', '/')), (letter) =>
-      letter.charCodeAt(0),
-    );
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return bytes && new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch (error) {
-    if (error instanceof DOMException || error instanceof TypeError) return undefined;
+    if (error instanceof TypeError) return undefined;
     throw error;
   }
 }
@@ -178,7 +177,7 @@ function readPanels(read: Reader): readonly NamedPanel[] {
 function readRun(read: Reader): readonly string[] {
   const text = read.text('run');
   if (text === null) return [];
-  const lines = decodeBase64Url(text);
+  const lines = decodeCommands(text);
   if (lines === undefined) {
     read.refuse(
       'run',

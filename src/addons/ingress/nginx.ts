@@ -1,6 +1,7 @@
 /** The phases of a request in nginx' order: redirects, access by address, by password, then the backend. */
 import { isValidCidr } from '#apimachinery';
 import { cidrContains, header, randomHex, type HttpAnswer, type HttpHandler, type Process } from '#host';
+import { binaryString, decodeBase64 } from '#stdlib';
 import { checkPassword } from './passwords.ts';
 import { annotation, locationOf, serverOf, type Location } from './routes.ts';
 import type { Store } from './store.ts';
@@ -41,7 +42,7 @@ function refusal(visit: Visit, { ingress }: Location): [why: string, answer: Htt
   const key = own + (annotation(ingress, 'auth-secret') ?? '').replace(own, '');
   const file = store.secret(key)?.data?.['auth'];
   if (!file) return [`the secret ${key} does not exist or does not contain a key with value auth`, ownPage(503)];
-  const { user, problem } = checkPassword(process.crypto, atob(file), header(request.headers, 'authorization') ?? '');
+  const { user, problem } = checkPassword(process.crypto, binaryString(decodeBase64(file)), header(request.headers, 'authorization') ?? '');
   visit.user = user;
   return problem ? [problem, ownPage(401, ['www-authenticate', `Basic realm="${annotation(ingress, 'auth-realm') ?? ''}"`])] : undefined;
 }

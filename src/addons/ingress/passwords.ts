@@ -1,21 +1,20 @@
 /** Basic authentication against a file of htpasswd: its default `$apr1$`, and `$1$`, `{SHA}` and `{PLAIN}`. Left out: bcrypt. */
 import type { Crypto } from '#host';
+import { binaryString, decodeBase64, encodeBase64 } from '#stdlib';
 
 const DIGITS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 const PASSWORD_LENGTH_MAX = 256;
 const BASIC = /^Basic ((?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}==|[a-z\d+/]{3}=)?)$/i;
 
 /** All texts here have one character per byte. */
-const digest = (crypto: Crypto, algorithm: 'md5' | 'sha1', text: string): string =>
-  String.fromCharCode(
-    ...crypto.digest(
-      algorithm,
-      Uint8Array.from(text, (letter) => letter.charCodeAt(0)),
-    ),
+const digest = (crypto: Crypto, algorithm: 'md5' | 'sha1', text: string): Uint8Array =>
+  crypto.digest(
+    algorithm,
+    Uint8Array.from(text, (letter) => letter.charCodeAt(0)),
   );
 
 function md5Crypt(crypto: Crypto, password: string, magic: string, salt: string): string {
-  const md5 = (text: string): string => digest(crypto, 'md5', text);
+  const md5 = (text: string): string => binaryString(digest(crypto, 'md5', text));
   let sum = password + magic + salt + ''.padEnd(password.length, md5(password + salt + password));
   for (let bits = password.length; bits > 0; bits >>= 1) sum += bits & 1 ? '\0' : password.charAt(0);
   sum = md5(sum);
@@ -31,7 +30,7 @@ function md5Crypt(crypto: Crypto, password: string, magic: string, salt: string)
 
 /** The user that an Authorization header names, and why the file does not let them in. */
 export function checkPassword(crypto: Crypto, file: string, authorization: string): { user?: string; problem?: string } {
-  const [, user, password = ''] = /^([^:\n]+):(.*)$/.exec(atob(BASIC.exec(authorization)?.[1] ?? '')) ?? [];
+  const [, user, password = ''] = /^([^:\n]+):(.*)$/.exec(binaryString(decodeBase64(BASIC.exec(authorization)?.[1] ?? ''))) ?? [];
   if (!user) return { problem: 'no user/password was provided for basic authentication' };
   const hash = file
     .split(/\r?\n/)
@@ -43,6 +42,6 @@ export function checkPassword(crypto: Crypto, file: string, authorization: strin
     return { user, problem: `user "${user}": the lab reads only $apr1$, $1$, {SHA} and {PLAIN}` };
   const isRight = magic
     ? password.length <= PASSWORD_LENGTH_MAX && hash === md5Crypt(crypto, password, magic, salt)
-    : hash === `{PLAIN}${password}` || hash === `{SHA}${btoa(digest(crypto, 'sha1', password))}`;
+    : hash === `{PLAIN}${password}` || hash === `{SHA}${encodeBase64(digest(crypto, 'sha1', password))}`;
   return isRight ? { user } : { user, problem: `user "${user}": password mismatch` };
 }

@@ -3,6 +3,7 @@ import type { Ingress, IngressClass, Secret } from '#api';
 import { objectKey } from '#apimachinery';
 import { klogTelemetry, resources, type Informer, type InformerFactory, type Resource } from '#client';
 import type { Flags, Identity, Process } from '#host';
+import { decodeBase64Text } from '#stdlib';
 import { covers, planRoutes, serverOf, type Destination, type Routes } from './routes.ts';
 
 /** As the client addresses them. */
@@ -45,9 +46,9 @@ export interface Store {
 /** Throws where the Secret holds no key pair. */
 function identityIn({ crypto }: Process, secret: Secret | undefined): Identity {
   if (!secret) throw new Error('local SSL certificate was not found');
-  const chain = crypto.certificatesFromPem(atob(secret.data?.['tls.crt'] ?? ''));
+  const chain = crypto.certificatesFromPem(decodeBase64Text(secret.data?.['tls.crt'] ?? ''));
   if (chain.length === 0) throw new Error('no certificate PEM data found');
-  return { chain, key: crypto.keyFromPem(atob(secret.data?.['tls.key'] ?? '')) };
+  return { chain, key: crypto.keyFromPem(decodeBase64Text(secret.data?.['tls.key'] ?? '')) };
 }
 
 function certificates(process: Process, secrets: Informer<Secret>): (key?: string, host?: string) => Identity | undefined {

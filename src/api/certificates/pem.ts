@@ -1,5 +1,6 @@
 // PEM in fields of bytes (base64 in JSON): which blocks there are, as Go's pem.Decode finds them.
 import { goValue, type GoValue } from '#apimachinery';
+import { decodeBase64, decodeBase64Text } from '#stdlib';
 
 interface PemBlock {
   readonly type: string;
@@ -12,17 +13,17 @@ const SEQUENCE = 0x30;
 
 /** The blocks of a field. */
 export function pemBlocks(base64: string | undefined): PemBlock[] {
-  const text = atob(base64 ?? '');
+  const text = decodeBase64Text(base64 ?? '');
   return [...text.matchAll(/^-----BEGIN ([^\n]+?)-----\s*\n([^]*?)-----END \1-----/gm)].flatMap(([, type = '', body = '']) => {
     const hasHeaders = body.includes(':');
     const data = (hasHeaders ? body.slice(body.search(/\n\s*\n/)) : body).replace(/\s/g, '');
-    if (!/^[A-Za-z0-9+/]*=*$/.test(data) || data.length % 4 !== 0) return [];
-    return [{ type, hasHeaders, isStructured: atob(data).charCodeAt(0) === SEQUENCE }];
+    if (!/^[A-Za-z0-9+/]*={0,2}$/.test(data) || data.length % 4 !== 0) return [];
+    return [{ type, hasHeaders, isStructured: decodeBase64(data)[0] === SEQUENCE }];
   });
 }
 
 /** The bytes of a field as Go prints a []byte. */
 export function goBytes(base64: string | undefined): GoValue {
-  const bytes = Array.from(atob(base64 ?? ''), (letter) => `0x${letter.charCodeAt(0).toString(16)}`);
+  const bytes = Array.from(decodeBase64(base64 ?? ''), (byte) => `0x${byte.toString(16)}`);
   return goValue(base64 ? `[]byte{${bytes.join(', ')}}` : '[]byte(nil)');
 }

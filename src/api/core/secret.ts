@@ -10,6 +10,7 @@ import {
   tooLong,
   type FieldError,
 } from '#apimachinery';
+import { encodeBase64 } from '#stdlib';
 import { defineKind } from '../define-kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Secret } from '../types.ts';
@@ -23,20 +24,6 @@ const requiredKeys: Readonly<Record<string, readonly string[]>> = {
   'kubernetes.io/dockerconfigjson': ['.dockerconfigjson'],
   'kubernetes.io/dockercfg': ['.dockercfg'],
 };
-
-function base64OfUtf8(text: string): string {
-  const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-  const bytes = new TextEncoder().encode(text);
-  let out = '';
-  for (let at = 0; at < bytes.length; at += 3) {
-    const [first = 0, second = 0, third = 0] = bytes.subarray(at, at + 3);
-    const word = (first << 16) | (second << 8) | third;
-    const left = bytes.length - at;
-    out += alphabet.charAt(word >> 18) + alphabet.charAt((word >> 12) & 63);
-    out += (left > 1 ? alphabet.charAt((word >> 6) & 63) : '=') + (left > 2 ? alphabet.charAt(word & 63) : '=');
-  }
-  return out;
-}
 
 function validateSecret(object: Secret): FieldError[] {
   const errors: FieldError[] = [];
@@ -80,7 +67,7 @@ export const secret = defineKind<Secret>({
       object.type ||= 'Opaque';
       if (!object.stringData) return;
       object.data ??= {};
-      for (const [key, value] of Object.entries(object.stringData)) object.data[key] = base64OfUtf8(value);
+      for (const [key, value] of Object.entries(object.stringData)) object.data[key] = encodeBase64(value);
       delete object.stringData;
     },
     prepareForUpdate(object, old) {

@@ -4,6 +4,7 @@
  * scripts/api-field-numbers.mjs, which describes the format).
  */
 import { badRequest, int64Of, parseJson, type Int64 } from '#apimachinery';
+import { encodeBase64 } from '#stdlib';
 import type { SchemaNode } from '../schema/schema-node.ts';
 import { layoutOf, MAGIC, schemaOfKind, wireFields, type WireField } from './wire.ts';
 
@@ -17,12 +18,6 @@ const asInt64 = (value: WireValue): Int64 => (typeof value === 'bigint' ? int64O
 function asDoubleBits(value: WireValue): number {
   const bytes = asBytes(value);
   return bytes.length === 8 ? new DataView(bytes.buffer, bytes.byteOffset, 8).getFloat64(0, true) : 0;
-}
-
-function asBase64(bytes: Uint8Array): string {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary);
 }
 
 /** The one field of a wrapper such as Quantity or ExtraValue. */
@@ -47,7 +42,7 @@ function scalar(value: WireValue, node: SchemaNode): unknown {
     case 'number':
       return asDoubleBits(value);
     case 'bytes':
-      return asBase64(asBytes(value));
+      return encodeBase64(asBytes(value));
     case 'quantity':
       return asText(fieldOf(asBytes(value), 1) ?? new Uint8Array());
     case 'time':

@@ -1,5 +1,6 @@
 /** Writes objects as Kubernetes' protobuf, the reverse of decoding.ts. Fields that are absent are left out, where Go writes their zeros. */
 import { formatJson, maybeParseTime } from '#apimachinery';
+import { decodeBase64 } from '#stdlib';
 import type { SchemaNode } from '../schema/schema-node.ts';
 import { layoutOf, MAGIC, schemaOfKind, WIRE } from './wire.ts';
 
@@ -75,10 +76,7 @@ function addScalar(to: Message, number: number, value: unknown, { scalar }: Sche
     case 'number':
       return to.double(number, value as number);
     case 'bytes':
-      return to.bytes(
-        number,
-        Uint8Array.from(atob(value as string), (char) => char.charCodeAt(0)),
-      );
+      return to.bytes(number, decodeBase64(value as string));
     case 'quantity':
       return to.message(number, (message) => message.text(1, String(value)));
     case 'time':

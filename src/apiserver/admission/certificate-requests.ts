@@ -1,7 +1,7 @@
 /** CertificateApproval, CertificateSigning and CertificateSubjectRestriction: who may decide on signing requests, and what nobody is signed. */
 import type { CertificateSigningRequest } from '#api';
 import { deepEqual } from '#apimachinery';
-import { errorMessage } from '#stdlib';
+import { decodeBase64Text, errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
@@ -53,7 +53,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
     if (signerName !== CLIENT_SIGNER) return;
     let organizations: readonly string[];
     try {
-      ({ organizations } = core.crypto.certificateRequestFromPem(atob(request)).subject);
+      ({ organizations } = core.crypto.certificateRequestFromPem(decodeBase64Text(request)).subject);
     } catch (error) {
       throw refuse(attributes, `failed to parse CSR: ${errorMessage(error)}`);
     }

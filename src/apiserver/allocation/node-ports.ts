@@ -1,5 +1,6 @@
 /** Node ports: one RangeAllocation with a bitmap under /registry/ranges/servicenodeports, changed by guarded transactions. */
 import type { Random } from '#host';
+import { decodeBase64, encodeBase64 } from '#stdlib';
 import type { Etcd } from '../store/etcd.ts';
 
 const key = '/registry/ranges/servicenodeports';
@@ -18,11 +19,9 @@ export interface NodePorts {
 
 function decodeBits(data: string, size: number): Uint8Array {
   const bits = new Uint8Array(Math.ceil(size / 8));
-  const binary = atob(data);
-  for (let at = 0; at < binary.length && at < bits.length; at++) bits[at] = binary.charCodeAt(at);
+  bits.set(decodeBase64(data).subarray(0, bits.length));
   return bits;
 }
-const encodeBits = (bits: Uint8Array): string => btoa(Array.from(bits, (byte) => String.fromCharCode(byte)).join(''));
 const isSet = (bits: Uint8Array, at: number): boolean => ((bits[at >> 3] ?? 0) & (1 << (at & 7))) !== 0;
 
 /** The allocator over a range of ports, both ends included. */
@@ -42,7 +41,7 @@ export function createNodePorts(etcd: Etcd, random: Random, [low, high]: readonl
         apiVersion: 'v1',
         metadata: {},
         range: `${low}-${high}`,
-        data: encodeBits(bits),
+        data: encodeBase64(bits),
       });
       const answer = await etcd.txn({
         compare: [{ key, target: 'MOD', result: 'EQUAL', modRevision: stored?.modRevision ?? 0 }],

@@ -6,6 +6,7 @@
 import { apiVersionOf, kindByGroupKind, kindsOfDefinition, type CustomResourceDefinition, type Kind } from '#api';
 import { findCondition, isConditionTrue, maybeParseTime, methodNotSupported } from '#apimachinery';
 import type { Clock, Crypto } from '#host';
+import { encodeBase64 } from '#stdlib';
 import { builtInKinds } from '../reviews/kinds.ts';
 import type { WatchCaches } from '../watch-cache/caches.ts';
 
@@ -83,7 +84,7 @@ class Registry implements ServedKinds {
     if (known?.source === source) return known.kinds;
     const storage = crd.spec.versions.find((version) => version.storage)?.name ?? '';
     const digest = this.crypto.sha256(`${crd.spec.group}/${storage}/${crd.spec.names.kind}`).subarray(0, HASH_BYTES);
-    const kinds = kindsOfDefinition(crd, btoa(String.fromCharCode(...digest)));
+    const kinds = kindsOfDefinition(crd, encodeBase64(digest));
     this.definitions.set(name, { source, kinds });
     return kinds;
   }

@@ -1,9 +1,9 @@
 /** Bootstrap tokens (kubeadm join): `id.secret` pairs kept as Secrets bootstrap-token-<id> in kube-system. */
 import { kindByGroupKind, storageKey } from '#api';
 import { maybeParseTime } from '#apimachinery';
+import { decodeBase64Url } from '#stdlib';
 import type { User } from './user.ts';
 import type { WatchCaches } from '../watch-cache/caches.ts';
-import { fromBase64Url } from './encoding.ts';
 
 const tokenForm = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 const groupForm = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
@@ -18,7 +18,7 @@ export function bootstrapTokenUser(caches: WatchCaches, token: string, nowMs: nu
     { type?: string; data?: Record<string, string>; metadata: { deletionTimestamp?: string } } | undefined;
   if (stored?.type !== 'bootstrap.kubernetes.io/token' || stored.metadata.deletionTimestamp) return undefined;
   const value = (key: string): string => {
-    const bytes = fromBase64Url(stored.data?.[key] ?? '');
+    const bytes = decodeBase64Url(stored.data?.[key] ?? '');
     return bytes ? new TextDecoder().decode(bytes) : '';
   };
   if (value('token-secret') !== secret || value('token-id') !== id) return undefined;

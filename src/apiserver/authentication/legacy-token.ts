@@ -1,5 +1,6 @@
 /** Tokens that Secrets of type kubernetes.io/service-account-token hold: they do not expire, and are good as long as their Secret holds them. */
 import { kindByGroupKind, storageKey, type Secret } from '#api';
+import { decodeBase64Text } from '#stdlib';
 import type { WatchCaches } from '../watch-cache/caches.ts';
 import type { TokenVerifier } from './service-account-token.ts';
 import type { User } from './user.ts';
@@ -23,7 +24,7 @@ export function legacyTokenUser(verify: TokenVerifier, caches: WatchCaches, toke
   };
   const secret = find('Secret', secretName) as Secret | undefined;
   const held = (secret?.data as Record<string, string> | undefined)?.['token'];
-  if (!secret || secret.metadata.deletionTimestamp || !held || atob(held) !== token) return undefined;
+  if (!secret || secret.metadata.deletionTimestamp || !held || decodeBase64Text(held) !== token) return undefined;
   if (find('ServiceAccount', name)?.metadata.uid !== uid) return undefined;
   return {
     name: `system:serviceaccount:${namespace}:${name}`,

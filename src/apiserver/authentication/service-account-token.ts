@@ -4,9 +4,9 @@
  */
 import { kindByGroupKind, storageKey } from '#api';
 import type { Crypto, PrivateKey } from '#host';
+import { decodeBase64Url, encodeBase64Url } from '#stdlib';
 import type { User } from './user.ts';
 import type { WatchCaches } from '../watch-cache/caches.ts';
-import { fromBase64Url, toBase64Url } from './encoding.ts';
 
 /** What a bound reference says. */
 export interface BoundReference {
@@ -33,25 +33,25 @@ export interface ServiceAccountClaims {
 
 /** The key id of a public key: base64url of its SHA-256, as kube-apiserver derives it. */
 export function keyIdOf(crypto: Crypto, publicKey: Uint8Array): string {
-  return toBase64Url(crypto.sha256(publicKey));
+  return encodeBase64Url(crypto.sha256(publicKey));
 }
 
 /** Signs claims. */
 export function signToken(crypto: Crypto, key: PrivateKey, claims: ServiceAccountClaims): string {
-  const head = toBase64Url(JSON.stringify({ alg: 'ES256', kid: keyIdOf(crypto, key.publicKey) }));
-  const signed = `${head}.${toBase64Url(JSON.stringify(claims))}`;
-  return `${signed}.${toBase64Url(crypto.sign(key, new TextEncoder().encode(signed)))}`;
+  const head = encodeBase64Url(JSON.stringify({ alg: 'ES256', kid: keyIdOf(crypto, key.publicKey) }));
+  const signed = `${head}.${encodeBase64Url(JSON.stringify(claims))}`;
+  return `${signed}.${encodeBase64Url(crypto.sign(key, new TextEncoder().encode(signed)))}`;
 }
 
 /** The claims of a token with a right signature; undefined for anything else. Expiry is not looked at. */
 function verifyToken(crypto: Crypto, keys: readonly Uint8Array[], token: string): ServiceAccountClaims | undefined {
   const [head, payload, signature, more] = token.split('.');
   if (!head || !payload || !signature || more !== undefined) return undefined;
-  const bytes = fromBase64Url(signature);
+  const bytes = decodeBase64Url(signature);
   if (bytes?.length !== 64) return undefined;
   const message = new TextEncoder().encode(`${head}.${payload}`);
   if (!keys.some((key) => crypto.verify(key, bytes, message))) return undefined;
-  const decoded = fromBase64Url(payload);
+  const decoded = decodeBase64Url(payload);
   return decoded && (JSON.parse(new TextDecoder().decode(decoded)) as ServiceAccountClaims);
 }
 

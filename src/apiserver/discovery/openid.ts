@@ -1,6 +1,6 @@
 /** OpenID discovery of the service account issuer: its configuration and the public keys that verify its tokens. */
 import type { HttpAnswer } from '#host';
-import { toBase64Url } from '../authentication/encoding.ts';
+import { encodeBase64Url } from '#stdlib';
 import { keyIdOf } from '../authentication/service-account-token.ts';
 import type { Core } from '../core.ts';
 
@@ -27,8 +27,8 @@ export function serveOpenId(core: Core, path: string): HttpAnswer | undefined {
     crv: 'P-256',
     alg: 'ES256',
     // An uncompressed point is 4, then 32 bytes each of x and y.
-    x: toBase64Url(point.slice(1, 33)),
-    y: toBase64Url(point.slice(33, 65)),
+    x: encodeBase64Url(point.slice(1, 33)),
+    y: encodeBase64Url(point.slice(33, 65)),
   }));
   return { status: 200, headers: [['content-type', 'application/jwk-set+json'], cacheControl], body: JSON.stringify({ keys }) };
 }

@@ -6,9 +6,8 @@ import type { MutatingWebhook } from '#api';
 import { decodeJsonPatch, formatJson, parseJson, type JsonPatchOperation, type Status } from '#apimachinery';
 import { requestErrorOf } from '#client';
 import { NetworkError, randomUid } from '#host';
-import { errorMessage } from '#stdlib';
+import { decodeBase64Url, errorMessage } from '#stdlib';
 import type { AdmissionAttributes } from '../admission/chain.ts';
-import { fromBase64Url } from '../authentication/encoding.ts';
 import type { Core } from '../core.ts';
 import { authoritiesOf, placeOf, type Place } from '../proxy/service-place.ts';
 import { requestOf } from './matching.ts';
@@ -108,7 +107,7 @@ function checked(text: string, apiVersion: string, uid: string, isMutating: bool
   if (isStrict && patch && !patchType) throw invalid('webhook returned response.patch but not response.patchType');
   if (isStrict && patchType && !patch) throw invalid('webhook returned response.patchType but not response.patch');
   if (patch && (patchType ?? 'JSONPatch') !== 'JSONPatch') throw new Error(`unsupported patch type "${patchType}"`);
-  const bytes = patch ? fromBase64Url(patch) : undefined;
+  const bytes = patch ? decodeBase64Url(patch) : undefined;
   const operations = bytes ? decodeJsonPatch(parseJson(new TextDecoder().decode(bytes))) : [];
   return { isAllowed: allowed === true, status: status ?? undefined, warnings: warnings ?? [], patch: operations };
 }

@@ -3,7 +3,7 @@ import { kinds } from '#api';
 import { invalid, path, required, type FieldError, type FieldPath } from '#apimachinery';
 import { readYaml } from '#client';
 import type { Random } from '#host';
-import { fromBase64Url } from '../authentication/encoding.ts';
+import { decodeBase64Url } from '#stdlib';
 import { cbcCipher, gcmCipher, type ValueCipher } from './modes.ts';
 
 /** One key of one provider; without a cipher it leaves values as they are (identity). */
@@ -46,7 +46,7 @@ function prefixesOf(resource: string): string[] {
 function keyErrors({ name, secret }: KeyText, at: FieldPath): FieldError[] {
   const errors = name ? [] : [required(at.child('name'), 'name is a mandatory field for a key')];
   if (!secret) return [...errors, required(at.child('secret'), 'secret is a mandatory field for a key')];
-  const bytes = fromBase64Url(secret);
+  const bytes = decodeBase64Url(secret);
   const hidden = (detail: string): FieldError => invalid(at.child('secret'), 'REDACTED', detail);
   if (!bytes) return [...errors, hidden('secrets must be base64 encoded')];
   if (KEY_BYTES.includes(bytes.length)) return errors;
@@ -67,7 +67,7 @@ function providersOf(text: ProviderText, at: FieldPath, random: Random, errors: 
     const wrong = keyErrors(key, place.index(index));
     errors.push(...wrong);
     if (wrong.length > 0) return [];
-    return [{ prefix: `k8s:enc:${name}:v1:${key.name}:`, cipher: ciphers[name](fromBase64Url(key.secret!)!, random) }];
+    return [{ prefix: `k8s:enc:${name}:v1:${key.name}:`, cipher: ciphers[name](decodeBase64Url(key.secret!)!, random) }];
   });
 }
 

@@ -1,23 +1,16 @@
 /** etcd with values that only an API server can read: they are encrypted on their way in and decrypted on their way out. */
 import type { etcd } from '#contracts';
-import { errorMessage } from '#stdlib';
+import { decodeBase64, encodeBase64, errorMessage } from '#stdlib';
 import type { Etcd } from '../store/etcd.ts';
 import type { EncryptedKinds, Provider } from './configuration.ts';
 
 /** What every encrypted value begins with. */
 const MARK = 'k8s:enc:';
 
-/** Bytes as text: etcd's values are texts here. */
-function toBase64(bytes: Uint8Array): string {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary);
-}
-
 /** Encrypts for a key of etcd. */
 function sealed(providers: readonly Provider[], key: string, value: string): string {
   const [first] = providers;
-  return first?.cipher ? first.prefix + toBase64(first.cipher.encrypt(new TextEncoder().encode(value), key)) : value;
+  return first?.cipher ? first.prefix + encodeBase64(first.cipher.encrypt(new TextEncoder().encode(value), key)) : value;
 }
 
 /** Decrypts what is stored at a key. Throws where no provider can. */
@@ -32,7 +25,7 @@ function opened(providers: readonly Provider[], key: string, value: string): str
           : 'no matching prefix found',
       );
     if (!provider.cipher) return value;
-    const bytes = Uint8Array.from(atob(value.slice(provider.prefix.length)), (letter) => letter.charCodeAt(0));
+    const bytes = decodeBase64(value.slice(provider.prefix.length));
     return new TextDecoder().decode(provider.cipher.decrypt(bytes, key));
   } catch (error) {
     throw new Error(`unable to transform key ${JSON.stringify(key)}: ${errorMessage(error)}`, {

@@ -1,7 +1,7 @@
 /** Where the API server reaches a Service that answers for it (webhooks, other API servers), and whom it believes there. */
 import { kindByGroupKind, storageKey, type Service } from '#api';
 import type { Certificate } from '#host';
-import { fromBase64Url } from '../authentication/encoding.ts';
+import { decodeBase64Url } from '#stdlib';
 import type { Core } from '../core.ts';
 
 /** An address and port. */
@@ -28,7 +28,7 @@ export async function placeOf(
 
 /** The authorities of a caBundle; none where it is empty. */
 export function authoritiesOf(core: Core, bundle: string | Uint8Array | null | undefined): readonly Certificate[] {
-  const bytes = typeof bundle === 'string' ? fromBase64Url(bundle) : bundle;
+  const bytes = typeof bundle === 'string' ? decodeBase64Url(bundle) : bundle;
   if (!bytes?.length) return [];
   const found = core.crypto.certificatesFromPem(new TextDecoder().decode(bytes));
   if (found.length === 0)

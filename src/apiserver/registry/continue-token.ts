@@ -1,7 +1,6 @@
 /** Continue tokens: where the next page of a list starts and at which revision; base64url of Kubernetes' own JSON form. */
 import { badRequest, parseJsonStrict } from '#apimachinery';
-import { errorMessage } from '#stdlib';
-import { fromBase64Url, toBase64Url } from '../authentication/encoding.ts';
+import { decodeBase64Url, encodeBase64Url, errorMessage } from '#stdlib';
 
 /** What a token says. */
 export interface ContinueToken {
@@ -13,14 +12,14 @@ export interface ContinueToken {
 
 /** Writes a token. */
 export function formatContinueToken(token: ContinueToken): string {
-  return toBase64Url(JSON.stringify({ v: 'meta.k8s.io/v1', rv: token.revision, start: token.start }));
+  return encodeBase64Url(JSON.stringify({ v: 'meta.k8s.io/v1', rv: token.revision, start: token.start }));
 }
 
 const fail = (detail: string): Error => badRequest(`invalid continue token: continue key is not valid: ${detail}`);
 
 /** Reads a token. Throws 400. */
 export function parseContinueToken(text: string): ContinueToken {
-  const bytes = fromBase64Url(text);
+  const bytes = decodeBase64Url(text);
   if (!bytes) throw fail('illegal base64 data at input byte 0');
   let value: { v?: unknown; rv?: unknown; start?: unknown };
   try {

@@ -3,6 +3,7 @@
  * the newest; older clients get their own form: text in base64, and without a version a plain sentence instead of a Status.
  */
 import type { BodyChunk, Duplex } from '#host';
+import { decodeBase64, encodeBase64 } from '#stdlib';
 
 const ERROR_CHANNEL = 3;
 
@@ -28,17 +29,10 @@ export function chooseProtocol(offered: readonly string[]): string | undefined {
 
 const bytesOf = (chunk: BodyChunk): Uint8Array => (typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
 
-function toBase64(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return btoa(text);
-}
-
 /** A message in base64: the channel as a digit, then the payload. */
 function fromText(message: BodyChunk): Uint8Array {
   const text = typeof message === 'string' ? message : new TextDecoder().decode(message);
-  const payload = atob(text.slice(1));
-  return Uint8Array.from([Number(text[0] ?? 0), ...Array.from(payload, (letter) => letter.charCodeAt(0))]);
+  return Uint8Array.from([Number(text[0] ?? 0), ...decodeBase64(text.slice(1))]);
 }
 
 /** The last words of a command for clients that know no Status; undefined where all went well. */
@@ -89,7 +83,7 @@ export function speakAs(protocol: string, client: Duplex, isForward: boolean): D
   return {
     async send(message) {
       const told = !hasStatus && !isForward && bytesOf(message)[0] === ERROR_CHANNEL ? sentenceOf(bytesOf(message)) : bytesOf(message);
-      if (told) await client.send(isBase64 ? `${told[0] ?? 0}${toBase64(told.subarray(1))}` : told);
+      if (told) await client.send(isBase64 ? `${told[0] ?? 0}${encodeBase64(told.subarray(1))}` : told);
     },
     async receive() {
       const message = await client.receive();
@@ -109,4 +103,4 @@ export function chooseReaderProtocol(offered: readonly string[]): string | undef
 
 /** A part of a stream as a message for who only reads. */
 export const readAs = (protocol: string, chunk: BodyChunk): BodyChunk =>
-  protocol === BASE64_READER ? toBase64(bytesOf(chunk)) : bytesOf(chunk);
+  protocol === BASE64_READER ? encodeBase64(bytesOf(chunk)) : bytesOf(chunk);

@@ -1,6 +1,7 @@
 /** Bootstrap tokens: secrets of type bootstrap.kubernetes.io/token in kube-system, by which new machines first trust and are trusted. */
 import type { Secret } from '#api';
 import { maybeParseTime } from '#apimachinery';
+import { decodeBase64Text } from '#stdlib';
 
 /** A token as its secret holds it. */
 export interface BootstrapToken {
@@ -16,7 +17,7 @@ const NAME = /^bootstrap-token-([a-z0-9]{6})$/;
 
 const decoded = (secret: Secret, field: string): string => {
   const value = (secret.data as Record<string, string> | undefined)?.[field];
-  return value ? atob(value) : '';
+  return value ? decodeBase64Text(value) : '';
 };
 
 /** Whether a secret is a bootstrap token's. */

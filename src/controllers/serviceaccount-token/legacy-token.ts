@@ -1,20 +1,13 @@
 /** The token a Secret of type kubernetes.io/service-account-token holds: a JSON Web Token without an end, bound to the Secret by name. */
 import type { Secret, ServiceAccount } from '#api';
 import type { Crypto, PrivateKey } from '#host';
-
-const toBase64Url = (data: string | Uint8Array): string => {
-  const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
-  return btoa(String.fromCharCode(...bytes))
-    .replace(/\+/g, '-')
-    .replace(/\//g, '_')
-    .replace(/=+$/, '');
-};
+import { encodeBase64Url } from '#stdlib';
 
 /** Signs the token of a Secret. */
 export function legacyToken(crypto: Crypto, key: PrivateKey, account: ServiceAccount, secret: Secret): string {
   const { namespace = '', name, uid = '' } = account.metadata;
   const claim = 'kubernetes.io/serviceaccount';
-  const head = toBase64Url(JSON.stringify({ alg: 'ES256', kid: toBase64Url(crypto.sha256(key.publicKey)) }));
+  const head = encodeBase64Url(JSON.stringify({ alg: 'ES256', kid: encodeBase64Url(crypto.sha256(key.publicKey)) }));
   const claims = {
     iss: claim.replace('.io', ''),
     [`${claim}/namespace`]: namespace,
@@ -23,6 +16,6 @@ export function legacyToken(crypto: Crypto, key: PrivateKey, account: ServiceAcc
     [`${claim}/service-account.uid`]: uid,
     sub: `system:serviceaccount:${namespace}:${name}`,
   };
-  const signed = `${head}.${toBase64Url(JSON.stringify(claims))}`;
-  return `${signed}.${toBase64Url(crypto.sign(key, new TextEncoder().encode(signed)))}`;
+  const signed = `${head}.${encodeBase64Url(JSON.stringify(claims))}`;
+  return `${signed}.${encodeBase64Url(crypto.sign(key, new TextEncoder().encode(signed)))}`;
 }

@@ -1,5 +1,6 @@
 /** `-w json`: answers as Go's encoder writes etcd's structures: ids as decimal numbers, keys and values in base64, empty fields left out. */
 import type { etcd } from '#contracts';
+import { encodeBase64 } from '#stdlib';
 import { decimal, type AuthField, type Printer } from './printer.ts';
 
 type Json = string | number | bigint | boolean | null | undefined | readonly Json[] | { readonly [name: string]: Json };
@@ -14,12 +15,6 @@ function jsonText(value: Json): string {
   return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${jsonText(field)}`).join(',')}}`;
 }
 
-function base64(text: string): string {
-  let binary = '';
-  for (const byte of new TextEncoder().encode(text)) binary += String.fromCharCode(byte);
-  return btoa(binary);
-}
-
 /** Zero, empty and false are left out (`omitempty`). */
 const orNone = <Value extends string | number | bigint | boolean>(value: Value): Value | undefined =>
   value === '' || value === 0 || value === 0n || value === false ? undefined : value;
@@ -32,11 +27,11 @@ const headerOf = (header: etcd.ResponseHeader): Record<string, Json> => ({
   raft_term: orNone(header.raftTerm),
 });
 const kvOf = (kv: etcd.KeyValue): Json => ({
-  key: orNone(base64(kv.key)),
+  key: orNone(encodeBase64(kv.key)),
   create_revision: orNone(kv.createRevision),
   mod_revision: orNone(kv.modRevision),
   version: orNone(kv.version),
-  value: orNone(base64(kv.value)),
+  value: orNone(encodeBase64(kv.value)),
   lease: orNone(decimal(kv.lease)),
 });
 const memberOf = (member: etcd.Member): Json => ({
@@ -109,8 +104,8 @@ const authOf = (value: AuthField): Json => {
         ? one
         : {
             permType: orNone(PERMISSION_NUMBERS[one.type]),
-            key: base64(one.key),
-            range_end: one.rangeEnd === undefined ? undefined : base64(one.rangeEnd),
+            key: encodeBase64(one.key),
+            range_end: one.rangeEnd === undefined ? undefined : encodeBase64(one.rangeEnd),
           },
     ),
   );
@@ -130,7 +125,7 @@ export function jsonPrinter(): Printer {
     revoke: (_, { header }) => line({ header: headerOf(header) }),
     keepAlive: ({ header, id, ttl }) => line({ ...headerOf(header), ID: decimal(id), TTL: ttl }),
     timeToLive: ({ header, id, ttl, grantedTtl, keys }, withKeys) =>
-      line({ ...headerOf(header), id: decimal(id), ttl, 'granted-ttl': grantedTtl, keys: withKeys ? keys.map(base64) : null }),
+      line({ ...headerOf(header), id: decimal(id), ttl, 'granted-ttl': grantedTtl, keys: withKeys ? keys.map(encodeBase64) : null }),
     leases: ({ header, leases }) => line({ ...headerOf(header), leases: leases.map(({ id }) => ({ id: decimal(id) })) }),
     memberAdd: ({ header, member, members }) =>
       line({ header: headerOf(header), member: memberOf(member), members: members.map(memberOf) }),

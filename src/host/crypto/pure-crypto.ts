@@ -2,6 +2,7 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
+import { decodeBase64, encodeBase64 } from '#stdlib';
 import type { Certificate, Crypto, PrivateKey } from './crypto.ts';
 import { der, derBits, derInteger, derOid, readDer, TAG } from './der.ts';
 import { createEcdsa, SECRET_SEED_BYTES, type Ecdsa } from './ecdsa.ts';
@@ -11,21 +12,12 @@ import { derNull } from './signatures.ts';
 import { makeCertificateRequest, parseCertificateRequest } from './certificate-request.ts';
 import { derPublicKey, isSignedBy, issueCertificate, parseCertificate, publicKeyOf } from './x509.ts';
 
-const toPem = (label: string, bytes: Uint8Array): string => {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return `-----BEGIN ${label}-----\n${btoa(binary).replace(/.{64}(?=.)/g, '$&\n')}\n-----END ${label}-----\n`;
-};
-
-function bytesOf(binary: string): Uint8Array {
-  const bytes = new Uint8Array(binary.length);
-  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at);
-  return bytes;
-}
+const toPem = (label: string, bytes: Uint8Array): string =>
+  `-----BEGIN ${label}-----\n${encodeBase64(bytes).replace(/.{64}(?=.)/g, '$&\n')}\n-----END ${label}-----\n`;
 
 function fromPem(pem: string, label: string): Uint8Array[] {
   const blocks = pem.matchAll(new RegExp(`-----BEGIN ${label}-----([A-Za-z0-9+/=\\s]+)-----END ${label}-----`, 'g'));
-  return Array.from(blocks, ([, body]) => bytesOf(atob(body!.replace(/\s+/g, ''))));
+  return Array.from(blocks, ([, body]) => decodeBase64(body!.replace(/\s+/g, '')));
 }
 
 const SERIAL_BYTES = 8;

@@ -2,6 +2,7 @@
  * How a file tree stands in a disk's records. Format 2 is a journal, many changes to a record, since IndexedDB's cost goes by records.
  * Format 1 has a record for each path; saved clusters hold that, and it is read as what came before the journal.
  */
+import { decodeBase64, encodeBase64 } from '#stdlib';
 import type { DiskImage } from './disk-image.ts';
 import { createFileTree, pathParts, type FileTree, type Node } from './file-tree.ts';
 
@@ -35,11 +36,8 @@ export function storedOf(node: Node, before?: string): StoredNode {
   if (node.gid) stored.g = node.gid;
   if (node.kind === 'directory') stored.d = 1;
   else if (node.kind === 'symlink') stored.l = node.target;
-  else if (typeof node.content !== 'string') {
-    let binary = '';
-    for (const byte of node.content) binary += String.fromCharCode(byte);
-    stored.b = btoa(binary);
-  } else if (before && node.content.slice(0, before.length) === before) stored.a = node.content.slice(before.length);
+  else if (typeof node.content !== 'string') stored.b = encodeBase64(node.content);
+  else if (before && node.content.slice(0, before.length) === before) stored.a = node.content.slice(before.length);
   else stored.c = node.content;
   return stored;
 }
@@ -48,7 +46,7 @@ function nodeOf({ d, l, c, b, a, m: mode, t: modifiedMs, u: uid = 0, g: gid = 0 
   if (d) return { kind: 'directory', entries: new Map(), mode, modifiedMs, uid, gid };
   if (l !== undefined) return { kind: 'symlink', target: l, mode, modifiedMs, uid, gid };
   const text = a !== undefined && before?.kind === 'file' ? `${before.content as string}${a}` : (c ?? '');
-  const content = b === undefined ? text : Uint8Array.from(atob(b), (character) => character.charCodeAt(0));
+  const content = b === undefined ? text : decodeBase64(b);
   return { kind: 'file', content, mode, modifiedMs, uid, gid };
 }
 

@@ -1,11 +1,10 @@
 /** `kubeadm certs`: what is left of this machine's certificates, new ones in their place, and a key to hand them on with. */
 import type { Certificate, Identity, Process } from '#host';
 import { parse } from 'yaml';
-import { shortHumanDuration } from '#stdlib';
+import { decodeBase64Text, encodeBase64, shortHumanDuration } from '#stdlib';
 import { newCertificateKey } from '../certificates-secret.ts';
 import { CommandError } from '../command-error.ts';
 import type { GeneratedFile } from '../configuration.ts';
-import { base64 } from '../kubeconfigs.ts';
 import { issue, PKI_DIRECTORY, readAuthority, type Authority } from '../pki.ts';
 import { writeFiles } from '../apply.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
@@ -55,7 +54,7 @@ function certificateOf({ files, crypto }: Process, item: Renewable): Certificate
   const text = files.readText(path);
   if (!isKubeconfig(item)) return crypto.certificatesFromPem(text)[0];
   const data = (parse(text) as KubeconfigUsers).users?.[0]?.user?.['client-certificate-data'];
-  return data ? crypto.certificatesFromPem(atob(data))[0] : undefined;
+  return data ? crypto.certificatesFromPem(decodeBase64Text(data))[0] : undefined;
 }
 
 function dateText(ms: number): string {
@@ -116,8 +115,8 @@ function renewedFiles({ files, crypto }: Process, item: Renewable, { chain, key 
     ];
   const content = files
     .readText(path)
-    .replace(/client-certificate-data: .*/, `client-certificate-data: ${base64(certificate)}`)
-    .replace(/client-key-data: .*/, `client-key-data: ${base64(secret)}`);
+    .replace(/client-certificate-data: .*/, `client-certificate-data: ${encodeBase64(certificate)}`)
+    .replace(/client-key-data: .*/, `client-key-data: ${encodeBase64(secret)}`);
   return [{ path, content, mode: 0o600 }];
 }
 

@@ -2,7 +2,7 @@
 import type { Secret } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { loadKubeconfig, resources } from '#client';
-import { humanDuration, parseDuration } from '#stdlib';
+import { decodeBase64Text, humanDuration, parseDuration } from '#stdlib';
 import { clientOf, kubeconfigPath, persist } from '../api-access.ts';
 import { bootstrapTokenSecret } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';
@@ -48,7 +48,7 @@ async function list({ process, flags }: Invocation): Promise<string> {
     fieldSelector: 'type=bootstrap.kubernetes.io/token',
   });
   const lines = items.map((secret) => {
-    const read = (key: string): string => atob(secret.data?.[key] ?? '');
+    const read = (key: string): string => decodeBase64Text(secret.data?.[key] ?? '');
     const expires = read('expiration');
     const ttl = expires ? humanDuration(new Date(expires).getTime() - process.clock.wallMs()) : '<forever>';
     return `${read('token-id')}.${read('token-secret')}   ${ttl.padEnd(11)} ${(expires || '<never>').padEnd(22)} authentication,signing   ${(read('description') || '<none>').padEnd(56)} ${read('auth-extra-groups')}`;

@@ -6,6 +6,7 @@ import type { ConfigMap } from '#api';
 import { resources, restClient, type Kubeconfig, type RestClient, type RestConfig } from '#client';
 import type { Crypto, Process } from '#host';
 import { parse } from 'yaml';
+import { decodeBase64, decodeBase64Text, encodeBase64Url } from '#stdlib';
 import { CommandError } from '../command-error.ts';
 import { parseClusterConfiguration } from '../configuration-file.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
@@ -29,22 +30,17 @@ export interface Discovered {
 /** SHA-256 over a certificate's public key in its PKIX form, as --discovery-token-ca-cert-hash takes it. */
 export function caCertHash(crypto: Crypto, publicKey: Uint8Array): string {
   const body = crypto.publicKeyToPem(publicKey).replace(/-----[^-]+-----|\s/g, '');
-  const der = Uint8Array.from(atob(body), (char) => char.charCodeAt(0));
+  const der = decodeBase64(body);
   return `sha256:${Array.from(crypto.sha256(der), (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
 }
-
-const base64Url = (bytes: Uint8Array): string => {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
-};
 
 /** Whether a detached JWS (`header..signature`) over `content` was made with the token's secret. */
 export function isSignedByToken(crypto: Crypto, jws: string, content: string, secret: string): boolean {
   const [header = '', , signature = ''] = jws.split('.');
   const encoder = new TextEncoder();
   return (
-    base64Url(crypto.hmacSha256(encoder.encode(secret), encoder.encode(`${header}.${base64Url(encoder.encode(content))}`))) === signature
+    encodeBase64Url(crypto.hmacSha256(encoder.encode(secret), encoder.encode(`${header}.${encodeBase64Url(encoder.encode(content))}`))) ===
+    signature
   );
 }
 
@@ -83,7 +79,7 @@ export async function discover(process: Process, { endpoint, token, caHashes }: 
       "error execution phase preflight: couldn't validate the identity of the API Server: failed to verify JWS signature of received cluster info object, can't trust this API Server",
     );
   const config = parse(text) as Kubeconfig;
-  const caPem = atob(config.clusters?.[0]?.cluster['certificate-authority-data'] ?? '');
+  const caPem = decodeBase64Text(config.clusters?.[0]?.cluster['certificate-authority-data'] ?? '');
   const [ca] = crypto.certificatesFromPem(caPem);
   if (!ca) throw new CommandError('error execution phase preflight: cluster CA found in cluster-info ConfigMap is invalid');
   const hash = caCertHash(crypto, ca.publicKey);

@@ -1,7 +1,7 @@
 /** kubectl describe for what belongs to the cluster as a whole: signing requests, ranges and addresses of services, CSI's view of a node. */
 import { type KubeObject } from '#apimachinery';
 import type { CertificateSigningRequest } from '#api';
-import { humanDuration } from '#stdlib';
+import { decodeBase64Text, humanDuration } from '#stdlib';
 import type { Description } from './description.ts';
 import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
 
@@ -36,7 +36,7 @@ function signingStatus({ status }: CertificateSigningRequest): string {
 /** A signing request with what is asked for. */
 export const describeSigningRequest: Description<CertificateSigningRequest> = (writer, object, { session, events, nowMs }) => {
   const { metadata, spec } = object;
-  const asked = session.process.crypto.certificateRequestFromPem(atob(spec.request));
+  const asked = session.process.crypto.certificateRequestFromPem(decodeBase64Text(spec.request));
   writer.line(0, `Name:\t${metadata.name}`);
   writer.line(0, `Labels:\t${flat(metadata.labels)}`);
   writer.line(0, `Annotations:\t${flat(metadata.annotations)}`);

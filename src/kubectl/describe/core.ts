@@ -2,6 +2,7 @@
 import { cellsOf, rowsOf } from '../policy-rules.ts';
 import type { KubeObject } from '#apimachinery';
 import type { ClusterRole, ConfigMap, EndpointSlice, RoleBinding, Secret, Service, ServiceAccount } from '#api';
+import { decodeBase64, decodeBase64Text } from '#stdlib';
 import type { Description } from './description.ts';
 import { writeEvents, type DescriptionWriter } from './writer.ts';
 
@@ -21,7 +22,7 @@ export const describeConfigMap: Description<ConfigMap> = (writer, object, { even
     writer.line(0, `${key}:\n----\n${value}\n`);
   writer.line(0, '\nBinaryData\n====');
   for (const [key, value] of Object.entries((object.binaryData ?? {}) as Record<string, string>))
-    writer.line(0, `${key}: ${atob(value).length} bytes`);
+    writer.line(0, `${key}: ${decodeBase64(value).length} bytes`);
   writer.line(0, '');
   writeEvents(writer, events, nowMs);
 };
@@ -33,7 +34,7 @@ export const describeSecret: Description<Secret> = (writer, object) => {
   writer.line(0, '\nData\n====');
   for (const [key, value] of Object.entries((object.data ?? {}) as Record<string, string>).sort(([a], [b]) => (a < b ? -1 : 1))) {
     const shown = key === 'token' && object.type === 'kubernetes.io/service-account-token';
-    writer.line(0, shown ? `${key}:\t${atob(value)}` : `${key}:\t${atob(value).length} bytes`);
+    writer.line(0, shown ? `${key}:\t${decodeBase64Text(value)}` : `${key}:\t${decodeBase64(value).length} bytes`);
   }
 };
 

@@ -1,4 +1,5 @@
 /** The functions of Go's templates, and kubectl's own: exists and base64decode. They throw an Error with Go's text. */
+import { Base64Error, decodeBase64Text } from '#stdlib';
 import { goStringText, goText, sprint, sprintf, typeName } from './format.ts';
 import { GoFloat } from './nodes.ts';
 
@@ -104,11 +105,12 @@ function exists(item: unknown, ...keys: unknown[]): boolean {
 }
 
 function base64decode(text: unknown): string {
-  const given = String(text as string);
-  const bad = /[^A-Za-z0-9+/]/.exec(given.replace(/={1,2}$/, ''));
-  if (bad || given.length % 4 !== 0)
-    return fail(`base64 decode failed: illegal base64 data at input byte ${bad ? bad.index : given.length - (given.length % 4)}`);
-  return new TextDecoder().decode(Uint8Array.from(atob(given), (char) => char.charCodeAt(0)));
+  try {
+    return decodeBase64Text(String(text as string));
+  } catch (error) {
+    if (!(error instanceof Base64Error)) throw error;
+    return fail(`base64 decode failed: ${error.message}`);
+  }
 }
 
 const joined = (values: readonly unknown[]): string => (values.length === 1 && typeof values[0] === 'string' ? values[0] : sprint(values));

@@ -2,6 +2,7 @@
 import type { JsonObject } from '#apimachinery';
 import type { Process } from '#host';
 import { baseName } from '#shell';
+import { encodeBase64 } from '#stdlib';
 import { CommandError } from '../errors.ts';
 import { readRootFile } from './files.ts';
 import type { GeneratorArgs, GeneratorOptions, Kustomization } from './kustomization.ts';
@@ -74,8 +75,6 @@ function pairsOf(process: Process, root: string, args: GeneratorArgs, kind: stri
   return pairs;
 }
 
-const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-
 /** The text of valid UTF-8, undefined for other bytes. */
 function textOf(bytes: Uint8Array): string | undefined {
   try {
@@ -90,8 +89,8 @@ function dataOf(kind: string, pairs: readonly Pair[]): { data?: JsonObject; bina
   const data: Record<string, string> = {};
   const binary: Record<string, string> = {};
   for (const [key, bytes] of pairs) {
-    const text = kind === 'Secret' ? toBase64(bytes) : textOf(bytes);
-    if (text === undefined) binary[key] = toBase64(bytes);
+    const text = kind === 'Secret' ? encodeBase64(bytes) : textOf(bytes);
+    if (text === undefined) binary[key] = encodeBase64(bytes);
     else data[key] = text;
   }
   return {

@@ -1,6 +1,7 @@
 /** The content of projected volumes (configMap, secret, downwardAPI, projected) as files to write; reading the API is the only effect. */
 import type { Pod, Volume } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
+import { decodeBase64 } from '#stdlib';
 import type { ApiReader } from '../context.ts';
 import { commonUserOf } from '../security.ts';
 import { fieldValue, resourceValue, type NodeFacts } from '../field-values.ts';
@@ -20,8 +21,6 @@ interface Items {
   readonly items?: readonly { readonly key: string; readonly path: string; readonly mode?: number }[];
   readonly optional?: boolean;
 }
-
-const bytesOf = (base64: string): Uint8Array => Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
 
 /** A missing object of an optional source is an empty one; the kubelet's own text otherwise. */
 async function optional<T>(read: Promise<T>, isOptional: boolean | undefined): Promise<T | undefined> {
@@ -67,14 +66,14 @@ export async function volumeContent(
   };
   const configMap = async (name: string, source: Items, mode: number): Promise<void> => {
     const object = await optional(reader().configMap(namespace, name), source.optional);
-    const binary = Object.fromEntries(Object.entries(object?.binaryData ?? {}).map(([key, value]) => [key, bytesOf(value)]));
+    const binary = Object.fromEntries(Object.entries(object?.binaryData ?? {}).map(([key, value]) => [key, decodeBase64(value)]));
     pick(files, { ...object?.data, ...binary }, source, mode, 'configmap');
   };
   const secret = async (name: string, source: Items, mode: number): Promise<void> => {
     const object = await optional(reader().secret(namespace, name), source.optional);
     pick(
       files,
-      Object.fromEntries(Object.entries(object?.data ?? {}).map(([key, value]) => [key, bytesOf(value)])),
+      Object.fromEntries(Object.entries(object?.data ?? {}).map(([key, value]) => [key, decodeBase64(value)])),
       source,
       mode,
       'secret',

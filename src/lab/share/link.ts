@@ -1,5 +1,6 @@
 /** A link that does again what a student did: the cluster's shape as parameters, files and commands as lines of `run`. */
 /* eslint-disable no-control-regex -- the lines are typed into a terminal, to which control characters are keys */
+import { decodeBase64, encodeBase64Url } from '#stdlib';
 import type { Lab } from '../lab.ts';
 import { printed } from './printed.ts';
 
@@ -37,7 +38,7 @@ function quoted(text: string): string {
 
 /** It begins with a blank, which keeps it out of the history. */
 function fileLine(path: string, mode: string, base64: string): string {
-  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
+  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(decodeBase64(base64));
   const place = `${SHARED}/${path}`;
   const content = /[\0\ufffd]/.test(text) ? `echo ${base64} | base64 -d` : `printf %s ${quoted(text)}`;
   const made = ` mkdir -p ${quoted(place.slice(0, place.lastIndexOf('/')))}; ${content} > ${quoted(place)}`;
@@ -92,8 +93,6 @@ export function linkTo(page: string, { shape, files, commands }: Work): string {
   const made = files.flatMap(({ line }) => line ?? []);
   const typed = commands.split('\n').filter((line) => !/^\s*(#|$)/.test(line) && (made.length > 0 || line !== PUT_FILES));
   const put = made.length > 0 ? [` ${PUT_FILES}`] : [];
-  const bytes = new TextEncoder().encode([...made, ...put, ...typed, ...(typed.length > 0 ? put : [])].join('\n'));
-  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  const run = base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  const run = encodeBase64Url([...made, ...put, ...typed, ...(typed.length > 0 ? put : [])].join('\n'));
   return `${page.replace(/[?#].*/, '')}?${new URLSearchParams({ ...shape, ephemeral: '1', ...(run ? { run } : {}) }).toString()}`;
 }

@@ -1,19 +1,19 @@
 /** openssl: keys, signing requests and certificates as administrators of a cluster make them; ciphers, PKCS #12 and servers are left out. */
 import { readAll, type Process, type Program } from '#host';
+import { encodeBase64 } from '#stdlib';
 import { OpensslError, readInput, readOptions, writeOutput } from './command.ts';
 import { ecparam, genpkey, genrsa, showKey } from './keys.ts';
 import { req } from './requests.ts';
 import { sClient } from './s-client.ts';
 import { verify, x509 } from './x509.ts';
 
-const base64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** rand -hex|-base64 BYTES. */
 async function rand(process: Process, words: readonly string[]): Promise<number> {
   const options = readOptions('rand', words, ['out'], ['hex', 'base64']);
   const bytes = process.random.bytes(Number(options.operands[0] ?? 32));
-  await writeOutput(process, options.value('out'), options.has('hex') ? `${hex(bytes)}\n` : `${base64(bytes)}\n`);
+  await writeOutput(process, options.value('out'), options.has('hex') ? `${hex(bytes)}\n` : `${encodeBase64(bytes)}\n`);
   return 0;
 }
 

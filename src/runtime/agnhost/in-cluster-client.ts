@@ -1,15 +1,12 @@
 /** agnhost inclusterclient: asks the API server for /healthz again and again with the pod's token, and logs a hash of it, so that a rotation shows. */
 import { createHttpClient, type Process, type Program } from '#host';
+import { encodeBase64Url } from '#stdlib';
 import { goFlag, klogHead } from '../go-program.ts';
 import { networkFailure } from './guestbook.ts';
 
 const SECRETS = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-const hashOf = ({ crypto }: Process, value: string): string =>
-  btoa(String.fromCharCode(...crypto.sha256(`salt|${value}`)))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replaceAll('=', '');
+const hashOf = ({ crypto }: Process, value: string): string => encodeBase64Url(crypto.sha256(`salt|${value}`));
 
 /** agnhost inclusterclient --poll-interval N. */
 export const inClusterClient: Program = async (process) => {

@@ -1,5 +1,6 @@
 /** agnhost webhook: an admission webhook of many opinions, each at a path of its own, over https. Attaching, sidecars and conversion are left out. */
 import { listenHttp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
+import { encodeBase64 } from '#stdlib';
 import { json, targetOf, text, untilTold } from '../http-server.ts';
 import { goFlag } from '../go-program.ts';
 
@@ -22,7 +23,7 @@ const DELAY_MS = 5_000;
 const allowed = { allowed: true };
 const refused = (message: string): object => ({ allowed: false, status: { metadata: {}, message } });
 const patched = (operations: readonly object[]): object =>
-  operations.length > 0 ? { ...allowed, patch: btoa(JSON.stringify(operations)), patchType: 'JSONPatch' } : allowed;
+  operations.length > 0 ? { ...allowed, patch: encodeBase64(JSON.stringify(operations)), patchType: 'JSONPatch' } : allowed;
 
 /** The two stages of the conformance suite: each webhook adds what the one before it makes it add. */
 const staged: Opinion = ({ object }) => {

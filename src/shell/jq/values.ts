@@ -1,4 +1,5 @@
 /** JSON values as jq sees them: their types, order, arithmetic and texts. */
+import { decodeBase64Url, encodeBase64 } from '#stdlib';
 
 /** A failure of a program while it runs; `value` is what `catch` gets. */
 export class JqError extends Error {
@@ -126,12 +127,9 @@ function calculate(operator: string, a: unknown, b: unknown): unknown {
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value ?? null));
 
 function base64Decode(text: string): string {
-  try {
-    return new TextDecoder().decode(Uint8Array.from(atob(text.trim()), (char) => char.charCodeAt(0)));
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    throw new JqError(`${shown(text)} is not valid base64 data`);
-  }
+  const bytes = /[_-]/.test(text) ? undefined : decodeBase64Url(text.replace(/\s/g, ''));
+  if (!bytes) throw new JqError(`${shown(text)} is not valid base64 data`);
+  return new TextDecoder().decode(bytes);
 }
 
 const HTML: Readonly<Record<string, string>> = { '<': '&lt;', '>': '&gt;', '&': '&amp;', "'": '&#39;', '"': '&quot;' };
@@ -148,7 +146,7 @@ export function format(name: string, value: unknown): string {
     case 'json':
       return JSON.stringify(value);
     case 'base64':
-      return btoa(Array.from(new TextEncoder().encode(textOf(value)), (byte) => String.fromCharCode(byte)).join(''));
+      return encodeBase64(textOf(value));
     case 'base64d':
       return base64Decode(textOf(value));
     case 'uri':

@@ -1,5 +1,6 @@
 /** What the view reads of etcd: by etcdctl on the workstation, with the certificate a student may use, too. */
 import type { Lab, LabFault, MachineInfo } from '#lab';
+import { decodeBase64Text } from '#stdlib';
 import { memberMachines, reachOf } from '../words/etcd-reach.ts';
 import { linkBetween } from '../words/fault-words.ts';
 
@@ -33,7 +34,7 @@ export interface MemberStatus {
   };
 }
 
-const plain = (base64 = ''): string => new TextDecoder().decode(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
+const plain = (base64 = ''): string => decodeBase64Text(base64);
 /** As one word of the shell. */
 export const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 

@@ -1,6 +1,7 @@
 /** What a platform keeps of a learner, what it is worth, and how it fits into `cmi.suspend_data`. Pure. */
 import { strFromU8, strToU8, unzlibSync, zlibSync } from 'fflate';
 import type { LessonProgress } from '#lessons';
+import { decodeBase64, encodeBase64 } from '#stdlib';
 
 /** The number of steps of each lesson that counts. */
 export type Counted = Readonly<Record<string, number>>;
@@ -55,7 +56,7 @@ export function suspendDataOf(record: LearnerRecord, lengthMax: number): string 
       .map(([id, lesson], at) => [id, at < cuts ? withoutDetails(lesson) : lesson] as const)
       .slice(Math.max(0, cuts - lessons.length));
     const progress = record.progress && { ...record.progress, lessons: Object.fromEntries(left) };
-    const text = FORMAT + btoa(strFromU8(zlibSync(strToU8(JSON.stringify({ ...record, progress }))), true));
+    const text = FORMAT + encodeBase64(zlibSync(strToU8(JSON.stringify({ ...record, progress }))));
     if (text.length <= lengthMax || left.length === 0) return text;
   }
 }
@@ -64,5 +65,5 @@ export function suspendDataOf(record: LearnerRecord, lengthMax: number): string 
 export function recordIn(suspendData: string): LearnerRecord {
   if (suspendData === '') return { best: {} };
   if (!suspendData.startsWith(FORMAT)) throw new Error('cmi.suspend_data: unknown format');
-  return JSON.parse(strFromU8(unzlibSync(strToU8(atob(suspendData.slice(FORMAT.length)), true)))) as LearnerRecord;
+  return JSON.parse(strFromU8(unzlibSync(decodeBase64(suspendData.slice(FORMAT.length))))) as LearnerRecord;
 }

@@ -1,6 +1,7 @@
 /** kubectl config set-cluster, set-credentials, rename-context, set, unset and the deletions: entries of a kubeconfig file changed. */
 import type { Kubeconfig } from '#client';
 import { directoryName, resolvePath } from '#shell';
+import { encodeBase64 } from '#stdlib';
 import { defineFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
@@ -55,7 +56,7 @@ function fileFields(invocation: Invocation, flag: string): Entry {
   if (files.stat(absolute)?.kind !== 'file')
     throw new CommandError(`could not stat ${flag} file ${path}: stat ${path}: no such file or directory`);
   const bytes = files.readBytes(absolute);
-  return { [flag]: undefined, [`${flag}-data`]: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+  return { [flag]: undefined, [`${flag}-data`]: encodeBase64(bytes) };
 }
 
 const textFields = ({ flags }: Invocation, names: readonly string[]): Entry =>
@@ -129,7 +130,7 @@ async function setProperty(invocation: Invocation): Promise<void> {
     const { section, name, field } = propertyOf(property);
     if (field === undefined || name === '') throw new CommandError(`unable to parse ${property} after [${section}] at api.Config`);
     const isData = field.endsWith('-data') && flags.on('set-raw-bytes');
-    const typed = field === 'insecure-skip-tls-verify' ? value === 'true' || undefined : isData ? btoa(value) : value;
+    const typed = field === 'insecure-skip-tls-verify' ? value === 'true' || undefined : isData ? encodeBase64(value) : value;
     setFields(config, section, name, { [field]: typed });
   });
   await session.out(`Property "${property}" set.\n`);

@@ -1,6 +1,7 @@
 /** kubectl config: the kubeconfig file seen and changed. */
 import type { Kubeconfig, KubeconfigContext } from '#client';
 import type { Process } from '#host';
+import { encodeBase64 } from '#stdlib';
 import { defineFlag, outputFlags } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError, UsageError } from '../../errors.ts';
@@ -48,7 +49,7 @@ function flattened({ files }: Process, kubeconfig: Kubeconfig): Kubeconfig {
         return [key, value];
       const path = value;
       if (files.stat(path)?.kind !== 'file') throw new CommandError(`open ${path}: no such file or directory`);
-      return [`${key}-data`, btoa(Array.from(files.readBytes(path), (byte) => String.fromCharCode(byte)).join(''))];
+      return [`${key}-data`, encodeBase64(files.readBytes(path))];
     });
     return Object.fromEntries(fields) as T;
   };

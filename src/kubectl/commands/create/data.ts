@@ -2,6 +2,7 @@
 import { deepEqual, type KubeObject } from '#apimachinery';
 import type { Crypto } from '#host';
 import { baseName, joinPath, resolvePath } from '#shell';
+import { encodeBase64 } from '#stdlib';
 import { defineFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
@@ -79,8 +80,6 @@ function collectData(invocation: Invocation, kind: string): Map<string, Uint8Arr
   return data;
 }
 
-const toBase64 = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-
 function textOf(bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
@@ -96,7 +95,7 @@ function buildConfigMap(invocation: Invocation): KubeObject {
   const name = nameArgument(invocation);
   for (const [key, bytes] of collectData(invocation, 'ConfigMap')) {
     const text = textOf(bytes);
-    if (text === undefined) binaryData[key] = toBase64(bytes);
+    if (text === undefined) binaryData[key] = encodeBase64(bytes);
     else data[key] = text;
   }
   return {
@@ -109,7 +108,7 @@ function buildConfigMap(invocation: Invocation): KubeObject {
 }
 
 function secret(name: string, data: ReadonlyMap<string, Uint8Array>, type?: string): KubeObject {
-  const encoded = Object.fromEntries([...data].map(([key, bytes]) => [key, toBase64(bytes)]));
+  const encoded = Object.fromEntries([...data].map(([key, bytes]) => [key, encodeBase64(bytes)]));
   return {
     apiVersion: 'v1',
     ...(data.size ? { data: encoded } : {}),
@@ -145,7 +144,7 @@ function buildRegistrySecret(invocation: Invocation): KubeObject {
   if (missing.length)
     throw new CommandError(`either --from-file or the combination of --docker-username, --docker-password and --docker-server is required`);
   const encoder = new TextEncoder();
-  const auth = { username, password, ...(email ? { email } : {}), auth: toBase64(encoder.encode(`${username}:${password}`)) };
+  const auth = { username, password, ...(email ? { email } : {}), auth: encodeBase64(encoder.encode(`${username}:${password}`)) };
   const files = collectData(invocation, 'Secret');
   const data = files.size ? files : new Map([['.dockerconfigjson', encoder.encode(JSON.stringify({ auths: { [server]: auth } }))]]);
   return secret(name, data, 'kubernetes.io/dockerconfigjson');

@@ -11,6 +11,7 @@ import {
   type Process,
   type Program,
 } from '#host';
+import { encodeBase64 } from '#stdlib';
 import { applet, UsageError, type GivenOptions } from '../../applet.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { nothingOutside, pageResponse, withCause, type Outside } from '../../outside.ts';
@@ -152,7 +153,7 @@ async function fetchOnce(
     ['accept', '*/*'],
     ...(body === undefined ? [] : [['content-type', 'application/x-www-form-urlencoded'] as [string, string]]),
   ];
-  if (options.has('u')) defaults.push(['authorization', `Basic ${btoa(options.value('u')!)}`]);
+  if (options.has('u')) defaults.push(['authorization', `Basic ${encodeBase64(options.value('u')!)}`]);
   const headers = [...defaults.filter(([name]) => !given.some(([other]) => other === name)), ...given.filter(([, value]) => value !== '')];
   const client = createHttpClient(process.network, process.clock, {
     ...(await targetOf(process, url, options)),

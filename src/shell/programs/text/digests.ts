@@ -1,5 +1,6 @@
 /** Checksums of files (md5sum, sha1sum, sha256sum, sha512sum, cksum) and base64. */
 import type { Program } from '#host';
+import { decodeBase64Url, encodeBase64 } from '#stdlib';
 import { applet, cannotOpen, forEachInput, UsageError, wholeNumber, type Tool } from '../../applet.ts';
 import { linesOf, readBytes } from '../../input.ts';
 import { openForReading } from '../../io.ts';
@@ -94,19 +95,10 @@ function decoded(text: string): { bytes: Uint8Array; isBad: boolean } {
   const compact = text.replace(/\s/g, '');
   const whole = /^[A-Za-z0-9+/]*={0,2}/.exec(compact)![0];
   const usable = whole.replace(/=+$/, '');
-  const binary = atob(usable.slice(0, usable.length - (usable.length % 4 === 1 ? 1 : 0)));
   return {
-    bytes: Uint8Array.from(binary, (character) => character.charCodeAt(0)),
+    bytes: decodeBase64Url(usable.slice(0, usable.length - (usable.length % 4 === 1 ? 1 : 0)))!,
     isBad: whole.length !== compact.length || usable.length % 4 === 1 || compact.length % 4 !== 0,
   };
-}
-
-const BINARY_PIECE = 8_192;
-
-function encoded(bytes: Uint8Array): string {
-  let binary = '';
-  for (let at = 0; at < bytes.length; at += BINARY_PIECE) binary += String.fromCharCode(...bytes.subarray(at, at + BINARY_PIECE));
-  return btoa(binary);
 }
 
 /** base64: -d, -w, -i. */
@@ -123,7 +115,7 @@ export const base64 = applet(
         isBad = result.isBad;
         return process.stdout.write(result.bytes);
       }
-      const text = encoded(bytes);
+      const text = encodeBase64(bytes);
       await process.stdout.write(
         width === 0 ? text : (text.match(new RegExp(`.{1,${width}}`, 'g')) ?? []).map((line) => `${line}\n`).join(''),
       );

@@ -1,5 +1,6 @@
 <!-- The values of a ConfigMap or a Secret. A Secret's are hidden until asked for; base64 is a way of writing, not encryption. -->
 <script lang="ts">
+  import { decodeBase64Text } from '#stdlib';
   import { objectWords } from '../../language/en/dashboard-objects.ts';
   import type { ShownObject } from '../context.ts';
   import CopyButton from '../copy-button.svelte';
@@ -8,10 +9,6 @@
   const isSecret = $derived(shown.resource.kind === 'Secret');
   let revealed = $state.raw<readonly string[]>([]);
   const data = $derived(Object.entries(shown.object.data ?? {}));
-
-  function plain(base64: string): string {
-    return new TextDecoder().decode(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
-  }
 </script>
 
 {#if isSecret}<p class="soft">{objectWords().data.notEncrypted}</p>{/if}
@@ -26,8 +23,8 @@
         >{revealed.includes(key) ? objectWords().data.hide : objectWords().data.show}</button
       >
     {/if}
-    <CopyButton text={isSecret ? plain(value) : value} />
-    <pre>{!isSecret ? value : revealed.includes(key) ? plain(value) : '••••••••'}</pre>
+    <CopyButton text={isSecret ? decodeBase64Text(value) : value} />
+    <pre>{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>
   </div>
 {:else}
   <p class="soft">{objectWords().none}</p>
