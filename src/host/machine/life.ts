@@ -11,7 +11,7 @@ import type { Stop } from './clock.ts';
 const COMPLETIONS_PER_TURN = 64;
 
 /** Kinds of resources that are counted. */
-export type ResourceKind = 'timer' | 'listener' | 'connection' | 'file-watch' | 'pipe';
+export type ResourceKind = 'timer' | 'listener' | 'connection' | 'file-watch' | 'pipe' | 'relay';
 
 /** The process that a life is of, as tools name it. */
 export interface LifeOwner {
@@ -28,6 +28,7 @@ export class Life {
   private held: (() => void)[] = [];
   private resources = new ByNumber<{ readonly kind: ResourceKind; readonly release: () => void }>();
   private holds = 0;
+  private freezeListeners: ((isStopped: boolean) => void)[] | undefined;
 
   constructor(
     private readonly queue: RunQueue,
@@ -89,13 +90,21 @@ export class Life {
     return () => void this.resources.delete(number);
   }
 
+  /** For the kernel: calls `listener` at each SIGSTOP and SIGCONT that takes effect. */
+  onFreeze(listener: (isStopped: boolean) => void): void {
+    (this.freezeListeners ??= []).push(listener);
+  }
+
   stop(): void {
-    if (this.state === 'running') this.state = 'stopped';
+    if (this.state !== 'running') return;
+    this.state = 'stopped';
+    for (const listener of this.freezeListeners ?? []) listener(true);
   }
 
   resume(): void {
     if (this.state !== 'stopped') return;
     this.state = 'running';
+    for (const listener of this.freezeListeners ?? []) listener(false);
     for (const callback of this.held.splice(0)) this.deliver(callback);
   }
 

@@ -205,6 +205,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     random: random.fork('card'),
     body,
     receive: (from, packet) => stack.receive(from, packet),
+    onLinkChange: (machine, change) => stack.onLinkChange(machine, change),
   });
   const means = { address: options.address, queue, timers, wallMs, card, recorder };
   const stack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
@@ -253,6 +254,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     signal(component, signal) {
       if (component === undefined) {
         frozen = signal === 'STOP';
+        stack.setFrozen(frozen);
         if (frozen) queue.pause();
         else queue.resume();
         return true;

@@ -3,6 +3,7 @@
  * receiver, by the receiver's clock. Loss on a stream is delay; only datagrams get lost. A cut link keeps frames in order.
  */
 import type { Address } from './network.ts';
+import type { LinkChange } from './network-stack/relays.ts';
 import type { LinkFrame, Packet } from './packets.ts';
 import type { Random } from '../machine/random.ts';
 import type { RunQueue } from '../machine/run-queue.ts';
@@ -30,6 +31,7 @@ export interface CardOptions {
   readonly random: Random;
   readonly body: { transmit(address: Address, frame: LinkFrame): boolean; requestLink(address: Address): void };
   receive(from: Address, packet: Packet): void;
+  onLinkChange(machine: Address, change: LinkChange): void;
 }
 
 /** The card. */
@@ -42,6 +44,8 @@ export interface NetworkCard {
   /** The machine at `machine` is gone: what was under way to it is lost, what follows waits for a new link. */
   unlink(machine: Address): void;
   setFault(from: Address, fault: LinkFaultState): void;
+  /** Whether the link from `machine` to this one is down. */
+  isCutFrom(machine: Address): boolean;
   /** Frames over each link since it was last asked; links without any are left out. */
   takeTraffic(): { readonly address: Address; readonly sent: number; readonly received: number }[];
   /** Frames handed to and taken from the links that are there now; a link that went or was renewed counts from nothing. */
@@ -147,6 +151,7 @@ export function createNetworkCard(options: CardOptions): NetworkCard {
       state.incarnation = incarnation;
       state.requested = false;
       for (const packet of state.waiting.splice(0)) put(machine, state, packet);
+      options.onLinkChange(machine, 'linked');
     },
     unlink(machine) {
       const state = linkOf(machine);
@@ -156,12 +161,15 @@ export function createNetworkCard(options: CardOptions): NetworkCard {
       state.requested = false;
       state.waiting = [];
       state.held = [];
+      options.onLinkChange(machine, 'gone');
     },
     setFault(from, fault) {
       const state = linkOf(from);
       state.fault = fault;
       if (!fault.down) for (const packet of state.held.splice(0)) pass(from, state, packet);
+      options.onLinkChange(from, 'fault');
     },
+    isCutFrom: (machine) => links.get(machine)?.fault.down === true,
     takeTraffic() {
       const taken: { address: Address; sent: number; received: number }[] = [];
       for (const [address, state] of links) {

@@ -5,13 +5,21 @@
 import type { VerifyCache } from './handshake.ts';
 import type { Route, ServiceRule, TrafficPolicies } from '../machine/kernel.ts';
 import type { Life } from '../machine/life.ts';
-import { createConnections, type ConnectionPacket, type EstablishedConnection, type Transmit } from './network-stack/connections.ts';
+import {
+  connectionReset,
+  createConnections,
+  type ConnectionPacket,
+  type EstablishedConnection,
+  type Transmit,
+} from './network-stack/connections.ts';
 import { createDatagrams } from './network-stack/datagrams.ts';
 import { createDiallers } from './network-stack/dialling.ts';
 import { kernelSpans } from './network-stack/kernel-spans.ts';
 import { createListeners } from './network-stack/listeners.ts';
 import { createNamespaces } from './network-stack/namespaces.ts';
 import type { StackParts } from './network-stack/parts.ts';
+import { createRelaying } from './network-stack/relaying.ts';
+import { createRelays, type Gate, type LinkChange } from './network-stack/relays.ts';
 import { socketsOf } from './network-stack/sockets.ts';
 import { createServiceRules } from './network-stack/service-rules.ts';
 import { createTrafficRules } from './network-stack/traffic-policies.ts';
@@ -25,6 +33,7 @@ import type { TimerHeap } from '../machine/timers.ts';
 /** Where packets for other machines go. */
 export interface StackCard {
   transmit(machine: Address, packet: Packet): void;
+  isCutFrom(machine: Address): boolean;
 }
 
 /** What the stack stands on. */
@@ -45,6 +54,9 @@ export interface NetworkStack {
   networkFor(life: Life, name: string): Network;
   /** A packet from the machine at `machine`. */
   receive(machine: Address, packet: Packet): void;
+  onLinkChange(machine: Address, change: LinkChange): void;
+  /** The machine is about to freeze, or thaws. */
+  setFrozen(isFrozen: boolean): void;
   createNamespace(name: string, address: Address): void;
   removeNamespace(name: string): void;
   namespaces(): readonly { readonly name: string; readonly addresses: readonly Address[] }[];
@@ -67,7 +79,7 @@ function createHandler(parts: StackParts) {
     if (parts.connections.deliver(machine, packet)) return;
     if (packet.t === 'reset') {
       listeners.forget(packet.to);
-      diallers.onReset(machine, packet.to);
+      diallers.fail(packet.to, connectionReset());
     } else if (packet.t === 'ping' || packet.t === 'data') parts.transmit(machine, { t: 'reset', to: packet.from });
   };
   const handle = (machine: Address | undefined, packet: Packet): void => {
@@ -88,6 +100,10 @@ function createHandler(parts: StackParts) {
         return diallers.fail(packet.to, new NetworkError('EHOSTUNREACH', 'connect: no route to host'));
       case 'hand-over':
         return diallers.onHandOver(machine, packet);
+      case 'relay-state':
+        return parts.relays.onState(machine, packet);
+      case 'relay-reset':
+        return parts.relays.onReset(machine, packet.port, packet.backend);
       case 'datagram':
         return datagrams.receive(machine, packet);
       default:
@@ -111,9 +127,16 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
   const tell = kernelSpans(options.recorder, timers, random.fork('spans'));
   const rules = createServiceRules(address, timers, random, tell);
   const traffic = createTrafficRules(address, timers, tell);
+  const isCutFrom = (machine: Address): boolean => card.isCutFrom(machine);
+  const resetThrough = (gate: Gate, backend?: Address): void => {
+    connections.resetThrough(gate, backend);
+    diallers.resetThrough(gate, backend);
+  };
+  const relays = createRelays({ queue, isCutFrom, resetThrough });
+  const relaying = createRelaying(transmit, isCutFrom);
   const parts: StackParts = {
     ...{ address, queue, timers, verifyCache, wallMs },
-    ...{ randomBytes, transmit, namespaces, rules, traffic, connections, tell },
+    ...{ randomBytes, transmit, namespaces, rules, traffic, connections, relays, relaying, tell },
   };
   const { listeners, diallers, datagrams, handle } = createHandler(parts);
   return {
@@ -129,6 +152,11 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
       };
     },
     receive: handle,
+    onLinkChange(machine, change) {
+      relays.onLinkChange(machine, change);
+      relaying.onLinkChange(machine, change);
+    },
+    setFrozen: (isFrozen) => relaying.setFrozen(isFrozen),
     createNamespace: (name, at) => namespaces.create(name, at),
     removeNamespace(name) {
       if (namespaces.remove(name)) connections.resetAll(name);

@@ -94,7 +94,8 @@ export interface ListenOptions {
   /**
    * Decides where a new connection goes before it is accepted: the address and port of another listener (the client's
    * end is handed over, bytes do not pass through here), or undefined to refuse. A load balancer's way of listening. It is asked once more
-   * (HAProxy's redispatch) when the one it chose, `refusedBy`, refused the connection.
+   * (HAProxy's redispatch) when the one it chose, `refusedBy`, refused the connection. Connections stall while this process or its machine
+   * couldn't forward them, and are reset when the process ends.
    */
   readonly handOver?: (from: Peer, refusedBy?: Address) => { address: Address; port: number } | undefined;
 }

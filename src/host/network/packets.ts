@@ -20,6 +20,14 @@ export interface ServerHello extends Shown {
   readonly wantsCertificate: boolean;
 }
 
+/** What a relay can't forward at present. */
+export interface RelayState {
+  /** Nothing of the machine that is told: the relay is frozen, or the link from that machine is cut. */
+  readonly isBlocked: boolean;
+  /** Ports of load balancers whose process is frozen. */
+  readonly frozenPorts: readonly number[];
+}
+
 export type Packet =
   | {
       readonly t: 'syn';
@@ -32,6 +40,8 @@ export type Packet =
       readonly hello?: ClientHello;
       /** Asked again: the backend this listener handed the client to refused it. */
       readonly refusedBy?: Address;
+      /** The last machine that handed the connection on. */
+      readonly relay?: Address;
       readonly traceparent?: string;
     }
   | { readonly t: 'accepted'; readonly to: EndId; readonly from: EndId; readonly backend: Address; readonly hello?: ServerHello }
@@ -45,9 +55,15 @@ export type Packet =
       readonly t: 'hand-over';
       readonly to: EndId;
       readonly destination: Endpoint;
-      readonly via: Address | undefined;
+      /** From a kernel's rule: the machine that has the destination. */
+      readonly via?: Address;
+      /** From a load balancer: the port that it listens on. */
+      readonly port?: number;
       readonly mask?: Address;
     }
+  | ({ readonly t: 'relay-state' } & RelayState)
+  /** A load balancer ends the connections that its port has handed to one backend, or to any. */
+  | { readonly t: 'relay-reset'; readonly port: number; readonly backend?: Address }
   | { readonly t: 'data'; readonly to: EndId; readonly from: EndId; readonly message: Message }
   | { readonly t: 'credit'; readonly to: EndId; readonly count: number }
   | { readonly t: 'fin'; readonly to: EndId }

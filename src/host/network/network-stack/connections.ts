@@ -4,6 +4,7 @@ import { ByNumber } from '../../machine/by-number.ts';
 import type { Life, LifeOwner } from '../../machine/life.ts';
 import { NetworkError, type Address, type Peer } from '../network.ts';
 import type { EndId, Endpoint, Packet } from '../packets.ts';
+import type { Gate } from './relays.ts';
 import type { Random } from '../../machine/random.ts';
 import type { RunQueue } from '../../machine/run-queue.ts';
 import type { TimerHeap } from '../../machine/timers.ts';
@@ -22,6 +23,19 @@ export type Transmit = (machine: Address | undefined, packet: Packet) => void;
 /** What concerns an established connection. */
 export type ConnectionPacket = Extract<Packet, { t: 'data' | 'credit' | 'fin' | 'reset' | 'ping' | 'pong' }>;
 
+/** The relay that an end depends on. `backend` is where a load balancer has led the client. */
+export interface Relayed {
+  readonly gate: Gate;
+  readonly backend?: Address;
+}
+
+/** Whether an end depends on `gate`, and was led to `backend` if one is given. */
+export const isRelayedBy = (relay: Relayed | undefined, gate: Gate, backend?: Address): boolean =>
+  relay?.gate === gate && (backend === undefined || relay.backend === backend);
+
+/** What a reset from the other side is reported as. */
+export const connectionReset = (): NetworkError => new NetworkError('ECONNRESET', 'read: connection reset by peer');
+
 /** A connection about to be established. */
 export interface NewConnection {
   readonly id: EndId;
@@ -35,8 +49,7 @@ export interface NewConnection {
   readonly namespace: string;
   /** See DialOptions. */
   readonly userTimeoutMs?: number | undefined;
-  /** The load balancer that chose the other end, which may end the connection as well; its machine undefined: this one. */
-  readonly balancer?: { readonly machine: Address | undefined } | undefined;
+  readonly relay: Relayed | undefined;
 }
 
 /** An end of an established connection, as the kernel lists it. */
@@ -64,6 +77,8 @@ export interface Connections {
   deliver(machine: Address | undefined, packet: ConnectionPacket): boolean;
   /** Resets every connection of a namespace. */
   resetAll(namespace: string): void;
+  /** Resets both sides of the connections through a relay: all, or those that it led to `backend`. */
+  resetThrough(gate: Gate, backend?: Address): void;
   /** This machine's ends of all connections, in the order they were begun. */
   list(): readonly EstablishedConnection[];
   readonly count: number;
@@ -76,7 +91,7 @@ interface Held {
   readonly machine: Address | undefined;
   readonly namespace: string;
   readonly userTimeoutMs: number;
-  readonly balancer: NewConnection['balancer'];
+  readonly relay: Relayed | undefined;
 }
 
 function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: Packet) => void): void {
@@ -88,7 +103,7 @@ function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: Pac
     case 'fin':
       return end.onFin();
     case 'reset':
-      return end.fail(new NetworkError('ECONNRESET', 'read: connection reset by peer'));
+      return end.fail(connectionReset());
     case 'ping':
       return answer({ t: 'pong', to: packet.from });
     case 'pong':
@@ -102,6 +117,10 @@ export function createConnections({ queue, timers, random, transmit }: Connectio
   let remoteEnds = 0;
   let endsWithUserTimeout = 0;
   let sweeping = false;
+  const send = (machine: Address | undefined, relay: Relayed | undefined, packet: Packet): void => {
+    if (relay && !relay.gate.isOpen) relay.gate.hold(() => transmit(machine, packet));
+    else transmit(machine, packet);
+  };
   const maybeSweep = (): void => {
     if (sweeping || remoteEnds === 0) return;
     sweeping = true;
@@ -109,32 +128,39 @@ export function createConnections({ queue, timers, random, transmit }: Connectio
   };
   const sweep = (): void => {
     sweeping = false;
-    for (const { end, machine, remoteId, userTimeoutMs } of ends.values()) {
-      if (machine === undefined) continue;
+    for (const { end, machine, remoteId, userTimeoutMs, relay } of ends.values()) {
+      if (machine === undefined && !relay) continue;
       const unheardMs = end.unheardSinceMs === undefined ? 0 : timers.nowMs - end.unheardSinceMs;
       if (unheardMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out'));
       // The wire has no acknowledgements; an echo of the other machine says the same.
-      else if (unheardMs > 0 && userTimeoutMs !== Infinity) transmit(machine, { t: 'ping', to: remoteId, from: end.id });
+      else if (unheardMs > 0 && userTimeoutMs !== Infinity) send(machine, relay, { t: 'ping', to: remoteId, from: end.id });
       else if (end.pingedMs !== undefined) {
         if (timers.nowMs - end.pingedMs >= KEEP_ALIVE_TIMEOUT_MS) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out'));
       } else if (timers.nowMs - end.heardMs >= KEEP_ALIVE_IDLE_MS) {
         end.pingedMs = timers.nowMs;
-        transmit(machine, { t: 'ping', to: remoteId, from: end.id });
+        send(machine, relay, { t: 'ping', to: remoteId, from: end.id });
       }
     }
     maybeSweep();
   };
-  /** A load balancer that gives a backend up ends both sides of its sessions. */
-  const endedByBalancer = ({ end, machine, remoteId, balancer }: Held, by: Address | undefined, packet: ConnectionPacket): boolean => {
-    if (packet.t !== 'reset' || !balancer || balancer.machine !== by) return false;
-    transmit(machine, { t: 'reset', to: remoteId });
-    end.fail(new NetworkError('ECONNRESET', 'read: connection reset by peer'));
+  const deliver = (machine: Address | undefined, packet: ConnectionPacket): boolean => {
+    const held = ends.get(packet.to);
+    if (!held || held.machine !== machine) return false;
+    if (held.relay && !held.relay.gate.isOpen) {
+      held.relay.gate.hold(() => deliver(machine, packet));
+      return true;
+    }
+    held.end.heardMs = timers.nowMs;
+    held.end.pingedMs = undefined;
+    held.end.unheardSinceMs = undefined;
+    feed(held.end, packet, (answer) => transmit(machine, answer));
     return true;
   };
   return {
     newId: () => nextEnd++,
-    establish({ id, remoteId, machine, life, local, peer, namespace, userTimeoutMs = Infinity, balancer }) {
-      const isBounded = machine !== undefined && userTimeoutMs !== Infinity;
+    establish({ id, remoteId, machine, life, local, peer, namespace, userTimeoutMs = Infinity, relay }) {
+      const isRemote = machine !== undefined || relay !== undefined;
+      const isBounded = isRemote && userTimeoutMs !== Infinity;
       const end = createConnectionEnd({
         id,
         remoteId,
@@ -144,30 +170,28 @@ export function createConnections({ queue, timers, random, transmit }: Connectio
         life,
         transmit: (packet) => {
           if (isBounded && packet.t === 'data') end.unheardSinceMs ??= timers.nowMs;
-          transmit(machine, packet);
+          send(machine, relay, packet);
         },
         nowMs: timers.nowMs,
         onGone: () => {
-          if (!ends.delete(id) || machine === undefined) return;
+          if (!ends.delete(id) || !isRemote) return;
           remoteEnds--;
           if (isBounded) endsWithUserTimeout--;
         },
       });
-      ends.set(id, { end, owner: life.owner, remoteId, machine, namespace, userTimeoutMs, balancer });
-      if (machine !== undefined) remoteEnds++;
+      ends.set(id, { end, owner: life.owner, remoteId, machine, namespace, userTimeoutMs, relay });
+      if (isRemote) remoteEnds++;
       if (isBounded) endsWithUserTimeout++;
       maybeSweep();
       return end;
     },
-    deliver(machine, packet) {
-      const held = ends.get(packet.to);
-      if (!held) return false;
-      if (held.machine !== machine) return endedByBalancer(held, machine, packet);
-      held.end.heardMs = timers.nowMs;
-      held.end.pingedMs = undefined;
-      held.end.unheardSinceMs = undefined;
-      feed(held.end, packet, (answer) => transmit(machine, answer));
-      return true;
+    deliver,
+    resetThrough(gate, backend) {
+      for (const { end, machine, remoteId, relay } of ends.values()) {
+        if (!isRelayedBy(relay, gate, backend)) continue;
+        transmit(machine, { t: 'reset', to: remoteId });
+        end.fail(connectionReset());
+      }
     },
     resetAll(namespace) {
       for (const held of ends.values()) if (held.namespace === namespace) held.end.connection.reset();

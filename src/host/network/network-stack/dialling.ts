@@ -5,8 +5,10 @@ import { ByNumber } from '../../machine/by-number.ts';
 import type { Life } from '../../machine/life.ts';
 import { NetworkError, type Address, type Connection, type DialOptions, type Peer } from '../network.ts';
 import type { ClientHello, EndId, Endpoint, Packet, ServerHello } from '../packets.ts';
+import { connectionReset, isRelayedBy, type Relayed } from './connections.ts';
 import { LOOPBACK, type Namespace } from './namespaces.ts';
 import { DIAL_TIMEOUT_MS, type StackParts } from './parts.ts';
+import type { Gate } from './relays.ts';
 import type { Rewritten } from './service-rules.ts';
 import { isWithinValidity, rememberSession, sessionKeyOf, type ClientSession } from './tls-sessions.ts';
 
@@ -24,8 +26,8 @@ interface Dialling {
   pending: { from: EndId; hello: ServerHello | undefined } | undefined;
   /** Who has answered; until then, who was asked. */
   backend: Address;
-  /** Who handed it where. */
-  handedOver: { readonly to: Address; readonly by: Way['machine'] } | undefined;
+  /** The load balancer that handed it on, or else the first machine that did. */
+  relay: Relayed | undefined;
   /** Its load balancer was asked a second time. */
   askedAgain: boolean;
   readonly settle: (outcome: ConnectionEnd | NetworkError) => void;
@@ -48,8 +50,8 @@ export interface Diallers {
   onHandOver(machine: Address | undefined, packet: Answer<'hand-over'>): void;
   /** Nobody listens there: the dial is over, unless a load balancer may choose another. */
   onRefused(id: EndId): void;
-  /** The other side, or the load balancer that gave the backend up, ends it. Over as well, unless another may be chosen. */
-  onReset(machine: Address | undefined, id: EndId): void;
+  /** Ends the dials through a relay: all, or those to a backend that it has given up. For these it may choose another. */
+  resetThrough(gate: Gate, backend?: Address): void;
   /** Ends a dial; nothing happens when it is over. */
   fail(id: EndId, error: NetworkError): void;
   readonly count: number;
@@ -86,15 +88,13 @@ export function createDiallers(parts: StackParts): Diallers {
     const peer: Peer = { ...dial.asked, backend: dial.backend, certificate: shown ? verifyCache.parse(shown) : remembered };
     const namespace = namespaces.at(dial.local.address)?.name ?? 'host';
     const { userTimeoutMs } = dial.options;
-    const balancer = dial.handedOver && { machine: dial.handedOver.by };
-    dial.settle(
-      connections.establish({ id, remoteId, machine, life: dial.life, local: dial.local, peer, namespace, userTimeoutMs, balancer }),
-    );
+    const { life, local, relay } = dial;
+    dial.settle(connections.establish({ id, remoteId, machine, life, local, peer, namespace, userTimeoutMs, relay }));
   };
   /** Asks the load balancer for a backend once more; false where none had chosen one or it was asked again already. */
   const askAgain = (dial: Dialling, refusedBy?: Address): boolean => {
     const machine = namespaces.routeTo(dial.asked.address);
-    if (!dial.handedOver || dial.askedAgain || machine === 'none') return false;
+    if (dial.relay?.backend === undefined || dial.askedAgain || machine === 'none') return false;
     dialling.delete(dial.id);
     dial.id = connections.newId();
     dial.askedAgain = true;
@@ -145,7 +145,7 @@ export function createDiallers(parts: StackParts): Diallers {
       sessionKey,
       backend: asked.address,
       pending: undefined,
-      handedOver: undefined,
+      relay: undefined,
       askedAgain: false,
       settle: (outcome) => {
         stopTimer();
@@ -219,7 +219,9 @@ export function createDiallers(parts: StackParts): Diallers {
       const machine = way === parts.address ? undefined : way;
       const hello = dial.hello ? { hello: dial.hello } : {};
       const mask = packet.mask ? { mask: packet.mask } : {};
-      if (packet.via === undefined) dial.handedOver = { to: packet.destination.address, by: from };
+      const gate = parts.relays.gate(from, packet.port);
+      if (packet.port === undefined) dial.relay ??= { gate };
+      else dial.relay = { gate, backend: packet.destination.address };
       transmit(machine, {
         t: 'syn',
         from: packet.to,
@@ -227,19 +229,19 @@ export function createDiallers(parts: StackParts): Diallers {
         destination: packet.destination,
         ...hello,
         ...mask,
+        ...(from === undefined ? {} : { relay: from }),
         ...tracing(dial.options),
       });
     },
     fail,
     onRefused(id) {
       const dial = dialling.get(id);
-      if (dial && askAgain(dial, dial.handedOver?.to)) return;
+      if (dial && askAgain(dial, dial.relay?.backend)) return;
       fail(id, new NetworkError('ECONNREFUSED', 'connect: connection refused'));
     },
-    onReset(machine, id) {
-      const dial = dialling.get(id);
-      if (dial?.handedOver && dial.handedOver.by === machine && askAgain(dial)) return;
-      fail(id, new NetworkError('ECONNRESET', 'read: connection reset by peer'));
+    resetThrough(gate, backend) {
+      for (const dial of dialling.values())
+        if (isRelayedBy(dial.relay, gate, backend) && (backend === undefined || !askAgain(dial))) fail(dial.id, connectionReset());
     },
     get count() {
       return dialling.size;

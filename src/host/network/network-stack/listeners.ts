@@ -8,15 +8,13 @@ import { DIAL_TIMEOUT_MS, type StackParts } from './parts.ts';
 import { isWithinValidity, rememberSession, type ServerSession } from './tls-sessions.ts';
 
 const TICKET_BYTES = 16;
-/** Sessions handed over that a listener remembers, so that marking a backend down can end them. */
-const HANDED_OVER_BOUND = 4_096;
 
 type Syn = Extract<Packet, { t: 'syn' }>;
 
 /** A handshake half done: our certificate is out, the client's is awaited. */
 interface Accepting {
   readonly listener: BoundListener;
-  readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination' | 'traceparent'>;
+  readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination' | 'relay' | 'traceparent'>;
   readonly stopTimer: () => void;
 }
 
@@ -30,23 +28,30 @@ export interface Listeners {
 }
 
 /** Where a rewritten destination is: its client dials there itself, because bytes do not pass through the machine that rewrites. */
-function sendOn({ namespaces, transmit, address }: StackParts, machine: Address | undefined, { from, destination, mask }: Syn): void {
+function sendOn({ namespaces, relaying, transmit, address }: StackParts, machine: Address, { from, destination, mask, relay }: Syn): void {
   const via = namespaces.routeTo(destination.address);
-  if (via === 'none') transmit(machine, { t: 'unreachable', to: from });
-  else transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address, ...(mask ? { mask } : {}) });
+  if (via === 'none') return transmit(machine, { t: 'unreachable', to: from });
+  relaying.add(relay ?? machine, via);
+  transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address, ...(mask ? { mask } : {}) });
 }
 
 /** The client as policies see it: a machine filters before it masquerades, so only the mask of another one counts. */
 const filteredAs = ({ address }: StackParts, { source, mask }: Syn): Address => (mask && mask !== address ? mask : source.address);
 
 /** A load balancer's listener: chooses a backend for the client, which dials it. */
-function handOver({ transmit }: StackParts, listener: BoundListener, machine: Address | undefined, packet: Syn): void {
+function handOver(
+  { namespaces, relaying, transmit }: StackParts,
+  listener: BoundListener,
+  machine: Address | undefined,
+  packet: Syn,
+): void {
   listener.life.deliver(() => {
     const target = listener.options.handOver?.({ ...packet.source, certificate: undefined }, packet.refusedBy);
     if (!target) return transmit(machine, { t: 'refused', to: packet.from });
-    listener.handedOver.push({ machine, end: packet.from, to: target.address });
-    if (listener.handedOver.length > HANDED_OVER_BOUND) listener.handedOver.shift();
-    transmit(machine, { t: 'hand-over', to: packet.from, destination: target, via: undefined });
+    const next = namespaces.routeTo(target.address);
+    if (next !== 'none') relaying.add(machine, next);
+    listener.handedOver?.add(machine, target.address);
+    transmit(machine, { t: 'hand-over', to: packet.from, destination: target, port: packet.destination.port });
   });
 }
 
@@ -64,7 +69,8 @@ function bind(
   const clash = taken.some(({ options: { address = '0.0.0.0' } }) => wants === '0.0.0.0' || address === '0.0.0.0' || address === wants);
   if (clash) return life.guard(Promise.reject(new NetworkError('EADDRINUSE', 'bind: address already in use')));
   const bound = port === 0 ? parts.namespaces.ephemeralPort(space) : port;
-  const listener: BoundListener = { life, options, accept, sessions: new Map(), handedOver: [] };
+  const handedOver = options.handOver && parts.relaying.forPort(life, bound);
+  const listener: BoundListener = { life, options, accept, sessions: new Map(), handedOver };
   space.listeners.set(bound, [...taken, listener]);
   const close = (): void => {
     letGo();
@@ -77,11 +83,7 @@ function bind(
     Promise.resolve({
       port: bound,
       close,
-      resetHandedOver(backend) {
-        const ended = listener.handedOver.filter((session) => session.to === backend);
-        listener.handedOver.splice(0, Infinity, ...listener.handedOver.filter((session) => session.to !== backend));
-        for (const session of ended) parts.transmit(session.machine, { t: 'reset', to: session.end });
-      },
+      resetHandedOver: (backend) => handedOver?.reset(backend),
     }),
   );
 }
@@ -104,7 +106,9 @@ export function createListeners(parts: StackParts): Listeners {
     const problem = client?.problem === undefined ? {} : { certificateProblem: client.problem };
     const peer: Peer = { address: syn.mask ?? syn.source.address, port: syn.source.port, certificate: client?.certificate, ...problem };
     const namespace = namespaces.at(syn.destination.address)?.name ?? 'host';
-    const end = connections.establish({ id, remoteId: syn.from, machine, life: listener.life, local: syn.destination, peer, namespace });
+    const relay = syn.relay === undefined ? undefined : { gate: parts.relays.gate(syn.relay) };
+    const { life } = listener;
+    const end = connections.establish({ id, remoteId: syn.from, machine, life, local: syn.destination, peer, namespace, relay });
     if (syn.traceparent && namespace !== 'host') {
       const { address, port } = syn.destination;
       parts.tell('pod.accept', { 'client.address': peer.address, 'server.address': address, 'server.port': port }, syn.traceparent);
@@ -161,21 +165,24 @@ export function createListeners(parts: StackParts): Listeners {
       return true;
     });
   };
+  const onSyn = (machine: Address | undefined, packet: Syn): void => {
+    const { source, destination, from, relay } = packet;
+    const gate = relay === undefined ? undefined : parts.relays.gate(relay);
+    if (gate && !gate.isOpen) return gate.hold(() => onSyn(machine, packet));
+    if (machine === undefined) return admit(machine, packet);
+    const rewritten = rules.rewrite(destination, 'TCP', source.address, packet.traceparent);
+    if (rewritten === 'drop') return;
+    if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
+    if (rewritten === destination) return admit(machine, packet);
+    const { mask, ...backend } = rewritten;
+    const onward = { ...packet, destination: backend, ...(mask ? { mask } : {}) };
+    if (namespaces.at(backend.address)) admit(machine, onward);
+    else sendOn(parts, machine, onward);
+  };
   return {
     listen: (life, space, port, options, onConnection) => bind(parts, life, space, port, options, onConnection),
     forget,
-    onSyn(machine, packet) {
-      const { source, destination, from } = packet;
-      if (machine === undefined) return admit(machine, packet);
-      const rewritten = rules.rewrite(destination, 'TCP', source.address, packet.traceparent);
-      if (rewritten === 'drop') return;
-      if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
-      if (rewritten === destination) return admit(machine, packet);
-      const { mask, ...backend } = rewritten;
-      const onward = { ...packet, destination: backend, ...(mask ? { mask } : {}) };
-      if (namespaces.at(backend.address)) admit(machine, onward);
-      else sendOn(parts, machine, onward);
-    },
+    onSyn,
     onCertificate(machine, packet) {
       const half = accepting.get(packet.to);
       if (!half) return;

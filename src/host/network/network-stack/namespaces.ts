@@ -2,8 +2,9 @@
 import type { Route } from '../../machine/kernel.ts';
 import type { Life } from '../../machine/life.ts';
 import { NetworkError, type Address, type Connection, type Datagram, type ListenOptions } from '../network.ts';
-import type { EndId, Endpoint } from '../packets.ts';
+import type { Endpoint } from '../packets.ts';
 import type { Random } from '../../machine/random.ts';
+import type { HandedOver } from './relaying.ts';
 import type { ServerSession } from './tls-sessions.ts';
 
 export const LOOPBACK = '127.0.0.1';
@@ -26,8 +27,8 @@ export interface BoundListener {
   readonly accept: (connection: Connection) => void;
   /** Sessions that may be resumed, by ticket; they end with the listening process. */
   readonly sessions: Map<string, ServerSession>;
-  /** Ends handed over, by client: machine (undefined: this one) and end, with where they went. */
-  readonly handedOver: { machine: Address | undefined; end: EndId; to: Address }[];
+  /** Only a load balancer's listener hands connections over. */
+  readonly handedOver: HandedOver | undefined;
 }
 
 /** A datagram socket. */

@@ -6,6 +6,8 @@ import type { TimerHeap } from '../../machine/timers.ts';
 import type { Connections, Transmit } from './connections.ts';
 import type { Tell } from './kernel-spans.ts';
 import type { Namespaces } from './namespaces.ts';
+import type { Relaying } from './relaying.ts';
+import type { Relays } from './relays.ts';
 import type { ServiceRules } from './service-rules.ts';
 import type { TrafficRules } from './traffic-policies.ts';
 
@@ -27,4 +29,6 @@ export interface StackParts {
   readonly rules: ServiceRules;
   readonly traffic: TrafficRules;
   readonly connections: Connections;
+  readonly relays: Relays;
+  readonly relaying: Relaying;
 }

@@ -51,6 +51,6 @@ export const topology: Catalogue['topology'] = {
     worker:
       'Sein Node ist nach etwa 50\u00a0s NotReady, dann verlassen seine Pods die Services; nach weiteren 300\u00a0s entstehen sie auf anderen Nodes neu.',
     onlyWorker: 'Er ist der einzige: Seine Pods enden, und neue bleiben Pending.',
-    balancer: `Es gibt nur einen. kubectl und die Kubelets erreichen die API nicht mehr; Control Plane und etcd arbeiten unter sich weiter. ${PODS_GO_ON}.`,
+    balancer: `Es gibt nur einen. kubectl und die Kubelets der Worker erreichen die API nicht mehr; Control Plane und etcd arbeiten unter sich weiter. ${PODS_GO_ON}.`,
   },
 };

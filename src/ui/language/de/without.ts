@@ -1,7 +1,7 @@
 /** Was folgt, wenn ein Teil des Clusters ausfällt: gesagt, bevor man ihn kaputt macht. */
 import type { Catalogue } from '../catalogue.ts';
 
-const balancer = 'Niemand findet einen API-Server: kubectl bekommt keine Antwort, und Nodes werden NotReady. Pods laufen weiter.';
+const balancer = 'kubectl und die Worker-Nodes verlieren den API-Server, und die Worker werden NotReady. Pods laufen weiter.';
 
 export const without: Catalogue['without'] = {
   member: {

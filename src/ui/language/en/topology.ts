@@ -53,7 +53,7 @@ export const english = {
     worker:
       'Its node is NotReady after about 50\u00a0s, its pods leave the Services then, and are made anew on other nodes after another 300\u00a0s.',
     onlyWorker: 'It is the only one: its pods end, and new ones stay Pending.',
-    balancer: `There is one. kubectl and the kubelets cannot reach the API through it; the control plane and etcd go on among themselves. ${PODS_GO_ON}.`,
+    balancer: `There is one. kubectl and the workers' kubelets cannot reach the API through it; the control plane and etcd go on among themselves. ${PODS_GO_ON}.`,
   },
 };
 

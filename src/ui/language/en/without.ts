@@ -1,7 +1,7 @@
 /** What follows when a part of the cluster goes: said before one breaks it. */
 import { wordsOf } from '../spoken.svelte.ts';
 
-const balancer = 'Nobody finds an API server: kubectl gets no answer, and nodes turn NotReady. Pods run on.';
+const balancer = 'kubectl and the worker nodes lose the API server, and the workers turn NotReady. Running pods keep running.';
 
 export const english = {
   /** A member of etcd. All figures count members that answer and reach each other. */

@@ -1,0 +1,82 @@
+/**
+ * This machine as a relay. The packets of connections that it handed on don't pass through it, so it reports to the machines at
+ * their ends whether it could forward them: once at first, and then whenever that changes.
+ */
+import type { Life } from '../../machine/life.ts';
+import type { Address } from '../network.ts';
+import type { RelayState } from '../packets.ts';
+import type { Transmit } from './connections.ts';
+import type { LinkChange } from './relays.ts';
+
+/** A machine; undefined is this one. */
+type Neighbor = Address | undefined;
+
+/** The connections that one listening port has handed on. */
+export interface HandedOver {
+  add(client: Neighbor, backend: Address): void;
+  /** Resets those that lead to a backend. */
+  reset(backend: Address): void;
+}
+
+/** The relay in one machine's kernel. */
+export interface Relaying {
+  /** A connection between two machines now depends on this one. */
+  add(from: Neighbor, to: Neighbor): void;
+  /** For the port of a load balancer: its connections stall while its process is frozen, and are reset when it ends. */
+  forPort(life: Life, port: number): HandedOver;
+  /** Call it before the machine freezes, and when it thaws. */
+  setFrozen(isFrozen: boolean): void;
+  onLinkChange(machine: Address, change: LinkChange): void;
+}
+
+const keyOf = ({ isBlocked, frozenPorts }: RelayState): string => `${isBlocked} ${frozenPorts.join()}`;
+
+/** A machine that hasn't handed anything on. */
+export function createRelaying(transmit: Transmit, isCutFrom: (machine: Address) => boolean): Relaying {
+  /** The machines at the ends of its connections, with the state that each has last been sent. */
+  const reported = new Map<Neighbor, string>();
+  const frozenPorts = new Set<number>();
+  let isFrozen = false;
+  const report = (machine: Neighbor): void => {
+    const state = { isBlocked: isFrozen || (machine !== undefined && isCutFrom(machine)), frozenPorts: [...frozenPorts] };
+    if (keyOf(state) !== reported.get(machine)) transmit(machine, { t: 'relay-state', ...state });
+    reported.set(machine, keyOf(state));
+  };
+  const reportToAll = (): void => {
+    for (const machine of reported.keys()) report(machine);
+  };
+  return {
+    add(from, to) {
+      for (const machine of [from, to]) if (!reported.has(machine)) report(machine);
+    },
+    forPort(life, port) {
+      const clientsByBackend = new Map<Address, Set<Neighbor>>();
+      life.onFreeze((isStopped) => {
+        if (isStopped) frozenPorts.add(port);
+        else frozenPorts.delete(port);
+        reportToAll();
+      });
+      life.hold('relay', () => {
+        const clients = new Set([...clientsByBackend.values()].flatMap((machines) => [...machines]));
+        for (const client of clients) transmit(client, { t: 'relay-reset', port });
+        frozenPorts.delete(port);
+        reportToAll();
+      });
+      return {
+        add: (client, backend) => void clientsByBackend.set(backend, (clientsByBackend.get(backend) ?? new Set()).add(client)),
+        reset(backend) {
+          for (const client of clientsByBackend.get(backend) ?? []) transmit(client, { t: 'relay-reset', port, backend });
+          clientsByBackend.delete(backend);
+        },
+      };
+    },
+    setFrozen(frozen) {
+      isFrozen = frozen;
+      reportToAll();
+    },
+    onLinkChange(machine, change) {
+      if (change === 'gone') reported.delete(machine);
+      else if (reported.has(machine)) report(machine);
+    },
+  };
+}

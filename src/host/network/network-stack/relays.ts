@@ -1,0 +1,105 @@
+/**
+ * Relays, as the ends of a connection see them. A relay is a machine that handed the connection on: a load balancer, or a node
+ * with a node port. Packets go straight from end to end, but only while the relay could have forwarded them.
+ */
+import type { Address } from '../network.ts';
+import type { RelayState } from '../packets.ts';
+import type { RunQueue } from '../../machine/run-queue.ts';
+
+/** Packets that wait for one relay; more are dropped, as a full queue drops them. */
+const WAITING_MAX = 20_000;
+
+/** What happened to the link from another machine: it lost power, it is linked, or a fault began or ended. */
+export type LinkChange = 'gone' | 'linked' | 'fault';
+
+/** One way through a relay: a listening port of a load balancer, or the machine's kernel. */
+export interface Gate {
+  readonly isOpen: boolean;
+  /** Runs `pass` when the gate opens again, unless the relay has lost its connections by then. */
+  hold(pass: () => void): void;
+}
+
+/** The relays that one machine's connections depend on. A machine that is undefined is this one. */
+export interface Relays {
+  /** The same object for the same machine and port. */
+  gate(machine: Address | undefined, port?: number): Gate;
+  onState(machine: Address | undefined, state: RelayState): void;
+  /** A load balancer has ended its connections to one backend, or (without a backend) its process has ended. */
+  onReset(machine: Address | undefined, port: number, backend: Address | undefined): void;
+  onLinkChange(machine: Address, change: LinkChange): void;
+}
+
+/** What the relays need from the machine. */
+export interface RelaysOptions {
+  readonly queue: RunQueue;
+  readonly isCutFrom: (machine: Address) => boolean;
+  /** Resets the connections through a gate: all, or those to one backend. */
+  readonly resetThrough: (gate: Gate, backend?: Address) => void;
+}
+
+interface QueuingGate extends Gate {
+  isOpen: boolean;
+  waiting: (() => void)[];
+}
+
+interface Relay {
+  readonly machine: Address | undefined;
+  isOff: boolean;
+  /** What it last reported; undefined until its first report. */
+  state: RelayState | undefined;
+  readonly gates: Map<number | undefined, QueuingGate>;
+}
+
+/** No relay is known yet. */
+export function createRelays({ queue, isCutFrom, resetThrough }: RelaysOptions): Relays {
+  const relays = new Map<Address | undefined, Relay>();
+  const relayAt = (machine: Address | undefined): Relay => {
+    const relay = relays.get(machine) ?? { machine, isOff: false, state: undefined, gates: new Map() };
+    relays.set(machine, relay);
+    return relay;
+  };
+  const forwards = ({ machine, isOff, state }: Relay, port: number | undefined): boolean => {
+    if (isOff || (machine !== undefined && isCutFrom(machine))) return false;
+    return !state || (!state.isBlocked && (port === undefined || !state.frozenPorts.includes(port)));
+  };
+  const update = (relay: Relay): void => {
+    for (const [port, gate] of relay.gates) {
+      gate.isOpen = forwards(relay, port);
+      if (gate.isOpen) for (const pass of gate.waiting.splice(0)) pass();
+    }
+  };
+  const gateAt = (machine: Address | undefined, port?: number): QueuingGate => {
+    const relay = relayAt(machine);
+    const gate: QueuingGate = relay.gates.get(port) ?? {
+      isOpen: forwards(relay, port),
+      waiting: [],
+      hold: (pass) => void (gate.waiting.length < WAITING_MAX && gate.waiting.push(pass)),
+    };
+    relay.gates.set(port, gate);
+    return gate;
+  };
+  const reset = (gate: QueuingGate, backend?: Address): void => {
+    if (backend === undefined) gate.waiting = [];
+    resetThrough(gate, backend);
+  };
+  return {
+    gate: gateAt,
+    onState(machine, state) {
+      const relay = relayAt(machine);
+      relay.state = state;
+      update(relay);
+    },
+    onReset: (machine, port, backend) => reset(gateAt(machine, port), backend),
+    onLinkChange(machine, change) {
+      const relay = relayAt(machine);
+      const hasRebooted = change === 'linked' && relay.isOff;
+      if (change !== 'fault') relay.isOff = change === 'gone';
+      if (relay.gates.size === 0) return;
+      queue.enqueue(() => {
+        // The new kernel knows none of the old connections, and answers their next segment with a reset.
+        if (hasRebooted) for (const gate of relay.gates.values()) reset(gate);
+        update(relay);
+      });
+    },
+  };
+}
