@@ -1,7 +1,7 @@
 /** kube-apiserver's command line, as kubeadm writes it, read into settings. Files are read and keys parsed here. */
 import { releaseOf } from '#client';
 import { parseFlags, type Certificate, type Flags, type Identity, type Process } from '#host';
-import { errorMessage, parseDuration } from '#stdlib';
+import { errorMessage, isIpv4Cidr, parseDuration } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
 import { parseAuditPolicy, type AuditPolicy } from './audit/policy.ts';
 import { authorizationModeErrors } from './authorization/authorizer.ts';
@@ -193,7 +193,7 @@ export function readSettings(process: Process): ServerSettings {
     ABAC: flags.get('authorization-policy-file') ?? '',
     Webhook: flags.get('authorization-webhook-config-file') ?? '',
   };
-  const isRange = /^(\d{1,3}\.){3}\d{1,3}\/\d{1,2}$/.test(config.serviceClusterIpRange);
+  const isRange = isIpv4Cidr(config.serviceClusterIpRange);
   const errors = [
     ...(isRange ? [] : ['service-cluster-ip-range[0] is not a valid cidr']),
     ...authorizationModeErrors(config.authorizationModes, authorizationFiles),

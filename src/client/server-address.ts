@@ -1,5 +1,6 @@
 /** The server of a configuration taken apart: protocol, host, port, path prefix, and the address its name stands for (/etc/hosts). */
 import { localAddressOf, NetworkError, type Files } from '#host';
+import { isDottedQuad } from '#stdlib';
 
 /** A server URL taken apart. */
 export interface ServerAddress {
@@ -13,8 +14,6 @@ export interface ServerAddress {
   /** The IPv4 address to dial. Throws NetworkError with Go's `dial tcp: lookup` text for an unknown name. */
   address(): string;
 }
-
-const IPV4 = /^\d{1,3}(\.\d{1,3}){3}$/;
 
 /** Takes a server URL apart. Throws an Error for anything but http and https. */
 export function resolveServer(server: string, files: Files | undefined): ServerAddress {
@@ -30,7 +29,7 @@ export function resolveServer(server: string, files: Files | undefined): ServerA
     port,
     prefix: url.pathname.replace(/\/+$/, ''),
     address() {
-      if (IPV4.test(name)) return name;
+      if (isDottedQuad(name)) return name;
       const address = files ? localAddressOf(files, name) : name === 'localhost' ? '127.0.0.1' : undefined;
       if (!address) throw new NetworkError('EHOSTUNREACH', `dial tcp: lookup ${name}: no such host`);
       return address;

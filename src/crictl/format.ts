@@ -1,13 +1,8 @@
 /** crictl's ways of showing things: its columns, durations in words, sizes. */
+import { formatTable } from '#stdlib';
 
-const COLUMN_WIDTH_MIN = 20;
-const COLUMN_PADDING = 3;
-
-/** Columns at least 20 wide with three blanks between (tabwriter 20, 1, 3); the last one is not padded. */
-export function columns(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, at) => Math.max(COLUMN_WIDTH_MIN, ...rows.map((row) => row[at]!.length + COLUMN_PADDING)));
-  return rows.map((row) => `${row.map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at]!))).join('')}\n`).join('');
-}
+/** Formats a table with crictl's column widths. */
+export const columns = (rows: readonly (readonly string[])[]): string => formatTable(rows, { minWidth: 20, padding: 3 });
 
 /** A duration in words, as Docker's units package says it. */
 export function durationInWords(ms: number): string {

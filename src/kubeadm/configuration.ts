@@ -1,4 +1,5 @@
 /** What kubeadm is told: the cluster (ClusterConfiguration of kubeadm.k8s.io/v1beta4, in the lab's plain form) and one machine of it. */
+import { ipv4Range, numberToIpv4 } from '#stdlib';
 
 /** Versions of the images of a control plane of Kubernetes v1.33.13, as `kubeadm config images list` prints them. */
 export const IMAGE_TAGS = Object.freeze({ kubernetes: 'v1.33.13', coredns: 'v1.12.0', pause: '3.10', etcd: '3.5.21-0' });
@@ -73,7 +74,5 @@ export function clusterServer(cluster: ClusterConfiguration, node: NodeConfigura
 
 /** The address at `index` of a subnet: 1 is the API's (10.96.0.1), 10 the DNS's (10.96.0.10). */
 export function addressInSubnet(subnet: string, index: number): string {
-  const parts = subnet.split('/')[0]!.split('.').map(Number);
-  const value = parts.reduce((sum, part) => sum * 256 + part, 0) + index;
-  return [24, 16, 8, 0].map((shift) => Math.floor(value / 2 ** shift) % 256).join('.');
+  return numberToIpv4(ipv4Range(subnet).base + index);
 }

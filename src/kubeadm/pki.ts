@@ -1,5 +1,6 @@
 /** The public key infrastructure of a cluster (kubeadm's phase certs): three authorities, the service account key, and the certificates of each machine. ECDSA P-256 throughout. */
 import type { Certificate, CertificateTemplate, Crypto, Files, Identity, PrivateKey } from '#host';
+import { isDottedQuad } from '#stdlib';
 import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 
 /** Directory of certificates and keys. */
@@ -121,8 +122,6 @@ export function sharedPkiFiles(crypto: Crypto, pki: ClusterPki, withEtcdKey: boo
   ];
 }
 
-const isAddress = (name: string): boolean => /^\d+(\.\d+){3}$/.test(name);
-
 /** Names and addresses of an API server's certificate. */
 export function apiServerNames(cluster: ClusterConfiguration, node: NodeConfiguration): { dnsNames: string[]; ipAddresses: string[] } {
   const endpoint = cluster.controlPlaneEndpoint.split(':')[0]!;
@@ -137,8 +136,8 @@ export function apiServerNames(cluster: ClusterConfiguration, node: NodeConfigur
   ];
   const addresses = [addressInSubnet(cluster.serviceSubnet, 1), node.address];
   return {
-    dnsNames: [...new Set(names.filter((name) => !isAddress(name)))],
-    ipAddresses: [...new Set([...addresses, ...names.filter(isAddress)])],
+    dnsNames: [...new Set(names.filter((name) => !isDottedQuad(name)))],
+    ipAddresses: [...new Set([...addresses, ...names.filter(isDottedQuad)])],
   };
 }
 

@@ -1,5 +1,6 @@
 /** Pages of the world beyond the machine's network that its owner holds for curl and wget. */
 import type { HttpResponse, Process } from '#host';
+import { isDottedQuad } from '#stdlib';
 
 /** The text at an address; undefined where nothing is held for it, and the network is asked. */
 export type Outside = (process: Process, url: URL) => Promise<string | undefined>;
@@ -12,11 +13,10 @@ export const NO_INTERNET = 'the lab has no way to the Internet';
 
 /** The top-level domains that examples use; a name with another ending may well be one of the cluster's. */
 const PUBLIC_NAME = /\.(?:[a-z]{2}|com|org|net|edu|gov|dev|app|cloud|info)\.?$/i;
-const IPV4 = /^\d+\.\d+\.\d+\.\d+$/;
 const PRIVATE_IPV4 = /^(?:0|10|127|169\.254|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
 /** Whether a host could only be reached over the Internet. */
-export const isBeyondLab = (host: string): boolean => (IPV4.test(host) ? !PRIVATE_IPV4.test(host) : PUBLIC_NAME.test(host));
+export const isBeyondLab = (host: string): boolean => (isDottedQuad(host) ? !PRIVATE_IPV4.test(host) : PUBLIC_NAME.test(host));
 
 /** A tool's complaint about a host, with the cause on a line of its own where the host is beyond the lab. */
 export const withCause = (complaint: string, host: string): string => (isBeyondLab(host) ? `${complaint}\n(${NO_INTERNET})` : complaint);

@@ -14,5 +14,18 @@ export { DurationError, formatDuration, parseDuration, parseTimeSpan, tryParseDu
 export { errorMessage } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
 export { declareFlags, FlagError, parseFlags, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
+export {
+  cidrContains,
+  ipv4Range,
+  ipv4ToNumber,
+  isCidr,
+  isDottedQuad,
+  isIpv4Cidr,
+  isIpv4,
+  isIpv6,
+  isStrictSubnet,
+  numberToIpv4,
+} from './ip.ts';
 export { quoteGo } from './quote.ts';
+export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';
 export { parseGoBool, StrconvError } from './strconv.ts';

@@ -1,5 +1,5 @@
 /** Follows a TCP packet through the text that a node prints of its rules, as a reader would: it knows nothing of the lab's kernel. */
-import { cidrContains } from '#host';
+import { cidrContains } from '#stdlib';
 
 /** A packet at the node whose address is `node`. */
 export interface Arrival {

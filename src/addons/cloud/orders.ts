@@ -1,4 +1,5 @@
 /** What the cloud makes of an order, which anybody may have written: the thing to keep, or a sentence that refuses it. Pure. */
+import { isIpv4Cidr } from '#stdlib';
 import { BALANCER_RANGE, type Balancer, type CloudRoute } from './cloud-api.ts';
 
 type Order = Readonly<Record<string, unknown>>;
@@ -8,7 +9,7 @@ const QUOTA = 254;
 
 const isPort = (value: unknown): boolean => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
 const isText = (value: unknown): value is string => typeof value === 'string';
-const isCidr = (value: unknown): value is string => isText(value) && /^(\d{1,3}\.){3}\d{1,3}\/([12]?\d|3[012])$/.test(value);
+const isCidr = (value: unknown): value is string => isText(value) && isIpv4Cidr(value);
 const isListOf = (value: unknown, isItem: (item: Order | null) => boolean): boolean => Array.isArray(value) && value.every(isItem);
 
 /** The fields of a JSON object; none of any other text. */

@@ -1,8 +1,7 @@
 /** node-route-controller: the cloud's network has one route to each node's pods, and no other within the cluster's range. */
 import type { Node } from '#api';
 import { resources, watchObjects, type Controller } from '#client';
-import { cidrContains } from '#host';
-import { errorMessage } from '#stdlib';
+import { cidrContains, errorMessage } from '#stdlib';
 import type { Cloud, CloudRoute } from './cloud-api.ts';
 import { instanceNameOf, tellOfRoute } from './cloud-nodes.ts';
 

@@ -4,7 +4,6 @@ import {
   immutableFieldMessage,
   invalid,
   isDns1123Label,
-  isIpv6Address,
   isValidIp,
   isValidPortNumber,
   notSupported,
@@ -14,6 +13,7 @@ import {
   tooMany,
   type FieldError,
 } from '#apimachinery';
+import { isIpv6 } from '#stdlib';
 import { defineKind } from '../define-kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { EndpointSlice } from '../types.ts';
@@ -27,7 +27,7 @@ function validateAddress(address: string, type: string): string[] {
   if (type === 'FQDN') return [];
   const problems = isValidIp(address);
   if (problems.length) return problems;
-  return isIpv6Address(address) === (type === 'IPv6') ? [] : [`must be a valid ${type} address`];
+  return isIpv6(address) === (type === 'IPv6') ? [] : [`must be a valid ${type} address`];
 }
 
 function validateSlice(object: EndpointSlice): FieldError[] {

@@ -3,7 +3,6 @@ import {
   forbiddenField,
   formatLabelSelector,
   invalid,
-  isStrictSubset,
   isValidCidr,
   isValidPortName,
   isValidPortNumber,
@@ -15,6 +14,7 @@ import {
   type FieldPath,
   type LabelSelector,
 } from '#apimachinery';
+import { isStrictSubnet } from '#stdlib';
 import { defineKind } from '../define-kind.ts';
 import { goSyntax } from '../go/syntax.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
@@ -40,7 +40,7 @@ function validateIpBlock({ cidr, except = [] }: IpBlock, at: FieldPath): FieldEr
   return except.flatMap((range, index) => {
     const field = at.child('except').index(index);
     const wrong = isValidCidr(range).map((message) => invalid(field, range, message));
-    return wrong.length || isStrictSubset(range, cidr) ? wrong : [invalid(field, range, 'must be a strict subset of `cidr`')];
+    return wrong.length || isStrictSubnet(range, cidr) ? wrong : [invalid(field, range, 'must be a strict subset of `cidr`')];
   });
 }
 

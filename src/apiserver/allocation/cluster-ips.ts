@@ -5,8 +5,8 @@
 import { formatTime } from '#apimachinery';
 import type { Clock, Random } from '#host';
 import { randomUid } from '#host';
+import { cidrContains, ipv4Range, isDottedQuad, numberToIpv4 } from '#stdlib';
 import type { Etcd } from '../store/etcd.ts';
-import { contains, numberToAddress, parseRange } from './ranges.ts';
 
 const prefix = '/registry/ipaddresses/';
 /** Random addresses tried before the range is walked. */
@@ -32,7 +32,7 @@ function staticBand(size: number): number {
 
 /** The allocator over a range. */
 export function createClusterIps(etcd: Etcd, clock: Clock, random: Random, cidr: string): ClusterIps {
-  const range = parseRange(cidr);
+  const range = ipv4Range(cidr);
   const band = staticBand(range.size);
   const take = async (address: string, namespace: string, name: string): Promise<'new' | 'own' | undefined> => {
     const object = {
@@ -60,18 +60,18 @@ export function createClusterIps(etcd: Etcd, clock: Clock, random: Random, cidr:
     return holder?.namespace === namespace && holder.name === name ? 'own' : undefined;
   };
   return {
-    first: numberToAddress(range.base + 1),
-    inRange: (address) => contains(range, address),
+    first: numberToIpv4(range.base + 1),
+    inRange: (address) => isDottedQuad(address) && cidrContains(cidr, address),
     take,
     async takeAny(namespace, name) {
       const last = range.size - 2;
       const span = last - band;
       for (let attempt = 0; attempt < RANDOM_TRIES && span > 0; attempt++) {
-        const address = numberToAddress(range.base + band + 1 + random.below(span));
+        const address = numberToIpv4(range.base + band + 1 + random.below(span));
         if ((await take(address, namespace, name)) === 'new') return address;
       }
       for (let offset = 1; offset <= Math.min(last, WALK_MAX); offset++) {
-        const address = numberToAddress(range.base + ((band + offset - 1) % last) + 1);
+        const address = numberToIpv4(range.base + ((band + offset - 1) % last) + 1);
         if ((await take(address, namespace, name)) === 'new') return address;
       }
       return undefined;

@@ -5,13 +5,12 @@
 import { kindOf, storageKey, type EndpointSlice, type Kind, type Service } from '#api';
 import { deepCopy, deepEqual, isAlreadyExists, isConflict, type KubeObject } from '#apimachinery';
 import type { Stop } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, ipv4Range, numberToIpv4 } from '#stdlib';
 import type { Core } from '../core.ts';
 import { createObject } from '../registry/create.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
 import { prefixEnd } from '../store/etcd.ts';
-import { parseRange, numberToAddress } from '../allocation/ranges.ts';
 import { ensureObject } from './ensure.ts';
 import { repeat } from './repeat.ts';
 
@@ -22,7 +21,7 @@ const namespace = 'default';
 const name = 'kubernetes';
 
 function serviceOf(core: Core): Service {
-  const clusterIP = numberToAddress(parseRange(core.config.serviceClusterIpRange).base + 1);
+  const clusterIP = numberToIpv4(ipv4Range(core.config.serviceClusterIpRange).base + 1);
   return {
     kind: 'Service',
     apiVersion: 'v1',

@@ -2,6 +2,7 @@
  * Names as the C library resolves them: /etc/hosts, then the name servers of /etc/resolv.conf with its search list and ndots, over
  * datagrams. DNS messages travel as plain objects with the fields of RFC 1035, not as its bytes (see DIFFERENCES).
  */
+import { isDottedQuad } from '#stdlib';
 import type { Clock } from '../machine/clock.ts';
 import type { Files } from '../storage/files.ts';
 import type { Address, Network } from './network.ts';
@@ -90,13 +91,13 @@ function addressesInHosts(files: Files, name: string): Address[] {
     .split('\n')
     .filter((line) => line.includes(name))
     .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
-    .filter(([address, ...names]) => address !== undefined && /^\d+\.\d+\.\d+\.\d+$/.test(address) && names.includes(name))
+    .filter(([address, ...names]) => address !== undefined && isDottedQuad(address) && names.includes(name))
     .map(([address]) => address!);
 }
 
 /** The address of a host that can be told without a name server: an address itself, this machine, a line of /etc/hosts. */
 export function localAddressOf(files: Files, host: string): Address | undefined {
-  if (/^\d+(\.\d+){3}$/.test(host)) return host;
+  if (isDottedQuad(host)) return host;
   return host === 'localhost' ? '127.0.0.1' : addressesInHosts(files, host)[0];
 }
 
@@ -127,7 +128,7 @@ export function candidatesOf(name: string, { search, ndots }: ResolverConfigurat
 
 /** Resolves `name` to IPv4 addresses; an address is its own answer. Rejects with DnsError. */
 export async function lookUp(resolver: Resolver, name: string): Promise<Address[]> {
-  if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return [name];
+  if (isDottedQuad(name)) return [name];
   const local = addressesInHosts(resolver.files, name.replace(/\.$/, ''));
   if (local.length > 0) return local;
   if (name === 'localhost') return ['127.0.0.1'];

@@ -3,6 +3,7 @@
  * No program can forge a packet, so a side names the key that it holds where TLS would sign with it. Texts of failures are Go's
  * crypto/tls and crypto/x509.
  */
+import { isDottedQuad } from '#stdlib';
 import type { Certificate, Crypto, Identity } from '../crypto/crypto.ts';
 import type { ClientHello, ServerHello, Shown } from './packets.ts';
 import { createNewest } from '../crypto/newest.ts';
@@ -55,7 +56,7 @@ function whyUntrusted(
 const isoSeconds = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19)}Z`;
 
 function whyWrongName(leaf: Certificate, serverName: string): string | undefined {
-  if (/^\d+\.\d+\.\d+\.\d+$/.test(serverName)) {
+  if (isDottedQuad(serverName)) {
     if (leaf.ipAddresses.includes(serverName)) return undefined;
     return leaf.ipAddresses.length > 0
       ? `x509: certificate is valid for ${leaf.ipAddresses.join(', ')}, not ${serverName}`

@@ -1,5 +1,6 @@
 /** `kubeadm upgrade plan`: which versions the cluster has, and which it could have. */
 import { releaseOf } from '#client';
+import { formatTable } from '#stdlib';
 import { clientOf } from '../api-access.ts';
 import { CommandError } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
@@ -21,19 +22,7 @@ kubelet.config.k8s.io     v1beta1           v1beta1             no
 ${LINE}
 `;
 
-/** Columns as wide as their widest cell, three blanks apart. */
-function table(rows: readonly (readonly string[])[]): string {
-  const widths = rows[0]!.map((_, at) => Math.max(...rows.map((row) => row[at]!.length)));
-  return rows
-    .map(
-      (row) =>
-        `${row
-          .map((cell, at) => cell.padEnd(widths[at]!))
-          .join('   ')
-          .trimEnd()}\n`,
-    )
-    .join('');
-}
+const table = (rows: readonly (readonly string[])[]): string => formatTable(rows, { minWidth: 10, padding: 3 }).replace(/ +$/gm, '');
 
 export const READING = `[upgrade] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
 [upgrade] Use 'kubeadm init phase upload-config --config your-config-file' to re-upload it.

@@ -1,7 +1,8 @@
 /** kubectl auth can-i --list: all that the user may do in a namespace, a row for each resource and each URL. */
+import { alignTabs } from '#stdlib';
 import type { Invocation } from '../command.ts';
 import { cellsOf, rowsOf, type Rule } from '../policy-rules.ts';
-import { alignTabs, tableLayout } from '../printers/tabs.ts';
+import { tableLayout } from '../printers/layouts.ts';
 
 /** Asks the server and prints the table. */
 export async function listPermissions({ session, flags }: Invocation): Promise<void> {

@@ -1,5 +1,6 @@
 /** What the server is: api-resources, api-versions, cluster-info, auth can-i, auth whoami. */
 import type { Service } from '#api';
+import { alignTabs } from '#stdlib';
 import { allNamespacesFlag, defineFlag, outputFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { apiVersionOfResource, groupResource } from '../discovery.ts';
@@ -8,7 +9,7 @@ import { dumpCluster, dumpFlags } from './cluster-dump.ts';
 import { listPermissions } from './can-i-list.ts';
 import { goText } from '../go-template/format.ts';
 import { objectPrinter } from '../printers/output.ts';
-import { alignTabs, tableLayout } from '../printers/tabs.ts';
+import { tableLayout } from '../printers/layouts.ts';
 
 async function runApiResources({ session, flags }: Invocation): Promise<void> {
   const output = flags.text('output');

@@ -1,10 +1,11 @@
 /** kubectl events: events of a namespace or about one object, oldest first. */
 import { ageOf, type KubeObject, type WatchEvent } from '#apimachinery';
+import { alignTabs } from '#stdlib';
 import { allNamespacesFlag, defineFlag, outputFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
 import { objectPrinter } from '../printers/output.ts';
-import { alignTabs, tableLayout } from '../printers/tabs.ts';
+import { tableLayout } from '../printers/layouts.ts';
 import { watchLines } from '../watch-lines.ts';
 
 interface EventObject extends KubeObject {

@@ -1,5 +1,6 @@
 /** kubectl rollout: status, history, undo, pause, resume, restart of deployments, daemon sets and stateful sets. */
 import { formatTime, type KubeObject } from '#apimachinery';
+import { formatTable } from '#stdlib';
 import { defineFlag, filenameFlags, outputFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { groupResource } from '../discovery.ts';
@@ -8,6 +9,7 @@ import { CommandError } from '../errors.ts';
 import { DescriptionWriter } from '../describe/writer.ts';
 import { writePodTemplate } from '../describe/workloads.ts';
 import { PATCH_TYPES, patchFlags, report, sendPatch, type Templated } from '../patches.ts';
+import { describeLayout } from '../printers/layouts.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { historyOf, type Revision } from '../rollout-history.ts';
 import { rolloutStatus } from '../rollout-status.ts';
@@ -82,10 +84,8 @@ async function writeHistory(invocation: Invocation, info: Info, revisions: reado
     return session.out(`${printedAs} with revision #${asked}\n${templateText(found)}\n`);
   }
   if (revisions.length === 0) return session.out(`${printedAs} \nNo rollout history found.\n`);
-  const rows = revisions.map(({ revision, changeCause }) => `${revision}\t${changeCause || '<none>'}`);
-  const width = Math.max('REVISION'.length, ...rows.map((row) => row.indexOf('\t')));
-  const lines = ['REVISION\tCHANGE-CAUSE', ...rows].map((row) => `${row.split('\t')[0]!.padEnd(width)}  ${row.split('\t')[1]!}`);
-  await session.out(`${printedAs} \n${lines.join('\n')}\n\n`);
+  const rows = revisions.map(({ revision, changeCause }) => [String(revision), changeCause || '<none>']);
+  await session.out(`${printedAs} \n${formatTable([['REVISION', 'CHANGE-CAUSE'], ...rows], describeLayout)}\n`);
 }
 
 async function runHistory(invocation: Invocation): Promise<void> {

@@ -1,11 +1,11 @@
 /** kubectl top: what nodes and pods use, from the metrics API (served by the metrics-server add-on where it is installed). */
 import { parseQuantity, parseTime, type KubeObject } from '#apimachinery';
 import type { Node } from '#api';
-import { formatDuration } from '#stdlib';
+import { alignTabs, formatDuration } from '#stdlib';
 import { allNamespacesFlag, defineFlag, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError, UsageError } from '../errors.ts';
-import { alignTabs, tableLayout } from '../printers/tabs.ts';
+import { tableLayout } from '../printers/layouts.ts';
 
 interface Usage {
   readonly cpu: string;

@@ -1,6 +1,7 @@
 /** What descriptions are written with: lines at a level of indent, cells aligned at the end; labels, times and events as kubectl shows them. */
 import { ageOf, maybeParseTime, type KubeObject } from '#apimachinery';
-import { alignTabs, describeLayout } from '../printers/tabs.ts';
+import { alignTabs } from '#stdlib';
+import { describeLayout } from '../printers/layouts.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
 
 /** Collects the lines of one description. */

@@ -1,7 +1,7 @@
 /** -o: json, yaml, name, jsonpath, go-template, custom-columns. Tables are elsewhere; these print whole objects. */
 import { type JsonPath, type KubeObject, parseGroupVersion, parseJsonPath, relaxedJsonPath } from '#apimachinery';
 import { resolvePath } from '#shell';
-import { errorMessage } from '#stdlib';
+import { alignTabs, errorMessage } from '#stdlib';
 import { CommandError, PrintError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 import { executeTemplate, TemplateError } from '../go-template/execute.ts';
@@ -9,7 +9,7 @@ import { goSource, goText } from '../go-template/format.ts';
 import { parseTemplate, type Template } from '../go-template/parser.ts';
 import type { Session } from '../session.ts';
 import { toJson, toCompactJson } from './json.ts';
-import { alignTabs, tableLayout } from './tabs.ts';
+import { tableLayout } from './layouts.ts';
 import { toYaml } from './yaml.ts';
 
 /** Prints objects one at a time; `text` gives what one object adds to the output. */

@@ -1,6 +1,7 @@
 /** `kubectl get` in columns: the server's Table with label columns, kinds before names, sorting and events of a watch. */
 import { formatJson, type Table, type TableRow } from '#apimachinery';
-import { alignTabs, tableLayout } from './tabs.ts';
+import { alignTabs } from '#stdlib';
+import { tableLayout } from './layouts.ts';
 
 /** What the flags of `get` ask of the columns. */
 export interface TableOptions {

@@ -1,7 +1,8 @@
 /** From NetworkPolicies to what may leave and reach the pods of a node, as network plug-ins that enforce them compute it. Pure. */
 import { isPodTerminal, type Namespace, type NetworkPolicy, type NetworkPolicyPeer, type NetworkPolicyPort, type Pod } from '#api';
 import { selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
-import { cidrContains, type AllowedTraffic, type Isolation, type TrafficDirection, type TrafficPolicies } from '#host';
+import { type AllowedTraffic, type Isolation, type TrafficDirection, type TrafficPolicies } from '#host';
+import { cidrContains } from '#stdlib';
 
 type PortRange = NonNullable<AllowedTraffic['ports']>[number];
 

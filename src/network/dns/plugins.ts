@@ -1,5 +1,6 @@
 /** Server blocks at work: which block answers a name, and its plug-ins in CoreDNS' order: rewrite, hosts, kubernetes, forward. */
 import type { DnsAnswer, DnsQuery, DnsRecord } from '#host';
+import { isDottedQuad } from '#stdlib';
 import type { CorefilePlugin, ServerBlock } from './corefile.ts';
 import { answerFor, type ClusterNames } from './records.ts';
 
@@ -49,7 +50,7 @@ export function rewritten(block: ServerBlock, name: string): string {
 /** The hosts plug-in: undefined where it leaves the question to the next. */
 function fromHosts(block: ServerBlock, query: DnsQuery, linesOf: PluginSurroundings['linesOf']): DnsAnswer | undefined {
   for (const { args, properties } of pluginsOf(block, 'hosts')) {
-    const isAddress = (word: string | undefined): boolean => /^\d+\.\d+\.\d+\.\d+$/.test(word ?? '');
+    const isAddress = (word: string | undefined): boolean => isDottedQuad(word ?? '');
     const file = (args[0] ? linesOf(args[0]) : []).map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
     const entries = [...file, ...properties].filter(([address]) => isAddress(address));
     const ttl = Number(properties.find(([word]) => word === 'ttl')?.[1] ?? HOSTS_TTL);

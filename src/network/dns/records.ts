@@ -1,6 +1,7 @@
 /** The kubernetes plug-in of CoreDNS: which records Services, EndpointSlices and pods make (Kubernetes DNS-based service discovery, schema 1.1.0). Pure. */
 import type { EndpointSlice, Service } from '#api';
 import type { DnsAnswer, DnsQuery, DnsRecord } from '#host';
+import { isDottedQuad } from '#stdlib';
 
 /** What the answers are made from. */
 export interface ClusterNames {
@@ -78,7 +79,7 @@ function serviceRecords(names: ClusterNames, { name, type }: DnsQuery, service: 
 function podRecords(names: ClusterNames, query: DnsQuery, labels: readonly string[]): Found {
   const [dashed = '', namespace = ''] = labels;
   const address = dashed.replaceAll('-', '.');
-  if (labels.length !== 2 || !/^\d+\.\d+\.\d+\.\d+$/.test(address) || !names.hasNamespace(namespace)) return nothing('NXDOMAIN');
+  if (labels.length !== 2 || !isDottedQuad(address) || !names.hasNamespace(namespace)) return nothing('NXDOMAIN');
   return { rcode: 'NOERROR', records: query.type === 'A' ? [{ name: query.name, type: 'A', ttl: names.ttl, data: address }] : [] };
 }
 

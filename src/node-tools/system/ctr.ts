@@ -1,6 +1,7 @@
 /** ctr, containerd's own client: namespaces, containers, tasks and images, reading only. crictl shows the same as pods. */
 import type { cri } from '#contracts';
 import { createRpcClient, RpcError, type Process, type Program } from '#host';
+import { formatTable } from '#stdlib';
 
 /** Loopback stand-in for the runtime's socket (`WellKnownPorts.cri`). */
 const CRI_PORT = 10010;
@@ -16,10 +17,7 @@ const ALIASES: Readonly<Record<string, string>> = {
   namespace: 'namespaces',
 };
 
-const table = (rows: readonly (readonly string[])[]): string => {
-  const widths = rows[0]!.map((_, at) => Math.max(...rows.map((row) => row[at]!.length)));
-  return rows.map((row) => `${row.map((cell, at) => cell.padEnd(widths[at]!)).join('    ')}\n`).join('');
-};
+const table = (rows: readonly (readonly string[])[]): string => formatTable(rows, { minWidth: 4, padding: 4 });
 
 /** What `ls` of an object prints in the namespace of Kubernetes. */
 async function listing({ network, clock }: Process, object: string, isQuiet: boolean): Promise<string> {

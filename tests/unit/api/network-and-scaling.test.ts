@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isStrictSubset } from '#apimachinery';
 import { beforeCreate, beforeUpdate, kindOf } from '#api';
+import { isStrictSubnet } from '#stdlib';
 import { defaulted, errorsOf } from './errors-of.ts';
 
 const net = 'networking.k8s.io/v1';
@@ -55,7 +55,7 @@ describe('ingresses and network policies', () => {
     ['2001:db9::/48', '2001:db8::/32', false],
     ['::ffff:10.0.0.1/128', '::ffff:0:0/96', true],
   ])('%s within %s: %s', (range, of, isWithin) => {
-    expect(isStrictSubset(range, of)).toBe(isWithin);
+    expect(isStrictSubnet(range, of)).toBe(isWithin);
   });
 });
 

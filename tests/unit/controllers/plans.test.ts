@@ -10,7 +10,7 @@ import { planSlices } from '../../../src/controllers/endpointslice.ts';
 import { planCollection } from '../../../src/controllers/garbage-collector/plan.ts';
 import { enabledControllers } from '../../../src/controllers/manager/manager.ts';
 import { evictionRate, planTaints, silentConditions, zoneStateOf } from '../../../src/controllers/node-lifecycle/health.ts';
-import { nextCidr, parseCidr } from '../../../src/controllers/node-ipam.ts';
+import { nextCidr } from '../../../src/controllers/node-ipam.ts';
 import { planRemovals } from '../../../src/controllers/pod-garbage-collector.ts';
 import { equalIgnoringHash, podTemplateHash, safeEncode } from '../../../src/controllers/workloads/pod-template-hash.ts';
 import { planReplicas } from '../../../src/controllers/replicaset/plan.ts';
@@ -192,9 +192,8 @@ describe('node health', () => {
   });
 
   it('gives out the first free block and none beyond the range', () => {
-    expect(nextCidr(parseCidr('10.244.0.0/16'), 24, new Set(['10.244.0.0/24', '10.244.2.0/24']))).toBe('10.244.1.0/24');
-    expect(nextCidr(parseCidr('10.0.0.0/23'), 24, new Set(['10.0.0.0/24', '10.0.1.0/24']))).toBeUndefined();
-    expect(() => parseCidr('10.0.0.0')).toThrow('invalid CIDR address: 10.0.0.0');
+    expect(nextCidr('10.244.0.0/16', 24, new Set(['10.244.0.0/24', '10.244.2.0/24']))).toBe('10.244.1.0/24');
+    expect(nextCidr('10.0.0.0/23', 24, new Set(['10.0.0.0/24', '10.0.1.0/24']))).toBeUndefined();
   });
 });
 

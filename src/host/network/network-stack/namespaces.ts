@@ -1,4 +1,5 @@
 /** Network namespaces of a machine: who has which address, which ports are taken, and which machine other addresses lie behind. */
+import { cidrContains } from '#stdlib';
 import type { Route } from '../../machine/kernel.ts';
 import type { Life } from '../../machine/life.ts';
 import { NetworkError, type Address, type Connection, type Datagram, type ListenOptions } from '../network.ts';
@@ -35,30 +36,6 @@ export interface BoundListener {
 export interface BoundSocket {
   readonly life: Life;
   readonly take: (datagram: Datagram) => void;
-}
-
-const DOT = 46;
-const ZERO = 48;
-
-/** Of the address that a text begins with. */
-export function addressNumber(text: string, length = text.length): number {
-  let sum = 0;
-  let part = 0;
-  for (let at = 0; at < length; at++) {
-    const code = text.charCodeAt(at);
-    if (code === DOT) sum = (sum + part) * 256;
-    else if (code < ZERO || code > ZERO + 9) return NaN;
-    part = code === DOT ? 0 : part * 10 + code - ZERO;
-  }
-  return sum + part;
-}
-
-/** Whether `address` lies in `cidr`. */
-export function cidrContains(cidr: string, address: Address): boolean {
-  const slash = cidr.indexOf('/');
-  const bits = Number(cidr.slice(slash + 1));
-  const size = 2 ** (32 - bits);
-  return Math.floor(addressNumber(cidr, slash) / size) === Math.floor(addressNumber(address) / size);
 }
 
 /** The namespaces of one machine. */

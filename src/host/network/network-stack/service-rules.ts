@@ -2,13 +2,13 @@
  * Address rewriting: what kube-proxy programs into iptables, nftables or IPVS. A destination that a rule names becomes one of its backends,
  * chosen by chance, in turn or by the client's affinity. Models DNAT, and masquerading of connections.
  */
+import { cidrContains, ipv4ToNumber } from '#stdlib';
 import type { Backend, ServiceRule } from '../../machine/kernel.ts';
 import type { Address } from '../network.ts';
 import type { Endpoint } from '../packets.ts';
 import type { Random } from '../../machine/random.ts';
 import type { TimerHeap } from '../../machine/timers.ts';
 import type { Tell } from './kernel-spans.ts';
-import { addressNumber, cidrContains } from './namespaces.ts';
 
 /** Clients whose backend is remembered for `sessionAffinity: ClientIP`. */
 const AFFINITY_ENTRIES = 1_024;
@@ -63,7 +63,7 @@ export function createServiceRules(machineAddress: Address, timers: TimerHeap, r
     index.get(`${protocol}:${address}:${port}`) ?? (address === machineAddress ? index.get(`${protocol}:node:${port}`) : undefined);
   const placeAmong = (count: number, rule: ServiceRule, client: Address): number => {
     if (!rule.scheduler) return random.below(count);
-    return (rule.scheduler === 'sh' || rule.scheduler === 'mh' ? addressNumber(client) : servers.get(keyOf(rule))!.turn++) % count;
+    return (rule.scheduler === 'sh' || rule.scheduler === 'mh' ? ipv4ToNumber(client) : servers.get(keyOf(rule))!.turn++) % count;
   };
   const choose = (rule: ServiceRule, backends: readonly Backend[], client: Address): Backend => {
     if (rule.affinityMs === 0) return backends[placeAmong(backends.length, rule, client)]!;

@@ -2,12 +2,12 @@
  * Which packets may leave or reach the pods of this machine: what a network plug-in programs from NetworkPolicies. What may not pass is
  * dropped without a word. Its sender repeats it, so it comes through once the rules allow it.
  */
+import { cidrContains } from '#stdlib';
 import type { AllowedTraffic, TrafficDirection, TrafficPolicies } from '../../machine/kernel.ts';
 import type { TimerHeap } from '../../machine/timers.ts';
 import type { Address } from '../network.ts';
 import type { Endpoint } from '../packets.ts';
 import type { Tell } from './kernel-spans.ts';
-import { cidrContains } from './namespaces.ts';
 
 /** Packets whose senders repeat them, and how long they do. */
 const REPEATED_MAX = 256;

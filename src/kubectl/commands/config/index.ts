@@ -1,13 +1,13 @@
 /** kubectl config: the kubeconfig file seen and changed. */
 import type { Kubeconfig, KubeconfigContext } from '#client';
 import type { Process } from '#host';
-import { encodeBase64 } from '#stdlib';
+import { alignTabs, encodeBase64 } from '#stdlib';
 import { defineFlag, outputFlags } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError, UsageError } from '../../errors.ts';
 import { changeConfig, loadConfig } from '../../kubeconfig-files.ts';
 import { objectPrinter } from '../../printers/output.ts';
-import { alignTabs, tableLayout } from '../../printers/tabs.ts';
+import { tableLayout } from '../../printers/layouts.ts';
 import { toYaml } from '../../printers/yaml.ts';
 import { entryCommands, refuseWords } from './entries.ts';
 

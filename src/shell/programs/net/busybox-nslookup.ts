@@ -3,10 +3,10 @@
  * asked the C library and named each address, which is why courses look up Services with busybox:1.28.
  */
 import { askServer, DnsError, lookUp, readResolverConfiguration, type DnsAnswer, type DnsType, type Program } from '#host';
+import { isDottedQuad } from '#stdlib';
 import type { Tool } from '../../applet.ts';
 import { busyboxUsage } from '../../busybox.ts';
 
-const isAddress = (text: string): boolean => /^\d+\.\d+\.\d+\.\d+$/.test(text);
 const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 const TYPES: readonly string[] = ['A', 'AAAA', 'CNAME', 'MX', 'NS', 'PTR', 'SOA', 'SRV', 'TXT', 'ANY'];
 
@@ -32,8 +32,8 @@ export const nslookup: Program = async (process) => {
   if (unknown !== undefined) return process.stderr.write(`nslookup: invalid query type "${unknown}"\n`).then(() => 1);
   const { servers, search } = readResolverConfiguration(process.files);
   const [address = '127.0.0.1'] = server === undefined ? servers : await lookUp(process, server).catch(() => [server]);
-  const types = (given.length ? given.map((type) => type.toUpperCase()) : isAddress(name) ? ['PTR'] : ['A', 'AAAA']) as DnsType[];
-  const names = isAddress(name)
+  const types = (given.length ? given.map((type) => type.toUpperCase()) : isDottedQuad(name) ? ['PTR'] : ['A', 'AAAA']) as DnsType[];
+  const names = isDottedQuad(name)
     ? [reverseName(name)]
     : name.includes('.') || search.length === 0
       ? [name]
@@ -74,7 +74,7 @@ export const oldNslookup: Program = async (process) => {
   if (name === undefined) return process.stderr.write(busyboxUsage('nslookup')).then(() => 1);
   const [server = '127.0.0.1'] = given === undefined ? readResolverConfiguration(process.files).servers : [given];
   await process.stdout.write(`Server:    ${server}\nAddress 1: ${server}${await nameBehind(process, server, server)}\n\n`);
-  const addresses = isAddress(name) ? [name] : await lookUp(process, name).catch(() => []);
+  const addresses = isDottedQuad(name) ? [name] : await lookUp(process, name).catch(() => []);
   if (addresses.length === 0) return process.stderr.write(`nslookup: can't resolve '${name}'\n`).then(() => 1);
   await process.stdout.write(`Name:      ${name}\n`);
   for (const [at, address] of addresses.entries())

@@ -9,11 +9,11 @@ import {
   type DnsType,
   type Process,
 } from '#host';
+import { isDottedQuad } from '#stdlib';
 import { applet, UsageError } from '../../applet.ts';
 import { addressesOf } from '../../resolve.ts';
 
 const TYPES: readonly DnsType[] = ['A', 'AAAA', 'SRV', 'PTR', 'CNAME', 'NS', 'SOA', 'TXT'];
-const isAddress = (text: string): boolean => /^\d+\.\d+\.\d+\.\d+$/.test(text);
 const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 const maybeType = (text: string): DnsType | undefined => TYPES.find((type) => type === text.toUpperCase());
 
@@ -87,8 +87,8 @@ export const nslookup = async (process: Process): Promise<number> => {
   }
   try {
     const address = await serverOf(process, server);
-    const type = asked ?? (isAddress(name) ? 'PTR' : 'A');
-    const found = await search(process, address, isAddress(name) ? reverseName(name) : name, type, !isAddress(name));
+    const type = asked ?? (isDottedQuad(name) ? 'PTR' : 'A');
+    const found = await search(process, address, isDottedQuad(name) ? reverseName(name) : name, type, !isDottedQuad(name));
     const head = `Server:\t\t${address}\nAddress:\t${address}#53\n\n`;
     const { answer } = found;
     if (answer.rcode !== 'NOERROR') {
@@ -206,15 +206,15 @@ function hostLine({ name, type, data }: DnsRecord): string {
 export const host = applet({ flags: 'av', values: 't' }, async (process, options) => {
   const [name, server] = options.operands;
   if (name === undefined) throw new UsageError('usage: host [-t type] name [server]');
-  const type = options.has('t') ? maybeType(options.value('t')!) : isAddress(name) ? 'PTR' : 'A';
+  const type = options.has('t') ? maybeType(options.value('t')!) : isDottedQuad(name) ? 'PTR' : 'A';
   if (type === undefined) throw new UsageError(`invalid type: ${options.value('t')!}`, 2);
   try {
     const address = await serverOf(process, server);
-    const found = await search(process, address, isAddress(name) ? reverseName(name) : name, type, !isAddress(name));
+    const found = await search(process, address, isDottedQuad(name) ? reverseName(name) : name, type, !isDottedQuad(name));
     const { rcode, answers } = found.answer;
     if (rcode !== 'NOERROR') {
       await process.stdout.write(
-        `Host ${isAddress(name) ? `${reverseName(name)}.` : name} not found: ${rcode === 'NXDOMAIN' ? 3 : rcode === 'REFUSED' ? 5 : 2}(${rcode})\n`,
+        `Host ${isDottedQuad(name) ? `${reverseName(name)}.` : name} not found: ${rcode === 'NXDOMAIN' ? 3 : rcode === 'REFUSED' ? 5 : 2}(${rcode})\n`,
       );
       return 1;
     }

@@ -1,5 +1,6 @@
 /** netstat and ss: listening sockets and connections of the namespace; telnet: a connection one types into; traceroute. */
 import { NetworkError, type Process, type SocketInfo } from '#host';
+import { formatTable } from '#stdlib';
 import { applet, MisuseError, UsageError, type GivenOptions } from '../../applet.ts';
 import { addressesOf } from '../../resolve.ts';
 import { joinStreams } from './nc.ts';
@@ -55,18 +56,7 @@ export const ss = applet(
         ...(options.has('p') ? [`users:(("${owner.name}",pid=${pidOf(process, owner)},fd=${FIRST_FILE}))`] : []),
       ]),
     ].map((cells) => (isMixed ? cells : cells.slice(1)));
-    const widths = lines[0]!.map((_, at) => Math.max(...lines.map((cells) => cells[at]!.length)));
-    await process.stdout.write(
-      lines
-        .map(
-          (cells) =>
-            `${cells
-              .map((cell, at) => cell.padEnd(widths[at]!))
-              .join(' ')
-              .trimEnd()}\n`,
-        )
-        .join(''),
-    );
+    await process.stdout.write(formatTable(lines, { minWidth: 0, padding: 1 }).replace(/ +$/gm, ''));
     return 0;
   },
 );

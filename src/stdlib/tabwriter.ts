@@ -1,15 +1,10 @@
-/** Elastic tab stops: Go's text/tabwriter, which lays out every table and description kubectl prints. */
+/** The table writer. It aligns columns as Go's text/tabwriter does, which most command-line tools use for their tables. */
 
-/** How columns are laid out. */
+/** A column is as wide as its widest cell plus `padding`, and at least `minWidth`. */
 export interface TabLayout {
   readonly minWidth: number;
   readonly padding: number;
 }
-
-/** Layout of `kubectl get`. */
-export const tableLayout: TabLayout = Object.freeze({ minWidth: 6, padding: 3 });
-/** Layout of `kubectl describe`. */
-export const describeLayout: TabLayout = Object.freeze({ minWidth: 0, padding: 2 });
 
 const widthOf = (text: string): number => [...text].length;
 
@@ -48,3 +43,7 @@ export function alignTabs(text: string, layout: TabLayout, remembered?: number[]
   format(0, rows.length);
   return result.join('\n');
 }
+
+/** Formats rows of cells as aligned lines. The last cell of a row isn't padded. */
+export const formatTable = (rows: readonly (readonly string[])[], layout: TabLayout): string =>
+  alignTabs(rows.map((row) => `${row.join('\t')}\n`).join(''), layout);
