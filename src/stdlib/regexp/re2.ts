@@ -1,0 +1,109 @@
+/** The linear-time engine: re2js, a port of Go's `regexp`, behind limits on a pattern's size and on the work for one text. */
+import { MatcherInput, RE2JS, RE2JSException } from 're2js';
+import { PatternError } from '../pattern-error.ts';
+import { SIZE_MAX, tooManySteps, WORK_MAX } from './limits.ts';
+
+/** Searches one text from a position. Returns the offsets of the match and its groups, which may be left out unless `wantsOffsets`. */
+export type Search = (from: number, wantsOffsets: boolean) => readonly number[] | undefined;
+/** Starts the searches in one text. They share one budget. */
+export type Matcher = (text: string) => Search;
+
+/** A pattern up to this size may read any text in full, whatever `WORK_MAX` says. */
+const SMALL_SIZE = 500;
+/** re2js reads each character about this often in one pass. */
+const READS_PER_PASS = 3;
+/** Building a large Unicode class takes as long as compiling this many instructions, and folding its case much longer. */
+const UNICODE_CLASS_COST = 20;
+const FOLDED_RANGE_COST = 1_000;
+
+/** Estimates the cost of compiling a source, in instructions, so that a huge pattern is refused before it is compiled. */
+function estimateSize(source: string): number {
+  const outer: number[] = [];
+  let [size, last] = [0, 0];
+  const tokens = /\\Q[^]*?(?:\\E|$)|\\[xpP]\{\w*\}|\\[^]|\[\^?\]?(?:\[:\^?\w+:\]|\\[^]?|[^\]\\])*\]?|\((?:\?[\w-]*[:)]|\?P?<\w+>)?|\{(\d+)(?:,(\d*))?\}|[^]/g;
+  for (const [token, from, to] of source.matchAll(tokens)) {
+    if (token.startsWith('(')) {
+      if (token.endsWith(')')) continue;
+      outer.push(size);
+      size = last = 0;
+    } else if (token === ')') {
+      last = size;
+      size += outer.pop() ?? 0;
+    } else if (from !== undefined) {
+      // re2js has its own error for a count above 1,000.
+      const count = Number(to || from) > 1_000 ? 1 : Math.max(1, Number(to || from));
+      size += last * (count - 1);
+      last *= count;
+    } else size += last = token.startsWith('\\Q') ? token.length : 1;
+  }
+  const count = (expression: RegExp): number => source.match(expression)?.length ?? 0;
+  const foldedRanges = /\(\?[a-zU]*i/.test(source) ? count(/-(?:\\x\{0*[1-9a-f][\da-f]{3}|[\u1000-\uffff])/gi) : 0;
+  return size + count(/\\[pP]/g) * UNICODE_CLASS_COST + foldedRanges * FOLDED_RANGE_COST;
+}
+
+/** Compiles a source in Go's syntax. Throws PatternError with Go's text. */
+export function compileRe2(source: string, isLongest = false, sizeMax = SIZE_MAX): RE2JS {
+  const tooLarge = (reason: string): PatternError => new PatternError('size', `error parsing regexp: ${reason}: \`${source}\``);
+  if (estimateSize(source) > sizeMax) throw tooLarge('expression too large');
+  try {
+    return RE2JS.compile(source, isLongest ? RE2JS.LONGEST_MATCH : 0);
+  } catch (error) {
+    if (!(error instanceof RE2JSException)) throw error;
+    const reason = /^error parsing regexp: (expression (?:too large|nests too deeply))/.exec(error.message)?.[1];
+    if (reason) throw tooLarge(reason);
+    throw new PatternError('syntax', error.message.endsWith('at end of expression') ? `${error.message}: \`\`` : error.message);
+  }
+}
+
+/** Whether RE2 knows a class such as `\p{Greek}`. */
+export function isRe2Class(source: string): boolean {
+  try {
+    compileRe2(source);
+    return true;
+  } catch (error) {
+    if (error instanceof PatternError) return false;
+    throw error;
+  }
+}
+
+/**
+ * A text that counts how often it is read. One search takes time in proportion to the text times the pattern, and finding all
+ * matches of a pattern like `a|a*b` reads the text once per match.
+ */
+class MeteredText {
+  readonly length: number;
+
+  constructor(
+    private readonly text: string,
+    private readsLeft: number,
+  ) {
+    this.length = text.length;
+  }
+
+  charCodeAt(at: number): number {
+    if (--this.readsLeft < 0) throw tooManySteps();
+    return this.text.charCodeAt(at);
+  }
+
+  indexOf(part: string, from: number): number {
+    return this.text.indexOf(part, from);
+  }
+}
+
+/** Matches with a compiled pattern. `width` is the most instructions that can be active at one position. */
+export function re2Matcher(compiled: RE2JS, width = compiled.programSize()): Matcher {
+  const engine = compiled.re2();
+  const prefilter: unknown = engine.prefilter;
+  const groups = compiled.groupCount() + 1;
+  return (text) => {
+    const { length } = text;
+    const passes = Math.max(WORK_MAX / width, width <= SMALL_SIZE ? 4 * length : 0);
+    const input = MatcherInput.utf16(length * length > passes ? new MeteredText(text, passes * READS_PER_PASS) : text);
+    return (from, wantsOffsets) => {
+      // The prefilter scans the rest of the text for required strings. Doing that after every match would be quadratic.
+      engine.prefilter = from === 0 ? prefilter : null;
+      const [, offsets] = engine.matchWithGroup(input, from, length, 0, wantsOffsets ? groups : 0) as [boolean, number[] | null];
+      return offsets ?? undefined;
+    };
+  };
+}
