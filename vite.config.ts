@@ -55,6 +55,7 @@ export default defineConfig({
       'idb',
       'xstate',
       'yaml',
+      're2js',
       'unbash',
       'unbash/printer',
       '@noble/curves/nist.js',

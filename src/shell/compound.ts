@@ -6,7 +6,7 @@ import { arithmeticScope, expandToFields, expandToPattern, expandToText } from '
 import type { RunningShell } from './running-shell.ts';
 import { matchesPattern } from './pattern.ts';
 import { setVariable, variableText } from './state.ts';
-import { evaluateTestCommand } from './test-expression.ts';
+import { testCommandStatus } from './test-expression.ts';
 
 /** Runs a loop's body once; tells whether the loop goes on. */
 async function turn(shell: RunningShell, body: CompoundList, hasEnd = false): Promise<boolean> {
@@ -119,7 +119,7 @@ export async function runCompound(node: CompoundCommand, shell: RunningShell): P
         await shell.complain('[[: not found');
         return 127;
       }
-      return (await evaluateTestCommand(node.expression, shell)) ? 0 : 1;
+      return testCommandStatus(node.expression, shell);
     case 'ArithmeticCommand':
       return node.expression && (await evaluateArithmetic(node.expression, arithmeticScope(shell))) !== 0 ? 0 : 1;
     case 'Select':

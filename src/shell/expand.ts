@@ -172,8 +172,8 @@ export async function expandToText(word: Word, expander: Expander): Promise<stri
 }
 
 /** A text in which quoted characters are escaped: patterns of case, [[ == ]], ${x#…}. */
-export async function expandToPattern(word: Word, expander: Expander): Promise<string> {
-  return (await piecesOf(word, expander)).map((one) => (one.quoted ? quotePattern(one.text) : one.text)).join('');
+export async function expandToPattern(word: Word, expander: Expander, quote = quotePattern): Promise<string> {
+  return (await piecesOf(word, expander)).map((one) => (one.quoted ? quote(one.text) : one.text)).join('');
 }
 
 interface Field {

@@ -1,5 +1,6 @@
 /** The C library's texts for failures, as coreutils and bash print them after a colon. */
 import { FileError, NetworkError, type FileErrorCode } from '#host';
+import { PatternError } from '#stdlib';
 
 const TEXTS: Readonly<Record<FileErrorCode, string>> = {
   ENOENT: 'No such file or directory',
@@ -22,9 +23,9 @@ export function fileErrorText(code: FileErrorCode): string {
   return TEXTS[code];
 }
 
-/** What a coreutils program prints after the last colon for a failed operation. Anything but a file or network error is a bug and is thrown on. */
+/** What a coreutils program prints after the last colon for a failed operation. Anything but a file, network or pattern error is a bug and is thrown on. */
 export function failureText(error: unknown): string {
   if (error instanceof FileError) return TEXTS[error.code];
-  if (error instanceof NetworkError) return error.message;
+  if (error instanceof NetworkError || error instanceof PatternError) return error.message;
   throw error;
 }

@@ -2,7 +2,7 @@
 import type { ParameterExpansionPart, ParameterOperation, Word, WordPart } from 'unbash';
 import { arithmeticValue, type ArithmeticScope } from './arithmetic.ts';
 import { ExpansionError } from './control-flow.ts';
-import { patternSource } from './pattern.ts';
+import { withPattern } from './pattern.ts';
 import type { Expander, Piece } from './running-shell.ts';
 import { elementsOf, nextIndexOf, setVariable, variableText } from './state.ts';
 
@@ -97,11 +97,23 @@ async function replaceIn(
   expander: Expander,
   words: WordExpansion,
 ): Promise<string> {
-  const source = patternSource(await words.pattern(operation.pattern, expander));
+  const pattern = await words.pattern(operation.pattern, expander);
   const replacement = await words.text(operation.replacement, expander);
-  if (source === '') return text;
-  const anchored = operation.operator === '/#' ? `^(?:${source})` : operation.operator === '/%' ? `(?:${source})$` : source;
-  return text.replace(new RegExp(anchored, operation.operator === '//' ? 'gu' : 'u'), () => replacement);
+  const { operator } = operation;
+  return withPattern(pattern, (glob) => {
+    if (operator === '/#' || operator === '/%') {
+      const length = (operator === '/#' ? glob.prefixLengths(text) : glob.suffixLengths(text)).at(-1);
+      if (length === undefined) return text;
+      return operator === '/#' ? replacement + text.slice(length) : text.slice(0, text.length - length) + replacement;
+    }
+    let [result, copied] = ['', 0];
+    for (const [start, end] of pattern === '' ? [] : glob.findAll(text)) {
+      result += text.slice(copied, start) + replacement;
+      copied = end;
+      if (operator !== '//') break;
+    }
+    return result + text.slice(copied);
+  });
 }
 
 async function removeFrom(
@@ -112,13 +124,10 @@ async function removeFrom(
 ): Promise<string> {
   const pattern = await words.pattern(operation.operand, expander);
   const { operator } = operation;
-  const fits = (part: string): boolean => new RegExp(`^(?:${patternSource(pattern)})$`, 'u').test(part);
-  const lengths = Array.from({ length: text.length + 1 }, (_, length) => (operator.length === 2 ? text.length - length : length));
-  for (const length of lengths) {
-    if (operator.startsWith('#') && fits(text.slice(0, length))) return text.slice(length);
-    if (operator.startsWith('%') && fits(text.slice(text.length - length))) return text.slice(0, text.length - length);
-  }
-  return text;
+  const isPrefix = operator.startsWith('#');
+  const lengths = withPattern(pattern, (glob) => (isPrefix ? glob.prefixLengths(text) : glob.suffixLengths(text)));
+  const length = lengths.at(operator.length === 2 ? -1 : 0) ?? 0;
+  return isPrefix ? text.slice(length) : text.slice(0, text.length - length);
 }
 
 async function changeCase(
@@ -128,11 +137,12 @@ async function changeCase(
   words: WordExpansion,
 ): Promise<string> {
   const pattern = operation.operand ? await words.pattern(operation.operand, expander) : '?';
-  const fits = new RegExp(`^(?:${patternSource(pattern === '' ? '?' : pattern)})$`, 'u');
-  const change = (char: string): string =>
-    !fits.test(char) ? char : operation.operator.startsWith('^') ? char.toUpperCase() : char.toLowerCase();
-  const chars = [...text];
-  return operation.operator.length === 2 ? chars.map(change).join('') : chars.map((char, at) => (at === 0 ? change(char) : char)).join('');
+  const { operator } = operation;
+  return withPattern(pattern || '?', (glob) => {
+    const change = (char: string): string =>
+      !glob.matches(char) ? char : operator.startsWith('^') ? char.toUpperCase() : char.toLowerCase();
+    return [...text].map((char, at) => (at === 0 || operator.length === 2 ? change(char) : char)).join('');
+  });
 }
 
 async function slice(

@@ -1,59 +1,21 @@
-/** Shell patterns (`*`, `?`, `[…]`, extended globs) as regular expressions, and pathname expansion over a file tree. */
+/** Shell patterns (`*`, `?`, `[…]`, extended globs) and pathname expansion over a file tree. */
 import { FileError, type Files } from '#host';
+import { compileGlob, PatternError, type Glob } from '#stdlib';
+import { ExpansionError } from './control-flow.ts';
 import { joinPath, resolvePath } from './paths.ts';
-import { readBracket } from './regular-expression.ts';
 
-const escapeLiteral = (char: string): string => (/[\\^$.*+?()[\]{}|/]/.test(char) ? `\\${char}` : char);
-/** Inside brackets a hyphen has a meaning as well; what has none must not be escaped. */
-const escapeInBrackets = (char: string): string => (/[\\^[\]-]/.test(char) ? `\\${char}` : char);
-
-/** A backslash in a pattern's brackets makes the next character itself. */
-const quotedInBrackets = (next: string | undefined): string | undefined => (next === undefined ? undefined : escapeInBrackets(next));
-
-function closingParenthesis(pattern: string, open: number): number {
-  let depth = 0;
-  for (let at = open; at < pattern.length; at++) {
-    if (pattern[at] === '\\') at++;
-    else if (pattern[at] === '(') depth++;
-    else if (pattern[at] === ')' && --depth === 0) return at;
+/** Applies a pattern in which a backslash quotes the next character. One that is too complex ends the command with an ExpansionError. */
+export function withPattern<T>(pattern: string, use: (glob: Glob) => T): T {
+  try {
+    return use(compileGlob(pattern, 'shell'));
+  } catch (error) {
+    throw error instanceof PatternError ? new ExpansionError(error.message) : error;
   }
-  return -1;
-}
-
-/** The source of a regular expression for a pattern in which a backslash makes the next character itself. `path`: `*` and `?` stop at slashes. */
-export function patternSource(pattern: string, options: { path?: boolean; shortest?: boolean } = {}): string {
-  const any = options.path ? '[^/]' : '[^]';
-  let source = '';
-  for (let at = 0; at < pattern.length; at++) {
-    const char = pattern[at]!;
-    if ('?*+@!'.includes(char) && pattern[at + 1] === '(') {
-      const end = closingParenthesis(pattern, at + 1);
-      if (end > 0) {
-        const inner = pattern
-          .slice(at + 2, end)
-          .split('|')
-          .map((part) => patternSource(part, options))
-          .join('|');
-        source += char === '!' ? `(?!(?:${inner})$)${any}*` : `(?:${inner})${char === '@' ? '' : char}`;
-        at = end;
-        continue;
-      }
-    }
-    if (char === '\\' && at + 1 < pattern.length) source += escapeLiteral(pattern[++at]!);
-    else if (char === '*') source += `${any}*${options.shortest ? '?' : ''}`;
-    else if (char === '?') source += any;
-    else if (char === '[') {
-      const bracket = readBracket(pattern, at, '!^', quotedInBrackets);
-      source += bracket?.text ?? '\\[';
-      if (bracket) at = bracket.end;
-    } else source += escapeLiteral(char);
-  }
-  return source;
 }
 
 /** Whether a whole text fits a pattern. */
 export function matchesPattern(text: string, pattern: string): boolean {
-  return new RegExp(`^(?:${patternSource(pattern)})$`, 'u').test(text);
+  return withPattern(pattern, (glob) => glob.matches(text));
 }
 
 /** Makes every character of a text stand for itself in a pattern. */
@@ -97,11 +59,11 @@ export function expandPathname(pattern: string, files: Files, cwd: string, finds
         continue;
       }
       if (files.stat(directory)?.kind !== 'directory') continue;
-      const fits = new RegExp(`^(?:${patternSource(part, { path: true })})$`, 'u');
-      for (const name of namesIn(files, directory)) {
+      const names = withPattern(part, (glob) => namesIn(files, directory).filter((name) => glob.matches(name)));
+      for (const name of names) {
         if (name.startsWith('.') && !part.startsWith('.') && !findsHidden) continue;
         const path = base === '' ? name : joinPath(base, name);
-        if (fits.test(name) && (isLast || files.stat(resolvePath(cwd, path))?.kind === 'directory')) next.push(path);
+        if (isLast || files.stat(resolvePath(cwd, path))?.kind === 'directory') next.push(path);
       }
     }
     found = next;

@@ -1,13 +1,14 @@
 /** The expressions of `test`, `[ … ]` and `[[ … ]]`. */
 import type { Files } from '#host';
+import { PatternError, type Match } from '#stdlib';
 import type { TestExpression } from 'unbash';
-import { ExpansionError } from './control-flow.ts';
+import { UsageError } from './applet.ts';
 import { wordsOf, type Words } from './dialect.ts';
 import { arithmeticValueOf, expandToPattern, expandToText } from './expand.ts';
 import type { RunningShell } from './running-shell.ts';
-import { matchesPattern, unquotePattern } from './pattern.ts';
+import { matchesPattern } from './pattern.ts';
 import { resolvePath } from './paths.ts';
-import { posixRegExp } from './regular-expression.ts';
+import { regexpsFor } from './regular-expression.ts';
 
 /** A malformed test: what is said after `[: `, exit code 2. */
 export class TestSyntaxError extends Error {
@@ -186,24 +187,33 @@ export function testScopeOf(shell: RunningShell): TestScope {
 }
 
 async function regexMatch(left: string, source: string, shell: RunningShell): Promise<boolean> {
-  let expression: RegExp;
+  let match: Match | undefined;
   try {
-    expression = new RegExp(posixRegExp(source, 'extended'));
+    match = (await regexpsFor(shell.host.process)).compile(source, { dialect: 'extended' }).find(left);
   } catch (error) {
-    if (error instanceof SyntaxError) throw new ExpansionError(`${source}: invalid regular expression`, 2);
-    throw error;
+    if (error instanceof UsageError) throw new TestSyntaxError(error.message);
+    throw error instanceof PatternError ? new TestSyntaxError(`invalid regular expression \`${source}': ${error.message}`) : error;
   }
-  const match = expression.exec(left);
   shell.state.variables.set('BASH_REMATCH', {
-    value: new Map((match ?? []).map((text, index) => [index, text ?? ''])),
+    value: new Map((match?.groups ?? []).map((text, index) => [index, text ?? ''])),
     exported: false,
     readonly: false,
   });
-  return match !== null;
+  return match !== undefined;
 }
 
-/** The value of [[ … ]]. */
-export async function evaluateTestCommand(node: TestExpression, shell: RunningShell): Promise<boolean> {
+/** The status of [[ … ]]: 2 for a malformed regular expression, after which the script goes on. */
+export async function testCommandStatus(node: TestExpression, shell: RunningShell): Promise<number> {
+  try {
+    return (await evaluateTestCommand(node, shell)) ? 0 : 1;
+  } catch (error) {
+    if (!(error instanceof TestSyntaxError)) throw error;
+    await shell.complain(`[[: ${error.message}`);
+    return 2;
+  }
+}
+
+async function evaluateTestCommand(node: TestExpression, shell: RunningShell): Promise<boolean> {
   switch (node.type) {
     case 'TestGroup':
       return evaluateTestCommand(node.expression, shell);
@@ -233,7 +243,6 @@ export async function evaluateTestCommand(node: TestExpression, shell: RunningSh
 }
 
 /** A regular expression's text: expansions count as source, quoted parts as themselves. */
-async function regexSource(word: Parameters<typeof expandToPattern>[0], shell: RunningShell): Promise<string> {
-  const pattern = await expandToPattern(word, shell);
-  return word.parts?.some((part) => part.type === 'DoubleQuoted' || part.type === 'SingleQuoted') ? pattern : unquotePattern(pattern);
+function regexSource(word: Parameters<typeof expandToPattern>[0], shell: RunningShell): Promise<string> {
+  return expandToPattern(word, shell, (quoted) => quoted.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
 }

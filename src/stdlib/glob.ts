@@ -230,7 +230,8 @@ export function compileGlob(source: string, dialect: GlobDialect = 'fnmatch'): G
   // A final star matches whatever is left, so the walk can stop before it.
   const beforeStar = parts.at(-1)?.type === 'star' ? parts.slice(0, -1) : undefined;
   return {
-    matches: (text) => (beforeStar ? new Walk(text, false).advance(beforeStar, [0]).length > 0 : lengths(text, false).at(-1) === text.length),
+    matches: (text) =>
+      beforeStar ? new Walk(text, false).advance(beforeStar, [0]).length > 0 : lengths(text, false).at(-1) === text.length,
     prefixLengths: (text) => lengths(text, false),
     suffixLengths: (text) => lengths(text, true),
     findAll: (text) => findAll(parts, text),

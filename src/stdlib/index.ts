@@ -14,6 +14,7 @@ export { DurationError, formatDuration, parseDuration, parseTimeSpan, tryParseDu
 export { errorMessage } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
 export { declareFlags, FlagError, parseFlags, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
+export { compileGlob, type Glob } from './glob.ts';
 export {
   cidrContains,
   ipv4Range,
@@ -26,6 +27,8 @@ export {
   isStrictSubnet,
   numberToIpv4,
 } from './ip.ts';
+export { PatternError } from './pattern-error.ts';
+export { loadRegexps, type Dialect, type Match, type Pattern, type PatternOptions, type Regexps } from './patterns.ts';
 export { quoteGo } from './quote.ts';
 export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';
 export { parseGoBool, StrconvError } from './strconv.ts';

@@ -90,6 +90,7 @@ export const packages: readonly PackageRule[] = [
   { name: '@xterm/addon-fit', rooms: ['ui'], why: 'the terminal fills its panel' },
   { name: 'diff', rooms: ['ui'], why: 'what an edit changes, line by line; loaded with the editor' },
   { name: 'fflate', rooms: ['ui'], why: 'progress has to fit into the 4,096 characters of SCORM 1.2; only in its launch page' },
+  { name: 're2js', rooms: ['stdlib'], why: 'regular expressions in linear time; loaded on first use' },
   { name: 'unbash', rooms: ['shell'], why: "the grammar of the shell's language" },
   { name: 'xstate', rooms: ['lifecycle'], why: 'lifecycles as data, the same for the cluster and for the diagram' },
   {

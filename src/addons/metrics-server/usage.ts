@@ -22,7 +22,8 @@ export interface Usage {
 const NANOS = 1e9;
 const KIBI = 1024;
 const sample = /^(container|node)_(cpu_usage_seconds_total|memory_working_set_bytes)(?:\{(.*)\})? ([\d.e+-]+)/;
-const label = (labels: string, name: string): string => new RegExp(`(?:^|,)${name}="([^"]*)"`).exec(labels)?.[1] ?? '';
+const label = (labels: string, name: string): string =>
+  [...labels.matchAll(/(?:^|,)(\w+)="([^"]*)"/g)].find(([, key]) => key === name)?.[2] ?? '';
 
 /** Reads a page of /metrics/resource. */
 export function readLook(page: string, atMs: number): Look {

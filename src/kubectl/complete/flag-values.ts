@@ -30,7 +30,7 @@ const FEW: Readonly<Record<string, readonly string[]>> = {
 
 /** The formats a command has: those its help tells. */
 const formatsOf = ({ help }: FlagSpec): string[] =>
-  [...OBJECT_FORMATS, ...TABLE_FORMATS].filter((format) => new RegExp(`\\b${format}\\b(?!-)`).test(help));
+  [...OBJECT_FORMATS, ...TABLE_FORMATS].filter((format) => help.split(/[^\w-]+/).includes(format));
 
 /** What may stand as the value of a flag; `args` are the words of the command so far. */
 export async function completeFlagValue(session: Session, spec: FlagSpec, typed: string, args: readonly string[]): Promise<Offer> {

@@ -146,7 +146,8 @@ export class Observer {
 
   /** Begins to follow the kinds that these expressions name. */
   follow(texts: readonly string[]): void {
-    for (const plural of RESOURCES.keys()) if (texts.some((text) => new RegExp(`\\b${plural}\\b`).test(text))) this.#lists.follow(plural);
+    const words = new Set(texts.flatMap((text) => text.split(/\W+/)));
+    for (const plural of RESOURCES.keys()) if (words.has(plural)) this.#lists.follow(plural);
   }
 
   /** A step begins: what was asked and done before counts no more, and what is now becomes `before`. */

@@ -1,5 +1,6 @@
 /** What the package repositories of the lab hold: the patches of Kubernetes 1.33 from pkgs.k8s.io, and of everything else what is installed. */
 import type { Files } from '#host';
+import { compileGlob } from '#stdlib';
 import { installedPackages, KUBERNETES_REVISION } from './database.ts';
 
 const NEWEST_PATCH = 14;
@@ -22,6 +23,6 @@ export const repositoryOf = (name: string): string =>
 
 /** The newest version that a pattern of `apt-get install NAME=PATTERN` means; `*` stands for anything. */
 export function versionMatching(versions: readonly string[], pattern: string): string | undefined {
-  const escaped = pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replaceAll('*', '.*');
-  return versions.find((version) => new RegExp(`^${escaped}$`).test(version));
+  const glob = compileGlob(pattern);
+  return versions.find((version) => glob.matches(version));
 }

@@ -56,7 +56,11 @@ const INITIAL: readonly InstalledPackage[] = [
   ).map(([name, version, about]) => ({ name, version, isHeld: false, about })),
 ];
 
-const field = (paragraph: string, name: string): string => new RegExp(`^${name}: (.*)$`, 'm').exec(paragraph)?.[1] ?? '';
+const field = (paragraph: string, name: string): string =>
+  paragraph
+    .split('\n')
+    .find((line) => line.startsWith(`${name}: `))
+    ?.slice(name.length + 2) ?? '';
 
 /** The installed packages by name. */
 export function installedPackages(files: Files): InstalledPackage[] {

@@ -1,5 +1,6 @@
 /** apt-mark, apt-cache and dpkg: holds, versions there are, and what is installed. */
 import type { Program } from '#host';
+import { compileGlob } from '#stdlib';
 import { availableVersions, repositoryOf } from './archive.ts';
 import { installedPackages, recordPackage, type InstalledPackage } from './database.ts';
 
@@ -80,8 +81,7 @@ function listing(packages: readonly InstalledPackage[]): string {
 /** dpkg -l [PATTERN], -s NAME, --get-selections. */
 export const dpkg: Program = async ({ argv, files, stdout, stderr }) => {
   const [action = '', ...names] = argv;
-  const matches = (name: string): boolean =>
-    names.length === 0 || names.some((pattern) => new RegExp(`^${pattern.replace(/[.+]/g, '\\$&').replaceAll('*', '.*')}$`).test(name));
+  const matches = (name: string): boolean => names.length === 0 || names.some((pattern) => compileGlob(pattern).matches(name));
   const found = installedPackages(files).filter(({ name }) => matches(name));
   if (names.length > 0 && found.length === 0) {
     await stderr.write(

@@ -53,7 +53,7 @@ export const modprobe: Program = async ({ argv, files, stderr }) => {
       await stderr.write(`modprobe: FATAL: Module ${name} not found in directory /lib/modules/6.8.0-60-generic\n`);
       return 1;
     }
-    const without = text.replace(new RegExp(`^${name} .*\n`, 'm'), '');
+    const without = text.replace(/^(\S+) .*\n/gm, (line, module) => (module === name ? '' : line));
     text = argv.includes('-r') ? without : without === text ? moduleLine(name) + text : text;
   }
   if (text !== present) files.write(MODULES, text);

@@ -1,5 +1,5 @@
 /** One client of a Redis server: authentication, transactions, subscriptions, and everything else by the table of commands. */
-import { commands, globPattern, type CommandContext } from './commands/index.ts';
+import { commands, globMatcher, type CommandContext } from './commands/index.ts';
 import { CommandError } from './database.ts';
 import { encodeReply, isError, OK, type Reply } from './resp.ts';
 import type { ServerState, Subscriber } from './server-state.ts';
@@ -57,7 +57,7 @@ function publish({ channels, patterns }: ServerState, channel: string, message: 
     reached++;
   }
   for (const [pattern, subscribers] of patterns) {
-    if (!globPattern(pattern).test(channel)) continue;
+    if (!globMatcher(pattern)(channel)) continue;
     for (const subscriber of subscribers) subscriber.send(encodeReply(['pmessage', pattern, channel, message]));
     reached += subscribers.size;
   }

@@ -58,7 +58,8 @@ function optionOf(process: Process, name: string): string | undefined {
   const directory = '/etc/mysql/conf.d';
   const names = process.files.stat(directory)?.kind === 'directory' ? process.files.list(directory) : [];
   const text = names.map((file) => textOf(process, `${directory}/${file}`)).join('\n');
-  return flagsOf(process.argv, name).get(name) ?? new RegExp(`^${name.replace('-', '[-_]')} *= *(\\S+)`, 'm').exec(text)?.[1];
+  const setting = [...text.matchAll(/^([\w-]+) *= *(\S+)/gm)].find(([, key]) => key!.replaceAll('_', '-') === name);
+  return flagsOf(process.argv, name).get(name) ?? setting?.[2];
 }
 
 async function start(process: Process, edition: Edition, version: string, directory: string): Promise<undefined> {

@@ -15,10 +15,11 @@ function targetOf(process: Process, valued: string, timeoutMs?: number) {
   const flags = flagsOf(process.argv, valued);
   const given = flags.get('d', 'dbname') ?? flags.operands[0] ?? '';
   const uri = partsOfUri(given.includes('://') ? given : given.includes('=') ? '' : `/${given}`);
-  const keyword = (name: string): string | undefined => new RegExp(`\\b${name}=(\\S+)`).exec(given)?.[1];
+  const keyword = (name: string): string | undefined => [...given.matchAll(/\b(\w+)=(\S+)/g)].find(([, key]) => key === name)?.[2];
   const host = uri.host ?? keyword('host') ?? flags.get('h', 'host') ?? env['PGHOST'] ?? '/var/run/postgresql';
   const port = Number(uri.port ?? keyword('port') ?? flags.get('p', 'port') ?? env['PGPORT']) || 5432;
-  const login = new RegExp(`^([^:\n]+):x:${process.credentials.uid}:`, 'm').exec(textOf(process, '/etc/passwd'))?.[1] ?? 'postgres';
+  const accounts = [...textOf(process, '/etc/passwd').matchAll(/^([^:\n]+):x:(\d+):/gm)];
+  const login = accounts.find(([, , uid]) => Number(uid) === process.credentials.uid)?.[1] ?? 'postgres';
   const user = uri.user ?? keyword('user') ?? flags.get('U', 'username') ?? flags.operands[1] ?? env['PGUSER'] ?? login;
   const session: SqlRequest = {
     user,

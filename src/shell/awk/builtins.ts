@@ -1,4 +1,5 @@
 /** awk's functions. */
+import type { Match } from '#stdlib';
 import type { RunningAwk } from './running-awk.ts';
 import type { Expression } from './syntax.ts';
 import { numberOf, textOf, type Value } from './values.ts';
@@ -30,14 +31,15 @@ export const isBuiltin = (name: string): boolean => name in simple || special.in
 
 async function substitute(run: RunningAwk, [pattern, replacement, target]: readonly Expression[], all: boolean): Promise<Value> {
   const where: Expression = target ?? { type: 'field', index: { type: 'number', value: 0 } };
-  const { source } = await run.pattern(pattern!);
+  const expression = await run.pattern(pattern!);
   const text = textOf(await run.value(where));
   const template = textOf(await run.value(replacement!));
   let count = 0;
-  const result = text.replace(new RegExp(source, all ? 'g' : ''), (match: string) => {
+  const replace = ({ groups }: Match): string => {
     count++;
-    return template.replace(/\\\\|\\&|&/g, (one) => (one === '&' ? match : one[1]!));
-  });
+    return template.replace(/\\\\|\\&|&/g, (one) => (one === '&' ? groups[0]! : one[1]!));
+  };
+  const result = expression.replace(text, replace, all ? Infinity : 1);
   if (count > 0) await run.assign(where, result);
   return count;
 }
@@ -46,8 +48,8 @@ async function split(run: RunningAwk, [text, array, separator]: readonly Express
   const { state } = run;
   const by =
     separator === undefined ? textOf(state.get('FS')) : separator.type === 'regex' ? separator.source : textOf(await run.value(separator));
-  const isRegex = separator?.type === 'regex' && separator.source.length === 1;
-  const parts = state.split(textOf(await run.value(text!)), isRegex ? `(?:${by})` : by);
+  const subject = textOf(await run.value(text!));
+  const parts = separator?.type === 'regex' ? state.splitByPattern(subject, by) : state.split(subject, by);
   const target = array?.type === 'variable' ? state.array(array.name) : new Map<string, Value>();
   target.clear();
   for (const [at, part] of parts.entries()) target.set(String(at + 1), state.inputText(part));
@@ -55,10 +57,10 @@ async function split(run: RunningAwk, [text, array, separator]: readonly Express
 }
 
 async function match(run: RunningAwk, [text, pattern]: readonly Expression[]): Promise<Value> {
-  const found = (await run.pattern(pattern!)).exec(textOf(await run.value(text!)));
-  run.state.set('RSTART', found ? found.index + 1 : 0);
-  run.state.set('RLENGTH', found ? found[0].length : -1);
-  return found ? found.index + 1 : 0;
+  const found = (await run.pattern(pattern!)).find(textOf(await run.value(text!)));
+  run.state.set('RSTART', found ? found.start + 1 : 0);
+  run.state.set('RLENGTH', found ? found.end - found.start : -1);
+  return found ? found.start + 1 : 0;
 }
 
 async function length(run: RunningAwk, [arg]: readonly Expression[]): Promise<Value> {

@@ -1,4 +1,5 @@
 /** Runs an awk program over records. */
+import type { Pattern } from '#stdlib';
 import { callBuiltin, isBuiltin } from './builtins.ts';
 import type { AwkWorld, RunningAwk } from './running-awk.ts';
 import type { AwkState } from './state.ts';
@@ -248,7 +249,7 @@ export class AwkRun implements RunningAwk {
   }
 
   /** The regular expression an operand means: itself, or the text of its value. */
-  async pattern(expression: Expression): Promise<RegExp> {
+  async pattern(expression: Expression): Promise<Pattern> {
     return this.state.regExp(expression.type === 'regex' ? expression.source : textOf(await this.value(expression)));
   }
 

@@ -1,4 +1,5 @@
 /** What awk's functions know of the program that calls them, and what both touch. */
+import type { Pattern } from '#stdlib';
 import type { Pace } from '../pace.ts';
 import type { AwkState } from './state.ts';
 import type { Expression } from './syntax.ts';
@@ -21,5 +22,5 @@ export interface RunningAwk {
   value(expression: Expression): Promise<Value>;
   assign(target: Expression, value: Value): Promise<void>;
   /** An expression as a regular expression. */
-  pattern(expression: Expression): Promise<RegExp>;
+  pattern(expression: Expression): Promise<Pattern>;
 }

@@ -1,6 +1,6 @@
 /** The variables, arrays and fields of a running awk program. */
+import type { Pattern } from '#stdlib';
 import { formatWithoutEscapes } from '../printf.ts';
-import { posixRegExp } from '../regular-expression.ts';
 import { InputText, numberOf, textOf, type Value } from './values.ts';
 
 type Slot = Value | Map<string, Value>;
@@ -21,9 +21,10 @@ export class AwkState {
     ['FILENAME', ''],
   ]);
   private readonly frames: Map<string, Slot>[] = [];
-  private readonly expressions = new Map<string, RegExp>();
   private record = '';
   private fields: string[] = [];
+
+  constructor(readonly regExp: (source: string) => Pattern) {}
 
   private scopeOf(name: string): Map<string, Slot> {
     const frame = this.frames.at(-1);
@@ -69,14 +70,6 @@ export class AwkState {
     return new InputText(text);
   }
 
-  regExp(source: string): RegExp {
-    const known = this.expressions.get(source);
-    if (known) return known;
-    const made = new RegExp(posixRegExp(source, 'extended'));
-    this.expressions.set(source, made);
-    return made;
-  }
-
   /** Splits as FS (or a separator of split) says. */
   split(text: string, separator: string): string[] {
     if (text === '') return [];
@@ -87,7 +80,20 @@ export class AwkState {
         .filter((word) => word !== '');
     if (separator === '') return [...text];
     if (separator.length === 1) return text.split(separator === '\\' ? '\\' : separator);
-    return text.split(new RegExp(posixRegExp(separator, 'extended').replace(/\((?!\?)/g, '(?:')));
+    return this.splitByPattern(text, separator);
+  }
+
+  /** Splits at each match of a regular expression that isn't empty. */
+  splitByPattern(text: string, source: string): string[] {
+    if (text === '' || source === '') return [...text];
+    const fields: string[] = [];
+    let from = 0;
+    for (const { start, end } of this.regExp(source).findAll(text)) {
+      if (end === start) continue;
+      fields.push(text.slice(from, start));
+      from = end;
+    }
+    return [...fields, text.slice(from)];
   }
 
   setRecord(text: string): void {

@@ -248,22 +248,29 @@ async function readRecord(shell: RunningShell, options: ReadOptions): Promise<{ 
 }
 
 function splitRecord(text: string, ifs: string, names: number): string[] {
-  const spaces = [...ifs].filter((char) => /\s/.test(char)).join('');
-  const others = [...ifs].filter((char) => !/\s/.test(char)).join('');
-  const escape = (chars: string): string => chars.replace(/[\\\]^-]/g, '\\$&');
-  const trim = spaces ? new RegExp(`^[${escape(spaces)}]+|[${escape(spaces)}]+$`, 'g') : undefined;
-  let rest = trim ? text.replace(trim, '') : text;
   if (ifs === '') return [text];
-  const separator = new RegExp(
-    others ? `[${escape(spaces)}]*[${escape(others)}][${escape(spaces)}]*${spaces ? `|[${escape(spaces)}]+` : ''}` : `[${escape(spaces)}]+`,
-  );
+  const isBlank = (at: number): boolean => at < text.length && ifs.includes(text[at]!) && /\s/.test(text[at]!);
+  let [at, end] = [0, text.length];
+  const skipBlanks = (): void => {
+    while (at < end && isBlank(at)) at++;
+  };
+  skipBlanks();
+  while (end > at && isBlank(end - 1)) end--;
   const fields: string[] = [];
-  while (fields.length < names - 1 && rest !== '') {
-    const match = separator.exec(rest);
-    if (!match) break;
-    fields.push(rest.slice(0, match.index));
-    rest = rest.slice(match.index + match[0].length);
+  let start = at;
+  while (fields.length < names - 1 && at < end) {
+    if (!ifs.includes(text[at]!)) {
+      at++;
+      continue;
+    }
+    fields.push(text.slice(start, at));
+    // Blanks around another separator belong to it.
+    skipBlanks();
+    if (at < end && ifs.includes(text[at]!)) at++;
+    skipBlanks();
+    start = at;
   }
+  const rest = text.slice(start, end);
   return rest === '' && fields.length > 0 ? fields : [...fields, rest];
 }
 

@@ -1,4 +1,5 @@
 /** Runs a filter: for one input it yields any number of results; where paths are asked for, each with the way to it. */
+import type { Regexps } from '#stdlib';
 import { changeAt, valueAt, type Path } from './paths.ts';
 import { JqSyntaxError, parseFilter, type Filter } from './syntax.ts';
 import { format, isFields, isTrue, JqError, operate, shown, textOf, typeOf, type Fields } from './values.ts';
@@ -29,6 +30,8 @@ export interface Scope {
   readonly inputs: { next(): unknown; readonly isEmpty: boolean };
   /** Steps that are left until the next result: filters run in one go, and one without end must not hold the machine. */
   readonly meter: { left: number };
+  /** Loaded only for a filter that names a function with regular expressions. */
+  readonly regexps?: Regexps | undefined;
 }
 
 /** The most steps between two results: less than a second. */

@@ -1,81 +1,99 @@
 /** jq's functions with regular expressions: test, match, capture, scan, split/2, sub, gsub. */
-import { results, type Builtin } from './evaluate.ts';
+import { PatternError, type Match, type Pattern } from '#stdlib';
+import { results, type Builtin, type Scope } from './evaluate.ts';
 import { JqError, shown, type Fields } from './values.ts';
 
 type Over = (compute: (value: unknown, ...args: unknown[]) => unknown) => Builtin;
 
-function compile(pattern: unknown, flags: unknown, always = ''): RegExp {
-  const [source, letters] = Array.isArray(pattern) ? (pattern as [unknown, unknown]) : [pattern, flags];
+/** Whether a filter may call one of these functions, so that the engine must be loaded before it runs. */
+export const usesRegexps = (filter: string): boolean => /\b(?:test|match|capture|scan|splits?|g?sub)\b/.test(filter);
+
+/** The matches of a pattern in a text. */
+interface Found {
+  readonly text: string;
+  readonly names: Pattern['names'];
+  readonly matches: readonly Match[];
+}
+
+function search({ regexps }: Scope, text: unknown, pattern: unknown, flags: unknown, always = ''): Found {
+  const [source, given] = Array.isArray(pattern) ? (pattern as [unknown, unknown]) : [pattern, flags];
+  if (typeof text !== 'string') throw new JqError(`${shown(text)} cannot be matched, as it is not a string`);
   if (typeof source !== 'string') throw new JqError(`${shown(source)} cannot be matched, as it is not a string`);
-  const given = typeof letters === 'string' ? letters : '';
-  const flagsText = [...new Set(`${always}${given.replace(/[^gisx]/g, '').replace('x', '')}u`)].join('');
+  const letters = given ?? '';
+  if (typeof letters !== 'string') throw new JqError(`${shown(letters)} is not a string`);
+  if (/[^gimnpslx]/.test(letters)) throw new JqError(`${letters} is not a valid modifier string`);
+  const has = (letter: string): boolean => (letters + always).includes(letter);
   try {
-    return new RegExp(source, flagsText);
+    const options = { ignoreCase: has('i'), freeSpacing: has('x'), dotAll: has('p') || has('m'), longest: has('l') };
+    const compiled = regexps!.compile(source, { dialect: 'oniguruma', ...options });
+    const matches: Match[] = [];
+    for (const match of compiled.findAll(text)) {
+      if (has('n') && match.start === match.end) continue;
+      matches.push(match);
+      if (!has('g')) break;
+    }
+    return { text, names: compiled.names, matches };
   } catch (error) {
-    if (error instanceof SyntaxError) throw new JqError(`${source} (at offset 0) is not a valid regex: ${error.message}`);
-    throw error;
+    throw error instanceof PatternError ? new JqError(`Regex failure: ${error.message}`) : error;
   }
 }
 
-function subject(value: unknown): string {
-  if (typeof value !== 'string') throw new JqError(`${shown(value)} cannot be matched, as it is not a string`);
-  return value;
-}
+const captured = (names: Pattern['names'], { groups }: Match): Fields =>
+  Object.fromEntries(names.flatMap((name, group) => (name === undefined ? [] : [[name, groups[group] ?? null]])));
 
-const captured = (match: RegExpMatchArray): Fields =>
-  Object.fromEntries(Object.entries(match.groups ?? {}).map(([name, text]) => [name, text ?? null]));
-
-function describe(match: RegExpMatchArray): Fields {
-  const names = Object.keys(match.groups ?? {});
-  return {
-    offset: match.index ?? 0,
-    length: match[0].length,
-    string: match[0],
-    captures: match.slice(1).map((text: string | undefined, at) => ({
-      offset: text === undefined ? -1 : (match.index ?? 0) + match[0].indexOf(text),
-      length: text?.length ?? 0,
-      string: text ?? null,
-      name: names[at] ?? null,
-    })),
+/** The objects that `match` returns. Their offsets and lengths count code points. */
+function describe({ text, names, matches }: Found): Fields[] {
+  const lengthOf = (part: string): number => [...part].length;
+  let [position, offset] = [0, 0];
+  const offsetAt = (target: number): number => {
+    offset += Math.sign(target - position) * lengthOf(text.substring(position, target));
+    position = target;
+    return offset;
   };
+  return matches.map(({ start, groups: [whole = '', ...groups], offsets }) => ({
+    offset: offsetAt(start),
+    length: lengthOf(whole),
+    string: whole,
+    captures: groups.map((group, at) => {
+      const name = names[at + 1] ?? null;
+      if (group === undefined) return { offset: -1, string: null, length: 0, name };
+      return { offset: offsetAt(offsets[2 * at + 2]!), length: lengthOf(group), string: group, name };
+    }),
+  }));
 }
 
-function matches(value: unknown, pattern: unknown, flags: unknown, all: boolean): RegExpMatchArray[] {
-  const expression = compile(pattern, flags, all ? 'g' : '');
-  if (expression.global) return [...subject(value).matchAll(expression)];
-  const match = expression.exec(subject(value));
-  return match ? [match] : [];
-}
+/** The texts before, between and after the matches. */
+const gapsOf = ({ text, matches }: Found): string[] =>
+  [...matches, undefined].map((match, at) => text.slice(matches[at - 1]?.end ?? 0, match?.start));
 
 /** sub and gsub: the replacement is a filter on the named captures. */
-const substitution = (all: boolean): Builtin =>
+const substitution = (always: string): Builtin =>
   function* ({ value }, [pattern, replacement, flags], scope) {
     for (const letters of flags ? results(flags, value, scope) : ['']) {
       for (const source of results(pattern!, value, scope)) {
-        let text = '';
-        let from = 0;
-        for (const match of matches(value, source, letters, all)) {
-          const [next] = results(replacement!, captured(match), scope);
+        const found = search(scope, value, source, letters, always);
+        const replacements = found.matches.map((match) => {
+          const [next] = results(replacement!, captured(found.names, match), scope);
           if (typeof next !== 'string') throw new JqError(`${shown(next)} cannot be added to a string`);
-          text += subject(value).slice(from, match.index) + next;
-          from = (match.index ?? 0) + match[0].length;
-        }
-        yield { value: text + subject(value).slice(from) };
+          return next;
+        });
+        yield { value: gapsOf(found).reduce((text, gap, at) => text + gap + (replacements[at] ?? ''), '') };
       }
     }
   };
 
 /** The functions by name and number of arguments. */
 export function regularFunctions(over: Over): readonly (readonly [string, Builtin])[] {
-  const each = (compute: (value: unknown, pattern: unknown, flags: unknown) => unknown[]): Builtin =>
+  const each = (outputs: (found: Found) => readonly unknown[], always = ''): Builtin =>
     function* (item, args, scope) {
-      for (const { value } of over(compute as (value: unknown, ...more: unknown[]) => unknown)(item, args, scope))
-        for (const one of value as unknown[]) yield { value: one };
+      const compute = over((value, pattern, flags) => outputs(search(scope, value, pattern, flags, always)));
+      for (const { value } of compute(item, args, scope)) for (const one of value as unknown[]) yield { value: one };
     };
-  const test = over((value, pattern, flags) => matches(value, pattern, flags, false).length > 0);
-  const match = each((value, pattern, flags) => matches(value, pattern, flags, false).map(describe));
-  const capture = each((value, pattern, flags) => matches(value, pattern, flags, false).map(captured));
-  const scan = each((value, pattern, flags) => matches(value, pattern, flags, true).map((one) => (one.length > 1 ? one.slice(1) : one[0])));
+  const test = each(({ matches }) => [matches.length > 0]);
+  const match = each(describe);
+  const capture = each(({ names, matches }) => matches.map((one) => captured(names, one)));
+  const scanned = ({ groups }: Match): unknown => (groups.length > 1 ? groups.slice(1).map((group) => group ?? null) : groups[0]);
+  const scan = each(({ matches }) => matches.map(scanned), 'g');
   return [
     ['test/1', test],
     ['test/2', test],
@@ -85,10 +103,10 @@ export function regularFunctions(over: Over): readonly (readonly [string, Builti
     ['capture/2', capture],
     ['scan/1', scan],
     ['scan/2', scan],
-    ['split/2', over((value, pattern, flags) => subject(value).split(compile(pattern, flags, 'g')))],
-    ['sub/2', substitution(false)],
-    ['sub/3', substitution(false)],
-    ['gsub/2', substitution(true)],
-    ['gsub/3', substitution(true)],
+    ['split/2', each((found) => [gapsOf(found)], 'g')],
+    ['sub/2', substitution('')],
+    ['sub/3', substitution('')],
+    ['gsub/2', substitution('g')],
+    ['gsub/3', substitution('g')],
   ];
 }

@@ -1,7 +1,9 @@
 /** awk: patterns and actions over records; -F, -v, -f. Left out: output pipes, system(), command getline. */
 import { readLines, type ByteWriter, type Process, type Program } from '#host';
+import { PatternError } from '#stdlib';
 import { applet, UsageError } from '../applet.ts';
 import { parseAwk } from '../awk/parse.ts';
+import { awkCompiler, compileLiterals } from '../awk/patterns.ts';
 import { AwkRun } from '../awk/run.ts';
 import type { AwkWorld } from '../awk/running-awk.ts';
 import { AwkState } from '../awk/state.ts';
@@ -11,6 +13,7 @@ import { failureText } from '../messages.ts';
 import { createPace, type Pace } from '../pace.ts';
 import { resolvePath } from '../paths.ts';
 import { readEscapes } from '../printf.ts';
+import { regexpsFor } from '../regular-expression.ts';
 
 /** Records of lines: one a line, or for RS="" one a paragraph. */
 async function* recordsOf(lines: AsyncGenerator<string>, separatorOf: () => string): AsyncGenerator<string> {
@@ -111,7 +114,8 @@ export const awk: Program = applet({ values: 'Fvf', stopAtOperand: true }, async
         .join('\n')
     : operands.shift();
   if (source === undefined) throw new UsageError('usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]', 2);
-  const state = new AwkState();
+  const compile = awkCompiler(await regexpsFor(process), process.isBusybox ?? false);
+  const state = new AwkState(compile);
   if (options.has('F')) state.set('FS', options.value('F') === 't' ? '\t' : readEscapes(options.value('F')!, true).text);
   for (const assignment of options.values('v')) {
     const equals = assignment.indexOf('=');
@@ -120,9 +124,10 @@ export const awk: Program = applet({ values: 'Fvf', stopAtOperand: true }, async
   const environment = state.array('ENVIRON');
   for (const [name, value] of Object.entries(process.env)) environment.set(name, state.inputText(value));
   try {
+    compileLiterals(source, compile);
     return await new AwkRun(parseAwk(source), state, new World(process, operands, state)).run();
   } catch (error) {
-    if (!(error instanceof AwkSyntaxError)) throw error;
+    if (!(error instanceof AwkSyntaxError || error instanceof PatternError)) throw error;
     throw new UsageError(error.message, 2);
   }
 });

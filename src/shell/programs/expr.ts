@@ -1,6 +1,8 @@
 /** expr: arithmetic, comparison and string matching of its words. */
 import type { Program } from '#host';
-import { posixRegExp } from '../regular-expression.ts';
+import { PatternError } from '#stdlib';
+import { UsageError, type Tool } from '../applet.ts';
+import { compileOrRefuse, regexpsFor } from '../regular-expression.ts';
 
 class ExprError extends Error {}
 
@@ -14,14 +16,20 @@ function whole(value: Value): bigint {
   return BigInt(value.replace(/^\+/, ''));
 }
 
-function match(text: Value, pattern: Value): Value {
-  const source = posixRegExp(pattern, 'basic');
-  const found = new RegExp(`^(?:${source})`).exec(text);
-  if (/\((?!\?)/.test(source)) return found?.[1] ?? '';
-  return String(found?.[0].length ?? 0);
+/** `text : pattern`. */
+type Matcher = (text: Value, pattern: Value) => Value;
+
+async function loadMatcher(process: Tool): Promise<Matcher> {
+  // Arithmetic in a loop must not pay for the engine.
+  const regexps = process.argv.some((word) => word === ':' || word === 'match') ? await regexpsFor(process) : undefined;
+  return (text, source) => {
+    const pattern = compileOrRefuse(process, regexps!, source, { dialect: 'basic', anchor: 'start' }, { exitCode: 2 });
+    const found = pattern.find(text);
+    return pattern.names.length > 1 ? (found?.groups[1] ?? '') : String(found?.end ?? 0);
+  };
 }
 
-function compute(operator: string, a: Value, b: Value): Value {
+function compute(operator: string, a: Value, b: Value, match: Matcher): Value {
   switch (operator) {
     case '|':
       return truth(a) ? a : truth(b) ? b : '0';
@@ -58,7 +66,7 @@ function compute(operator: string, a: Value, b: Value): Value {
 /** Operators from the weakest to the strongest. */
 const LEVELS: readonly (readonly string[])[] = [['|'], ['&'], ['=', '==', '!=', '<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%'], [':']];
 
-function evaluate(words: readonly string[]): Value {
+function evaluate(words: readonly string[], match: Matcher): Value {
   let at = 0;
   const next = (): string => {
     const word = words[at++];
@@ -90,7 +98,7 @@ function evaluate(words: readonly string[]): Value {
     let value = level(depth + 1);
     while (at < words.length && operators.includes(words[at]!)) {
       const operator = words[at++]!;
-      value = compute(operator, value, level(depth + 1));
+      value = compute(operator, value, level(depth + 1), match);
     }
     return value;
   };
@@ -103,11 +111,11 @@ function evaluate(words: readonly string[]): Value {
 export const expr: Program = async (process) => {
   try {
     if (process.argv.length === 0) throw new ExprError("missing operand\nTry 'expr --help' for more information.");
-    const value = evaluate(process.argv);
+    const value = evaluate(process.argv, await loadMatcher(process));
     await process.stdout.write(`${value}\n`);
     return truth(value) ? 0 : 1;
   } catch (error) {
-    if (!(error instanceof ExprError)) throw error;
+    if (!(error instanceof ExprError || error instanceof UsageError || error instanceof PatternError)) throw error;
     await process.stderr.write(`expr: ${error.message}\n`);
     return 2;
   }

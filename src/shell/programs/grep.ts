@@ -1,41 +1,40 @@
 /** grep: lines that fit a pattern; -E -F -G -P -v -i -n -c -o -l -L -A -B -C -q -r -w -x -s -h -H -m -e -f. */
 import type { ByteReader } from '#host';
+import { PatternError, type Pattern, type PatternOptions } from '#stdlib';
 import { applet, UsageError, wholeNumber, type GivenOptions, type Tool } from '../applet.ts';
 import { linesOf, MemoryExhausted, readText } from '../input.ts';
 import { createPace, pacedReader } from '../pace.ts';
 import { openForReading } from '../io.ts';
 import { failureText } from '../messages.ts';
 import { joinPath, resolvePath } from '../paths.ts';
-import { posixRegExp } from '../regular-expression.ts';
+import { compileOrRefuse, regexpsFor } from '../regular-expression.ts';
 
 interface Search {
-  readonly test: RegExp;
+  readonly test: Pattern;
   readonly options: GivenOptions;
   readonly before: number;
   readonly after: number;
   readonly max: number;
 }
 
-function buildSearch(options: GivenOptions, sources: readonly string[]): Search {
-  const syntax = options.has('F') ? 'fixed' : options.has('E') || options.has('P') ? 'extended' : 'basic';
-  const alternatives = sources.map((source) => posixRegExp(source, syntax));
-  let source = alternatives.map((one) => `(?:${one})`).join('|');
-  if (options.has('w')) source = `(?<![\\w])(?:${source})(?![\\w])`;
-  if (options.has('x')) source = `^(?:${source})$`;
+async function buildSearch(process: Tool, options: GivenOptions, sources: readonly string[]): Promise<Search> {
+  const syntax: PatternOptions = {
+    dialect: options.has('F') ? 'fixed' : options.has('P') ? 'pcre' : options.has('E') ? 'extended' : 'basic',
+    program: 'grep',
+    ignoreCase: options.has('i') || options.has('y'),
+    anchor: options.has('x') ? 'whole' : options.has('w') ? 'word' : undefined,
+  };
+  const test = compileOrRefuse(process, await regexpsFor(process), sources, syntax, { exitCode: 2 });
+  if (!process.isBusybox) for (const warning of test.warnings) await process.stderr.write(`grep: warning: ${warning}\n`);
   const context = (letter: string): number =>
     wholeNumber(options.value(letter) ?? options.value('C') ?? '0', 'invalid context length argument');
-  try {
-    return {
-      test: new RegExp(source, options.has('i') || options.has('y') ? 'gi' : 'g'),
-      options,
-      before: context('B'),
-      after: context('A'),
-      max: options.has('m') ? wholeNumber(options.value('m')!, 'invalid max count') : Infinity,
-    };
-  } catch (error) {
-    if (error instanceof SyntaxError) throw new UsageError('Invalid regular expression', 2);
-    throw error;
-  }
+  return {
+    test,
+    options,
+    before: context('B'),
+    after: context('A'),
+    max: options.has('m') ? wholeNumber(options.value('m')!, 'invalid max count') : Infinity,
+  };
 }
 
 /** Searches one input; gives whether a line was selected. */
@@ -54,7 +53,6 @@ async function searchIn(process: Tool, reader: ByteReader, prefix: string, name:
   };
   for await (const text of linesOf(reader)) {
     number++;
-    test.lastIndex = 0;
     if (test.test(text) === options.has('v')) {
       if (!quiet && afterLeft > 0) {
         afterLeft--;
@@ -68,8 +66,7 @@ async function searchIn(process: Tool, reader: ByteReader, prefix: string, name:
     count++;
     if (options.has('q')) return true;
     if (!quiet && options.has('o')) {
-      test.lastIndex = 0;
-      for (const match of text.matchAll(test)) if (match[0]) await print(number, ':', match[0]);
+      for (const { groups } of test.findAll(text)) if (groups[0]) await print(number, ':', groups[0]);
     } else if (!quiet) {
       for (const line of waiting.splice(0)) await print(line.number, '-', line.text);
       await print(number, ':', text);
@@ -101,7 +98,7 @@ async function run(process: Tool, options: GivenOptions): Promise<number> {
     }
     sources.push(...source.split('\n'));
   }
-  const search = buildSearch(options, sources);
+  const search = await buildSearch(process, options, sources);
   const recursive = options.has('r') || options.has('R');
   if (operands.length === 0) operands.push(recursive ? '.' : '-');
   const names = recursive ? operands.flatMap((operand) => filesBelow(process, operand)) : operands;
@@ -118,6 +115,8 @@ async function run(process: Tool, options: GivenOptions): Promise<number> {
     } catch (error) {
       if (error instanceof MemoryExhausted) throw error;
       failed = true;
+      if (error instanceof PatternError)
+        throw new UsageError(`${label}: ${options.has('P') ? "exceeded PCRE's backtracking limit" : error.message}`, 2);
       if (options.has('s')) continue;
       await process.stderr.write(`grep: ${name}: ${failureText(error)}\n`);
     }

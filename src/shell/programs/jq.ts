@@ -3,11 +3,13 @@ import { readAll, type Process, type Program } from '#host';
 import { openForReading } from '../io.ts';
 import { builtins } from '../jq/builtins.ts';
 import { baseScope, results, STEPS_MAX } from '../jq/evaluate.ts';
+import { usesRegexps } from '../jq/regular.ts';
 import { JqSyntaxError, parseFilter, type Filter } from '../jq/syntax.ts';
 import { isTrue, JqError, sortedKeys } from '../jq/values.ts';
 import { failureText } from '../messages.ts';
 import { createPace } from '../pace.ts';
 import { resolvePath } from '../paths.ts';
+import { regexpsFor } from '../regular-expression.ts';
 
 interface Options {
   readonly letters: ReadonlySet<string>;
@@ -112,7 +114,8 @@ function printed(value: unknown, { letters, indent }: Options): string {
 
 async function runFilter(process: Process, filter: Filter, options: Options, values: unknown[]): Promise<number> {
   const waiting = [...values];
-  const scope = baseScope(builtins, options.variables, {
+  const regexps = usesRegexps(options.filter) ? await regexpsFor(process) : undefined;
+  const base = baseScope(builtins, options.variables, {
     next() {
       if (waiting.length === 0) throw new JqError('No more inputs');
       return waiting.shift();
@@ -121,6 +124,7 @@ async function runFilter(process: Process, filter: Filter, options: Options, val
       return waiting.length === 0;
     },
   });
+  const scope = { ...base, regexps };
   const pace = createPace(process);
   let status = 0;
   let last: unknown;

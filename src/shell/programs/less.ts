@@ -1,10 +1,13 @@
 /** less and more: a text page by page on a terminal; without one (a pipe, a script) they pass it through like cat. */
 import { readAll, type Process } from '#host';
+import { PatternError, type Regexps } from '#stdlib';
 import { applet, forEachInput } from '../applet.ts';
+import { regexpsFor } from '../regular-expression.ts';
 import { withScreen, type Screen } from '../screen.ts';
 
 interface View {
   readonly lines: readonly string[];
+  readonly regexps: Regexps;
   top: number;
   search: string;
   message: string;
@@ -25,14 +28,20 @@ function draw(view: View, screen: Screen, prompt?: string): Promise<void> {
   return screen.draw([...filled, status], { row: screen.rows - 1, column: prompt?.length ?? (atEnd ? 5 : 1) });
 }
 
-/** Goes to the next line with the searched text; false where there is none. */
+/** Goes to the next line that matches the search. */
 function find(view: View, from: number, step: 1 | -1): void {
-  for (let at = from; at >= 0 && at < view.lines.length; at += step) {
-    if (!view.lines[at]!.includes(view.search)) continue;
-    view.top = at;
-    return;
+  try {
+    const pattern = view.regexps.compile(view.search, { dialect: 'extended' });
+    for (let at = from; at >= 0 && at < view.lines.length; at += step) {
+      if (!pattern.test(view.lines[at]!)) continue;
+      view.top = at;
+      return;
+    }
+    view.message = 'Pattern not found  (press RETURN)';
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    view.message = `${error.kind === 'syntax' ? 'Invalid pattern' : error.message}  (press RETURN)`;
   }
-  view.message = 'Pattern not found  (press RETURN)';
 }
 
 async function readSearch(view: View, screen: Screen): Promise<void> {
@@ -84,7 +93,7 @@ function movement(key: string, view: View, screen: Screen): number | undefined {
 async function page(process: Process, text: string): Promise<boolean> {
   const lines = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n').map((line) => line.replaceAll('\t', '        '));
   const done = await withScreen(process, async (screen) => {
-    const view: View = { lines, top: 0, search: '', message: '' };
+    const view: View = { lines, regexps: await regexpsFor(process), top: 0, search: '', message: '' };
     for (;;) {
       await draw(view, screen);
       const key = await screen.key();

@@ -103,8 +103,8 @@ const textAt = (block: Uint8Array, at: number, length: number): string => {
 };
 const numberAt = (block: Uint8Array, at: number, length: number): number => parseInt(textAt(block, at, length).trim() || '0', 8);
 
-/** The value of `key` in a pax header's records, each `length key=value` and a newline. */
-const paxValue = (records: string, key: string): string | undefined => new RegExp(`(?:^|\n)\\d+ ${key}=([^\n]*)`).exec(records)?.[1];
+/** The path in a pax header's records, each `length key=value` and a newline. */
+const paxPath = (records: string): string | undefined => /(?:^|\n)\d+ path=([^\n]*)/.exec(records)?.[1];
 
 /** The members of an archive. Throws UsageError for what is none. */
 export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntry> {
@@ -121,7 +121,7 @@ export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntr
     const content = padding.subarray(0, size);
     const type = textAt(header, 156, 1) || '0';
     if (type === 'L') longName = textAt(content, 0, size);
-    else if (type === 'x') longName = paxValue(new TextDecoder().decode(content), 'path') ?? longName;
+    else if (type === 'x') longName = paxPath(new TextDecoder().decode(content)) ?? longName;
     else if (type !== 'g') {
       const prefix = textAt(header, 345, 155);
       const name = longName ?? (prefix ? `${prefix}/${textAt(header, 0, 100)}` : textAt(header, 0, 100));

@@ -1,11 +1,13 @@
 /** vi and nano: editors on the whole terminal. vi is modal; nano types right away (Ctrl-O writes, Ctrl-X leaves). */
-import { FileError, type Process, type Program } from '#host';
+import type { Process, Program } from '#host';
+import { PatternError } from '#stdlib';
 import { failureText } from '../messages.ts';
 import { resolvePath } from '../paths.ts';
+import { regexpsFor } from '../regular-expression.ts';
 import { withScreen, type Screen } from '../screen.ts';
 import { Buffer } from '../vi/buffer.ts';
 import { Editor } from '../vi/editor.ts';
-import type { ExHost } from '../vi/ex.ts';
+import { patternMessage, type ExHost } from '../vi/ex.ts';
 import { motionOf } from '../vi/motion.ts';
 
 function readFile(process: Process, name: string): string {
@@ -43,7 +45,8 @@ function drawText(screen: Screen, buffer: Buffer, top: number, status: string, n
 }
 
 async function runVi(process: Process, screen: Screen, name: string): Promise<number> {
-  const host: ExHost = { name, write: (text, to) => writeFile(process, text, to), read: () => readFile(process, name) };
+  const regexps = await regexpsFor(process);
+  const host: ExHost = { name, regexps, write: (text, to) => writeFile(process, text, to), read: () => readFile(process, name) };
   const isNew = !process.files.stat(resolvePath(process.cwd, name));
   const editor = new Editor(readFile(process, name), host);
   editor.message = isNew ? `"${name}" [New]` : `"${name}" ${editor.buffer.lines.length}L`;
@@ -57,8 +60,8 @@ async function runVi(process: Process, screen: Screen, name: string): Promise<nu
     try {
       editor.key(key);
     } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      editor.message = `"${name}" E212: Can't open file for writing: ${failureText(error)}`;
+      editor.message =
+        error instanceof PatternError ? patternMessage(error) : `"${name}" E212: Can't open file for writing: ${failureText(error)}`;
     }
   }
   return editor.over;

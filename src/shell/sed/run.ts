@@ -1,4 +1,5 @@
 /** Runs sed's commands over lines: pattern space and hold space, jumps, ranges that stay open. */
+import { UsageError } from '../applet.ts';
 import type { Pace } from '../pace.ts';
 import type { Address, Command, Pattern } from './syntax.ts';
 
@@ -52,7 +53,7 @@ export class SedRun {
   private lineNumber = 0;
   private pattern = '';
   private hold = '';
-  private lastPattern: RegExp | undefined;
+  private lastPattern: Pattern;
   /** Commands whose range is open, and the line it ends at where that is known. */
   private readonly open = new Map<Command, number>();
   private after: string[] = [];
@@ -66,11 +67,10 @@ export class SedRun {
     private readonly pace: Pace,
   ) {}
 
-  private expression(pattern: Pattern): RegExp {
-    const expression = pattern ?? this.lastPattern ?? /(?:)/g;
-    this.lastPattern = expression;
-    expression.lastIndex = 0;
-    return expression;
+  private expression(pattern: Pattern): NonNullable<Pattern> {
+    this.lastPattern = pattern ?? this.lastPattern;
+    if (!this.lastPattern) throw new UsageError('-e expression #1, char 0: no previous regular expression');
+    return this.lastPattern;
   }
 
   private async fits(address: Address): Promise<boolean> {
@@ -117,20 +117,12 @@ export class SedRun {
   private substitute(command: Command): boolean {
     const expression = this.expression(command.pattern);
     let count = 0;
-    let changed = false;
-    let end = -1;
-    const text = this.pattern.replace(expression, (...found: unknown[]) => {
-      const offset = found.findIndex((part) => typeof part === 'number');
-      const groups = found.slice(0, offset) as (string | undefined)[];
-      // Nothing, right after a match, is no match of its own.
-      if (groups[0] === '' && found[offset] === end) return '';
-      end = (found[offset] as number) + groups[0]!.length;
-      count++;
-      if (count < command.nth || (count > command.nth && !command.isGlobal)) return groups[0]!;
-      changed = true;
-      return replaced(command, groups);
-    });
-    this.pattern = text;
+    this.pattern = expression.replace(
+      this.pattern,
+      ({ groups }) => (++count < command.nth ? groups[0]! : replaced(command, groups)),
+      command.isGlobal ? Infinity : command.nth,
+    );
+    const changed = count >= command.nth;
     this.hasSubstituted ||= changed;
     return changed;
   }

@@ -1,11 +1,22 @@
 /** sed's language as data: addresses, commands with their arguments, and the reader that makes them of a script. */
-import { posixRegExp } from '../regular-expression.ts';
+import { PatternError, type Pattern as Compiled, type Regexps } from '#stdlib';
 
 /** A script nobody can make sense of; `message` is GNU sed's after `-e expression #1, `. */
 export class SedSyntaxError extends Error {}
 
+/** A regular expression of the script is malformed. */
+export class SedPatternError extends SedSyntaxError {
+  constructor(
+    at: number,
+    readonly source: string,
+    readonly reason: string,
+  ) {
+    super(`char ${at}: ${reason}`);
+  }
+}
+
 /** A regular expression; undefined: the last one that was used. */
-export type Pattern = RegExp | undefined;
+export type Pattern = Compiled | undefined;
 
 /** Which lines a command is for. */
 export type Address =
@@ -84,6 +95,7 @@ class Reader {
   constructor(
     private readonly script: string,
     private readonly isExtended: boolean,
+    private readonly regexps: Regexps,
   ) {}
 
   fail(text: string): never {
@@ -101,13 +113,24 @@ class Reader {
     for (; this.at < this.script.length; this.at++) {
       const character = this.script[this.at]!;
       if (inBracket) {
+        const named = character === '[' ? /^\[:[a-z]+:\]/.exec(this.script.slice(this.at, this.at + 12))?.[0] : undefined;
+        if (named) {
+          text += named;
+          this.at += named.length - 1;
+          continue;
+        }
         if (character === ']') inBracket = false;
       } else if (character === delimiter) {
         this.at++;
         return text;
       } else if (character === '\\' && this.at + 1 < this.script.length) {
         const next = this.script[++this.at]!;
-        text += next === delimiter ? (isPattern && /[.*[\]^$+?(){}|]/.test(delimiter) ? `\\${next}` : next) : `\\${next}`;
+        text +=
+          next === delimiter
+            ? isPattern && (this.isExtended ? /[.*[\]^$+?(){}|]/ : /[.*[\]^$]/).test(delimiter)
+              ? `\\${next}`
+              : next
+            : `\\${next}`;
         continue;
       } else if (isPattern && character === '[' && /^\[\^?\]?[^\]]*\]/.test(this.script.slice(this.at))) {
         inBracket = true;
@@ -127,10 +150,12 @@ class Reader {
   private compile(source: string, flags = ''): Pattern {
     if (source === '') return undefined;
     try {
-      return new RegExp(posixRegExp(source, this.isExtended ? 'extended' : 'basic'), `gs${flags}`);
+      const dialect = this.isExtended ? 'extended' : 'basic';
+      return this.regexps.compile(source, { dialect, program: 'sed', ignoreCase: flags.includes('i'), multiline: flags.includes('m') });
     } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
-      return this.fail(/group|parenthesis/i.test(error.message) ? 'Unmatched ( or \\(' : 'Invalid preceding regular expression');
+      if (!(error instanceof PatternError)) throw error;
+      // GNU sed has read the separator after a command by the time it compiles the expression.
+      throw new SedPatternError(this.at + Number(/[;\n]/.test(this.script[this.at] ?? '')), source, error.message);
     }
   }
 
@@ -177,7 +202,7 @@ class Reader {
     }
     const pattern = this.compile(source, `${/[iI]/.test(flags) ? 'i' : ''}${/[mM]/.test(flags) ? 'm' : ''}`);
     const replacement = replacementOf(target);
-    const groups = pattern ? new RegExp(`${pattern.source}|`).exec('')!.length - 1 : 9;
+    const groups = pattern ? pattern.names.length - 1 : 9;
     const missing = replacement.find((part) => 'group' in part && part.group > groups);
     if (missing && 'group' in missing) this.fail(`invalid reference \\${missing.group} on \`s' command's RHS`);
     return {
@@ -282,8 +307,8 @@ class Reader {
 }
 
 /** The commands of a script. Throws SedSyntaxError. */
-export function parseSed(script: string, isExtended: boolean): Command[] {
-  const reader = new Reader(script, isExtended);
+export function parseSed(script: string, isExtended: boolean, regexps: Regexps): Command[] {
+  const reader = new Reader(script, isExtended, regexps);
   const commands: Command[] = [];
   const open: number[] = [];
   for (let command = reader.next(); command; command = reader.next()) {

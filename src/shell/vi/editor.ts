@@ -76,14 +76,14 @@ export class Editor {
     if (text) this.lastSearch = text;
     const { buffer } = this;
     const { lines } = buffer;
+    const pattern = this.host.regexps.compile(this.lastSearch, { dialect: 'vim' });
     for (let distance = 0; distance <= lines.length; distance++) {
       const row = (((buffer.row + step * distance) % lines.length) + lines.length) % lines.length;
       const line = lines[row]!;
-      const column =
-        step > 0
-          ? line.indexOf(this.lastSearch, distance === 0 ? buffer.column + 1 : 0)
-          : line.lastIndexOf(this.lastSearch, distance === 0 ? buffer.column - 1 : Infinity);
-      if (column < 0 || (distance === 0 && step < 0 && buffer.column === 0)) continue;
+      const isAhead = (start: number): boolean => distance > 0 || (start - buffer.column) * step > 0;
+      const starts = Array.from(pattern.findAll(line), ({ start }) => start).filter(isAhead);
+      const column = starts.at(step > 0 ? 0 : -1);
+      if (column === undefined) continue;
       this.go({ row, column });
       return;
     }

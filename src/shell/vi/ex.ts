@@ -1,10 +1,11 @@
 /** Commands after the colon: w, q, wq, x, e!, set, a line number, s, d, with a range before them. */
-import { posixRegExp } from '../regular-expression.ts';
+import type { Match, PatternError, Regexps } from '#stdlib';
 import type { Buffer } from './buffer.ts';
 
 /** What commands need of the world. */
 export interface ExHost {
   readonly name: string;
+  readonly regexps: Regexps;
   /** Writes the text; gives the message that tells of it. Throws FileError. */
   write(text: string, name: string): string;
   /** The file's text as it is now. */
@@ -35,21 +36,40 @@ function readRange(line: string, buffer: Buffer): { from: number; to: number; gi
   return { from: place(first), to: place(last), given: true, rest };
 }
 
-function substitute(buffer: Buffer, from: number, to: number, command: string): ExResult {
-  const delimiter = command[1]!;
-  const [, source = '', target = '', flags = ''] = command.split(new RegExp(`(?<!\\\\)\\${delimiter}`));
-  const pattern = new RegExp(posixRegExp(source, 'basic'), `${flags.includes('g') ? 'g' : ''}${flags.includes('i') ? 'i' : ''}`);
-  const replacement = target
-    .replaceAll('$', '$$$$')
-    .replace(/\\([1-9])/g, '$$$1')
-    .replace(/(?<!\\)&/g, '$$&')
-    .replace(/\\(.)/g, '$1');
+/** vim's words for the mistakes that glibc names. */
+const VIM_ERRORS: readonly (readonly [glibc: RegExp, vim: string])[] = [
+  [/^Unmatched \(/, 'E54: Unmatched \\('],
+  [/^Unmatched \)/, 'E55: Unmatched \\)'],
+  [/^Invalid back reference/, 'E65: Illegal back reference'],
+  [/^Invalid range end/, 'E944: Reverse range in character class'],
+  [/\\\{/, 'E554: Syntax error in \\{...}'],
+];
+
+/** The status line for a pattern that is malformed or too costly. */
+export function patternMessage({ kind, message }: PatternError): string {
+  if (kind !== 'syntax') return "E363: Pattern uses more memory than 'maxmempattern'";
+  return VIM_ERRORS.find(([glibc]) => glibc.test(message))?.[1] ?? `E383: Invalid search string: ${message}`;
+}
+
+/** Splits the arguments of `:s` at each delimiter that no backslash quotes. */
+function splitAtDelimiter(command: string, delimiter: string): string[] {
+  const parts = [''];
+  for (const [piece] of command.matchAll(/\\?[^]/g)) {
+    if (piece === delimiter) parts.push('');
+    else parts[parts.length - 1] += piece;
+  }
+  return parts;
+}
+
+function substitute(buffer: Buffer, from: number, to: number, command: string, regexps: Regexps): ExResult {
+  const [, source = '', target = '', flags = ''] = splitAtDelimiter(command, command[1]!);
+  const pattern = regexps.compile(source, { dialect: 'vim', ignoreCase: flags.includes('i') });
+  const replacement = ({ groups }: Match): string =>
+    target.replace(/&|\\(.)/g, (_, quoted: string = '0') => (/\d/.test(quoted) ? (groups[Number(quoted)] ?? '') : quoted));
   let count = 0;
   const lines = buffer.lines.slice(from, to + 1).map((line) => {
-    const changed = line.replace(pattern, replacement);
     if (pattern.test(line)) count++;
-    pattern.lastIndex = 0;
-    return changed;
+    return pattern.replace(line, replacement, flags.includes('g') ? Infinity : 1);
   });
   if (count === 0) return { message: `E486: Pattern not found: ${source}` };
   buffer.remember();
@@ -69,7 +89,7 @@ function setOption(words: string): ExResult {
   return numbered === undefined ? {} : { numbered };
 }
 
-/** Runs one command line. Errors of the file system are thrown on. */
+/** Runs one command line. Throws FileError and PatternError. */
 export function runEx(text: string, buffer: Buffer, host: ExHost): ExResult {
   const { from, to, given, rest } = readRange(text.trim(), buffer);
   if (rest === '') {
@@ -79,7 +99,7 @@ export function runEx(text: string, buffer: Buffer, host: ExHost): ExResult {
     }
     return {};
   }
-  if (/^s[^\w\s]/.test(rest)) return substitute(buffer, from, to, rest);
+  if (/^s[^\w\s]/.test(rest)) return substitute(buffer, from, to, rest, host.regexps);
   const [, name = '', bang, argument = ''] = /^([a-z]+)(!)?\s*(.*)$/.exec(rest) ?? [];
   const save = (): string => {
     const message = host.write(buffer.text, argument || host.name);

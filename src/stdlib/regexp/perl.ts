@@ -157,7 +157,8 @@ class PerlReader extends Cursor {
     const reference = this.match(/P=(\w+)\)/y);
     if (reference) return this.namedReference(reference[1]!);
     if (this.match(/[R&(|]|[-+]?\d|P>/y)) this.fail('unsupported');
-    const [, on = '', off = '', end] = this.match(/([imsx]*)(?:-([imsx]*))?([:)])/y) ?? this.fail(this.isDone ? 'openGroup' : 'groupOption');
+    const [, on = '', off = '', end] =
+      this.match(/([imsx]*)(?:-([imsx]*))?([:)])/y) ?? this.fail(this.isDone ? 'openGroup' : 'groupOption');
     const outerFlags = this.flags;
     this.flags = [...'imsx'].filter((flag) => (outerFlags + on).includes(flag) && !off.includes(flag)).join('');
     return end === ':' ? this.groupBody(depth, outerFlags) : undefined;

@@ -20,7 +20,8 @@ const FOLDED_RANGE_COST = 1_000;
 function estimateSize(source: string): number {
   const outer: number[] = [];
   let [size, last] = [0, 0];
-  const tokens = /\\Q[^]*?(?:\\E|$)|\\[xpP]\{\w*\}|\\[^]|\[\^?\]?(?:\[:\^?\w+:\]|\\[^]?|[^\]\\])*\]?|\((?:\?[\w-]*[:)]|\?P?<\w+>)?|\{(\d+)(?:,(\d*))?\}|[^]/g;
+  const tokens =
+    /\\Q[^]*?(?:\\E|$)|\\[xpP]\{\w*\}|\\[^]|\[\^?\]?(?:\[:\^?\w+:\]|\\[^]?|[^\]\\])*\]?|\((?:\?[\w-]*[:)]|\?P?<\w+>)?|\{(\d+)(?:,(\d*))?\}|[^]/g;
   for (const [token, from, to] of source.matchAll(tokens)) {
     if (token.startsWith('(')) {
       if (token.endsWith(')')) continue;

@@ -1,6 +1,7 @@
 /** What the verbs below `kubectl set` share: each object's pod spec is changed on a copy, and the difference sent as a patch. */
 import { createTwoWayMergePatch, deepCopy, StatusError, type JsonObject, type KubeObject } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
+import { compileGlob } from '#stdlib';
 import type { Invocation } from '../../command.ts';
 import { readDryRun } from '../../dry-run.ts';
 import { CommandError } from '../../errors.ts';
@@ -84,5 +85,5 @@ export async function changeEach(
 
 /** Whether a container is meant by -c, whose stars stand for anything. */
 export function isMeant(name: string, pattern: string): boolean {
-  return new RegExp(`^${pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replaceAll('*', '.*')}$`).test(name);
+  return compileGlob(pattern.replace(/[?[\\]/g, '\\$&')).matches(name);
 }

@@ -8,7 +8,7 @@ import { setCommands } from './sets.ts';
 import { stringCommands } from './strings.ts';
 
 export type { CommandContext } from './command.ts';
-export { globPattern } from './keys.ts';
+export { globMatcher } from './keys.ts';
 
 /** Commands by name in lower case. */
 export const commands: CommandTable = Object.freeze({

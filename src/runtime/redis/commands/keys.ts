@@ -1,19 +1,19 @@
 /** Commands on keys of any type. */
+import { compileGlob, PatternError, type Glob } from '#stdlib';
 import { CommandError } from '../database.ts';
 import { OK } from '../resp.ts';
 import { integer, read, syntaxError, write, type CommandContext, type CommandTable } from './command.ts';
 
 /** A glob of KEYS, SCAN and PSUBSCRIBE. */
-export function globPattern(glob: string): RegExp {
-  const source = glob.replace(
-    /\\(.)|\[([^\]]*)\]|([*?])|([^\w\s])/g,
-    (_whole, escaped: string, set: string, wild: string, other: string) => {
-      if (escaped !== undefined) return `\\${escaped}`;
-      if (set !== undefined) return `[${set.replace(/\\/g, '\\\\')}]`;
-      return wild === '*' ? '[^]*' : wild === '?' ? '[^]' : `\\${other}`;
-    },
-  );
-  return new RegExp(`^${source}$`);
+export function globMatcher(source: string): (text: string) => boolean {
+  let glob: Glob | undefined;
+  return (text) => {
+    try {
+      return (glob ??= compileGlob(source, 'redis')).matches(text);
+    } catch (error) {
+      throw error instanceof PatternError ? new CommandError(`ERR ${error.message}`) : error;
+    }
+  };
 }
 
 const count = (keys: readonly string[], test: (key: string) => boolean): number => keys.filter(test).length;
@@ -55,7 +55,7 @@ function scan({ db }: CommandContext, options: readonly string[]) {
   for (let at = 0; at < options.length; at += 2) {
     const [option, value] = [options[at]!.toUpperCase(), options[at + 1]];
     if (value === undefined) throw syntaxError();
-    if (option === 'MATCH') keys = keys.filter((key) => globPattern(value).test(key));
+    if (option === 'MATCH') keys = keys.filter(globMatcher(value));
     else if (option === 'TYPE') keys = keys.filter((key) => db.get(key)!.type === value);
     else if (option !== 'COUNT') throw syntaxError();
   }
@@ -69,7 +69,7 @@ export const keyCommands: CommandTable = {
   exists: read(-2, ({ db }, keys) => count(keys, (key) => db.get(key) !== undefined)),
   touch: read(-2, ({ db }, keys) => count(keys, (key) => db.get(key) !== undefined)),
   type: read(2, ({ db }, [key]) => ({ simple: db.get(key!)?.type ?? 'none' })),
-  keys: read(2, ({ db }, [glob]) => db.keys().filter((key) => globPattern(glob!).test(key))),
+  keys: read(2, ({ db }, [glob]) => db.keys().filter(globMatcher(glob!))),
   scan: read(-2, (context, [, ...options]) => scan(context, options)),
   dbsize: read(1, ({ db }) => db.keys().length),
   randomkey: read(1, ({ db }) => db.keys()[0] ?? null),

@@ -3,12 +3,12 @@ import { CommandError } from '../database.ts';
 import { OK } from '../resp.ts';
 import { infoText, type ServerState } from '../server-state.ts';
 import { read, syntaxError, type CommandContext, type CommandTable } from './command.ts';
-import { globPattern } from './keys.ts';
+import { globMatcher } from './keys.ts';
 
 function config({ server }: CommandContext, [verb, ...words]: readonly string[]) {
   switch (verb!.toUpperCase()) {
     case 'GET':
-      return [...server.config].filter(([name]) => words.some((glob) => globPattern(glob.toLowerCase()).test(name))).flat();
+      return [...server.config].filter(([name]) => words.some((glob) => globMatcher(glob.toLowerCase())(name))).flat();
     case 'SET':
       if (words.length < 2 || words.length % 2) throw new CommandError("ERR wrong number of arguments for 'config|set' command");
       for (let at = 0; at < words.length; at += 2) {
@@ -43,7 +43,7 @@ function client({ server }: CommandContext, [verb]: readonly string[]) {
 function pubsub({ server }: CommandContext, [verb, ...names]: readonly string[]) {
   switch (verb!.toUpperCase()) {
     case 'CHANNELS':
-      return [...server.channels.keys()].filter((name) => names[0] === undefined || globPattern(names[0]).test(name));
+      return [...server.channels.keys()].filter((name) => names[0] === undefined || globMatcher(names[0])(name));
     case 'NUMSUB':
       return names.flatMap((name) => [name, server.channels.get(name)?.size ?? 0]);
     case 'NUMPAT':

@@ -3,14 +3,16 @@
  * actions (-print, -print0, -printf, -ls, -delete, -exec, -prune, -quit), -maxdepth, -mindepth.
  */
 import type { FileStat, Program } from '#host';
+import type { Dialect, Regexps } from '#stdlib';
 import { UsageError, type Tool } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
 import { createPace, type Pace } from '../../pace.ts';
-import { matchesPattern } from '../../pattern.ts';
 import { baseName, directoryName, joinPath, resolvePath } from '../../paths.ts';
 import type { Programs } from '../../program.ts';
+import { compileOrRefuse, regexpsFor } from '../../regular-expression.ts';
 import { runProgram } from '../../launch.ts';
 import { modeText, ownerOf } from './attributes.ts';
+import { globTest, regexDialect } from './find-patterns.ts';
 
 /** One file that was found. */
 interface Found {
@@ -27,6 +29,8 @@ interface Search {
   readonly process: Tool;
   readonly programs: Programs;
   readonly pace: Pace;
+  /** Loaded only for an expression with -regex or -iregex. */
+  regexps?: Regexps;
   maxDepth: number;
   minDepth: number;
   /** Children come before their directory: -delete, -depth. */
@@ -78,6 +82,7 @@ function formatted(format: string, { path, absolute, stat, depth }: Found, proce
 /** Reads the expression, weakest operator first: -o, then -a, then !. */
 class ExpressionReader {
   private at = 0;
+  private dialect: Dialect | undefined;
   hasAction = false;
 
   constructor(
@@ -208,6 +213,14 @@ class ExpressionReader {
     }
   }
 
+  private regexTest(source: string, ignoreCase: boolean): Test {
+    const { process, regexps } = this.search;
+    const dialect = this.dialect ?? (process.isBusybox ? 'basic' : 'emacs');
+    const report = { prefix: `failed to compile regular expression '${source}': `, exitCode: 1 };
+    const pattern = compileOrRefuse(process, regexps!, source, { dialect, ignoreCase, anchor: 'whole' }, report);
+    return ({ path }) => pattern.test(path);
+  }
+
   private test(word: string): Test {
     const { process } = this.search;
     const ageTest = (unitMs: number): Test => {
@@ -216,21 +229,17 @@ class ExpressionReader {
     };
     switch (word) {
       case '-name':
-      case '-iname': {
-        const fold = (text: string): string => (word === '-iname' ? text.toLowerCase() : text);
-        const pattern = fold(this.value(word));
-        return ({ path }) => matchesPattern(fold(baseName(path)), pattern);
-      }
+      case '-iname':
       case '-path':
       case '-wholename':
-      case '-ipath': {
-        const pattern = this.value(word);
-        return ({ path }) => matchesPattern(path, pattern);
-      }
-      case '-regex': {
-        const expression = new RegExp(`^(?:${this.value(word)})$`);
-        return ({ path }) => expression.test(path);
-      }
+      case '-ipath':
+        return globTest(word, this.value(word));
+      case '-regex':
+      case '-iregex':
+        return this.regexTest(this.value(word), word === '-iregex');
+      case '-regextype':
+        this.dialect = regexDialect(this.value(word));
+        return () => true;
       case '-type': {
         const kinds = this.value(word)
           .split(',')
@@ -329,6 +338,7 @@ export const find =
       search.status = 1;
     };
     try {
+      if (words.includes('-regex') || words.includes('-iregex')) search.regexps = await regexpsFor(process);
       const reader = new ExpressionReader(first < 0 ? [] : words.slice(first), search);
       const given: Test = first < 0 ? () => true : reader.either();
       reader.finish();

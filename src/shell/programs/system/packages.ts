@@ -72,7 +72,9 @@ const isInstalled = (process: Tool, name: string): boolean =>
 
 /** A value of /etc/os-release. */
 const releaseValue = ({ files }: Tool, name: string): string | undefined =>
-  files.stat('/etc/os-release') ? new RegExp(`^${name}="?([^"\\n]*)`, 'm').exec(files.readText('/etc/os-release'))?.[1] : undefined;
+  files.stat('/etc/os-release')
+    ? [...files.readText('/etc/os-release').matchAll(/^(\w+)="?([^"\n]*)/gm)].find(([, key]) => key === name)?.[2]
+    : undefined;
 
 async function update(process: Tool): Promise<number> {
   if (!process.files.stat(LISTS)) note(process, LISTS, 'Origin: Debian\nSuite: stable\n');

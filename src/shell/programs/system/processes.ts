@@ -1,6 +1,8 @@
 /** ps, top, pgrep, pkill, pidof, killall, kill: over the processes of the container or the machine; without either a process sees itself. */
 import type { Process, ProcessInfo, Program, Signal } from '#host';
+import type { Pattern } from '#stdlib';
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
+import { compileOrRefuse, regexpsFor } from '../../regular-expression.ts';
 import { SIGNAL_NUMBERS } from '../../jobs.ts';
 import { nameOfId } from '../files/attributes.ts';
 import { clockText, memoryOf, upText } from './machine.ts';
@@ -218,9 +220,15 @@ export const kill: Program = async (process: Tool) => {
   }
 };
 
+/** Compiles the pattern of pgrep or pkill. Throws UsageError. */
+async function namePattern(process: Tool, source: string, isWhole: boolean): Promise<Pattern> {
+  const syntax = { dialect: 'extended', anchor: isWhole ? 'whole' : undefined } as const;
+  return compileOrRefuse(process, await regexpsFor(process), source, syntax, { prefix: 'regex error: ', exitCode: 2 });
+}
+
 /** Processes that fit a name or, with -f, a command line; never the one that looks. */
-function matching(process: Tool, pattern: string, options: GivenOptions): ProcessInfo[] {
-  const expression = new RegExp(options.has('x') ? `^(?:${pattern})$` : pattern);
+async function matching(process: Tool, pattern: string, options: GivenOptions): Promise<ProcessInfo[]> {
+  const expression = await namePattern(process, pattern, options.has('x'));
   return processesOf(process).filter((info) => info.pid !== process.pid && expression.test(options.has('f') ? commandOf(info) : info.name));
 }
 
@@ -228,7 +236,7 @@ function matching(process: Tool, pattern: string, options: GivenOptions): Proces
 export const pgrep = applet({ flags: 'flaxcno', values: 'uP' }, async (process, options) => {
   const [pattern] = options.operands;
   if (pattern === undefined) throw new MisuseError('no matching criteria specified', 2);
-  const found = matching(process, pattern, options);
+  const found = await matching(process, pattern, options);
   if (options.has('c')) await process.stdout.write(`${found.length}\n`);
   else
     await process.stdout.write(
@@ -248,9 +256,17 @@ const killing =
     const signal = takeSignal(process, left);
     let status = 0;
     for (const name of left) {
+      let pattern: Pattern | undefined;
+      try {
+        if (!isExact) pattern = await namePattern(process, name, words.includes('-x'));
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+        await process.stderr.write(`pkill: ${error.message}\n`);
+        return error.exitCode;
+      }
       const found = processesOf(process).filter((info) => {
         const text = isFull ? commandOf(info) : info.name;
-        return info.pid !== process.pid && (isExact ? text === name : new RegExp(name).test(text));
+        return info.pid !== process.pid && (pattern ? pattern.test(text) : text === name);
       });
       for (const { pid } of found) send(process, pid, signal);
       if (found.length > 0) continue;

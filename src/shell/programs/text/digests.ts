@@ -116,9 +116,9 @@ export const base64 = applet(
         return process.stdout.write(result.bytes);
       }
       const text = encodeBase64(bytes);
-      await process.stdout.write(
-        width === 0 ? text : (text.match(new RegExp(`.{1,${width}}`, 'g')) ?? []).map((line) => `${line}\n`).join(''),
-      );
+      let wrapped = '';
+      for (let at = 0; width > 0 && at < text.length; at += width) wrapped += `${text.slice(at, at + width)}\n`;
+      await process.stdout.write(width > 0 ? wrapped : text);
     });
     if (!isBad) return status;
     await process.stderr.write(process.isBusybox ? 'base64: truncated base64 input\n' : 'base64: invalid input\n');

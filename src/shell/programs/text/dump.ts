@@ -194,7 +194,7 @@ export const strings = applet({ flags: 'af', values: 'n', numberLetter: 'n' }, (
   const length = Number(options.value('n') ?? 4);
   return forEachInput(process, options.operands, async ({ reader }) => {
     const text = Array.from(await readBytes(reader), (byte) => String.fromCharCode(byte)).join('');
-    const runs = text.match(new RegExp(`[\\t -~]{${length},}`, 'g')) ?? [];
+    const runs = (text.match(/[\t -~]+/g) ?? []).filter((run) => run.length >= length);
     await process.stdout.write(runs.map((run) => `${run}\n`).join(''));
   });
 });

@@ -77,7 +77,7 @@ export const expand = applet({ flags: 'i', values: 't', long: { tabs: 't', initi
 /** unexpand: leading blanks (-a: all) to tabs. */
 export const unexpand = applet({ flags: 'af', values: 't' }, (process, options) => {
   const size = wholeNumber(options.value('t') ?? String(TAB), 'tab size contains invalid character(s)');
-  const runs = options.has('a') || options.has('t') ? new RegExp(`(?<=^(?:.{${size}})*.{0,${size - 1}})  +`, 'g') : /^ +/;
+  const runs = options.has('a') || options.has('t') ? / {2,}/g : /^ +/;
   return byLine(process, options.operands, (line) =>
     line.replace(runs, (blanks, at: number) => {
       const tabs = Math.floor((at + blanks.length) / size) - Math.floor(at / size);

@@ -5,8 +5,9 @@ import { linesOf, readText } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { createPace } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
+import { regexpsFor } from '../../regular-expression.ts';
 import { SedRun, type SedWorld } from '../../sed/run.ts';
-import { parseSed, SedSyntaxError, type Command } from '../../sed/syntax.ts';
+import { parseSed, SedPatternError, SedSyntaxError, type Command } from '../../sed/syntax.ts';
 
 const NEWLINE = 10;
 
@@ -92,9 +93,10 @@ async function scriptOf(process: Tool, options: GivenOptions, operands: string[]
     scripts.push(script);
   }
   try {
-    return parseSed(scripts.join('\n'), options.has('E') || options.has('r'));
+    return parseSed(scripts.join('\n'), options.has('E') || options.has('r'), await regexpsFor(process));
   } catch (error) {
     if (!(error instanceof SedSyntaxError)) throw error;
+    if (error instanceof SedPatternError && process.isBusybox) throw new UsageError(`bad regex '${error.source}': ${error.reason}`);
     throw new UsageError(
       process.isBusybox ? busyboxText(error.message) : `-e expression #1, ${error.message}`.replace(/^-e expression #1, can't/, "can't"),
     );

@@ -189,7 +189,12 @@ export const uniq = applet(
     const [input, output, extra] = options.operands;
     if (extra !== undefined) throw new MisuseError(`extra operand '${extra}'`);
     const key = (line: string): string => {
-      const fields = options.has('f') ? line.replace(new RegExp(`^(?:[ \\t]*[^ \\t]+){0,${Number(options.value('f'))}}`), '') : line;
+      const fields = options.has('f')
+        ? line
+            .split(/(?<=[^ \t])(?=[ \t])/)
+            .slice(Number(options.value('f')))
+            .join('')
+        : line;
       const from = Number(options.value('s') ?? 0);
       const text = fields.slice(from, options.has('w') ? from + Number(options.value('w')) : undefined);
       return options.has('i') ? text.toLowerCase() : text;

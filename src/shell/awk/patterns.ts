@@ -1,0 +1,40 @@
+/** Compiles awk's regular expressions, and reports a bad one in the words of mawk or busybox. */
+import { PatternError, type Pattern, type Regexps } from '#stdlib';
+import { UsageError } from '../applet.ts';
+import { tokenize } from './tokens.ts';
+
+/** Patterns that one run keeps; a program can build any number of them from its input. */
+const KEPT_MAX = 64;
+
+/** mawk's words for the mistakes that glibc names. */
+const MAWK_REASONS: readonly (readonly [glibc: RegExp, mawk: string])[] = [
+  [/^Unmatched \(/, "missing ')'"],
+  [/^Invalid preceding/, 'missing operand'],
+  [/^Unmatched \[|^Invalid (regular|character class|collation)/, 'bad class -- [], [^] or ['],
+];
+
+/** Returns a function that compiles a pattern. `where` is the place in mawk's message. It throws UsageError. */
+export function awkCompiler(regexps: Regexps, isBusybox: boolean): (source: string, where?: string) => Pattern {
+  const kept = new Map<string, Pattern>();
+  return (source, where = 'run time error') => {
+    if (kept.size > KEPT_MAX) kept.clear();
+    try {
+      if (!kept.has(source)) kept.set(source, regexps.compile(source, { dialect: 'awk' }));
+      return kept.get(source)!;
+    } catch (error) {
+      if (!(error instanceof PatternError)) throw error;
+      if (isBusybox) throw new UsageError(`bad regex '${source}': ${error.message}`, 2);
+      const reason = MAWK_REASONS.find(([glibc]) => glibc.test(error.message))?.[1] ?? error.message;
+      throw new UsageError(`${where}: regular expression compile failed (${reason})\n${source}`, 2);
+    }
+  };
+}
+
+/** Compiles each `/…/` of a program, so that a bad one stops it before it reads or writes anything. */
+export function compileLiterals(program: string, compile: ReturnType<typeof awkCompiler>): void {
+  let line = 1;
+  for (const { kind, text } of tokenize(program)) {
+    if (kind === 'newline') line++;
+    else if (kind === 'regex') compile(text, `line ${line}`);
+  }
+}
