@@ -1,6 +1,7 @@
 /** A machine in memory with a shell session on it, driven by its own virtual clock. */
 import { createMachine, createPipe, readAll, type Disk, type Machine, type Process, type Program } from '#host';
 import { busyboxPrograms, createShellSession, genericPrograms, shell, type ShellSession } from '#shell';
+import { loadRegexps } from '#stdlib';
 
 const emptyDisk = (): Disk => ({
   log: () => ({ append: () => Promise.resolve(), compactTo: () => Promise.resolve(), read: () => Promise.resolve([]) }),
@@ -85,6 +86,8 @@ export async function createWorkbench(
     return promise;
   };
   const process = await drive(started);
+  // Importing takes real time, which `drive` doesn't wait for.
+  await loadRegexps();
   const session = createShellSession(process, { programs: testPrograms(more) });
   const alone = (line: string, name: 'bash' | 'dash' | 'busybox' = 'bash'): Promise<Ran> => {
     const home = '/home/student';
