@@ -3,7 +3,6 @@
  * for what the server refused and RequestError where no answer came; repeats what the server asks to repeat (Retry-After).
  * Left out: protobuf, client-side rate limiting (the server's is enough).
  */
-import { collectionPath } from '#api';
 import { formatJson, type KubeList, type KubeObject, parseJson, type Status } from '#apimachinery';
 import {
   createHttpClient,
@@ -17,6 +16,7 @@ import {
   type HttpResponse,
   type Network,
 } from '#host';
+import { resourcePath } from './resource-path.ts';
 import { statusErrorOf } from './server-response.ts';
 import { resolveServer } from './server-address.ts';
 import { requestErrorOf } from './request-error.ts';
@@ -138,24 +138,6 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 /** How often client-go repeats a request that was answered with Retry-After. */
 const MAX_RETRIES = 10;
 
-/** The path of an object or collection below the API's root, with a query of the given parameters (undefined ones left out). */
-export function resourcePath(
-  resource: Resource,
-  namespace: string | undefined,
-  name?: string,
-  subresource?: string,
-  query: Readonly<Record<string, string | number | boolean | undefined>> = {},
-): string {
-  let path = collectionPath(resource, namespace);
-  if (name !== undefined) path += `/${encodeURIComponent(name)}`;
-  if (subresource) path += `/${subresource}`;
-  const parameters = Object.entries(query).filter(
-    (entry): entry is [string, string | number | boolean] => entry[1] !== undefined && entry[1] !== '' && entry[1] !== false,
-  );
-  if (!parameters.length) return path;
-  return `${path}?${parameters.map(([key, value]) => `${key}=${encodeURIComponent(String(value))}`).join('&')}`;
-}
-
 function encodeBody(body: unknown): BodyChunk | undefined {
   if (body === undefined) return undefined;
   return typeof body === 'string' || body instanceof Uint8Array ? body : formatJson(body);
@@ -258,7 +240,9 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
   };
 }
 
-const nameOf = (object: KubeObject): string => object.metadata.name;
+/** Objects come from JSON, so a name can be missing whatever its type says. It must not address the collection then. */
+const required = (name: string | undefined): string => name ?? '';
+const nameOf = (object: KubeObject): string => required(object.metadata.name);
 const limitsOf = ({ signal, timeoutMs, traceparent }: RequestOptions = {}): RequestOptions => ({
   ...(signal ? { signal } : {}),
   ...(timeoutMs === undefined ? {} : { timeoutMs }),
@@ -305,16 +289,16 @@ function jsonOf(wire: Wire, server: string): Json {
 
 function readVerbs(wire: Wire, json: Json, server: string): Pick<RestClient, 'get' | 'list' | 'watch'> {
   return {
-    get: (resource, name, namespace, get = {}) =>
+    get: async (resource, name, namespace, get = {}) =>
       json({
         method: 'GET',
-        path: resourcePath(resource as Resource, namespace, name, get.subresource, { resourceVersion: get.resourceVersion }),
+        path: resourcePath(resource, namespace, required(name), get.subresource, { resourceVersion: get.resourceVersion }),
         ...limitsOf(get),
       }),
-    list: (resource, list = {}) =>
+    list: async (resource, list = {}) =>
       json({
         method: 'GET',
-        path: resourcePath(resource as Resource, list.namespace, undefined, undefined, listQuery(list)),
+        path: resourcePath(resource, list.namespace, undefined, undefined, listQuery(list)),
         ...limitsOf(list),
       }),
     async watch(resource, watch = {}) {
@@ -324,7 +308,7 @@ function readVerbs(wire: Wire, json: Json, server: string): Pick<RestClient, 'ge
         allowWatchBookmarks: watch.allowWatchBookmarks,
         timeoutSeconds: watch.timeoutSeconds,
       };
-      const path = resourcePath(resource as Resource, watch.namespace, undefined, undefined, query);
+      const path = resourcePath(resource, watch.namespace, undefined, undefined, query);
       const response = await wire.request({ method: 'GET', path, ...limitsOf(watch) });
       if (response.status >= 400) throw statusErrorOf(response.status, await response.text(), 'GET', path);
       return decodeWatch(response, (error) => requestErrorOf(error, 'GET', server + path, server), watch.isTrimmed);
@@ -333,44 +317,44 @@ function readVerbs(wire: Wire, json: Json, server: string): Pick<RestClient, 'ge
 }
 
 function writeVerbs(json: Json): Pick<RestClient, 'create' | 'update' | 'updateStatus' | 'patch' | 'delete' | 'deleteCollection'> {
-  const put = <T extends KubeObject>(resource: Resource<T>, object: T, write: WriteOptions): Promise<T> =>
+  const put = async <T extends KubeObject>(resource: Resource<T>, object: T, write: WriteOptions): Promise<T> =>
     json<T>({
       method: 'PUT',
-      path: resourcePath(resource as Resource, object.metadata.namespace, nameOf(object), write.subresource, writeQuery(write)),
+      path: resourcePath(resource, object.metadata.namespace, nameOf(object), write.subresource, writeQuery(write)),
       body: object,
       ...limitsOf(write),
     });
   return {
-    create: (resource, object, write = {}) => {
+    create: async (resource, object, write = {}) => {
       const below = write.subresource ? nameOf(object) : undefined;
       return json({
         method: 'POST',
-        path: resourcePath(resource as Resource, object.metadata.namespace, below, write.subresource, writeQuery(write)),
+        path: resourcePath(resource, object.metadata.namespace, below, write.subresource, writeQuery(write)),
         body: object,
         ...limitsOf(write),
       });
     },
     update: (resource, object, write = {}) => put(resource, object, write),
     updateStatus: (resource, object, write = {}) => put(resource, object, { ...write, subresource: 'status' }),
-    patch: (resource, name, namespace, type, body, write = {}) =>
+    patch: async (resource, name, namespace, type, body, write = {}) =>
       json({
         method: 'PATCH',
-        path: resourcePath(resource as Resource, namespace, name, write.subresource, { ...writeQuery(write), force: write.force }),
+        path: resourcePath(resource, namespace, required(name), write.subresource, { ...writeQuery(write), force: write.force }),
         headers: [['content-type', PATCH_MEDIA_TYPES[type]]],
         body,
         ...limitsOf(write),
       }),
-    delete: (resource, name, namespace, deletion = {}) =>
+    delete: async (resource, name, namespace, deletion = {}) =>
       json({
         method: 'DELETE',
-        path: resourcePath(resource as Resource, namespace, name),
+        path: resourcePath(resource, namespace, required(name)),
         body: deleteBody(deletion),
         ...limitsOf(deletion),
       }),
     async deleteCollection(resource, deletion = {}) {
       await json({
         method: 'DELETE',
-        path: resourcePath(resource as Resource, deletion.namespace, undefined, undefined, listQuery(deletion)),
+        path: resourcePath(resource, deletion.namespace, undefined, undefined, listQuery(deletion)),
         body: deleteBody(deletion),
         ...limitsOf(deletion),
       });

@@ -3,6 +3,7 @@
  * restmapper with its short names and categories). Reads the aggregated documents; keeps them below ~/.kube/cache.
  */
 import { StatusError } from '#apimachinery';
+import { resourcePath } from '#client';
 import { FileError, type Process } from '#host';
 import { joinPath, resolvePath } from '#shell';
 import { CommandError } from './errors.ts';
@@ -244,17 +245,14 @@ export function goResource(resource: ApiResource): string {
   return `${resource.group}/${resource.version}, Resource=${resource.plural}`;
 }
 
-/** The path of a resource's collection or of one object. */
+/** The path of a resource's collection or of one object. Throws for an empty name, and for a name that is not one segment of a path. */
 export function pathOf(
   resource: Pick<ApiResource, 'group' | 'version' | 'plural' | 'scope'>,
   namespace: string | undefined,
   name?: string,
   subresource?: string,
 ): string {
-  const root = resource.group ? `/apis/${resource.group}/${resource.version}` : `/api/${resource.version}`;
-  const collection =
-    resource.scope === 'Namespaced' && namespace ? `${root}/namespaces/${namespace}/${resource.plural}` : `${root}/${resource.plural}`;
-  return [collection, ...(name === undefined ? [] : [encodeURIComponent(name)]), ...(subresource ? [subresource] : [])].join('/');
+  return resourcePath(resource, namespace, name, subresource);
 }
 
 /** Whether a failure is the server saying that it does not know something. */

@@ -1,46 +1,55 @@
 /** --dry-run and --validate, as every writing command reads them. */
 import { klogLine } from '#client';
+import { parseGoBool, StrconvError } from '#stdlib';
+import { type Command } from './command.ts';
+import { dryRunFlag, outputFlags } from './common-flags.ts';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
+import { objectPrinter } from './printers/output.ts';
 import type { Session } from './session.ts';
 
 /** Where a dry run ends: not at all, before the server, or on the server without storing. */
 export type DryRun = 'none' | 'client' | 'server';
 
-/** Reads --dry-run. Throws CommandError for other values. */
-function dryRunOf(flags: Flags): DryRun {
-  const value = flags.text('dry-run');
-  if (value === 'none' || value === 'client' || value === 'server') return value;
-  if (value === 'false' || value === '') return 'none';
-  if (value === 'true' || value === 'unchanged') {
-    throw new CommandError(
-      value === 'unchanged'
-        ? '--dry-run flag without a value was specified. A value must be set: "none", "server", or "client".'
-        : `Invalid dry-run value (${value}). Must be "none", "server", or "client".`,
-    );
+/** The boolean that an old script gives to a flag that now takes a word; undefined for any other value. */
+export function deprecatedBoolean(value: string): boolean | undefined {
+  try {
+    return parseGoBool(value);
+  } catch (error) {
+    if (error instanceof StrconvError) return undefined;
+    throw error;
   }
-  throw new CommandError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
 }
 
-/** What --dry-run means, its deprecated bare form included; says nothing of it. */
-export function dryRunMeant(flags: Flags): DryRun {
-  return flags.text('dry-run') === 'unchanged' ? 'client' : dryRunOf(flags);
+/** What --dry-run means, its deprecated forms included; `none` for a command without the flag. Throws CommandError for other values. */
+export function dryRunOf(flags: Flags): DryRun {
+  const value = flags.given('dry-run') ? flags.text('dry-run') : 'none';
+  if (value === 'none' || value === 'client' || value === 'server') return value;
+  const isOn = value === 'unchanged' || deprecatedBoolean(value);
+  if (isOn === undefined) throw new CommandError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
+  return isOn ? 'client' : 'none';
 }
 
-/** Warns of a deprecated boolean value, as kubectl does; gives what it means. */
-export async function readDryRun(session: Session, flags: Flags): Promise<DryRun> {
-  const value = flags.text('dry-run');
-  if (value === 'unchanged')
-    await session.err(
+/** Checks --dry-run, -o and --validate of a command that writes, so that a bad value stops it before its first request. */
+export async function checkWriteFlags(session: Session, flags: Flags, { flags: specs = [] }: Command): Promise<void> {
+  if (!specs.includes(dryRunFlag)) return;
+  const [dryRun, value] = [dryRunOf(flags), flags.text('dry-run')];
+  const warn = (line: number, what: string): Promise<void> =>
+    session.err(
       klogLine(
         'warning',
         session.nowMs(),
         session.process.pid,
-        'helpers.go:703',
-        '--dry-run is deprecated and can be replaced with --dry-run=client.',
+        `helpers.go:${line}`,
+        `${what} and can be replaced with --dry-run=${dryRun}.`,
       ),
     );
-  return dryRunMeant(flags);
+  if (value === 'unchanged') await warn(703, '--dry-run is deprecated');
+  else if (value !== dryRun) await warn(dryRun === 'client' ? 717 : 720, `--dry-run=${value} is deprecated (boolean value)`);
+  if (flags.on('local') && dryRun === 'server')
+    throw new CommandError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
+  fieldValidationOf(flags);
+  if (specs.includes(outputFlags[0]!) && flags.text('raw') === '') objectPrinter(session, flags, false);
 }
 
 /** What is written behind a result: ` (dry run)`, ` (server dry run)`. */
@@ -50,17 +59,10 @@ export function dryRunSuffix(dryRun: DryRun): string {
 
 /** fieldValidation of --validate. Throws CommandError for other values. */
 export function fieldValidationOf(flags: Flags): 'Strict' | 'Warn' | 'Ignore' {
-  switch (flags.text('validate')) {
-    case 'strict':
-    case 'true':
-    case '':
-      return 'Strict';
-    case 'warn':
-      return 'Warn';
-    case 'ignore':
-    case 'false':
-      return 'Ignore';
-    default:
-      throw new CommandError(`invalid - must be "strict" (or "true"), "warn", "ignore" (or "false")`);
-  }
+  const value = flags.text('validate');
+  const isStrict = value === '' || value === 'strict' || deprecatedBoolean(value);
+  if (isStrict) return 'Strict';
+  if (value === 'warn') return 'Warn';
+  if (value === 'ignore' || isStrict === false) return 'Ignore';
+  throw new CommandError(`invalid - validate option "${value}"; must be one of: strict (or true), warn, ignore (or false)`);
 }

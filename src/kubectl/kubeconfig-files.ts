@@ -8,7 +8,7 @@ import { toYaml } from './printers/yaml.ts';
 
 /** The files in order of precedence. */
 export function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
-  if (flags.given('kubeconfig')) return { paths: [resolvePath(process.cwd, flags.text('kubeconfig'))], explicit: true };
+  if (flags.text('kubeconfig') !== '') return { paths: [resolvePath(process.cwd, flags.text('kubeconfig'))], explicit: true };
   const list = (process.env.KUBECONFIG ?? '').split(':').filter((path) => path !== '');
   if (list.length > 0) return { paths: list.map((path) => resolvePath(process.cwd, path)), explicit: false };
   return { paths: [resolvePath(process.env.HOME ?? '/root', '.kube/config')], explicit: false };
@@ -102,10 +102,25 @@ export function overridesOf(flags: Flags): KubeconfigOverrides {
 const byName = <T extends { name: string }>(list: readonly T[] | null | undefined): T[] | null =>
   list?.length ? [...list].sort((a, b) => (a.name < b.name ? -1 : 1)) : null;
 
-/** Reads, changes and writes one kubeconfig file. */
-export function changeConfig(process: Process, flags: Flags, change: (config: Kubeconfig) => void): void {
+/** An entry of a kubeconfig. */
+export interface EntryName {
+  readonly section: 'clusters' | 'users' | 'contexts';
+  readonly name: string;
+}
+
+/** The file that a change goes to: the first one that has the entry, else the first one that exists. */
+export function fileToChange(process: Process, flags: Flags, entry?: EntryName): string {
   const { paths } = kubeconfigPaths(process, flags);
-  const path = paths.find((one) => process.files.stat(one)) ?? paths[0]!;
+  const present = paths.filter((path) => process.files.stat(path));
+  const hasEntry = (path: string): boolean =>
+    entry !== undefined &&
+    (parseKubeconfig(process.files.readText(path), path)[entry.section]?.some(({ name }) => name === entry.name) ?? false);
+  return present.find(hasEntry) ?? present[0] ?? paths[0]!;
+}
+
+/** Reads, changes and writes one kubeconfig file; see `fileToChange`. */
+export function changeConfig(process: Process, flags: Flags, change: (config: Kubeconfig) => void, entry?: EntryName): void {
+  const path = fileToChange(process, flags, entry);
   const config: Kubeconfig = process.files.stat(path) ? parseKubeconfig(process.files.readText(path), path) : {};
   change(config);
   const complete = {

@@ -4,6 +4,7 @@ import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { globalFlags } from './common-flags.ts';
 import { complete, COMPLETE_VERBS } from './complete/index.ts';
+import { checkWriteFlags } from './dry-run.ts';
 import { errorText, exitCodeOf, isToldError, PrintError, SilentExit } from './errors.ts';
 import { findCommand, takesValue, type Found } from './find-command.ts';
 import { FlagError, parseCommandFlags, type Flags, type FlagSpec } from './flags.ts';
@@ -69,6 +70,7 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   let exitCode = 1;
   try {
     if (parsed.flags.on('match-server-version')) await requireSameVersion(session);
+    await checkWriteFlags(session, parsed.flags, command);
     exitCode = (await command.run({ session, ...parsed, path, command })) ?? 0;
     if (exitCode === 0 && parsed.flags.on('warnings-as-errors') && session.warningCount > 0) {
       await process.stderr.write(`error: ${session.warningCount} warning${session.warningCount === 1 ? '' : 's'} received\n`);

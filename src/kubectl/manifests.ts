@@ -1,7 +1,8 @@
 /** Manifests: files, directories, standard input; several YAML or JSON documents each; lists flattened (kubectl's resource builder). */
-import type { KubeObject } from '#apimachinery';
+import { parseSelector, type KubeObject, type Selector } from '#apimachinery';
 import type { ByteReader } from '#host';
 import { joinPath, resolvePath } from '#shell';
+import { errorMessage } from '#stdlib';
 import { manifestText, parseManifest } from './documents.ts';
 import { CommandError } from './errors.ts';
 import { readUrl } from './documentation/read-url.ts';
@@ -80,8 +81,7 @@ export function hasFiles(flags: Flags): boolean {
 export const manifestsOf = (text: string, source: string): Manifest[] =>
   parseManifest(text, source).flatMap((value) => flatten(value, source));
 
-/** Every object of -f, in order. Throws CommandError. */
-export async function readManifests(session: Session, flags: Flags): Promise<Manifest[]> {
+async function readAllManifests(session: Session, flags: Flags): Promise<Manifest[]> {
   if (flags.text('kustomize') !== '') {
     if (flags.list('filename').length > 0) throw new CommandError('only one of -f or -k can be specified');
     const built = await buildKustomization(session.process, flags.text('kustomize'));
@@ -103,4 +103,16 @@ export async function readManifests(session: Session, flags: Flags): Promise<Man
       manifests.push(...manifestsOf(manifestText(session.process.files.readBytes(resolvePath(session.process.cwd, path))), path));
   }
   return manifests;
+}
+
+/** The objects of -f or -k that match -l, in order. Throws CommandError. */
+export async function readManifests(session: Session, flags: Flags): Promise<Manifest[]> {
+  const text = flags.text('selector');
+  let selector: Selector;
+  try {
+    selector = parseSelector(text);
+  } catch (error) {
+    throw new CommandError(`the provided selector "${text}" is not valid: ${errorMessage(error)}`);
+  }
+  return (await readAllManifests(session, flags)).filter(({ object }) => selector.matches(object.metadata.labels));
 }

@@ -3,7 +3,7 @@ import type { KubeObject } from '#apimachinery';
 import { allNamespacesFlag, defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, selectorFlags } from './common-flags.ts';
 import type { Command, Invocation } from './command.ts';
 import { pathOf, printedName } from './discovery.ts';
-import { dryRunSuffix, dryRunMeant } from './dry-run.ts';
+import { dryRunSuffix, dryRunOf } from './dry-run.ts';
 import { objectPrinter } from './printers/output.ts';
 import type { Info } from './targets.ts';
 
@@ -23,7 +23,7 @@ export async function sendPatch(
   subresource?: string,
 ): Promise<KubeObject> {
   const { session, flags } = invocation;
-  const dryRun = dryRunMeant(flags);
+  const dryRun = dryRunOf(flags);
   return session.json<KubeObject>({
     method: 'PATCH',
     path: pathOf(info.resource, info.namespace, info.name, subresource),
@@ -43,7 +43,7 @@ export async function report(
 ): Promise<void> {
   const { session, flags } = invocation;
   const printer = objectPrinter(session, flags, false);
-  const suffix = dryRunSuffix(dryRunMeant(flags));
+  const suffix = dryRunSuffix(dryRunOf(flags));
   await session.out(printer ? printer.text(object) : `${printedName(info.resource, info.name)} ${done}${suffix}\n`);
 }
 

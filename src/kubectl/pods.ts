@@ -1,6 +1,7 @@
 /** Finding the pod and container that logs, exec, attach and port-forward mean. */
 import { formatLabelSelector, type KubeObject, type LabelSelector } from '#apimachinery';
 import type { Pod } from '#api';
+import { resources } from '#client';
 import { pathOf, type ApiResource } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { Session } from './session.ts';
@@ -41,7 +42,7 @@ export async function podOf(session: Session, word: string): Promise<Pod> {
   if (!resource || (resource.plural === 'pods' && resource.group === ''))
     return session.json<Pod>({
       method: 'GET',
-      path: `/api/v1/namespaces/${session.namespace}/pods/${encodeURIComponent(name)}`,
+      path: pathOf(resources.pods, session.namespace, name),
       accept: 'application/json, */*',
     });
   const owner = await session.json<Owner>({ method: 'GET', path: pathOf(resource, session.namespace, name) });

@@ -1,6 +1,7 @@
 /** --raw: one request to a path of the API server, with the text of a file where there is one, and the answer as it comes. */
 import { header } from '#host';
 import type { Invocation } from './command.ts';
+import { dryRunOf } from './dry-run.ts';
 import { CommandError } from './errors.ts';
 import { manifestBytes } from './manifests.ts';
 
@@ -35,8 +36,13 @@ export async function sendRaw({ session, flags }: Invocation, method: 'POST' | '
     throw new CommandError('--raw can only use a single local file or stdin');
   if (flags.on('recursive')) throw new CommandError('--raw and --recursive are mutually exclusive');
   if (flags.text('selector') !== '') throw new CommandError('--raw and --selector (-l) are mutually exclusive');
+  if (flags.on('interactive')) throw new CommandError('--interactive can not be used with --raw');
+  // The real kubectl ignores --dry-run here and sends the request.
+  if (dryRunOf(flags) !== 'none') throw new CommandError('--raw and --dry-run are mutually exclusive');
+  const target = flags.text('raw');
+  if (!/^(\/|https?:)/.test(target)) throw new CommandError(`--raw must be a valid URL path: parse "${target}": invalid URI for request`);
   const [path] = paths;
   const body = path === undefined ? {} : { body: await manifestBytes(session, path), contentType: 'application/json' };
-  const response = await session.send({ method, path: flags.text('raw'), accept: 'application/json, */*', ...body });
+  const response = await session.send({ method, path: target, accept: 'application/json, */*', ...body });
   await session.out(await response.text());
 }

@@ -145,7 +145,7 @@ export function openSession(process: Process, flags: Flags, program?: Program): 
     get namespace() {
       return connect().config.namespace || 'default';
     },
-    namespaceGiven: flags.given('namespace'),
+    namespaceGiven: flags.text('namespace') !== '',
     discovery: createDiscovery(() => session),
     cacheDirectory: flags.text('cache-dir'),
     async send(request) {

@@ -1,8 +1,9 @@
 /** What a command works on: words (`pods`, `pod/web`, `deploy,svc web`), files, selectors — client-go's resource builder. */
 import { failure, StatusError, type KubeObject } from '#apimachinery';
 import { apiVersionOfResource, goResource, isNotFound, pathOf, type ApiResource } from './discovery.ts';
-import { CommandError, ErrorList, WrappedError } from './errors.ts';
+import { CommandError, ErrorList } from './errors.ts';
 import type { Invocation } from './command.ts';
+import { type Flags } from './flags.ts';
 import { hasFiles, readManifests } from './manifests.ts';
 import type { Session } from './session.ts';
 
@@ -34,6 +35,8 @@ export interface TargetOptions {
   readonly allowCollections: boolean;
   /** What is said when nothing was given. */
   readonly missing?: string;
+  /** Whether --all is a selector, which rules out names (delete). Other verbs let the names win. */
+  readonly selectsAll?: boolean;
 }
 
 /** The resource of a file's object. Throws CommandError where the server has none. */
@@ -58,11 +61,33 @@ export function namespaceOfObject(session: Session, resource: ApiResource, objec
   return own || session.namespace;
 }
 
+/** The name of a file's object. A missing name is an empty one, which no request accepts; it never means the collection. */
+export const nameInFile = ({ metadata }: { readonly metadata: { readonly name?: string | number | null } }): string =>
+  String(metadata.name ?? '');
+
+/** Whether -l or --field-selector selects anything. A selector of nothing but spaces is no selector. */
+export const hasSelector = (flags: Flags): boolean => `${flags.text('selector')}${flags.text('field-selector')}`.trim() !== '';
+
+/** Throws CommandError if --all is combined with a selector. */
+export function refuseAllWithSelector(flags: Flags): void {
+  for (const selector of ['selector', 'field-selector'])
+    if (flags.on('all') && flags.text(selector)) throw new CommandError(`cannot set --all and --${selector} at the same time`);
+}
+
+/** The first word that names a resource although a change (`key=value`, `key-`) came before it. */
+export function wordAfterChanges(words: readonly string[], isChange: (word: string, at: number) => boolean): string | undefined {
+  const first = words.findIndex(isChange);
+  return first < 0 ? undefined : words.find((word, at) => at > first && !isChange(word, at));
+}
+
+/** The error for `pod/` and `/web`. */
+export const SLASH_INCOMPLETE = 'arguments in resource/name form must have a single resource and name';
+
 async function fileTargets({ session, flags }: Invocation): Promise<Target[]> {
   const targets: Target[] = [];
   for (const { object, source } of await readManifests(session, flags)) {
     const resource = await resourceOfObject(session, object, source);
-    targets.push({ resource, namespace: namespaceOfObject(session, resource, object), name: object.metadata.name, object, source });
+    targets.push({ resource, namespace: namespaceOfObject(session, resource, object), name: nameInFile(object), object, source });
   }
   return targets;
 }
@@ -82,6 +107,8 @@ export async function readTargets(invocation: Invocation, options: TargetOptions
   const allNamespaces = flags.on('all-namespaces');
   const namespaceOf = (resource: ApiResource): string | undefined =>
     resource.scope === 'Cluster' || allNamespaces ? undefined : session.namespace;
+  const isSelected = hasSelector(flags) || options.selectsAll === true;
+  if (words.length === 0 && isSelected) throw new CommandError('at least one resource must be specified to use a selector');
   if (words.length === 0)
     throw new CommandError(
       options.missing ??
@@ -91,12 +118,13 @@ export async function readTargets(invocation: Invocation, options: TargetOptions
     throw new CommandError('a resource cannot be retrieved by name across all namespaces');
   };
   if (words.some((word) => word.includes('/'))) {
+    if (isSelected) throw new CommandError('selectors and the all flag cannot be used when passing resource/name arguments');
     const targets: Target[] = [];
     for (const word of words) {
       if (!word.includes('/')) throw new CommandError(SLASH_MIXED);
       const [type = '', name = '', ...more] = word.split('/');
       if (more.length > 0) throw new CommandError(`arguments in resource/name form may not have more than one slash`);
-      if (type === '' || name === '') throw new CommandError(`arguments in resource/name form must have a single resource and name`);
+      if (type === '' || name === '' || type.includes(',')) throw new CommandError(SLASH_INCOMPLETE);
       const resource = await session.discovery.resourceOf(type);
       if (allNamespaces && resource.scope === 'Namespaced') refuseAcross();
       targets.push({ resource, namespace: namespaceOf(resource), name });
@@ -109,13 +137,14 @@ export async function readTargets(invocation: Invocation, options: TargetOptions
     const members = await session.discovery.category(type);
     resources.push(...(members.length > 0 ? members : [await session.discovery.resourceOf(type)]));
   }
+  if (resources.length === 0) throw new CommandError(`the server doesn't have a resource type ""`);
   if (names.length > 0) {
-    if (flags.text('selector') || flags.text('field-selector'))
-      throw new CommandError('name cannot be provided when a selector is specified');
+    if (types.includes(',') && names.includes('')) throw new CommandError(SLASH_INCOMPLETE);
+    if (isSelected) throw new CommandError('name cannot be provided when a selector is specified');
     if (allNamespaces && resources.some(({ scope }) => scope === 'Namespaced')) refuseAcross();
     return resources.flatMap((resource) => names.map((name) => ({ resource, namespace: namespaceOf(resource), name })));
   }
-  if (!options.allowCollections && !flags.text('selector') && !flags.text('field-selector') && !flags.on('all'))
+  if (!options.allowCollections && !isSelected && !flags.on('all'))
     throw new CommandError('resource(s) were provided, but no name was specified');
   return resources.map((resource) => ({ resource, namespace: namespaceOf(resource), name: undefined }));
 }
@@ -175,20 +204,15 @@ export async function listObjects(
 }
 
 /** The object of a named target as the server has it. */
-export function getObject(session: Session, target: Target, subresource = ''): Promise<KubeObject> {
-  if (!target.name)
-    throw new WrappedError(
-      `error when retrieving current configuration of:\nResource: "${goResource(target.resource)}", GroupVersionKind: "${target.resource.group}/${target.resource.version}, Kind=${target.resource.kind}"\nName: "", Namespace: "${target.namespace ?? ''}"\nfrom server for: "${target.source ?? ''}"`,
-      new Error('resource name may not be empty'),
-    );
-  const path = pathOf(target.resource, target.namespace, target.name, subresource || undefined);
+export async function getObject(session: Session, target: Target, subresource = ''): Promise<KubeObject> {
+  const path = pathOf(target.resource, target.namespace, target.name ?? '', subresource || undefined);
   return session.json<KubeObject>({ method: 'GET', path }).catch((error: unknown) => namespaceOrItself(session, target, error));
 }
 
 /** Of an object that is not found, its namespace may be what is missing: then that is told. */
 export async function namespaceOrItself(session: Session, { namespace }: Target, error: unknown): Promise<never> {
   if (isNotFound(error) && namespace && namespace !== 'default')
-    await session.json({ method: 'GET', path: `/api/v1/namespaces/${namespace}` });
+    await session.json({ method: 'GET', path: `/api/v1/namespaces/${encodeURIComponent(namespace)}` });
   throw error;
 }
 

@@ -1,16 +1,18 @@
 /** kubectl apply view-last-applied, set-last-applied and edit-last-applied. */
 import { type KubeObject, parseJson } from '#apimachinery';
+import { dryRunOf } from '../dry-run.ts';
 import { CommandError } from '../errors.ts';
-import { defineFlag, dryRunFlag, filenameFlags } from '../common-flags.ts';
+import { defineFlag, dryRunFlag, filenameFlags, outputFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { goResource, pathOf, printedName } from '../discovery.ts';
 import { editUntilSaved, type Attempt } from '../editor.ts';
+import { PATCH_TYPES, report, sendPatch } from '../patches.ts';
 import { hasDecodableMetadata } from './edit.ts';
 import { LAST_APPLIED, lastAppliedText } from '../last-applied.ts';
 import { parseDocuments } from '../documents.ts';
 import { toJson } from '../printers/json.ts';
 import { toYaml } from '../printers/yaml.ts';
-import { fetchInfos, readTargets, throwCollected, type Info } from '../targets.ts';
+import { fetchInfos, getObject, readTargets, throwCollected, type Info, type Target } from '../targets.ts';
 
 async function view(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
@@ -29,23 +31,23 @@ async function view(invocation: Invocation): Promise<void> {
 
 async function set(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
-  for (const target of await readTargets(invocation, { allowCollections: false })) {
-    const live = await session.json<{ metadata: { annotations?: Record<string, string> } }>({
-      method: 'GET',
-      path: pathOf(target.resource, target.namespace, target.name),
-    });
+  const dryRun = dryRunOf(flags);
+  // Only files count, and every object is checked before the first one is changed.
+  const targets = await readTargets(invocation, { words: [], allowCollections: false });
+  const found: [Target, KubeObject][] = [];
+  for (const target of targets) {
+    const live = await getObject(session, target);
     if (live.metadata.annotations?.[LAST_APPLIED] === undefined && !flags.on('create-annotation')) {
       throw new CommandError(
-        `no last-applied-configuration annotation found on resource: ${target.name ?? ''}, to create the annotation, run the command with --create-annotation (${goResource(target.resource)})`,
+        `no last-applied-configuration annotation found on resource: ${live.metadata.name}, to create the annotation, run the command with --create-annotation (${goResource(target.resource)})`,
       );
     }
-    await session.json({
-      method: 'PATCH',
-      path: pathOf(target.resource, target.namespace, target.name),
-      contentType: 'application/merge-patch+json',
-      body: { metadata: { annotations: { [LAST_APPLIED]: lastAppliedText(target.object!) } } },
-    });
-    await session.out(`${printedName(target.resource, target.name ?? '')} configured\n`);
+    found.push([target, live]);
+  }
+  for (const [target, live] of found) {
+    const info = { ...target, name: live.metadata.name };
+    const patch = { metadata: { annotations: { [LAST_APPLIED]: lastAppliedText(target.object!) } } };
+    await report(invocation, info, dryRun === 'client' ? live : await sendPatch(invocation, info, patch, PATCH_TYPES.merge), 'configured');
   }
 }
 
@@ -121,7 +123,7 @@ export const applyCommands: readonly Command[] = [
       ...filenameFlags,
       dryRunFlag,
       defineFlag('create-annotation', 'bool', "Will create 'last-applied-configuration' annotations if current objects doesn't have one"),
-      defineFlag('output', 'string', 'Output format.', { short: 'o' }),
+      ...outputFlags,
     ],
     run: set,
   },

@@ -2,23 +2,27 @@
 import {
   createThreeWayMergePatch,
   createThreeWayStrategicPatch,
-  type JsonObject,
-  type KubeObject,
   parseJson,
   StatusError,
+  type JsonObject,
+  type KubeObject,
 } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
 import { defineFlag, dryRunFlag, filenameFlags, outputFlags, selectorFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { dryRunSuffix, fieldValidationOf, readDryRun, type DryRun } from '../dry-run.ts';
+import { cascadeFlag, readDeleteOptions, type DeleteOptions } from '../deletion.ts';
+import { dryRunSuffix, fieldValidationOf, dryRunOf, type DryRun } from '../dry-run.ts';
 import { goResource, isNotFound, pathOf, printedName } from '../discovery.ts';
 import { CommandError, ErrorList, WrappedError } from '../errors.ts';
+import { isObject } from '../kustomize/resource.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
 import { hasFiles } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
 import { objectPrinter } from '../printers/output.ts';
-import { namespaceOfObject, resourceOfObject, throwCollected, type Target } from '../targets.ts';
+import { toYaml } from '../printers/yaml.ts';
+import { nameInFile, namespaceOfObject, refuseAllWithSelector, resourceOfObject, throwCollected, type Target } from '../targets.ts';
 import { readManifests } from '../manifests.ts';
+import { waitUntilGone } from '../waiting.ts';
 import { applyCommands } from './apply-last-applied.ts';
 import { checkPrune, prune } from './prune.ts';
 
@@ -33,6 +37,7 @@ interface Applying {
   readonly invocation: Invocation;
   readonly dryRun: DryRun;
   readonly fieldValidation: string;
+  readonly deleteOptions: DeleteOptions;
 }
 
 const isEmptyPatch = (patch: unknown): boolean => typeof patch === 'object' && patch !== null && Object.keys(patch).length === 0;
@@ -75,12 +80,26 @@ async function create(applying: Applying, target: Target, modified: KubeObject):
 
 const fieldManager = ({ invocation }: Applying): string => invocation.flags.text('field-manager') || 'kubectl-client-side-apply';
 
+function overwrites(patch: unknown, live: unknown): boolean {
+  if (live === undefined) return false;
+  if (!isObject(patch) || !isObject(live)) return true;
+  return Object.entries(patch).some(([key, value]) => overwrites(value, live[key]));
+}
+
+/** Whether --overwrite=false forbids a patch. As in kubectl, the last-applied annotation itself counts as a change to the live object. */
+const conflicts = (patch: unknown, live: KubeObject): boolean =>
+  live.metadata.annotations?.[LAST_APPLIED] !== undefined || overwrites(patch, live);
+
 async function patchLive(applying: Applying, target: Target, modified: KubeObject, live: KubeObject): Promise<Applied> {
   const { session, flags } = applying.invocation;
   let current = live;
   for (let attempt = 0; ; attempt++) {
     const { patch, contentType } = threeWayPatch(modified, current);
     if (isEmptyPatch(patch)) return { object: current, result: 'unchanged' };
+    if (!flags.on('overwrite') && conflicts(patch, current))
+      throw new CommandError(
+        `error when patching "${target.source ?? ''}": patch:\n${toYaml(patch)}\nconflicts with changes made from original to current, and --overwrite is false`,
+      );
     if (applying.dryRun === 'client') return { object: current, result: 'configured' };
     try {
       const object = await session.json<KubeObject>({
@@ -103,7 +122,7 @@ async function patchLive(applying: Applying, target: Target, modified: KubeObjec
         continue;
       }
       if (flags.on('force') && error instanceof StatusError && (isConflict || error.status.reason === 'Invalid'))
-        return replaceLive(applying, target, modified);
+        return replaceLive(applying, target, modified, current);
       throw new WrappedError(
         `error when applying patch:\n${toJson(patch, 0).trim()}\nto:\nResource: "${goResource(target.resource)}", GroupVersionKind: "${target.resource.group}/${target.resource.version}, Kind=${target.resource.kind}"\nName: "${target.name ?? ''}", Namespace: "${target.namespace ?? ''}"\nfor: "${target.source ?? ''}": error when patching "${target.source ?? ''}"`,
         error,
@@ -112,26 +131,27 @@ async function patchLive(applying: Applying, target: Target, modified: KubeObjec
   }
 }
 
-/** --force: deletes what cannot be patched and creates it anew. */
-async function replaceLive(applying: Applying, target: Target, modified: KubeObject): Promise<Applied> {
-  const { session } = applying.invocation;
-  const path = pathOf(target.resource, target.namespace, target.name);
+/** --force: deletes what cannot be patched and creates it again. If the server refuses the new object, the old one is restored. */
+async function replaceLive(applying: Applying, target: Target, modified: KubeObject, live: KubeObject): Promise<Applied> {
+  const { session, flags } = applying.invocation;
+  const { resource, namespace } = target;
+  const { name, uid } = live.metadata;
   await session.json({
     method: 'DELETE',
-    path,
-    body: { propagationPolicy: 'Background', gracePeriodSeconds: 0 },
+    path: pathOf(resource, namespace, name),
+    body: applying.deleteOptions,
     contentType: 'application/json',
   });
-  for (;;) {
-    try {
-      await session.json({ method: 'GET', path });
-    } catch (error) {
-      if (isNotFound(error)) break;
-      throw error;
-    }
-    await session.process.clock.sleep(500);
+  await waitUntilGone(session, { resource, namespace, name, uid }, flags.durationMs('timeout') || Infinity);
+  try {
+    return { ...(await create(applying, target, modified)), result: 'configured' };
+  } catch (error) {
+    const { resourceVersion: _, ...metadata } = live.metadata;
+    await create(applying, target, { ...live, metadata }).catch((failure: unknown) => {
+      throw new ErrorList([error, new WrappedError('an error occurred attempting to restore the original object', failure)]);
+    });
+    throw error;
   }
-  return { ...(await create(applying, target, modified)), result: 'configured' };
 }
 
 async function applyClientSide(applying: Applying, target: Target): Promise<Applied> {
@@ -205,13 +225,16 @@ async function run(invocation: Invocation): Promise<void> {
   if (args.length > 0) throw new CommandError(`Unexpected args: [${args.join(' ')}]\nSee 'kubectl apply -h' for help and examples`);
   if (!hasFiles(flags)) throw new CommandError('must specify one of -f and -k');
   const serverSide = flags.on('server-side');
-  const dryRun = await readDryRun(session, flags);
+  const dryRun = dryRunOf(flags);
   if (flags.on('force-conflicts') && !serverSide) throw new CommandError('--force-conflicts only works with --server-side');
   if (serverSide && dryRun === 'client')
     throw new CommandError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
   if (serverSide && flags.on('force')) throw new CommandError('--force cannot be used with --server-side');
-  checkPrune(invocation);
-  const applying: Applying = { invocation, dryRun, fieldValidation: fieldValidationOf(flags) };
+  if (dryRun === 'server' && flags.on('force')) throw new CommandError('--dry-run=server cannot be used with --force');
+  refuseAllWithSelector(flags);
+  const deleteOptions = await readDeleteOptions(invocation);
+  await checkPrune(invocation);
+  const applying: Applying = { invocation, dryRun, fieldValidation: fieldValidationOf(flags), deleteOptions };
   const printer = objectPrinter(session, flags, false);
   const manifests = await readManifests(session, flags);
   if (manifests.length === 0) throw new CommandError('no objects passed to apply');
@@ -223,7 +246,7 @@ async function run(invocation: Invocation): Promise<void> {
       const target: Target = {
         resource,
         namespace: namespaceOfObject(session, resource, object),
-        name: object.metadata.name || undefined,
+        name: nameInFile(object),
         object,
         source,
       };
@@ -236,7 +259,7 @@ async function run(invocation: Invocation): Promise<void> {
     }
   }
   throwCollected(errors);
-  if (flags.on('prune')) await prune(invocation, done, dryRun);
+  if (flags.on('prune')) await prune(invocation, done, deleteOptions);
 }
 
 /** kubectl apply */
@@ -275,7 +298,7 @@ export const apply: Command = {
       'Automatically delete resource objects, that do not appear in the configs and are created by either apply or create --save-config. Should be used with either -l or --all.',
     ),
     defineFlag('prune-allowlist', 'list', 'Overwrite the default allowlist with <group/version/kind> for --prune'),
-    defineFlag('cascade', 'string', 'Deletion cascading of pruned objects.', { initial: 'background' }),
+    cascadeFlag,
     defineFlag('all', 'bool', 'Select all resources in the namespace of the specified resource types.'),
   ],
   run,

@@ -2,12 +2,13 @@
 import type { KubeObject } from '#apimachinery';
 import { allNamespacesFlag, defineFlag, dryRunFlag, filenameFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
+import { cascadeFlag, readDeleteOptions, type DeleteOptions } from '../deletion.ts';
 import { isNotFound, pathOf, type ApiResource } from '../discovery.ts';
-import { dryRunSuffix, readDryRun, type DryRun } from '../dry-run.ts';
+import { dryRunSuffix, dryRunOf, type DryRun } from '../dry-run.ts';
 import { CommandError, WrappedError } from '../errors.ts';
 import { readLine } from '../questions.ts';
 import { sendRaw } from '../raw.ts';
-import { listObjects, readTargets, throwCollected } from '../targets.ts';
+import { hasSelector, listObjects, readTargets, throwCollected } from '../targets.ts';
 import { waitUntilGone } from '../waiting.ts';
 
 interface Doomed {
@@ -17,17 +18,7 @@ interface Doomed {
   readonly source?: string;
 }
 
-const PROPAGATION: Readonly<Record<string, string>> = {
-  background: 'Background',
-  foreground: 'Foreground',
-  orphan: 'Orphan',
-  true: 'Background',
-  false: 'Orphan',
-};
-
-function deleteOptions({ flags }: Invocation): Record<string, unknown> {
-  const policy = PROPAGATION[flags.text('cascade')];
-  if (!policy) throw new CommandError(`invalid cascade value (${flags.text('cascade')}). Must be "background", "foreground", or "orphan"`);
+function graceSeconds({ flags }: Invocation): number {
   let grace = flags.number('grace-period');
   if (flags.on('now')) {
     if (grace !== -1) throw new CommandError('--now and --grace-period cannot be specified together');
@@ -37,7 +28,7 @@ function deleteOptions({ flags }: Invocation): Record<string, unknown> {
     if (grace > 0) throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
     grace = 0;
   } else if (grace === 0) grace = 1;
-  return { ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}), propagationPolicy: policy };
+  return grace;
 }
 
 /** What is to be deleted; failures of looking are collected. */
@@ -45,9 +36,8 @@ async function findDoomed(invocation: Invocation): Promise<{ doomed: Doomed[]; e
   const { flags } = invocation;
   const output = flags.text('output');
   if (output !== '' && output !== 'name') throw new CommandError(`unexpected -o output mode: ${output}. We only support '-o name'`);
-  for (const selector of ['selector', 'field-selector'])
-    if (flags.on('all') && flags.text(selector)) throw new CommandError(`cannot set --all and --${selector} at the same time`);
-  const targets = await readTargets(invocation, { allowCollections: false });
+  if (flags.on('all') && hasSelector(flags)) throw new CommandError("setting 'all' parameter but found a non empty selector. ");
+  const targets = await readTargets(invocation, { allowCollections: false, selectsAll: flags.on('all') });
   const doomed: Doomed[] = [];
   const errors: unknown[] = [];
   for (const { resource, namespace, name, source } of targets) {
@@ -81,14 +71,15 @@ async function isConfirmed({ session }: Invocation, doomed: readonly Doomed[]): 
 async function deleteOne(
   { session, flags }: Invocation,
   { resource, namespace, name }: Doomed,
-  body: Record<string, unknown>,
+  body: DeleteOptions,
   dryRun: DryRun,
 ): Promise<string | undefined> {
+  const path = pathOf(resource, namespace, name);
   let uid: string | undefined;
   if (dryRun !== 'client') {
     const answer = await session.json<KubeObject & { details?: { uid?: string } }>({
       method: 'DELETE',
-      path: pathOf(resource, namespace, name),
+      path,
       query: { dryRun: dryRun === 'server' ? 'All' : undefined },
       body,
       contentType: 'application/json',
@@ -104,14 +95,14 @@ async function deleteOne(
 async function run(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
   if (flags.text('raw') !== '') return sendRaw(invocation, 'DELETE');
-  const dryRun = await readDryRun(session, flags);
-  const body = deleteOptions(invocation);
+  const dryRun = dryRunOf(flags);
+  const body = await readDeleteOptions(invocation, graceSeconds(invocation));
   if (flags.on('force') && body.gracePeriodSeconds === 0)
     await session.err(
       'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
     );
   const { doomed, errors } = await findDoomed(invocation);
-  const bySelection = flags.on('all') || Boolean(flags.text('selector') || flags.text('field-selector'));
+  const bySelection = flags.on('all') || hasSelector(flags);
   const ignoreNotFound = flags.on('ignore-not-found') || (bySelection && !flags.given('ignore-not-found'));
   if (doomed.length === 0 && errors.length === 0) return session.out('No resources found\n');
   if (flags.on('interactive') && doomed.length > 0 && !(await isConfirmed(invocation, doomed))) return;
@@ -146,7 +137,7 @@ export const deleteCommand: Command = {
     allNamespacesFlag,
     dryRunFlag,
     defineFlag('all', 'bool', 'Delete all resources, in the namespace of the specified resource types.'),
-    defineFlag('cascade', 'string', 'Must be "background", "orphan", or "foreground".', { initial: 'background', bare: 'background' }),
+    cascadeFlag,
     defineFlag('force', 'bool', 'If true, immediately remove resources from API and bypass graceful deletion.'),
     defineFlag('grace-period', 'int', 'Period of time in seconds given to the resource to terminate gracefully. Ignored if negative.', {
       initial: '-1',

@@ -1,11 +1,11 @@
 /** kubectl drain: cordons nodes and evicts their pods, as disruption budgets allow. */
-import { StatusError, type KubeObject } from '#apimachinery';
+import { parseSelector, StatusError, type KubeObject } from '#apimachinery';
 import type { Pod } from '#api';
 import { errorMessage, formatDuration } from '#stdlib';
 import { defineFlag, dryRunFlag, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound } from '../discovery.ts';
-import { dryRunSuffix, readDryRun, type DryRun } from '../dry-run.ts';
+import { dryRunSuffix, dryRunOf, type DryRun } from '../dry-run.ts';
 import { CommandError, isToldError, SilentExit } from '../errors.ts';
 import { throwCollected, type Info } from '../targets.ts';
 import { nodesOf, setUnschedulable } from './nodes.ts';
@@ -209,7 +209,12 @@ async function drainNode(invocation: Invocation, { name }: Info, dryRun: DryRun)
 
 async function run(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
-  const dryRun = await readDryRun(session, flags);
+  const dryRun = dryRunOf(flags);
+  try {
+    parseSelector(flags.text('pod-selector'));
+  } catch {
+    throw new CommandError('--pod-selector=<pod_selector> must be a valid label selector');
+  }
   const { infos, errors } = await nodesOf(invocation);
   throwCollected(errors);
   for (const info of infos) await setUnschedulable(invocation, info, true);

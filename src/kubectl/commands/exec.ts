@@ -106,7 +106,7 @@ async function run(invocation: Invocation): Promise<void> {
   const names = dashAt >= 0 ? args.slice(0, dashAt) : args.slice(0, 1);
   const command = dashAt >= 0 ? args.slice(dashAt) : args.slice(1);
   const [word] = names;
-  if (word === undefined) throw new CommandError('pod, type/name or --filename must be specified');
+  if (!word) throw new CommandError('pod, type/name or --filename must be specified');
   if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
   if (dashAt < 0) throw new UsageError('exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead', path);
   const pod = await podOf(session, word);

@@ -3,11 +3,19 @@ import type { KubeObject } from '#apimachinery';
 import { allNamespacesFlag, defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { pathOf, printedName } from '../discovery.ts';
-import { dryRunSuffix, readDryRun } from '../dry-run.ts';
+import { dryRunSuffix, dryRunOf } from '../dry-run.ts';
 import { CommandError } from '../errors.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { readManifests } from '../manifests.ts';
-import { fetchInfos, readTargets, resourceOfObject, throwCollected, type Info } from '../targets.ts';
+import {
+  fetchInfos,
+  readTargets,
+  refuseAllWithSelector,
+  resourceOfObject,
+  throwCollected,
+  wordAfterChanges,
+  type Info,
+} from '../targets.ts';
 
 interface Kind {
   readonly field: 'labels' | 'annotations';
@@ -24,6 +32,8 @@ interface Change {
 
 /** Splits the words into targets and changes: `key=value`, `key-`. */
 function readChanges(words: readonly string[], kind: Kind): { targets: string[]; change: Change } {
+  const misplaced = wordAfterChanges(words, (word, at) => word.indexOf('=') > 0 || (at > 0 && word.length > 1 && word.endsWith('-')));
+  if (misplaced !== undefined) throw new CommandError(`all resources must be specified before ${kind.word} changes: ${misplaced}`);
   const targets: string[] = [];
   const set: Record<string, string> = {};
   const remove: string[] = [];
@@ -63,7 +73,7 @@ async function localInfos(invocation: Invocation): Promise<Info[]> {
 /** What changes, and the object after it. Throws CommandError where a value may not be overwritten. */
 async function changeOne(invocation: Invocation, info: Info, kind: Kind, change: Change, isQuiet = false): Promise<KubeObject> {
   const { session, flags } = invocation;
-  const dryRun = await readDryRun(session, flags);
+  const dryRun = dryRunOf(flags);
   const now = info.object.metadata[kind.field] ?? {};
   const taken = Object.keys(change.set).filter((key) => key in now && now[key] !== change.set[key]);
   if (taken.length && !flags.on('overwrite')) {
@@ -111,10 +121,15 @@ const run =
     const { targets: words, change } = readChanges(args, kind);
     if (Object.keys(change.set).length + change.remove.length === 0 && !flags.on('list'))
       throw new CommandError(`at least one ${kind.word} update is required`);
-    const allowCollections = flags.on('all') || Boolean(flags.text('selector'));
+    refuseAllWithSelector(flags);
+    if (flags.on('list') && flags.text('output') !== '') throw new CommandError('--list and --output may not be specified together');
+    if (flags.on('local') && words.length > 0)
+      throw new CommandError('can only use local files by -f pod.yaml or --filename=pod.json when --local=true is set');
     const { infos, errors } = flags.on('local')
       ? { infos: await localInfos(invocation), errors: [] as unknown[] }
-      : await fetchInfos(invocation, await readTargets(invocation, { words, allowCollections }));
+      : await fetchInfos(invocation, await readTargets(invocation, { words, allowCollections: false }));
+    if (flags.text('resource-version') !== '' && infos.length > 1)
+      throw new CommandError('--resource-version may only be used with a single resource');
     for (const info of infos) {
       if (flags.on('list')) {
         const isChanged = Object.keys(change.set).length + change.remove.length > 0;

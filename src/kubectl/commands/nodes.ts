@@ -4,7 +4,7 @@ import type { Node } from '#api';
 import { defineFlag, dryRunFlag, fieldManagerFlag, outputFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { goResource } from '../discovery.ts';
-import { dryRunMeant, readDryRun } from '../dry-run.ts';
+import { dryRunOf } from '../dry-run.ts';
 import { CommandError, UsageError } from '../errors.ts';
 import { PATCH_TYPES, report, sendPatch } from '../patches.ts';
 import { changeTaints, conflictsOf, readTaintChanges, type TaintChanges } from '../taints.ts';
@@ -16,8 +16,9 @@ export async function nodesOf(invocation: Invocation): Promise<{ infos: Info[]; 
   if (args.length === 0 && !flags.text('selector')) throw new UsageError(`USAGE: ${command.name} NODE [flags]`, path);
   if (args.length > 0 && flags.text('selector'))
     throw new UsageError('error: cannot specify both a node name and a --selector option', path);
+  if (args.includes('')) throw new CommandError('resource name may not be empty');
   const words = args.length === 0 ? ['nodes'] : args.map((word) => (word.includes('/') ? word : `nodes/${word}`));
-  const targets = await readTargets(invocation, { words, allowCollections: true });
+  const targets = await readTargets(invocation, { words, allowCollections: false });
   const other = targets.find(({ resource }) => resource.kind !== 'Node');
   if (other) throw new CommandError(`error: expected resource of type node, got "${goResource(other.resource)}"`);
   return fetchInfos(invocation, targets);
@@ -29,14 +30,13 @@ export async function setUnschedulable(invocation: Invocation, info: Info, unsch
   const { spec } = info.object as unknown as Node;
   if ((spec?.unschedulable ?? false) === unschedulable) return report(invocation, info, info.object, `already ${done}`);
   const patch = { spec: { unschedulable: unschedulable ? true : null } };
-  const object = dryRunMeant(invocation.flags) === 'client' ? info.object : await sendPatch(invocation, info, patch, PATCH_TYPES.strategic);
+  const object = dryRunOf(invocation.flags) === 'client' ? info.object : await sendPatch(invocation, info, patch, PATCH_TYPES.strategic);
   await report(invocation, info, object, done);
 }
 
 const cordoning =
   (unschedulable: boolean) =>
   async (invocation: Invocation): Promise<void> => {
-    await readDryRun(invocation.session, invocation.flags);
     const { infos, errors } = await nodesOf(invocation);
     throwCollected(errors);
     for (const info of infos) await setUnschedulable(invocation, info, unschedulable);
@@ -73,12 +73,12 @@ async function readTaintWords({ session, flags, args, path }: Invocation): Promi
 }
 
 async function runTaint(invocation: Invocation): Promise<void> {
-  const { session, flags } = invocation;
-  const dryRun = await readDryRun(session, flags);
+  const { flags } = invocation;
+  const dryRun = dryRunOf(flags);
   const { names, changes } = await readTaintWords(invocation);
   const { infos, errors } = await fetchInfos(
     invocation,
-    await readTargets(invocation, { words: ['nodes', ...names], allowCollections: true }),
+    await readTargets(invocation, { words: ['nodes', ...names], allowCollections: false }),
   );
   for (const info of infos) {
     const node = info.object as unknown as Node;

@@ -12,9 +12,9 @@ import {
 import { fieldSchemaOf, kindOf } from '#api';
 import { readAll, type Process } from '#host';
 import { resolvePath } from '#shell';
-import { defineFlag } from '../common-flags.ts';
+import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { readDryRun } from '../dry-run.ts';
+import { dryRunOf } from '../dry-run.ts';
 import { CommandError, ErrorList } from '../errors.ts';
 import { parseDocuments } from '../documents.ts';
 import { printedName } from '../discovery.ts';
@@ -53,13 +53,14 @@ function patchedHere(object: KubeObject, type: string, text: string): KubeObject
 async function runPatch(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
   const file = flags.text('patch-file');
+  if (file && flags.text('patch')) throw new CommandError('cannot specify --patch and --patch-file together');
   const text = file ? (file === '-' ? await readAll(session.process.stdin) : patchFile(session.process, file)) : flags.text('patch');
   if (text === '') throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');
   const contentType = (PATCH_TYPES as Readonly<Record<string, string>>)[flags.text('type')];
   if (!contentType) throw new CommandError(`--type must be one of [json merge strategic], not ${JSON.stringify(flags.text('type'))}`);
   const body = readPatch(text);
   const subresource = flags.text('subresource') || undefined;
-  const dryRun = await readDryRun(session, flags);
+  const dryRun = dryRunOf(flags);
   for (const target of await readTargets(invocation, { allowCollections: false })) {
     const info = { resource: target.resource, namespace: target.namespace, name: target.name! };
     const before = target.object && dryRun === 'client' ? target.object : await getObject(session, target, subresource);
@@ -90,16 +91,19 @@ async function tell({ session, flags }: Invocation, of: string, before: KubeObje
 const withoutManager = ({ metadata: { managedFields: _, ...metadata } }: KubeObject): object => metadata;
 
 async function runScale(invocation: Invocation): Promise<void> {
-  const { session, flags } = invocation;
+  const { flags } = invocation;
   if (!flags.given('replicas')) throw new CommandError('required flag(s) "replicas" not set');
   const replicas = flags.number('replicas');
   if (replicas < 0) throw new CommandError('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0');
+  if (flags.number('current-replicas') < -1) throw new CommandError('The --current-replicas must specify an integer of -1 or greater');
   const { infos, errors } = await fetchInfos(invocation, await readTargets(invocation, { allowCollections: flags.on('all') }));
   if (infos.length === 0) {
     const why = new ErrorList(errors).message;
     throw new CommandError(`no objects passed to scale${why ? ` ${why}` : ''}`);
   }
-  const dryRun = await readDryRun(session, flags);
+  if (flags.text('resource-version') !== '' && infos.length > 1)
+    throw new CommandError('cannot use --resource-version with multiple resources');
+  const dryRun = dryRunOf(flags);
   for (const info of infos) {
     const current = (info.object as unknown as { spec?: { replicas?: number } }).spec?.replicas;
     if (flags.given('current-replicas') && flags.number('current-replicas') >= 0 && current !== flags.number('current-replicas')) {
@@ -129,7 +133,10 @@ export const patch: Command = {
   usage: '(-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]',
   completes: 'resources',
   flags: [
-    ...patchFlags('kubectl-patch'),
+    ...filenameFlags,
+    ...outputFlags,
+    dryRunFlag,
+    fieldManagerFlag('kubectl-patch'),
     defineFlag('patch', 'string', 'The patch to be applied to the resource JSON file.', { short: 'p' }),
     defineFlag('patch-file', 'string', 'A file containing a patch to be applied to the resource.'),
     defineFlag('type', 'string', 'The type of patch being provided; one of [json merge strategic]', { initial: 'strategic' }),

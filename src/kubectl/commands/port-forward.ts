@@ -1,9 +1,10 @@
 /** kubectl port-forward: listens on this machine and carries each connection to a port of a pod. */
 import type { Pod, Service } from '#api';
-import { klogLine } from '#client';
+import { klogLine, resources } from '#client';
 import { NetworkError, tunnelBytes, type Connection } from '#host';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
+import { pathOf } from '../discovery.ts';
 import { CommandError, UsageError } from '../errors.ts';
 import { podOf } from '../pods.ts';
 import { refusalOf, type Session } from '../session.ts';
@@ -138,7 +139,7 @@ async function run(invocation: Invocation): Promise<number> {
   const [type = '', name = ''] = word.includes('/') ? word.split('/') : [];
   const isService = type !== '' && (await session.discovery.resourceOf(type)).plural === 'services';
   const service = isService
-    ? await session.json<Service>({ method: 'GET', path: `/api/v1/namespaces/${session.namespace}/services/${name}` })
+    ? await session.json<Service>({ method: 'GET', path: pathOf(resources.services, session.namespace, name) })
     : undefined;
   const forwards = pairs.map((pair) => readPair(pair, (port) => (service ? servicePort(service, pod, port) : podPort(pod, port))));
   if (pod.status?.phase !== 'Running')

@@ -2,10 +2,12 @@
 import type { KubeObject } from '#apimachinery';
 import { klogLine } from '#client';
 import type { Invocation } from '../command.ts';
-import { dryRunSuffix, type DryRun } from '../dry-run.ts';
+import { type DeleteOptions } from '../deletion.ts';
+import { dryRunOf, dryRunSuffix } from '../dry-run.ts';
 import { isNotFound, pathOf, printedName } from '../discovery.ts';
 import { CommandError } from '../errors.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
+import { hasSelector } from '../targets.ts';
 
 /** Group, version and kind of what is looked at when no --prune-allowlist is given. */
 const namespaced: readonly (readonly [apiVersion: string, kind: string])[] = [
@@ -31,9 +33,16 @@ const clusterScoped: typeof namespaced = [
 const DEPRECATED =
   'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.';
 
-/** Throws CommandError where --prune would take in everything unasked. */
-export function checkPrune({ flags }: Invocation): void {
-  if (flags.on('prune') && flags.text('selector') === '' && !flags.on('all'))
+/** Throws CommandError, before anything is applied, if --prune would select everything unasked or does not fit the other flags. */
+export async function checkPrune({ session, flags }: Invocation): Promise<void> {
+  if (!flags.on('prune')) return;
+  if (flags.on('force')) throw new CommandError('--force cannot be used with --prune');
+  if (flags.on('server-side'))
+    throw new CommandError("--prune is in alpha and doesn't currently work on objects created by server-side apply");
+  for (const [apiVersion, kind] of flags.list('prune-allowlist').map(parseAllowed))
+    if (!(await session.discovery.resourceOfKind(apiVersion, kind)))
+      throw new CommandError(`no matches for kind "${kind}" in version "${apiVersion}"`);
+  if (!hasSelector(flags) && !flags.on('all'))
     throw new CommandError(
       'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     );
@@ -44,11 +53,12 @@ function parseAllowed(text: string): readonly [string, string] {
   const [group = '', version, kind, ...more] = text.split('/');
   if (version === undefined || kind === undefined || more.length > 0)
     throw new CommandError(`invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`);
-  return [group === 'core' ? version : `${group}/${version}`, kind];
+  return [group === 'core' || group === '' ? version : `${group}/${version}`, kind];
 }
 
 /** Deletes what was applied before and is not among `applied`, in the namespaces of these and in none. */
-export async function prune({ session, flags }: Invocation, applied: readonly KubeObject[], dryRun: DryRun): Promise<void> {
+export async function prune({ session, flags }: Invocation, applied: readonly KubeObject[], body: DeleteOptions): Promise<void> {
+  const dryRun = dryRunOf(flags);
   const kept = new Set(applied.map(({ metadata }) => metadata.uid));
   const allowed = flags.list('prune-allowlist').map(parseAllowed);
   const namespaces = [...new Set(applied.map(({ metadata }) => metadata.namespace).filter((name) => name !== undefined))].sort();
@@ -65,11 +75,6 @@ export async function prune({ session, flags }: Invocation, applied: readonly Ku
       if (metadata.annotations?.[LAST_APPLIED] === undefined || kept.has(metadata.uid)) continue;
       if (dryRun !== 'client') {
         const query = { dryRun: dryRun === 'server' ? 'All' : undefined };
-        const body = {
-          kind: 'DeleteOptions',
-          apiVersion: 'v1',
-          propagationPolicy: flags.text('cascade') === 'orphan' ? 'Orphan' : 'Background',
-        };
         try {
           await session.json({ method: 'DELETE', path: pathOf(resource, namespace, metadata.name), query, body });
         } catch (error) {

@@ -2,8 +2,9 @@
 import type { KubeObject } from '#apimachinery';
 import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
+import { cascadeFlag, readDeleteOptions } from '../deletion.ts';
 import { isNotFound, pathOf, printedName } from '../discovery.ts';
-import { dryRunSuffix, fieldValidationOf, readDryRun } from '../dry-run.ts';
+import { dryRunSuffix, fieldValidationOf, dryRunOf } from '../dry-run.ts';
 import { CommandError, UsageError, WrappedError } from '../errors.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
 import { hasFiles } from '../manifests.ts';
@@ -24,8 +25,8 @@ async function replaceOne(invocation: Invocation, target: Target, dryRun: string
   const { session, flags } = invocation;
   let object = toSend(invocation, target);
   if (dryRun === 'client') return object;
-  const path = pathOf(target.resource, target.namespace, target.name, flags.text('subresource') || undefined);
   try {
+    const path = pathOf(target.resource, target.namespace, target.name, flags.text('subresource') || undefined);
     if (!object.metadata.resourceVersion) {
       const { metadata } = await session.json<KubeObject>({ method: 'GET', path: pathOf(target.resource, target.namespace, target.name) });
       object = { ...object, metadata: { ...object.metadata, resourceVersion: metadata.resourceVersion } };
@@ -49,16 +50,15 @@ async function replaceOne(invocation: Invocation, target: Target, dryRun: string
 /** --force: all are deleted first, then all are made anew. */
 async function replaceByForce(invocation: Invocation, targets: readonly Target[]): Promise<void> {
   const { session, flags } = invocation;
-  const grace = flags.number('grace-period');
+  const body = await readDeleteOptions(invocation);
   const timeoutMs = flags.durationMs('timeout') || 5 * 60_000;
-  for (const { resource, namespace, name } of targets) {
+  for (const { resource, namespace, name = '', source = '' } of targets) {
     try {
-      const body = { propagationPolicy: 'Background', ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}) };
       await session.json({ method: 'DELETE', path: pathOf(resource, namespace, name), body, contentType: 'application/json' });
-      await session.out(`${resource.kind.toLowerCase()}${resource.group ? `.${resource.group}` : ''} "${name ?? ''}" deleted\n`);
-      await waitUntilGone(session, { resource, namespace, name: name ?? '' }, timeoutMs);
+      await session.out(`${resource.kind.toLowerCase()}${resource.group ? `.${resource.group}` : ''} "${name}" deleted\n`);
+      await waitUntilGone(session, { resource, namespace, name }, timeoutMs);
     } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (!isNotFound(error)) throw new WrappedError(`error when deleting "${source}"`, error);
     }
   }
   const printer = objectPrinter(session, flags, false);
@@ -81,7 +81,9 @@ async function run(invocation: Invocation): Promise<void> {
   if (flags.text('raw') !== '') return sendRaw(invocation, 'PUT');
   if (!hasFiles(flags)) throw new UsageError('must specify --filename to replace', path);
   if (flags.number('grace-period') >= 0 && !flags.on('force')) throw new CommandError('--grace-period must have --force specified');
-  const dryRun = await readDryRun(session, flags);
+  if (flags.durationMs('timeout') !== 0 && !flags.on('force')) throw new CommandError('--timeout must have --force specified');
+  const dryRun = dryRunOf(flags);
+  if (flags.on('force') && dryRun !== 'none') throw new CommandError('--dry-run can not be used when --force is set');
   const targets = await readTargets(invocation, { allowCollections: false });
   if (flags.on('force')) return replaceByForce(invocation, targets);
   const printer = objectPrinter(session, flags, false);
@@ -111,6 +113,7 @@ export const replace: Command = {
     ...outputFlags,
     dryRunFlag,
     validateFlag,
+    cascadeFlag,
     fieldManagerFlag('kubectl-replace'),
     defineFlag('raw', 'string', 'Raw URI to PUT to the server.'),
     defineFlag('force', 'bool', 'If true, immediately remove resources from API and bypass graceful deletion.'),

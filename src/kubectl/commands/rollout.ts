@@ -4,7 +4,7 @@ import { formatTable } from '#stdlib';
 import { defineFlag, filenameFlags, outputFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { groupResource } from '../discovery.ts';
-import { readDryRun } from '../dry-run.ts';
+import { dryRunOf } from '../dry-run.ts';
 import { CommandError } from '../errors.ts';
 import { DescriptionWriter } from '../describe/writer.ts';
 import { writePodTemplate } from '../describe/workloads.ts';
@@ -105,7 +105,7 @@ async function runHistory(invocation: Invocation): Promise<void> {
 /** The revision to go back to: the asked one, or the last but one. Undefined: nothing would change. */
 function chosen(revisions: readonly Revision[], asked: number, info: Info): Revision {
   if (revisions.length === 0) throw new CommandError(`no rollout history found for ${info.resource.kind.toLowerCase()} "${info.name}"`);
-  if (asked > 0) {
+  if (asked !== 0) {
     const found = revisions.find(({ revision }) => revision === asked);
     if (!found) throw new CommandError(`unable to find specified revision ${asked} in history`);
     return found;
@@ -127,7 +127,7 @@ async function undo(invocation: Invocation, info: Info): Promise<void> {
   const target = chosen(revisions, flags.number('to-revision'), info);
   if (revisions.at(-1) === target)
     return report(invocation, info, info.object, `skipped rollback (current template already matches revision ${target.revision})`);
-  const dryRun = await readDryRun(invocation.session, flags);
+  const dryRun = dryRunOf(flags);
   if (dryRun === 'client') return report(invocation, info, info.object, templateText(target));
   await sendPatch(invocation, info, target.patch, target.patchType);
   await report(invocation, info, info.object, 'rolled back');
@@ -140,7 +140,7 @@ async function restart(invocation: Invocation, info: Info): Promise<void> {
     throw new CommandError(`${quoted(info)} restarting is not supported`);
   if (spec.paused) throw new CommandError(`${quoted(info)} can't restart paused deployment (run rollout resume first)`);
   const annotations = { 'kubectl.kubernetes.io/restartedAt': formatTime(session.nowMs()) };
-  const dryRun = await readDryRun(session, invocation.flags);
+  const dryRun = dryRunOf(invocation.flags);
   const patch = { spec: { template: { metadata: { annotations } } } };
   const object = dryRun === 'client' ? info.object : await sendPatch(invocation, info, patch, PATCH_TYPES.strategic);
   await report(invocation, info, object, 'restarted');
@@ -152,7 +152,7 @@ const pausing =
     if (info.object.kind !== 'Deployment') throw new CommandError(`${quoted(info)} ${isPaused ? 'pausing' : 'resuming'} is not supported`);
     const { spec } = info.object as KubeObject & { spec?: { paused?: boolean } };
     if ((spec?.paused ?? false) === isPaused) throw new CommandError(`${quoted(info)} is ${isPaused ? 'already' : 'not'} paused`);
-    const dryRun = await readDryRun(invocation.session, invocation.flags);
+    const dryRun = dryRunOf(invocation.flags);
     const patch = { spec: { paused: isPaused || null } };
     const object = dryRun === 'client' ? info.object : await sendPatch(invocation, info, patch, PATCH_TYPES.strategic);
     await report(invocation, info, object, isPaused ? 'paused' : 'resumed');

@@ -2,6 +2,7 @@
 import type { KubeObject } from '#apimachinery';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
+import { dryRunOf } from '../dry-run.ts';
 import { CommandError, UsageError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 import { overrideFlags, withOverrides } from '../overrides.ts';
@@ -61,10 +62,11 @@ async function runPod(invocation: Invocation): Promise<number | void> {
   const { flags, args, path } = invocation;
   const [name, ...command] = args;
   if (name === undefined) throw new UsageError('NAME is required for run', path);
+  if (name === '') throw new CommandError('Parameter: name is required');
   if (!flags.text('image')) throw new CommandError('required flag(s) "image" not set');
   const attaches = flags.given('attach') ? flags.on('attach') : flags.on('stdin');
   if (flags.on('tty') && !flags.on('stdin')) throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
-  const isDryRun = flags.given('dry-run') && flags.text('dry-run') !== 'none';
+  const isDryRun = dryRunOf(flags) !== 'none';
   if (attaches && isDryRun)
     throw new CommandError("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
   if (flags.on('rm') && !attaches) throw new UsageError('--rm should only be used for attached containers', path);

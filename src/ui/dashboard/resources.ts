@@ -141,7 +141,11 @@ export function listPath(resource: Resource, namespace: string): string {
 }
 
 /** Where one object is. */
-export const objectPath = (resource: Resource, namespace: string, name: string): string => `${listPath(resource, namespace)}/${name}`;
+export function objectPath(resource: Resource, namespace: string, name: string): string {
+  // Without its name, an object's path is that of the collection, and a DELETE would take every object in it.
+  if (name === '') throw new Error('resource name may not be empty');
+  return `${listPath(resource, namespace)}/${encodeURIComponent(name)}`;
+}
 
 /** ` -n kube-system`, nothing for the default namespace and for kinds without one. */
 export const namespaceFlag = ({ isNamespaced }: Resource, namespace: string): string =>

@@ -78,6 +78,7 @@ describe('kinds of the dashboard', () => {
       '/api/v1/namespaces/a/pods',
       '/api/v1/nodes',
     ]);
+    expect(() => objectPath(pods, 'a', '')).toThrow('resource name may not be empty');
     expect([objectPath(pods, 'a', 'b'), objectPath(nodes, '', 'b')]).toEqual(['/api/v1/namespaces/a/pods/b', '/api/v1/nodes/b']);
     expect([namespaceFlag(pods, 'default'), namespaceFlag(pods, 'a'), namespaceFlag(nodes, '')]).toEqual(['', ' -n a', '']);
     expect(resourceOf('nobody')).toBeUndefined();

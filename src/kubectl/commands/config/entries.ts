@@ -1,15 +1,15 @@
 /** kubectl config set-cluster, set-credentials, rename-context, set, unset and the deletions: entries of a kubeconfig file changed. */
 import type { Kubeconfig } from '#client';
 import { directoryName, resolvePath } from '#shell';
-import { encodeBase64 } from '#stdlib';
+import { encodeBase64, errorMessage, parseGoBool } from '#stdlib';
 import { defineFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
 import { helpText } from '../../help.ts';
-import { changeConfig, kubeconfigPaths, loadConfig } from '../../kubeconfig-files.ts';
+import { changeConfig, fileToChange, loadConfig, type EntryName } from '../../kubeconfig-files.ts';
 
 type Entry = Record<string, unknown>;
-type Section = 'clusters' | 'users' | 'contexts';
+type Section = EntryName['section'];
 /** A section's entries hold their fields below this name. */
 const BODY: Readonly<Record<Section, string>> = { clusters: 'cluster', users: 'user', contexts: 'context' };
 
@@ -17,12 +17,6 @@ const BODY: Readonly<Record<Section, string>> = { clusters: 'cluster', users: 'u
 export async function refuseWords(invocation: Invocation): Promise<never> {
   await invocation.session.out(helpText(invocation.command, invocation.path));
   throw new CommandError(`Unexpected args: [${invocation.args.join(' ')}]`);
-}
-
-/** The file that is changed, as messages name it. */
-function fileOf({ session, flags }: Invocation): string {
-  const { paths } = kubeconfigPaths(session.process, flags);
-  return paths.find((path) => session.process.files.stat(path)) ?? paths[0]!;
 }
 
 const entriesOf = (config: Kubeconfig, section: Section): Entry[] => ((config as Entry)[section] ?? []) as Entry[];
@@ -46,13 +40,14 @@ function relativePath(directory: string, absolute: string): string {
 }
 
 /** The fields a file flag sets: its path relative to the kubeconfig, or with --embed-certs its content. */
-function fileFields(invocation: Invocation, flag: string): Entry {
+function fileFields(invocation: Invocation, flag: string, entry: EntryName): Entry {
   const { session, flags } = invocation;
   if (!flags.given(flag)) return {};
   const { files, cwd } = session.process;
   const path = flags.text(flag);
   const absolute = resolvePath(cwd, path);
-  if (!flags.on('embed-certs')) return { [flag]: relativePath(directoryName(fileOf(invocation)), absolute), [`${flag}-data`]: undefined };
+  if (!flags.on('embed-certs'))
+    return { [flag]: relativePath(directoryName(fileToChange(session.process, flags, entry)), absolute), [`${flag}-data`]: undefined };
   if (files.stat(absolute)?.kind !== 'file')
     throw new CommandError(`could not stat ${flag} file ${path}: stat ${path}: no such file or directory`);
   const bytes = files.readBytes(absolute);
@@ -65,22 +60,30 @@ const textFields = ({ flags }: Invocation, names: readonly string[]): Entry =>
 async function setCluster(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   if (args.length !== 1) return refuseWords(invocation);
+  const entry: EntryName = { section: 'clusters', name: args[0]! };
+  if (entry.name === '') throw new CommandError('you must specify a non-empty cluster name');
+  if (flags.on('embed-certs') && flags.text('certificate-authority') === '')
+    throw new CommandError('you must specify a --certificate-authority to embed');
   const insecure = flags.on('insecure-skip-tls-verify');
   if (insecure && flags.text('certificate-authority') !== '')
     throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
   const fields: Entry = {
     ...textFields(invocation, ['server', 'tls-server-name', 'proxy-url']),
-    ...fileFields(invocation, 'certificate-authority'),
+    ...fileFields(invocation, 'certificate-authority', entry),
     ...(flags.given('insecure-skip-tls-verify') ? { 'insecure-skip-tls-verify': insecure || undefined } : {}),
     ...(insecure ? { 'certificate-authority': undefined, 'certificate-authority-data': undefined } : {}),
   };
-  changeConfig(session.process, flags, (config) => setFields(config, 'clusters', args[0]!, fields));
+  changeConfig(session.process, flags, (config) => setFields(config, 'clusters', entry.name, fields), entry);
   await session.out(`Cluster "${args[0]!}" set.\n`);
 }
 
 async function setCredentials(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   if (args.length !== 1) return refuseWords(invocation);
+  const entry: EntryName = { section: 'users', name: args[0]! };
+  if (entry.name === '') throw new CommandError('you must specify a non-empty user name');
+  if (flags.on('embed-certs') && flags.text('client-certificate') === '' && flags.text('client-key') === '')
+    throw new CommandError('you must specify a --client-certificate or --client-key to embed');
   if (flags.text('token') !== '' && (flags.text('username') !== '' || flags.text('password') !== ''))
     throw new CommandError('you cannot specify more than one authentication method at the same time: --token, --username/--password');
   const isBasic = flags.given('username') || flags.given('password');
@@ -88,10 +91,10 @@ async function setCredentials(invocation: Invocation): Promise<void> {
     ...(flags.given('token') ? { username: undefined, password: undefined } : {}),
     ...(isBasic ? { token: undefined } : {}),
     ...textFields(invocation, ['token', 'username', 'password']),
-    ...fileFields(invocation, 'client-certificate'),
-    ...fileFields(invocation, 'client-key'),
+    ...fileFields(invocation, 'client-certificate', entry),
+    ...fileFields(invocation, 'client-key', entry),
   };
-  changeConfig(session.process, flags, (config) => setFields(config, 'users', args[0]!, fields));
+  changeConfig(session.process, flags, (config) => setFields(config, 'users', entry.name, fields), entry);
   await session.out(`User "${args[0]!}" set.\n`);
 }
 
@@ -99,57 +102,113 @@ async function renameContext(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   const [from, to] = args;
   if (from === undefined || to === undefined || args.length > 2) return refuseWords(invocation);
+  if (to === '') throw new CommandError('You must specify a new non-empty context name');
   const { kubeconfig } = loadConfig(session.process, flags);
+  const entry: EntryName = { section: 'contexts', name: from };
+  const file = fileToChange(session.process, flags, entry);
   const has = (name: string): boolean => kubeconfig.contexts?.some((context) => context.name === name) ?? false;
-  if (!has(from)) throw new CommandError(`cannot rename the context "${from}", it's not in ${fileOf(invocation)}`);
-  if (has(to)) throw new CommandError(`cannot rename the context "${from}", the context "${to}" already exists in ${fileOf(invocation)}`);
-  changeConfig(session.process, flags, (config) => {
+  if (!has(from)) throw new CommandError(`cannot rename the context "${from}", it's not in ${file}`);
+  if (has(to)) throw new CommandError(`cannot rename the context "${from}", the context "${to}" already exists in ${file}`);
+  const rename = (config: Kubeconfig): void => {
     for (const context of config.contexts ?? []) if (context.name === from) context.name = to;
-    if (config['current-context'] === from) config['current-context'] = to;
-  });
+  };
+  changeConfig(session.process, flags, rename, entry);
+  if (kubeconfig['current-context'] === from) changeConfig(session.process, flags, (config) => void (config['current-context'] = to));
   await session.out(`Context "${from}" renamed to "${to}".\n`);
 }
 
-/** The section and entry a property names; the name may hold dots, its last part is the field. */
-function propertyOf(property: string): { section: Section; name: string; field: string | undefined } {
-  const [section = '', ...rest] = property.split('.');
-  if (!(section in BODY)) throw new CommandError(`unable to parse ${property} after [] at api.Config`);
-  const field = rest.length > 1 ? rest.at(-1) : undefined;
-  return { section: section as Section, name: rest.slice(0, field === undefined ? undefined : -1).join('.'), field };
+/** The fields that `set` and `unset` can name. */
+const FIELDS: Readonly<Record<Section, readonly string[]>> = {
+  clusters: [
+    'server',
+    'tls-server-name',
+    'insecure-skip-tls-verify',
+    'certificate-authority',
+    'certificate-authority-data',
+    'proxy-url',
+    'disable-compression',
+    'extensions',
+  ],
+  users: [
+    'client-certificate',
+    'client-certificate-data',
+    'client-key',
+    'client-key-data',
+    'token',
+    'tokenFile',
+    'username',
+    'password',
+    'exec',
+    'auth-provider',
+    'extensions',
+  ],
+  contexts: ['cluster', 'user', 'namespace', 'extensions'],
+};
+const BOOLEAN_FIELDS: readonly string[] = ['insecure-skip-tls-verify', 'disable-compression'];
+
+/** What `section.name.field` names. The name may hold dots: only a known field ends it. `users` has no name, and `users.` an empty one. */
+function propertyOf(property: string): { section: Section; name: string | undefined; field: string | undefined } {
+  const [first = '', ...rest] = property.split('.');
+  if (property === '') throw new CommandError('you must specify a property');
+  if (!Object.hasOwn(FIELDS, first)) throw new CommandError(`unable to parse ${property} after [] at api.Config`);
+  const section = first as Section;
+  const field = rest.length > 1 && FIELDS[section].includes(rest.at(-1)!) ? rest.pop() : undefined;
+  return { section, name: rest.length > 0 ? rest.join('.') : undefined, field };
+}
+
+/** The value as its field holds it; false is left out. */
+function fieldValue({ flags }: Invocation, field: string, value: string): unknown {
+  try {
+    if (BOOLEAN_FIELDS.includes(field) || field === 'colors') return parseGoBool(value) || undefined;
+  } catch (error) {
+    throw new CommandError(errorMessage(error));
+  }
+  if (!field.endsWith('-data')) return value;
+  if (flags.on('set-raw-bytes')) return btoa(value);
+  const badAt = value.search(/[^A-Za-z0-9+/=\r\n]/);
+  if (badAt >= 0) throw new CommandError(`error decoding input value: illegal base64 data at input byte ${badAt}`);
+  return value;
 }
 
 async function setProperty(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   const [property, value] = args;
   if (property === undefined || value === undefined || args.length > 2) return refuseWords(invocation);
-  changeConfig(session.process, flags, (config) => {
-    if (property === 'current-context') {
-      config['current-context'] = value;
-      return;
-    }
+  if (value === '') throw new CommandError('you cannot use set to unset a property');
+  if (property === 'current-context') changeConfig(session.process, flags, (config) => void (config['current-context'] = value));
+  else if (property === 'preferences.colors') {
+    const preferences = fieldValue(invocation, 'colors', value) ? { colors: true } : {};
+    changeConfig(session.process, flags, (config) => void (config.preferences = preferences));
+  } else {
     const { section, name, field } = propertyOf(property);
-    if (field === undefined || name === '') throw new CommandError(`unable to parse ${property} after [${section}] at api.Config`);
-    const isData = field.endsWith('-data') && flags.on('set-raw-bytes');
-    const typed = field === 'insecure-skip-tls-verify' ? value === 'true' || undefined : isData ? encodeBase64(value) : value;
-    setFields(config, section, name, { [field]: typed });
-  });
+    if (field === undefined || !name) throw new CommandError(`can't set a map to a value: ${property}`);
+    const fields = { [field]: fieldValue(invocation, field, value) };
+    changeConfig(session.process, flags, (config) => setFields(config, section, name, fields), { section, name });
+  }
   await session.out(`Property "${property}" set.\n`);
+}
+
+function removeEntry({ session, flags }: Invocation, entry: EntryName): void {
+  const remove = (config: Kubeconfig): void => {
+    (config as Entry)[entry.section] = entriesOf(config, entry.section).filter((one) => one['name'] !== entry.name);
+  };
+  changeConfig(session.process, flags, remove, entry);
 }
 
 async function unsetProperty(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   const [property] = args;
   if (property === undefined || args.length > 1) return refuseWords(invocation);
-  changeConfig(session.process, flags, (config) => {
-    if (property === 'current-context') {
-      config['current-context'] = '';
-      return;
-    }
+  if (property === 'current-context') changeConfig(session.process, flags, (config) => void (config['current-context'] = ''));
+  else if (property === 'preferences.colors') changeConfig(session.process, flags, (config) => void (config.preferences = {}));
+  else {
     const { section, name, field } = propertyOf(property);
-    if (field !== undefined && entriesOf(config, section).some((entry) => entry['name'] === name))
-      setFields(config, section, name, { [field]: undefined });
-    else (config as Entry)[section] = name === '' ? [] : entriesOf(config, section).filter((entry) => entry['name'] !== name);
-  });
+    if (name === undefined) changeConfig(session.process, flags, (config) => void (config[section] = []));
+    else if (field === undefined) removeEntry(invocation, { section, name });
+    else if (entriesOf(loadConfig(session.process, flags).kubeconfig, section).some((entry) => entry['name'] === name))
+      changeConfig(session.process, flags, (config) => setFields(config, section, name, { [field]: undefined }), { section, name });
+    else throw new CommandError(`current map key \`${name}\` is invalid`);
+  }
   await session.out(`Property "${property}" unset.\n`);
 }
 
@@ -162,16 +221,14 @@ const remover = (what: 'context' | 'cluster' | 'user'): Command => ({
     const { session, flags, args } = invocation;
     const [name] = args;
     if (name === undefined || args.length > 1) return session.out(helpText(invocation.command, invocation.path));
-    const file = fileOf(invocation);
     const section: Section = `${what}s`;
+    const file = fileToChange(session.process, flags, { section, name });
     const { kubeconfig } = loadConfig(session.process, flags);
     if (!entriesOf(kubeconfig, section).some((entry) => entry['name'] === name))
       throw new CommandError(`cannot delete ${what} ${name}, not in ${file}`);
     if (what === 'context' && kubeconfig['current-context'] === name)
       await session.err('warning: this removed your active context, use "kubectl config use-context" to select a different one\n');
-    changeConfig(session.process, flags, (config) => {
-      (config as Entry)[section] = entriesOf(config, section).filter((entry) => entry['name'] !== name);
-    });
+    removeEntry(invocation, { section, name });
     await session.out(`deleted ${what} ${name} from ${file}\n`);
   },
 });

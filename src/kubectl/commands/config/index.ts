@@ -106,20 +106,23 @@ async function currentContext({ session, flags }: Invocation): Promise<void> {
 async function useContext(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   const [name] = args;
-  if (name === undefined) return refuseWords(invocation);
+  if (name === undefined || args.length > 1) return refuseWords(invocation);
+  if (name === '') throw new CommandError('empty context names are not allowed');
   if (!loadConfig(session.process, flags).kubeconfig.contexts?.some((context) => context.name === name))
     throw new CommandError(`no context exists with the name: "${name}"`);
   changeConfig(session.process, flags, (changed) => void (changed['current-context'] = name));
   await session.out(`Switched to context "${name}".\n`);
 }
 
-async function setContext({ session, flags, args, path }: Invocation): Promise<void> {
+async function setContext(invocation: Invocation): Promise<void> {
+  const { session, flags, args, path } = invocation;
+  if (args.length > 1) return refuseWords(invocation);
   const current = flags.on('current');
   const name = current ? (loadConfig(session.process, flags).kubeconfig['current-context'] ?? '') : args[0];
   if (current && args.length > 0) throw new UsageError('cannot use both --current and a context name', path);
   if (!name) throw new CommandError(current ? 'no current context is set' : 'you must specify a non-empty context name or --current');
   let existed = false;
-  changeConfig(session.process, flags, (changed) => {
+  const change = (changed: Kubeconfig): void => {
     const known = changed.contexts?.find((context) => context.name === name);
     existed = known !== undefined;
     const context: KubeconfigContext = { ...(known?.context ?? { cluster: '', user: '' }) };
@@ -127,7 +130,8 @@ async function setContext({ session, flags, args, path }: Invocation): Promise<v
     if (context.namespace === '') delete context.namespace;
     if (known) known.context = context;
     else changed.contexts = [...(changed.contexts ?? []), { name, context }];
-  });
+  };
+  changeConfig(session.process, flags, change, { section: 'contexts', name });
   await session.out(`Context "${name}" ${existed ? 'modified' : 'created'}.\n`);
 }
 

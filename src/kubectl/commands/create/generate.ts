@@ -3,7 +3,7 @@ import { StatusError, type KubeObject } from '#apimachinery';
 import { defineFlag, dryRunFlag, fieldManagerFlag, outputFlags, validateFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { pathOf, printedName } from '../../discovery.ts';
-import { dryRunSuffix, fieldValidationOf, readDryRun } from '../../dry-run.ts';
+import { dryRunSuffix, fieldValidationOf, dryRunOf } from '../../dry-run.ts';
 import { CommandError, UsageError } from '../../errors.ts';
 import { withLastApplied } from '../../last-applied.ts';
 import { toJson } from '../../printers/json.ts';
@@ -47,7 +47,8 @@ export async function makeGenerated(
   done = 'created',
 ): Promise<() => Promise<void>> {
   const { session, flags } = invocation;
-  const dryRun = await readDryRun(session, flags);
+  if (object.metadata.name === '') throw new CommandError('name must be specified');
+  const dryRun = dryRunOf(flags);
   const printer = objectPrinter(session, flags, false);
   const named: KubeObject =
     namespaced && (session.namespaceGiven || dryRun !== 'client')

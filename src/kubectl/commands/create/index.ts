@@ -3,7 +3,7 @@ import type { KubeObject } from '#apimachinery';
 import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, selectorFlags, validateFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { pathOf, printedName } from '../../discovery.ts';
-import { dryRunSuffix, fieldValidationOf, readDryRun, type DryRun } from '../../dry-run.ts';
+import { dryRunSuffix, fieldValidationOf, dryRunOf, type DryRun } from '../../dry-run.ts';
 import { EDIT_HEADER, editUntilSaved } from '../../editor.ts';
 import { CommandError, UsageError, WrappedError } from '../../errors.ts';
 import { withLastApplied } from '../../last-applied.ts';
@@ -90,7 +90,7 @@ async function run(invocation: Invocation): Promise<void> {
   }
   if (args.length > 0) throw new UsageError(`Unexpected args: [${args.join(' ')}]`, invocation.path);
   if (!hasFiles(flags)) throw new CommandError('must specify one of -f and -k');
-  const dryRun = await readDryRun(session, flags);
+  const dryRun = dryRunOf(flags);
   const manifests = await readManifests(session, flags);
   if (manifests.length === 0) throw new CommandError('no objects passed to create');
   return flags.on('edit') ? editAndCreate(invocation, manifests, dryRun) : createAll(invocation, manifests, dryRun);

@@ -1,7 +1,9 @@
 /** kubectl create token: a bound service account token through the TokenRequest subresource. */
 import { StatusError } from '#apimachinery';
+import { resources } from '#client';
 import { defineFlag, outputFlags } from '../../common-flags.ts';
 import type { Command } from '../../command.ts';
+import { pathOf } from '../../discovery.ts';
 import { CommandError, UsageError } from '../../errors.ts';
 
 /** kubectl create token */
@@ -21,6 +23,7 @@ export const createToken: Command = {
   async run({ session, flags, args, path }) {
     const [name] = args;
     if (name === undefined || args.length > 1) throw new UsageError(`exactly one NAME is required, got ${args.length}`, path);
+    if (name === '') throw new CommandError('service account name is required');
     const kind = flags.text('bound-object-kind');
     const spec = {
       audiences: flags.list('audience').length ? flags.list('audience') : null,
@@ -30,7 +33,7 @@ export const createToken: Command = {
     try {
       const answer = await session.json<{ status: { token: string } }>({
         method: 'POST',
-        path: `/api/v1/namespaces/${session.namespace}/serviceaccounts/${name}/token`,
+        path: pathOf(resources.serviceaccounts, session.namespace, name, 'token'),
         contentType: 'application/json',
         body: {
           apiVersion: 'authentication.k8s.io/v1',

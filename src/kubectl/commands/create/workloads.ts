@@ -4,6 +4,7 @@ import { defineFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { pathOf } from '../../discovery.ts';
 import { CommandError } from '../../errors.ts';
+import { SLASH_INCOMPLETE } from '../../targets.ts';
 import { commandArgument, generatedMetadata, generator, nameArgument } from './generate.ts';
 
 const imageFlags = [defineFlag('image', 'list', 'Image names to run. A deployment can have multiple images set for multi-container pod.')];
@@ -61,13 +62,14 @@ async function buildJob(invocation: Invocation): Promise<KubeObject> {
     const [word = '', source] = from.split('/');
     const resource = await session.discovery.resourceOf(word);
     if (source === undefined) throw new CommandError('resource(s) were provided, but no name was specified');
+    if (source === '') throw new CommandError(SLASH_INCOMPLETE);
     if (resource.kind !== 'CronJob') {
       await session.json({ method: 'GET', path: pathOf(resource, session.namespace, source) });
       throw new CommandError(`unknown object type *${resource.version}.${resource.kind}`);
     }
     const cronJob = await session.json<
       KubeObject & { spec: { jobTemplate: { metadata?: { annotations?: object; labels?: object }; spec: object } } }
-    >({ method: 'GET', path: `/apis/batch/v1/namespaces/${session.namespace}/cronjobs/${from.split('/')[1]!}` });
+    >({ method: 'GET', path: pathOf(resource, session.namespace, source) });
     const { metadata = {}, spec } = cronJob.spec.jobTemplate;
     return {
       apiVersion: 'batch/v1',

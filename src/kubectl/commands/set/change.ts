@@ -3,11 +3,11 @@ import { createTwoWayMergePatch, deepCopy, StatusError, type JsonObject, type Ku
 import { fieldSchemaOf, kindOf } from '#api';
 import { compileGlob } from '#stdlib';
 import type { Invocation } from '../../command.ts';
-import { readDryRun } from '../../dry-run.ts';
+import { dryRunOf } from '../../dry-run.ts';
 import { CommandError } from '../../errors.ts';
 import { readManifests } from '../../manifests.ts';
 import { PATCH_TYPES, report, sendPatch, type PodParts, type Templated } from '../../patches.ts';
-import { fetchInfos, readTargets, resourceOfObject, throwCollected, type Info } from '../../targets.ts';
+import { fetchInfos, readTargets, refuseAllWithSelector, resourceOfObject, throwCollected, type Info } from '../../targets.ts';
 import { withTypedZeros } from '../../typed-zeros.ts';
 
 /** The pod spec of an object; undefined for kinds that run no pods. */
@@ -30,6 +30,7 @@ export interface Telling {
 /** The objects a verb works on: the server's, or with --local those of the files. */
 export async function objectsMeant(invocation: Invocation, words: readonly string[]): Promise<{ infos: Info[]; errors: unknown[] }> {
   const { flags, session } = invocation;
+  refuseAllWithSelector(flags);
   if (!flags.on('local')) return fetchInfos(invocation, await readTargets(invocation, { words, allowCollections: flags.on('all') }));
   if (words.length > 0) throw new CommandError('cannot specify resource arguments with --local, use -f');
   const infos: Info[] = [];
@@ -42,8 +43,8 @@ export async function objectsMeant(invocation: Invocation, words: readonly strin
 
 /** Sends what is different between an object and its changed copy, and tells it. */
 export async function saveChange(invocation: Invocation, info: Info, after: KubeObject, telling: Telling): Promise<void> {
-  const { flags, session } = invocation;
-  const dryRun = await readDryRun(session, flags);
+  const { flags } = invocation;
+  const dryRun = dryRunOf(flags);
   const kind = kindOf(info.object.apiVersion, info.object.kind);
   if (!kind) throw new CommandError(`no kind "${info.object.kind}" is registered for version "${info.object.apiVersion}"`);
   const patch = createTwoWayMergePatch(info.object as unknown as JsonObject, after as unknown as JsonObject, fieldSchemaOf(kind));

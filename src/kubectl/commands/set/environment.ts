@@ -1,9 +1,10 @@
 /** kubectl set env: variables of containers, given, from ConfigMaps and Secrets, removed, listed. */
 import type { KubeObject } from '#apimachinery';
 import type { Invocation } from '../../command.ts';
+import { pathOf } from '../../discovery.ts';
 import { CommandError } from '../../errors.ts';
 import type { PodParts, Templated } from '../../patches.ts';
-import { throwCollected } from '../../targets.ts';
+import { SLASH_INCOMPLETE, throwCollected, wordAfterChanges } from '../../targets.ts';
 import { changeEach, isMeant, objectsMeant, podSpecOf } from './change.ts';
 
 interface EnvEntry {
@@ -24,10 +25,11 @@ async function variablesFrom(invocation: Invocation): Promise<EnvEntry[]> {
   const from = flags.text('from');
   if (!from) return [];
   const [type = '', name = ''] = from.split('/');
+  if (from.includes('/') && name === '') throw new CommandError(SLASH_INCOMPLETE);
   const resource = await session.discovery.resourceOf(type);
   const isSecret = resource.plural === 'secrets';
   if (!isSecret && resource.plural !== 'configmaps') throw new CommandError(`unsupported resource specified in --from`);
-  const path = `/api/v1/namespaces/${session.namespace}/${resource.plural}/${name}`;
+  const path = pathOf(resource, session.namespace, name);
   const { data = {} } = await session.json<KubeObject & { data?: Record<string, string> }>({ method: 'GET', path });
   const wanted = flags.list('keys');
   const variables: EnvEntry[] = [];
@@ -99,6 +101,8 @@ export async function setEnvironment(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   const isChange = (word: string, at: number): boolean => word.includes('=') || (at > 0 && word.endsWith('-') && !word.includes('/'));
   const words = args.filter((word, at) => !isChange(word, at));
+  if (wordAfterChanges(args, isChange) !== undefined)
+    throw new CommandError(`all resources must be specified before environment changes: ${args.join(' ')}`);
   if (flags.on('list')) return listEnvironment(invocation, words);
   const changes = await changesOf(invocation, [...args.filter(isChange), ...flags.list('env')]);
   const telling = { done: 'env updated', failed: 'failed to patch env update to pod template:' };

@@ -5,7 +5,7 @@ import { defineFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
 import { patchFlags, type PodParts } from '../../patches.ts';
-import { throwCollected } from '../../targets.ts';
+import { throwCollected, wordAfterChanges } from '../../targets.ts';
 import { changeEach, isMeant, objectsMeant, saveChange } from './change.ts';
 import { setEnvironment } from './environment.ts';
 import { setSubject } from './subject.ts';
@@ -26,6 +26,8 @@ async function setImage(invocation: Invocation): Promise<void> {
   if (changes.length === 0) throw new CommandError('at least one image update is required');
   if (changes.length > 1 && changes.some(([key]) => key === '*'))
     throw new CommandError('all containers are already specified by *, but saw more than one container_name=container_image pairs');
+  const misplaced = wordAfterChanges(args, (word) => word.includes('='));
+  if (misplaced !== undefined) throw new CommandError(`all resources must be specified before image changes: ${misplaced}`);
   const words = args.filter((word) => !word.includes('='));
   const telling = { done: 'image updated', failed: 'failed to patch image update to pod template:' };
   await changeEach(invocation, words, telling, (parts) => {

@@ -26,8 +26,7 @@ function subjectsOf({ flags }: Invocation): Subject[] {
 
 /** kubectl set subject */
 export async function setSubject(invocation: Invocation): Promise<void> {
-  const { flags, args } = invocation;
-  if (flags.on('all') && flags.text('selector') !== '') throw new CommandError('cannot set --all and --selector at the same time');
+  const { args } = invocation;
   const subjects = subjectsOf(invocation);
   if (subjects.length === 0) throw new CommandError('you must specify at least one value of user, group or serviceaccount');
   const { infos, errors } = await objectsMeant(invocation, args);

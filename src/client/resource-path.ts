@@ -1,0 +1,31 @@
+/** The REST paths of objects and collections. */
+import { collectionPath } from '#api';
+import { isPathSegmentName } from '#apimachinery';
+import { quoteGo } from '#stdlib';
+import type { Resource } from './resource.ts';
+
+/** A name as one segment of a path. Throws client-go's error for a name that would address something else, such as the whole collection. */
+function pathSegment(what: 'namespace' | 'resource name', name: string): string {
+  if (name === '') throw new Error(`${what} may not be empty`);
+  const problems = isPathSegmentName(name);
+  if (problems.length > 0) throw new Error(`invalid ${what} ${quoteGo(name)}: [${problems.join(' ')}]`);
+  return encodeURIComponent(name);
+}
+
+/** The path of an object or collection below the API's root, with a query of the given parameters (undefined ones left out). */
+export function resourcePath(
+  resource: Pick<Resource, 'group' | 'version' | 'plural' | 'scope'>,
+  namespace: string | undefined,
+  name?: string,
+  subresource?: string,
+  query: Readonly<Record<string, string | number | boolean | undefined>> = {},
+): string {
+  let path = collectionPath(resource, resource.scope === 'Namespaced' && namespace ? pathSegment('namespace', namespace) : undefined);
+  if (name !== undefined) path += `/${pathSegment('resource name', name)}`;
+  if (subresource) path += `/${subresource}`;
+  const parameters = Object.entries(query).filter(
+    (entry): entry is [string, string | number | boolean] => entry[1] !== undefined && entry[1] !== '' && entry[1] !== false,
+  );
+  if (!parameters.length) return path;
+  return `${path}?${parameters.map(([key, value]) => `${key}=${encodeURIComponent(String(value))}`).join('&')}`;
+}

@@ -1,0 +1,38 @@
+/** How objects are deleted by every verb that deletes: --cascade and --grace-period. */
+import { defineFlag } from './common-flags.ts';
+import type { Invocation } from './command.ts';
+import { deprecatedBoolean } from './dry-run.ts';
+import { CommandError } from './errors.ts';
+
+/** The body of a DELETE request (meta/v1 DeleteOptions). */
+export interface DeleteOptions {
+  readonly gracePeriodSeconds?: number;
+  readonly propagationPolicy: string;
+}
+
+/** --cascade. */
+export const cascadeFlag = defineFlag('cascade', 'string', 'Must be "background", "orphan", or "foreground".', {
+  initial: 'background',
+  bare: 'background',
+});
+
+const POLICIES: ReadonlyMap<string, string> = new Map([
+  ['background', 'Background'],
+  ['foreground', 'Foreground'],
+  ['orphan', 'Orphan'],
+]);
+
+/** Reads the flags, and warns about a boolean --cascade. A negative grace period leaves the object's own. Throws CommandError. */
+export async function readDeleteOptions(
+  { session, flags }: Invocation,
+  graceSeconds = flags.number('grace-period'),
+): Promise<DeleteOptions> {
+  const value = flags.text('cascade');
+  const cascades = deprecatedBoolean(value);
+  const word = cascades === undefined ? value : cascades ? 'background' : 'orphan';
+  const propagationPolicy = POLICIES.get(word);
+  if (!propagationPolicy) throw new CommandError(`invalid cascade value (${value}). Must be "background", "foreground", or "orphan"`);
+  if (word !== value)
+    await session.err(`warning: --cascade=${value} is deprecated (boolean value) and can be replaced with --cascade=${word}.\n`);
+  return { ...(graceSeconds >= 0 ? { gracePeriodSeconds: graceSeconds } : {}), propagationPolicy };
+}
