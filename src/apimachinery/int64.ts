@@ -1,16 +1,11 @@
 // Whole numbers of 64 bits (Go's int64), which a JavaScript number does not always hold: beyond 2^53 they are bigint. A number has one form
 // only, so that equal ones are equal by ===. Numbers and bigints may be compared with < and >, and not be added.
+import { int64Of, type Int64 } from '#stdlib';
 
-/** A number as long as it is exact, else a bigint. */
-export type Int64 = number | bigint;
+export type { Int64 };
 
 const least = -(2n ** 63n);
 const greatest = 2n ** 63n - 1n;
-
-/** A whole number in its one form. */
-export function int64Of(value: bigint): Int64 {
-  return value >= BigInt(Number.MIN_SAFE_INTEGER) && value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : value;
-}
 
 /** Reads decimal digits as strconv.ParseInt does; undefined for another text or more than 64 bits. */
 export function maybeParseInt64(text: string | undefined): Int64 | undefined {

@@ -12,11 +12,11 @@ import {
   type WatchEventType,
 } from '#apimachinery';
 import type { HttpAnswer } from '#host';
+import { writeYaml } from '#stdlib/yaml';
 import type { ObjectReply } from './core.ts';
 import type { OutputMedia } from './media-types.ts';
 import type { EventRenderer } from './registry/watch.ts';
 import { listJson, type ListResult } from './registry/list.ts';
-import { formatYamlBody } from './yaml-body.ts';
 
 /** What of the objects a Table carries. */
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
@@ -33,7 +33,7 @@ export function includeObjectOf(query: URLSearchParams): IncludeObject {
 
 function textAnswer(status: number, media: OutputMedia, value: unknown, json?: string): HttpAnswer {
   if (media.format === 'yaml')
-    return { status, headers: [['content-type', 'application/yaml']], body: formatYamlBody(value ?? parseJson(json ?? 'null')) };
+    return { status, headers: [['content-type', 'application/yaml']], body: writeYaml(value ?? parseJson(json ?? 'null')) };
   if (media.format === 'protobuf') {
     const body = encodeProtobuf((value ?? parseJson(json ?? 'null')) as object);
     return { status, headers: [['content-type', 'application/vnd.kubernetes.protobuf']], body };

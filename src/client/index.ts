@@ -29,7 +29,5 @@ export * from './klog.ts';
 export * from './component.ts';
 export * from './discovery.ts';
 export * from './signals.ts';
-export { kubernetesTags, readYaml, whyUnreadable, writeYaml } from './yaml.ts';
-export { yamlComplaint } from './yaml-complaints.ts';
 export * from './csi.ts';
 export * from './volume-matching.ts';

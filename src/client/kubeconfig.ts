@@ -4,9 +4,8 @@
  */
 import type { Certificate, Crypto, Files, Identity } from '#host';
 import { FileError } from '#host';
-import { YAMLParseError } from 'yaml';
 import { decodeBase64Text, errorMessage } from '#stdlib';
-import { readYaml } from './yaml.ts';
+import { readYaml } from '#stdlib/yaml';
 
 /** A cluster entry of a kubeconfig, as it stands in the file. */
 export interface KubeconfigCluster {
@@ -88,9 +87,7 @@ export function parseKubeconfig(text: string, path: string): Kubeconfig {
     if (typeof config !== 'object' || Array.isArray(config)) throw new Error('cannot unmarshal into Go value of type v1.Config');
     return config as Kubeconfig;
   } catch (error) {
-    const reason =
-      error instanceof YAMLParseError ? `yaml: line ${error.linePos?.[0].line ?? 1}: ${error.message.split('\n')[0]}` : errorMessage(error);
-    throw new Error(`error loading config file "${path}": ${reason}`, { cause: error });
+    throw new Error(`error loading config file "${path}": ${errorMessage(error)}`, { cause: error });
   }
 }
 

@@ -2,9 +2,9 @@
  * API objects kubeadm creates once the API server answers (phases upload-config, mark-control-plane, bootstrap-token, addon), in its
  * order. Plain data; creating them is somebody else's effect: an object that exists already is left as it is, so that the list may be applied again.
  */
-import { writeYaml } from '#client';
 import type { Crypto } from '#host';
 import { encodeBase64 } from '#stdlib';
+import { writeYaml } from '#stdlib/yaml';
 import { clusterRoleBinding, configMap, group, type ApiObject } from './api-objects.ts';
 import { coreDnsObjects } from './addons/coredns.ts';
 import { kubeProxyObjects } from './addons/kube-proxy.ts';

@@ -1,7 +1,7 @@
 /** Configuration files of kubeadm: their documents, and the cluster that a ClusterConfiguration describes. */
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import { parse, parseAllDocuments } from 'yaml';
+import { readYaml, readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './command-error.ts';
 import { defaultClusterConfiguration, type ClusterConfiguration, type ExtraArgs } from './configuration.ts';
 
@@ -26,35 +26,36 @@ const OLD_VERSIONS: Readonly<Record<string, string>> = {
 
 export type ConfigDocument = Readonly<Record<string, unknown>> & { readonly apiVersion?: string; readonly kind?: string };
 
+function parseDocuments(text: string): ConfigDocument[] {
+  try {
+    return readYamlDocuments(text) as ConfigDocument[];
+  } catch (error) {
+    throw error instanceof YamlError ? new CommandError(`error converting YAML to JSON: ${error.message}`) : error;
+  }
+}
+
 /** The documents of a configuration file. Throws CommandError for what no kubeadm reads. */
 export function readDocuments({ files, cwd }: Process, path: string | undefined, flag: string): ConfigDocument[] {
   if (!path) throw new CommandError(`the --${flag} flag is mandatory`);
   const file = resolvePath(cwd, path);
   if (!files.stat(file)) throw new CommandError(`open ${path}: no such file or directory`);
-  const documents = parseAllDocuments(files.readText(file)).map((document) => {
-    if (document.errors.length > 0)
-      throw new CommandError(`error converting YAML to JSON: yaml: ${document.errors[0]!.message.split('\n')[0]}`);
-    return document.toJS() as ConfigDocument | null;
+  return parseDocuments(files.readText(file)).map((document) => {
+    const { apiVersion = '', kind = '' } = document;
+    if (!kind || !apiVersion)
+      throw new CommandError(
+        'invalid configuration for GroupVersionKind /, Kind=: kind and apiVersion is mandatory information that must be specified',
+      );
+    const lastReader = OLD_VERSIONS[apiVersion];
+    if (lastReader)
+      throw new CommandError(
+        `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm ${lastReader} instead and run 'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.`,
+      );
+    if (!KINDS.includes(kind))
+      throw new CommandError(
+        `no kind "${kind}" is registered for version "${apiVersion}" in scheme "k8s.io/kubernetes/cmd/kubeadm/app/apis/kubeadm/scheme/scheme.go:31"`,
+      );
+    return document;
   });
-  return documents
-    .filter((document) => document !== null)
-    .map((document) => {
-      const { apiVersion = '', kind = '' } = document;
-      if (!kind || !apiVersion)
-        throw new CommandError(
-          'invalid configuration for GroupVersionKind /, Kind=: kind and apiVersion is mandatory information that must be specified',
-        );
-      const lastReader = OLD_VERSIONS[apiVersion];
-      if (lastReader)
-        throw new CommandError(
-          `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm ${lastReader} instead and run 'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.`,
-        );
-      if (!KINDS.includes(kind))
-        throw new CommandError(
-          `no kind "${kind}" is registered for version "${apiVersion}" in scheme "k8s.io/kubernetes/cmd/kubeadm/app/apis/kubeadm/scheme/scheme.go:31"`,
-        );
-      return document;
-    });
 }
 
 const extraArgsOf = (list: readonly { readonly name: string; readonly value: string }[] = []): ExtraArgs =>
@@ -76,7 +77,8 @@ export interface ConfigurationText {
 }
 
 /** The ClusterConfiguration behind its text in the ConfigMap kubeadm-config. */
-export const parseClusterConfiguration = (text: string): ClusterConfiguration => clusterConfigurationOf(parse(text) as ConfigurationText);
+export const parseClusterConfiguration = (text: string): ClusterConfiguration =>
+  clusterConfigurationOf(readYaml(text) as ConfigurationText);
 
 /** The same from a document; what it does not say is as kubeadm has it. */
 export function clusterConfigurationOf(read: ConfigurationText): ClusterConfiguration {

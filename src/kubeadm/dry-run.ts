@@ -1,6 +1,6 @@
 /** What --dry-run says instead of doing it: the files that would be written and the objects that would be created. */
 import { kindOf } from '#api';
-import { writeYaml } from '#client';
+import { writeYaml } from '#stdlib/yaml';
 import type { ApiObject } from './api-objects.ts';
 import type { GeneratedFile } from './configuration.ts';
 

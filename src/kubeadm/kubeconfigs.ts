@@ -1,7 +1,7 @@
 /** Kubeconfig files of a machine (kubeadm's phase kubeconfig): credentials as client certificates, inline. */
-import { writeYaml } from '#client';
 import type { Crypto, Identity } from '#host';
 import { encodeBase64 } from '#stdlib';
+import { writeYaml } from '#stdlib/yaml';
 import { API_SERVER_PORT, clusterServer, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 import { issue, type ClusterPki, type KnownCa } from './pki.ts';
 

@@ -1,5 +1,5 @@
 /** The kubelet's configuration (kubeadm's phase kubelet-start) and the flags systemd starts it with. */
-import { writeYaml } from '#client';
+import { writeYaml } from '#stdlib/yaml';
 import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 import { MANIFESTS_DIRECTORY } from './static-pods.ts';
 

@@ -1,6 +1,6 @@
 /** Static pod manifests (kubeadm's phases control-plane and etcd), flag for flag as kubeadm 1.33 writes them; the API server also gets --storage-media-type=application/json. */
 import type { Container, Pod, Probe } from '#api';
-import { writeYaml } from '#client';
+import { writeYaml } from '#stdlib/yaml';
 import {
   API_SERVER_PORT,
   IMAGE_TAGS,

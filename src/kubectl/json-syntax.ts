@@ -1,4 +1,5 @@
 /** Where a JSON text goes wrong, in the words of Go's encoding/json. */
+import { NESTING_MAX } from '#stdlib';
 
 const BLANK = /[ \t\r\n]/;
 const quoted = (char: string): string => (char === "'" ? `'\\''` : char === '"' ? `'"'` : `'${char}'`);
@@ -36,10 +37,11 @@ export function jsonComplaint(text: string): { complaint: string | undefined; en
     }
     return refuse('looking for beginning of value');
   };
-  const value = (): string | undefined => {
+  const value = (depth: number): string | undefined => {
     skip();
     if (text[at] === '"') return string();
     if (text[at] !== '{' && text[at] !== '[') return word();
+    if (depth >= NESTING_MAX) return refuse('exceeded max depth');
     const isObject = text[at++] === '{';
     const close = isObject ? '}' : ']';
     skip();
@@ -57,7 +59,7 @@ export function jsonComplaint(text: string): { complaint: string | undefined; en
         if (text[at] !== ':') return refuse('after object key');
         at++;
       }
-      const problem = value();
+      const problem = value(depth + 1);
       if (problem) return problem;
       skip();
       if (text[at] === close) {
@@ -68,6 +70,6 @@ export function jsonComplaint(text: string): { complaint: string | undefined; en
       at++;
     }
   };
-  const complaint = value();
+  const complaint = value(0);
   return { complaint, end: at };
 }

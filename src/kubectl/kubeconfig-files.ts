@@ -2,9 +2,9 @@
 import { parseKubeconfig, type Kubeconfig, type KubeconfigOverrides } from '#client';
 import type { Process } from '#host';
 import { directoryName, resolvePath } from '#shell';
+import { writeYaml } from '#stdlib/yaml';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
-import { toYaml } from './printers/yaml.ts';
 
 /** The files in order of precedence. */
 export function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
@@ -134,5 +134,5 @@ export function changeConfig(process: Process, flags: Flags, change: (config: Ku
     preferences: config.preferences ?? {},
   };
   process.files.makeDirectory(directoryName(path), { recursive: true });
-  process.files.write(path, toYaml(complete), { mode: 0o600 });
+  process.files.write(path, writeYaml(complete), { mode: 0o600 });
 }

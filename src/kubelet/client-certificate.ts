@@ -3,9 +3,10 @@
  * the old certificate before that one expires. Requests wait for whoever approves them.
  */
 import type { CertificateSigningRequest } from '#api';
-import { createInformer, loadKubeconfig, parseKubeconfig, resources, restClient, writeYaml, type RestClient } from '#client';
+import { createInformer, loadKubeconfig, parseKubeconfig, resources, restClient, type RestClient } from '#client';
 import type { Identity, PrivateKey, Process } from '#host';
 import { decodeBase64Text, encodeBase64 } from '#stdlib';
+import { writeYaml } from '#stdlib/yaml';
 import type { KubeletSettings } from './configuration.ts';
 
 const SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';

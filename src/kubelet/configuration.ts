@@ -1,8 +1,9 @@
 /** What the kubelet is told: its flags and the KubeletConfiguration file that kubeadm writes (kubelet.config.k8s.io/v1beta1). What does not read keeps it from starting; an unknown field is only warned of. */
-import { readYaml, RELEASE } from '#client';
+import { RELEASE } from '#client';
 import type { cri } from '#contracts';
 import { parseFlags, type Crypto, type Files } from '#host';
-import { parseDuration } from '#stdlib';
+import { errorMessage, parseDuration } from '#stdlib';
+import { readYaml } from '#stdlib/yaml';
 import { typeProblem, unknownFields } from './configuration-fields.ts';
 
 /** Settings of one kubelet, with Kubernetes' defaults filled in. */
@@ -77,7 +78,7 @@ function readConfiguration(files: Files, path: string, warn: (message: string) =
   try {
     file = (readYaml(files.readText(path)) ?? {}) as ConfigurationFile;
   } catch (error) {
-    throw failure(`failed to decode: yaml: ${(error as Error).message.split('\n')[0]}`);
+    throw failure(`failed to decode: ${errorMessage(error)}`);
   }
   const problem =
     typeof file === 'object' ? typeProblem(file) : 'json: cannot unmarshal string into Go value of type map[string]interface {}';

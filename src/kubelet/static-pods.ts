@@ -4,9 +4,10 @@
  */
 import { applyPodDefaults, type Pod } from '#api';
 import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
-import { readYaml, resources, whyUnreadable } from '#client';
+import { resources } from '#client';
 import type { Crypto, Files, Stop } from '#host';
 import { errorMessage } from '#stdlib';
+import { readYaml } from '#stdlib/yaml';
 import type { KubeletContext } from './context.ts';
 
 /** Annotations of static and mirror pods. */
@@ -25,12 +26,7 @@ export const fullName = (pod: Pod): string => `${pod.metadata.namespace ?? ''}/$
 
 /** The object of a manifest. Throws an Error with the decoder's words where there is none. */
 function decoded(text: string): Pod {
-  let manifest: Pod | null;
-  try {
-    manifest = readYaml(text) as Pod | null;
-  } catch (error) {
-    throw new Error(whyUnreadable(error, text), { cause: error });
-  }
+  const manifest = readYaml(text) as Pod | null;
   for (const [field, name] of [
     ['kind', 'Kind'],
     ['apiVersion', 'apiVersion'],

@@ -29,6 +29,8 @@ export {
 } from './ip.ts';
 export { PatternError } from './pattern-error.ts';
 export { loadRegexps, type Dialect, type Match, type Pattern, type PatternOptions, type Regexps } from './patterns.ts';
+export { int64Of, type Int64 } from './int64.ts';
+export { NESTING_MAX } from './nesting.ts';
 export { quoteGo } from './quote.ts';
 export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';
 export { parseGoBool, StrconvError } from './strconv.ts';

@@ -8,6 +8,7 @@ const words = ['apimachinery', 'api', 'client', 'host'] as const;
 /** Rooms that any room of the list may enter, by the front door. A right that nobody uses is taken back. */
 export const mayEnter: Readonly<Record<string, readonly string[]>> = {
   stdlib: [],
+  'stdlib/yaml': [],
   apimachinery: [],
   raft: [],
   lifecycle: [],
@@ -59,6 +60,7 @@ export const isStandardLibrary = (room: string): boolean => room === 'stdlib' ||
 
 /** Rooms inside another folder (a folder, or one file): they may use the enclosing folder's own files where true, and never the other way round. */
 export const innerRooms: Readonly<Record<string, { readonly mayUseEnclosing: boolean }>> = {
+  'stdlib/yaml': { mayUseEnclosing: true },
   'host/browser': { mayUseEnclosing: true },
   'host/simulated': { mayUseEnclosing: true },
   'etcd/client': { mayUseEnclosing: false },
@@ -95,7 +97,7 @@ export const packages: readonly PackageRule[] = [
   { name: 'xstate', rooms: ['lifecycle'], why: 'lifecycles as data, the same for the cluster and for the diagram' },
   {
     name: 'yaml',
-    rooms: ['apiserver', 'client', 'kubeadm', 'kubectl', 'lessons', 'lab/share'],
+    rooms: ['stdlib/yaml', 'lessons'],
     why: 'manifests, kubeconfigs, static pods, and the fields of lessons',
   },
   { name: 'marked', rooms: ['lessons'], why: "lessons' Markdown as tokens, never as HTML" },

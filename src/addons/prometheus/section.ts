@@ -1,5 +1,6 @@
 /** A mapping of a configuration file, read strictly as Go's YAML does it. What nobody asks for is reported as ignored. */
-import { readYaml, whyUnreadable } from '#client';
+import { readYamlStrict } from '#stdlib/yaml';
+import { errorMessage } from '#stdlib';
 import { durationMs, fail, own, Unsupported, type Labels } from './model.ts';
 
 interface Source {
@@ -99,9 +100,9 @@ export function readSections<T>(text: string, ignored: Set<string>, read: (top: 
   const source: Source = { text, ignored: [] };
   let value: unknown;
   try {
-    value = readYaml(text);
+    value = readYamlStrict(text);
   } catch (error) {
-    fail(whyUnreadable(error, text));
+    fail(errorMessage(error));
   }
   const result = read(new Section(source, value, ''));
   for (const names of source.ignored) for (const name of names) ignored.add(name);

@@ -3,8 +3,8 @@
  * a runtime.Unknown, and in it the object. Read by the schema and the published field numbers (field-numbers.json, made by
  * scripts/api-field-numbers.mjs, which describes the format).
  */
-import { badRequest, int64Of, parseJson, type Int64 } from '#apimachinery';
-import { encodeBase64 } from '#stdlib';
+import { badRequest, parseJson, type Int64 } from '#apimachinery';
+import { encodeBase64, int64Of } from '#stdlib';
 import type { SchemaNode } from '../schema/schema-node.ts';
 import { layoutOf, MAGIC, schemaOfKind, wireFields, type WireField } from './wire.ts';
 

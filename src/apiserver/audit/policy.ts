@@ -1,6 +1,6 @@
 /** The audit policy of --audit-policy-file: how much is noted of which request (audit.k8s.io/v1 Policy; the first rule that is about it decides). */
 import { notSupported, path, type FieldError } from '#apimachinery';
-import { readYaml } from '#client';
+import { readYaml } from '#stdlib/yaml';
 import type { User } from '../authentication/user.ts';
 import type { RequestInfo } from '../request-info.ts';
 

@@ -1,9 +1,9 @@
 /** --encryption-provider-config: which kinds are encrypted in etcd, and by what (apiserver.config.k8s.io/v1 EncryptionConfiguration). KMS and secretbox are left out. */
 import { kinds } from '#api';
 import { invalid, path, required, type FieldError, type FieldPath } from '#apimachinery';
-import { readYaml } from '#client';
 import type { Random } from '#host';
 import { decodeBase64Url } from '#stdlib';
+import { readYamlStrict } from '#stdlib/yaml';
 import { cbcCipher, gcmCipher, type ValueCipher } from './modes.ts';
 
 /** One key of one provider; without a cipher it leaves values as they are (identity). */
@@ -73,7 +73,7 @@ function providersOf(text: ProviderText, at: FieldPath, random: Random, errors: 
 
 /** Reads a configuration. Throws an Error with everything that is wrong with it. */
 export function parseEncryption(text: string, random: Random): EncryptedKinds[] {
-  const { kind, apiVersion, resources = [] } = (readYaml(text) ?? {}) as Configuration;
+  const { kind, apiVersion, resources = [] } = (readYamlStrict(text) ?? {}) as Configuration;
   if (kind !== 'EncryptionConfiguration' || !['apiserver.config.k8s.io/v1', 'v1'].includes(apiVersion ?? ''))
     throw new Error(`no kind "${kind ?? ''}" is registered for version "${apiVersion ?? ''}" in scheme`);
   const errors: FieldError[] = [];

@@ -1,7 +1,7 @@
 /** `kubeadm certs`: what is left of this machine's certificates, new ones in their place, and a key to hand them on with. */
 import type { Certificate, Identity, Process } from '#host';
-import { parse } from 'yaml';
 import { decodeBase64Text, encodeBase64, shortHumanDuration } from '#stdlib';
+import { readYaml } from '#stdlib/yaml';
 import { newCertificateKey } from '../certificates-secret.ts';
 import { CommandError } from '../command-error.ts';
 import type { GeneratedFile } from '../configuration.ts';
@@ -53,7 +53,7 @@ function certificateOf({ files, crypto }: Process, item: Renewable): Certificate
   if (!files.stat(path)) return undefined;
   const text = files.readText(path);
   if (!isKubeconfig(item)) return crypto.certificatesFromPem(text)[0];
-  const data = (parse(text) as KubeconfigUsers).users?.[0]?.user?.['client-certificate-data'];
+  const data = (readYaml(text) as KubeconfigUsers).users?.[0]?.user?.['client-certificate-data'];
   return data ? crypto.certificatesFromPem(decodeBase64Text(data))[0] : undefined;
 }
 

@@ -1,6 +1,7 @@
 /** `kubeadm config`: the documents init and join start from, the images of a version, and configuration files as this version reads them. */
-import { releaseOf, writeYaml } from '#client';
+import { releaseOf } from '#client';
 import { resolvePath } from '#shell';
+import { writeYaml } from '#stdlib/yaml';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
 import { CommandError } from '../command-error.ts';
 import { readDocuments } from '../configuration-file.ts';

@@ -1,5 +1,6 @@
 /** `kubeadm version`. */
-import { buildOf, releaseOf, writeYaml } from '#client';
+import { buildOf, releaseOf } from '#client';
+import { writeYaml } from '#stdlib/yaml';
 import { CommandError } from '../command-error.ts';
 import type { KubeadmCommand } from './command.ts';
 

@@ -5,8 +5,8 @@
 import type { ConfigMap } from '#api';
 import { resources, restClient, type Kubeconfig, type RestClient, type RestConfig } from '#client';
 import type { Crypto, Process } from '#host';
-import { parse } from 'yaml';
 import { decodeBase64, decodeBase64Text, encodeBase64Url } from '#stdlib';
+import { readYaml } from '#stdlib/yaml';
 import { CommandError } from '../command-error.ts';
 import { parseClusterConfiguration } from '../configuration-file.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
@@ -78,7 +78,7 @@ export async function discover(process: Process, { endpoint, token, caHashes }: 
     throw new CommandError(
       "error execution phase preflight: couldn't validate the identity of the API Server: failed to verify JWS signature of received cluster info object, can't trust this API Server",
     );
-  const config = parse(text) as Kubeconfig;
+  const config = readYaml(text) as Kubeconfig;
   const caPem = decodeBase64Text(config.clusters?.[0]?.cluster['certificate-authority-data'] ?? '');
   const [ca] = crypto.certificatesFromPem(caPem);
   if (!ca) throw new CommandError('error execution phase preflight: cluster CA found in cluster-info ConfigMap is invalid');

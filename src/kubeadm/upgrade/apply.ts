@@ -1,7 +1,8 @@
 /** `kubeadm upgrade apply` on the first control plane and `kubeadm upgrade node` on every other machine. */
-import { releaseOf, resources, writeYaml, type RestClient } from '#client';
+import { releaseOf, resources, type RestClient } from '#client';
 import type { Process } from '#host';
 import { unifiedDiff } from '#shell';
+import { writeYaml } from '#stdlib/yaml';
 import { ADMIN_CONF, clientAt, clientOf, kubeconfigPath } from '../api-access.ts';
 import { writeFiles } from '../apply.ts';
 import { clusterConfigurationText } from '../bootstrap-objects.ts';

@@ -1,6 +1,7 @@
 /** kubectl apply view-last-applied, set-last-applied and edit-last-applied. */
 import { type KubeObject, parseJson } from '#apimachinery';
 import { dryRunOf } from '../dry-run.ts';
+import { writeYaml } from '#stdlib/yaml';
 import { CommandError } from '../errors.ts';
 import { defineFlag, dryRunFlag, filenameFlags, outputFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
@@ -11,7 +12,6 @@ import { hasDecodableMetadata } from './edit.ts';
 import { LAST_APPLIED, lastAppliedText } from '../last-applied.ts';
 import { parseDocuments } from '../documents.ts';
 import { toJson } from '../printers/json.ts';
-import { toYaml } from '../printers/yaml.ts';
 import { fetchInfos, getObject, readTargets, throwCollected, type Info, type Target } from '../targets.ts';
 
 async function view(invocation: Invocation): Promise<void> {
@@ -25,7 +25,7 @@ async function view(invocation: Invocation): Promise<void> {
         `no last-applied-configuration annotation found on resource: ${object.metadata.name}${source ? `, to create the annotation, run the command with --create-annotation` : ''}`,
       );
     const value: unknown = parseJson(text);
-    await session.out(flags.text('output') === 'json' ? toJson(value, 2) : toYaml(value));
+    await session.out(flags.text('output') === 'json' ? toJson(value, 2) : writeYaml(value));
   }
 }
 
@@ -69,7 +69,7 @@ async function editRemembered(invocation: Invocation): Promise<void> {
       );
     const isJson = flags.text('output') === 'json';
     const remembered: unknown = parseJson(text);
-    const body = isJson ? toJson(remembered) : toYaml(remembered);
+    const body = isJson ? toJson(remembered) : writeYaml(remembered);
     await editUntilSaved(session, { header: EDIT_HEADER, body, extension: isJson ? '.json' : '.yaml' }, (content) =>
       rememberEdited(invocation, { object, resource, namespace, name }, content),
     );

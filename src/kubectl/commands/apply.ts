@@ -8,6 +8,7 @@ import {
   type KubeObject,
 } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
+import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, dryRunFlag, filenameFlags, outputFlags, selectorFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { cascadeFlag, readDeleteOptions, type DeleteOptions } from '../deletion.ts';
@@ -19,7 +20,6 @@ import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
 import { hasFiles } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
 import { objectPrinter } from '../printers/output.ts';
-import { toYaml } from '../printers/yaml.ts';
 import { nameInFile, namespaceOfObject, refuseAllWithSelector, resourceOfObject, throwCollected, type Target } from '../targets.ts';
 import { readManifests } from '../manifests.ts';
 import { waitUntilGone } from '../waiting.ts';
@@ -98,7 +98,7 @@ async function patchLive(applying: Applying, target: Target, modified: KubeObjec
     if (isEmptyPatch(patch)) return { object: current, result: 'unchanged' };
     if (!flags.on('overwrite') && conflicts(patch, current))
       throw new CommandError(
-        `error when patching "${target.source ?? ''}": patch:\n${toYaml(patch)}\nconflicts with changes made from original to current, and --overwrite is false`,
+        `error when patching "${target.source ?? ''}": patch:\n${writeYaml(patch)}\nconflicts with changes made from original to current, and --overwrite is false`,
       );
     if (applying.dryRun === 'client') return { object: current, result: 'configured' };
     try {

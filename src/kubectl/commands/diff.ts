@@ -2,6 +2,7 @@
 import { StatusError, type KubeObject } from '#apimachinery';
 import { klogLine } from '#client';
 import { unifiedDiff } from '#shell';
+import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, fieldManagerFlag, filenameFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound, pathOf } from '../discovery.ts';
@@ -9,7 +10,6 @@ import { CodedError, CommandError, SilentExit } from '../errors.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
 import { hasFiles } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
-import { toYaml } from '../printers/yaml.ts';
 import { readTargets, type Target } from '../targets.ts';
 import { temporaryFile } from '../editor.ts';
 import { threeWayPatch } from './apply.ts';
@@ -77,7 +77,7 @@ function masked(object: KubeObject | undefined, other: KubeObject | undefined, w
 function printed(object: KubeObject | undefined, showManaged: boolean): string {
   if (!object) return '';
   const { managedFields, ...metadata } = object.metadata;
-  return toYaml({ ...object, metadata: showManaged && managedFields ? object.metadata : metadata });
+  return writeYaml({ ...object, metadata: showManaged && managedFields ? object.metadata : metadata });
 }
 
 /** The live object and the merged one. A conflict is taken for a change in between: read again, and at last told. */

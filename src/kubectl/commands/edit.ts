@@ -1,6 +1,7 @@
 /** kubectl edit and apply edit-last-applied: objects as YAML in an editor, and a patch of what was changed. */
 import { createThreeWayMergePatch, createTwoWayMergePatch, StatusError, type JsonObject, type KubeObject } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
+import { writeYaml } from '#stdlib/yaml';
 import {
   allNamespacesFlag,
   defineFlag,
@@ -18,7 +19,6 @@ import { CommandError, SilentExit } from '../errors.ts';
 import { parseDocuments } from '../documents.ts';
 import { PATCH_TYPES } from '../patches.ts';
 import { toJson } from '../printers/json.ts';
-import { toYaml } from '../printers/yaml.ts';
 import { fetchInfos, readTargets, throwCollected, type Info } from '../targets.ts';
 
 const isObject = (value: unknown): value is KubeObject & Record<string, unknown> =>
@@ -118,7 +118,7 @@ async function run(invocation: Invocation): Promise<void> {
   const objects = infos.map((info) => shown(info, flags.on('show-managed-fields')));
   const isJson = flags.text('output') === 'json';
   const document = objects.length === 1 ? objects[0]! : { apiVersion: 'v1', items: objects, kind: 'List', metadata: {} };
-  const body = isJson ? toJson(document) : toYaml(document);
+  const body = isJson ? toJson(document) : writeYaml(document);
   await editUntilSaved(
     session,
     { header: EDIT_HEADER, body, extension: isJson ? '.json' : '.yaml', isWindows: flags.on('windows-line-endings') },

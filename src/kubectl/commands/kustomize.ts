@@ -1,10 +1,10 @@
 /** kubectl kustomize: prints what the kustomization of a directory makes. */
 import { resolvePath } from '#shell';
+import { writeYaml } from '#stdlib/yaml';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
 import { buildKustomization } from '../kustomize/index.ts';
-import { toYaml } from '../printers/yaml.ts';
 
 async function run({ session, args, flags }: Invocation): Promise<void> {
   if (args.length > 1) throw new CommandError('specify one path to kustomization.yaml');
@@ -12,7 +12,7 @@ async function run({ session, args, flags }: Invocation): Promise<void> {
   if (flags.on('enable-helm')) await session.err('Warning: --enable-helm has no effect here: there is no helm\n');
   if (flags.text('load-restrictor') !== 'LoadRestrictionsRootOnly')
     await session.err('Warning: --load-restrictor has no effect here: files outside the root are never loaded\n');
-  const text = (await buildKustomization(session.process, args[0] ?? '.')).map(toYaml).join('---\n');
+  const text = (await buildKustomization(session.process, args[0] ?? '.')).map(writeYaml).join('---\n');
   const output = flags.text('output');
   if (output === '') return session.out(text);
   const { files, cwd } = session.process;

@@ -1,9 +1,9 @@
 /** kubectl version. */
 import { RELEASE_VARIABLE } from '#client';
+import { writeYaml } from '#stdlib/yaml';
 import { defineFlag } from '../common-flags.ts';
 import type { Command } from '../command.ts';
 import { CommandError } from '../errors.ts';
-import { toYaml } from '../printers/yaml.ts';
 import { clientVersion } from '../version.ts';
 
 interface ServerVersion {
@@ -44,7 +44,7 @@ export const version: Command = {
       ...(server ? { serverVersion: server } : {}),
     };
     if (output === 'json') await session.out(`${JSON.stringify(all, null, 2)}\n`);
-    else if (output === 'yaml') await session.out(`${toYaml(all)}\n`);
+    else if (output === 'yaml') await session.out(`${writeYaml(all)}\n`);
     else
       await session.out(
         `Client Version: ${gitVersion}\nKustomize Version: ${clientVersion.kustomizeVersion}\n${server ? `Server Version: ${server.gitVersion}\n` : ''}`,

@@ -2,9 +2,9 @@
 import { applyJsonPatch, decodeJsonPatch, StatusError, untypedSchema, type JsonObject, type JsonPatchOperation } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
 import type { Process } from '#host';
+import { writeYaml } from '#stdlib/yaml';
 import { parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
-import { toYaml } from '../printers/yaml.ts';
 import { readRootText } from './files.ts';
 import type { Kustomization, Patch } from './kustomization.ts';
 import {
@@ -126,7 +126,7 @@ function textOf(process: Process, root: string, patch: Patch, configured: () => 
 }
 
 function runPatch(process: Process, root: string, resources: Resource[], patch: Patch): void {
-  const configured = (): string => `trouble configuring builtin PatchTransformer with config: \`\n${toYaml(patch)}\`: `;
+  const configured = (): string => `trouble configuring builtin PatchTransformer with config: \`\n${writeYaml(patch)}\`: `;
   const text = textOf(process, root, patch, configured);
   const told = patch.path === undefined ? `patch: ${JSON.stringify(text.trim())}` : `path: ${JSON.stringify(patch.path)}`;
   const refuse = (): CommandError => new CommandError(`${configured()}unable to parse SM or JSON patch from [${told}]`);
@@ -143,7 +143,7 @@ function runPatch(process: Process, root: string, resources: Resource[], patch: 
 }
 
 function strategicRefusal(paths: readonly string[], why: string): CommandError {
-  return new CommandError(`trouble configuring builtin PatchStrategicMergeTransformer with config: \`\n${toYaml({ paths })}\`: ${why}`);
+  return new CommandError(`trouble configuring builtin PatchStrategicMergeTransformer with config: \`\n${writeYaml({ paths })}\`: ${why}`);
 }
 
 function strategicFile(process: Process, root: string, path: string, paths: readonly string[]): string {

@@ -2,6 +2,7 @@
 import { type JsonPath, type KubeObject, parseGroupVersion, parseJsonPath, relaxedJsonPath } from '#apimachinery';
 import { resolvePath } from '#shell';
 import { alignTabs, errorMessage } from '#stdlib';
+import { writeYaml } from '#stdlib/yaml';
 import { CommandError, PrintError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 import { executeTemplate, TemplateError } from '../go-template/execute.ts';
@@ -10,7 +11,6 @@ import { parseTemplate, type Template } from '../go-template/parser.ts';
 import type { Session } from '../session.ts';
 import { toJson, toCompactJson } from './json.ts';
 import { tableLayout } from './layouts.ts';
-import { toYaml } from './yaml.ts';
 
 /** Prints objects one at a time; `text` gives what one object adds to the output. */
 export interface ObjectPrinter {
@@ -160,7 +160,7 @@ export function objectPrinter(session: Session, flags: Flags, forGet: boolean): 
         text(object) {
           const separator = printed ? '---\n' : '';
           printed = true;
-          return separator + toYaml(clean(object));
+          return separator + writeYaml(clean(object));
         },
       };
     }

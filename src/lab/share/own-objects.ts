@@ -1,5 +1,5 @@
 /** The objects that a student has created, told from the cluster's own by their owners and field managers, as one manifest. */
-import { stringify } from 'yaml';
+import { writeYaml } from '#stdlib/yaml';
 import type { Lab } from '../lab.ts';
 import { portable, type Listed } from './portable.ts';
 import { printed } from './printed.ts';
@@ -48,6 +48,6 @@ export async function exportObjects(lab: Pick<Lab, 'run'>): Promise<{ readonly c
   const { items } = JSON.parse(await printed(lab, `kubectl get ${wanted.join()} -A --show-managed-fields -o json`)) as { items: Listed[] };
   const own = items.filter(isOwn).sort((a, b) => rankOf(a) - rankOf(b));
   // Kubernetes reads YAML 1.1, where a bare "yes" is no text.
-  const documents = own.map((object) => stringify(portable(object), { compat: 'yaml-1.1', indentSeq: false, lineWidth: 0 }));
+  const documents = own.map((object) => writeYaml(portable(object)));
   return { count: own.length, yaml: documents.join('---\n') };
 }

@@ -1,6 +1,6 @@
 /** KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1): the file kube-proxy reads its settings from; fields that the lab's proxy acts on. */
-import { readYaml } from '#client';
 import { parseDuration } from '#stdlib';
+import { readYaml } from '#stdlib/yaml';
 
 const MODES = ['iptables', 'ipvs', 'nftables'] as const;
 type ProxyMode = (typeof MODES)[number];

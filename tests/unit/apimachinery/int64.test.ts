@@ -11,7 +11,7 @@ import {
   parseQuantity,
 } from '#apimachinery';
 import { decodeObject, kindOf } from '#api';
-import { readYaml, writeYaml } from '#client';
+import { readYaml, writeYaml } from '#stdlib/yaml';
 
 describe('numbers of 64 bits', () => {
   test.each([

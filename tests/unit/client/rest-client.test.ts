@@ -53,8 +53,10 @@ describe('a kubeconfig', () => {
     expect(() => loadKubeconfig(process.files, '/kubeconfig', process.crypto, { context: 'other' })).toThrow(
       'context "other" does not exist',
     );
-    process.files.write('/bad', 'clusters: [');
-    expect(() => loadKubeconfig(process.files, '/bad', process.crypto)).toThrow(/^error loading config file "\/bad": yaml: line 1: /);
+    process.files.write('/bad', 'clusters: a\nb: c: d\n');
+    expect(() => loadKubeconfig(process.files, '/bad', process.crypto)).toThrow(
+      /^error loading config file "\/bad": yaml: line 2: mapping values are not allowed in this context$/,
+    );
     process.files.write('/no-server', 'kind: Config');
     expect(() => loadKubeconfig(process.files, '/no-server', process.crypto)).toThrow(
       'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',

@@ -2,13 +2,13 @@
 import type { Kubeconfig, KubeconfigContext } from '#client';
 import type { Process } from '#host';
 import { alignTabs, encodeBase64 } from '#stdlib';
+import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, outputFlags } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError, UsageError } from '../../errors.ts';
 import { changeConfig, loadConfig } from '../../kubeconfig-files.ts';
 import { objectPrinter } from '../../printers/output.ts';
 import { tableLayout } from '../../printers/layouts.ts';
-import { toYaml } from '../../printers/yaml.ts';
 import { entryCommands, refuseWords } from './entries.ts';
 
 const SECRETS = ['certificate-authority-data', 'client-certificate-data', 'client-key-data'];
@@ -78,7 +78,7 @@ async function view(invocation: Invocation): Promise<void> {
     users: nullIfEmpty(shown.users),
   };
   const printer = objectPrinter(session, flags, false);
-  await session.out(printer ? printer.text(complete as never) : toYaml(complete));
+  await session.out(printer ? printer.text(complete as never) : writeYaml(complete));
 }
 
 async function getContexts({ session, flags, args }: Invocation): Promise<void> {

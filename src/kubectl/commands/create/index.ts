@@ -1,5 +1,6 @@
 /** kubectl create: from files, or by one of its generators. */
 import type { KubeObject } from '#apimachinery';
+import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, selectorFlags, validateFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { pathOf, printedName } from '../../discovery.ts';
@@ -10,7 +11,6 @@ import { withLastApplied } from '../../last-applied.ts';
 import { hasFiles, manifestsOf, readManifests, type Manifest } from '../../manifests.ts';
 import { toJson } from '../../printers/json.ts';
 import { objectPrinter } from '../../printers/output.ts';
-import { toYaml } from '../../printers/yaml.ts';
 import { sendRaw } from '../../raw.ts';
 import { namespaceOfObject, resourceOfObject, throwCollected } from '../../targets.ts';
 import { createConfigMap, createSecret } from './data.ts';
@@ -69,7 +69,7 @@ async function editAndCreate(invocation: Invocation, manifests: readonly Manifes
     throw new CommandError(`unable to match a printer suitable for the output format "${format}", allowed formats are: json,yaml`);
   const objects = manifests.map(({ object }) => object);
   const document = objects.length === 1 ? objects[0]! : { apiVersion: 'v1', items: objects, kind: 'List', metadata: {} };
-  const body = format === 'json' ? toJson(document) : toYaml(document);
+  const body = format === 'json' ? toJson(document) : writeYaml(document);
   const editable = { header: EDIT_HEADER, body, extension: `.${format}`, isWindows: flags.on('windows-line-endings') };
   await editUntilSaved(session, editable, async (content, path) => {
     try {

@@ -2,21 +2,26 @@
 
 const RESOLVES_TO_OTHER =
   /^(?:~|null|Null|NULL|true|True|TRUE|false|False|FALSE|yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF|y|Y|n|N|<<|[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))$/;
-const NUMBER = /^[-+]?(?:0b[01_]+|0o?[0-7_]+|0x[0-9a-fA-F_]+|[0-9][0-9_]*(?:\.[0-9_]*)?(?:[eE][-+]?[0-9]+)?|\.[0-9]+(?:[eE][-+]?[0-9]+)?)$/;
+const NUMBER = /^[-+]?(?:0[bB][01_]+|0[oO]?[0-7_]+|0[xX][0-9a-fA-F_]+|[0-9][0-9_]*(?:\.[0-9_]*)?(?:[eE][-+]?[0-9]+)?|\.[0-9]+(?:[eE][-+]?[0-9]+)?)$/;
 const SEXAGESIMAL = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const TIMESTAMP = /^\d{4}-\d{1,2}-\d{1,2}(?:(?:[Tt]|[ \t]+)\d{1,2}:\d{2}:\d{2}(?:\.\d*)?(?:[ \t]*(?:Z|[-+]\d{1,2}(?::\d{2})?))?)?$/;
 
 function needsDoubleQuotes(text: string): boolean {
-  return [...text].some((char) => {
-    const code = char.codePointAt(0)!;
-    return (
-      (code < 0x20 && char !== '\n') ||
-      code === 0x7f ||
-      (code >= 0x80 && code < 0xa0) ||
-      code === 0xfeff ||
-      (code >= 0xd800 && code < 0xe000)
-    );
-  });
+  return (
+    !/^[ -~]*$/.test(text) &&
+    [...text].some((char) => {
+      const code = char.codePointAt(0)!;
+      return (
+        (code < 0x20 && char !== '\n') ||
+        code === 0x7f ||
+        (code >= 0x80 && code < 0xa0) ||
+        code === 0xfeff ||
+        code === 0x2028 ||
+        code === 0x2029 ||
+        (code >= 0xd800 && code < 0xe000)
+      );
+    })
+  );
 }
 
 function plainAllowed(text: string): boolean {
@@ -38,6 +43,8 @@ function escapedParts(text: string): string[] {
     '\x0b': '\\v',
     '\f': '\\f',
     '\x1b': '\\e',
+    '\u2028': '\\L',
+    '\u2029': '\\P',
   };
   const escaped = [...text].map((char) => {
     const code = char.codePointAt(0)!;
@@ -93,13 +100,13 @@ function textScalar(text: string, indent: string, column?: number): string {
     return doubleQuoted(text, place);
   if (needsDoubleQuotes(text)) return doubleQuoted(text, place);
   if (text.includes('\n')) {
-    if (/[ \t]$/m.test(text) && /[ \t]\n/.test(text)) return doubleQuoted(text, place);
+    if (/ (?:\n|$)/.test(text)) return doubleQuoted(text, place);
     const chomp = text.endsWith('\n') ? (text.endsWith('\n\n') || text === '\n' ? '+' : '') : '-';
     const hint = /^[ \n]/.test(text) ? '2' : '';
     const lines = text.replace(/\n$/, '').split('\n');
     return `|${hint}${chomp}\n${lines.map((line) => (line === '' ? '' : `${indent}  ${line}`)).join('\n')}`;
   }
-  if (plainAllowed(text)) return place ? folded([...text], place, 'plain') : text;
+  if (plainAllowed(text)) return place && text.includes(' ') ? folded([...text], place, 'plain') : text;
   const parts = [...text].map((char) => (char === "'" ? "''" : char));
   return `'${place ? folded(parts, { ...place, column: place.column + 1 }, 'single') : parts.join('')}'`;
 }
@@ -176,8 +183,8 @@ function lines(value: unknown, indent: string, into: string[], lead: string): vo
   }
 }
 
-/** A value as a YAML document, newline at the end. */
-export function toYaml(value: unknown): string {
+/** Formats a JSON value as a YAML document that ends with a newline. */
+export function writeYaml(value: unknown): string {
   const into: string[] = [];
   lines(value, '', into, '');
   return `${into.join('\n')}\n`;

@@ -1,10 +1,11 @@
 /**
- * The YAML that kubeadm writes, read and written without the library, whose first use costs a machine more than the rest of its files:
- * block mappings, unindented lists, one ASCII scalar a line. Whatever else there is, or may be, gives undefined and is the library's.
+ * A fast path for the YAML that kubeadm writes, because the first use of the `yaml` package would slow down every boot. It reads block
+ * mappings, lists, and one ASCII scalar per line. For anything else it returns undefined, and the full reader takes over.
  */
 
 const DEPTH_MAX = 32;
-const KEY = /^[A-Za-z][\w./-]{0,255}$/;
+/** Longer texts go to the full reader, which has the limit on size. */
+const LENGTH_MAX = 100_000;
 /** Indentation, a list's dash, a key, a scalar. */
 const LINE = /^( *)(?! )(- )?(?:([A-Za-z][\w./-]{0,255}):(?: |$))?([ -~]*)$/;
 const PLAIN = /^(?:--?)?[\w/][ -~]*$/;
@@ -12,7 +13,7 @@ const ENDS_PLAIN = /: | #|[ :]$/;
 const QUOTED = /^"[^"\\]*"$/;
 const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 /** Everything that begins as PLAIN does and is no text in YAML 1.1, and a little more. */
-const MAYBE_NO_TEXT = /^(?:y|n|yes|no|true|false|on|off|null|-?0[bx][\da-f_]+|-?[\d_]*(?:\.[\d_]*)?(?:e[-+]?\d+)?)$/i;
+const MAYBE_NO_TEXT = /^(?:y|n|yes|no|true|false|on|off|null|-?_*0_*[box][\da-f_]+|-?[\d_]*(?:\.[\d_]*)?(?:e_*[-+]?[\d_]+)?)$/i;
 
 const isPlainText = (text: string): boolean => PLAIN.test(text) && !ENDS_PLAIN.test(text) && !MAYBE_NO_TEXT.test(text);
 
@@ -67,7 +68,8 @@ function takeMapping(lines: Line[], indent: number): object | undefined {
 }
 
 /** The mapping that a text holds; undefined where the text is not plain. */
-export function readPlainYaml(text: string): object | undefined {
+export function readSimpleYaml(text: string): object | undefined {
+  if (text.length > LENGTH_MAX) return undefined;
   const lines: Line[] = [];
   for (const line of text.split('\n').reverse()) {
     if (line === '') continue;
@@ -77,41 +79,4 @@ export function readPlainYaml(text: string): object | undefined {
   }
   const mapping = lines.length > 0 ? takeMapping(lines, 0) : undefined;
   return lines.length === 0 ? mapping : undefined;
-}
-
-function scalarText(value: unknown): string | undefined {
-  if (typeof value !== 'string') return Object.is(literalOf(String(value)), value) && value !== undefined ? String(value) : undefined;
-  if (isPlainText(value)) return value;
-  return value === '' || literalOf(value) !== undefined ? `"${value}"` : undefined;
-}
-
-/** A value whose first line is already indented. `seen`: a collection that comes twice is written with an anchor. */
-function valueText(value: unknown, indent: string, seen: Set<object>): string | undefined {
-  if (typeof value !== 'object' || value === null) return scalarText(value);
-  if (seen.has(value)) return undefined;
-  seen.add(value);
-  if (!Array.isArray(value)) return mappingText(value, indent, seen);
-  const items = Array.from(value, (item) => valueText(item, `${indent}  `, seen));
-  if (items.includes(undefined)) return undefined;
-  return items.length === 0 ? '[]' : `- ${items.join(`\n${indent}- `)}`;
-}
-
-function mappingText(mapping: object, indent: string, seen: Set<object>): string | undefined {
-  if (Object.getPrototypeOf(mapping) !== Object.prototype) return undefined;
-  const pairs: string[] = [];
-  for (const [key, value] of Object.entries(mapping) as [string, unknown][]) {
-    if (value === undefined) continue;
-    const inner = Array.isArray(value) ? indent : `${indent}  `;
-    const text = valueText(value, inner, seen);
-    if (text === undefined || !KEY.test(key) || MAYBE_NO_TEXT.test(key)) return undefined;
-    const isBlock = typeof value === 'object' && value !== null && text !== '{}' && text !== '[]';
-    pairs.push(isBlock ? `${key}:\n${inner}${text}` : `${key}: ${text}`);
-  }
-  return pairs.length === 0 ? '{}' : pairs.join(`\n${indent}`);
-}
-
-/** The text of a value as the library writes it; undefined where the value is not plain. */
-export function writePlainYaml(value: object): string | undefined {
-  const text = valueText(value, '', new Set());
-  return text === undefined ? undefined : `${text}\n`;
 }

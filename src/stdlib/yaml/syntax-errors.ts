@@ -1,7 +1,19 @@
-/** What is wrong with a YAML text, in the words and with the line numbers of Go's parser (libyaml's). */
-import type { YAMLParseError } from 'yaml';
+/** Translates the syntax errors of the `yaml` package into the messages and line numbers of Go's parser. */
+import type { ErrorCode } from 'yaml';
 
-type Complaint = Pick<YAMLParseError, 'code' | 'message' | 'linePos'>;
+/** Lines and columns count from 1. */
+interface Position {
+  readonly line: number;
+  readonly col: number;
+}
+
+/** A syntax error as the `yaml` package reports it. */
+export interface SyntaxProblem {
+  readonly code: ErrorCode;
+  readonly message: string;
+  readonly start: Position;
+  readonly end: Position;
+}
 
 /** Its scanner counts lines from one, its parser names the line before; a problem in the first line has no number. */
 interface Words {
@@ -13,6 +25,8 @@ interface Words {
 
 const scanner = (text: string, line?: number): Words => ({ text, byScanner: true, ...(line === undefined ? {} : { line }) });
 const parser = (text: string): Words => ({ text, byScanner: false });
+
+const LINE_READ = 1_000;
 
 const indentOf = (line: string): number => /^ */.exec(line)![0].length;
 /** The column where a line's content begins, behind the dashes of sequences. */
@@ -29,13 +43,18 @@ function siblingAbove(lines: readonly string[], at: number, column: number): str
   return undefined;
 }
 
+function endsInPlainScalar(line: string): boolean {
+  const last = line.trimEnd().at(-1) ?? ':';
+  return !`:"']}`.includes(last) && !/(?:^|\s)#/.test(line) && /(?:^|[\s-])[^\s#"'[\]{}|>&*!%@`]/.test(line);
+}
+
 /** A plain scalar goes on in the next line, and there a tab may not stand where its block's indentation is. */
 function badTab(lines: readonly string[]): number | undefined {
   let above = '';
   for (const [at, line] of lines.entries()) {
-    const isAfterScalar = /(?:^|[\s-])(?:[^\s#"'[\]{}|>&*!%@`][^#]*)$/.test(above) && !/:\s*$|["'\]}]\s*$| #/.test(above);
-    if (isAfterScalar && /^ *\t/.test(line) && indentOf(line) <= contentColumn(above)) return at + 1;
-    if (line.trim() !== '') above = line;
+    if (/^ *\t/.test(line) && indentOf(line) <= contentColumn(above) && endsInPlainScalar(above)) return at + 1;
+    // Only the end and the indentation of the line matter, and a very long one would be scanned again for each line of tabs.
+    if (line.trim() !== '') above = line.length > LINE_READ ? line.slice(0, LINE_READ / 2) + line.slice(-LINE_READ / 2) : line;
   }
   return undefined;
 }
@@ -50,9 +69,8 @@ function wordsForKey(lines: readonly string[], at: number, column: number, endLi
 }
 
 /** `running`: where a key that runs over several lines ends, and the scanner stops. */
-function wordsFor({ code, message, linePos }: Complaint, lines: readonly string[], running: number | undefined): Words {
-  const [start, end] = linePos ?? [];
-  const [at, column] = [start?.line ?? 1, (start?.col ?? 1) - 1];
+function wordsFor({ code, message, start, end }: SyntaxProblem, lines: readonly string[], running: number | undefined): Words {
+  const [at, column] = [start.line, start.col - 1];
   const line = lines[at - 1] ?? '';
   if (/closing "|closing '/.test(message)) return scanner('found unexpected end of stream');
   if (/and end with a ([\]}])|between flow \w+ items/.test(message) && code !== 'BLOCK_IN_FLOW')
@@ -79,7 +97,7 @@ function wordsFor({ code, message, linePos }: Complaint, lines: readonly string[
       if (/block sequence may not/.test(message)) return parser('did not find expected key');
       return scanner(`mapping ${line[column] === '?' ? 'keys' : 'values'} are not allowed in this context`, running);
     case 'MULTILINE_IMPLICIT_KEY':
-      return start?.line === end?.line ? parser('did not find expected key') : wordsForKey(lines, at, column, end!.line);
+      return start.line === end.line ? parser('did not find expected key') : wordsForKey(lines, at, column, end.line);
     case 'MISSING_CHAR':
       return siblingAbove(lines, at, column) === undefined ? parser('did not find expected key') : wordsForKey(lines, at, column, at);
     default:
@@ -87,15 +105,16 @@ function wordsFor({ code, message, linePos }: Complaint, lines: readonly string[
   }
 }
 
-/** What Go's parser says first; undefined for a text without faults. */
-export function yamlComplaint(errors: readonly Complaint[], text: string): string | undefined {
+/** Returns the first error that Go's parser would report, or undefined if the text is valid. */
+export function describeSyntaxError(errors: readonly SyntaxProblem[], text: string): string | undefined {
   const lines = text.split('\n');
-  const [first] = errors;
+  // Go's scanner stops at a character such as ` or @ before its parser sees the structure around it.
+  const first = errors.find(({ code, start }) => code === 'BAD_SCALAR_START' && start.line <= errors[0]!.start.line) ?? errors[0];
   const tab = badTab(lines);
-  const at = first?.linePos?.[0].line ?? 1;
+  const at = first?.start.line ?? 1;
   if (tab !== undefined && (!first || tab <= at)) return `yaml: line ${tab}: found a tab character that violates indentation`;
   if (!first) return undefined;
-  const running = errors.find(({ code }) => code === 'MULTILINE_IMPLICIT_KEY')?.linePos?.[1]?.line;
+  const running = errors.find(({ code }) => code === 'MULTILINE_IMPLICIT_KEY')?.end.line;
   const { text: words, byScanner, line = at } = wordsFor(first, lines, running);
   const shown = line === 1 ? 0 : byScanner ? line : line - 1;
   return `yaml: ${shown > 0 ? `line ${shown}: ` : ''}${words}`;

@@ -1,0 +1,49 @@
+/** Parses YAML text into the syntax tree of the `yaml` package, and stops early if the text is too large or nested too deeply. */
+import { Composer, Lexer, LineCounter, Parser, type CST, type Document } from 'yaml';
+import { NESTING_MAX } from '../nesting.ts';
+import { YamlError } from './error.ts';
+import { describeSyntaxError } from './syntax-errors.ts';
+
+/** The largest public CRDs have about a tenth of this. Each token costs a few hundred bytes of memory. */
+const TOKENS_MAX = 1_000_000;
+/** The parser's stack also holds the document and the scalar that it's reading. */
+const STACK_MAX = NESTING_MAX + 2;
+/** Go stops at the first error, and the few that follow are enough to tell which one that is. */
+const ERRORS_READ = 20;
+/** YAML allows no control characters except tabs and line breaks. */
+const CONTROL = /(?![\t\n\r\u0085])\p{Cc}/u;
+
+/** A parsed document, with the means to find the line of a node. */
+export interface ParsedYaml {
+  readonly document: Document.Parsed;
+  readonly lines: LineCounter;
+}
+
+function* syntaxTokens(text: string, lines: LineCounter): Generator<CST.Token> {
+  const parser = new Parser(lines.addNewLine);
+  let count = 0;
+  lines.addNewLine(0);
+  for (const lexeme of new Lexer().lex(text)) {
+    yield* parser.next(lexeme);
+    if (++count > TOKENS_MAX) throw new YamlError(`yaml: document exceeds the lab's limit of ${TOKENS_MAX} tokens`);
+    if (parser.stack.length <= STACK_MAX) continue;
+    const { line } = lines.linePos(parser.offset);
+    throw new YamlError(`yaml: ${line > 1 ? `line ${line}: ` : ''}exceeded max depth of ${NESTING_MAX}`);
+  }
+  yield* parser.end();
+}
+
+/** Parses the first document of a text whose lines end in `\n`. Returns undefined if there is none, and throws a YamlError. */
+export function parseFirstDocument(text: string): ParsedYaml | undefined {
+  if (CONTROL.test(text)) throw new YamlError('yaml: control characters are not allowed');
+  if (/^%YAML (?!1\.1\b)/m.test(text)) throw new YamlError('yaml: found incompatible YAML document');
+  const lines = new LineCounter();
+  // The failsafe schema leaves every scalar as text, so that values.ts can resolve it by Go's rules.
+  const [document] = new Composer({ version: '1.1', schema: 'failsafe', uniqueKeys: false }).compose(syntaxTokens(text, lines));
+  const errors = (document?.errors ?? [])
+    .slice(0, ERRORS_READ)
+    .map(({ code, message, pos }) => ({ code, message, start: lines.linePos(pos[0]), end: lines.linePos(pos[1]) }));
+  const problem = describeSyntaxError(errors, text);
+  if (problem !== undefined) throw new YamlError(problem);
+  return document && { document, lines };
+}

@@ -1,0 +1,35 @@
+/** Reads YAML as Kubernetes does: version 1.1, converted to JSON values. Every function here throws only YamlError. */
+import { YamlError } from './error.ts';
+import { parseFirstDocument } from './parse.ts';
+import { readSimpleYaml } from './simple.ts';
+import { documentValue, type YamlValue } from './values.ts';
+
+/** YAML 1.1 also ends lines as Windows, old Macs and Unicode do. */
+const OTHER_LINE_ENDS = /\r\n|[\r\u0085\u2028\u2029]/g;
+
+/** Returns the value of the first document, or null, together with a message for each key that appears twice. The last value counts. */
+export function readYamlWithDuplicates(text: string): YamlValue {
+  const simple = readSimpleYaml(text);
+  if (simple) return { value: simple, duplicates: [] };
+  const parsed = parseFirstDocument(text.replace(OTHER_LINE_ENDS, '\n'));
+  return parsed ? documentValue(parsed) : { value: null, duplicates: [] };
+}
+
+/** Returns the value of the first document, or null. */
+export const readYaml = (text: string): unknown => readYamlWithDuplicates(text).value;
+
+/** Works like `readYaml`, but refuses a key that appears twice. */
+export function readYamlStrict(text: string): unknown {
+  const { value, duplicates } = readYamlWithDuplicates(text);
+  if (duplicates.length > 0) throw new YamlError(['yaml: unmarshal errors:', ...duplicates].join('\n  '));
+  return value;
+}
+
+/** Returns the values of all documents that aren't empty. As in Kubernetes, the text is split at `---` before anything is parsed. */
+export const readYamlDocuments = (text: string): unknown[] =>
+  text
+    .replaceAll('\r\n', '\n')
+    .split(/^---(?:[ \t].*)?$/m)
+    .filter((part) => /^[ \t]*[^\s#]/m.test(part))
+    .map(readYaml)
+    .filter((value) => value !== null);
