@@ -1,12 +1,13 @@
 /** kube-apiserver's command line, as kubeadm writes it, read into settings. Files are read and keys parsed here. */
-import { releaseOf } from '#client';
-import { parseFlags, type Certificate, type Flags, type Identity, type Process } from '#host';
-import { errorMessage, isIpv4Cidr, parseDuration } from '#stdlib';
+import { parseComponentFlags, releaseOf, SERVING_FLAGS } from '#client';
+import type { Certificate, Identity, Process } from '#host';
+import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
 import { parseAuditPolicy, type AuditPolicy } from './audit/policy.ts';
 import { authorizationModeErrors } from './authorization/authorizer.ts';
 import { parseEncryption, type EncryptedKinds } from './encryption/configuration.ts';
 import { defaultConfig, type ApiServerConfig, type StaticToken } from './config.ts';
+import { API_SERVER_FLAGS } from './flag-types.ts';
 
 /** What --audit-policy-file and --audit-log-path ask for. */
 export interface AuditSettings {
@@ -34,18 +35,6 @@ export interface ServerSettings {
   readonly frontProxy: Identity | undefined;
   readonly kubelet: { readonly identity: Identity | undefined; readonly rootCas: readonly Certificate[] };
 }
-
-/** Flags that take no word of their own after them. */
-const switches: readonly string[] = [
-  'allow-privileged',
-  'enable-bootstrap-token-auth',
-  'anonymous-auth',
-  'profiling',
-  'enable-aggregator-routing',
-  'service-account-lookup',
-  'contention-profiling',
-  'goaway-chance',
-];
 
 /** A line of --token-auth-file: token,user,uid,"group1,group2". */
 function parseTokenFile(text: string): StaticToken[] {
@@ -104,11 +93,6 @@ function portRange(text: string | undefined): readonly [number, number] {
 
 const listOr = (values: readonly string[], fallback: readonly string[]): readonly string[] => (values.length > 0 ? values : fallback);
 
-function durationMs(flags: Flags, name: string, fallbackMs: number): number {
-  const text = flags.get(name);
-  return text === undefined ? fallbackMs : parseDuration(text);
-}
-
 function readConfig(process: Process, flags: Flags, files: FileReader): ApiServerConfig {
   const issuers = listOr(flags.list('service-account-issuer'), defaultConfig.issuers);
   const signingPem = files.text('service-account-signing-key-file');
@@ -129,8 +113,8 @@ function readConfig(process: Process, flags: Flags, files: FileReader): ApiServe
     authorizationModes: listOr(flags.list('authorization-mode'), defaultConfig.authorizationModes),
     enabledAdmission: flags.list('enable-admission-plugins'),
     disabledAdmission: flags.list('disable-admission-plugins'),
-    bootstrapTokens: flags.boolean('enable-bootstrap-token-auth', false),
-    anonymous: flags.boolean('anonymous-auth', true),
+    bootstrapTokens: flags.on('enable-bootstrap-token-auth', false),
+    anonymous: flags.on('anonymous-auth', true),
     staticTokens: parseTokenFile(files.text('token-auth-file')),
     kubeletAddressTypes: listOr(flags.list('kubelet-preferred-address-types'), [
       'Hostname',
@@ -139,12 +123,12 @@ function readConfig(process: Process, flags: Flags, files: FileReader): ApiServe
       'ExternalDNS',
       'ExternalIP',
     ]),
-    allowPrivileged: flags.boolean('allow-privileged', false),
-    requestTimeoutMs: durationMs(flags, 'request-timeout', defaultConfig.requestTimeoutMs),
+    allowPrivileged: flags.on('allow-privileged', false),
+    requestTimeoutMs: flags.durationMs('request-timeout', defaultConfig.requestTimeoutMs),
     minRequestTimeoutSeconds: flags.number('min-request-timeout', defaultConfig.minRequestTimeoutSeconds),
     maxInFlight: flags.number('max-requests-inflight', defaultConfig.maxInFlight),
     maxMutatingInFlight: flags.number('max-mutating-requests-inflight', defaultConfig.maxMutatingInFlight),
-    eventTtlSeconds: durationMs(flags, 'event-ttl', defaultConfig.eventTtlSeconds * 1000) / 1000,
+    eventTtlSeconds: flags.durationMs('event-ttl', defaultConfig.eventTtlSeconds * 1000) / 1000,
     notReadyTolerationSeconds: flags.number('default-not-ready-toleration-seconds', 300),
     unreachableTolerationSeconds: flags.number('default-unreachable-toleration-seconds', 300),
     clientCaPem: files.text('client-ca-file'),
@@ -181,8 +165,7 @@ function readEncryption({ files, random }: Process, flags: Flags): readonly Encr
 
 /** Reads the command line of a process. Throws an Error with the text the real program would end with. */
 export function readSettings(process: Process): ServerSettings {
-  const argv = process.argv[0]?.startsWith('--') ? process.argv : process.argv.slice(1);
-  const flags = parseFlags(argv, switches);
+  const flags = parseComponentFlags('kube-apiserver', process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
   const files = new FileReader(process, flags);
   const endpoints = flags.list('etcd-servers');
   if (endpoints.length === 0) throw new Error('--etcd-servers must be specified');

@@ -2,7 +2,7 @@
 import { createEtcdClient } from '#etcd/client';
 import { createHttpClient, listenHttp, type Process, type Program } from '#host';
 import { componentMachine, startActor } from '#lifecycle';
-import { errorMessage } from '#stdlib';
+import { errorMessage, FlagError } from '#stdlib';
 import { admissionFor, idleAdmission } from './admission/index.ts';
 import { createAuditor } from './audit/auditor.ts';
 import { auditLog } from './audit/log.ts';
@@ -110,7 +110,7 @@ export const kubeApiserver: Program = async (process) => {
   } catch (error) {
     const why = errorMessage(error);
     // Flags that cannot be read end it before there is a log.
-    if (why.startsWith('invalid argument')) await process.stderr.write(`Error: ${why}\n`);
+    if (error instanceof FlagError) await process.stderr.write(`Error: ${why}\n`);
     else log('error', `"command failed" err=${JSON.stringify(why)}`, 'run.go:72');
     return 1;
   }

@@ -2,7 +2,7 @@
  * The frame of a control plane component that leads by Lease: kubeconfig, client, secure port, leader election, SIGTERM.
  * kube-scheduler and kube-controller-manager are this and what they do while leading.
  */
-import { randomUid, type Flags, type Process, type Telemetry } from '#host';
+import { randomUid, type Process, type Telemetry } from '#host';
 import { servingIdentity, serveComponent, type ComponentServerOptions } from './component-server.ts';
 import { eventRecorder } from './event-recorder.ts';
 import { klogTelemetry } from './klog.ts';
@@ -10,7 +10,7 @@ import { inClusterConfig, loadKubeconfig, type RestConfig } from './kubeconfig.t
 import { leaderElect } from './leader-election.ts';
 import { RELEASE, releaseOf } from './release.ts';
 import { restClient, type RestClient } from './rest-client.ts';
-import { errorMessage, parseDuration } from '#stdlib';
+import { errorMessage, type Flags } from '#stdlib';
 
 /** What a leading component is given. */
 export interface LeadingContext {
@@ -37,10 +37,7 @@ export function userAgentOf(component: string, suffix = '', release = RELEASE): 
   return `${component}/${release} (linux/amd64) kubernetes/0000000${suffix ? `/${suffix}` : ''}`;
 }
 
-function durationFlag(flags: Flags, name: string): { ms?: number } {
-  const text = flags.get(name);
-  return text === undefined ? {} : { ms: parseDuration(text) };
-}
+const durationFlag = (flags: Flags, name: string): number | undefined => (flags.given(name) ? flags.durationMs(name) : undefined);
 
 /** The configuration of a kubeconfig, read once for all who ask for the same file. */
 type ConfigAt = (path: string) => RestConfig;
@@ -89,16 +86,16 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
   const { telemetry, signal } = context;
   return new Promise((resolve, reject) => {
     const lead = (): void => void component.lead(context).catch(reject);
-    if (!flags.boolean('leader-elect', true)) {
+    if (!flags.on('leader-elect', true)) {
       telemetry.facts({ leader: true });
       lead();
       signal.addEventListener('abort', () => resolve('released'), { once: true });
       return;
     }
     const client = context.clientFor('leader-election');
-    const lease = durationFlag(flags, 'leader-elect-lease-duration').ms;
-    const deadline = durationFlag(flags, 'leader-elect-renew-deadline').ms;
-    const retry = durationFlag(flags, 'leader-elect-retry-period').ms;
+    const lease = durationFlag(flags, 'leader-elect-lease-duration');
+    const deadline = durationFlag(flags, 'leader-elect-renew-deadline');
+    const retry = durationFlag(flags, 'leader-elect-retry-period');
     leaderElect(
       {
         client,

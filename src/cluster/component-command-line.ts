@@ -1,5 +1,7 @@
 /** What a component says of itself when asked on its command line: `--version` and `-h`. Anything else starts it. */
+import { asksFor } from '#client';
 import type { Process, Program } from '#host';
+import { FlagError } from '#stdlib';
 
 /** A component as its help shows it. */
 export interface ComponentManual {
@@ -7,8 +9,6 @@ export interface ComponentManual {
   readonly about: string;
   /** Flags by group; see component-flags/. */
   readonly flags: string;
-  /** Names of flags that are taken, too, and that the help leaves out. */
-  readonly rareFlags?: string;
   /** Whether a wrong flag is answered with the whole help, as cobra does unless it is told not to. */
   readonly tellsUsage?: boolean;
 }
@@ -35,38 +35,34 @@ function helpText({ name, about, flags }: ComponentManual): string {
   return `${about}\n\nUsage:\n  ${name} [flags]\n${body.join('\n')}\n`;
 }
 
-/** The first flag on a command line that a component does not have. */
-function unknownFlag({ flags, rareFlags = '' }: ComponentManual, argv: readonly string[]): string | undefined {
-  const known = new Set([...flags.split('\n').map((line) => line.split('|')[0]!), ...rareFlags.split(/\s+/)]);
-  const given = argv.flatMap((word) => /^--([^=]+)/.exec(word)?.[1] ?? []);
-  return given.find((name) => !known.has(name));
-}
-
 /** The program, or its manual for `-h`. */
 export const withHelp =
   (program: Program, manual: ComponentManual): Program =>
   async (process) => {
-    if (!process.argv.some((word) => word === '-h' || word === '--help')) return program(process);
+    if (!asksFor('help', process.argv)) return program(process);
     await process.stdout.write(helpText(manual));
     return 0;
   };
 
-/** The program, where it has all flags that it is given. */
-const withKnownFlags =
+/** The program; if it cannot read its command line, cobra's report of that. */
+const withFlagErrors =
   (program: Program, manual: ComponentManual): Program =>
   async (process) => {
-    const wrong = unknownFlag(manual, process.argv);
-    if (wrong === undefined) return program(process);
-    const usage = manual.tellsUsage ? `${helpText(manual).slice(manual.about.length + 2)}\n` : '';
-    await process.stderr.write(`${usage}Error: unknown flag: --${wrong}\n`);
-    return 1;
+    try {
+      return await program(process);
+    } catch (error) {
+      if (!(error instanceof FlagError)) throw error;
+      const usage = manual.tellsUsage ? `${helpText(manual).slice(manual.about.length + 2)}\n` : '';
+      await process.stderr.write(`${usage}Error: ${error.message}\n`);
+      return 1;
+    }
   };
 
 /** The program, or what it says of itself; `versionOf` gives the whole line. */
-export const withManual = (program: Program, manual: ComponentManual | undefined, versionOf: (process: Process) => string): Program => {
-  const started = manual ? withHelp(withKnownFlags(program, manual), manual) : program;
+export const withManual = (program: Program, manual: ComponentManual, versionOf: (process: Process) => string): Program => {
+  const started = withHelp(withFlagErrors(program, manual), manual);
   return async (process) => {
-    if (!process.argv.some((word) => /^--version(=(true|raw))?$/.test(word))) return started(process);
+    if (!asksFor('version', process.argv)) return started(process);
     await process.stdout.write(`${versionOf(process)}\n`);
     return 0;
   };

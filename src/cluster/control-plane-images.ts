@@ -5,17 +5,14 @@ import { etcd } from '#etcd';
 import type { Program } from '#host';
 import type { Catalogue } from '#runtime';
 import { CLOUD_MANAGER_REPOSITORY } from './cloud-manager-objects.ts';
-import { withManual } from './component-command-line.ts';
 import { apiServerFlags } from './component-flags/kube-apiserver.ts';
 import { controllerManagerFlags } from './component-flags/leading-components.ts';
-import { rareApiServerFlags, rareControllerManagerFlags } from './component-flags/rare-flags.ts';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
 import { nodeCatalogue } from './images.ts';
 import { lateAddon, lateTool } from './late/programs.ts';
 import { schedulerImage } from './scheduler-image.ts';
 
 const MIB = 1024 ** 2;
-const ETCD_VERSION = 'etcd Version: 3.5.21\nGit SHA: a17edfd\nGo Version: go1.23.7\nGo OS/Arch: linux/amd64';
 
 /** Tools of the etcd image; `etcdctl watch -- COMMAND` finds them as well. */
 function etcdTools(): Record<string, Program> {
@@ -33,7 +30,7 @@ export const controlPlaneCatalogue = (kubernetesVersion: string): Catalogue =>
       componentImage({
         repository: 'registry.k8s.io/etcd',
         version: '3.5.21-0',
-        program: withManual(etcd, undefined, () => ETCD_VERSION),
+        program: etcd,
         path: '/usr/local/bin/etcd',
         sizeBytes: 58_938_593,
         cpuMillis: 20,
@@ -46,7 +43,6 @@ export const controlPlaneCatalogue = (kubernetesVersion: string): Catalogue =>
       about:
         'The API server checks and stores the objects of the API and answers requests for them; every other component goes through it.',
       flags: apiServerFlags,
-      rareFlags: rareApiServerFlags,
       program: kubeApiserver,
       sizeBytes: 30_071_307,
       cpuMillis: 40,
@@ -56,7 +52,6 @@ export const controlPlaneCatalogue = (kubernetesVersion: string): Catalogue =>
       name: 'kube-controller-manager',
       about: 'The controller manager runs the loops that bring the cluster from the state it is in to the state that is asked for.',
       flags: controllerManagerFlags,
-      rareFlags: rareControllerManagerFlags,
       tellsUsage: true,
       program: kubeControllerManager,
       sizeBytes: 27_635_030,

@@ -7,7 +7,6 @@ import type { Program } from '#host';
 import { createCatalogue, pause, type Catalogue, type Image } from '#runtime';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
 import { proxyFlags } from './component-flags/node-components.ts';
-import { rareProxyFlags } from './component-flags/rare-flags.ts';
 import { lateTool } from './late/programs.ts';
 
 const MIB = 1024 ** 2;
@@ -45,7 +44,6 @@ const nodeImages = (kubernetesVersion: string): readonly Image[] => [
       name: 'kube-proxy',
       about: 'The network proxy runs on each node and leads connections to Services on to their pods.',
       flags: proxyFlags,
-      rareFlags: rareProxyFlags,
       tellsUsage: true,
       program: kubeProxy,
       sizeBytes: 31_887_828,

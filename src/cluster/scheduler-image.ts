@@ -2,7 +2,6 @@
 import type { Image } from '#runtime';
 import { kubeScheduler } from '#scheduler';
 import { schedulerFlags } from './component-flags/leading-components.ts';
-import { rareSchedulerFlags } from './component-flags/rare-flags.ts';
 import { kubernetesImage } from './component-image.ts';
 
 /** For `kubernetesVersion`. */
@@ -11,7 +10,6 @@ export const schedulerImage = (kubernetesVersion: string): Image =>
     name: 'kube-scheduler',
     about: 'The scheduler finds a node for each pod: it filters those where the pod may run, and takes the best of them.',
     flags: schedulerFlags,
-    rareFlags: rareSchedulerFlags,
     tellsUsage: true,
     program: kubeScheduler,
     sizeBytes: 21_775_548,

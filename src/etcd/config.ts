@@ -1,6 +1,6 @@
 /** etcd's command line: the flags of etcd 3.5 that kubeadm and the documentation use, with their defaults and error texts. */
-import { parseFlags, type Flags } from '#host';
-import { parseDuration } from '#stdlib';
+import { declareFlags, parseDuration, parseFlags, type Flags } from '#stdlib';
+import { ETCD_FLAGS } from './flag-types.ts';
 import { checkUrl, parseInitialCluster, type InitialMember } from './identity.ts';
 
 /** Files of one TLS side. */
@@ -46,28 +46,6 @@ export interface EtcdConfig {
   readonly ignoredFlags: readonly string[];
 }
 
-/** Flags whose value may be left out. */
-const SWITCHES = [
-  'client-cert-auth',
-  'peer-client-cert-auth',
-  'auto-tls',
-  'peer-auto-tls',
-  'pre-vote',
-  'strict-reconfig-check',
-  'initial-election-tick-advance',
-  'enable-v2',
-  'force-new-cluster',
-  'unsafe-no-fsync',
-  'experimental-initial-corrupt-check',
-  'experimental-enable-lease-checkpoint',
-  'experimental-compact-hash-check-enabled',
-  'experimental-memory-mlock',
-  'socket-reuse-port',
-  'socket-reuse-address',
-  'enable-grpc-gateway',
-  'enable-pprof',
-];
-
 /** Flags that are acted upon. */
 const READ = [
   'name',
@@ -104,39 +82,6 @@ const READ = [
   'experimental-snapshot-catchup-entries',
 ];
 
-/** Flags of etcd 3.5 that are taken and have nothing to act on here; the log says so. */
-const IGNORED = [
-  'wal-dir',
-  'metrics',
-  'max-txn-ops',
-  'max-snapshots',
-  'max-wals',
-  'log-level',
-  'logger',
-  'log-outputs',
-  'cors',
-  'host-whitelist',
-  'cipher-suites',
-  'tls-min-version',
-  'tls-max-version',
-  'grpc-keepalive-min-time',
-  'grpc-keepalive-interval',
-  'grpc-keepalive-timeout',
-  'backend-batch-interval',
-  'backend-batch-limit',
-  'discovery',
-  'discovery-srv',
-  'auth-token',
-  'max-concurrent-streams',
-  'auto-tls',
-  'peer-auto-tls',
-  'enable-v2',
-  'socket-reuse-port',
-  'socket-reuse-address',
-  'enable-grpc-gateway',
-  'enable-pprof',
-];
-
 function urls(flags: Flags, name: string, fallback: string): readonly string[] {
   const given = flags.list(name);
   const list = given.length > 0 ? given : [fallback];
@@ -157,16 +102,16 @@ const tlsFiles = (flags: Flags, prefix: '' | 'peer-'): TlsFiles => ({
   certFile: flags.get(`${prefix}cert-file`) ?? '',
   keyFile: flags.get(`${prefix}key-file`) ?? '',
   trustedCaFile: flags.get(`${prefix}trusted-ca-file`) ?? '',
-  clientCertAuth: flags.boolean(`${prefix}client-cert-auth`, false),
+  clientCertAuth: flags.on(`${prefix}client-cert-auth`, false),
 });
 
-/** Reads the command line; throws an Error in etcd's words for what cannot work. */
-export function parseEtcdFlags(argv: readonly string[]): EtcdConfig {
-  const flags = parseFlags(argv, SWITCHES);
-  for (const name of flags.names) {
-    if (!READ.includes(name) && !IGNORED.includes(name) && !name.startsWith('experimental-'))
-      throw new Error(`flag provided but not defined: -${name}`);
-  }
+/** Reads the command line, which may begin with the program's name, as a container's `args` do. Throws FlagError. */
+export const parseEtcdFlags = (argv: readonly string[]): Flags =>
+  parseFlags(argv[0]?.split('/').at(-1) === 'etcd' ? argv.slice(1) : argv, declareFlags(ETCD_FLAGS), { dialect: 'go' });
+
+/** The configuration that the flags describe. Throws an Error with etcd's text for one that cannot work. */
+export function configOf(flags: Flags): EtcdConfig {
+  if (flags.args.length > 0) throw new Error(`'${flags.args[0]}' is not a valid flag`);
   const name = flags.get('name') ?? 'default';
   const initialAdvertisePeerUrls = urls(flags, 'initial-advertise-peer-urls', 'http://localhost:2380');
   const state = flags.get('initial-cluster-state') ?? 'new';
@@ -188,20 +133,20 @@ export function parseEtcdFlags(argv: readonly string[]): EtcdConfig {
     initialCluster: parseInitialCluster(flags.get('initial-cluster') ?? initialAdvertisePeerUrls.map((url) => `${name}=${url}`).join(',')),
     initialClusterToken: flags.get('initial-cluster-token') ?? 'etcd-cluster',
     isNewCluster: state === 'new',
-    isForcedNew: flags.boolean('force-new-cluster', false),
+    isForcedNew: flags.on('force-new-cluster', false),
     clientTls: tlsFiles(flags, ''),
     peerTls: tlsFiles(flags, 'peer-'),
     snapshotCount: flags.number('snapshot-count', 100_000),
     snapshotCatchUpEntries: flags.number('experimental-snapshot-catchup-entries', 5_000),
     heartbeatMs,
     electionMs,
-    initialElectionTickAdvance: flags.boolean('initial-election-tick-advance', true),
+    initialElectionTickAdvance: flags.on('initial-election-tick-advance', true),
     quotaBytes: quota === 0 ? 2 * 1024 * 1024 * 1024 : quota,
     maxRequestBytes: flags.number('max-request-bytes', 1.5 * 1024 * 1024),
-    preVote: flags.boolean('pre-vote', true),
-    isFsyncOff: flags.boolean('unsafe-no-fsync', false),
-    strictReconfigCheck: flags.boolean('strict-reconfig-check', true),
-    watchProgressNotifyMs: parseDuration(flags.get('experimental-watch-progress-notify-interval') ?? '10m'),
+    preVote: flags.on('pre-vote', true),
+    isFsyncOff: flags.on('unsafe-no-fsync', false),
+    strictReconfigCheck: flags.on('strict-reconfig-check', true),
+    watchProgressNotifyMs: flags.durationMs('experimental-watch-progress-notify-interval', 600_000),
     autoCompaction: autoCompaction(flags),
     ignoredFlags: flags.names.filter((given) => !READ.includes(given)),
   };

@@ -15,8 +15,8 @@ import {
   type RpcClient,
   type RpcService,
 } from '#host';
-import { errorMessage } from '#stdlib';
-import { parseEtcdFlags, type EtcdConfig, type TlsFiles } from './config.ts';
+import { errorMessage, FlagError } from '#stdlib';
+import { configOf, parseEtcdFlags, type EtcdConfig, type TlsFiles } from './config.ts';
 import { urlTarget } from './identity.ts';
 import { insideOf } from './inside.ts';
 import type { EtcdMember } from './member.ts';
@@ -194,9 +194,19 @@ async function shutDown(process: Process, member: EtcdMember, signal: string): P
   member.stop(0);
 }
 
+const BUILD = 'Git SHA: a17edfd\nGo Version: go1.23.7\nGo OS/Arch: linux/amd64\n';
+const USAGE = `Usage:
+
+  etcd [flags]
+    Start an etcd server.
+
+  etcd --version
+    Show the version of etcd.
+`;
+
 /**
  * etcd 3.5 as a program, with its real flags. Exit codes: 0 after SIGTERM or when the member was removed from the cluster, 1 when it
- * cannot start or go on (flags, corruption, disk).
+ * cannot start or go on (configuration, corruption, disk), 2 for a command line that it cannot read.
  */
 export const etcd: Program = async (started) => {
   const process = withLogLines(started);
@@ -208,9 +218,15 @@ export const etcd: Program = async (started) => {
   };
   let config: EtcdConfig;
   try {
-    config = parseEtcdFlags(process.argv[0]?.startsWith('-') === false ? process.argv.slice(1) : process.argv);
+    const flags = parseEtcdFlags(process.argv);
+    if (flags.on('help')) return await process.stdout.write(USAGE).then(() => 0);
+    if (flags.on('version')) return await process.stdout.write(`etcd Version: ${ETCD_VERSION}\n${BUILD}`).then(() => 0);
+    config = configOf(flags);
   } catch (error) {
-    return fail('failed to verify flags', error);
+    if (!(error instanceof FlagError)) return fail('failed to verify flags', error);
+    started.telemetry.log('error', 'failed to verify flags', { error: error.message });
+    await process.stderr.write(`${error.message}\n${USAGE}`);
+    return 2;
   }
   process.telemetry.log('info', 'Starting etcd', { name: config.name, version: ETCD_VERSION, 'data-dir': config.dataDir });
   for (const flag of config.ignoredFlags) process.telemetry.log('warning', 'flag has no effect here', { flag: `--${flag}` });

@@ -8,6 +8,7 @@ export * from './storage/nfs-client.ts';
 export * from './storage/nfs-protocol.ts';
 export * from './storage/user-files.ts';
 export * from './machine/flags.ts';
+export * from './machine/with-flags.ts';
 export * from './network/http-messages.ts';
 export * from './network/http.ts';
 export { HTTP_REASONS } from './network/http-reasons.ts';

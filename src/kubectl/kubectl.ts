@@ -1,5 +1,6 @@
 /** kubectl: finds the command, reads its flags, runs it, tells failures and help. */
 import { BrokenPipeError, type Process, type Program } from '#host';
+import { FlagError } from '#stdlib';
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { globalFlags } from './common-flags.ts';
@@ -7,7 +8,7 @@ import { complete, COMPLETE_VERBS } from './complete/index.ts';
 import { checkWriteFlags } from './dry-run.ts';
 import { errorText, exitCodeOf, isToldError, PrintError, SilentExit } from './errors.ts';
 import { findCommand, takesValue, type Found } from './find-command.ts';
-import { FlagError, parseCommandFlags, type Flags, type FlagSpec } from './flags.ts';
+import { parseCommandFlags, type Flags, type FlagSpec } from './flags.ts';
 import { helpText, rootHelp, suggestions } from './help.ts';
 import { requireSameVersion } from './same-version.ts';
 import { openSession } from './session.ts';
@@ -46,14 +47,14 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
       (flag) => !command.flags?.some(({ name, short }) => name === flag.name || (short !== undefined && short === flag.short)),
     ),
   ];
-  const parsed = parseCommandFlags(rest, specs);
-  if (parsed.flags.on('help')) {
+  const flags = parseCommandFlags(rest, specs);
+  if (flags.on('help')) {
     await process.stdout.write(helpText(command, path));
     return 0;
   }
   if (!command.run) {
-    if (parsed.args[0] !== undefined) {
-      await process.stderr.write(`error: unknown command "${parsed.args.join(' ')}"\nSee '${path} -h' for help and examples\n`);
+    if (flags.args[0] !== undefined) {
+      await process.stderr.write(`error: unknown command "${flags.args.join(' ')}"\nSee '${path} -h' for help and examples\n`);
       return 1;
     }
     // A group by itself is a misuse (DefaultSubCommandRun).
@@ -61,18 +62,18 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
     await (onStdout ? process.stdout : process.stderr).write(helpText(command, path));
     return exitCode;
   }
-  const unset = specs.filter(({ name, required }) => required && !parsed.flags.given(name)).map(({ name }) => `"${name}"`);
+  const unset = specs.filter(({ name, required }) => required && !flags.given(name)).map(({ name }) => `"${name}"`);
   if (unset.length > 0) {
     await process.stderr.write(`error: required flag(s) ${unset.sort().join(', ')} not set\n`);
     return 1;
   }
-  const session = openSession(process, withoutOwn(parsed.flags, command), kubectl);
+  const session = openSession(process, withoutOwn(flags, command), kubectl);
   let exitCode = 1;
   try {
-    if (parsed.flags.on('match-server-version')) await requireSameVersion(session);
-    await checkWriteFlags(session, parsed.flags, command);
-    exitCode = (await command.run({ session, ...parsed, path, command })) ?? 0;
-    if (exitCode === 0 && parsed.flags.on('warnings-as-errors') && session.warningCount > 0) {
+    if (flags.on('match-server-version')) await requireSameVersion(session);
+    await checkWriteFlags(session, flags, command);
+    exitCode = (await command.run({ session, flags, args: flags.args, dashAt: flags.dashAt, path, command })) ?? 0;
+    if (exitCode === 0 && flags.on('warnings-as-errors') && session.warningCount > 0) {
       await process.stderr.write(`error: ${session.warningCount} warning${session.warningCount === 1 ? '' : 's'} received\n`);
       exitCode = 1;
     }

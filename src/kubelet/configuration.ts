@@ -1,10 +1,11 @@
 /** What the kubelet is told: its flags and the KubeletConfiguration file that kubeadm writes (kubelet.config.k8s.io/v1beta1). What does not read keeps it from starting; an unknown field is only warned of. */
-import { RELEASE } from '#client';
+import { COMPONENT_FLAGS, RELEASE } from '#client';
 import type { cri } from '#contracts';
-import { parseFlags, type Crypto, type Files } from '#host';
-import { errorMessage, parseDuration } from '#stdlib';
+import type { Crypto, Files } from '#host';
+import { declareFlags, errorMessage, parseDuration, parseFlags, type Flags } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import { typeProblem, unknownFields } from './configuration-fields.ts';
+import { KUBELET_FLAGS } from './flag-types.ts';
 
 /** Settings of one kubelet, with Kubernetes' defaults filled in. */
 export interface KubeletSettings {
@@ -42,25 +43,10 @@ export interface KubeletSettings {
 }
 
 const CRI_PORT: cri.Port = 10010;
-/** The flags of the kubelet that the lab knows of; every other one is refused, as pflag does it. */
-const KNOWN_FLAGS: ReadonlySet<string> = new Set(
-  `address allowed-unsafe-sysctls anonymous-auth authentication-token-webhook authorization-mode bootstrap-kubeconfig cert-dir cgroup-driver
-  cgroup-root client-ca-file cloud-config cloud-provider cluster-dns cluster-domain config config-dir container-log-max-files
-  container-log-max-size container-runtime-endpoint cpu-cfs-quota cpu-manager-policy enable-controller-attach-detach enable-server event-burst
-  event-qps eviction-hard eviction-max-pod-grace-period eviction-minimum-reclaim eviction-pressure-transition-period eviction-soft
-  eviction-soft-grace-period exit-on-lock-contention fail-swap-on feature-gates file-check-frequency healthz-bind-address healthz-port
-  hostname-override image-credential-provider-bin-dir image-credential-provider-config image-gc-high-threshold image-gc-low-threshold
-  image-service-endpoint kube-api-burst kube-api-qps kube-reserved kube-reserved-cgroup kubeconfig kubelet-cgroups lock-file log-flush-frequency
-  log-json-info-buffer-size log-json-split-stream logging-format make-iptables-util-chains manifest-url max-open-files max-pods memory-manager-policy
-  minimum-image-ttl-duration node-ip node-labels node-status-max-images node-status-update-frequency oom-score-adj pod-cidr
-  pod-infra-container-image pod-manifest-path pod-max-pids pods-per-core port protect-kernel-defaults provider-id qos-reserved read-only-port
-  register-node register-with-taints registry-burst registry-qps reserved-cpus reserved-memory resolv-conf root-dir rotate-certificates
-  rotate-server-certificates runonce runtime-cgroups runtime-request-timeout seccomp-default serialize-image-pulls streaming-connection-idle-timeout
-  sync-frequency system-cgroups system-reserved system-reserved-cgroup tls-cert-file tls-cipher-suites tls-min-version tls-private-key-file
-  topology-manager-policy topology-manager-policy-options topology-manager-scope v version vmodule volume-plugin-dir volume-stats-agg-period`.split(
-    /\s+/,
-  ),
-);
+/** The flags that need no warning: those that are read below, and those that kubeadm's defaults or the log's verbosity bring along. */
+const EFFECTIVE_FLAGS = `allowed-unsafe-sysctls bootstrap-kubeconfig client-ca-file cloud-provider cluster-dns cluster-domain config
+  container-runtime-endpoint hostname-override kubeconfig max-pods node-ip node-labels pod-infra-container-image pod-manifest-path
+  provider-id register-with-taints tls-cert-file tls-private-key-file v`;
 /** Sockets at which containerd listens. */
 const RUNTIME_ENDPOINTS: readonly string[] = ['unix:///run/containerd/containerd.sock', 'unix:///var/run/containerd/containerd.sock'];
 
@@ -116,6 +102,20 @@ function durationMs(value: unknown, fallbackMs: number): number {
 const textOf = (value: unknown, fallback: string): string => (typeof value === 'string' && value !== '' ? value : fallback);
 const numberOf = (value: unknown, fallback: number): number => (typeof value === 'number' && value !== 0 ? value : fallback);
 
+/** Reads the command line. Throws an Error with the kubelet's text. */
+function readFlags(argv: readonly string[], warn: (message: string) => void): Flags {
+  let flags: Flags;
+  try {
+    flags = parseFlags(argv, [COMPONENT_FLAGS, KUBELET_FLAGS].flatMap(declareFlags), { normalizesUnderscores: true });
+  } catch (error) {
+    throw new Error(`failed to parse kubelet flag: ${errorMessage(error)}`, { cause: error });
+  }
+  if (flags.args.length > 0) throw new Error(`unknown command ${flags.args[0]}`);
+  const effective = EFFECTIVE_FLAGS.split(/\s+/);
+  for (const name of flags.names) if (!effective.includes(name)) warn(`Flag --${name} has no effect in this lab`);
+  return flags;
+}
+
 /** Settings from `argv` (without the program's name), the configuration file and the machine's facts. Throws Errors with the kubelet's texts. */
 export function readSettings(
   argv: readonly string[],
@@ -123,11 +123,7 @@ export function readSettings(
   machine: { readonly hostname: string; readonly address: string; readonly release?: string },
   warn: (message: string) => void = () => undefined,
 ): KubeletSettings {
-  const flags = parseFlags(argv);
-  const wrong = flags.names.find((name) => !KNOWN_FLAGS.has(name));
-  if (wrong !== undefined) throw new Error(`failed to parse kubelet flag: unknown flag: --${wrong}`);
-  const [word] = flags.args;
-  if (word !== undefined) throw new Error(`unknown command ${word}`);
+  const flags = readFlags(argv, warn);
   const configPath = flags.get('config');
   const file: ConfigurationFile = configPath ? readConfiguration(files, configPath, warn) : {};
   checkValues(file);
@@ -155,7 +151,7 @@ export function readSettings(
     certificatePath: textOf(file['tlsCertFile'], flags.get('tls-cert-file') ?? '/var/lib/kubelet/pki/kubelet.crt'),
     keyPath: textOf(file['tlsPrivateKeyFile'], flags.get('tls-private-key-file') ?? '/var/lib/kubelet/pki/kubelet.key'),
     allowedUnsafeSysctls: (file['allowedUnsafeSysctls'] as string[] | undefined) ?? flags.list('allowed-unsafe-sysctls'),
-    maxPods: numberOf(file['maxPods'], 110),
+    maxPods: flags.number('max-pods') || numberOf(file['maxPods'], 110),
     nodeStatusUpdateFrequencyMs: updateMs,
     nodeStatusReportFrequencyMs: durationMs(file['nodeStatusReportFrequency'], 300_000),
     leaseDurationSeconds: numberOf(file['nodeLeaseDurationSeconds'], 40),

@@ -3,16 +3,8 @@
  * backend every second (or only that the port opens) and hands each new connection to a healthy one, so bytes do not pass through it.
  * With none healthy it fails open, as network load balancers of clouds do: who connects meets the API server as it is.
  */
-import {
-  createHttpClient,
-  NetworkError,
-  parseFlags,
-  type Address,
-  type Certificate,
-  type HttpClient,
-  type Process,
-  type Program,
-} from '#host';
+import { createHttpClient, NetworkError, type Address, type Certificate, type HttpClient, type Process, type Program } from '#host';
+import { declareFlags, parseFlags } from '#stdlib';
 
 /** As HAProxy's `inter 1s fall 2 rise 1` in the guides. */
 const CHECK_INTERVAL_MS = 1_000;
@@ -117,7 +109,7 @@ function choose(backends: readonly BackendState[], turn: number): BackendState |
  * Facts told: `healthy` of `total` backends, by address.
  */
 export const loadBalancer: Program = async (process) => {
-  const flags = parseFlags(process.argv);
+  const flags = parseFlags(process.argv, declareFlags({ int: 'listen', string: 'check ca-file backend backends-file' }));
   const port = flags.number('listen', 6443);
   const check = flags.get('check') === 'tcp' ? 'tcp' : 'readyz';
   const caFile = flags.get('ca-file');

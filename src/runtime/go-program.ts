@@ -1,18 +1,5 @@
-/** What Go's programs have in common: flags, durations, and the lines that its log package and klog write. */
+/** The lines that Go's log package and klog write. */
 import type { Process } from '#host';
-
-/** The value of a flag: `-name value`, `-name=value`, with one or two dashes. */
-export function goFlag(argv: readonly string[], name: string): string | undefined {
-  for (const [at, word] of argv.entries()) {
-    const [, given, value] = /^--?([^=]+)(?:=([^]*))?$/.exec(word) ?? [];
-    if (given === name) return value ?? argv[at + 1] ?? '';
-  }
-  return undefined;
-}
-
-/** Whether a flag that stands alone is set: `--udp`, `--udp=true`. */
-export const goSwitch = (argv: readonly string[], name: string): boolean =>
-  argv.some((word) => [`-${name}`, `--${name}`, `-${name}=true`, `--${name}=true`].includes(word));
 
 /** 2026/11/20 10:50:10 */
 export const goLogTime = (wallMs: number): string => new Date(wallMs).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');

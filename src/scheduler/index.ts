@@ -1,17 +1,18 @@
 /** The front door of scheduler: kube-scheduler as a program, and its plugins. */
-import { klogTelemetry, runLeaderComponent } from '#client';
-import { parseFlags, type Process, type Program } from '#host';
-import { errorMessage } from '#stdlib';
+import { klogTelemetry, LEADER_FLAGS, parseComponentFlags, runLeaderComponent, SERVING_FLAGS, withoutProgramName } from '#client';
+import type { Process, Program } from '#host';
+import { errorMessage, type Flags } from '#stdlib';
 import { readConfiguration, type Configuration } from './configuration.ts';
+import { SCHEDULER_FLAGS } from './flag-types.ts';
 import { startScheduler } from './scheduler.ts';
 export { plugins } from './plugins/index.ts';
 export type * from './framework.ts';
 
-const SWITCHES: readonly string[] = ['leader-elect'];
+const flagsOf = (argv: readonly string[]): Flags =>
+  parseComponentFlags('kube-scheduler', argv, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]);
 
 /** What the file of `--config` says; undefined without that flag. */
-function configurationOf(process: Process): Configuration | undefined {
-  const path = parseFlags(process.argv, SWITCHES).get('config');
+function configurationOf(process: Process, path: string): Configuration | undefined {
   if (!path) return undefined;
   if (!process.files.stat(path)) throw new Error(`open ${path}: no such file or directory`);
   const configuration = readConfiguration(process.files.readText(path));
@@ -22,19 +23,20 @@ function configurationOf(process: Process): Configuration | undefined {
 /**
  * kube-scheduler. Flags: `--config`, `--kubeconfig`, `--authentication-kubeconfig`, `--authorization-kubeconfig`, `--bind-address`,
  * `--secure-port` (10259), `--leader-elect` and its durations, `--client-ca-file`, `--tls-cert-file`, `--tls-private-key-file`.
- * Ends with 0 after SIGTERM, with 1 when it lost its Lease or could not start.
+ * Ends with 0 after SIGTERM, with 1 when it lost its Lease or could not start. Throws FlagError for a bad command line.
  */
 export const kubeScheduler: Program = (process) => {
+  const argv = withoutProgramName('kube-scheduler', process.argv);
+  let flags = flagsOf(argv);
   let configuration: Configuration | undefined;
   try {
-    configuration = configurationOf(process);
+    configuration = configurationOf(process, flags.text('config'));
+    // The last value counts: the election's flags override the file, and the file overrides --kubeconfig.
+    if (configuration) flags = flagsOf([...configuration.electionFlags, ...argv, `--kubeconfig=${configuration.kubeconfig}`]);
   } catch (error) {
     klogTelemetry(process).log('error', `"command failed" err=${JSON.stringify(errorMessage(error))}`);
     return Promise.resolve(1);
   }
-  // The last word counts: flags of the election go before the file, the file goes before --kubeconfig.
-  const argv = configuration ? [...configuration.electionFlags, ...process.argv, `--kubeconfig=${configuration.kubeconfig}`] : process.argv;
-  const flags = parseFlags(argv, SWITCHES);
   return runLeaderComponent(process, flags, {
     name: 'kube-scheduler',
     port: 10259,

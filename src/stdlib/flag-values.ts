@@ -1,19 +1,18 @@
 /** The types that a Go flag can have, and how the text of each is read. */
 import { parseDuration } from './duration.ts';
+import { isIpv4, isIpv6 } from './ip.ts';
+import { quoteGo } from './quote.ts';
 import { parseGoBool, parseGoFloat, parseGoInteger } from './strconv.ts';
 
 /**
  * What a flag holds. `list` may be repeated and is split at commas (pflag's stringSlice); `array` may be repeated and is not split
  * (stringArray). `int` and `uint` have 64 bits, and `level` is the verbosity of klog's `-v`.
  */
-export type FlagType = 'string' | 'bool' | 'int' | 'int32' | 'uint' | 'level' | 'float' | 'duration' | 'list' | 'array';
+export type FlagType = 'string' | 'bool' | 'int' | 'int32' | 'uint' | 'level' | 'float' | 'duration' | 'ip' | 'list' | 'array';
 
-/** A list that is not a valid record of comma-separated values. The message is that of Go's encoding/csv. */
-export class CsvError extends Error {}
-
-/** Splits a comma-separated list as pflag's stringSlice does: an item in double quotes may hold commas. Throws CsvError. */
+/** Splits a comma-separated list as pflag's stringSlice does: an item in double quotes may hold commas. Throws encoding/csv's error. */
 export function splitCsv(text: string): string[] {
-  const refuse = (at: number, why: string): CsvError => new CsvError(`parse error on line 1, column ${at + 1}: ${why}`);
+  const refuse = (at: number, why: string): Error => new Error(`parse error on line 1, column ${at + 1}: ${why}`);
   const items: string[] = [];
   for (let at = 0; text !== '' && at <= text.length; at++) {
     const start = at;
@@ -32,7 +31,7 @@ export function splitCsv(text: string): string[] {
 
 /**
  * Checks a flag's value and returns its plain form: `true` or `false` for a boolean, decimal digits for a whole number.
- * Throws StrconvError, DurationError or CsvError.
+ * Throws an Error with Go's text.
  */
 export function plainValue(type: FlagType, text: string): string {
   if (type === 'bool') return String(parseGoBool(text));
@@ -41,6 +40,7 @@ export function plainValue(type: FlagType, text: string): string {
   if (type === 'level') return String(parseGoInteger(text, 31, false));
   if (type === 'float') return String(parseGoFloat(text, 64));
   if (type === 'duration') parseDuration(text);
+  if (type === 'ip' && text !== '' && !isIpv4(text.trim()) && !isIpv6(text.trim())) throw new Error(`failed to parse IP: ${quoteGo(text)}`);
   if (type === 'list') splitCsv(text);
   return text;
 }

@@ -56,8 +56,11 @@ export interface Flags {
 /** A command line that cannot be read. The message is the one that the Go library prints. */
 export class FlagError extends Error {}
 
-/** Declares flags by type, for programs that need no defaults or help: `{ bool: 'force,f dry-run', int: 'port' }`. */
-export function declareFlags(namesByType: Readonly<Partial<Record<FlagType, string>>>): FlagSpec[] {
+/** Flag names by type, separated by white space, with a shorthand after a comma: `{ bool: 'force,f dry-run', int: 'port' }`. */
+export type FlagNames = Readonly<Partial<Record<FlagType, string>>>;
+
+/** Declares flags that need no default and no help. */
+export function declareFlags(namesByType: FlagNames): FlagSpec[] {
   return Object.entries(namesByType).flatMap(([type, names]) =>
     (names.match(/\S+/g) ?? []).map((entry) => {
       const [name = '', short] = entry.split(',');

@@ -13,7 +13,7 @@ export {
 export { DurationError, formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from './duration.ts';
 export { errorMessage } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
-export { declareFlags, FlagError, parseFlags, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
+export { declareFlags, FlagError, parseFlags, type FlagNames, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
 export { compileGlob, type Glob } from './glob.ts';
 export {
   cidrContains,

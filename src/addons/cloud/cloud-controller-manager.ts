@@ -1,42 +1,52 @@
 /** cloud-controller-manager for the lab's cloud: leads by Lease, and runs the four controllers that need a provider, under one account. */
-import { eventRecorder, informerFactory, runLeaderComponent, startController } from '#client';
-import { parseFlags, type Program } from '#host';
+import { COMPONENT_FLAGS, eventRecorder, informerFactory, LEADER_FLAGS, runLeaderComponent, SERVING_FLAGS, startController } from '#client';
+import { withFlags, type Program } from '#host';
+import type { FlagNames } from '#stdlib';
 import { cloudAt } from './cloud-api.ts';
 import { cloudNodeLifecycleController } from './node-lifecycle.ts';
 import { cloudNodeController } from './node.ts';
 import { routeController } from './route.ts';
 import { serviceController } from './service.ts';
 
+const FLAGS: FlagNames = Object.freeze({
+  bool: 'configure-cloud-routes',
+  list: 'controllers',
+  string: 'cloud-provider cloud-address cluster-cidr',
+});
+
 /**
  * Flags: `--cloud-provider=lab`, `--cloud-address`, `--cluster-cidr`, `--configure-cloud-routes`, `--controllers`, `--secure-port` (10258),
  * `--leader-elect` …. Ends with 0 after SIGTERM, with 1 when it lost its Lease or could not start.
  */
-export const cloudControllerManager: Program = async (process) => {
-  const { clock, random, crypto, files } = process;
-  const flags = parseFlags(process.argv, ['leader-elect', 'configure-cloud-routes']);
-  const [provider = '', address, clusterCidr = ''] = ['cloud-provider', 'cloud-address', 'cluster-cidr'].map((name) => flags.get(name));
-  if (provider !== 'lab' || !address) {
-    const why = provider === 'lab' ? '--cloud-address is missing' : `unknown cloud provider "${provider}"`;
-    await process.stderr.write(`Cloud provider could not be initialized: ${why}\n`);
-    return 1;
-  }
-  const asked = flags.list('controllers');
-  const isEnabled = ({ name }: { name: string }): boolean =>
-    asked.length === 0 || asked.includes(name) || (asked.includes('*') && !asked.includes(`-${name}`));
-  const routes = clusterCidr && flags.boolean('configure-cloud-routes', true) ? [routeController(clusterCidr)] : [];
-  const controllers = [cloudNodeController(routes.some(isEnabled)), cloudNodeLifecycleController, ...routes, serviceController];
-  return runLeaderComponent(process, flags, {
-    name: 'cloud-controller-manager',
-    port: 10258,
-    lead({ client, clientFor, telemetry, signal }) {
-      const informers = informerFactory({ client: clientFor('shared-informers'), clock, random, telemetry, trimsManagedFields: true });
-      const settings = cloudAt(process, address);
-      for (const controller of controllers.filter(isEnabled)) {
-        const events = eventRecorder({ client, clock, telemetry, component: controller.eventSource ?? controller.name });
-        startController(controller, { client, informers, events, clock, random, crypto, files, telemetry, settings, signal });
-      }
-      informers.start(signal);
-      return Promise.resolve();
-    },
-  });
-};
+export const cloudControllerManager: Program = withFlags(
+  [COMPONENT_FLAGS, SERVING_FLAGS, LEADER_FLAGS, FLAGS],
+  { keepsUnknown: true },
+  async (process, flags) => {
+    const { clock, random, crypto, files } = process;
+    const [provider = '', address, clusterCidr = ''] = ['cloud-provider', 'cloud-address', 'cluster-cidr'].map((name) => flags.get(name));
+    if (provider !== 'lab' || !address) {
+      const why = provider === 'lab' ? '--cloud-address is missing' : `unknown cloud provider "${provider}"`;
+      await process.stderr.write(`Cloud provider could not be initialized: ${why}\n`);
+      return 1;
+    }
+    const asked = flags.list('controllers');
+    const isEnabled = ({ name }: { name: string }): boolean =>
+      asked.length === 0 || asked.includes(name) || (asked.includes('*') && !asked.includes(`-${name}`));
+    const routes = clusterCidr && flags.on('configure-cloud-routes', true) ? [routeController(clusterCidr)] : [];
+    const controllers = [cloudNodeController(routes.some(isEnabled)), cloudNodeLifecycleController, ...routes, serviceController];
+    return runLeaderComponent(process, flags, {
+      name: 'cloud-controller-manager',
+      port: 10258,
+      lead({ client, clientFor, telemetry, signal }) {
+        const informers = informerFactory({ client: clientFor('shared-informers'), clock, random, telemetry, trimsManagedFields: true });
+        const settings = cloudAt(process, address);
+        for (const controller of controllers.filter(isEnabled)) {
+          const events = eventRecorder({ client, clock, telemetry, component: controller.eventSource ?? controller.name });
+          startController(controller, { client, informers, events, clock, random, crypto, files, telemetry, settings, signal });
+        }
+        informers.start(signal);
+        return Promise.resolve();
+      },
+    });
+  },
+);

@@ -1,16 +1,7 @@
 /** What the programs that Prometheus scrapes have in common: flags, a port, a log, and an end. */
 import { inClusterConfig, klogTelemetry, restClient, type RestClient } from '#client';
-import {
-  listenHttp,
-  parseFlags,
-  type Flags,
-  type HttpAnswer,
-  type HttpHandler,
-  type ListenOptions,
-  type Process,
-  type Program,
-} from '#host';
-import { errorMessage } from '#stdlib';
+import { listenHttp, withFlags, type HttpAnswer, type HttpHandler, type ListenOptions, type Process, type Program } from '#host';
+import { errorMessage, type FlagNames, type Flags } from '#stdlib';
 
 /** An answer in plain text. */
 export const plain = (status: number, body: string): HttpAnswer => ({
@@ -45,11 +36,8 @@ export const metricsHandler =
       : plain(200, 'OK');
 
 /** A program that acts on the flags in `known` and warns of others. Ends with 0 after SIGTERM, with 1 where `start` fails. */
-export const exporter =
-  (known: readonly string[], start: (process: Process, flags: Flags) => Promise<void>): Program =>
-  async (process) => {
-    const flags = parseFlags(process.argv);
-    for (const name of flags.names) if (!known.includes(name)) klogTelemetry(process).log('warning', `--${name} has no effect here`);
+export const exporter = (known: FlagNames, start: (process: Process, flags: Flags) => Promise<void>): Program =>
+  withFlags(known, { keepsUnknown: true }, async (process, flags) => {
     try {
       await start(process, flags);
     } catch (error) {
@@ -57,4 +45,4 @@ export const exporter =
       return 1;
     }
     return new Promise((resolve) => process.onSignal('TERM', () => resolve(0)));
-  };
+  });

@@ -6,7 +6,11 @@ import { delegatedRefusal, servingIdentity, type RestClient } from '#client';
 import { createHttpClient, type HttpHandler, type Program } from '#host';
 import { clientOf, exporter, listenAt, logError, plain } from './exporter.ts';
 
-const FLAGS = ['upstream', 'secure-listen-address', 'insecure-listen-address', 'allow-paths', 'ignore-paths', 'proxy-endpoints-port'] as const;
+const FLAGS = {
+  string: 'upstream secure-listen-address insecure-listen-address',
+  list: 'allow-paths ignore-paths',
+  int: 'proxy-endpoints-port',
+} as const;
 const UPSTREAM_TIMEOUT_MS = 10_000;
 
 /** The program. */
@@ -16,7 +20,11 @@ export const kubeRbacProxy: Program = exporter(FLAGS, async (process, flags) => 
   const [, scheme, host, port = scheme === 'https' ? 443 : 80] = /^(https?):\/\/([^:/]+)(?::(\d+))?/.exec(url) ?? [];
   if (host === undefined) throw new Error(`failed to parse upstream URL: "${url}"`);
   const address = host === 'localhost' ? '127.0.0.1' : host;
-  const upstream = createHttpClient(network, clock, { address, port: Number(port), ...(scheme === 'https' ? { insecureSkipVerify: true } : {}) });
+  const upstream = createHttpClient(network, clock, {
+    address,
+    port: Number(port),
+    ...(scheme === 'https' ? { insecureSkipVerify: true } : {}),
+  });
   const [allowed, ignored] = [flags.list('allow-paths'), flags.list('ignore-paths')];
   let reviewer: RestClient | undefined;
   const pass: HttpHandler = async (request) => {

@@ -4,8 +4,10 @@ import type { Program } from '#host';
 import { clientOf, exporter, listenAt, metricsHandler } from './exporter.ts';
 import { collectors } from './object-metrics.ts';
 
+const FLAGS = { string: 'host telemetry-host resources', int: 'port telemetry-port' } as const;
+
 /** The program. */
-export const kubeStateMetrics: Program = exporter(['host', 'port', 'telemetry-host', 'telemetry-port', 'resources'], async (process, flags) => {
+export const kubeStateMetrics: Program = exporter(FLAGS, async (process, flags) => {
   const { clock, random } = process;
   const telemetry = klogTelemetry(process);
   const informers = informerFactory({ client: clientOf(process), clock, random, telemetry, trimsManagedFields: true });

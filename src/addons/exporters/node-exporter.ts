@@ -29,6 +29,10 @@ async function collect({ files, disk, clock }: Process): Promise<string> {
 }
 
 /** The program. */
-export const nodeExporter: Program = exporter(['web.listen-address', 'web.telemetry-path'], (process, flags) =>
-  listenAt(process, flags.get('web.listen-address') ?? ':9100', metricsHandler(() => collect(process), flags.get('web.telemetry-path'))),
+export const nodeExporter: Program = exporter({ string: 'web.listen-address web.telemetry-path' }, (process, flags) =>
+  listenAt(
+    process,
+    flags.get('web.listen-address') ?? ':9100',
+    metricsHandler(() => collect(process), flags.get('web.telemetry-path')),
+  ),
 );

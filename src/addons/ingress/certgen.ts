@@ -2,8 +2,8 @@
 import type { Secret } from '#api';
 import { isNotFound, type KubeObject } from '#apimachinery';
 import { resources, type Resource, type RestClient } from '#client';
-import { parseFlags, type CertificateTemplate, type Flags, type Identity, type Process, type Program } from '#host';
-import { errorMessage } from '#stdlib';
+import { withFlags, type CertificateTemplate, type Identity, type Process, type Program } from '#host';
+import { errorMessage, type Flags } from '#stdlib';
 import { clientOf } from '../exporters/exporter.ts';
 
 const VALID_MS = 10 * 365 * 86_400_000;
@@ -39,7 +39,7 @@ async function create(process: Process, client: RestClient, flags: Flags, name: 
 async function patch(client: RestClient, flags: Flags, { data }: Secret): Promise<string> {
   const failurePolicy = flags.get('patch-failure-policy');
   for (const type of ['Validating', 'Mutating']) {
-    if (!flags.boolean(`patch-${type.toLowerCase()}`, true)) continue;
+    if (!flags.on(`patch-${type.toLowerCase()}`, true)) continue;
     const kind = `${type}WebhookConfiguration`;
     const resource: Resource<KubeObject & { webhooks?: { clientConfig: object }[] }> = {
       group: 'admissionregistration.k8s.io',
@@ -59,9 +59,13 @@ async function patch(client: RestClient, flags: Flags, { data }: Secret): Promis
   return 'Patched hook(s)';
 }
 
+const FLAGS = {
+  bool: 'patch-mutating patch-validating',
+  string: 'host namespace secret-name cert-name key-name webhook-name patch-failure-policy',
+} as const;
+
 /** The program. Ends with 1 where it has to be tried again. */
-export const webhookCertgen: Program = async (process) => {
-  const flags = parseFlags(process.argv);
+export const webhookCertgen: Program = withFlags(FLAGS, { keepsUnknown: true }, async (process, flags) => {
   const [verb, name, namespace] = [flags.args[0], flags.get('secret-name'), flags.get('namespace')];
   const log = (level: string, msg: string): Promise<void> => process.stderr.write(`${JSON.stringify({ level, msg })}\n`);
   try {
@@ -78,4 +82,4 @@ export const webhookCertgen: Program = async (process) => {
     await log('fatal', errorMessage(error));
     return 1;
   }
-};
+});

@@ -10,21 +10,12 @@ import { planRoutes } from './routes.ts';
 import { reportStatus } from './status.ts';
 import { createStore, type Store } from './store.ts';
 
-const FLAGS = [
-  'controller-class',
-  'ingress-class',
-  'watch-ingress-without-class',
-  'watch-namespace',
-  'publish-service',
-  'publish-status-address',
-  'default-ssl-certificate',
-  'http-port',
-  'https-port',
-  'healthz-port',
-  'validating-webhook',
-  'validating-webhook-certificate',
-  'validating-webhook-key',
-];
+const FLAGS = {
+  bool: 'watch-ingress-without-class',
+  int: 'http-port https-port healthz-port',
+  string: `controller-class ingress-class watch-namespace publish-service publish-status-address default-ssl-certificate
+    validating-webhook validating-webhook-certificate validating-webhook-key`,
+} as const;
 
 /** Refuses an Ingress that could not be served beside the others. */
 const admission =

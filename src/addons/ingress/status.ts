@@ -2,7 +2,8 @@
 import type { Ingress, Pod, Service } from '#api';
 import { isNotFound, objectKey } from '#apimachinery';
 import { eventRecorder, klogTelemetry, resources, type InformerFactory, type RestClient } from '#client';
-import type { Flags, Process } from '#host';
+import type { Process } from '#host';
+import type { Flags } from '#stdlib';
 import { logError } from '../exporters/exporter.ts';
 import { ignoredAnnotations } from './routes.ts';
 import { INGRESSES, type Store } from './store.ts';

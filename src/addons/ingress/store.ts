@@ -2,8 +2,8 @@
 import type { Ingress, IngressClass, Secret } from '#api';
 import { objectKey } from '#apimachinery';
 import { klogTelemetry, resources, type Informer, type InformerFactory, type Resource } from '#client';
-import type { Flags, Identity, Process } from '#host';
-import { decodeBase64Text } from '#stdlib';
+import type { Identity, Process } from '#host';
+import { decodeBase64Text, type Flags } from '#stdlib';
 import { covers, planRoutes, serverOf, type Destination, type Routes } from './routes.ts';
 
 /** As the client addresses them. */
@@ -93,7 +93,7 @@ export function createStore(process: Process, flags: Flags, informers: InformerF
       if (spec?.ingressClassName)
         return classes.lister.get(spec.ingressClassName)?.spec?.controller === (flags.get('controller-class') ?? 'k8s.io/ingress-nginx');
       const named = metadata.annotations?.['kubernetes.io/ingress.class'];
-      return named ? named === (flags.get('ingress-class') ?? 'nginx') : flags.boolean('watch-ingress-without-class', false);
+      return named ? named === (flags.get('ingress-class') ?? 'nginx') : flags.on('watch-ingress-without-class', false);
     },
     ours: () =>
       ingresses.lister

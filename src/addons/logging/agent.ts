@@ -1,6 +1,6 @@
 /** The node-level logging agent of "Logging Architecture": ships the node's container logs to the store in batches, and tells it what was lost. */
-import { createHttpClient, lookUp, type Flags, type HttpClient, type Process, type Program } from '#host';
-import { errorMessage } from '#stdlib';
+import { createHttpClient, lookUp, type HttpClient, type Process, type Program } from '#host';
+import { errorMessage, type Flags } from '#stdlib';
 import { bytesOf, runDaemon, say } from './daemon.ts';
 import { GAPS_MAX, HEARTBEAT_MS, type Gap, type Push } from './push.ts';
 import { LINKS, Tail, type Position } from './tail.ts';
@@ -112,4 +112,4 @@ async function ship(process: Process, flags: Flags): Promise<void> {
 }
 
 /** The program. Ends with 0 after SIGTERM and a last batch, with 1 where flags or mounts are wrong. */
-export const logAgent: Program = (process) => runDaemon(process, ['store', 'buffer-kib'], ship);
+export const logAgent: Program = (process) => runDaemon(process, { string: 'store', int: 'buffer-kib' }, ship);

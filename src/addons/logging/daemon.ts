@@ -1,7 +1,7 @@
 /** What agent and store do alike: flags, their own log, and an end in one sentence where they cannot work. */
 import { klogLine } from '#client';
-import { parseFlags, type Flags, type Process } from '#host';
-import { errorMessage } from '#stdlib';
+import type { Process } from '#host';
+import { declareFlags, errorMessage, parseFlags, type FlagNames, type Flags } from '#stdlib';
 
 /** Writes a line into the program's own log. */
 export const say = ({ stderr, clock, pid, name }: Process, level: 'info' | 'warning' | 'error', text: string): Promise<void> =>
@@ -10,14 +10,11 @@ export const say = ({ stderr, clock, pid, name }: Process, level: 'info' | 'warn
 /** Runs `serve` with flags of these names only; the exit code. */
 export async function runDaemon(
   process: Process,
-  names: readonly string[],
+  names: FlagNames,
   serve: (process: Process, flags: Flags) => Promise<void>,
 ): Promise<number> {
   try {
-    const flags = parseFlags(process.argv);
-    const unknown = flags.names.find((name) => !names.includes(name));
-    if (unknown) throw new Error(`unknown flag: --${unknown}; there are --${names.join(', --')}`);
-    await serve(process, flags);
+    await serve(process, parseFlags(process.argv, declareFlags(names)));
     return 0;
   } catch (error) {
     await say(process, 'error', errorMessage(error));

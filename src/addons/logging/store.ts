@@ -1,7 +1,7 @@
 /** The logging backend, in the place of Loki or Elasticsearch: takes the agents' pushes and answers searches over HTTP, to whoever reaches it. */
 import { badRequest } from '#apimachinery';
-import { listenHttp, type Flags, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
-import { errorMessage } from '#stdlib';
+import { listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { errorMessage, type Flags } from '#stdlib';
 import { Archive, type Line } from './archive.ts';
 import { bytesOf, runDaemon, say } from './daemon.ts';
 import { HEARTBEAT_MS, readPush, type Gap, type Push } from './push.ts';
@@ -135,4 +135,4 @@ async function serve(process: Process, flags: Flags): Promise<void> {
 }
 
 /** The program. Ends with 0 after SIGTERM, with 1 where flags or data are wrong. */
-export const logStore: Program = (process) => runDaemon(process, ['data-dir', 'max-kib', 'port'], serve);
+export const logStore: Program = (process) => runDaemon(process, { string: 'data-dir', int: 'max-kib port' }, serve);

@@ -4,14 +4,19 @@
 import type { Node } from '#api';
 import { StatusError } from '#apimachinery';
 import { inClusterConfig, klogLine, resources, restClient, servingIdentity, type RestClient } from '#client';
-import { createHttpClient, header, listenHttp, parseFlags, type Flags, type HttpAnswer, type Process, type Program } from '#host';
-import { errorMessage, parseDuration } from '#stdlib';
+import { createHttpClient, header, listenHttp, withFlags, type HttpAnswer, type Process, type Program } from '#host';
+import { errorMessage, type Flags } from '#stdlib';
 import { readAccess, type Access } from './access.ts';
 import { serveMetrics, type Looks } from './api.ts';
 import { readLook, type Look } from './usage.ts';
 
 const KUBELET_PORT = 10_250;
-const SWITCHES = ['kubelet-insecure-tls', 'kubelet-use-node-status-port'] as const;
+const FLAGS = {
+  bool: 'kubelet-insecure-tls kubelet-use-node-status-port',
+  int: 'secure-port',
+  duration: 'metric-resolution',
+  string: 'cert-dir kubelet-preferred-address-types',
+} as const;
 
 const plain = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
 
@@ -41,7 +46,7 @@ async function lookAt(process: Process, client: RestClient, node: Node, isTrusti
 /** Looks at all nodes now and then, and keeps the last two looks. */
 function watchNodes(process: Process, client: RestClient, flags: Flags): Looks {
   const looks = new Map<string, { readonly before?: Look; readonly now: Look }>();
-  const isTrusting = flags.boolean('kubelet-insecure-tls', false);
+  const isTrusting = flags.on('kubelet-insecure-tls', false);
   const log = (text: string): Promise<void> =>
     process.stderr.write(klogLine('error', process.clock.wallMs(), process.pid, 'scraper.go:149', text));
   const scrape = async (): Promise<void> => {
@@ -67,14 +72,13 @@ function watchNodes(process: Process, client: RestClient, flags: Flags): Looks {
     }
   };
   void scrape();
-  process.clock.every(parseDuration(flags.get('metric-resolution') ?? '1m0s'), () => void scrape());
+  process.clock.every(flags.durationMs('metric-resolution', 60_000), () => void scrape());
   return looks;
 }
 
 /** The program. Ends with 0 after SIGTERM, with 1 where it finds no cluster. */
-export const metricsServer: Program = async (process) => {
+export const metricsServer: Program = withFlags(FLAGS, { keepsUnknown: true }, async (process, flags) => {
   const { files, env, crypto, network, clock, telemetry, stderr } = process;
-  const flags = parseFlags(process.argv, SWITCHES);
   let client: RestClient;
   let access: Access;
   try {
@@ -117,4 +121,4 @@ export const metricsServer: Program = async (process) => {
   );
   await stderr.write(klogLine('info', clock.wallMs(), process.pid, 'secure_serving.go:213', `Serving securely on [::]:${port}`));
   return new Promise((resolve) => process.onSignal('TERM', () => resolve(0)));
-};
+});

@@ -1,16 +1,6 @@
 /** The Prometheus server, after version 3: scrapes, stores in memory, evaluates rules and answers queries. It has no web pages. */
-import {
-  createMetrics,
-  listenHttp,
-  parseFlags,
-  type Flags,
-  type HttpAnswer,
-  type IncomingRequest,
-  type Process,
-  type Program,
-  type Stop,
-} from '#host';
-import { errorMessage } from '#stdlib';
+import { createMetrics, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program, type Stop } from '#host';
+import { declareFlags, errorMessage, parseFlags, type Flags } from '#stdlib';
 import { answerApi } from './api.ts';
 import { DEFAULT_PATH, loadConfig, resolvePath, type Config } from './config.ts';
 import { durationMs, fail, showTime, type Log } from './model.ts';
@@ -23,8 +13,11 @@ const BYTES_MAX = 64 * 2 ** 20;
 const TRUNCATE_EVERY_MS = 30_000;
 const TELL_EVERY_ROUNDS = 20;
 const SERIES_PER_MILLICORE = 1_000;
-const KNOWN_FLAGS =
-  /^(config\.file|storage\.tsdb\.retention(\.time|\.size)?|web\.(enable-lifecycle|listen-address|route-prefix|external-url))$/;
+const FLAGS = {
+  bool: 'web.enable-lifecycle',
+  string: `config.file storage.tsdb.retention storage.tsdb.retention.time storage.tsdb.retention.size
+    web.listen-address web.route-prefix web.external-url`,
+} as const;
 
 const plain = (status: number, text: string): HttpAnswer => ({
   status,
@@ -126,7 +119,7 @@ class Server {
       return plain(200, "This lab's Prometheus has no web pages. Ask /api/v1/query?query=up, /api/v1/targets or /api/v1/alerts.");
     if (path !== '/-/reload') return plain(404, '404 page not found');
     if (request.method !== 'POST' && request.method !== 'PUT') return plain(405, 'Only POST or PUT requests allowed');
-    if (!flags.boolean('web.enable-lifecycle', false)) return plain(403, 'Lifecycle API is not enabled.');
+    if (!flags.on('web.enable-lifecycle', false)) return plain(403, 'Lifecycle API is not enabled.');
     const complaint = this.load();
     return complaint ? plain(500, `failed to reload config: ${complaint}`) : plain(200, '');
   }
@@ -142,14 +135,13 @@ export const prometheus: Program = async (process) => {
       `${pairs.map(([name, value]) => `${name}=${/[\s"=]/.test(`${value}`) ? JSON.stringify(value) : value}`).join(' ')}\n`,
     );
   };
-  // Version 1 wrote its flags with one dash.
-  const flags = parseFlags(
-    process.argv.map((word) => word.replace(/^-(?=\w)/, '--')),
-    ['web.enable-lifecycle'],
-  );
   log('INFO', 'Starting Prometheus Server');
-  for (const name of flags.names) if (!KNOWN_FLAGS.test(name)) log('WARN', 'Ignored in this lab', { what: `--${name}` });
   try {
+    const specs = declareFlags(FLAGS);
+    // Version 1 wrote its flags with one dash.
+    const flags = parseFlags(process.argv, specs, { dialect: 'go', isInterspersed: true, keepsUnknown: true });
+    for (const name of flags.names)
+      if (!specs.some((spec) => spec.name === name)) log('WARN', 'Ignored in this lab', { what: `--${name}` });
     const server = new Server(process, flags, log);
     if (server.load()) return await written.then(() => 2);
     const address = flags.get('web.listen-address') ?? ':9090';

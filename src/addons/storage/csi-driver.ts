@@ -61,7 +61,7 @@ async function control(process: Process, name: string, role: string | undefined)
 
 /** The program. */
 export const csiDriver: Program = (process) =>
-  runDaemon(process, ['drivername', 'role', 'port'], (_process, flags) => {
+  runDaemon(process, { string: 'drivername role', int: 'port' }, (_process, flags) => {
     const [name, role] = [flags.get('drivername'), flags.get('role')];
     if (!name) throw new Error('--drivername is required');
     return role === 'node' ? serveNode(process, name, flags.number('port', 29_653)) : control(process, name, role);

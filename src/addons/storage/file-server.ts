@@ -156,7 +156,7 @@ class FileServer {
 }
 
 /** The program. */
-export const fileServer: Program = exporter([], async (process) => {
+export const fileServer: Program = exporter({}, async (process) => {
   const server = new FileServer(process);
   await process.network.listen(NFS_PORT, {}, (connection) =>
     serveRpc(connection, {

@@ -3,26 +3,27 @@ import { isAlreadyExists } from '#apimachinery';
 import {
   eventRecorder,
   informerFactory,
-  resources,
+  LEADER_FLAGS,
+  parseComponentFlags,
   resourcePath,
+  resources,
   restClient,
   runLeaderComponent,
+  SERVING_FLAGS,
   signalTree,
   startController,
   userAgentOf,
   type LeadingContext,
   type RestClient,
 } from '#client';
-import { parseFlags, type Flags, type Process, type Program } from '#host';
-import { errorMessage, parseDuration } from '#stdlib';
+import type { Process, Program } from '#host';
+import { errorMessage, type Flags } from '#stdlib';
+import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
 import type { ControllerSettings, ManagerController } from './settings.ts';
 
-const SWITCHES = ['leader-elect', 'allocate-node-cidrs', 'use-service-account-credentials'] as const;
 const TOKEN_SECONDS = 3600;
 const TOKEN_RENEW_SHARE = 0.8;
 const RETRY_MS = 1_000;
-
-const duration = (flags: Flags, name: string, fallback: string): number => parseDuration(flags.get(name) ?? fallback);
 
 /** Settings of the controllers from flags. Throws FileError's text for a missing root CA. */
 function settingsOf(flags: Flags, process: Pick<Process, 'files'>): ControllerSettings {
@@ -30,12 +31,12 @@ function settingsOf(flags: Flags, process: Pick<Process, 'files'>): ControllerSe
   return {
     clusterName: flags.get('cluster-name') ?? 'kubernetes',
     rootCa: rootCaFile ? process.files.readText(rootCaFile) : '',
-    allocateNodeCidrs: flags.boolean('allocate-node-cidrs', false),
+    allocateNodeCidrs: flags.on('allocate-node-cidrs', false),
     clusterCidr: flags.get('cluster-cidr') ?? '',
     nodeCidrMaskSize: flags.number('node-cidr-mask-size', flags.number('node-cidr-mask-size-ipv4', 24)),
-    nodeMonitorPeriodMs: duration(flags, 'node-monitor-period', '5s'),
-    nodeMonitorGracePeriodMs: duration(flags, 'node-monitor-grace-period', '50s'),
-    nodeStartupGracePeriodMs: duration(flags, 'node-startup-grace-period', '1m0s'),
+    nodeMonitorPeriodMs: flags.durationMs('node-monitor-period', 5_000),
+    nodeMonitorGracePeriodMs: flags.durationMs('node-monitor-grace-period', 50_000),
+    nodeStartupGracePeriodMs: flags.durationMs('node-startup-grace-period', 60_000),
     terminatedPodThreshold: flags.number('terminated-pod-gc-threshold', 12_500),
     clusterSigningCertFile: flags.get('cluster-signing-cert-file') ?? '',
     clusterSigningKeyFile: flags.get('cluster-signing-key-file') ?? '',
@@ -139,7 +140,7 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
   const informers = informerFactory({ client: leading.clientFor('shared-informers'), clock, random, telemetry, trimsManagedFields: true });
   const root = leading.client;
   const signals = signalTree(signal);
-  const withAccounts = flags.boolean('use-service-account-credentials', false);
+  const withAccounts = flags.on('use-service-account-credentials', false);
   const clients = new Map<string, Promise<RestClient>>();
   const clientOf = (account: string): Promise<RestClient> => {
     if (!withAccounts || account === '') return Promise.resolve(leading.clientFor(account));
@@ -190,7 +191,7 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
  */
 export function controllerManager(controllers: readonly ManagerController[]): Program {
   return (process) => {
-    const flags = parseFlags(process.argv, SWITCHES);
+    const flags = parseComponentFlags('kube-controller-manager', process.argv, [SERVING_FLAGS, LEADER_FLAGS, CONTROLLER_MANAGER_FLAGS]);
     return runLeaderComponent(process, flags, {
       name: 'kube-controller-manager',
       port: 10257,

@@ -13,7 +13,7 @@ const MIRROR = 'kubernetes.io/config.mirror';
 const WITHOUT_EVENTS = ['Namespace', 'Secret', 'Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'];
 
 async function eventsAbout({ session, flags }: Invocation, { object, namespace }: Info): Promise<EventFacts[] | undefined> {
-  if (flags.text('show-events') === 'false') return undefined;
+  if (!flags.on('show-events')) return undefined;
   if (WITHOUT_EVENTS.includes(object.kind)) return [];
   // The kubelet tells of a static pod under the uid it has itself, which its mirror keeps in an annotation.
   const { name: ownName, uid: ownUid = '', annotations } = object.metadata;
@@ -85,7 +85,7 @@ export const describe: Command = {
     ...filenameFlags,
     selectorFlags[0]!,
     allNamespacesFlag,
-    defineFlag('show-events', 'string', 'If true, display events related to the described object.', { initial: 'true', bare: 'true' }),
+    defineFlag('show-events', 'bool', 'If true, display events related to the described object.', { initial: 'true' }),
     defineFlag('chunk-size', 'int', 'Return large lists in chunks rather than all at once.', { initial: '500' }),
   ],
   run,

@@ -1,10 +1,11 @@
 /** `kubectl __complete WORDS`: what may stand in place of the last word, one per line, then what a shell should do with it (cobra's protocol). */
 import type { Process } from '#host';
+import { FlagError } from '#stdlib';
 import type { Command } from '../command.ts';
 import { globalFlags } from '../common-flags.ts';
 import { isToldError } from '../errors.ts';
 import { findCommand } from '../find-command.ts';
-import { FlagError, parseCommandFlags, type FlagSpec } from '../flags.ts';
+import { parseCommandFlags, type FlagSpec } from '../flags.ts';
 import { openSession } from '../session.ts';
 import { completeArgument } from './arguments.ts';
 import { completeFlagValue } from './flag-values.ts';
@@ -55,7 +56,8 @@ async function offer(process: Process, commands: readonly Command[], line: reado
   const own = command?.flags ?? [];
   const specs = [...own, ...globalFlags.filter(({ name }) => !own.some((flag) => flag.name === name))];
   const open = openFlag(specs, rest, last);
-  const { flags, args, dashAt } = parseCommandFlags(open && !last.startsWith('-') ? rest.slice(0, -1) : rest, specs);
+  const flags = parseCommandFlags(open && !last.startsWith('-') ? rest.slice(0, -1) : rest, specs);
+  const { args, dashAt } = flags;
   if (dashAt < 0 && !open && last.startsWith('-')) return completeFlags(specs, flags.given, last);
   const below = command ? (command.commands ?? []) : commands;
   if (!open && args.length === 0 && below.length > 0) {

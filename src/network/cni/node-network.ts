@@ -4,7 +4,8 @@
  */
 import type { Node } from '#api';
 import { createInformer, inClusterConfig, loadKubeconfig, resources, restClient } from '#client';
-import { parseFlags, type Files, type Program, type Route } from '#host';
+import type { Files, Program, Route } from '#host';
+import { declareFlags, parseFlags } from '#stdlib';
 import { enforcePolicies } from './policy-agent.ts';
 import { CNI_CONFIGURATION_DIRECTORY, CNI_CONFIGURATION_PATH, configurationListOf } from './configuration.ts';
 
@@ -34,7 +35,7 @@ const ROUTES_PATH = '/var/lib/cni/routes.json';
 export const nodeNetwork: Program = async (process) => {
   const { kernel, files, telemetry } = process;
   if (!kernel) throw new Error('the node network needs a privileged process');
-  const flags = parseFlags(process.argv);
+  const flags = parseFlags(process.argv, declareFlags({ string: 'kubeconfig node-name' }), { keepsUnknown: true });
   const nodeName = flags.get('node-name') ?? process.env['NODE_NAME'] ?? kernel.facts.hostname;
   const stopped = new Promise<number>((resolve) => process.onSignal('TERM', () => resolve(0)));
   if (files.stat(ROUTES_PATH)) kernel.setRoutes(JSON.parse(files.readText(ROUTES_PATH)) as Route[]);

@@ -5,14 +5,15 @@ import {
   askServer,
   DnsError,
   listenHttp,
-  parseFlags,
   readResolverConfiguration,
+  withFlags,
   type Datagram,
   type DnsQuery,
+  type FlagProgram,
   type Process,
   type Program,
 } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, type FlagNames } from '#stdlib';
 import { parseCorefile, type ServerBlock } from './corefile.ts';
 import { answerBy, blockFor, type PluginSurroundings } from './plugins.ts';
 import { endpointName, type ClusterNames } from './records.ts';
@@ -146,11 +147,12 @@ const durationHistogram = ({ telemetry }: Process) =>
     ['server', 'view', 'zone'],
   );
 
-/** The program; `-conf PATH`. Ends with TERM after the lame-duck time of the Corefile (0), or with 1 for a Corefile it cannot read. */
-export const coreDns: Program = async (process) => {
+const BANNER = 'CoreDNS-1.12.0\nlinux/amd64, go1.23.3, 51e11f1\n';
+
+/** Serves. Ends with TERM after the lame-duck time of the Corefile (0), or with 1 for a Corefile it cannot read. */
+const serve: FlagProgram = async (process, flags) => {
   const { files, network, telemetry, clock } = process;
-  const at = process.argv.indexOf('-conf');
-  const path = at >= 0 ? process.argv[at + 1]! : (parseFlags(process.argv).get('conf') ?? '/etc/coredns/Corefile');
+  const path = flags.get('conf') ?? '/etc/coredns/Corefile';
   let first: readonly ServerBlock[];
   try {
     first = blocksOf(files.readText(path), path);
@@ -180,9 +182,7 @@ export const coreDns: Program = async (process) => {
   const duration = durationHistogram(process);
   await serveHealth(process, isSynced);
   const socket = await network.datagram(block.port);
-  await process.stdout.write(
-    `${first.map(({ zone, port }) => `${zone}:${port}\n`).join('')}CoreDNS-1.12.0\nlinux/amd64, go1.23.3, 51e11f1\n`,
-  );
+  await process.stdout.write(`${first.map(({ zone, port }) => `${zone}:${port}\n`).join('')}${BANNER}`);
   const lameDuckMs =
     Number.parseFloat(block.plugins.find(({ name }) => name === 'health')?.properties.find(([name]) => name === 'lameduck')?.[1] ?? '0') *
     1_000;
@@ -217,3 +217,13 @@ export const coreDns: Program = async (process) => {
   };
   return Promise.race([serve(), stopped]);
 };
+
+const FLAGS: FlagNames = Object.freeze({ bool: 'plugins quiet version', string: 'conf dns.port,p pidfile' });
+
+/** The program; `-conf PATH` names its Corefile. */
+export const coreDns: Program = withFlags(FLAGS, { dialect: 'go' }, async (process, flags) => {
+  if (flags.args.length > 0) return process.stderr.write(`extra command line arguments: [${flags.args.join(' ')}]\n`).then(() => 1);
+  if (flags.on('version')) return process.stdout.write(BANNER).then(() => 0);
+  for (const name of flags.names) if (name !== 'conf') await process.stderr.write(`[WARNING] -${name} has no effect in this lab\n`);
+  return serve(process, flags);
+});

@@ -8,18 +8,20 @@ import {
   informerFactory,
   klogTelemetry,
   loadKubeconfig,
+  parseComponentFlags,
+  releaseOf,
   resources,
   restClient,
   serveComponent,
-  releaseOf,
   userAgentOf,
   type Informer,
   type InformerFactory,
   type RestConfig,
 } from '#client';
-import { parseFlags, type HttpAnswer, type Process, type Program, type Telemetry } from '#host';
+import type { HttpAnswer, Process, Program, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
+import { PROXY_FLAGS } from './flag-types.ts';
 import { planServiceRules } from './rules.ts';
 import { planHealthChecks, serveHealthChecks } from './service-health.ts';
 import { syncRunner } from './sync-runner.ts';
@@ -164,7 +166,7 @@ function watchOwnNode(informers: InformerFactory, nodeName: string, health: Heal
  */
 export const kubeProxy: Program = async (process) => {
   const telemetry = klogTelemetry(process);
-  const flags = parseFlags(process.argv);
+  const flags = parseComponentFlags('kube-proxy', process.argv, [PROXY_FLAGS]);
   const terminating = new AbortController();
   const terminated = new Promise<void>((resolve) => terminating.signal.addEventListener('abort', () => resolve(), { once: true }));
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));

@@ -1,12 +1,12 @@
 /** agnhost's subcommands that look at connections themselves: who resets, who half-closes, whose address a pod is seen under. */
-import type { Connection, Process, Program } from '#host';
-import { goFlag, goLog } from '../go-program.ts';
+import type { Connection, FlagProgram, Process, Program } from '#host';
+import { goLog } from '../go-program.ts';
 import { listenOn, serveUntilTold, targetOf, text, untilTold } from '../http-server.ts';
 import { fetchText, networkFailure } from './guestbook.ts';
 
 /** Resets every connection once it has said something. */
-export const tcpReset: Program = async (process) => {
-  const port = Number(goFlag(process.argv, 'port') ?? 8080);
+export const tcpReset: FlagProgram = async (process, flags) => {
+  const port = flags.number('port', 8080);
   const told = untilTold(process);
   const refuse = async (connection: Connection): Promise<void> => {
     await connection.receive();
@@ -55,8 +55,8 @@ async function run(process: Process, runner: string, options: RunnerOptions): Pr
 }
 
 /** agnhost net: runs one side of a test, or with `--serve` runs them as it is asked to over HTTP. */
-export const net: Program = async (process) => {
-  const [serve, runner, options] = ['serve', 'runner', 'options'].map((name) => goFlag(process.argv, name));
+export const net: FlagProgram = async (process, flags) => {
+  const [serve, runner, options] = ['serve', 'runner', 'options'].map((name) => flags.get(name));
   if (!serve && !runner) return goLog(process, 'Must set either --runner or --serve, see --help').then(() => 1);
   const attempt = async (name: string, given: string): Promise<{ output: string; error?: string }> => {
     if (!/^nat-closewait-(client|server)$/.test(name)) return { output: '', error: `Invalid runner: '${name}', see --help` };
@@ -80,10 +80,10 @@ export const net: Program = async (process) => {
 };
 
 /** Asks others under which address they see this pod: /checknosnat?ips=A,B; and tells others the same: /whoami. */
-export const noSnatTest: Program = async (process) => {
+export const noSnatTest: FlagProgram = async (process, flags) => {
   const own = process.env['POD_IP'] ?? '';
   if (own === '') return goLog(process, 'Error: env var "POD_IP" must be a valid IP address').then(() => 1);
-  const port = Number(goFlag(process.argv, 'port') ?? 8080);
+  const port = flags.number('port', 8080);
   return serveUntilTold(process, port, async (request) => {
     const { path, query } = targetOf(request.path);
     if (path === '/whoami') return text(request.peer.address);
@@ -98,8 +98,8 @@ export const noSnatTest: Program = async (process) => {
 };
 
 /** Hands /checknosnat on to `target`. */
-export const noSnatTestProxy: Program = (process) =>
-  serveUntilTold(process, Number(goFlag(process.argv, 'port') ?? 31235), async (request) => {
+export const noSnatTestProxy: FlagProgram = (process, flags) =>
+  serveUntilTold(process, flags.number('port', 31235), async (request) => {
     const { query } = targetOf(request.path);
     const { host, port } = endpoint(query.get('target') ?? '');
     try {

@@ -1,6 +1,6 @@
 /** agnhost guestbook: a store with replicas. The primary hands what it is told to those that registered; /guestbook asks the two by name. */
-import { createHttpClient, DnsError, lookUp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
-import { goFlag, goLog } from '../go-program.ts';
+import { createHttpClient, DnsError, lookUp, NetworkError, type FlagProgram, type HttpAnswer, type Process } from '#host';
+import { goLog } from '../go-program.ts';
 import { json, listenOn, targetOf, text, untilTold } from '../http-server.ts';
 
 const REQUEST_TIMEOUT_MS = 5_000;
@@ -46,9 +46,8 @@ async function register(process: Process, primary: string, port: number, store: 
 }
 
 /** agnhost guestbook --http-port --backend-port --replicaof. */
-export const guestbook: Program = async (process) => {
-  const { argv } = process;
-  const backendPort = Number(goFlag(argv, 'backend-port') ?? 6379);
+export const guestbook: FlagProgram = async (process, flags) => {
+  const backendPort = flags.number('backend-port', 6379);
   const store: Store = {};
   const replicas: string[] = [];
   const ask = async (host: string, port: number, request: string, failed: (reason: string) => string): Promise<HttpAnswer> => {
@@ -74,7 +73,7 @@ export const guestbook: Program = async (process) => {
     return json({ message: 'Updated' });
   };
   const told = untilTold(process);
-  const listener = await listenOn(process, Number(goFlag(argv, 'http-port') ?? 80), async (request) => {
+  const listener = await listenOn(process, flags.number('http-port', 80), async (request) => {
     const { path, query } = targetOf(request.path);
     const [key, value] = [query.get('key') ?? '', query.get('value') ?? ''];
     await goLog(process, `GET ${request.path}`);
@@ -99,7 +98,7 @@ export const guestbook: Program = async (process) => {
     );
   });
   if (!listener) return 1;
-  const primary = goFlag(argv, 'replicaof');
+  const primary = flags.get('replicaof');
   if (primary !== undefined && !(await register(process, primary, backendPort, store))) return 1;
   await told;
   return 0;

@@ -1,7 +1,7 @@
 /** agnhost inclusterclient: asks the API server for /healthz again and again with the pod's token, and logs a hash of it, so that a rotation shows. */
-import { createHttpClient, type Process, type Program } from '#host';
+import { createHttpClient, type FlagProgram, type Process } from '#host';
 import { encodeBase64Url } from '#stdlib';
-import { goFlag, klogHead } from '../go-program.ts';
+import { klogHead } from '../go-program.ts';
 import { networkFailure } from './guestbook.ts';
 
 const SECRETS = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -9,8 +9,8 @@ const SECRETS = '/var/run/secrets/kubernetes.io/serviceaccount';
 const hashOf = ({ crypto }: Process, value: string): string => encodeBase64Url(crypto.sha256(`salt|${value}`));
 
 /** agnhost inclusterclient --poll-interval N. */
-export const inClusterClient: Program = async (process) => {
-  const { argv, clock, crypto, env, files, network, stderr } = process;
+export const inClusterClient: FlagProgram = async (process, flags) => {
+  const { clock, crypto, env, files, network, stderr } = process;
   const log = (text: string, severity: 'I' | 'E' = 'I'): Promise<void> =>
     stderr.write(`${klogHead(process, severity)} main.go:62] ${text}\n`);
   await log('started');
@@ -25,7 +25,7 @@ export const inClusterClient: Program = async (process) => {
   const rootCas = crypto.certificatesFromPem(files.readText(`${SECRETS}/ca.crt`));
   const client = createHttpClient(network, clock, { address, port: Number(port), rootCas });
   for (;;) {
-    await clock.sleep(Number(goFlag(argv, 'poll-interval') ?? 30) * 1000);
+    await clock.sleep(flags.number('poll-interval', 30) * 1000);
     await log('calling /healthz');
     const authorization = `Bearer ${files.readText(`${SECRETS}/token`)}`;
     await log(`authz_header=${hashOf(process, authorization)}`);

@@ -1,7 +1,6 @@
 /** agnhost mounttest: what the conformance suite asks of volumes: their type, who may do what with a file, whose it is, what it says. */
-import type { Files, Program } from '#host';
-import { errorMessage } from '#stdlib';
-import { goFlag } from '../go-program.ts';
+import type { Files, FlagProgram } from '#host';
+import { errorMessage, type FlagNames } from '#stdlib';
 
 const CONTENT = 'mount-tester new file\n';
 const LOOK_AGAIN_MS = 2_000;
@@ -26,8 +25,16 @@ function isInMemory(files: Files, path: string): boolean {
   return holding?.[2] === 'tmpfs';
 }
 
+/** The flags of the subcommand. */
+export const MOUNTTEST_FLAGS: FlagNames = Object.freeze({
+  bool: 'break_on_expected_content',
+  int: 'retry_time',
+  string:
+    'fs_type new_file_0644 new_file_0666 new_file_0660 new_file_0777 file_mode file_perm file_owner file_content file_content_in_loop',
+});
+
 /** Does what its flags ask, in the order in which the suite counts on it: type, new files, mode, owner, content. */
-export const mounttest: Program = async ({ argv, files, stdout, clock }) => {
+export const mounttest: FlagProgram = async ({ files, stdout, clock }, flags) => {
   let failures = 0;
   const said = (text: string): Promise<void> => stdout.write(`${text}\n`);
   const failed = async (text: string): Promise<void> => {
@@ -40,13 +47,13 @@ export const mounttest: Program = async ({ argv, files, stdout, clock }) => {
     return failed(`error reading file content for "${path}": ${missing(path, 'open')}`);
   };
 
-  const typed = goFlag(argv, 'fs_type');
+  const typed = flags.get('fs_type');
   if (typed !== undefined)
     await (files.stat(typed)
       ? said(`mount type of "${typed}": ${isInMemory(files, typed) ? TMPFS_MAGIC : EXT4_MAGIC}`)
       : failed(`error from statfs("${typed}"): no such file or directory`));
   for (const mode of ['0644', '0666', '0660', '0777']) {
-    const path = goFlag(argv, `new_file_${mode}`);
+    const path = flags.get(`new_file_${mode}`);
     if (path === undefined) continue;
     try {
       files.write(path, CONTENT, { mode: Number.parseInt(mode, 8) });
@@ -59,7 +66,7 @@ export const mounttest: Program = async ({ argv, files, stdout, clock }) => {
     ['file_mode', 'mode'],
     ['file_perm', 'perms'],
   ] as const) {
-    const path = goFlag(argv, flag);
+    const path = flags.get(flag);
     if (path === undefined) continue;
     const stat = files.stat(path);
     if (!stat) await failed(`error from Stat("${path}"): ${missing(path, 'stat')}`);
@@ -68,18 +75,18 @@ export const mounttest: Program = async ({ argv, files, stdout, clock }) => {
         `${what} of file "${path}": ${what === 'mode' ? modeText(stat.mode, stat.kind === 'directory') : modeText(stat.mode & 0o777, false)}`,
       );
   }
-  const owned = goFlag(argv, 'file_owner');
+  const owned = flags.get('file_owner');
   if (owned !== undefined) {
     const stat = files.stat(owned);
     if (!stat) await failed(`error from stat("${owned}"): no such file or directory`);
     else await said(`owner UID of "${owned}": ${stat.uid}\nowner GID of "${owned}": ${stat.gid}`);
   }
-  const once = goFlag(argv, 'file_content');
+  const once = flags.get('file_content');
   if (once !== undefined) await read(once);
-  const watched = goFlag(argv, 'file_content_in_loop');
+  const watched = flags.get('file_content_in_loop');
   if (watched !== undefined) {
-    const endMs = clock.monotonicMs() + Number(goFlag(argv, 'retry_time') ?? 180) * 1000;
-    const isBreaking = goFlag(argv, 'break_on_expected_content') !== 'false';
+    const endMs = clock.monotonicMs() + flags.number('retry_time', 180) * 1000;
+    const isBreaking = flags.on('break_on_expected_content', true);
     for (; clock.monotonicMs() < endMs; await clock.sleep(LOOK_AGAIN_MS)) {
       if (!files.stat(watched)) {
         await said(`Error reading file ${watched}: ${missing(watched, 'open')}, retrying`);

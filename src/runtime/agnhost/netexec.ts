@@ -1,7 +1,17 @@
 /** agnhost netexec: the test suite's server for everything one wants to see of a network: echo, host name, dial on to others, shell, a controlled end. */
-import { createHttpClient, createPipe, header, readAll, type IncomingRequest, type HttpAnswer, type Process, type Program } from '#host';
+import {
+  createHttpClient,
+  createPipe,
+  header,
+  readAll,
+  type FlagProgram,
+  type HttpAnswer,
+  type IncomingRequest,
+  type Process,
+  type Program,
+} from '#host';
 import { errorMessage, tryParseDuration } from '#stdlib';
-import { goFlag, goLog } from '../go-program.ts';
+import { goLog } from '../go-program.ts';
 import { json, listenOn, targetOf, text, untilTold } from '../http-server.ts';
 
 /** What the server stands on. */
@@ -140,13 +150,13 @@ async function serveUdp({ network, hostname, env }: Process, port: number): Prom
 
 /** netexec's program; `shell` runs what /shell is given. */
 export const netexec =
-  (shell: Program): Program =>
-  async (process) => {
-    const { argv, clock } = process;
-    const httpPort = Number(goFlag(argv, 'http-port') ?? 8080);
-    const udpPort = Number(goFlag(argv, 'udp-port') ?? 8081);
-    const override = goFlag(argv, 'http-override');
-    const delayMs = Number(goFlag(argv, 'delay-shutdown') ?? 0) * 1000;
+  (shell: Program): FlagProgram =>
+  async (process, flags) => {
+    const { clock } = process;
+    const httpPort = flags.number('http-port', 8080);
+    const udpPort = flags.number('udp-port', 8081);
+    const override = flags.get('http-override');
+    const delayMs = flags.number('delay-shutdown', 0) * 1000;
     let end: (code: number) => void = () => undefined;
     const ended = new Promise<number>((resolve) => (end = resolve));
     const surroundings: Surroundings = {

@@ -1,7 +1,16 @@
 /** agnhost's small subcommands: those that print and end, and servers of a few lines. */
-import { DnsError, lookUp, NetworkError, readResolverConfiguration, serveRpc, type DatagramSocket, type Program } from '#host';
-import { tryParseDuration } from '#stdlib';
-import { goFlag, goLog, goSwitch, klogHead } from '../go-program.ts';
+import {
+  DnsError,
+  lookUp,
+  NetworkError,
+  readResolverConfiguration,
+  serveRpc,
+  type DatagramSocket,
+  type FlagProgram,
+  type Program,
+} from '#host';
+import { formatDuration } from '#stdlib';
+import { goLog, klogHead } from '../go-program.ts';
 import { json, listenOn, serveUntilTold, text, untilTold } from '../http-server.ts';
 
 /** Does nothing until told to end. */
@@ -43,10 +52,10 @@ export const liveness: Program = (process) => {
 export const etcHosts: Program = async ({ files, stdout }) => stdout.write(files.readText('/etc/hosts')).then(() => 0);
 
 /** Serves the host name: over HTTP, or with `--http=false` as raw text over `--tcp` and `--udp`. */
-export const serveHostname: Program = async (process) => {
-  const { argv, hostname, network } = process;
-  const port = Number(goFlag(argv, 'port') ?? 9376);
-  const [isTcp, isUdp, isHttp] = [goSwitch(argv, 'tcp'), goSwitch(argv, 'udp'), goFlag(argv, 'http') !== 'false'];
+export const serveHostname: FlagProgram = async (process, flags) => {
+  const { hostname, network } = process;
+  const port = flags.number('port', 9376);
+  const [isTcp, isUdp, isHttp] = [flags.on('tcp'), flags.on('udp'), flags.on('http', true)];
   if (isHttp && (isTcp || isUdp)) return goLog(process, "Can't server TCP/UDP mode and HTTP mode at the same time").then(() => 1);
   const fault = (error: unknown): void => process.telemetry.log('error', String(error));
   if (isTcp)
@@ -69,8 +78,8 @@ export const serveHostname: Program = async (process) => {
 };
 
 /** Serves the files of the image over HTTP. */
-export const testWebserver: Program = (process) =>
-  serveUntilTold(process, Number(goFlag(process.argv, 'port') ?? 80), async ({ path }) => {
+export const testWebserver: FlagProgram = (process, flags) =>
+  serveUntilTold(process, flags.number('port', 80), async ({ path }) => {
     const wanted = decodeURIComponent(path.split('?')[0]!);
     const stat = process.files.stat(wanted);
     if (stat?.kind === 'directory') return text(`<pre>\n${process.files.list(wanted).join('\n')}\n</pre>\n`);
@@ -86,8 +95,8 @@ async function answerDatagrams(socket: DatagramSocket, said: string): Promise<ne
 }
 
 /** Serves what each SERVE_PORT_<n>, SERVE_TCP_PORT_<n> and SERVE_UDP_PORT_<n> says on port n. */
-export const porter: Program = async (process) => {
-  const isJson = goSwitch(process.argv, 'json-response');
+export const porter: FlagProgram = async (process, flags) => {
+  const isJson = flags.on('json-response');
   for (const [name, said] of Object.entries(process.env)) {
     const [, protocol, port] = /^SERVE_(TCP_|UDP_)?PORT_(\d+)$/.exec(name) ?? [];
     if (port === undefined) continue;
@@ -105,12 +114,12 @@ export const porter: Program = async (process) => {
 const WORDS: readonly string[] = ['GET', 'POST', 'PUT'];
 
 /** Writes `--log-lines-total` lines evenly over `--run-duration`. */
-export const logsGenerator: Program = async (process) => {
-  const { argv, clock, random, stderr } = process;
-  const total = Number(goFlag(argv, 'log-lines-total') ?? goFlag(argv, 't') ?? 0);
-  const duration = goFlag(argv, 'run-duration') ?? goFlag(argv, 'd') ?? '0s';
-  const lastMs = tryParseDuration(duration) ?? 0;
-  const refusal = total > 0 ? (lastMs > 0 ? undefined : `Invalid duration: ${duration}`) : `Invalid total number of lines: ${total}`;
+export const logsGenerator: FlagProgram = async (process, flags) => {
+  const { clock, random, stderr } = process;
+  const total = flags.number('log-lines-total');
+  const lastMs = flags.durationMs('run-duration');
+  const refusal =
+    total > 0 ? (lastMs > 0 ? undefined : `Invalid duration: ${formatDuration(lastMs)}`) : `Invalid total number of lines: ${total}`;
   if (refusal !== undefined) return stderr.write(`${klogHead(process, 'F')} logs_generator.go:64] ${refusal}\n`).then(() => 255);
   const lines = random.fork('lines');
   const stopped = untilTold(process).then(() => true);
@@ -127,10 +136,9 @@ export const logsGenerator: Program = async (process) => {
 };
 
 /** connect --timeout 3s --protocol tcp HOST:PORT: silence and 0, or one word on stderr and 1. */
-export const connect: Program = async (process) => {
-  const target =
-    process.argv.filter((word, at) => !word.startsWith('-') && !process.argv[at - 1]?.match(/^--(timeout|protocol)$/)).at(-1) ?? '';
-  const timeoutMs = tryParseDuration(goFlag(process.argv, 'timeout') ?? '2s') ?? 2000;
+export const connect: FlagProgram = async (process, flags) => {
+  const target = flags.args.at(-1) ?? '';
+  const timeoutMs = flags.durationMs('timeout', 2000);
   const [host = '', port = ''] = target.split(':');
   try {
     const [address = host] = await lookUp(process, host);
@@ -151,9 +159,9 @@ export const connect: Program = async (process) => {
 };
 
 /** The health service of gRPC on `--port`; after `--delay-unhealthy-sec` it says NOT_SERVING. */
-export const grpcHealthChecking: Program = async (process) => {
-  const port = Number(goFlag(process.argv, 'port') ?? 5000);
-  const delaySeconds = Number(goFlag(process.argv, 'delay-unhealthy-sec') ?? -1);
+export const grpcHealthChecking: FlagProgram = async (process, flags) => {
+  const port = flags.number('port', 5000);
+  const delaySeconds = flags.number('delay-unhealthy-sec', -1);
   const startedMs = process.clock.wallMs();
   const check = (): Promise<{ status: string }> => {
     const isServing = delaySeconds < 0 || process.clock.wallMs() - startedMs < delaySeconds * 1000;

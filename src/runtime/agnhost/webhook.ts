@@ -1,8 +1,7 @@
 /** agnhost webhook: an admission webhook of many opinions, each at a path of its own, over https. Attaching, sidecars and conversion are left out. */
-import { listenHttp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
+import { listenHttp, NetworkError, type FlagProgram, type HttpAnswer, type Process } from '#host';
 import { encodeBase64 } from '#stdlib';
 import { json, targetOf, text, untilTold } from '../http-server.ts';
-import { goFlag } from '../go-program.ts';
 
 interface Review {
   readonly apiVersion: string;
@@ -76,14 +75,14 @@ async function answer(process: Process, target: string, body: string): Promise<H
 }
 
 /** The subcommand. */
-export const webhook: Program = async (process) => {
-  const { argv, crypto, files, network, stderr, telemetry } = process;
-  const [certificate = '', key = ''] = ['tls-cert-file', 'tls-private-key-file'].map((name) => goFlag(argv, name) ?? '');
+export const webhook: FlagProgram = async (process, flags) => {
+  const { crypto, files, network, stderr, telemetry } = process;
+  const [certificate = '', key = ''] = ['tls-cert-file', 'tls-private-key-file'].map((name) => flags.get(name) ?? '');
   const fail = (why: string): Promise<number> => stderr.write(`panic: ${why}\n`).then(() => 2);
   const missing = [certificate, key].find((file) => !files.stat(file));
   if (missing !== undefined) return fail(`open ${missing}: no such file or directory`);
   const identity = { chain: crypto.certificatesFromPem(files.readText(certificate)), key: crypto.keyFromPem(files.readText(key)) };
-  const port = Number(goFlag(argv, 'port') ?? 443);
+  const port = flags.number('port', 443);
   const told = untilTold(process);
   try {
     const handler = async (request: Parameters<Parameters<typeof listenHttp>[3]>[0]): Promise<HttpAnswer> =>

@@ -1,9 +1,10 @@
 /** registry.k8s.io/e2e-test-images/agnhost: one binary with the subcommands of the conformance suite, on Alpine. Left out: SCTP, the registry and conversion of custom resources. */
-import type { Program } from '#host';
+import { withFlags, type FlagProgram, type Program } from '#host';
+import { declareFlags, type FlagNames } from '#stdlib';
 import { fakeGitServer, net, noSnatTest, noSnatTestProxy, portForwardTester, tcpReset } from '../agnhost/connections.ts';
 import { guestbook } from '../agnhost/guestbook.ts';
 import { inClusterClient } from '../agnhost/in-cluster-client.ts';
-import { mounttest } from '../agnhost/mounttest.ts';
+import { mounttest, MOUNTTEST_FLAGS } from '../agnhost/mounttest.ts';
 import { netexec } from '../agnhost/netexec.ts';
 import {
   connect,
@@ -22,39 +23,54 @@ import {
 import { webhook } from '../agnhost/webhook.ts';
 import type { Image } from '../image.ts';
 import { userland } from '../userland.ts';
-import { vishStress } from './stress.ts';
+import { STRESS_FLAGS, vishStress } from './stress.ts';
 
 const VERSION = '2.53';
 
 /** A shell of the image's own, for netexec's /shell. */
 const shellOfImage: Program = (process) => programs()['/bin/sh']!(process);
 
+/** A subcommand with its flags. Older images used Go's `flag` package, so a long name after a single dash selects that dialect. */
+const flagged =
+  (names: FlagNames, main: FlagProgram): Program =>
+  (process) => {
+    const isOld = declareFlags(names).some(({ name }) => process.argv.some((word) => word.split('=')[0] === `-${name}`));
+    return withFlags(
+      [names, { level: 'v,v' }],
+      { dialect: isOld ? 'go' : 'pflag', isInterspersed: true, keepsUnknown: true },
+      main,
+    )(process);
+  };
+
 /** Name → what its help says, and its program. */
 const subcommands: Readonly<Record<string, readonly [about: string, program: Program]>> = {
-  connect: ['Opens a connection, or names the reason why it cannot', connect],
+  connect: ['Opens a connection, or names the reason why it cannot', flagged({ duration: 'timeout', string: 'protocol' }, connect)],
   'dns-server-list': ["Lists the host's DNS servers", dnsServerList],
   'dns-suffix': ["Lists the host's DNS suffixes", dnsSuffix],
   'entrypoint-tester': ['Prints the arguments it was given', entrypointTester],
   'etc-hosts': ["Prints the host's /etc/hosts file", etcHosts],
   'fake-gitserver': ['Answers as a git server', fakeGitServer],
-  'grpc-health-checking': ['Serves the health service of gRPC', grpcHealthChecking],
-  guestbook: ['Serves a guestbook that has replicas', guestbook],
-  inclusterclient: ['Asks the API server for /healthz now and then', inClusterClient],
+  'grpc-health-checking': ['Serves the health service of gRPC', flagged({ int: 'port delay-unhealthy-sec' }, grpcHealthChecking)],
+  guestbook: ['Serves a guestbook that has replicas', flagged({ int: 'http-port backend-port', string: 'replicaof' }, guestbook)],
+  inclusterclient: ['Asks the API server for /healthz now and then', flagged({ int: 'poll-interval' }, inClusterClient)],
   liveness: ['Serves, healthy for ten seconds', liveness],
-  'logs-generator': ['Writes lines of a log evenly', logsGenerator],
-  mounttest: ['Makes and looks at files of volumes', mounttest],
-  net: ['Runs tests of connections', net],
-  netexec: ['Serves HTTP and UDP with endpoints for tests', netexec(shellOfImage)],
-  'no-snat-test': ["Checks that a pod's address is not translated", noSnatTest],
-  'no-snat-test-proxy': ['Hands such a check on', noSnatTestProxy],
+  'logs-generator': ['Writes lines of a log evenly', flagged({ int: 'log-lines-total,t', duration: 'run-duration,d' }, logsGenerator)],
+  mounttest: ['Makes and looks at files of volumes', flagged(MOUNTTEST_FLAGS, mounttest)],
+  net: ['Runs tests of connections', flagged({ string: 'serve runner options' }, net)],
+  netexec: [
+    'Serves HTTP and UDP with endpoints for tests',
+    flagged({ int: 'http-port udp-port delay-shutdown', string: 'http-override' }, netexec(shellOfImage)),
+  ],
+  'no-snat-test': ["Checks that a pod's address is not translated", flagged({ int: 'port' }, noSnatTest)],
+  'no-snat-test-proxy': ['Hands such a check on', flagged({ int: 'port' }, noSnatTestProxy)],
   pause: ['Does nothing', pause],
   'port-forward-tester': ['Sends chunks to whoever connects', portForwardTester],
-  porter: ['Serves what SERVE_PORT_<n> says on port n', porter],
-  'serve-hostname': ['Serves the host name', serveHostname],
-  stress: ['Uses processor and memory', vishStress],
-  'tcp-reset': ['Resets the connections it gets', tcpReset],
-  'test-webserver': ['Serves files over HTTP', testWebserver],
-  webhook: ['Answers admission reviews', webhook],
+  porter: ['Serves what SERVE_PORT_<n> says on port n', flagged({ bool: 'json-response' }, porter)],
+  'serve-hostname': ['Serves the host name', flagged({ bool: 'http tcp udp', int: 'port' }, serveHostname)],
+  stress: ['Uses processor and memory', flagged(STRESS_FLAGS, vishStress)],
+  'tcp-reset': ['Resets the connections it gets', flagged({ int: 'port' }, tcpReset)],
+  'test-webserver': ['Serves files over HTTP', flagged({ int: 'port' }, testWebserver)],
+  webhook: ['Answers admission reviews', flagged({ int: 'port', string: 'tls-cert-file tls-private-key-file' }, webhook)],
 };
 
 const helpText = (): string =>

@@ -2,8 +2,7 @@
  * Small programs of courses and books, as far as one looks at what they answer: colours of KodeKloud's web application, its dice, its
  * simulated events and the Ubuntu that sleeps; kubia of "Kubernetes in Action"; servers that say which pod answered.
  */
-import type { Process, Program } from '#host';
-import { goFlag } from '../go-program.ts';
+import { withFlags, type Process, type Program } from '#host';
 import { serveUntilTold, text, untilTold } from '../http-server.ts';
 import type { Image } from '../image.ts';
 import { userland } from '../userland.ts';
@@ -15,10 +14,10 @@ const COLORS: readonly string[] = ['red', 'green', 'blue', 'blue2', 'darkblue', 
 const html = (body: string) => ({ ...text(body), headers: [['content-type', 'text/html; charset=utf-8']] as const });
 
 /** webapp-color: `--color`, $APP_COLOR, or one by chance; the tags v1, v2, v3 bring theirs. */
-const webappColor: Program = async (process) => {
-  const { argv, env, hostname, random, stdout } = process;
-  const color = goFlag(argv, 'color') ?? env['APP_COLOR'] ?? COLORS[random.fork('color').below(COLORS.length)]!;
-  const source = goFlag(argv, 'color') ? 'command line argument' : env['APP_COLOR'] ? 'environment variable' : 'chance';
+const webappColor: Program = withFlags({ string: 'color' }, { keepsUnknown: true }, async (process, flags) => {
+  const { env, hostname, random, stdout } = process;
+  const color = flags.get('color') ?? env['APP_COLOR'] ?? COLORS[random.fork('color').below(COLORS.length)]!;
+  const source = flags.get('color') ? 'command line argument' : env['APP_COLOR'] ? 'environment variable' : 'chance';
   await stdout.write(`Color from ${source} = ${color}\n`);
   if (!COLORS.includes(color))
     return stdout.write(`Color not supported. Received '${color}' expected one of ${COLORS.join(',')}\n`).then(() => 1);
@@ -30,7 +29,7 @@ const webappColor: Program = async (process) => {
       `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${color};"></body>\n<div style="color: #e4e4e4;\n    text-align:  center;\n    height: 90px;\n    vertical-align:  middle;">\n\n  <h1>Hello from ${hostname}!</h1>\n\n</div>\n`,
     );
   });
-};
+});
 
 const webapp = (repository: string): Image => ({
   repository,

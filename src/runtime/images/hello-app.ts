@@ -1,7 +1,7 @@
 /** Small servers that say who they are: Google's hello-app, the tutorial's kubernetes-bootcamp, and Traefik's whoami. */
-import type { IncomingRequest, Process, Program } from '#host';
+import { withFlags, type IncomingRequest, type Process, type Program } from '#host';
 import type { Image } from '../image.ts';
-import { goFlag, goLog } from '../go-program.ts';
+import { goLog } from '../go-program.ts';
 import { serveUntilTold, text, untraced } from '../http-server.ts';
 import { userland } from '../userland.ts';
 
@@ -71,11 +71,11 @@ function whoAmI({ hostname, network, env }: Process, request: IncomingRequest): 
   return `${[...lines, ...headers.filter((line) => line.startsWith('Host:')), ...headers.filter((line) => !line.startsWith('Host:')).sort()].join('\n')}\n\n`;
 }
 
-const whoami: Program = async (process) => {
-  const port = Number(goFlag(process.argv, 'port') ?? process.env['WHOAMI_PORT_NUMBER'] ?? 80);
+const whoami: Program = withFlags({ string: 'port' }, { dialect: 'go', keepsUnknown: true }, async (process, flags) => {
+  const port = Number(flags.get('port') ?? process.env['WHOAMI_PORT_NUMBER'] ?? 80);
   await goLog(process, `Starting up on port ${port}`);
   return serveUntilTold(process, port, async (request) => (request.path === '/health' ? text('') : text(whoAmI(process, request))));
-};
+});
 
 /** docker.io/traefik/whoami. */
 export const whoamiImage: Image = {

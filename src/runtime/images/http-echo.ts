@@ -1,16 +1,18 @@
 /** docker.io/hashicorp/http-echo: answers every request with the text of `-text` (or $ECHO_TEXT) on `-listen`. */
-import { header, type Program } from '#host';
+import { header, withFlags, type Program } from '#host';
 import type { Image } from '../image.ts';
-import { goFlag, goLogTime } from '../go-program.ts';
+import { goLogTime } from '../go-program.ts';
 import { serveUntilTold, text } from '../http-server.ts';
 
-const httpEcho: Program = async (process) => {
-  const { argv, clock } = process;
+const FLAGS = { bool: 'version', int: 'status-code', string: 'text listen' } as const;
+
+const httpEcho: Program = withFlags(FLAGS, { dialect: 'go', keepsUnknown: true }, async (process, flags) => {
+  const { clock } = process;
   const version = process.env['PRODUCT_VERSION'] ?? '1.0.0';
-  if (argv.includes('-version')) return process.stderr.write(`http-echo v${version}\n`).then(() => 0);
-  const said = goFlag(argv, 'text') ?? process.env['ECHO_TEXT'] ?? 'hello-world';
-  const address = goFlag(argv, 'listen') ?? ':5678';
-  const status = Number(goFlag(argv, 'status-code') ?? 200);
+  if (flags.on('version')) return process.stderr.write(`http-echo v${version}\n`).then(() => 0);
+  const said = flags.get('text') ?? process.env['ECHO_TEXT'] ?? 'hello-world';
+  const address = flags.get('listen') ?? ':5678';
+  const status = flags.number('status-code', 200);
   if (!said) {
     await process.stderr.write('Missing -text option!\n');
     return 127;
@@ -27,7 +29,7 @@ const httpEcho: Program = async (process) => {
       ['x-app-version', version],
     ]);
   });
-};
+});
 
 /** The http-echo image. */
 export const httpEchoImage: Image = {

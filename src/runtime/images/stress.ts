@@ -1,8 +1,8 @@
 /** docker.io/polinux/stress and docker.io/vish/stress: they take memory and processor, here by saying so; limits then end or slow them. */
-import type { Program } from '#host';
-import { tryParseDuration } from '#stdlib';
+import { withFlags, type FlagProgram, type Program } from '#host';
+import type { FlagNames } from '#stdlib';
 import { quantityBytes } from '../quantity-bytes.ts';
-import { goFlag, klogHead } from '../go-program.ts';
+import { klogHead } from '../go-program.ts';
 import { untilTold } from '../http-server.ts';
 import type { Image } from '../image.ts';
 import { userland } from '../userland.ts';
@@ -32,16 +32,24 @@ const stress: Program = async (process) => {
   return 0;
 };
 
+/** The flags of vish/stress, and the one of its log that its entry point sets. */
+export const STRESS_FLAGS: FlagNames = Object.freeze({
+  bool: 'logtostderr',
+  int: 'cpus',
+  duration: 'mem-alloc-sleep',
+  string: 'mem-total mem-alloc-size',
+});
+
 /** stress -cpus N -mem-total B -mem-alloc-size B -mem-alloc-sleep T. */
-export const vishStress: Program = async (process) => {
-  const { argv, clock, stderr } = process;
-  const cpus = Number(goFlag(argv, 'cpus') ?? 0);
-  const total = quantityBytes(goFlag(argv, 'mem-total') ?? '0');
-  const step = quantityBytes(goFlag(argv, 'mem-alloc-size') ?? '4Ki');
-  const sleepMs = tryParseDuration(goFlag(argv, 'mem-alloc-sleep') ?? '1ms') ?? 1;
+export const vishStress: FlagProgram = async (process, flags) => {
+  const { clock, stderr } = process;
+  const cpus = flags.number('cpus', 0);
+  const total = quantityBytes(flags.get('mem-total') ?? '0');
+  const step = quantityBytes(flags.get('mem-alloc-size') ?? '4Ki');
+  const sleepMs = flags.durationMs('mem-alloc-sleep', 1);
   const told = untilTold(process).then(() => true);
   await stderr.write(
-    `${klogHead(process)} main.go:26] Allocating "${goFlag(argv, 'mem-total') ?? '0'}" memory, in "${goFlag(argv, 'mem-alloc-size') ?? '4Ki'}" chunks, with a ${goFlag(argv, 'mem-alloc-sleep') ?? '1ms'} sleep between allocations\n`,
+    `${klogHead(process)} main.go:26] Allocating "${flags.get('mem-total') ?? '0'}" memory, in "${flags.get('mem-alloc-size') ?? '4Ki'}" chunks, with a ${flags.get('mem-alloc-sleep') ?? '1ms'} sleep between allocations\n`,
   );
   for (let spawned = 0; spawned < cpus; spawned++)
     await stderr.write(`${klogHead(process)} main.go:39] Spawning a thread to consume CPU\n`);
@@ -52,7 +60,7 @@ export const vishStress: Program = async (process) => {
     process.declareUsage({ cpuMillis: cpus * MILLIS_PER_CPU, memoryBytes: taken });
     if (await Promise.race([told, clock.sleep(sleepMs).then(() => false)])) return 0;
   }
-  await stderr.write(`${klogHead(process)} main.go:29] Allocated "${goFlag(argv, 'mem-total') ?? '0'}" memory\n`);
+  await stderr.write(`${klogHead(process)} main.go:29] Allocated "${flags.get('mem-total') ?? '0'}" memory\n`);
   await told;
   return 0;
 };
@@ -83,5 +91,5 @@ export const vishStressImage: Image = {
   sizeBytes: 1_558_791,
   entrypoint: ['/stress', '-logtostderr'],
   usage: { cpuMillis: 0, memoryBytes: 1_048_576 },
-  programs: { '/stress': vishStress },
+  programs: { '/stress': withFlags(STRESS_FLAGS, { dialect: 'go', keepsUnknown: true }, vishStress) },
 };

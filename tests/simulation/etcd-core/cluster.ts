@@ -5,7 +5,7 @@ import type { etcd } from '#contracts';
 import { createCrypto, hashText, NetworkError, type Crypto, type Network, type Telemetry } from '#host';
 import { createSimulatedDisk, type SimulatedDisk } from '#host/simulated';
 import { bootstrap, type Bootstrap } from '../../../src/etcd/bootstrap.ts';
-import { parseEtcdFlags, type EtcdConfig } from '../../../src/etcd/config.ts';
+import { configOf, parseEtcdFlags, type EtcdConfig } from '../../../src/etcd/config.ts';
 import type { EtcdMember } from '../../../src/etcd/member.ts';
 import { raftIdOf } from '../../../src/etcd/membership.ts';
 import type { StoreEvent } from '../../../src/etcd/mvcc/version.ts';
@@ -101,13 +101,15 @@ export class Cluster {
     const isMember = founders.includes(name);
     const initial = (isMember ? founders : [name]).map((founder) => `${founder}=${urlOf(founder)}`).join(',');
     const { world } = this;
-    const config = parseEtcdFlags([
-      `--name=${name}`,
-      `--initial-advertise-peer-urls=${urlOf(name)}`,
-      `--listen-peer-urls=${urlOf(name)}`,
-      `--initial-cluster=${initial}`,
-      ...flags,
-    ]);
+    const config = configOf(
+      parseEtcdFlags([
+        `--name=${name}`,
+        `--initial-advertise-peer-urls=${urlOf(name)}`,
+        `--listen-peer-urls=${urlOf(name)}`,
+        `--initial-cluster=${initial}`,
+        ...flags,
+      ]),
+    );
     const disk = createSimulatedDisk(name, world.random.fork(`disk/${name}`), world.trace, (ms, run) => {
       const { life } = site;
       world.after(ms, () => life?.run(run));

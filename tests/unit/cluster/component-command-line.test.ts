@@ -1,36 +1,108 @@
-/** What components answer on their command line before they start. */
+/** What Go programs answer on their command line before they start. The texts of Kubernetes' components are those of 1.33. */
+import { kubeApiserver } from '#apiserver';
+import { COMPONENT_FLAGS, LEADER_FLAGS, SERVING_FLAGS } from '#client';
+import { etcd } from '#etcd';
+import type { Program } from '#host';
 import { createSimulation } from '#host/simulated';
+import { coreDns, kubeProxy } from '#network';
+import { kubeScheduler } from '#scheduler';
+import { declareFlags, type FlagNames } from '#stdlib';
 import { describe, expect, it } from 'vitest';
+import { webhookCertgen } from '../../../src/addons/ingress/certgen.ts';
+import { metricsServer } from '../../../src/addons/metrics-server/metrics-server.ts';
+import { API_SERVER_FLAGS } from '../../../src/apiserver/flag-types.ts';
 import { withManual } from '../../../src/cluster/component-command-line.ts';
+import { apiServerFlags } from '../../../src/cluster/component-flags/kube-apiserver.ts';
+import { controllerManagerFlags, schedulerFlags } from '../../../src/cluster/component-flags/leading-components.ts';
+import { kubeletFlags, proxyFlags } from '../../../src/cluster/component-flags/node-components.ts';
+import { CONTROLLER_MANAGER_FLAGS } from '../../../src/controllers/manager/flag-types.ts';
+import { controllerManager } from '../../../src/controllers/manager/manager.ts';
+import { configOf, parseEtcdFlags } from '../../../src/etcd/config.ts';
+import { KUBELET_FLAGS } from '../../../src/kubelet/flag-types.ts';
+import { PROXY_FLAGS } from '../../../src/network/kube-proxy/flag-types.ts';
+import { executablesOf } from '../../../src/runtime/index.ts';
+import { agnhost } from '../../../src/runtime/images/agnhost.ts';
+import { httpEchoImage } from '../../../src/runtime/images/http-echo.ts';
+import { SCHEDULER_FLAGS } from '../../../src/scheduler/flag-types.ts';
 
-const flags = 'Generic flags:\nsecure-port|int|6443|port for HTTPS';
+const component = (program: Program, tellsUsage = false): Program =>
+  withManual(program, { name: 'component', about: 'About.', flags: 'Flags:\nsecure-port|int|6443|port for HTTPS', tellsUsage }, () => 'v1');
 
-async function answerTo(argv: readonly string[], tellsUsage: boolean): Promise<{ code: number | undefined; said: string }> {
-  const simulation = createSimulation({ seed: 'flags', turn: (run) => void setImmediate(run) });
+const PROGRAMS: Readonly<Record<string, Program>> = {
+  'kube-apiserver': component(kubeApiserver),
+  'kube-scheduler': component(kubeScheduler),
+  'kube-controller-manager': component(controllerManager([])),
+  'kube-proxy': component(kubeProxy, true),
+  etcd,
+  coredns: coreDns,
+  'metrics-server': metricsServer,
+  certgen: webhookCertgen,
+  agnhost: executablesOf(agnhost.programs)['/agnhost']!,
+  'http-echo': executablesOf(httpEchoImage.programs)['/http-echo']!,
+};
+
+async function run(line: string): Promise<{ code: number | undefined; output: string }> {
+  const [name = '', ...argv] = line.split(' ');
+  const simulation = createSimulation({ seed: 'flags', turn: (next) => void setImmediate(next) });
   const host = await simulation.powerOn({ name: 'host', address: '10.0.0.11', zone: 'a' });
-  let said = '';
-  const stderr = { write: async (text: Uint8Array | string) => void (said += String(text)), close: () => undefined };
-  const program = withManual(
-    () => Promise.resolve(7),
-    { name: 'component', about: 'It is.', flags, rareFlags: 'rare', tellsUsage },
-    () => 'v1',
-  );
-  const child = host.spawn(program, { name: 'component', argv, stderr });
-  return { code: (await simulation.settle(child.exit, 1_000, 'the end')).code, said };
+  let output = '';
+  const stderr = { write: (text: Uint8Array | string) => Promise.resolve(void (output += String(text))), close: () => undefined };
+  const child = host.spawn(PROGRAMS[name]!, { name, argv, stdout: stderr, stderr });
+  return { code: (await simulation.settle(child.exit, 1_000, 'the end')).code, output };
 }
 
-describe('the command line of a component', () => {
-  it('starts it with flags it has', async () => {
-    expect(await answerTo(['--secure-port=1', '--rare', 'x'], false)).toEqual({ code: 7, said: '' });
+const notBoolean = (flag: string): string =>
+  `Error: invalid argument "ture" for "--${flag}" flag: strconv.ParseBool: parsing "ture": invalid syntax\n`;
+
+describe('the command line of a Go program', () => {
+  it.each([
+    ['kube-scheduler --leader-elect=ture', 1, notBoolean('leader-elect')],
+    ['kube-scheduler --leader-elect false', 1, 'Error: "kube-scheduler" does not take any arguments, got ["false"]\n'],
+    ['kube-scheduler -x', 1, "Error: unknown shorthand flag: 'x' in -x\n"],
+    ['kube-scheduler --bind-address=x', 1, 'Error: invalid argument "x" for "--bind-address" flag: failed to parse IP: "x"\n'],
+    ['kube-scheduler --version=True', 0, 'v1\n'],
+    ['kube-scheduler --version=raw', 0, 'v1\n'],
+    ['kube-scheduler kube-scheduler -v 2 --leader_elect --help=false', 1, 'no configuration has been provided'],
+    ['kube-controller-manager --allocate-node-cidrs=ture', 1, notBoolean('allocate-node-cidrs')],
+    ['kube-controller-manager --node-monitor-period=5', 1, 'flag: time: missing unit in duration "5"\n'],
+    ['kube-apiserver --profiling=ture', 1, notBoolean('profiling')],
+    ['kube-apiserver --this-is-very-wrong', 1, 'Error: unknown flag: --this-is-very-wrong\n'],
+    ['kube-apiserver -v=2 --etcd-servers', 1, 'Error: flag needs an argument: --etcd-servers\n'],
+    ['kube-apiserver -v=2 --etcd-servers x', 1, '--tls-cert-file and --tls-private-key-file must be specified'],
+    ['kube-proxy --wrong', 1, 'print the version and end\n\nError: unknown flag: --wrong\n'],
+    ['kube-proxy -h', 0, 'About.\n\nUsage:\n  component [flags]'],
+    ['etcd --force-new-cluster=ture', 2, 'invalid boolean value "ture" for -force-new-cluster: parse error\nUsage:'],
+    ['etcd --experimental-typo', 2, 'flag provided but not defined: -experimental-typo\n'],
+    ['etcd --force-new-cluster false', 1, "'false' is not a valid flag"],
+    ['etcd -version', 0, 'etcd Version: 3.5.21\n'],
+    ['coredns -cnof x', 2, 'flag provided but not defined: -cnof\n'],
+    ['coredns -conf x y', 1, 'extra command line arguments: [y]\n'],
+    ['metrics-server --kubelet-insecure-tls=ture', 1, notBoolean('kubelet-insecure-tls')],
+    ['certgen patch --patch-mutating=ture', 1, notBoolean('patch-mutating')],
+    ['agnhost serve-hostname --http=ture', 1, notBoolean('http')],
+    ['agnhost serve-hostname -tcp=True', 1, "Can't server TCP/UDP mode and HTTP mode at the same time"],
+    ['agnhost logs-generator -t 1 -d=1ms --other', 0, 'Warning: --other has no effect in this lab\n'],
+    ['http-echo -status-code=ok', 2, 'invalid value "ok" for flag -status-code: parse error\n'],
+  ])('%s', async (line, code, text) => {
+    const answer = await run(line);
+    expect(answer.output).toContain(text);
+    expect(answer.code).toBe(code);
   });
 
-  it('names a flag it does not have, after its usage unless it is told not to', async () => {
-    expect(await answerTo(['--secure-port=1', '--this-is-very-wrong'], false)).toEqual({
-      code: 1,
-      said: 'Error: unknown flag: --this-is-very-wrong\n',
-    });
-    expect((await answerTo(['--wrong'], true)).said).toMatch(
-      /^Usage:\n {2}component \[flags\]\n[\s\S]*\n\nError: unknown flag: --wrong\n$/,
-    );
+  it("gives etcd every spelling of Go's booleans, after one dash or two", () => {
+    const config = configOf(parseEtcdFlags(['-name', 'a', '--client-cert-auth=True', '-pre-vote=0']));
+    expect(config).toMatchObject({ name: 'a', clientTls: { clientCertAuth: true }, preVote: false });
+  });
+
+  it.each<[string, string, FlagNames[]]>([
+    ['kube-apiserver', apiServerFlags, [SERVING_FLAGS, API_SERVER_FLAGS]],
+    ['kube-scheduler', schedulerFlags, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]],
+    ['kube-controller-manager', controllerManagerFlags, [SERVING_FLAGS, LEADER_FLAGS, CONTROLLER_MANAGER_FLAGS]],
+    ['kube-proxy', proxyFlags, [PROXY_FLAGS]],
+    ['kubelet', kubeletFlags, [KUBELET_FLAGS]],
+  ])('accepts every flag in the help of %s, as a boolean where the help shows no type', (_, manual, tables) => {
+    const types = new Map([COMPONENT_FLAGS, ...tables].flatMap(declareFlags).map(({ name, type }) => [name, type]));
+    const rows = manual.split('\n').flatMap((line) => (line.includes('|') ? [line.split('|')] : []));
+    expect(rows.filter(([name = '', type]) => !types.has(name) || (types.get(name) === 'bool') !== (type === ''))).toEqual([]);
   });
 });

@@ -1,0 +1,8 @@
+/** The flags of kube-scheduler 1.33, with the types of its real `--help`. */
+import type { FlagNames } from '#stdlib';
+
+/** The flags that it does not share with other components. */
+export const SCHEDULER_FLAGS: FlagNames = Object.freeze({
+  duration: 'pod-max-in-unschedulable-pods-duration',
+  string: 'config write-config-to',
+});

@@ -1,0 +1,32 @@
+/** The command lines of a node's Go programs: daemons read flags as Go does, and crictl and etcdutl change only what was asked for. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+
+let student: Student;
+beforeAll(async () => {
+  student = await bootedCluster('command lines', { controlPlanes: 1, workers: 1 });
+}, BOOT_LIMIT_MS);
+
+const on = (machine: string, line: string): Promise<string> => student.sh(`ssh ${machine} '${line}' 2>&1; echo exit=$?`);
+
+describe('a daemon', () => {
+  it('kubelet refuses a bad boolean, accepts -v=2, and warns of a flag without effect', async () => {
+    const restartWith = async (flags: string): Promise<string> => {
+      await on('worker-1', `echo KUBELET_EXTRA_ARGS=${flags} > /etc/default/kubelet; systemctl restart kubelet`);
+      await student.simulation.run(15_000);
+      return on('worker-1', 'systemctl is-active kubelet; journalctl -u kubelet');
+    };
+    expect(await restartWith('--fail-swap-on=ture')).toContain('failed to parse kubelet flag: invalid argument \\"ture\\" for');
+    expect(await restartWith('-v=2 --fail-swap-on=False')).toMatch(/^active\n[^]*Flag --fail-swap-on has no effect/);
+  });
+
+  it('kube-scheduler exits on --leader-elect=ture and elects on --leader-elect=True', async () => {
+    const logAfter = async (edit: string): Promise<string> => {
+      await on('control-plane', `sed -i ${edit} /etc/kubernetes/manifests/kube-scheduler.yaml`);
+      await student.simulation.run(60_000);
+      return student.sh('kubectl -n kube-system logs kube-scheduler-control-plane');
+    };
+    expect(await logAfter('s/elect=true/elect=ture/')).toContain('invalid argument "ture" for "--leader-elect" flag: strconv.ParseBool');
+    expect(await logAfter('s/=ture/=True/')).toContain('acquired lease');
+  });
+});
