@@ -1,5 +1,7 @@
 /** The front door of shell: the shell as a program, sessions of it, and its generic programs. It knows nothing of Kubernetes. */
-export { applet, readOptions, UsageError, type GivenOptions } from './applet.ts';
+export { applet } from './applet.ts';
+export { createConfirm } from './confirm.ts';
+export { readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms } from './programs/busybox.ts';
 export { type Completer } from './completion.ts';
 export { linesOf } from './input.ts';

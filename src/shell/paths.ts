@@ -1,7 +1,14 @@
 /** Paths as a shell and its programs read them: relative to a working directory, with `.` and `..`, in the Files interface's absolute form. */
 
-/** The absolute path without `.`, `..` and doubled slashes that `path` means in the directory `cwd`. */
+/** What an empty name resolves to. No directory can have a NUL in its name, so nothing exists or can be created there. */
+const NO_SUCH_PATH = '/\0/\0';
+
+/**
+ * The absolute path without `.`, `..` and doubled slashes that `path` means in the directory `cwd`. As in POSIX, an empty name means
+ * no file at all, and never `cwd`: every operation on its result fails with ENOENT.
+ */
 export function resolvePath(cwd: string, path: string): string {
+  if (path === '') return NO_SUCH_PATH;
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
     if (part === '' || part === '.') continue;

@@ -37,8 +37,8 @@ function unary(operator: string, operand: string, scope: TestScope): boolean {
   if (operator === '-t') return scope.isTerminal?.(Number(operand)) ?? false;
   if (operator === '-o') return false;
   const path = resolvePath(scope.cwd, operand);
-  if (operator === '-L' || operator === '-h') return operand !== '' && scope.files.stat(path, { follow: false })?.kind === 'symlink';
-  const stat = operand === '' ? undefined : scope.files.stat(path);
+  if (operator === '-L' || operator === '-h') return scope.files.stat(path, { follow: false })?.kind === 'symlink';
+  const stat = scope.files.stat(path);
   if (!stat) return operand === '/dev/null' && '-e-c-r-w'.includes(operator);
   switch (operator) {
     case '-e':

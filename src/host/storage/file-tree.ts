@@ -237,6 +237,7 @@ export function createFileTree(options: TreeOptions): FileTree {
     },
     makeDirectory(path, makeOptions = {}) {
       writable(path);
+      if (path.includes('\0')) throw new FileError('ENOENT', path);
       const make = (directory: string): void => {
         let found = find(directory, true);
         if (found.node) {

@@ -9,7 +9,7 @@ import { refuse } from './builtin.ts';
 /** Goes to a directory, or tells as `command` why not. */
 async function enter(target: string, shell: RunningShell, command: string): Promise<number> {
   const { state, files } = shell;
-  const path = resolvePath(state.cwd, target);
+  const path = resolvePath(state.cwd, target || '.');
   const stat = files.stat(path);
   if (stat?.kind !== 'directory') {
     const reason = fileErrorText(stat ? 'ENOTDIR' : 'ENOENT');

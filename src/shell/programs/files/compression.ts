@@ -1,6 +1,7 @@
 /** gzip, gunzip, zcat: -c, -d, -k, -f; what they make is stored, not compressed. */
 import type { Program } from '#host';
-import { applet, UsageError, type Tool } from '../../applet.ts';
+import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
+import { createConfirm, type Confirm } from '../../confirm.ts';
 import { gunzip, gzip, GzipError } from '../../gzip.ts';
 import { readBytes } from '../../input.ts';
 import { openForReading } from '../../io.ts';
@@ -15,31 +16,50 @@ const unpacked = (bytes: Uint8Array, name: string): Uint8Array => {
   }
 };
 
-/** Replaces a file by its packed or unpacked form. */
-async function replace(process: Tool, name: string, isUnpacking: boolean, isKept: boolean): Promise<void> {
-  const path = resolvePath(process.cwd, name);
+/** Replaces a file by its packed or unpacked form; an existing file is overwritten only with -f or after a yes. Throws UsageError. */
+async function replace(process: Tool, name: string, isUnpacking: boolean, options: GivenOptions, confirm: Confirm): Promise<void> {
+  const { files, cwd, isBusybox } = process;
+  const path = resolvePath(cwd, name);
+  const stat = files.stat(path);
+  if (!stat) throw new UsageError(`${name}: No such file or directory`);
+  if (stat.kind === 'directory') throw new UsageError(`${name} is a directory -- ignored`, 2);
   if (isUnpacking && !/\.t?gz$/.test(name)) throw new UsageError(`${name}: unknown suffix -- ignored`, 2);
   if (!isUnpacking && name.endsWith('.gz')) throw new UsageError(`${name} already has .gz suffix -- unchanged`, 2);
-  const bytes = await readBytes(openForReading(process.files, path));
-  const target = isUnpacking ? path.replace(/\.tgz$/, '.tar').replace(/\.gz$/, '') : `${path}.gz`;
-  process.files.write(target, isUnpacking ? unpacked(bytes, name) : gzip(bytes), { mode: process.files.stat(path)!.mode & 0o777 });
-  if (!isKept) process.files.remove(path);
+  const targetName = isUnpacking ? name.replace(/\.tgz$/, '.tar').replace(/\.gz$/, '') : `${name}.gz`;
+  const target = resolvePath(cwd, targetName);
+  if (files.stat(target, { follow: false }) && !options.has('f')) {
+    if (isBusybox) throw new UsageError(`can't open '${targetName}': File exists`);
+    const exists = `${targetName} already exists;`;
+    if (!process.terminal || !(await confirm(`gzip: ${exists} do you wish to overwrite (y or n)? `)))
+      throw new UsageError(`${exists}\tnot overwritten`, 2);
+  }
+  const bytes = await readBytes(openForReading(files, path));
+  files.write(target, isUnpacking ? unpacked(bytes, name) : gzip(bytes), { mode: stat.mode & 0o777 });
+  if (!options.has('k')) files.remove(path);
 }
 
 const packing = (always: { readonly unpacks?: boolean; readonly prints?: boolean }): Program =>
   applet({ flags: 'cdfknqv123456789', long: { stdout: 'c', decompress: 'd', keep: 'k', force: 'f' } }, async (process, options) => {
     const isUnpacking = always.unpacks === true || options.has('d');
-    const isPrinting = always.prints === true || options.has('c') || options.operands.length === 0;
+    const isPrinting = always.prints === true || options.has('c');
+    const confirm = createConfirm(process);
+    let status = 0;
     for (const name of options.operands.length ? options.operands : ['-']) {
-      if (!isPrinting) {
-        await replace(process, name, isUnpacking, options.has('k'));
+      if (!isPrinting && name !== '-') {
+        try {
+          await replace(process, name, isUnpacking, options, confirm);
+        } catch (error) {
+          if (!(error instanceof UsageError)) throw error;
+          await process.stderr.write(`${process.isBusybox ? process.name : 'gzip'}: ${error.message}\n`);
+          if (status !== 1) status = error.exitCode;
+        }
         continue;
       }
       const reader = name === '-' ? process.stdin : openForReading(process.files, resolvePath(process.cwd, name));
       const bytes = await readBytes(reader);
       await process.stdout.write(isUnpacking ? unpacked(bytes, name === '-' ? 'stdin' : name) : gzip(bytes));
     }
-    return 0;
+    return status;
   });
 
 /** Name → program. */

@@ -1,178 +1,183 @@
-/** cp and mv. A directory never goes into itself. */
-import { FileError, type Files } from '#host';
-import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
+/** cp. A directory never goes into itself. There are no hard links in the lab, so -l makes a copy. */
+import { FileError, type FileStat } from '#host';
+import { applet, MisuseError, type GivenOptions, type Tool } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
+import { readKeyword } from '../../options.ts';
 import { createPace, type Pace } from '../../pace.ts';
-import { baseName, directoryName, joinPath, resolvePath } from '../../paths.ts';
+import { directoryName, joinPath, resolvePath } from '../../paths.ts';
+import { mountPointsOf } from '../system/mounts.ts';
+import {
+  DESTINATION_OPTIONS,
+  destinationName,
+  entryPath,
+  isInside,
+  isSameFile,
+  readDestination,
+  readOverwriting,
+  type Overwriting,
+} from './destination.ts';
+import { canonicalPath } from './tell.ts';
 
-/** Where the sources go: into a directory, or to one name. */
-interface Destination {
-  readonly sources: readonly string[];
-  readonly target: string;
-  readonly isDirectory: boolean;
-}
-
-function destinationOf(process: Tool, options: GivenOptions): Destination {
-  const { operands } = options;
-  const kindOf = (name: string): string | undefined => process.files.stat(resolvePath(process.cwd, name))?.kind;
-  const given = options.value('t');
-  if (operands.length === 0) throw new MisuseError(process.isBusybox ? '' : 'missing file operand');
-  if (given !== undefined) return { sources: operands, target: given, isDirectory: true };
-  const target = operands.at(-1)!;
-  if (operands.length === 1) throw new MisuseError(process.isBusybox ? '' : `missing destination file operand after '${target}'`);
-  const isDirectory = !options.has('T') && kindOf(target) === 'directory';
-  if (operands.length > 2 && !isDirectory)
-    throw new UsageError(
-      process.isBusybox
-        ? `can't stat '${target}': No such file or directory`
-        : `target '${target}': ${kindOf(target) ? 'Not a directory' : 'No such file or directory'}`,
-    );
-  return { sources: operands.slice(0, -1), target, isDirectory };
-}
-
-/** The name as it is shown: `d/a` for `a` into `d`. */
-const placeOf = ({ target, isDirectory }: Destination, source: string): string =>
-  isDirectory ? joinPath(target, baseName(source)) : target;
-
-const isInside = (path: string, directory: string): boolean =>
-  path === directory || path.startsWith(directory === '/' ? '/' : `${directory}/`);
-
-interface CopyOptions {
-  readonly keepsLinks: boolean;
-  readonly keepsAttributes: boolean;
+/** One run of cp. */
+interface Copying {
+  readonly process: Tool;
+  readonly options: GivenOptions;
+  readonly overwriting: Overwriting;
+  readonly isRecursive: boolean;
   readonly pace: Pace;
-  /** Where all goes to: it is not copied into itself. */
-  readonly target: string;
+  /** Directories whose content is left out (-x). */
+  readonly mountPoints: ReadonlySet<string>;
+  /** Files that this run has written: a later source of the same name doesn't replace them. */
+  readonly written: Set<string>;
+  status: number;
 }
 
-async function copyTree(files: Files, from: string, to: string, options: CopyOptions): Promise<void> {
-  await options.pace.spend();
-  const stat = files.stat(from, { follow: !options.keepsLinks });
-  if (!stat) throw new FileError('ENOENT', from);
-  if (stat.kind === 'symlink') {
-    if (files.stat(to, { follow: false })) files.remove(to);
-    return files.symlink(files.readLink(from), to);
-  }
+/** A source and its destination, as messages show them. */
+interface Pair {
+  readonly source: string;
+  readonly shown: string;
+  /** The destination of the operand that this pair lies below. It isn't copied into itself. */
+  readonly top?: string;
+}
+
+function followsLinks({ options, isRecursive }: Copying, isOperand: boolean): boolean {
+  const choice = options.last('L', 'P', 'H', 'd', 'a')?.name;
+  return choice === undefined ? !isRecursive : choice === 'L' || (choice === 'H' && isOperand);
+}
+
+/** Why a source can't be copied to its destination. */
+function findObstacle(copying: Copying, { source, shown }: Pair, stat: FileStat): string | undefined {
+  const { files, cwd, isBusybox } = copying.process;
+  const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
+  const existing = files.stat(to);
+  if (stat.kind === 'directory' && !copying.isRecursive) return `${isBusybox ? '' : '-r not specified; '}omitting directory '${source}'`;
+  if (isSameFile(files, from, to) || (stat.kind !== 'symlink' && canonicalPath(files, from) === canonicalPath(files, to)))
+    return `'${source}' and '${shown}' are the same file`;
   if (stat.kind === 'directory') {
-    // What is there before anything is copied: a copy that lands below is not copied again.
-    const names = files.list(from);
-    if (!files.stat(to)) files.makeDirectory(to, { mode: stat.mode });
-    for (const name of names)
-      if (joinPath(from, name) !== options.target) await copyTree(files, joinPath(from, name), joinPath(to, name), options);
-  } else files.write(to, files.readBytes(from), { mode: files.stat(to)?.mode ?? stat.mode });
-  if (options.keepsAttributes) {
-    files.changeMode(to, stat.mode);
-    files.changeTime(to, stat.modifiedMs);
+    if (!existing || existing.kind === 'directory') return undefined;
+    return isBusybox ? `target '${shown}' is not a directory` : `cannot overwrite non-directory '${shown}' with directory '${source}'`;
   }
-}
-
-const LONG = {
-  recursive: 'r',
-  archive: 'a',
-  force: 'f',
-  preserve: 'p',
-  verbose: 'v',
-  'no-clobber': 'n',
-  dereference: 'L',
-  'no-dereference': 'P',
-  'target-directory': 't',
-  'no-target-directory': 'T',
-  update: 'u',
-  interactive: 'i',
-  parents: 'parents',
-} as const;
-
-/** cp: -r, -R, -a, -p, -f, -n, -u, -v, -L, -P, -t, -T. */
-export const cp = applet({ flags: 'rRafpvnLPHduixlsbT', values: 't', long: LONG }, async (process, options) => {
-  const { files, cwd } = process;
-  const destination = destinationOf(process, options);
-  const isRecursive = ['r', 'R', 'a'].some((letter) => options.has(letter));
-  const copying = {
-    keepsLinks: !options.has('L') && (isRecursive || options.has('P') || options.has('d')),
-    keepsAttributes: options.has('a') || options.has('p'),
-    pace: createPace(process),
-  };
-  let status = 0;
-  for (const source of destination.sources) {
-    const shown = placeOf(destination, source);
-    const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
-    const stat = files.stat(from, { follow: !copying.keepsLinks });
-    const known = files.stat(to);
-    let problem: string | undefined;
-    if (!stat) problem = `${process.isBusybox ? "can't" : 'cannot'} stat '${source}': No such file or directory`;
-    else if (stat.kind === 'directory' && !isRecursive)
-      problem = process.isBusybox ? `omitting directory '${source}'` : `-r not specified; omitting directory '${source}'`;
-    else if (from === to) problem = `'${source}' and '${shown}' are the same file`;
-    else if (stat.kind === 'directory' && known && known.kind !== 'directory')
-      problem = process.isBusybox
-        ? `target '${shown}' is not a directory`
-        : `cannot overwrite non-directory '${shown}' with directory '${source}'`;
-    else if (known && (options.has('n') || (options.has('u') && known.modifiedMs >= stat.modifiedMs))) continue;
-    else {
-      try {
-        await copyTree(files, from, to, { ...copying, target: to });
-        if (stat.kind === 'directory' && isInside(to, from))
-          problem = process.isBusybox
-            ? `recursion detected, omitting directory '${shown}'`
-            : `cannot copy a directory, '${source}', into itself, '${shown}'`;
-        else if (options.has('v')) await process.stdout.write(`'${source}' -> '${shown}'\n`);
-      } catch (error) {
-        const kind = stat.kind === 'directory' ? 'directory' : 'regular file';
-        problem = `${process.isBusybox ? `can't create '${shown}'` : `cannot create ${kind} '${shown}'`}: ${failureText(error)}`;
-      }
-    }
-    if (problem === undefined) continue;
-    await process.stderr.write(`cp: ${problem}\n`);
-    status = 1;
-  }
-  return status;
-});
-
-/** Why a source cannot be moved to a place; undefined: it can. */
-function obstacle(process: Tool, source: string, shown: string, from: string, to: string): string | undefined {
-  const { files } = process;
-  const stat = files.stat(from, { follow: false });
-  if (!stat)
-    return process.isBusybox ? `can't rename '${source}': No such file or directory` : `cannot stat '${source}': No such file or directory`;
-  if (from === to) return `'${source}' and '${shown}' are the same file`;
-  if (stat.kind === 'directory' && isInside(to, from))
-    return process.isBusybox
-      ? `can't rename '${source}': Invalid argument`
-      : `cannot move '${source}' to a subdirectory of itself, '${shown}'`;
-  const known = files.stat(to, { follow: false });
-  if (known && known.kind !== 'directory' && stat.kind === 'directory')
-    return `cannot overwrite non-directory '${shown}' with directory '${source}'`;
-  if (known?.kind === 'directory' && stat.kind !== 'directory') return `cannot overwrite directory '${shown}' with non-directory`;
-  if (files.stat(directoryName(to))?.kind !== 'directory')
-    return process.isBusybox
-      ? `can't rename '${source}': No such file or directory`
-      : `cannot move '${source}' to '${shown}': No such file or directory`;
+  if (files.stat(to, { follow: stat.kind !== 'symlink' })?.kind === 'directory')
+    return isBusybox ? `can't create '${shown}': Is a directory` : `cannot overwrite directory '${shown}' with non-directory`;
+  if (shown.endsWith('/'))
+    return `${isBusybox || existing ? `${isBusybox ? "can't" : 'cannot'} stat` : 'cannot create regular file'} '${shown}': Not a directory`;
+  if (copying.options.has('s') && !source.startsWith('/') && directoryName(to) !== cwd)
+    return `${shown}: can make relative symbolic links only in current directory`;
   return undefined;
 }
 
-/** mv: -f, -n, -v, -t, -T. */
-export const mv = applet({ flags: 'fnviubT', values: 't', long: LONG }, async (process, options) => {
+/** Copies what is no directory. Returns the problem, if there is one. Throws FileError. */
+async function copyFile(copying: Copying, { source, shown, top }: Pair, stat: FileStat): Promise<string | undefined> {
+  const { process, options, overwriting, written } = copying;
   const { files, cwd } = process;
-  const destination = destinationOf(process, options);
-  let status = 0;
-  for (const source of destination.sources) {
-    const shown = placeOf(destination, source);
-    const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
-    let problem = obstacle(process, source, shown, from, to);
-    if (problem === undefined) {
-      if (options.has('n') && files.stat(to)) continue;
-      try {
-        files.rename(from, to);
-        if (options.has('v')) await process.stdout.write(`${process.isBusybox ? '' : 'renamed '}'${source}' -> '${shown}'\n`);
-        continue;
-      } catch (error) {
-        problem = process.isBusybox
-          ? `can't rename '${source}': ${failureText(error)}`
-          : `cannot move '${source}' to '${shown}': ${failureText(error)}`;
-      }
-    }
-    await process.stderr.write(`mv: ${problem}\n`);
-    status = 1;
+  const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
+  const existing = files.stat(to) ?? files.stat(to, { follow: false });
+  if (existing && !(await overwriting.allows(shown, stat, existing))) return undefined;
+  const backup = existing && overwriting.backupSuffix(to);
+  if (top === undefined && written.has(to) && !backup && !process.isBusybox)
+    return `will not overwrite just-created '${shown}' with '${source}'`;
+  if (backup && isSameFile(files, from, to + backup)) return `backing up '${shown}' might destroy source;  '${source}' not copied`;
+  if (existing && !backup && options.last('s', 'l') && !options.last('f', 'i'))
+    return options.has('s')
+      ? `cannot create symbolic link '${shown}' to '${source}': File exists`
+      : `cannot create hard link '${shown}' to '${source}': File exists`;
+  const content = stat.kind === 'symlink' || options.has('s') ? undefined : files.readBytes(from);
+  if (backup) files.rename(to, to + backup);
+  else if (existing && !content) files.remove(to);
+  if (content) files.write(to, content, { mode: files.stat(to)?.mode ?? stat.mode });
+  else files.symlink(options.has('s') ? source : files.readLink(from), to);
+  if (content) keepAttributes(copying, to, stat);
+  written.add(to);
+  if (options.has('v')) await process.stdout.write(`'${source}' -> '${shown}'${backup ? ` (backup: '${shown}${backup}')` : ''}\n`);
+  return undefined;
+}
+
+function keepAttributes({ process, options }: Copying, path: string, stat: FileStat): void {
+  if (!options.last('a', 'p', 'preserve')) return;
+  process.files.changeMode(path, stat.mode);
+  process.files.changeTime(path, stat.modifiedMs);
+}
+
+/** Copies a directory and all that is in it. Returns the problem, if there is one. Throws FileError. */
+async function copyDirectory(copying: Copying, { source, shown, top }: Pair, stat: FileStat): Promise<string | undefined> {
+  const { process } = copying;
+  const { files, cwd } = process;
+  const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
+  // The names are listed before anything is copied, so a copy that lands below isn't copied again.
+  const names = top !== undefined && copying.mountPoints.has(from) ? [] : files.list(from);
+  if (!files.stat(to)) {
+    files.makeDirectory(to, { mode: stat.mode });
+    if (copying.options.has('v')) await process.stdout.write(`'${source}' -> '${shown}'\n`);
   }
-  return status;
-});
+  const destination = top ?? entryPath(files, to);
+  for (const name of names)
+    if (entryPath(files, joinPath(from, name)) !== destination)
+      await copy(copying, { source: joinPath(source, name), shown: joinPath(shown, name), top: destination });
+  keepAttributes(copying, to, stat);
+  if (top !== undefined || !isInside(files, to, from)) return undefined;
+  return process.isBusybox
+    ? `recursion detected, omitting directory '${shown}'`
+    : `cannot copy a directory, '${source}', into itself, '${shown}'`;
+}
+
+/** Copies one source and prints what went wrong. */
+async function copy(copying: Copying, pair: Pair): Promise<void> {
+  const { process } = copying;
+  const { source, shown, top } = pair;
+  await copying.pace.spend();
+  const follow = source.endsWith('/') || followsLinks(copying, top === undefined);
+  const stat = process.files.stat(resolvePath(process.cwd, source), { follow });
+  let problem: string | undefined;
+  try {
+    if (!stat) problem = `${process.isBusybox ? "can't" : 'cannot'} stat '${source}': No such file or directory`;
+    else problem = findObstacle(copying, pair, stat);
+    if (stat && problem === undefined) {
+      if (top === undefined && copying.options.has('parents'))
+        process.files.makeDirectory(directoryName(resolvePath(process.cwd, shown)), { recursive: true });
+      problem = await (stat.kind === 'directory' ? copyDirectory : copyFile)(copying, pair, stat);
+    }
+  } catch (error) {
+    // A loop of links would be met again at every level on the way back up.
+    if (top !== undefined && error instanceof FileError && error.code === 'ELOOP') throw error;
+    const kind = stat?.kind === 'directory' ? 'directory' : 'regular file';
+    problem = `${process.isBusybox ? `can't create '${shown}'` : `cannot create ${kind} '${shown}'`}: ${failureText(error)}`;
+  }
+  if (problem === undefined) return;
+  await process.stderr.write(`cp: ${problem}\n`);
+  copying.status = 1;
+}
+
+const ATTRIBUTES = ['mode', 'timestamps', 'ownership', 'links', 'context', 'xattr', 'all'];
+
+/** cp: -r, -a, -p, -f, -i, -n, -u, -b, -S, -v, -L, -P, -H, -s, -l, -x, -t, -T, --parents. */
+export const cp = applet(
+  {
+    flags: 'rRafpvnLPHduixlsbT',
+    values: 'tS',
+    long: { ...DESTINATION_OPTIONS, recursive: 'r', archive: 'a', 'no-clobber': 'n', dereference: 'L', 'no-dereference': 'P' },
+    longFlags: ['parents'],
+    longOptionalValues: ['backup', 'update', 'preserve'],
+  },
+  async (process, options) => {
+    for (const attribute of options.values('preserve').flatMap((list) => (list === '' ? [] : list.split(','))))
+      readKeyword('--preserve', attribute, Object.fromEntries(ATTRIBUTES.map((name) => [name, name])));
+    const overwriting = readOverwriting(process, options, ['i', 'n']);
+    const destination = readDestination(process, options);
+    if (options.has('parents') && !destination.isDirectory) throw new MisuseError('with --parents, the destination must be a directory');
+    const copying: Copying = {
+      process,
+      options,
+      overwriting,
+      isRecursive: options.last('r', 'R', 'a') !== undefined,
+      pace: createPace(process),
+      mountPoints: options.has('x') ? mountPointsOf(process) : new Set(),
+      written: new Set(),
+      status: 0,
+    };
+    for (const source of new Set(destination.sources)) {
+      const shown = options.has('parents') ? joinPath(destination.target, source.replace(/^\/+/, '')) : destinationName(destination, source);
+      await copy(copying, { source, shown });
+    }
+    return copying.status;
+  },
+);

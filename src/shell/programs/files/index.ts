@@ -1,11 +1,14 @@
 /** The programs of the file tree, by name. */
 import type { Program } from '#host';
-import { ln, mkdir, mktemp, rm, rmdir, touch, truncate, unlink } from './change.ts';
+import { mkdir, mktemp, touch, truncate } from './change.ts';
 import { compressionPrograms } from './compression.ts';
-import { cp, mv } from './copy.ts';
+import { cp } from './copy.ts';
 import { dd } from './dd.ts';
+import { ln } from './link.ts';
 import { ls } from './ls.ts';
 import { chmod } from './modes.ts';
+import { mv } from './move.ts';
+import { rm, rmdir, unlink } from './remove.ts';
 import { du, readlink, realpath, stat } from './tell.ts';
 
 /** Name → program, in the order one learns them; find is made over a registry. */

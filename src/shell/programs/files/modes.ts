@@ -1,7 +1,7 @@
 /** chmod, and modes as it reads them: octal or symbolic. */
-import { FileError } from '#host';
-import { applet, MisuseError, UsageError } from '../../applet.ts';
-import { joinPath } from '../../paths.ts';
+import { FileError, type FileStat } from '#host';
+import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
+import { joinPath, resolvePath } from '../../paths.ts';
 import { forEachOperand, needOperands } from './operands.ts';
 
 const RIGHTS: Readonly<Record<string, number>> = { r: 4, w: 2, x: 1 };
@@ -44,13 +44,25 @@ export function changedMode(mode: number, text: string, isDirectory = false): nu
   return result;
 }
 
+/** The file that `--reference` names, if the option is given. Throws UsageError. */
+export function readReference({ files, cwd }: Tool, options: GivenOptions): FileStat | undefined {
+  const name = options.value('reference');
+  if (name === undefined) return undefined;
+  const stat = files.stat(resolvePath(cwd, name));
+  if (!stat) throw new UsageError(`failed to get attributes of '${name}': No such file or directory`);
+  return stat;
+}
+
 /** chmod: -R, -v, -c, --reference. */
 export const chmod = applet(
-  { flags: 'Rvcfrwx', stopAtOperand: true, longValues: ['reference'], long: { recursive: 'R', verbose: 'v' } },
+  { flags: 'Rvcf', optionalValues: 'rwx', longValues: ['reference'], long: { recursive: 'R', verbose: 'v' } },
   async (process, options) => {
-    // `-x`, `-w` and `-r` are modes, not options.
-    const taken = ['r', 'w', 'x'].filter((letter) => options.has(letter)).join('');
-    const [mode, ...operands] = taken ? [`-${taken}`, ...options.operands] : options.operands;
+    const { files } = process;
+    // `-x`, `-w` and `-r` start modes, not options.
+    const taken = options.sequence.flatMap(({ name, value }) => (name?.length === 1 && 'rwx'.includes(name) ? [`-${name}${value}`] : []));
+    const reference = readReference(process, options);
+    const given = reference ? (reference.mode & 0o7777).toString(8) : taken.join(',');
+    const [mode, ...operands] = given ? [given, ...options.operands] : options.operands;
     needOperands(process, mode === undefined ? [] : [mode]);
     needOperands(process, operands, `missing operand after '${mode!}'`);
     try {
@@ -58,12 +70,14 @@ export const chmod = applet(
     } catch (error) {
       throw process.isBusybox ? new UsageError(`invalid mode '${mode!}'`) : error;
     }
-    const change = async (path: string, name: string): Promise<void> => {
-      const stat = process.files.stat(path);
+    const change = (path: string): void => {
+      const stat = files.stat(path);
       if (!stat) throw new FileError('ENOENT', path);
-      process.files.changeMode(path, changedMode(stat.mode, mode!, stat.kind === 'directory'));
-      if (options.has('R') && stat.kind === 'directory')
-        for (const child of process.files.list(path)) await change(joinPath(path, child), joinPath(name, child));
+      files.changeMode(path, changedMode(stat.mode, mode!, stat.kind === 'directory'));
+      if (!options.has('R') || stat.kind !== 'directory') return;
+      // A link below the operand may lead out of the tree, so it isn't followed.
+      for (const child of files.list(path).map((name) => joinPath(path, name)))
+        if (files.stat(child, { follow: false })?.kind !== 'symlink') change(child);
     };
     return forEachOperand(process, operands, { gnu: (operand) => `cannot access '${operand}'` }, change);
   },

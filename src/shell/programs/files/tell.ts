@@ -92,7 +92,7 @@ export const stat = applet(
 const MAX_LINKS = 40;
 
 /** The path without symbolic links; parts that are not there stay as they are. Undefined where links go round in circles. */
-function canonicalPath(files: Files, path: string): string | undefined {
+export function canonicalPath(files: Files, path: string): string | undefined {
   const waiting = path.split('/').filter((part) => part !== '');
   let result = '';
   for (let links = 0; waiting.length > 0;) {

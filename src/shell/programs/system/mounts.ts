@@ -26,6 +26,9 @@ function mountsOf({ files, peers }: Process): MountLine[] {
   return [peers ? { ...ROOT, device: 'overlay', type: 'overlay' } : ROOT, tmpfs('/dev'), ...(peers ? [] : [tmpfs('/run')])];
 }
 
+/** The directories on which a file system is mounted. */
+export const mountPointsOf = (process: Process): ReadonlySet<string> => new Set(mountsOf(process).map(({ path }) => path));
+
 /** mount: lists; -t TYPE. */
 export const mount = applet({ flags: 'alrwfnv', values: 'to' }, async (process, options) => {
   if (options.operands.length > 0)

@@ -5,7 +5,9 @@ import { runProgram } from '../../launch.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import type { Programs } from '../../program.ts';
 import { identityOf, nameOfId } from '../files/attributes.ts';
+import { readReference } from '../files/modes.ts';
 import { forEachOperand, needOperands } from '../files/operands.ts';
+import { canonicalPath } from '../files/tell.ts';
 
 /** The fields of a line of /etc/passwd or /etc/group, by its name. */
 function entryOf(files: Files, path: string, name: string): string[] | undefined {
@@ -71,29 +73,33 @@ const owning = (isGroupOnly: boolean): Program =>
   applet(
     { flags: 'RhvcfHLP', longValues: ['reference'], long: { recursive: 'R', 'no-dereference': 'h', verbose: 'v' } },
     async (process, options) => {
-      const [owner, ...operands] = options.operands;
+      const reference = readReference(process, options);
+      const referenced = reference && `${isGroupOnly ? '' : `${reference.uid}:`}${reference.gid}`;
+      const [owner, ...operands] = referenced ? [referenced, ...options.operands] : options.operands;
       needOperands(process, owner === undefined ? [] : [owner]);
       needOperands(process, operands, `missing operand after '${owner!}'`);
-      const [user = '', group] = isGroupOnly ? ['', owner!] : owner!.split(/[:.]/);
+      const [, user = '', group] = isGroupOnly ? ['', '', owner!] : /^([^:.]*)[:.]?([^]*)$/.exec(owner!)!;
       const { isBusybox } = process;
       const uid =
         user === '' ? undefined : numberOf(process, '/etc/passwd', user, isBusybox ? `unknown user ${user}` : `invalid user: '${owner!}'`);
       const gid = !group
         ? undefined
         : numberOf(process, '/etc/group', group, isBusybox ? `unknown group ${group}` : `invalid group: '${owner!}'`);
-      const change = (path: string): void => {
-        const follow = !options.has('h');
+      // With -R, links are followed only on request: -H follows the operands, -L follows all.
+      const traversal = options.last('H', 'L', 'P')?.name;
+      const change = (path: string, isOperand: boolean): void => {
+        const follow = options.has('R') ? traversal === 'L' || (traversal === 'H' && isOperand) : !options.has('h');
         const stat = process.files.stat(path, { follow });
         if (!stat) throw new FileError('ENOENT', path);
         process.files.changeOwner(path, { uid: uid ?? stat.uid, gid: gid ?? stat.gid }, { follow });
-        if (options.has('R') && stat.kind === 'directory') for (const name of process.files.list(path)) change(joinPath(path, name));
+        if (options.has('R') && stat.kind === 'directory') for (const name of process.files.list(path)) change(joinPath(path, name), false);
       };
       const exists = (operand: string): boolean => process.files.stat(resolvePath(process.cwd, operand)) !== undefined;
       const wording = {
         gnu: (operand: string): string =>
           exists(operand) ? `changing ${isGroupOnly ? 'group' : 'ownership'} of '${operand}'` : `cannot access '${operand}'`,
       };
-      return forEachOperand(process, operands, wording, change);
+      return forEachOperand(process, operands, wording, (path, operand) => change(operand.endsWith('/') ? (canonicalPath(process.files, path) ?? path) : path, true));
     },
   );
 
@@ -141,11 +147,15 @@ export const chroot = (programs: Programs): Program =>
           `${process.isBusybox ? "can't change root directory to" : 'cannot change root directory to'} '${directory}': ${kind ? 'Not a directory' : 'No such file or directory'}`,
           125,
         );
+      if (options.has('skip') && path !== '/') throw new MisuseError("option --skip-chdir only permitted if NEWROOT is old '/'", 125);
       const command = words.length ? words : [process.env['SHELL'] ?? '/bin/sh', '-i'];
       // The root of the machine has programs of its own, which the container does not know.
       const ofFile = (text: string): Program | undefined => process.machineProgram(text) ?? programs.ofFile?.(text);
       const there: Programs = programs.ofFile ? Object.assign(new Map(programs), { ofFile }) : programs;
-      return runProgram(process, there, command, { cwd: '/', files: rootedAt(process.files, path) });
+      return runProgram(process, there, command, {
+        cwd: options.has('skip') ? process.cwd : '/',
+        files: rootedAt(process.files, path),
+      });
     },
     125,
   );
