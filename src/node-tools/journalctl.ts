@@ -50,6 +50,7 @@ export const journalctl =
       options = readOptions(process.argv, {
         flags: 'frexbkaq',
         values: 'unoSUpt',
+        longOptionalValues: ['boot'],
         long: {
           unit: 'u',
           lines: 'n',

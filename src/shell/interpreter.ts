@@ -137,6 +137,7 @@ export class Interpreter implements RunningShell {
 
   private async runNode(node: PipelineNode | AndOr): Promise<number> {
     await this.breathe();
+    if (this.state.options.noexec && !this.state.isInteractive) return 0;
     this.state.position = node.pos;
     if (node.type === 'AndOr') return this.runAndOr(node);
     return node.type === 'Pipeline' ? this.runPipeline(node) : this.checkExit(await this.runCommand(node));

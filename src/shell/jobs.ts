@@ -14,6 +14,18 @@ export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = Object.freeze({
   TSTP: 20,
 });
 
+/** A signal, or 0, which only checks that a process exists. */
+export type SignalOrProbe = Signal | 0;
+
+/** The signal that `9`, `KILL` or `sigkill` names; undefined if the lab has none of that name. */
+export function parseSignal(text: string): SignalOrProbe | undefined {
+  if (text === '0') return 0;
+  const wanted = text.toUpperCase().replace(/^SIG/, '');
+  const [name] = Object.entries(SIGNAL_NUMBERS).find(([known, number]) => wanted === known || wanted === String(number)) ?? [];
+  if (name === 'QUIT') return 'TERM';
+  return name === 'TSTP' ? 'STOP' : (name as Signal | undefined);
+}
+
 /** One job. The interpreter looks at `signal` between commands; builtins that wait use `untilSignalled`. */
 export interface Job {
   id: number;

@@ -26,7 +26,7 @@ function optionLetters({ state }: Expander): string {
   const set = `${options.errexit ? 'e' : ''}${options.noglob ? 'f' : ''}`;
   const rest = `${isInteractive ? 'im' : ''}${options.nounset ? 'u' : ''}${options.xtrace ? 'x' : ''}`;
   if (dialect === 'dash') return set + rest;
-  return `${set}${dialect === 'bash' ? 'h' : ''}${rest}${dialect === 'bash' ? 'B' : ''}${mode === 'argument' ? 'c' : ''}`;
+  return `${set}${dialect === 'bash' ? 'h' : ''}${rest}${dialect === 'bash' ? 'B' : ''}${options.noclobber ? 'C' : ''}${mode === 'argument' ? 'c' : ''}`;
 }
 
 function heldBy(name: string, index: string | undefined, expander: Expander): Held {

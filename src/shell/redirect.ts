@@ -1,4 +1,4 @@
-/** Redirections: >, >>, <, <>, 2>&1, &>, here-documents and here-strings. */
+/** Redirections: >, >|, >>, <, <>, 2>&1, &>, here-documents and here-strings. */
 import { FileError, readerOf as textReader } from '#host';
 import type { HereDoc, Redirection } from 'unbash';
 import { ExpansionError } from './control-flow.ts';
@@ -45,10 +45,16 @@ function duplicate(table: Descriptors, text: string): Descriptor | undefined {
   return source;
 }
 
-function open(expander: Expander, path: string, how: 'read' | 'write' | 'append', table: Descriptors): Descriptor {
+function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwrite' | 'append', table: Descriptors): Descriptor {
   const known = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2 }[path];
   if (known !== undefined) return how === 'read' ? { reader: readerOf(table, known) } : { writer: writerOf(table, known) };
   const absolute = resolvePath(expander.state.cwd, path);
+  if (how === 'write' && expander.state.options.noclobber && !absolute.startsWith('/dev/') && expander.files.stat(absolute)?.kind === 'file')
+    throw new RedirectionError({
+      bash: `${path}: cannot overwrite existing file`,
+      dash: `cannot create ${path}: File exists`,
+      ash: `can't create ${path}: File exists`,
+    });
   try {
     if (how === 'read') return { reader: openForReading(expander.files, absolute, expander.random) };
     return { writer: openForWriting(expander.files, absolute, how === 'append') };
@@ -94,7 +100,7 @@ export async function applyRedirections(
         break;
       case '>':
       case '>|':
-        next.set(given ?? 1, open(expander, target, 'write', next));
+        next.set(given ?? 1, open(expander, target, node.operator === '>' ? 'write' : 'overwrite', next));
         break;
       case '>>':
         next.set(given ?? 1, open(expander, target, 'append', next));

@@ -4,6 +4,7 @@ import type { Dialect } from './dialect.ts';
 import { runInteractive } from './interactive.ts';
 import { keptOpen, openForReading, shareReader, standardDescriptors, type SharedReader } from './io.ts';
 import { failureText } from './messages.ts';
+import { quoteForShell } from './parameter.ts';
 import { resolvePath } from './paths.ts';
 import { endingOnBrokenPipe, type Programs } from './program.ts';
 import { createShellSession, isIncomplete, type ShellSession } from './session.ts';
@@ -25,10 +26,14 @@ const dialectOf = (name: string, sh: 'dash' | 'ash' = 'dash'): Dialect =>
 
 interface Invocation {
   command?: string;
+  readonly unknownOption?: string;
   interactive: boolean;
   readonly words: string[];
   readonly settings: string[];
 }
+
+/** Long options of bash that change nothing here. */
+const STARTUP_OPTIONS: readonly string[] = ['--login', '--norc', '--noprofile', '--noediting', '--posix', '--verbose'];
 
 function readInvocation(argv: readonly string[]): Invocation {
   const invocation: Invocation = { interactive: false, words: [], settings: [] };
@@ -38,15 +43,16 @@ function readInvocation(argv: readonly string[]): Invocation {
       invocation.words.push(arg);
       continue;
     }
-    if (arg === '--login' || arg === '--norc' || arg === '--noprofile' || arg === '--posix') continue;
+    if (STARTUP_OPTIONS.includes(arg)) continue;
     if (arg === '--') {
       invocation.words.push(...argv.slice(at + 1));
       break;
     }
+    if (arg.startsWith('--')) return { ...invocation, unknownOption: arg };
     for (const letter of arg.slice(1)) {
       if (letter === 'c') invocation.command = '';
       else if (letter === 'i') invocation.interactive = true;
-      else if (letter === 'o') invocation.settings.push('-o', argv[++at] ?? '');
+      else if (letter === 'o') invocation.settings.push(`${arg[0]!}o`, ...argv.slice(++at, at + 1));
       else if (letter !== 'l' && letter !== 's') invocation.settings.push(`${arg[0]!}${letter}`);
     }
   }
@@ -62,6 +68,7 @@ async function runScript(session: ShellSession, text: string): Promise<number> {
 }
 
 const NEWLINE = 10;
+const USAGE_FAILURE = 2;
 
 /** The next line of a stream without its end, or what is left of it; undefined after the last one. What follows stays for the commands. */
 async function readLine(reader: SharedReader): Promise<string | undefined> {
@@ -101,7 +108,12 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
   const invocation = readInvocation(process.argv);
   const name = ['sh', 'ash', 'dash'].includes(process.name) ? process.name : 'bash';
   state.scriptName = name;
-  if (invocation.settings.length) await session.run(`set ${invocation.settings.join(' ')}`, { stderr: process.stderr });
+  if (invocation.unknownOption !== undefined) {
+    await process.stderr.write(`${name}: ${invocation.unknownOption}: invalid option\n`);
+    return USAGE_FAILURE;
+  }
+  const settings = invocation.settings.map(quoteForShell).join(' ');
+  if (settings !== '' && (await session.run(`set ${settings}`, { stderr: process.stderr })) !== 0) return USAGE_FAILURE;
   if (invocation.command !== undefined) {
     state.mode = 'argument';
     if (invocation.words[0] !== undefined) state.scriptName = invocation.words[0];

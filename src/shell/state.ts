@@ -50,6 +50,7 @@ export interface ShellOptions {
   noglob: boolean;
   pipefail: boolean;
   noexec: boolean;
+  noclobber: boolean;
 }
 
 /** Everything a session keeps. A subshell works on a copy. */
@@ -122,7 +123,7 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
     aliases: new Map(),
     completions: new Map(),
     openCompletion: undefined,
-    options: { errexit: false, nounset: false, xtrace: false, noglob: false, pipefail: false, noexec: false },
+    options: { errexit: false, nounset: false, xtrace: false, noglob: false, pipefail: false, noexec: false, noclobber: false },
     traps: new Map(),
     cwd,
     status: 0,

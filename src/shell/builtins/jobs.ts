@@ -1,6 +1,5 @@
 /** Job control: jobs, fg, bg, wait, kill, disown. */
-import type { Signal } from '#host';
-import { SIGNAL_NUMBERS, type Job } from '../jobs.ts';
+import { parseSignal, SIGNAL_NUMBERS, type Job } from '../jobs.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import type { Words } from '../dialect.ts';
 import { refuse } from './builtin.ts';
@@ -98,20 +97,8 @@ async function wait(args: readonly string[], shell: RunningShell): Promise<numbe
   return status;
 }
 
-function signalOf(text: string): Signal | undefined {
-  const name = text.toUpperCase().replace(/^SIG/, '');
-  const known = /^\d+$/.test(name)
-    ? Object.entries(SIGNAL_NUMBERS).find(([, number]) => number === Number(name))?.[0]
-    : name in SIGNAL_NUMBERS
-      ? name
-      : undefined;
-  if (known === 'QUIT') return 'TERM';
-  return known === 'TSTP' ? 'STOP' : (known as Signal | undefined);
-}
-
 async function kill(args: readonly string[], shell: RunningShell): Promise<number> {
   const words = [...args];
-  let signal: Signal | undefined = 'TERM';
   if (words[0] === '-l' && words[1] !== undefined) {
     const asked = words[1].toUpperCase().replace(/^SIG/, '');
     const found = Object.entries(SIGNAL_NUMBERS).find(([name, number]) => name === asked || number === Number(asked) % 128);
@@ -129,15 +116,11 @@ async function kill(args: readonly string[], shell: RunningShell): Promise<numbe
     );
     return 0;
   }
-  if (words[0] === '-s' || words[0] === '-n') {
-    signal = signalOf(words[1] ?? '');
-    if (!signal) return refuse(shell, 'kill', `${words[1]}: invalid signal specification`);
-    words.splice(0, 2);
-  } else if (/^-\w/.test(words[0] ?? '')) {
-    const text = words.shift()!.slice(1);
-    signal = text === '0' ? undefined : signalOf(text);
-    if (!signal && text !== '0') return refuse(shell, 'kill', `${text}: invalid signal specification`);
-  }
+  let signalName = 'TERM';
+  if (words[0] === '-s' || words[0] === '-n') signalName = words.splice(0, 2)[1] ?? '';
+  else if (/^-\w/.test(words[0] ?? '')) signalName = words.shift()!.slice(1);
+  const signal = parseSignal(signalName);
+  if (signal === undefined) return refuse(shell, 'kill', `${signalName}: invalid signal specification`);
   if (words[0] === '--') words.shift();
   const { dialect } = shell.state;
   if (words.length === 0) {
@@ -152,17 +135,17 @@ async function kill(args: readonly string[], shell: RunningShell): Promise<numbe
     await shell.complain(words, dialect === 'ash' ? undefined : 'kill');
     return code;
   };
+  const invalid = words.find((word) => !/^(%|\d+$)/.test(word));
+  if (invalid !== undefined) {
+    const bash = invalid === '' ? "`': not a pid or valid job spec" : `${invalid}: arguments must be process or job IDs`;
+    return told({ bash, dash: `Illegal number: ${invalid}`, ash: `invalid number '${invalid}'` }, dialect === 'dash' ? 2 : 1);
+  }
   let status = 0;
   for (const word of words) {
     const job = findJob(shell, word);
     if (job && job.state !== 'done') {
       if (signal) job.send(signal);
     } else if (word.startsWith('%')) status = await refuse(shell, 'kill', `${word}: no such job`);
-    else if (!/^\d+$/.test(word))
-      status = await told(
-        { bash: `${word}: arguments must be process or job IDs`, dash: `Illegal number: ${word}`, ash: `invalid number '${word}'` },
-        dialect === 'dash' ? 2 : 1,
-      );
     else {
       const { kernel, peers } = shell.host.process;
       const table = peers ?? kernel;

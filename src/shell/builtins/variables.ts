@@ -120,8 +120,8 @@ async function shift(args: readonly string[], shell: RunningShell): Promise<numb
   return 0;
 }
 
-const LETTER_OPTIONS: Readonly<Record<string, keyof ShellOptions>> = { e: 'errexit', u: 'nounset', x: 'xtrace', f: 'noglob', n: 'noexec' };
-const NAMED_OPTIONS: readonly (keyof ShellOptions)[] = ['errexit', 'noexec', 'noglob', 'nounset', 'pipefail', 'xtrace'];
+const LETTER_OPTIONS: Readonly<Record<string, keyof ShellOptions>> = { e: 'errexit', u: 'nounset', x: 'xtrace', f: 'noglob', n: 'noexec', C: 'noclobber' };
+const NAMED_OPTIONS: readonly (keyof ShellOptions)[] = ['errexit', 'noclobber', 'noexec', 'noglob', 'nounset', 'pipefail', 'xtrace'];
 /** Options of bash that change nothing here. */
 const ACCEPTED_OPTIONS = [
   'emacs',
@@ -135,7 +135,6 @@ const ACCEPTED_OPTIONS = [
   'verbose',
   'errtrace',
   'functrace',
-  'noclobber',
 ];
 
 async function refuseOption(shell: RunningShell, name: string | undefined, given: string): Promise<number> {
@@ -175,7 +174,7 @@ async function set(args: readonly string[], shell: RunningShell): Promise<number
         else if ((NAMED_OPTIONS as readonly string[]).includes(name) && !(name === 'pipefail' && state.dialect === 'dash'))
           state.options[name as keyof ShellOptions] = on;
         else if (!ACCEPTED_OPTIONS.includes(name)) return refuseOption(shell, name, `${arg} ${name}`);
-      } else if (!'abhkmptvBCEHPT'.includes(letter)) return refuseOption(shell, undefined, arg);
+      } else if (!'abhkmptvBEHPT'.includes(letter)) return refuseOption(shell, undefined, arg);
     }
   }
   return 0;

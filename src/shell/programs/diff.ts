@@ -87,6 +87,7 @@ export const diff = applet(
     flags: 'uqNribwB',
     values: 'UL',
     long: { unified: 'u', brief: 'q', 'new-file': 'N', recursive: 'r', 'ignore-case': 'i', 'ignore-all-space': 'w', color: 'color' },
+    longOptionalValues: ['unified', 'color'],
     longValues: ['label'],
   },
   async (process, options) => {

@@ -2,7 +2,10 @@
 import type { Program } from '#host';
 import { applet, forEachInput, MisuseError, UsageError, wholeNumber, type GivenOptions, type Tool } from '../applet.ts';
 import { readText } from '../input.ts';
+import { parseSignal } from '../jobs.ts';
 import { notFoundText, prepareLaunch, runProgram, spawnChild, type Launch } from '../launch.ts';
+import { fileErrorText } from '../messages.ts';
+import { resolvePath } from '../paths.ts';
 import { findExecutable, type Programs } from '../program.ts';
 
 /** What to start for some words; undefined where it was told that there is nothing. */
@@ -37,7 +40,11 @@ const env = (programs: Programs): Program =>
         variables[word.slice(0, word.indexOf('='))] = word.slice(word.indexOf('=') + 1);
       }
       if (words.length === 0) return process.stdout.write(listing(variables)).then(() => 0);
-      return runProgram(process, programs, words, { env: variables, ...(options.has('C') ? { cwd: options.value('C')! } : {}) });
+      const cwd = resolvePath(process.cwd, options.value('C') ?? '.');
+      const kind = options.has('C') ? process.files.stat(cwd)?.kind : 'directory';
+      if (kind !== 'directory')
+        throw new UsageError(`cannot change directory to '${options.value('C')!}': ${fileErrorText(kind ? 'ENOTDIR' : 'ENOENT')}`, 125);
+      return runProgram(process, programs, words, { env: variables, cwd });
     },
     125,
   );
@@ -80,30 +87,40 @@ function wordsOf(text: string, isBusybox: boolean): string[] {
 
 const SEPARATORS: Readonly<Record<string, string>> = { '\\n': '\n', '\\0': '\0', '\\t': '\t' };
 
-/** The items of xargs' input. */
-function itemsOf(text: string, options: GivenOptions, isBusybox: boolean): string[] {
+/** The items of xargs' input, in the groups that -L counts: lines, or single items where a separator is given. */
+function itemsOf(text: string, options: GivenOptions, isBusybox: boolean): string[][] {
   const given = options.value('d');
+  if (given !== undefined && given.length !== 1 && !given.startsWith('\\'))
+    throw new UsageError(
+      `Invalid input delimiter specification ${given}: the delimiter must be either a single character or an escape sequence starting with \\.`,
+    );
   const separator = options.has('0') ? '\0' : given === undefined ? undefined : (SEPARATORS[given] ?? given);
-  if (separator !== undefined) return text.split(separator).filter((item, at, all) => item !== '' || at < all.length - 1);
-  if (!options.has('I')) return wordsOf(text, isBusybox);
-  return text
-    .split('\n')
-    .map((line) => line.trimStart())
-    .filter((line) => line !== '');
+  if (separator !== undefined) return text.split(separator).flatMap((item, at, all) => (item !== '' || at < all.length - 1 ? [[item]] : []));
+  const lines = text
+    .split(/(?<!\\)\n/)
+    .filter((line) => line.trim() !== '')
+    .map((line) => (options.has('I') ? [line.trimStart()] : wordsOf(line, isBusybox)));
+  const endMark = options.value('E');
+  const last = endMark ? lines.findIndex((items) => items.includes(endMark)) : -1;
+  if (last < 0) return lines;
+  return [...lines.slice(0, last), lines[last]!.slice(0, lines[last]!.indexOf(endMark!))].filter((items) => items.length > 0);
 }
 
 /** The command lines xargs runs. */
-function commandsOf(items: readonly string[], options: GivenOptions): string[][] {
+function commandsOf(lines: readonly string[][], options: GivenOptions): string[][] {
   const command = options.operands.length ? options.operands : ['echo'];
   const placeholder = options.value('I');
-  if (placeholder !== undefined) return items.map((item) => command.map((word) => word.replaceAll(placeholder, item)));
-  if (items.length === 0) return options.has('r') ? [] : [[...command]];
-  const size =
-    options.has('n') || options.has('L') ? wholeNumber(options.value('n') ?? options.value('L')!, 'invalid number') : items.length;
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => [...command, ...items.slice(at * size, (at + 1) * size)]);
+  if (placeholder === '') throw new UsageError('command too long');
+  if (placeholder !== undefined) return lines.flat().map((item) => command.map((word) => word.split(placeholder).join(item)));
+  const limit = options.last('n', 'L');
+  const groups = limit?.name === 'n' ? lines.flat().map((item) => [item]) : lines;
+  const size = limit ? wholeNumber(limit.value, 'invalid number') : groups.length;
+  if (limit && size < 1) throw new MisuseError(`value ${limit.value} for -${limit.name!} option should be >= 1`);
+  if (groups.length === 0) return options.has('r') ? [] : [[...command]];
+  return Array.from({ length: Math.ceil(groups.length / size) }, (_, at) => [...command, ...groups.slice(at * size, (at + 1) * size).flat()]);
 }
 
-/** xargs: -n, -L, -I, -r, -0, -d, -t, -P (one after the other), -a. */
+/** xargs: -n, -L, -I, -E, -r, -0, -d, -t, -P (one after the other), -a. */
 const xargs = (programs: Programs): Program =>
   applet(
     {
@@ -113,12 +130,15 @@ const xargs = (programs: Programs): Program =>
       long: { 'no-run-if-empty': 'r', null: '0', 'max-args': 'n', 'max-procs': 'P', verbose: 't' },
     },
     async (process, options) => {
+      // The input is a pipe, and a process has no other way to the terminal: nobody could answer.
+      if (options.has('p')) throw new UsageError('failed to open /dev/tty for reading: No such device or address');
       let text = '';
-      await forEachInput(
+      const unreadable = await forEachInput(
         process,
         options.has('a') ? [options.value('a')!] : [],
         async ({ reader }) => void (text = await readText(reader)),
       );
+      if (unreadable) return unreadable;
       let status = 0;
       for (const words of commandsOf(itemsOf(text, options, process.isBusybox ?? false), options)) {
         if (options.has('t')) await process.stderr.write(`${words.join(' ')}\n`);
@@ -142,6 +162,9 @@ export function secondsOf(text: string): number | undefined {
   return number === undefined ? undefined : Number(number) * UNITS[unit]!;
 }
 
+/** Signals that the lab lacks and that end a process by default: timeout sends TERM in their place. */
+const FATAL_SIGNAL = /^(SIG)?(ILL|TRAP|ABRT|BUS|FPE|SEGV|USR2|PIPE|ALRM|XCPU|XFSZ|SYS|[4-8]|1[1-4])$/i;
+
 /** timeout: DURATION COMMAND; -s, -k; 124 when it was too long. */
 const timeout = (programs: Programs): Program =>
   applet(
@@ -159,6 +182,11 @@ const timeout = (programs: Programs): Program =>
         throw process.isBusybox
           ? new UsageError(`invalid number '${duration}'`)
           : new MisuseError(`invalid time interval '${duration}'`, 125);
+      const signalName = options.value('s') ?? 'TERM';
+      const signal = parseSignal(signalName) ?? (FATAL_SIGNAL.test(signalName) ? 'TERM' : undefined);
+      if (signal === undefined) throw new MisuseError(`'${signalName}': invalid signal`, 125);
+      const more = secondsOf(options.value('k') ?? '');
+      if (options.has('k') && more === undefined) throw new MisuseError(`invalid time interval '${options.value('k')!}'`, 125);
       const launch = await launchOf(process, programs, words);
       if (!launch) return 127;
       const child = spawnChild(process, launch);
@@ -166,11 +194,9 @@ const timeout = (programs: Programs): Program =>
       const stops = [
         process.clock.after(seconds * 1000, () => {
           isLate = true;
-          const name = options.value('s')?.replace(/^SIG/, '');
-          child.kill(name === 'KILL' || name === '9' ? 'KILL' : name === 'INT' || name === '2' ? 'INT' : 'TERM');
+          if (signal) child.kill(signal);
         }),
       ];
-      const more = secondsOf(options.value('k') ?? '');
       if (more !== undefined) stops.push(process.clock.after((seconds + more) * 1000, () => child.kill('KILL')));
       const { code } = await child.exit;
       for (const stop of stops) stop();
@@ -183,7 +209,7 @@ const timeout = (programs: Programs): Program =>
 /** watch: -n, -t, -d; runs a shell line again and again. */
 const watch = (programs: Programs): Program =>
   applet(
-    { flags: 'tdegxbc', values: 'n', stopAtOperand: true, long: { interval: 'n', 'no-title': 't', differences: 'd' } },
+    { flags: 'tdegxbc', values: 'n', stopAtOperand: true, long: { interval: 'n', 'no-title': 't', differences: 'd' }, longOptionalValues: ['differences'] },
     async (process, options) => {
       const seconds = Number(options.value('n') ?? 2);
       const line = options.operands.join(' ');

@@ -1,6 +1,6 @@
 /** tar: archives in the ustar format (POSIX.1-1988), with long names as GNU and pax write them: c, x, t with f, v, C, m, O, z. */
 import { readerOf, type ByteReader, type Files, type Process } from '#host';
-import { applet, UsageError } from '../applet.ts';
+import { applet, UsageError, type GivenOptions } from '../applet.ts';
 import { gunzip, gzip, isGzip } from '../gzip.ts';
 import { readBytes } from '../input.ts';
 import { directoryName, joinPath, resolvePath } from '../paths.ts';
@@ -161,14 +161,33 @@ interface Making {
   readonly isGzipped: boolean;
 }
 
+/** A name on the command line, and the directory that the -C options before it lead to. */
+interface Member {
+  readonly name: string;
+  readonly directory: string;
+}
+
+/** Reads the names and -C in their order. If no name follows any -C, the last directory holds for all of them. Throws UsageError. */
+function readMembers({ files, cwd }: Process, { sequence }: GivenOptions): { members: Member[]; directory: string } {
+  const members: Member[] = [];
+  let directory = cwd;
+  for (const { name, value } of sequence) {
+    if (name === undefined) members.push({ name: value, directory });
+    if (name !== 'C') continue;
+    directory = resolvePath(directory, value);
+    if (files.stat(directory)?.kind !== 'directory') throw new UsageError(`${value}: Cannot open: No such file or directory`, 2);
+  }
+  const isPositional = sequence.findLastIndex(({ name }) => name === undefined) > sequence.findIndex(({ name }) => name === 'C');
+  return { members: isPositional ? members : members.map(({ name }) => ({ name, directory })), directory };
+}
+
 async function create(
   process: Process,
-  directory: string,
   archive: string,
-  names: readonly string[],
+  members: readonly Member[],
   { isVerbose, isGzipped }: Making,
 ): Promise<number> {
-  if (names.length === 0) throw new UsageError('Cowardly refusing to create an empty archive', 2);
+  if (members.length === 0) throw new UsageError('Cowardly refusing to create an empty archive', 2);
   const chunks: Uint8Array[] = [];
   const write = async (block: Uint8Array): Promise<void> => {
     if (archive === '-' && !isGzipped) await process.stdout.write(block);
@@ -176,7 +195,7 @@ async function create(
   };
   let status = 0;
   let isStripped = false;
-  for (const name of names) {
+  for (const { name, directory } of members) {
     try {
       for (const entry of treeOf(process.files, resolvePath(directory, name), name)) {
         if (entry.name.startsWith('/') && !isStripped) {
@@ -202,7 +221,7 @@ async function create(
 
 /** Lays one entry into the tree; names that lead out of it are refused. */
 function unpackEntry(files: Files, directory: string, entry: ArchiveEntry): void {
-  const path = resolvePath(directory, entry.name.replace(/^\/+/, ''));
+  const path = resolvePath(directory, entry.name.replace(/^\/+/, '') || '.');
   if (entry.name.split('/').includes('..')) throw new UsageError(`${entry.name}: Member name contains '..'`, 2);
   if (entry.kind === 'directory') {
     files.makeDirectory(path, { recursive: true });
@@ -238,24 +257,24 @@ export const tar = applet(
   async (process, options) => {
     const verbs = ['c', 'x', 't'].filter((verb) => options.has(verb));
     if (verbs.length !== 1) throw new UsageError("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options", 2);
-    const directory = resolvePath(process.cwd, options.value('C') ?? '.');
-    if (process.files.stat(directory)?.kind !== 'directory')
-      throw new UsageError(`${options.value('C')}: Cannot open: No such file or directory`, 2);
+    if (options.values('f').length > 1) throw new UsageError("Multiple archive files require '-M' option", 2);
+    if (options.operands.includes('')) throw new UsageError('a member name may not be empty', 2);
+    const { members, directory } = readMembers(process, options);
     const archive = options.value('f') ?? '-';
     const isVerbose = options.has('v');
-    if (options.has('c')) return create(process, directory, archive, options.operands, { isVerbose, isGzipped: options.has('z') });
+    if (options.has('c')) return create(process, archive, members, { isVerbose, isGzipped: options.has('z') });
     const given = archive === '-' ? process.stdin : readerOf(process.files.readBytes(resolvePath(process.cwd, archive)));
     // tar sees for itself that a file is compressed; of a stream it must be told.
     const isGzipped = options.has('z') || (archive !== '-' && isGzip(process.files.readBytes(resolvePath(process.cwd, archive))));
     const reader = isGzipped ? readerOf(gunzip(await readBytes(given))) : given;
-    const isWanted = (name: string): boolean =>
-      options.operands.length === 0 || options.operands.some((each) => name === each || name.startsWith(`${each.replace(/\/$/, '')}/`));
+    const covers = (given: string, name: string): boolean => name === given || name.startsWith(`${given.replace(/\/$/, '')}/`);
     for await (const entry of entriesOf(reader)) {
-      if (!isWanted(entry.name)) continue;
+      const member = members.find(({ name }) => covers(name, entry.name));
+      if (members.length > 0 && !member) continue;
       if (options.has('t') || isVerbose) await process.stdout.write(`${entry.name}\n`);
       if (options.has('t')) continue;
       if (options.has('O')) await process.stdout.write(entry.content);
-      else unpackEntry(process.files, directory, entry);
+      else unpackEntry(process.files, member?.directory ?? directory, entry);
     }
     return 0;
   },

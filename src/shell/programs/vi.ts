@@ -1,7 +1,9 @@
 /** vi and nano: editors on the whole terminal. vi is modal; nano types right away (Ctrl-O writes, Ctrl-X leaves). */
 import type { Process, Program } from '#host';
 import { PatternError } from '#stdlib';
+import { applet, UsageError, type GivenOptions } from '../applet.ts';
 import { failureText } from '../messages.ts';
+import type { OptionSpec } from '../options.ts';
 import { resolvePath } from '../paths.ts';
 import { regexpsFor } from '../regular-expression.ts';
 import { withScreen, type Screen } from '../screen.ts';
@@ -44,18 +46,26 @@ function drawText(screen: Screen, buffer: Buffer, top: number, status: string, n
   return screen.draw([...rows, status], { row: buffer.row - top, column: buffer.column - left + gutter });
 }
 
-async function runVi(process: Process, screen: Screen, name: string): Promise<number> {
-  const regexps = await regexpsFor(process);
-  const host: ExHost = { name, regexps, write: (text, to) => writeFile(process, text, to), read: () => readFile(process, name) };
+async function runVi(process: Process, screen: Screen, name: string, options: GivenOptions): Promise<number> {
+  const host: ExHost = {
+    name,
+    regexps: await regexpsFor(process),
+    isReadOnly: options.last('R', 'M', 'm') !== undefined,
+    isOwnFile: (other) => resolvePath(process.cwd, other) === resolvePath(process.cwd, name),
+    exists: (other) => process.files.stat(resolvePath(process.cwd, other)) !== undefined,
+    write: (text, to) => writeFile(process, text, to),
+    read: () => readFile(process, name),
+  };
   const isNew = !process.files.stat(resolvePath(process.cwd, name));
   const editor = new Editor(readFile(process, name), host);
   editor.message = isNew ? `"${name}" [New]` : `"${name}" ${editor.buffer.lines.length}L`;
+  const startupKeys = options.values('c').flatMap((command) => [':', ...command, 'enter']);
   let top = 0;
   while (editor.over === undefined) {
     top = scrolled(top, editor.buffer.row, screen.rows - 1);
     const line = editor.mode === 'command' ? `:${editor.commandLine}` : editor.mode === 'search' ? `/${editor.commandLine}` : undefined;
     await drawText(screen, editor.buffer, top, line ?? (editor.mode === 'insert' ? '-- INSERT --' : editor.message), editor.numbered);
-    const key = await screen.key();
+    const key = startupKeys.shift() ?? (await screen.key());
     if (key === undefined) return 1;
     try {
       editor.key(key);
@@ -73,7 +83,7 @@ async function askNano(screen: Screen, buffer: Buffer, top: number, question: st
   return screen.key();
 }
 
-async function runNano(process: Process, screen: Screen, name: string): Promise<number> {
+async function runNano(process: Process, screen: Screen, name: string, options: GivenOptions): Promise<number> {
   const buffer = new Buffer(readFile(process, name));
   let top = 0;
   let status = `GNU nano   ${name}   ^O Write Out  ^X Exit`;
@@ -83,6 +93,7 @@ async function runNano(process: Process, screen: Screen, name: string): Promise<
     const key = await screen.key();
     if (key === undefined) return 1;
     const save = (): void => {
+      if (options.has('B') && process.files.stat(resolvePath(process.cwd, name))) writeFile(process, readFile(process, name), `${name}~`);
       status = `[ ${writeFile(process, buffer.text, name)} ]`;
       buffer.changed = false;
     };
@@ -90,7 +101,9 @@ async function runNano(process: Process, screen: Screen, name: string): Promise<
       const answer = buffer.changed ? await askNano(screen, buffer, top, 'Save modified buffer? (Y/N, ^C cancels)') : 'n';
       if (answer === 'y' || answer === 'Y') save();
       if (answer !== undefined && /^[yYnN]$/.test(answer)) return 0;
-    } else if (key === 'ctrl-o') save();
+    } else if (options.has('v') && (['ctrl-o', 'ctrl-k', 'enter', 'backspace'].includes(key) || [...key].length === 1))
+      status = '[ Key is invalid in view mode ]';
+    else if (key === 'ctrl-o') save();
     else if (key === 'ctrl-k') {
       buffer.remember();
       buffer.splice(buffer.row, 1);
@@ -106,26 +119,28 @@ async function runNano(process: Process, screen: Screen, name: string): Promise<
   }
 }
 
-const editor =
-  (run: (process: Process, screen: Screen, name: string) => Promise<number>): Program =>
-  async (process) => {
-    const name = process.argv.find((word) => !/^[-+]/.test(word));
-    if (name === undefined) {
+/** Options that only concern the display, swap files and startup files are accepted and change nothing. */
+const VI_OPTIONS: OptionSpec = { flags: 'RMmnNbCfoOpX', values: 'cuiT', longFlags: ['clean', 'noplugin'] };
+const NANO_OPTIONS: OptionSpec = {
+  flags: 'vBwlcimxESI$ADMUbegkquyz',
+  values: 'TY',
+  long: { view: 'v', backup: 'B', nowrap: 'w', linenumbers: 'l', constantshow: 'c', autoindent: 'i', tabstospaces: 'E', tabsize: 'T' },
+};
+
+const editor = (spec: OptionSpec, run: (process: Process, screen: Screen, name: string, options: GivenOptions) => Promise<number>): Program =>
+  applet(spec, async (process, options) => {
+    const name = options.operands.find((word) => !/^(\+|-$)/.test(word));
+    if (!name) {
       await process.stderr.write(`usage: ${process.name} FILE\n`);
       return 1;
     }
-    const path = resolvePath(process.cwd, name);
-    if (process.files.stat(path)?.kind === 'directory') {
-      await process.stderr.write(`${process.name}: ${name}: Is a directory\n`);
-      return 1;
-    }
-    const code = await withScreen(process, (screen) => run(process, screen, name));
-    if (code !== undefined) return code;
-    await process.stderr.write(`${process.name}: Output is not to a terminal\n`);
-    return 1;
-  };
+    if (process.files.stat(resolvePath(process.cwd, name))?.kind === 'directory') throw new UsageError(`${name}: Is a directory`);
+    const code = await withScreen(process, (screen) => run(process, screen, name, options));
+    if (code === undefined) throw new UsageError('Output is not to a terminal');
+    return code;
+  });
 
-/** vi FILE */
-export const vi = editor(runVi);
-/** nano FILE */
-export const nano = editor(runNano);
+/** vi [-R] [-c COMMAND] FILE */
+export const vi = editor(VI_OPTIONS, runVi);
+/** nano [-v] [-B] FILE */
+export const nano = editor(NANO_OPTIONS, runNano);

@@ -8,6 +8,8 @@ export interface SedWorld {
   write(text: string): Promise<void>;
   /** Whether the last line of the input came without a newline, which it then does not get. */
   readonly isUnended: boolean;
+  /** What ends a line: a newline, or NUL under -z. */
+  readonly separator: string;
   /** The next line, undefined at the end; `isLast` looks one line ahead. */
   nextLine(): Promise<string | undefined>;
   isLast(): Promise<boolean>;
@@ -137,7 +139,7 @@ export class SedRun {
   private async finish(): Promise<void> {
     if (!this.isQuiet) {
       const isUnended = (await this.world.isLast()) && this.world.isUnended;
-      await this.world.write(`${this.pattern}${isUnended && this.after.length === 0 ? '' : '\n'}`);
+      await this.world.write(`${this.pattern}${isUnended && this.after.length === 0 ? '' : this.world.separator}`);
     }
     await this.flush();
   }
@@ -153,25 +155,25 @@ export class SedRun {
     const { letter, text } = command;
     if (letter === 's') {
       if (this.substitute(command)) {
-        if (command.isPrinted) await this.world.write(`${this.pattern}\n`);
-        if (command.file !== undefined) await this.world.writeFile(command.file, `${this.pattern}\n`);
+        if (command.isPrinted) await this.world.write(this.pattern + this.world.separator);
+        if (command.file !== undefined) await this.world.writeFile(command.file, this.pattern + this.world.separator);
       }
     } else if (letter === 'y') {
       const [from = '', to = ''] = text.split('\0').map((set) => [...set]);
       this.pattern = [...this.pattern].map((character) => to[from.indexOf(character)] ?? character).join('');
-    } else if (letter === 'p') await this.world.write(`${this.pattern}\n`);
-    else if (letter === 'P') await this.world.write(`${this.pattern.split('\n')[0]!}\n`);
+    } else if (letter === 'p') await this.world.write(this.pattern + this.world.separator);
+    else if (letter === 'P') await this.world.write(this.pattern.split(this.world.separator)[0]! + this.world.separator);
     else if (letter === '=') await this.world.write(`${this.lineNumber}\n`);
     else if (letter === 'l') await this.world.write(unambiguous(this.pattern));
     else if (letter === 'F') await this.world.write(`${this.world.fileName}\n`);
     else if (letter === 'i') await this.world.write(`${text}\n`);
     else if (letter === 'a') this.after.push(`${text}\n`);
     else if (letter === 'r') this.after.push(this.world.readFile(text));
-    else if (letter === 'w') await this.world.writeFile(text, `${this.pattern}\n`);
+    else if (letter === 'w') await this.world.writeFile(text, this.pattern + this.world.separator);
     else if (letter === 'g') this.pattern = this.hold;
-    else if (letter === 'G') this.pattern += `\n${this.hold}`;
+    else if (letter === 'G') this.pattern += this.world.separator + this.hold;
     else if (letter === 'h') this.hold = this.pattern;
-    else if (letter === 'H') this.hold += `\n${this.pattern}`;
+    else if (letter === 'H') this.hold += this.world.separator + this.pattern;
     else if (letter === 'x') [this.pattern, this.hold] = [this.hold, this.pattern];
     else if (letter === 'z') this.pattern = '';
     else return false;
@@ -202,7 +204,7 @@ export class SedRun {
       }
       if (letter === 'd') return this.flush().then(() => 'restart');
       if (letter === 'D') {
-        const end = this.pattern.indexOf('\n');
+        const end = this.pattern.indexOf(this.world.separator);
         await this.flush();
         if (end < 0) return 'restart';
         this.pattern = this.pattern.slice(end + 1);
@@ -212,7 +214,7 @@ export class SedRun {
         if (letter === 'n') await this.finish();
         else await this.flush();
         const line = (await this.read()) ?? '';
-        this.pattern = letter === 'n' ? line : `${this.pattern}\n${line}`;
+        this.pattern = letter === 'n' ? line : this.pattern + this.world.separator + line;
       } else if (letter === 'q' || letter === 'Q') {
         this.exitCode = command.code;
         return letter === 'q' ? 'quit' : 'quitSilently';

@@ -6,6 +6,10 @@ import type { Buffer } from './buffer.ts';
 export interface ExHost {
   readonly name: string;
   readonly regexps: Regexps;
+  /** The file is written only with `!` (vi -R). */
+  readonly isReadOnly: boolean;
+  isOwnFile(name: string): boolean;
+  exists(name: string): boolean;
   /** Writes the text; gives the message that tells of it. Throws FileError. */
   write(text: string, name: string): string;
   /** The file's text as it is now. */
@@ -89,6 +93,30 @@ function setOption(words: string): ExResult {
   return numbered === undefined ? {} : { numbered };
 }
 
+/** A request to write: where to, with or without `!`, and which lines if a range was `given`. */
+interface Writing {
+  readonly target: string;
+  readonly isForced: boolean;
+  readonly given: boolean;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Writes the text unless that would lose something without a `!`. The result has an exit code only if it was written. */
+function save(buffer: Buffer, host: ExHost, { target, isForced, given, from, to }: Writing): ExResult {
+  if (/^[>!+]/.test(target)) return { message: `E474: Invalid argument: ${target}` };
+  const isOwnFile = target === '%' || host.isOwnFile(target);
+  const isPartial = given && to - from + 1 < buffer.lines.length;
+  if (!isForced) {
+    if (isOwnFile && host.isReadOnly) return { message: "E45: 'readonly' option is set (add ! to override)" };
+    if (isOwnFile && isPartial) return { message: 'E140: Use ! to write partial buffer' };
+    if (!isOwnFile && host.exists(target)) return { message: 'E13: File exists (add ! to override)' };
+  }
+  const message = host.write(isPartial ? `${buffer.lines.slice(from, to + 1).join('\n')}\n` : buffer.text, isOwnFile ? host.name : target);
+  if (isOwnFile && !isPartial) buffer.changed = false;
+  return { message, exit: 0 };
+}
+
 /** Runs one command line. Throws FileError and PatternError. */
 export function runEx(text: string, buffer: Buffer, host: ExHost): ExResult {
   const { from, to, given, rest } = readRange(text.trim(), buffer);
@@ -101,20 +129,17 @@ export function runEx(text: string, buffer: Buffer, host: ExHost): ExResult {
   }
   if (/^s[^\w\s]/.test(rest)) return substitute(buffer, from, to, rest, host.regexps);
   const [, name = '', bang, argument = ''] = /^([a-z]+)(!)?\s*(.*)$/.exec(rest) ?? [];
-  const save = (): string => {
-    const message = host.write(buffer.text, argument || host.name);
-    buffer.changed = false;
-    return message;
-  };
+  const write = (): ExResult => save(buffer, host, { target: argument || host.name, isForced: bang !== undefined, from, to, given });
+  if (argument !== '' && /^(d|delete|q|quit|qa)$/.test(name)) return { message: `E488: Trailing characters: ${argument}` };
   switch (name) {
     case 'w':
     case 'write':
-      return { message: save() };
+      return { message: write().message! };
     case 'wq':
-      return { message: save(), exit: 0 };
+      return write();
     case 'x':
     case 'xit':
-      return { ...(buffer.changed ? { message: save() } : {}), exit: 0 };
+      return buffer.changed ? write() : { exit: 0 };
     case 'q':
     case 'quit':
     case 'qa':
@@ -123,6 +148,7 @@ export function runEx(text: string, buffer: Buffer, host: ExHost): ExResult {
       return { exit: 1 };
     case 'e':
     case 'edit':
+      if (argument !== '' && argument !== '%' && !host.isOwnFile(argument)) return { message: 'This vi edits one file at a time: quit, then open the other one' };
       if (buffer.changed && !bang) return { message: NO_WRITE };
       buffer.lines = host.read().replace(/\n$/, '').split('\n');
       buffer.changed = false;

@@ -67,6 +67,12 @@ export function identityOf({ credentials, files, env }: Process): Identity {
   return { uid: STUDENT_ID, gid: STUDENT_ID, groups: [], user: env['USER'] };
 }
 
+/** Whether /etc/passwd or /etc/group has an entry of this name. Root and the user of the process always have one. */
+export function hasName(process: Process, path: string, name: string): boolean {
+  if (name === 'root' || name === identityOf(process).user) return true;
+  return process.files.stat(path)?.kind === 'file' && `\n${process.files.readText(path)}`.includes(`\n${name}:`);
+}
+
 /** Who owns a file. */
 export function ownerOf(process: Process, { uid, gid }: FileStat): Owner {
   const identity = identityOf(process);

@@ -92,16 +92,21 @@ function resize(files: Files, path: string, size: number): void {
   files.write(path, after);
 }
 
-/** truncate: -s N, +N, -N; -c. */
+const IO_BLOCK_BYTES = 4096;
+
+/** truncate: -s N, +N, -N; -r, -o, -c. */
 export const truncate = applet({ flags: 'co', values: 'sr', long: { size: 's', 'no-create': 'c' } }, async (process, options) => {
-  const given = options.value('s');
+  const given = options.value('s') ?? (options.has('r') ? '+0' : undefined);
   if (given === undefined) throw new MisuseError(process.isBusybox ? '' : `you must specify either '--size' or '--reference'`);
   needOperands(process, options.operands, 'missing file operand');
-  const amount = sizeOf(given.replace(/^[-+]/, ''), 'Invalid number');
+  const amount = sizeOf(given.replace(/^[-+]/, ''), 'Invalid number') * (options.has('o') ? IO_BLOCK_BYTES : 1);
+  const reference = options.has('r') ? process.files.stat(resolvePath(process.cwd, options.value('r')!)) : undefined;
+  if (options.has('r') && !/^[-+]/.test(given)) throw new MisuseError("you must specify a relative '--size' with '--reference'");
+  if (options.has('r') && !reference) throw new UsageError(`cannot stat '${options.value('r')!}': No such file or directory`);
   return forEachOperand(process, options.operands, { gnu: (operand) => `cannot open '${operand}' for writing` }, (path) => {
     const stat = process.files.stat(path);
     if (!stat && options.has('c')) return;
-    const old = stat?.sizeBytes ?? 0;
+    const old = (reference ?? stat)?.sizeBytes ?? 0;
     resize(process.files, path, given.startsWith('+') ? old + amount : given.startsWith('-') ? Math.max(0, old - amount) : amount);
   });
 });

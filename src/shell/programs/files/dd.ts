@@ -1,6 +1,6 @@
 /** dd: copies blocks; if, of, bs, ibs, obs, count, skip, seek, conv (notrunc, ucase, lcase, sync, noerror, fsync), status. */
 import { FileError, type Program } from '#host';
-import { openForReading } from '../../io.ts';
+import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
 import { createPace } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
@@ -32,15 +32,55 @@ function numberOf(text: string | undefined, fallback: number): number {
   return Number(digits) * UNITS[unit];
 }
 
+/** Flags about caches and blocking, which change nothing in the lab. */
+const IO_FLAGS = 'append binary direct dsync noatime nocache noctty nonblock sync text';
+/** The operands that take keywords: what dd calls them, and the keywords that the lab has. */
+const KEYWORDS: Readonly<Record<string, readonly [noun: string, keywords: string]>> = {
+  conv: ['conversion', 'notrunc excl nocreat ucase lcase sync sparse noerror fsync fdatasync'],
+  iflag: ['input flag', `${IO_FLAGS} fullblock`],
+  oflag: ['output flag', IO_FLAGS],
+  status: ['status level', 'none noxfer progress'],
+};
+
+/** Throws DdError for a value that dd doesn't understand. */
+function checkValue(name: string, value: string): void {
+  if (name === 'if' || name === 'of') return;
+  const [noun, keywords] = KEYWORDS[name] ?? [];
+  if (keywords === undefined) {
+    if (numberOf(value, 0) === 0 && name.endsWith('bs')) throw new DdError(`invalid number: '${value}'`);
+    return;
+  }
+  const unknown = value.split(',').find((keyword) => !keywords.split(' ').includes(keyword));
+  if (unknown !== undefined) throw new DdError(`invalid ${noun!}: '${unknown}'\nTry 'dd --help' for more information.`);
+}
+
 function readOperands(process: Tool): ReadonlyMap<string, string> {
   const given = new Map<string, string>();
   for (const word of process.argv) {
     const [, name, value] = /^(\w+)=([^]*)$/.exec(word) ?? [];
     if (name === undefined || !OPERANDS.includes(name))
       throw new DdError(`unrecognized operand '${word}'${process.isBusybox ? '' : "\nTry 'dd --help' for more information."}`);
-    given.set(name, value!);
+    checkValue(name, value!);
+    given.set(name, ['conv', 'iflag', 'oflag'].includes(name) && given.has(name) ? `${given.get(name)!},${value!}` : value!);
   }
   return given;
+}
+
+/** Whether a list such as `conv=notrunc,fsync` has a keyword. */
+const hasKeyword = (given: ReadonlyMap<string, string>, name: string, keyword: string): boolean =>
+  (given.get(name) ?? '').split(',').includes(keyword);
+
+/** Opens the output, after the input has proved to be readable. Undefined: standard output or a device. Throws FileError. */
+function openOutput(process: Tool, given: ReadonlyMap<string, string>): ReturnType<typeof fileOutput> | undefined {
+  const { files, cwd, random } = process;
+  const [input, target] = [given.get('if'), given.get('of')];
+  if (input !== undefined) openForReading(files, resolvePath(cwd, input), random).cancel();
+  if (target === undefined || target.startsWith('/dev/')) return undefined;
+  const path = resolvePath(cwd, target);
+  if (hasKeyword(given, 'conv', files.stat(path) ? 'excl' : 'nocreat')) throw new FileError(files.stat(path) ? 'EEXIST' : 'ENOENT', path);
+  if (!hasKeyword(given, 'oflag', 'append')) return fileOutput(process, given);
+  const writer = openForWriting(files, path, hasKeyword(given, 'conv', 'notrunc'));
+  return { take: (block) => writer.write(block), finish: () => writer.close() };
 }
 
 const human = (bytes: number): string => {
@@ -154,7 +194,7 @@ export const dd: Program = async (process: Tool) => {
   try {
     const given = readOperands(process);
     const target = given.get('of');
-    const output = target === undefined || target.startsWith('/dev/') ? undefined : fileOutput(process, given);
+    const output = openOutput(process, given);
     const copied = await copyBlocks(
       process,
       given,

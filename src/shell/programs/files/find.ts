@@ -1,46 +1,23 @@
 /**
  * find: tests (-name, -iname, -path, -regex, -type, -size, -empty, -perm, -user, -mtime, -mmin, -newer), operators (!, -o, parentheses),
- * actions (-print, -print0, -printf, -ls, -delete, -exec, -prune, -quit), -maxdepth, -mindepth.
+ * actions (-print, -print0, -printf, -ls, -delete, -exec, -ok, -prune, -quit), -maxdepth, -mindepth, -xdev, -L. The whole expression is
+ * checked before the first file is touched.
  */
-import type { FileStat, Program } from '#host';
-import type { Dialect, Regexps } from '#stdlib';
+import { FileError, type Program } from '#host';
+import type { Dialect } from '#stdlib';
 import { UsageError, type Tool } from '../../applet.ts';
+import { createConfirm } from '../../confirm.ts';
 import { failureText } from '../../messages.ts';
-import { createPace, type Pace } from '../../pace.ts';
-import { baseName, directoryName, joinPath, resolvePath } from '../../paths.ts';
+import { createPace } from '../../pace.ts';
+import { baseName, directoryName, resolvePath } from '../../paths.ts';
 import type { Programs } from '../../program.ts';
 import { compileOrRefuse, regexpsFor } from '../../regular-expression.ts';
 import { runProgram } from '../../launch.ts';
-import { modeText, ownerOf } from './attributes.ts';
+import { mountPointsOf } from '../system/mounts.ts';
+import { hasName, ownerOf } from './attributes.ts';
 import { globTest, regexDialect } from './find-patterns.ts';
-
-/** One file that was found. */
-interface Found {
-  readonly path: string;
-  readonly absolute: string;
-  readonly stat: FileStat;
-  readonly depth: number;
-}
-
-type Test = (found: Found, search: Search) => boolean | Promise<boolean>;
-
-/** What holds for a whole search. */
-interface Search {
-  readonly process: Tool;
-  readonly programs: Programs;
-  readonly pace: Pace;
-  /** Loaded only for an expression with -regex or -iregex. */
-  regexps?: Regexps;
-  maxDepth: number;
-  minDepth: number;
-  /** Children come before their directory: -delete, -depth. */
-  isDepthFirst: boolean;
-  isPruned: boolean;
-  isOver: boolean;
-  status: number;
-  /** Names that wait for `-exec … +`. */
-  readonly gathered: Map<readonly string[], string[]>;
-}
+import { formatted, inspect, report, walk, type Found, type Search, type Test } from './find-walk.ts';
+import { changedMode } from './modes.ts';
 
 const MINUTE_MS = 60_000;
 const SIZE_UNITS: Readonly<Record<string, number>> = { c: 1, w: 2, b: 512, k: 1024, M: 1024 ** 2, G: 1024 ** 3 };
@@ -53,30 +30,41 @@ function comparison(text: string, name: string): (value: number) => boolean {
   return (value) => (sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted);
 }
 
-function formatted(format: string, { path, absolute, stat, depth }: Found, process: Tool): string {
-  const owner = ownerOf(process, stat);
-  const fields: Readonly<Record<string, string>> = {
-    p: path,
-    f: baseName(path),
-    h: directoryName(path),
-    P: path.replace(/^[^/]*\/?/, ''),
-    s: String(stat.sizeBytes),
-    m: (stat.mode & 0o7777).toString(8),
-    M: modeText(stat),
-    d: String(depth),
-    u: owner.user,
-    g: owner.group,
-    U: String(owner.uid),
-    G: String(owner.gid),
-    y: { file: 'f', directory: 'd', symlink: 'l' }[stat.kind],
-    l: stat.kind === 'symlink' ? process.files.readLink(absolute) : '',
-    t: new Date(stat.modifiedMs).toUTCString(),
-    '%': '%',
-  };
-  return format
-    .replace(/%T@/g, `${(stat.modifiedMs / 1000).toFixed(10)}`)
-    .replace(/%([a-zA-Z%])/g, (whole, letter: string) => fields[letter] ?? whole)
-    .replace(/\\([nt0\\])/g, (_, letter: string) => ({ n: '\n', t: '\t', '0': '\0' })[letter] ?? '\\');
+const KINDS: Readonly<Record<string, string>> = { f: 'file', d: 'directory', l: 'symlink' };
+
+/** -delete: a file that can't be removed is reported, and the search continues. */
+const remove: Test = async ({ absolute, path }, search) => {
+  try {
+    if (path === '.') return true;
+    if (['.', '..'].includes(baseName(path))) throw new FileError('EINVAL', absolute);
+    search.process.files.remove(absolute);
+    return true;
+  } catch (error) {
+    await report(search, `${search.process.isBusybox ? path : `cannot delete '${path}'`}: ${failureText(error)}`);
+    return false;
+  }
+};
+
+/** -type f,d */
+function typeTest(list: string): Test {
+  const letters = list.split(',');
+  const unknown = letters.find((letter) => !/^[bcdflps]$/.test(letter));
+  if (unknown !== undefined)
+    throw new UsageError(list === '' ? 'Arguments to -type should contain at least one letter' : `Unknown argument to -type: ${unknown}`);
+  return ({ stat }) => letters.some((letter) => KINDS[letter] === stat.kind);
+}
+
+/** -perm 644, -perm -u+x, -perm /222 */
+function permissionTest(text: string): Test {
+  const [, sign, mode = ''] = /^([-/]?)([^]*)$/.exec(text)!;
+  let wanted: number;
+  try {
+    wanted = changedMode(0, mode.replace(/^0+(?=\d)/, ''));
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`invalid mode '${text}'`) : error;
+  }
+  if (sign === '/') return ({ stat }) => wanted === 0 || (stat.mode & wanted) !== 0;
+  return ({ stat }) => (stat.mode & (sign === '-' ? wanted : 0o7777)) === wanted;
 }
 
 /** Reads the expression, weakest operator first: -o, then -a, then !. */
@@ -84,6 +72,8 @@ class ExpressionReader {
   private at = 0;
   private dialect: Dialect | undefined;
   hasAction = false;
+  /** The actions and settings that were read. */
+  private readonly seen = new Set<string>();
 
   constructor(
     private readonly words: readonly string[],
@@ -94,6 +84,12 @@ class ExpressionReader {
     const next = this.words[this.at++];
     if (next === undefined) throw new UsageError(`missing argument to \`${name}'`);
     return next;
+  }
+
+  private depth(name: string): number {
+    const text = this.value(name);
+    if (!/^\d+$/.test(text)) throw new UsageError(`Expected a positive decimal integer argument to ${name}, but got '${text}'`);
+    return Number(text);
   }
 
   either(): Test {
@@ -129,23 +125,26 @@ class ExpressionReader {
         throw new UsageError("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
       return test;
     }
+    this.seen.add(word);
     return this.action(word) ?? this.setting(word) ?? this.test(word);
   }
 
   private command(name: string): Test {
     const end = this.words.findIndex((word, at) => at >= this.at && (word === ';' || (word === '+' && this.words[at - 1] === '{}')));
-    if (end < 0) throw new UsageError(`missing argument to \`${name}'`);
+    if (end < 0 || (name === '-ok' && this.words[end] === '+')) throw new UsageError(`missing argument to \`${name}'`);
+    if (end === this.at) throw new UsageError(`invalid argument \`;' to \`${name}'`);
     const words = this.words.slice(this.at, end);
     this.at = end + 1;
-    if (this.words[end] === '+')
+    if (this.words[end] === '+' && name === '-exec')
       return ({ path }, { gathered }) => {
         gathered.set(words, [...(gathered.get(words) ?? []), path]);
         return true;
       };
-    return async ({ path, absolute }, { process, programs }) => {
+    return async ({ path, absolute }, { process, programs, confirm }) => {
+      if (name === '-ok' && !(await confirm(`< ${words[0]!} ... ${path} > ? `))) return false;
       const isInPlace = name === '-execdir';
       const shown = isInPlace ? `./${baseName(path)}` : path;
-      const argv = words.map((word) => word.replaceAll('{}', shown));
+      const argv = words.map((word) => word.split('{}').join(shown));
       return (await runProgram(process, programs, argv, isInPlace ? { cwd: directoryName(absolute) } : {})) === 0;
     };
   }
@@ -171,10 +170,7 @@ class ExpressionReader {
         return print((found, process) => formatted('%M 1 %u %g %s %p\\n', found, process));
       case '-delete':
         this.search.isDepthFirst = true;
-        return ({ absolute, path }, { process }) => {
-          if (path !== '.') process.files.remove(absolute);
-          return true;
-        };
+        return remove;
       case '-exec':
       case '-execdir':
       case '-ok':
@@ -193,16 +189,18 @@ class ExpressionReader {
     const always: Test = () => true;
     switch (word) {
       case '-maxdepth':
-        this.search.maxDepth = Number(this.value(word));
+        this.search.maxDepth = this.depth(word);
         return always;
       case '-mindepth':
-        this.search.minDepth = Number(this.value(word));
+        this.search.minDepth = this.depth(word);
         return always;
       case '-depth':
         this.search.isDepthFirst = true;
         return always;
       case '-xdev':
       case '-mount':
+        this.search.mountPoints = mountPointsOf(this.search.process);
+        return always;
       case '-noleaf':
       case '-true':
         return always;
@@ -240,12 +238,8 @@ class ExpressionReader {
       case '-regextype':
         this.dialect = regexDialect(this.value(word));
         return () => true;
-      case '-type': {
-        const kinds = this.value(word)
-          .split(',')
-          .map((letter) => ({ f: 'file', d: 'directory', l: 'symlink' })[letter] ?? letter);
-        return ({ stat }) => kinds.includes(stat.kind);
-      }
+      case '-type':
+        return typeTest(this.value(word));
       case '-size': {
         const [, number = '', unit = 'b'] = /^([-+]?\d+)([cwbkMG]?)$/.exec(this.value(word)) ?? [];
         const fits = comparison(number, word);
@@ -253,15 +247,13 @@ class ExpressionReader {
       }
       case '-empty':
         return ({ stat, absolute }) => (stat.kind === 'directory' ? process.files.list(absolute).length === 0 : stat.sizeBytes === 0);
-      case '-perm': {
-        const [, sign, digits = '0'] = /^([-/]?)([0-7]+)$/.exec(this.value(word)) ?? [];
-        const wanted = parseInt(digits, 8);
-        return ({ stat }) =>
-          sign === '/' ? (stat.mode & wanted) !== 0 : sign === '-' ? (stat.mode & wanted) === wanted : (stat.mode & 0o7777) === wanted;
-      }
+      case '-perm':
+        return permissionTest(this.value(word));
       case '-user':
       case '-group': {
         const name = this.value(word);
+        if (!/^\d+$/.test(name) && !hasName(process, word === '-user' ? '/etc/passwd' : '/etc/group', name))
+          throw new UsageError(`'${name}' is not the name of ${word === '-user' ? 'a known user' : 'an existing group'}`);
         return ({ stat }) => {
           const owner = ownerOf(process, stat);
           return word === '-user' ? owner.user === name || String(owner.uid) === name : owner.group === name || String(owner.gid) === name;
@@ -276,8 +268,10 @@ class ExpressionReader {
       case '-amin':
         return ageTest(MINUTE_MS);
       case '-newer': {
-        const reference = process.files.stat(resolvePath(process.cwd, this.value(word)))?.modifiedMs ?? 0;
-        return ({ stat }) => stat.modifiedMs > reference;
+        const name = this.value(word);
+        const reference = process.files.stat(resolvePath(process.cwd, name));
+        if (!reference) throw new UsageError(`${process.isBusybox ? "can't stat " : ''}'${name}': No such file or directory`);
+        return ({ stat }) => stat.modifiedMs > reference.modifiedMs;
       }
       default:
         throw new UsageError(
@@ -291,34 +285,21 @@ class ExpressionReader {
   }
 
   finish(): void {
+    if (this.seen.has('-delete') && this.seen.has('-prune') && !this.seen.has('-depth'))
+      throw new UsageError(
+        'The -delete action automatically turns on -depth, but -prune does nothing when -depth is in effect.  If you want to carry on anyway, just explicitly use the -depth option.',
+      );
     if (this.at < this.words.length) throw new UsageError(`paths must precede expression: \`${this.words[this.at]!}'`);
   }
-}
-
-async function walk(found: Found, test: Test, search: Search): Promise<void> {
-  const { process } = search;
-  await search.pace.spend();
-  const look = async (): Promise<void> => {
-    if (found.depth < search.minDepth || search.isOver) return;
-    await test(found, search);
-  };
-  search.isPruned = false;
-  if (!search.isDepthFirst) await look();
-  if (found.stat.kind === 'directory' && found.depth < search.maxDepth && !search.isPruned)
-    for (const name of process.files.list(found.absolute)) {
-      if (search.isOver) return;
-      const absolute = joinPath(found.absolute, name);
-      const stat = process.files.stat(absolute, { follow: false });
-      if (stat) await walk({ path: joinPath(found.path, name), absolute, stat, depth: found.depth + 1 }, test, search);
-    }
-  if (search.isDepthFirst) await look();
 }
 
 /** find; `programs` are those that -exec starts. */
 export const find =
   (programs: Programs): Program =>
   async (process: Tool) => {
-    const words = process.argv.filter((word) => !['-L', '-H', '-P'].includes(word));
+    const words = [...process.argv];
+    let follows = 'P';
+    while (/^-[HLP]$/.test(words[0] ?? '')) follows = words.shift()!.slice(1);
     const first = words.findIndex((word) => /^[-!(]/.test(word));
     const paths = first < 0 ? words : words.slice(0, first);
     const search: Search = {
@@ -329,13 +310,12 @@ export const find =
       minDepth: 0,
       isDepthFirst: false,
       isPruned: false,
+      follows,
+      mountPoints: new Set(),
+      confirm: createConfirm(process),
       isOver: false,
       status: 0,
       gathered: new Map(),
-    };
-    const tell = async (text: string): Promise<void> => {
-      await process.stderr.write(`find: ${text}\n`);
-      search.status = 1;
     };
     try {
       if (words.includes('-regex') || words.includes('-iregex')) search.regexps = await regexpsFor(process);
@@ -347,16 +327,16 @@ export const find =
         : async (found, here) => (await given(found, here)) && process.stdout.write(`${found.path}\n`).then(() => true);
       for (const path of paths.length ? paths : ['.']) {
         const absolute = resolvePath(process.cwd, path);
-        const stat = process.files.stat(absolute, { follow: path.endsWith('/') });
+        const stat = inspect(process, absolute, follows !== 'P' || path.endsWith('/'));
         if (stat) await walk({ path, absolute, stat, depth: 0 }, test, search);
-        else await tell(`${process.isBusybox ? path : `'${path}'`}: No such file or directory`);
+        else await report(search, `${process.isBusybox ? path : `'${path}'`}: No such file or directory`);
       }
       for (const [command, names] of search.gathered) {
         const argv = command.flatMap((word) => (word === '{}' ? names : [word]));
         if ((await runProgram(process, programs, argv)) !== 0) search.status = 1;
       }
     } catch (error) {
-      await tell(error instanceof UsageError ? error.message : failureText(error));
+      await report(search, error instanceof UsageError ? error.message : failureText(error));
     }
     return search.status;
   };

@@ -166,7 +166,7 @@ const LONG = {
 
 /** ls */
 export const ls = applet(
-  { flags: 'laA1RdhtrSFCpingosLHUfXvxcu', values: 'wI', long: LONG },
+  { flags: 'laA1RdhtrSFCpingosLHUfXvxcu', values: 'wI', long: LONG, longOptionalValues: ['color', 'classify'] },
   async (process, options) => {
     const files: Entry[] = [];
     const directories: string[] = [];

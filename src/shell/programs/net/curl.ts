@@ -184,7 +184,17 @@ async function fetchOnce(
   }
 }
 
-async function fetchUrl(process: Process, text: string, options: GivenOptions, outside: Outside): Promise<number> {
+/** The file for the answer of the URL at this position, if any: each -o or -O belongs to one URL. */
+function outputOf({ sequence }: GivenOptions, position: number, url: URL): string | undefined {
+  const given = sequence.filter(({ name }) => name === 'o' || name === 'O')[position];
+  if (!given) return undefined;
+  const name = given.name === 'o' ? given.value : url.pathname.split('/').at(-1)!;
+  if (name === '') throw new CurlError(23, 'Failed writing received data to disk/application');
+  return name === '-' ? undefined : name;
+}
+
+async function fetchUrl(process: Process, position: number, options: GivenOptions, outside: Outside): Promise<number> {
+  const text = options.operands[position]!;
   let url: URL;
   try {
     url = new URL(/^[a-z]+:\/\//i.test(text) ? text : `http://${text}`);
@@ -194,7 +204,12 @@ async function fetchUrl(process: Process, text: string, options: GivenOptions, o
   }
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
     throw new CurlError(1, `Protocol "${url.protocol.slice(0, -1)}" not supported`);
+  const output = outputOf(options, position, url);
   let body = await bodyOf(process, options);
+  if (options.has('G') && body !== undefined) {
+    url.search = url.search === '' ? body : `${url.search}&${body}`;
+    body = undefined;
+  }
   const startMs = process.clock.monotonicMs();
   let fetched = await told(process, url, (traced) => fetchOnce(process, url, options, body, outside, traced));
   for (let hops = 0; options.has('L') && fetched.response.status >= 300 && fetched.response.status < 400; hops++) {
@@ -208,12 +223,10 @@ async function fetchUrl(process: Process, text: string, options: GivenOptions, o
     fetched = await told(process, next, (traced) => fetchOnce(process, next, options, body, outside, traced));
   }
   const { response } = fetched;
-  const output = options.value('o') ?? (options.has('O') ? fetched.url.pathname.split('/').at(-1) : undefined);
-  const writer =
-    output === undefined || output === '-' ? process.stdout : openForWriting(process.files, resolvePath(process.cwd, output), false);
   const failed = options.has('f') && response.status >= 400;
   let bytes = 0;
   if (!failed) {
+    const writer = output === undefined ? process.stdout : openForWriting(process.files, resolvePath(process.cwd, output), false);
     if (options.has('i') || options.has('I')) await writer.write(headText(response));
     if (!options.has('I')) {
       for await (const chunk of response.chunks()) {
@@ -285,9 +298,9 @@ export const curlWith = (outside: Outside): Program =>
     async (process, options) => {
       if (options.operands.length === 0) throw new UsageError("(2) no URL specified\ncurl: try 'curl --help' for more information", 2);
       let status = 0;
-      for (const operand of options.operands) {
+      for (const position of options.operands.keys()) {
         try {
-          status = await fetchUrl(process, operand, options, outside);
+          status = await fetchUrl(process, position, options, outside);
         } catch (error) {
           if (!(error instanceof CurlError)) throw error;
           status = error.code;

@@ -3,7 +3,7 @@ import { createHttpClient, header, HTTP_REASONS, NetworkError, type HttpResponse
 import { applet, UsageError, type GivenOptions } from '../../applet.ts';
 import { openForWriting } from '../../io.ts';
 import { nothingOutside, pageResponse, withCause, type Outside } from '../../outside.ts';
-import { resolvePath } from '../../paths.ts';
+import { joinPath, resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
 import { told, type Traced } from './told.ts';
 
@@ -103,7 +103,10 @@ function progress(name: string, bytes: number): string {
 }
 
 async function save(process: Process, answer: Answer, options: GivenOptions): Promise<void> {
-  const output = options.value('O') ?? (answer.url.pathname.split('/').at(-1) || 'index.html');
+  const remoteName = answer.url.pathname.split('/').at(-1) || 'index.html';
+  const directory = options.has('O') ? undefined : options.value('P');
+  if (directory) process.files.makeDirectory(resolvePath(process.cwd, directory), { recursive: true });
+  const output = options.value('O') ?? (directory ? joinPath(directory, remoteName) : remoteName);
   const toStdout = output === '-';
   const told = !options.has('q');
   if (told) await process.stderr.write(toStdout ? 'writing to stdout\n' : `saving to '${output}'\n`);
@@ -128,8 +131,9 @@ async function save(process: Process, answer: Answer, options: GivenOptions): Pr
 export const wgetWith = (outside: Outside): Program =>
   applet(
     {
-      flags: 'qScn',
-      values: 'OTUPYt',
+      flags: 'qSc',
+      // -nv, -nc and the like are the option -n with a value.
+      values: 'OTUPYtn',
       long: {
         quiet: 'q',
         timeout: 'T',
@@ -139,12 +143,17 @@ export const wgetWith = (outside: Outside): Program =>
         tries: 't',
         spider: 'spider',
         'no-check-certificate': 'no-check-certificate',
-        'no-verbose': 'n',
+        'no-verbose': 'no-verbose',
       },
       longValues: ['header', 'post-data'],
     },
     async (process, options) => {
       if (options.operands.length === 0) throw new UsageError("missing URL\nTry 'wget --help' for more information.");
+      const unknown = /[^cdHpv]/.exec(options.values('n').join(''));
+      if (unknown) throw new UsageError(`illegal option -- \`-n${unknown[0]}'`, 2);
+      const output = options.value('O') ?? '-';
+      if (options.values('n').join('').includes('c') && output !== '-' && process.files.stat(resolvePath(process.cwd, output)))
+        throw new UsageError(`File '${output}' already there; not retrieving.`);
       for (const operand of options.operands) {
         const answer = await fetchFinal(process, operand, options, outside);
         try {

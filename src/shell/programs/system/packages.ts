@@ -116,7 +116,9 @@ async function aptInstall(process: Tool, options: GivenOptions, names: readonly 
   if (fresh.length)
     await process.stdout.write(`The following NEW packages will be installed:\n  ${fresh.map(({ name }) => name).join(' ')}\n`);
   await process.stdout.write(`0 upgraded, ${fresh.length} newly installed, 0 to remove and 0 not upgraded.\n`);
+  if (options.has('s')) return process.stdout.write(['Inst', 'Conf'].flatMap((step) => fresh.map(({ name }) => `${step} ${name}\n`)).join('')).then(() => 0);
   if (fresh.length && !(await isAgreed(process, options))) return 1;
+  if (options.has('d')) return process.stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const { name, programs } of fresh) {
     install(process, programs!);
     note(process, INSTALLED, `Package: ${name}\nStatus: install ok installed\n\n`);
@@ -132,7 +134,9 @@ async function aptRemove(process: Tool, options: GivenOptions, names: readonly s
     await process.stdout.write(`Package '${name}' is not installed, so not removed\n`);
   if (installed.length) await process.stdout.write(`The following packages will be REMOVED:\n  ${installed.join(' ')}\n`);
   await process.stdout.write(`0 upgraded, 0 newly installed, ${installed.length} to remove and 0 not upgraded.\n`);
+  if (options.has('s')) return process.stdout.write(installed.map((name) => `Remv ${name}\n`).join('')).then(() => 0);
   if (installed.length && !(await isAgreed(process, options))) return 1;
+  if (options.has('d')) return process.stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const name of installed) {
     for (const program of programsOf(name) ?? [])
       if (process.files.stat(`/usr/bin/${program}`)) process.files.remove(`/usr/bin/${program}`);
@@ -149,11 +153,17 @@ const silent: ByteWriter = { write: () => Promise.resolve(), close: () => undefi
 export const apt = applet(
   {
     flags: 'yqfmVdsu',
+    longOptionalValues: ['quiet'],
     values: 'ot',
     long: {
       yes: 'y',
       'assume-yes': 'y',
       quiet: 'q',
+      simulate: 's',
+      'dry-run': 's',
+      'just-print': 's',
+      'no-act': 's',
+      'download-only': 'd',
       'no-install-recommends': 'n',
       'no-install-suggests': 'n',
       'allow-unauthenticated': 'n',

@@ -1,14 +1,11 @@
-/** ps, top, pgrep, pkill, pidof, killall, kill: over the processes of the container or the machine; without either a process sees itself. */
-import type { Process, ProcessInfo, Program, Signal } from '#host';
-import type { Pattern } from '#stdlib';
-import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { compileOrRefuse, regexpsFor } from '../../regular-expression.ts';
-import { SIGNAL_NUMBERS } from '../../jobs.ts';
+/** ps, top, pidof: over the processes of the container or the machine; without either a process sees itself. */
+import type { Process, ProcessInfo } from '#host';
+import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import { nameOfId } from '../files/attributes.ts';
 import { clockText, memoryOf, upText } from './machine.ts';
 
 /** The processes one sees, the oldest first. */
-function processesOf(process: Process): readonly ProcessInfo[] {
+export function processesOf(process: Process): readonly ProcessInfo[] {
   const own = {
     pid: process.pid,
     parentPid: 0,
@@ -22,11 +19,12 @@ function processesOf(process: Process): readonly ProcessInfo[] {
   return [...table].sort((a, b) => a.pid - b.pid);
 }
 
-const commandOf = ({ name, argv, title }: ProcessInfo): string => title ?? [name, ...argv].join(' ');
+/** The command line of a process. */
+export const commandOf = ({ name, argv, title }: ProcessInfo): string => title ?? [name, ...argv].join(' ');
 const stateOf = ({ state, pid }: ProcessInfo, own: number): string => (state === 'stopped' ? 'T' : pid === own ? 'R' : 'S');
 
 /** The name of a user, or the number where there is none. */
-const userName = (process: Process, uid: number): string =>
+export const userName = (process: Process, uid: number): string =>
   nameOfId(process.files, '/etc/passwd', uid) ?? (uid === 0 ? 'root' : String(uid));
 
 /** What a row of ps can show. */
@@ -101,7 +99,7 @@ function busyboxTable(process: Tool, rows: readonly ProcessInfo[]): string {
 
 /** ps: -e, -A, -f, -o, -p, -C, aux, ax. */
 export const ps = applet(
-  { flags: 'eAafxulwTHLj', values: 'poCU', long: { 'no-headers': 'h', sort: 'sort', forest: 'H' } },
+  { flags: 'eAafxulwTHLj', values: 'poCU', long: { 'no-headers': 'h', sort: 'sort', forest: 'H' }, longOptionalValues: ['sort'] },
   async (process, options) => {
     const style = options.operands.join('');
     const all = processesOf(process);
@@ -183,102 +181,6 @@ export const top = applet({ flags: 'bHcm', values: 'ndpou' }, async (process, op
     await process.clock.sleep(seconds * 1000);
   }
 });
-
-const signalOf = (text: string): Signal | undefined => {
-  const name = text.toUpperCase().replace(/^SIG/, '');
-  const known = /^\d+$/.test(name) ? Object.entries(SIGNAL_NUMBERS).find(([, number]) => number === Number(name))?.[0] : name;
-  if (known === undefined || !(known in SIGNAL_NUMBERS)) return undefined;
-  return known === 'QUIT' ? 'TERM' : known === 'TSTP' ? 'STOP' : (known as Signal);
-};
-
-const send = (process: Process, pid: number, signal: Signal): boolean => (process.peers ?? process.kernel)?.signal(pid, signal) ?? false;
-
-/** Takes `-9`, `-TERM`, `-s TERM` off the words. */
-function takeSignal(process: Tool, words: string[]): Signal {
-  const given = words[0] === '-s' ? words.splice(0, 2)[1]! : /^-[A-Z\d]/.test(words[0] ?? '') ? words.shift()!.slice(1) : 'TERM';
-  const signal = signalOf(given);
-  if (!signal) throw new UsageError(process.isBusybox ? `bad signal name '${given}'` : `invalid signal '${given}'`);
-  return signal;
-}
-
-/** kill */
-export const kill: Program = async (process: Tool) => {
-  const words = [...process.argv];
-  let status = 0;
-  try {
-    const signal = takeSignal(process, words);
-    for (const word of words) {
-      if (/^\d+$/.test(word) && send(process, Number(word), signal)) continue;
-      const reason = /^\d+$/.test(word) ? 'No such process' : 'invalid number';
-      await process.stderr.write(process.isBusybox ? `kill: can't kill pid ${word}: ${reason}\n` : `kill: (${word}): ${reason}\n`);
-      status = 1;
-    }
-    return status;
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    return process.stderr.write(`kill: ${error.message}\n`).then(() => 1);
-  }
-};
-
-/** Compiles the pattern of pgrep or pkill. Throws UsageError. */
-async function namePattern(process: Tool, source: string, isWhole: boolean): Promise<Pattern> {
-  const syntax = { dialect: 'extended', anchor: isWhole ? 'whole' : undefined } as const;
-  return compileOrRefuse(process, await regexpsFor(process), source, syntax, { prefix: 'regex error: ', exitCode: 2 });
-}
-
-/** Processes that fit a name or, with -f, a command line; never the one that looks. */
-async function matching(process: Tool, pattern: string, options: GivenOptions): Promise<ProcessInfo[]> {
-  const expression = await namePattern(process, pattern, options.has('x'));
-  return processesOf(process).filter((info) => info.pid !== process.pid && expression.test(options.has('f') ? commandOf(info) : info.name));
-}
-
-/** pgrep: -f, -l, -a, -x, -c. */
-export const pgrep = applet({ flags: 'flaxcno', values: 'uP' }, async (process, options) => {
-  const [pattern] = options.operands;
-  if (pattern === undefined) throw new MisuseError('no matching criteria specified', 2);
-  const found = await matching(process, pattern, options);
-  if (options.has('c')) await process.stdout.write(`${found.length}\n`);
-  else
-    await process.stdout.write(
-      found.map((info) => `${info.pid}${options.has('a') ? ` ${commandOf(info)}` : options.has('l') ? ` ${info.name}` : ''}\n`).join(''),
-    );
-  return found.length ? 0 : 1;
-});
-
-/** pkill and killall: a signal to all that fit. */
-const killing =
-  (isExact: boolean): Program =>
-  async (process: Tool) => {
-    const words = [...process.argv];
-    const isQuiet = words.includes('-q');
-    const isFull = words.includes('-f');
-    const left = words.filter((word) => !['-q', '-f', '-x'].includes(word));
-    const signal = takeSignal(process, left);
-    let status = 0;
-    for (const name of left) {
-      let pattern: Pattern | undefined;
-      try {
-        if (!isExact) pattern = await namePattern(process, name, words.includes('-x'));
-      } catch (error) {
-        if (!(error instanceof UsageError)) throw error;
-        await process.stderr.write(`pkill: ${error.message}\n`);
-        return error.exitCode;
-      }
-      const found = processesOf(process).filter((info) => {
-        const text = isFull ? commandOf(info) : info.name;
-        return info.pid !== process.pid && (pattern ? pattern.test(text) : text === name);
-      });
-      for (const { pid } of found) send(process, pid, signal);
-      if (found.length > 0) continue;
-      status = 1;
-      if (isExact && !isQuiet) await process.stderr.write(`${name}: no process ${process.isBusybox ? 'killed' : 'found'}\n`);
-    }
-    return status;
-  };
-
-/** pkill, killall */
-export const pkill = killing(false);
-export const killall = killing(true);
 
 /** pidof */
 export const pidof = applet({ flags: 's' }, async (process, options) => {

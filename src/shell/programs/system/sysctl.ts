@@ -1,6 +1,6 @@
 /** sysctl: kernel parameters, which are files below /proc/sys, and the files that set them at a boot. After sysctl(8) of procps. */
 import type { Files, Process } from '#host';
-import { applet, MisuseError, type GivenOptions, type Tool } from '../../applet.ts';
+import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
 import { resolvePath } from '../../paths.ts';
 
@@ -62,7 +62,7 @@ async function show(process: Process, name: string, options: GivenOptions): Prom
 async function set(process: Process, name: string, value: string, options: GivenOptions): Promise<number> {
   const { files } = process;
   const path = pathOf(name);
-  if (!files.stat(path)) {
+  if (!files.stat(path) || path.includes('/../')) {
     if (!options.has('e')) await process.stderr.write(missing(name));
     return options.has('e') ? 0 : 1;
   }
@@ -112,6 +112,8 @@ export const sysctl = applet(
     }
     if (options.has('a') || options.has('A') || options.has('X')) return show(process, '', options);
     if (words.length === 0) throw new MisuseError('no variables specified');
+    const malformed = words.find((word) => word.startsWith('=') || (options.has('w') && !word.includes('=')));
+    if (malformed !== undefined) throw new UsageError(`"${malformed}" must be of the form name=value`);
     for (const word of words) {
       const [, name, value] = /^([^=]+)=(.*)$/.exec(word) ?? [];
       status |= name === undefined || value === undefined ? await show(process, word, options) : await set(process, name, value, options);

@@ -172,6 +172,7 @@ export const tail = applet(
     values: 'ncs',
     longValues: ['pid'],
     long: { ...SPEC.long, follow: 'f', retry: 'retry', 'sleep-interval': 's' },
+    longOptionalValues: ['follow'],
   },
   async (process, options) => {
     const amount = amountOf(process, options);

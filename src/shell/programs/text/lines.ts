@@ -168,9 +168,11 @@ export const tee = applet({ flags: 'aip', long: { append: 'a', 'ignore-interrupt
 
 /** split: -l, -b, -d, -a; parts named PREFIXaa, PREFIXab … */
 export const split = applet(
-  { flags: 'd', values: 'lba', numberLetter: 'l', long: { lines: 'l', bytes: 'b', 'suffix-length': 'a', 'numeric-suffixes': 'd' } },
+  { flags: 'd', values: 'lba', numberLetter: 'l', long: { lines: 'l', bytes: 'b', 'suffix-length': 'a', 'numeric-suffixes': 'd' }, longOptionalValues: ['numeric-suffixes'] },
   async (process, options) => {
-    const [input = '-', prefix = 'x'] = options.operands;
+    const [input = '-', prefix = 'x', extra] = options.operands;
+    if (extra !== undefined) throw new MisuseError(`extra operand '${extra}'`);
+    const first = wholeNumber(options.value('d') || '0', 'invalid start value for numerical suffix');
     const length = wholeNumber(options.value('a') ?? '2', 'invalid suffix length');
     const suffix = (index: number): string => {
       const base = options.has('d') ? 10 : 26;
@@ -183,6 +185,7 @@ export const split = applet(
     const bytes = Number(amount) * { '': 1, k: 1024, K: 1024, m: 1024 ** 2, M: 1024 ** 2, G: 1024 ** 3 }[unit as 'k']!;
     if (options.has('b') && !bytes) throw new MisuseError(`invalid number of bytes: '${options.value('b')!}'`);
     const lines = wholeNumber(options.value('l') ?? '1000', 'invalid number of lines');
+    if (lines < 1) throw new UsageError(`invalid number of lines: '${lines}'`);
     return forEachInput(
       process,
       [input],
@@ -194,7 +197,10 @@ export const split = applet(
           const all = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
           for (let at = 0; at < all.length; at += lines) parts.push(all.slice(at, at + lines).join(''));
         }
-        for (const [index, part] of parts.entries()) process.files.write(resolvePath(process.cwd, prefix + suffix(index)), part);
+        const names = parts.map((_, index) => prefix + suffix(first + index));
+        const clash = names.find((name) => resolvePath(process.cwd, name) === resolvePath(process.cwd, input));
+        if (clash !== undefined) throw new UsageError(`'${clash}' would overwrite input; aborting`);
+        for (const [index, name] of names.entries()) process.files.write(resolvePath(process.cwd, name), parts[index]!);
       },
       1,
       (operand) => `cannot open '${operand}' for reading`,

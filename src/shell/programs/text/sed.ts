@@ -9,17 +9,22 @@ import { regexpsFor } from '../../regular-expression.ts';
 import { SedRun, type SedWorld } from '../../sed/run.ts';
 import { parseSed, SedPatternError, SedSyntaxError, type Command } from '../../sed/syntax.ts';
 
-const NEWLINE = 10;
+/** The records of `sed -z`, which end in NUL. */
+async function* recordsOf(reader: ByteReader): AsyncGenerator<string> {
+  const records = (await readText(reader)).split('\0');
+  yield* records.at(-1) === '' ? records.slice(0, -1) : records;
+}
 
 /** A script's surroundings over some inputs, read as one. A last line without newline is written without. */
-function worldOf(process: Tool, inputs: readonly Input[], write: (text: string) => Promise<void>): SedWorld {
+function worldOf(process: Tool, inputs: readonly Input[], write: (text: string) => Promise<void>, separator: string): SedWorld {
   const waiting = [...inputs];
   let lines: AsyncGenerator<string> | undefined;
   let ahead: string | undefined;
   let hasRead = false;
   let [fileName, nextName] = ['-', '-'];
   const writers = new Map<string, ReturnType<typeof openForWriting>>();
-  let lastByte = NEWLINE;
+  const endByte = separator.charCodeAt(0);
+  let lastByte = endByte;
   const watched = (reader: ByteReader): ByteReader => ({
     async read() {
       const chunk = await reader.read();
@@ -35,7 +40,7 @@ function worldOf(process: Tool, inputs: readonly Input[], write: (text: string) 
       const input = waiting.shift();
       if (!input) return undefined;
       nextName = input.name;
-      lines = linesOf(watched(input.reader));
+      lines = (separator === '\n' ? linesOf : recordsOf)(watched(input.reader));
     }
   };
   const fill = async (): Promise<void> => {
@@ -44,6 +49,7 @@ function worldOf(process: Tool, inputs: readonly Input[], write: (text: string) 
     ahead = await advance();
   };
   return {
+    separator,
     write,
     async nextLine() {
       await fill();
@@ -71,7 +77,7 @@ function worldOf(process: Tool, inputs: readonly Input[], write: (text: string) 
       return fileName;
     },
     get isUnended() {
-      return lastByte !== NEWLINE;
+      return lastByte !== endByte;
     },
   };
 }
@@ -119,7 +125,7 @@ async function run(process: Tool, options: GivenOptions): Promise<number> {
   const pace = createPace(process);
   const missing = (operand: string, isBusybox: boolean): string => (isBusybox ? operand : `can't read ${operand}`);
   const edit = async (inputs: readonly Input[], write: (text: string) => Promise<void>): Promise<number> => {
-    const sed = new SedRun(commands, isQuiet, worldOf(process, inputs, write), pace);
+    const sed = new SedRun(commands, isQuiet, worldOf(process, inputs, write, options.has('z') ? '\0' : '\n'), pace);
     await sed.run();
     return sed.exitCode;
   };
@@ -128,6 +134,7 @@ async function run(process: Tool, options: GivenOptions): Promise<number> {
     const status = await forEachInput(process, operands, async (input) => void inputs.push(input), process.isBusybox ? 1 : 2, missing);
     return (await edit(inputs, (text) => process.stdout.write(text))) || status;
   }
+  if (options.has('i') && operands.length === 0) throw new UsageError(process.isBusybox ? '-i requires an argument' : 'no input files', process.isBusybox ? 1 : 4);
   let code = 0;
   const status = await forEachInput(
     process,
@@ -144,6 +151,8 @@ async function run(process: Tool, options: GivenOptions): Promise<number> {
         process.files.write(suffix.includes('*') ? path.replace(/[^/]*$/, (name) => suffix.replaceAll('*', name)) : path + suffix, before, {
           mode,
         });
+      // The edited text takes the place of a link; the file that the link leads to stays as it is.
+      if (process.files.stat(path, { follow: false })?.kind === 'symlink') process.files.remove(path);
       process.files.write(path, text, { mode });
     },
     4,

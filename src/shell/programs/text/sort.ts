@@ -148,13 +148,16 @@ const SORT_LONG = {
 
 /** sort: -k, -t, -n, -g, -h, -V, -M, -r, -f, -b, -d, -R, -u, -s, -c, -C, -m, -o. */
 export const sort = applet(
-  { flags: `${ORDERINGS}uscCmz`, values: 'ktoST', long: SORT_LONG },
+  { flags: `${ORDERINGS}uscCmz`, values: 'ktoST', long: SORT_LONG, longOptionalValues: ['check'] },
   async (process, options) => {
     const separator = options.value('t');
     if (separator !== undefined && separator.length > 1 && separator !== '\\0')
       throw new UsageError(`multi-character tab '${separator}'`, 2);
+    if (new Set(options.values('o')).size > 1) throw new UsageError('multiple output files specified', 2);
     const order = orderOf(options);
     const { lines, status } = await allLines(process, options.operands);
+    // The output is often one of the inputs: it stays as it is unless all of them could be read.
+    if (status !== 0 && options.has('o')) return status;
     if (options.has('c') || options.has('C')) {
       const at = lines.findIndex(
         (line, index) =>
@@ -199,7 +202,7 @@ export const uniq = applet(
       const text = fields.slice(from, options.has('w') ? from + Number(options.value('w')) : undefined);
       return options.has('i') ? text.toLowerCase() : text;
     };
-    const writer = output === undefined ? process.stdout : openForWriting(process.files, resolvePath(process.cwd, output), false);
+    let writer = process.stdout;
     let first: string | undefined;
     let count = 0;
     const finish = async (): Promise<void> => {
@@ -219,6 +222,7 @@ export const uniq = applet(
       process,
       input === undefined ? [] : [input],
       async ({ reader }) => {
+        if (output !== undefined && output !== '-') writer = openForWriting(process.files, resolvePath(process.cwd, output), false);
         for await (const line of linesOf(reader)) await add(line);
       },
       1,
