@@ -1,5 +1,6 @@
 /** The front door of shell: the shell as a program, sessions of it, and its generic programs. It knows nothing of Kubernetes. */
 export { applet } from './applet.ts';
+export { aptProgram, confirmChanges } from './programs/system/apt-options.ts';
 export { createConfirm } from './confirm.ts';
 export { readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms } from './programs/busybox.ts';

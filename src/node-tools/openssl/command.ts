@@ -14,17 +14,23 @@ export interface Options {
   readonly operands: readonly string[];
 }
 
-/** Reads `words`; `taking` are the options that take a value. Throws for an option that neither list knows. */
-export function readOptions(command: string, words: readonly string[], taking: readonly string[], switches: readonly string[]): Options {
+/** Reads `words`; `taking` are the options that take a value. Throws for an option that neither list knows, and for surplus operands. */
+export function readOptions(command: string, words: readonly string[], taking: readonly string[], switches: readonly string[], operandsMax = 0): Options {
   const given = new Map<string, string[]>();
   const operands: string[] = [];
   for (let at = 0; at < words.length; at++) {
     const name = words[at]!.replace(/^--?/, '');
     if (!words[at]!.startsWith('-')) operands.push(words[at]!);
-    else if (taking.includes(name)) given.set(name, [...(given.get(name) ?? []), words[++at] ?? '']);
-    else if (switches.includes(name)) given.set(name, []);
+    else if (taking.includes(name)) {
+      const value = words[++at];
+      if (value === undefined) throw new OpensslError(`${command}: Option -${name} needs a value\n${command}: Use -help for summary.`);
+      if (name === 'days' && !/^[-+]?\d+$/.test(value)) throw new OpensslError(`${command}: Can't parse "${value}" as a number`);
+      given.set(name, [...(given.get(name) ?? []), value]);
+    } else if (switches.includes(name)) given.set(name, []);
     else throw new OpensslError(`${command}: Unknown option or cipher: ${name}\n${command}: Use -help for summary.`);
   }
+  if (operands.length > operandsMax)
+    throw new OpensslError(`${command}: Extra option: "${operands[operandsMax]!}"\n${command}: Use -help for summary.`);
   return { has: (name) => given.has(name), value: (name) => given.get(name)?.at(-1), values: (name) => given.get(name) ?? [], operands };
 }
 
@@ -47,6 +53,11 @@ export async function writeOutput(
   text: string,
   isSecret = false,
 ): Promise<void> {
-  if (path === undefined) return stdout.write(text);
-  files.write(resolvePath(cwd, path), text, { mode: isSecret ? 0o600 : 0o644 });
+  if (path === undefined || path === '-' || path === '/dev/stdout') return stdout.write(text);
+  try {
+    files.write(resolvePath(cwd, path), text, { mode: isSecret ? 0o600 : 0o644 });
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    throw new OpensslError(`Can't open "${path}" for writing, ${error.message[0]!.toUpperCase()}${error.message.slice(1)}`);
+  }
 }

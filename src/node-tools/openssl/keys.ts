@@ -26,9 +26,10 @@ export async function readKey(process: Process, path: string | undefined): Promi
 
 /** genrsa [-out FILE] [BITS]. */
 export async function genrsa(process: Process, words: readonly string[]): Promise<number> {
-  const options = readOptions('genrsa', words, ['out', 'passout'], ['traditional', 'aes256', 'des3', 'f4']);
+  const options = readOptions('genrsa', words, ['out', 'passout'], ['traditional', 'aes256', 'des3', 'f4'], 1);
   if (options.has('aes256') || options.has('des3'))
     throw new OpensslError('genrsa: keys with a passphrase cannot be used by the programs of the lab; leave the cipher out');
+  if (options.operands[0] === '') throw new OpensslError('genrsa: Can\'t parse "" as a number');
   const key = newKey(process, options.operands[0] ?? '2048');
   await writeOutput(process, options.value('out'), process.crypto.keyToPem(key), true);
   return 0;

@@ -11,15 +11,17 @@ const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toSt
 
 /** rand -hex|-base64 BYTES. */
 async function rand(process: Process, words: readonly string[]): Promise<number> {
-  const options = readOptions('rand', words, ['out'], ['hex', 'base64']);
-  const bytes = process.random.bytes(Number(options.operands[0] ?? 32));
+  const options = readOptions('rand', words, ['out'], ['hex', 'base64'], 1);
+  const [count = '32'] = options.operands;
+  if (!/^\d+$/.test(count)) throw new OpensslError(`rand: Can't parse "${count}" as a number`);
+  const bytes = process.random.bytes(Number(count));
   await writeOutput(process, options.value('out'), options.has('hex') ? `${hex(bytes)}\n` : `${encodeBase64(bytes)}\n`);
   return 0;
 }
 
 /** dgst -sha256 [FILE]. */
 async function dgst(process: Process, words: readonly string[]): Promise<number> {
-  const options = readOptions('dgst', words, ['out'], ['sha256', 'r', 'hex']);
+  const options = readOptions('dgst', words, ['out'], ['sha256', 'r', 'hex'], Infinity);
   const [path] = options.operands;
   const text = path === undefined ? await readAll(process.stdin) : await readInput(process, path, 'file');
   await process.stdout.write(`SHA2-256(${path ?? 'stdin'})= ${hex(process.crypto.sha256(text))}\n`);

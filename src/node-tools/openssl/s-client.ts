@@ -6,7 +6,7 @@ import { OpensslError, readOptions } from './command.ts';
 /** The command. */
 export async function sClient(process: Process, words: readonly string[]): Promise<number> {
   const taking = ['connect', 'servername', 'CAfile', 'cert', 'key'];
-  const options = readOptions('s_client', words, taking, ['showcerts', 'quiet', 'tls1_2', 'tls1_3', 'brief']);
+  const options = readOptions('s_client', words, taking, ['showcerts', 'quiet', 'tls1_2', 'tls1_3', 'brief'], 1);
   const { network, files, crypto, stdout, stderr } = process;
   const target = options.value('connect') ?? options.operands[0] ?? 'localhost:4433';
   const [, host = '', port = ''] = /^(.*):(\d+)$/.exec(target) ?? [];

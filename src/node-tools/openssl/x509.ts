@@ -136,7 +136,7 @@ export async function x509(process: Process, words: readonly string[]): Promise<
 
 /** verify -CAfile FILE CERTIFICATE... */
 export async function verify(process: Process, words: readonly string[]): Promise<number> {
-  const options = readOptions('verify', words, ['CAfile', 'untrusted', 'purpose'], ['verbose']);
+  const options = readOptions('verify', words, ['CAfile', 'untrusted', 'purpose'], ['verbose'], Infinity);
   const { crypto, clock, stdout, stderr } = process;
   const trusted = options.has('CAfile') ? await readCertificates(process, options.value('CAfile')) : [];
   const between = options.has('untrusted') ? await readCertificates(process, options.value('untrusted')) : [];

@@ -1,13 +1,11 @@
 /** apt-get and apt: update, install with a version, upgrade. There is no Internet: what can be installed is what archive.ts knows. */
 import type { Process, Program } from '#host';
+import { aptProgram, confirmChanges, UsageError, type GivenOptions } from '#shell';
 import { availableVersions, KUBERNETES_REPOSITORY, repositoryOf, versionMatching } from './archive.ts';
 import { installedPackages, recordPackage, type InstalledPackage } from './database.ts';
 
-const FAILED = 100;
 /** Lab time that unpacking one package takes. */
 const INSTALL_MS = 1_500;
-
-class AptError extends Error {}
 
 /** A package and the version it is to have. */
 interface Wanted {
@@ -21,31 +19,22 @@ function wantedOf({ files }: Process, words: readonly string[]): Wanted[] {
     const [name = '', pattern] = word.split('=');
     const versions = availableVersions(files, name);
     const present = installed.find((found) => found.name === name);
-    if (!present || versions.length === 0) throw new AptError(`E: Unable to locate package ${name}`);
+    if (!present || versions.length === 0) throw new UsageError(`E: Unable to locate package ${name}`);
     const version = pattern === undefined ? versions[0] : versionMatching(versions, pattern);
-    if (version === undefined) throw new AptError(`E: Version '${pattern}' for '${name}' was not found`);
+    if (version === undefined) throw new UsageError(`E: Version '${pattern}' for '${name}' was not found`);
     return { present, version };
   });
 }
 
 const patchOf = (version: string): number => Number(/^\d+\.\d+\.(\d+)/.exec(version)?.[1] ?? 0);
 
-async function isConfirmed(process: Process): Promise<boolean> {
-  if (process.argv.some((word) => /^(-y|--yes|--assume-yes|-[a-z]*y[a-z]*)$/.test(word))) return true;
-  await process.stdout.write('Do you want to continue? [Y/n] ');
-  const chunk = await process.stdin.read();
-  if (chunk && /^(y|yes)?\s*$/i.test(new TextDecoder().decode(chunk))) return true;
-  await process.stdout.write('Abort.\n');
-  return false;
-}
-
-async function install(process: Process, words: readonly string[]): Promise<number> {
+async function install(process: Process, options: GivenOptions, words: readonly string[]): Promise<number> {
   const { files, stdout, clock } = process;
   await stdout.write('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
   const wanted = wantedOf(process, words);
   for (const { present, version } of wanted)
     if (present.version === version) await stdout.write(`${present.name} is already the newest version (${version}).\n`);
-  const changes = wanted.filter(({ present, version }) => present.version !== version);
+  const changes = options.has('no-upgrade') ? [] : wanted.filter(({ present, version }) => present.version !== version);
   const names = (title: string, list: readonly Wanted[]): string =>
     list.length === 0 ? '' : `${title}\n  ${list.map(({ present }) => present.name).join(' ')}\n`;
   const isDown = ({ present, version }: Wanted): boolean => patchOf(version) < patchOf(present.version);
@@ -58,15 +47,21 @@ async function install(process: Process, words: readonly string[]): Promise<numb
     `${names('The following held packages will be changed:', held)}${names('The following packages will be upgraded:', up)}${names('The following packages will be DOWNGRADED:', down)}${up.length} upgraded, 0 newly installed,${down.length > 0 ? ` ${down.length} downgraded,` : ''} 0 to remove and 0 not upgraded.\n`,
   );
   if (changes.length === 0) return 0;
-  const allows = (flag: string): boolean => process.argv.includes(flag) || process.argv.includes('--force-yes');
-  const isAssumed = process.argv.some((word) => /^(-y|--yes|--assume-yes)$/.test(word));
-  if (held.length > 0 && isAssumed && !allows('--allow-change-held-packages'))
-    throw new AptError('E: Held packages were changed and -y was used without --allow-change-held-packages.');
-  if (down.length > 0 && isAssumed && !allows('--allow-downgrades'))
-    throw new AptError('E: Packages were downgraded and -y was used without --allow-downgrades.');
-  if (!(await isConfirmed(process))) return 1;
+  const allows = (flag: string): boolean => options.has(flag) || options.has('force-yes');
+  const isAssumed = options.has('y');
+  if (held.length > 0 && isAssumed && !allows('allow-change-held-packages'))
+    throw new UsageError('E: Held packages were changed and -y was used without --allow-change-held-packages.');
+  if (down.length > 0 && isAssumed && !allows('allow-downgrades'))
+    throw new UsageError('E: Packages were downgraded and -y was used without --allow-downgrades.');
+  if (options.has('s')) {
+    for (const { present, version } of changes) await stdout.write(`Inst ${present.name} [${present.version}] (${version} [amd64])\n`);
+    for (const { present, version } of changes) await stdout.write(`Conf ${present.name} (${version} [amd64])\n`);
+    return 0;
+  }
+  if (!(await confirmChanges(process, options))) return 1;
   for (const { present, version } of changes)
     await stdout.write(`Get:1 ${repositoryOf(present.name).replace(/ +Packages$/, '')}  ${present.name} ${version}\n`);
+  if (options.has('d')) return stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const { present, version } of changes) {
     await clock.sleep(INSTALL_MS);
     await stdout.write(
@@ -82,10 +77,10 @@ async function install(process: Process, words: readonly string[]): Promise<numb
 const upgradable = ({ files }: Process): InstalledPackage[] =>
   installedPackages(files).filter(({ name, version, isHeld }) => !isHeld && availableVersions(files, name)[0] !== version);
 
-async function list(process: Process, words: readonly string[]): Promise<number> {
+async function list(process: Process, options: GivenOptions, words: readonly string[]): Promise<number> {
   const rows = installedPackages(process.files).flatMap(({ name, version }) => {
     if (words.length > 0 && !words.includes(name)) return [];
-    const versions = process.argv.some((word) => word === '-a' || word === '--all-versions')
+    const versions = options.has('a')
       ? availableVersions(process.files, name)
       : [version];
     return versions.map((found) => `${name}/unknown ${found} amd64${found === version ? ' [installed]' : ''}\n`);
@@ -94,8 +89,8 @@ async function list(process: Process, words: readonly string[]): Promise<number>
   return 0;
 }
 
-async function run(process: Process): Promise<number> {
-  const [verb, ...words] = process.argv.filter((word) => !word.startsWith('-'));
+async function run(process: Process, options: GivenOptions): Promise<number> {
+  const [verb, ...words] = options.last('h', 'v') ? [] : options.operands;
   switch (verb) {
     case 'update':
       await process.stdout.write(
@@ -103,37 +98,29 @@ async function run(process: Process): Promise<number> {
       );
       return 0;
     case 'install':
-      return install(process, words);
+      return install(process, options, words);
     case 'upgrade':
     case 'dist-upgrade':
     case 'full-upgrade':
-      return install(
-        process,
-        upgradable(process).map(({ name }) => name),
-      );
+      return install(process, options, [
+        ...words,
+        ...upgradable(process).flatMap(({ name }) => (words.some((word) => word.split('=')[0] === name) ? [] : [name])),
+      ]);
     case 'list':
-      return list(process, words);
+      return list(process, options, words);
     case 'remove':
     case 'purge':
     case 'autoremove':
-      throw new AptError(
+      throw new UsageError(
         `E: ${verb}: the programs of this machine are part of the lab and cannot be taken away; systemctl disable stops a service for good`,
       );
     case undefined:
       await process.stdout.write('apt 2.6.1 (amd64)\nUsage: apt-get [options] update|upgrade|install PACKAGE[=VERSION]...\n');
       return 0;
     default:
-      throw new AptError(`E: Invalid operation ${verb}`);
+      throw new UsageError(`E: Invalid operation ${verb}`);
   }
 }
 
 /** The program. */
-export const aptGet: Program = async (process) => {
-  try {
-    return await run(process);
-  } catch (error) {
-    if (!(error instanceof AptError)) throw error;
-    await process.stderr.write(`${error.message}\n`);
-    return FAILED;
-  }
-};
+export const aptGet: Program = aptProgram(run);

@@ -1,5 +1,6 @@
 /** apt-mark, apt-cache and dpkg: holds, versions there are, and what is installed. */
 import type { Program } from '#host';
+import { aptProgram, UsageError } from '#shell';
 import { compileGlob } from '#stdlib';
 import { availableVersions, repositoryOf } from './archive.ts';
 import { installedPackages, recordPackage, type InstalledPackage } from './database.ts';
@@ -7,32 +8,31 @@ import { installedPackages, recordPackage, type InstalledPackage } from './datab
 const FAILED = 100;
 
 /** apt-mark hold|unhold|showhold. */
-export const aptMark: Program = async ({ argv, files, stdout, stderr }) => {
-  const [verb = '', ...names] = argv.filter((word) => !word.startsWith('-'));
+export const aptMark: Program = aptProgram(async ({ files, stdout }, options) => {
+  if (options.last('h', 'v')) return stdout.write('apt 2.6.1 (amd64)\nUsage: apt-mark [options] hold|unhold|showhold PACKAGE...\n').then(() => 0);
+  const [verb = '', ...names] = options.operands;
   const installed = installedPackages(files);
   if (verb === 'showhold') {
     await stdout.write(installed.flatMap(({ name, isHeld }) => (isHeld ? [`${name}\n`] : [])).join(''));
     return 0;
   }
-  if (verb !== 'hold' && verb !== 'unhold') {
-    await stderr.write(`E: Invalid operation ${verb}\n`);
-    return FAILED;
-  }
+  if (verb !== 'hold' && verb !== 'unhold') throw new UsageError(`E: Invalid operation ${verb}`);
   const isHeld = verb === 'hold';
-  for (const name of names) {
+  const packages = names.map((name) => {
     const found = installed.find((candidate) => candidate.name === name);
-    if (!found) {
-      await stderr.write(`E: Unable to locate package ${name}\n`);
-      return FAILED;
-    }
+    if (!found) throw new UsageError(`E: Unable to locate package ${name}`);
+    return found;
+  });
+  for (const found of packages) {
+    const { name } = found;
     if (found.isHeld === isHeld) await stdout.write(`${name} was already ${isHeld ? '' : 'not '}${isHeld ? 'set on hold' : 'on hold'}.\n`);
     else {
-      await recordPackage(files, { ...found, isHeld });
+      if (!options.has('s')) await recordPackage(files, { ...found, isHeld });
       await stdout.write(isHeld ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
     }
   }
   return 0;
-};
+});
 
 /** apt-cache madison|policy. */
 export const aptCache: Program = async ({ argv, files, stdout, stderr }) => {

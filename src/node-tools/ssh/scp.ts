@@ -26,12 +26,15 @@ function reading(bytes: Uint8Array): ByteReader {
   };
 }
 
+/** Another machine, as the words that lead ssh there. */
+type Remote = readonly string[];
+
 /** Runs a line on another machine; gives what it printed. Throws with its exit code where it failed. */
-async function remote(process: Process, host: string, line: string, stdin = noInput): Promise<Uint8Array> {
+async function remote(process: Process, host: Remote, line: string, stdin = noInput): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   const child = process.spawn(ssh, {
     name: 'ssh',
-    argv: ['-T', host, line],
+    argv: ['-T', ...host, line],
     env: process.env,
     cwd: process.cwd,
     stdin,
@@ -61,7 +64,7 @@ function filesBelow(files: Files, path: string, below = ''): string[] {
   return files.list(path).flatMap((name) => filesBelow(files, `${path}/${name}`, `${below}/${name}`));
 }
 
-async function upload(process: Process, source: string, host: string, target: string, isRecursive: boolean): Promise<void> {
+async function upload(process: Process, source: string, host: Remote, target: string, isRecursive: boolean): Promise<void> {
   const { files, cwd } = process;
   const path = resolvePath(cwd, source);
   const stat = files.stat(path);
@@ -75,7 +78,7 @@ async function upload(process: Process, source: string, host: string, target: st
   }
 }
 
-async function download(process: Process, host: string, source: string, target: string, isRecursive: boolean): Promise<void> {
+async function download(process: Process, host: Remote, source: string, target: string, isRecursive: boolean): Promise<void> {
   const { files, cwd } = process;
   const quoted = quoteForShell(source);
   const text = new TextDecoder().decode(await remote(process, host, `if [ -d ${quoted} ]; then find ${quoted} -type f; else echo; fi`));
@@ -91,16 +94,27 @@ async function download(process: Process, host: string, source: string, target: 
   }
 }
 
+/** Whether a path on this machine or on another one is a directory. */
+async function isDirectory(process: Process, host: Remote | undefined, path: string): Promise<boolean> {
+  if (!host) return process.files.stat(resolvePath(process.cwd, path))?.kind === 'directory';
+  return (await remote(process, host, `if [ -d ${quoteForShell(path)} ]; then echo; fi`)).length > 0;
+}
+
 async function run(process: Process): Promise<number> {
   const options = readOptions(process.argv, { flags: '346ABCOpqRrsTv', values: 'Pioc' });
   const [target, ...sources] = [...options.operands].reverse();
   if (target === undefined || sources.length === 0) throw new UsageError(USAGE);
+  if (options.operands.includes('')) throw new UsageError('scp: a file name may not be empty');
   const to = placeOf(target);
+  const passedOn = [...options.values('o').flatMap((setting) => ['-o', setting]), ...options.values('P').flatMap((port) => ['-p', port])];
+  const reach = (host: string): Remote => [...passedOn, '--', host];
+  if (sources.length > 1 && !(await isDirectory(process, to.host === undefined ? undefined : reach(to.host), to.path)))
+    throw new UsageError(`scp: ${to.path}: Not a directory`);
   for (const source of sources.reverse()) {
     const from = placeOf(source);
     if (from.host !== undefined && to.host !== undefined) throw new UsageError('scp: one side of a copy has to be this machine');
-    if (from.host !== undefined) await download(process, from.host, from.path, to.path, options.has('r'));
-    else if (to.host !== undefined) await upload(process, from.path, to.host, to.path, options.has('r'));
+    if (from.host !== undefined) await download(process, reach(from.host), from.path, to.path, options.has('r'));
+    else if (to.host !== undefined) await upload(process, from.path, reach(to.host), to.path, options.has('r'));
     else throw new UsageError('scp: neither side names another machine; cp copies here');
   }
   return 0;

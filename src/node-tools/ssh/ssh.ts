@@ -1,6 +1,6 @@
 /** ssh: a shell or one command on another machine. Understands -t -T -n -q -v -l -p -i -o; logs in as root unless told otherwise. */
 import { createRpcClient, localAddressOf, NetworkError, RpcError, type Process, type Program, type RpcClient, type RpcStream } from '#host';
-import { readOptions, UsageError, type GivenOptions } from '#shell';
+import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import {
   ALIVE,
   OPEN,
@@ -103,6 +103,26 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   }
 }
 
+const SPEC: OptionSpec = { flags: 'nqtTvAaCfgNxXY46', values: 'lpioFJL', stopAtOperand: true };
+
+/** Options stand before the destination, and between it and the command. */
+function readSshOptions(argv: readonly string[]): GivenOptions {
+  const { operands } = readOptions(argv, SPEC);
+  const before = argv.slice(0, argv.length - operands.length);
+  if (!operands[1]?.startsWith('-') || before.at(-1) === '--') return readOptions(argv, SPEC);
+  const after = operands.slice(1);
+  const command = readOptions(after, SPEC).operands;
+  const between = after.slice(0, after.length - command.length).filter((word) => word !== '--');
+  return readOptions([...before, ...between, '--', operands[0]!, ...command], SPEC);
+}
+
+/** The value of a setting such as `-o User=root`; the first one counts. */
+const settingOf = (options: GivenOptions, name: string): string | undefined =>
+  options
+    .values('o')
+    .map((setting) => /^(\w+)[\s=]+(.*)$/.exec(setting) ?? [])
+    .find(([, key]) => key?.toLowerCase() === name)?.[2];
+
 async function run(process: Process, options: GivenOptions): Promise<number> {
   const [target, ...words] = options.operands;
   if (target === undefined)
@@ -110,10 +130,12 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
       'usage: ssh [-nqtTv] [-i identity_file] [-l login_name] [-o option] [-p port] destination [command [argument ...]]',
       FAILED,
     );
-  const [, named, host = ''] = /^(?:ssh:\/\/)?(?:([^@]*)@)?(.*)$/.exec(target) ?? [];
-  const user = named ?? options.value('l') ?? 'root';
+  const [, named, alias = ''] = /^(?:ssh:\/\/)?(?:([^@]*)@)?(.*)$/.exec(target) ?? [];
+  const host = settingOf(options, 'hostname') ?? alias;
+  const user = named ?? options.value('l') ?? settingOf(options, 'user') ?? 'root';
+  if (options.has('N') && words.length > 0) throw new SshError("ssh: -N runs no command, and the lab's ssh forwards no ports");
   const home = process.env['HOME'] ?? '/root';
-  const client = await connect(process, host, Number(options.value('p') ?? SSH_PORT), user, home);
+  const client = await connect(process, host, Number(options.value('p') ?? settingOf(options, 'port') ?? SSH_PORT), user, home);
   try {
     const command = words.length > 0 ? words.join(' ') : undefined;
     const wantsTerminal = process.terminal !== undefined && !options.has('T') && (command === undefined || options.has('t'));
@@ -132,7 +154,7 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
 /** The program. Exit code: that of the command, 255 where ssh itself failed. */
 export const ssh: Program = async (process) => {
   try {
-    return await run(process, readOptions(process.argv, { flags: 'nqtTvAaCfgNxXY46', values: 'lpioFJL', stopAtOperand: true }));
+    return await run(process, readSshOptions(process.argv));
   } catch (error) {
     if (!(error instanceof SshError) && !(error instanceof UsageError)) throw error;
     await process.stderr.write(`${error.message}\n`);

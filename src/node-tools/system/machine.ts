@@ -1,5 +1,6 @@
 /** hostnamectl, timedatectl, whereis, lsmod, modprobe, swapon and swapoff: the machine as systemd and the kernel's tools tell it. */
 import type { Process, Program } from '#host';
+import { applet, type OptionSpec } from '#shell';
 
 const MODULES = '/proc/modules';
 /** Modules that Kubernetes' manuals load, with their sizes; a node has the first ones from the start. */
@@ -43,9 +44,15 @@ export const lsmod: Program = async ({ files, stdout }) => {
   return 0;
 };
 
-/** modprobe [-a] NAME..., -r NAME. */
-export const modprobe: Program = async ({ argv, files, stderr }) => {
-  const names = argv.filter((word) => !word.startsWith('-')).map((name) => name.replaceAll('-', '_'));
+const MODPROBE_OPTIONS: OptionSpec = {
+  flags: 'abfinqrsv',
+  long: { all: 'a', 'dry-run': 'n', force: 'f', 'ignore-install': 'i', quiet: 'q', remove: 'r', show: 'n', syslog: 's', 'use-blacklist': 'b', verbose: 'v' },
+  longFlags: ['first-time'],
+};
+
+/** modprobe [-an] NAME..., -r NAME. */
+export const modprobe: Program = applet(MODPROBE_OPTIONS, async ({ files, stderr }, options) => {
+  const names = options.operands.map((name) => name.replaceAll('-', '_'));
   const present = files.stat(MODULES) ? files.readText(MODULES) : '';
   let text = present;
   for (const name of names) {
@@ -54,11 +61,11 @@ export const modprobe: Program = async ({ argv, files, stderr }) => {
       return 1;
     }
     const without = text.replace(/^(\S+) .*\n/gm, (line, module) => (module === name ? '' : line));
-    text = argv.includes('-r') ? without : without === text ? moduleLine(name) + text : text;
+    text = options.has('r') ? without : without === text ? moduleLine(name) + text : text;
   }
-  if (text !== present) files.write(MODULES, text);
+  if (text !== present && !options.has('n')) files.write(MODULES, text);
   return 0;
-};
+});
 
 const PROGRAM_DIRECTORIES: readonly string[] = ['/usr/bin', '/usr/sbin', '/usr/local/bin', '/usr/local/sbin'];
 

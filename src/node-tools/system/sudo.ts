@@ -1,57 +1,116 @@
-/** sudo: a command as root. Nobody is asked for a password, as cloud images have it for their first user. */
-import { ROOT_CREDENTIALS, type Program } from '#host';
-import { baseName, type Programs } from '#shell';
+/** sudo: a command as root or as another user. Nobody is asked for a password, as cloud images have it for their first user. */
+import { ROOT_CREDENTIALS, type Credentials, type Process, type Program } from '#host';
+import { baseName, readOptions, resolvePath, UsageError, type GivenOptions, type OptionSpec, type Programs } from '#shell';
 
 const USAGE = 'usage: sudo -h | -V\nusage: sudo [-EHin] [-u user] [VAR=value] [-s] [<command>]\n';
+
+const SPEC: OptionSpec = {
+  flags: 'ABEHKNPSVbhiklnsv',
+  values: 'ugpD',
+  long: {
+    background: 'b',
+    chdir: 'D',
+    group: 'g',
+    help: 'h',
+    list: 'l',
+    login: 'i',
+    'non-interactive': 'n',
+    'preserve-groups': 'P',
+    prompt: 'p',
+    'reset-timestamp': 'k',
+    'set-home': 'H',
+    shell: 's',
+    stdin: 'S',
+    user: 'u',
+    validate: 'v',
+    version: 'V',
+  },
+  longOptionalValues: ['preserve-env'],
+  stopAtOperand: true,
+};
+
+/** Accounts that every machine has, whatever its files say. */
+const BUILT_IN = { '/etc/passwd': 'root:x:0:0::/root\nnobody:x:65534:65534::/nonexistent', '/etc/group': 'root:x:0\nnogroup:x:65534' };
+
+/** The fields of the account with this name or `#number`. */
+function findAccount({ files }: Process, path: keyof typeof BUILT_IN, name: string): string[] | undefined {
+  return `${files.stat(path) ? files.readText(path) : ''}\n${BUILT_IN[path]}`
+    .split('\n')
+    .map((line) => line.split(':'))
+    .find((fields) => fields.length > 2 && (fields[0] === name || `#${fields[2]!}` === name));
+}
+
+/** Whom the command runs as. Throws UsageError. */
+function readTarget(process: Process, options: GivenOptions): { user: string; home: string; credentials: Credentials } {
+  const [user, group] = [options.value('u') ?? 'root', options.value('g')];
+  const account = findAccount(process, '/etc/passwd', user);
+  // A machine without /etc/passwd has one more user, whom the environment names.
+  if (!account && user === process.env['USER']) return { user, home: process.env['HOME'] ?? '/', credentials: process.credentials };
+  if (!account) throw new UsageError(`unknown user ${user}`);
+  const groupId = group === undefined ? account[3] : findAccount(process, '/etc/group', group)?.[2];
+  if (groupId === undefined) throw new UsageError(`unknown group ${group!}`);
+  const [uid, gid] = [Number(account[2]), Number(groupId)];
+  return { user: account[0]!, home: account[5] ?? '/', credentials: uid === 0 ? { ...ROOT_CREDENTIALS, gid } : { uid, gid, groups: [gid] } };
+}
+
+/** The directory of -D, or the home directory for a login shell. Throws UsageError. */
+function readDirectory({ files, cwd }: Process, options: GivenOptions, home: string): string {
+  const given = options.value('D');
+  if (given === undefined) return options.has('i') && files.stat(home)?.kind === 'directory' ? home : cwd;
+  const path = resolvePath(cwd, given);
+  if (files.stat(path)?.kind !== 'directory') throw new UsageError(`unable to change directory to ${given}: No such file or directory`);
+  return path;
+}
+
+async function run(process: Process, programs: Programs): Promise<number> {
+  const variables: Record<string, string> = {};
+  const options = readOptions(process.argv, SPEC);
+  const words = [...options.operands];
+  for (let found; (found = /^([A-Za-z_]\w*)=([^]*)$/.exec(words[0] ?? '')); words.shift()) variables[found[1]!] = found[2]!;
+  // Options may also follow the variables.
+  if (words.length < options.operands.length && words[0]?.startsWith('-')) {
+    const before = process.argv.slice(0, -options.operands.length);
+    return run({ ...process, argv: [...before, ...words], env: { ...process.env, ...variables } }, programs);
+  }
+  const { user, home, credentials } = readTarget(process, options);
+  const [command = options.last('i', 's') && 'bash', ...argv] = words;
+  if (command === undefined || options.last('h', 'V', 'K', 'v')) {
+    await process.stderr.write(USAGE);
+    return 1;
+  }
+  const name = baseName(command);
+  const program = programs.get(name);
+  const isScript = program === undefined && command.includes('/') && process.files.stat(resolvePath(process.cwd, command)) !== undefined;
+  const found = program ?? (isScript ? programs.get('sh') : undefined);
+  if (!found) throw new UsageError(`${command}: command not found`);
+  // -l only shows that the command is allowed.
+  if (options.has('l')) return process.stdout.write(`${words.join(' ')}\n`).then(() => 0);
+  const { stdin, stdout, stderr, terminal } = process;
+  const child = process.spawn(found, {
+    name: isScript ? 'sh' : name,
+    argv: isScript ? [command, ...argv] : argv,
+    env: { ...process.env, HOME: home, USER: user, LOGNAME: user, SUDO_USER: process.env['USER'] ?? '', ...variables },
+    cwd: readDirectory(process, options, home),
+    stdin,
+    stdout,
+    stderr,
+    credentials,
+    privileged: process.kernel !== undefined && credentials.uid === 0,
+    ...(terminal ? { terminal } : {}),
+  });
+  for (const signal of ['INT', 'TERM', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));
+  return (await child.exit).code;
+}
 
 /** The program over what its shell finds by name. */
 export const sudo =
   (programs: Programs): Program =>
   async (process) => {
-    const words = [...process.argv];
-    const env: Record<string, string> = {
-      ...process.env,
-      HOME: '/root',
-      USER: 'root',
-      LOGNAME: 'root',
-      SUDO_USER: process.env['USER'] ?? '',
-    };
-    let wantsShell = false;
-    for (let word = words[0]; word !== undefined; word = words[0]) {
-      const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/.exec(word) ?? [];
-      if (name !== undefined) env[name] = value;
-      else if (!word.startsWith('-')) break;
-      words.shift();
-      if (word === '--') break;
-      if (word === '-u' || word === '-g') words.shift();
-      if (word === '-i' || word === '-s') wantsShell = true;
-    }
-    const [command = wantsShell ? 'bash' : undefined, ...argv] = words;
-    if (command === undefined) {
-      await process.stderr.write(USAGE);
+    try {
+      return await run(process, programs);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      await process.stderr.write(`sudo: ${error.message}\n`);
       return 1;
     }
-    const name = baseName(command);
-    const program = programs.get(name);
-    const isScript = program === undefined && command.includes('/') && process.files.stat(command) !== undefined;
-    const found = program ?? (isScript ? programs.get('sh') : undefined);
-    if (!found) {
-      await process.stderr.write(`sudo: ${command}: command not found\n`);
-      return 1;
-    }
-    const { stdin, stdout, stderr, cwd, terminal } = process;
-    const child = process.spawn(found, {
-      name: isScript ? 'sh' : name,
-      argv: isScript ? [command, ...argv] : argv,
-      env,
-      cwd,
-      stdin,
-      stdout,
-      stderr,
-      credentials: ROOT_CREDENTIALS,
-      privileged: process.kernel !== undefined,
-      ...(terminal ? { terminal } : {}),
-    });
-    for (const signal of ['INT', 'TERM', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));
-    return (await child.exit).code;
   };

@@ -5,10 +5,10 @@ import type { Program } from '#host';
 export const service =
   (systemctl: Program): Program =>
   async (process) => {
-    const [name, command] = process.argv;
-    if (name === undefined || command === undefined) {
+    const [name, command, extra] = process.argv;
+    if (name === undefined || command === undefined || extra !== undefined) {
       await process.stderr.write('Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]\n');
       return 1;
     }
-    return systemctl({ ...process, name: 'systemctl', argv: [command.replace('--full-', ''), name] });
+    return systemctl({ ...process, name: 'systemctl', argv: ['--', command.replace('--full-', ''), name] });
   };

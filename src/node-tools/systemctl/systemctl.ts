@@ -1,26 +1,20 @@
 /** systemctl: status, start, stop, restart, cat, edit, show and the other verbs for the units this machine runs. */
 import type { Process, Program } from '#host';
-import { genericPrograms, shell } from '#shell';
+import { genericPrograms, shell, UsageError, type GivenOptions } from '#shell';
 import type { NodeServices, UnitStatus } from '../service-manager.ts';
+import { readSystemctlOptions } from './options.ts';
 import { listText, propertiesOf, statusText, unitFilesText } from './unit-text.ts';
 
 /** Exit codes of systemctl: not active, no such unit. */
 const NOT_ACTIVE = 3;
 const NO_SUCH_UNIT = 4;
 const NOT_LOADED = 5;
+const NOT_APPLICABLE = 3;
 const LINES = 10;
+/** Real units without ExecReload=. The lab reloads the others by restarting them. */
+const NOT_RELOADABLE: readonly string[] = ['kubelet', 'containerd'];
 
-type Verb = (process: Process, services: NodeServices, unit: UnitStatus) => Promise<number>;
-
-/** The value of `-n 20`, `-n20`, `--lines=20`, `-p ExecStart`, `--property=…`. */
-function optionOf(argv: readonly string[], letter: string, name: string): string | undefined {
-  for (const [at, word] of argv.entries()) {
-    if (word === `-${letter}` || word === `--${name}`) return argv[at + 1];
-    if (word.startsWith(`--${name}=`)) return word.slice(name.length + 3);
-    if (word.startsWith(`-${letter}`) && !word.startsWith('--')) return word.slice(2);
-  }
-  return undefined;
-}
+type Verb = (process: Process, services: NodeServices, unit: UnitStatus, options: GivenOptions) => Promise<number>;
 
 /** Opens an editor on a file, made with `template` where there is none; tells whether it ended well. */
 async function edited(
@@ -47,8 +41,8 @@ async function edited(
 }
 
 const verbs: Readonly<Record<string, Verb>> = Object.freeze({
-  async status(process, { journal }, unit) {
-    const count = Number(optionOf(process.argv, 'n', 'lines') ?? LINES);
+  async status(process, { journal }, unit, options) {
+    const count = Number(options.value('n') ?? LINES);
     const lines = count > 0 ? journal.entries(unit.name).slice(-count) : [];
     await process.stdout.write(statusText(unit, process.clock.wallMs(), process.hostname, lines));
     return unit.state === 'active' ? 0 : NOT_ACTIVE;
@@ -65,6 +59,18 @@ const verbs: Readonly<Record<string, Verb>> = Object.freeze({
     await services.restart(unit.name);
     return 0;
   },
+  async 'try-restart'(_, { services }, unit) {
+    if (unit.state === 'active' || unit.state === 'activating') await services.restart(unit.name);
+    return 0;
+  },
+  async reload({ stderr }, { services }, { name }) {
+    if (NOT_RELOADABLE.includes(name)) {
+      await stderr.write(`Failed to reload ${name}.service: Job type reload is not applicable for unit ${name}.service.\n`);
+      return NOT_APPLICABLE;
+    }
+    await services.restart(name);
+    return 0;
+  },
   async cat({ files, stdout }, { services }, unit) {
     await stdout.write(
       services
@@ -74,15 +80,15 @@ const verbs: Readonly<Record<string, Verb>> = Object.freeze({
     );
     return 0;
   },
-  async show(process, _, unit) {
-    const wanted = optionOf(process.argv, 'p', 'property')?.split(',');
-    const isBare = process.argv.includes('--value');
-    const rows = [...propertiesOf(unit)].filter(([name]) => !wanted || wanted.includes(name));
+  async show(process, _, unit, options) {
+    const wanted = [...options.values('p'), ...options.values('P')].flatMap((list) => list.split(','));
+    const isBare = options.has('value') || options.has('P');
+    const rows = [...propertiesOf(unit)].filter(([name]) => wanted.length === 0 || wanted.includes(name));
     await process.stdout.write(rows.map(([name, value]) => (isBare ? `${value}\n` : `${name}=${value}\n`)).join(''));
     return 0;
   },
-  async edit(process, { services }, unit) {
-    const isFull = process.argv.includes('--full');
+  async edit(process, { services }, unit, options) {
+    const isFull = options.has('l');
     const local = `/etc/systemd/system/${unit.name}.service`;
     const path = isFull ? local : `${local}.d/override.conf`;
     const template = isFull ? process.files.readText(unit.fragmentPath) : '[Service]\n';
@@ -103,38 +109,44 @@ const verbs: Readonly<Record<string, Verb>> = Object.freeze({
     await process.stdout.write(`${unit.isEnabled ? 'enabled' : 'disabled'}\n`);
     return unit.isEnabled ? 0 : 1;
   },
-  async enable(process, { services }, unit) {
+  async enable(process, { services }, unit, options) {
     if (!unit.isEnabled)
       await process.stderr.write(
         `Created symlink /etc/systemd/system/multi-user.target.wants/${unit.name}.service → /usr/lib/systemd/system/${unit.name}.service.\n`,
       );
     await services.setEnabled(unit.name, true);
-    if (process.argv.includes('--now') && unit.state !== 'active') services.start(unit.name);
+    if (options.has('now') && unit.state !== 'active') services.start(unit.name);
     return 0;
   },
-  async disable(process, { services }, unit) {
+  async disable(process, { services }, unit, options) {
     if (unit.isEnabled) await process.stderr.write(`Removed "/etc/systemd/system/multi-user.target.wants/${unit.name}.service".\n`);
     await services.setEnabled(unit.name, false);
-    if (process.argv.includes('--now')) await services.stop(unit.name);
+    if (options.has('now')) await services.stop(unit.name);
     return 0;
   },
 } satisfies Record<string, Verb>);
 
 /** Other names of verbs. */
-const ALIASES: Readonly<Record<string, string>> = { 'reload-or-restart': 'restart', 'try-restart': 'restart', reload: 'restart' };
+const ALIASES: Readonly<Record<string, string>> = { 'reload-or-restart': 'restart' };
 /** Verbs that only look: they say so where systemd has older files than the disk. */
 const QUIET: readonly string[] = ['status', 'cat', 'show', 'is-active', 'is-enabled', 'is-failed', 'edit'];
 
+const GENERAL: readonly string[] = ['list-units', 'list-unit-files', 'daemon-reload'];
+
 /** Verbs that need no unit; undefined for the others. */
-async function general(process: Process, { services }: NodeServices, verb: string, names: readonly string[]): Promise<number | undefined> {
+async function general(process: Process, { services }: NodeServices, options: GivenOptions): Promise<number | undefined> {
+  const [verb = 'list-units', ...names] = options.operands;
+  if (options.has('h')) return process.stdout.write(`systemctl [OPTIONS...] COMMAND ...\n\nCommands: ${[...GENERAL, ...Object.keys(verbs)].join(', ')}\n`).then(() => 0);
+  if (options.has('version')) return process.stdout.write('systemd 252\n').then(() => 0);
   if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
-    services.reload();
+    if (names.length > 0) return process.stderr.write('Too many arguments.\n').then(() => 1);
+    if (!options.has('dry-run')) services.reload();
     return 0;
   }
   const units = services.units();
   if (verb === 'list-units' || (verb === 'status' && names.length === 0)) {
-    const wanted = optionOf(process.argv, 's', 'state');
-    const isFailed = process.argv.includes('--failed') || wanted === 'failed';
+    const wanted = options.value('state');
+    const isFailed = options.has('failed') || wanted === 'failed';
     await process.stdout.write(listText(isFailed ? units.filter(({ state }) => state === 'failed' || state === 'activating') : units));
     return 0;
   }
@@ -146,12 +158,6 @@ async function general(process: Process, { services }: NodeServices, verb: strin
   return 0;
 }
 
-/** The words of a command line without options and their values. */
-function operands(argv: readonly string[]): string[] {
-  const takesValue = ['-n', '-p', '-s', '-t', '--lines', '--property', '--state', '--type'];
-  return argv.filter((word, at) => !word.startsWith('-') && !takesValue.includes(argv[at - 1] ?? ''));
-}
-
 async function noSuchUnit({ stdout, stderr }: Process, verb: string, name: string): Promise<number> {
   const full = name.includes('.') ? name : `${name}.service`;
   if (verb === 'is-active' || verb === 'is-failed') await stdout.write('inactive\n');
@@ -161,12 +167,9 @@ async function noSuchUnit({ stdout, stderr }: Process, verb: string, name: strin
   return verb === 'status' || verb === 'is-active' ? NO_SUCH_UNIT : verb === 'cat' ? 1 : NOT_LOADED;
 }
 
-/** The program. */
-export const systemctl =
-  (node: NodeServices): Program =>
-  async (process) => {
-    const [given = 'list-units', ...names] = operands(process.argv);
-    const done = await general(process, node, given, names);
+async function run(process: Process, node: NodeServices, options: GivenOptions): Promise<number> {
+    const [given = '', ...names] = options.operands;
+    const done = await general(process, node, options);
     if (done !== undefined) return done;
     const word = ALIASES[given] ?? given;
     const verb = Object.hasOwn(verbs, word) ? verbs[word] : undefined;
@@ -176,6 +179,10 @@ export const systemctl =
     }
     if (names.length === 0) {
       await process.stderr.write('Too few arguments.\n');
+      return 1;
+    }
+    if (names.includes('')) {
+      await process.stderr.write('Failed to mangle name: Invalid argument\n');
       return 1;
     }
     let status = 0;
@@ -189,7 +196,20 @@ export const systemctl =
         await process.stderr.write(
           `Warning: The unit file, source configuration file or drop-ins of ${unit.name}.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n`,
         );
-      status = (await verb(process, node, unit)) || status;
+      if (!options.has('dry-run') || QUIET.includes(word)) status = (await verb(process, node, unit, options)) || status;
     }
     return status;
+}
+
+/** The program. */
+export const systemctl =
+  (node: NodeServices): Program =>
+  async (process) => {
+    try {
+      return await run(process, node, readSystemctlOptions(process.argv));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      await process.stderr.write(`systemctl: ${error.message}\n`);
+      return 1;
+    }
   };

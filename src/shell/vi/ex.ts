@@ -67,6 +67,7 @@ function splitAtDelimiter(command: string, delimiter: string): string[] {
 
 function substitute(buffer: Buffer, from: number, to: number, command: string, regexps: Regexps): ExResult {
   const [, source = '', target = '', flags = ''] = splitAtDelimiter(command, command[1]!);
+  if (/[^giIe\s]/.test(flags)) return { message: `E488: Trailing characters: ${flags}` };
   const pattern = regexps.compile(source, { dialect: 'vim', ignoreCase: flags.includes('i') });
   const replacement = ({ groups }: Match): string =>
     target.replace(/&|\\(.)/g, (_, quoted: string = '0') => (/\d/.test(quoted) ? (groups[Number(quoted)] ?? '') : quoted));

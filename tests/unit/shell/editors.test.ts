@@ -123,3 +123,28 @@ describe('less', () => {
     expect((await bench.run('seq 3 | less')).stdout).toBe('1\n2\n3\n');
   });
 });
+
+describe('an editor that would overwrite something', () => {
+  it.each([
+    ['vi -R a\r', 'dd:wq\r', 'E45'],
+    ['vi a\r', 'dd:wq b\r', 'E13'],
+    ['vi a\r', ':1,2w\r', 'E140'],
+    ['vi a\r', ':w >> b\r', 'E474'],
+    ['vi a\r', ':d junk\r', 'E488'],
+    ['vi a\r', ':%s/o/0/gn\r', 'E488'],
+    ['nano -v a\r', '\x0b\x0f', 'view mode'],
+  ])('refuses in %j %j', async (line, keys, message) => {
+    for (const name of ['a', 'b']) bench.machine.files.write(`/home/student/${name}`, START);
+    await type(line);
+    await type(keys);
+    expect(screen).toContain(message);
+    expect([file('a'), file('b')]).toEqual([START, START]);
+  });
+
+  it('runs the commands of -c, and writes only the lines of a range', async () => {
+    bench.machine.files.write('/home/student/a', START);
+    await type('vi -c "2,3w b" -c q a\r');
+    await settle();
+    expect(file('b')).toBe('four five\nsix\n');
+  });
+});

@@ -5,6 +5,7 @@
 import type { ByteWriter, Program } from '#host';
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { executableText } from '../../program.ts';
+import { aptProgram, confirmChanges } from './apt-options.ts';
 
 /** Packages and the programs in them; several names of one package are joined by commas. */
 const PACKAGES = `
@@ -86,17 +87,6 @@ async function update(process: Tool): Promise<number> {
   return 0;
 }
 
-/** Asks before something changes; whoever cannot answer has said no. */
-async function isAgreed(process: Tool, options: GivenOptions): Promise<boolean> {
-  if (options.has('y')) return true;
-  await process.stdout.write('Do you want to continue? [Y/n] ');
-  const said = await process.stdin.read();
-  const answer = said && new TextDecoder().decode(said).trim();
-  if (answer !== undefined && /^(y|yes|)$/i.test(answer)) return true;
-  await process.stdout.write('Abort.\n');
-  return false;
-}
-
 async function aptInstall(process: Tool, options: GivenOptions, names: readonly string[]): Promise<number> {
   const head = 'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n';
   await process.stdout.write(head);
@@ -117,7 +107,7 @@ async function aptInstall(process: Tool, options: GivenOptions, names: readonly 
     await process.stdout.write(`The following NEW packages will be installed:\n  ${fresh.map(({ name }) => name).join(' ')}\n`);
   await process.stdout.write(`0 upgraded, ${fresh.length} newly installed, 0 to remove and 0 not upgraded.\n`);
   if (options.has('s')) return process.stdout.write(['Inst', 'Conf'].flatMap((step) => fresh.map(({ name }) => `${step} ${name}\n`)).join('')).then(() => 0);
-  if (fresh.length && !(await isAgreed(process, options))) return 1;
+  if (fresh.length && !(await confirmChanges(process, options))) return 1;
   if (options.has('d')) return process.stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const { name, programs } of fresh) {
     install(process, programs!);
@@ -135,7 +125,7 @@ async function aptRemove(process: Tool, options: GivenOptions, names: readonly s
   if (installed.length) await process.stdout.write(`The following packages will be REMOVED:\n  ${installed.join(' ')}\n`);
   await process.stdout.write(`0 upgraded, 0 newly installed, ${installed.length} to remove and 0 not upgraded.\n`);
   if (options.has('s')) return process.stdout.write(installed.map((name) => `Remv ${name}\n`).join('')).then(() => 0);
-  if (installed.length && !(await isAgreed(process, options))) return 1;
+  if (installed.length && !(await confirmChanges(process, options))) return 1;
   if (options.has('d')) return process.stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const name of installed) {
     for (const program of programsOf(name) ?? [])
@@ -150,27 +140,8 @@ async function aptRemove(process: Tool, options: GivenOptions, names: readonly s
 const silent: ByteWriter = { write: () => Promise.resolve(), close: () => undefined };
 
 /** apt-get and apt: update, install, remove, and what changes nothing here (upgrade, clean, autoremove). */
-export const apt = applet(
-  {
-    flags: 'yqfmVdsu',
-    longOptionalValues: ['quiet'],
-    values: 'ot',
-    long: {
-      yes: 'y',
-      'assume-yes': 'y',
-      quiet: 'q',
-      simulate: 's',
-      'dry-run': 's',
-      'just-print': 's',
-      'no-act': 's',
-      'download-only': 'd',
-      'no-install-recommends': 'n',
-      'no-install-suggests': 'n',
-      'allow-unauthenticated': 'n',
-    },
-  },
-  async (tool, options) => {
-    const [verb, ...names] = options.operands;
+export const apt = aptProgram(async (tool, options) => {
+    const [verb, ...names] = options.last('h', 'v') ? [] : options.operands;
     const process = options.values('q').length > 1 ? { ...tool, stdout: silent } : tool;
     if (process.name === 'apt' && !process.terminal)
       await process.stderr.write('\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n');
@@ -197,9 +168,7 @@ export const apt = applet(
       verb === undefined ? 'apt 2.6.1 (amd64)\nUsage: apt-get [options] command\n' : `E: Invalid operation ${verb}\n`,
     );
     return verb === undefined ? 0 : 100;
-  },
-  100,
-);
+});
 
 /** apk: add, update, del, info. */
 export const apk = applet(

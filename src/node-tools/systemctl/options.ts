@@ -1,0 +1,40 @@
+/** The command line of systemctl. */
+import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
+
+/** Options that would lead to another machine, another manager or another place for the change. */
+const ELSEWHERE = { host: 'H', machine: 'M', user: 'user', global: 'global', root: 'root', image: 'image', marked: 'marked' } as const;
+
+const SPEC: OptionSpec = {
+  flags: 'aflqrihT',
+  values: 'nopPstHM',
+  long: {
+    ...ELSEWHERE,
+    all: 'a',
+    force: 'f',
+    full: 'l',
+    help: 'h',
+    lines: 'n',
+    output: 'o',
+    property: 'p',
+    quiet: 'q',
+    recursive: 'r',
+    'show-transaction': 'T',
+    signal: 's',
+    type: 't',
+  },
+  longFlags: `after before dry-run fail failed no-ask-password no-block no-legend no-pager no-reload no-wall now plain reverse runtime
+    show-types system value version wait with-dependencies`.split(/\s+/),
+  longValues: ['root', 'image', 'state', 'job-mode', 'kill-whom', 'legend', 'timestamp'],
+  abbreviations: true,
+};
+
+/** Reads the options. Throws UsageError, also for a real option that the lab can't honor. */
+export function readSystemctlOptions(argv: readonly string[]): GivenOptions {
+  const options = readOptions(argv, SPEC);
+  for (const [longName, name] of Object.entries(ELSEWHERE))
+    if (options.has(name)) throw new UsageError(`--${longName} isn't supported: the lab's systemctl manages this machine's system units`);
+  const [verb = ''] = options.operands;
+  const unsupported = ['enable', 'disable', 'edit'].includes(verb) ? options.last('dry-run', 'runtime') : undefined;
+  if (unsupported) throw new UsageError(`--${unsupported.name!} isn't supported for ${verb}`);
+  return options;
+}

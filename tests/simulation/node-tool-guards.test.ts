@@ -1,0 +1,85 @@
+/** The tools of a node change nothing when they are asked for a dry run, or meet a word that they don't understand. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { quoteForShell } from '#shell';
+import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+
+/** Everything that the lines below could change. */
+const STATE =
+  'systemctl show kubelet -p MainPID -p ActiveState; systemctl is-enabled kubelet; dpkg -l; lsmod; iptables -t nat -S; ls /root/keep; cat /root/keep/*';
+
+describe('the tools of a node', () => {
+  let student: Student;
+  let before: string;
+  const onNode = (line: string): string => `ssh worker-1 ${quoteForShell(line)}`;
+  const outputOf = async (line: string): Promise<string> => student.sh(`{ ${line}; } 2>&1; true`);
+
+  beforeAll(async () => {
+    student = await bootedCluster('node-tool-guards', { controlPlanes: 1, workers: 1 });
+    await student.sh(`echo 1 > a; echo 2 > b; ${onNode('mkdir /root/keep; echo kept > /root/keep/a; apt-mark hold kubectl; apt-mark unhold kubeadm')}`);
+    before = await student.sh(onNode(STATE));
+  }, BOOT_LIMIT_MS);
+
+  const upgrade = 'kubeadm=$(apt-cache madison kubeadm | cut -d"|" -f2 | tr -d " " | grep -vxF "$(dpkg -s kubeadm | sed -n "s/Version: //p")" | head -1)';
+
+  it.each([
+    ['systemctl stop kubelet --bogus', "systemctl: unrecognized option '--bogus'"],
+    ['systemctl stop --dry-run kubelet; echo $?', '0'],
+    ['systemctl stop kubelet --help', 'systemctl [OPTIONS...]'],
+    ['systemctl stop kubelet ""', 'Failed to mangle name: Invalid argument'],
+    ['systemctl -H worker-2 stop kubelet', "--host isn't supported"],
+    ['systemctl --user stop kubelet', "--user isn't supported"],
+    ['systemctl disable --runtime kubelet', "--runtime isn't supported for disable"],
+    ['systemctl disable --now=false kubelet', "option '--now' doesn't allow an argument"],
+    ['systemctl reload kubelet', 'Job type reload is not applicable'],
+    ['systemctl daemon-reload kubelet', 'Too many arguments.'],
+    ['systemctl status kubelet -l --no-pag -o cat -n0', 'active (running)'],
+    ['service kubelet stop --dry-run', 'Usage: service'],
+    [`apt-get install -sy --allow-downgrades ${upgrade}`, 'Inst kubeadm'],
+    [`apt-get install -dy --allow-downgrades ${upgrade}`, 'download only mode'],
+    [`apt-get install -y --allow-downgrades --assume-no ${upgrade}`, 'Abort.'],
+    [`apt-get install --dry ${upgrade}`, 'E: Command line option --dry is not understood'],
+    ['apt-get install -y ""', 'E: Unable to locate package'],
+    ['apt-get purge -y kubelet', 'cannot be taken away'],
+    ['apt-mark -s unhold kubectl', 'Canceled hold on kubectl.'],
+    ['apt-mark unhold kubectl ""', 'E: Unable to locate package'],
+    ['dpkg --purge kubelet', 'dpkg: error'],
+    ['modprobe -nr overlay; echo $?', '0'],
+    ['modprobe -r overlay --bogus', "unrecognized option '--bogus'"],
+    ['sudo -l rm /root/keep/a', 'rm /root/keep/a'],
+    ['sudo --dry-run rm /root/keep/a', "sudo: unrecognized option '--dry-run'"],
+    ['sudo -h rm /root/keep/a', 'usage: sudo'],
+    ['sudo -u nobody rm /root/keep/a', 'Permission denied'],
+    ['sudo -u "" rm /root/keep/a', 'sudo: unknown user'],
+    ['cd keep; sudo -D /tmp rm a', 'No such file or directory'],
+    ['sudo A=1 -E printenv A', '1'],
+    ['openssl genpkey -algorithm EC -out keep/a surplus', 'Extra option: "surplus"'],
+    ['openssl rand -out keep/a many', 'Can\'t parse "many" as a number'],
+    ['openssl req -x509 -newkey ec -nodes -subj /CN=a -keyout keep/a -days ""', 'Can\'t parse "" as a number'],
+    ['openssl rand -out "" 3', 'Can\'t open "" for writing, No such file or directory'],
+    ['openssl rand -out', 'Option -out needs a value'],
+    ['journalctl --vacuum-time=1s', "unrecognized option '--vacuum-time=1s'"],
+    ['iptables -t nat -F', "invalid option -- 'F'"],
+    ['ctr -n k8s.io containers rm ""', 'is not there'],
+    ['shutdown -c; shutdown +5; reboot --help', 'switched from outside'],
+  ])('%s', async (line, text) => {
+    expect(await outputOf(onNode(line))).toContain(text);
+    expect(await student.sh(onNode(STATE))).toBe(before);
+  });
+
+  it.each([
+    ['ssh "" rm /root/keep/a', 'Could not resolve hostname'],
+    ['ssh -N worker-1 rm /root/keep/a', '-N runs no command'],
+    ['ssh worker-1 -Z rm /root/keep/a', "invalid option -- 'Z'"],
+    ['ssh -o HostName=control-plane worker-1 -T hostname -s', 'control-plane'],
+    ['scp -r "" worker-1:/root/keep', 'a file name may not be empty'],
+    ['scp a b worker-1:/root/keep/a', 'Not a directory'],
+    ['scp -P 2222 a worker-1:/root/keep/a', 'port 2222: Connection refused'],
+  ])('%s', async (line, text) => {
+    expect(await outputOf(line)).toContain(text);
+    expect(await student.sh(onNode(STATE))).toBe(before);
+  });
+
+  it('leaves a stopped unit stopped at try-restart', async () => {
+    expect(await outputOf(onNode('systemctl stop kubelet; systemctl try-restart kubelet; systemctl is-active kubelet'))).toBe('inactive\n');
+  });
+});
