@@ -160,5 +160,7 @@ export function readKeyword<Meaning>(option: string, typed: string, keywords: Re
     const synonyms = Object.keys(keywords).filter((keyword) => keywords[keyword] === meaning);
     return `\n  - ${synonyms.map((keyword) => `'${keyword}'`).join(', ')}`;
   });
-  throw new MisuseError(`${meanings.size ? 'ambiguous' : 'invalid'} argument '${typed}' for '${option}'\nValid arguments are:${valid.join('')}`);
+  throw new MisuseError(
+    `${meanings.size ? 'ambiguous' : 'invalid'} argument '${typed}' for '${option}'\nValid arguments are:${valid.join('')}`,
+  );
 }

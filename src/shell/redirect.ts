@@ -49,7 +49,12 @@ function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwri
   const known = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2 }[path];
   if (known !== undefined) return how === 'read' ? { reader: readerOf(table, known) } : { writer: writerOf(table, known) };
   const absolute = resolvePath(expander.state.cwd, path);
-  if (how === 'write' && expander.state.options.noclobber && !absolute.startsWith('/dev/') && expander.files.stat(absolute)?.kind === 'file')
+  if (
+    how === 'write' &&
+    expander.state.options.noclobber &&
+    !absolute.startsWith('/dev/') &&
+    expander.files.stat(absolute)?.kind === 'file'
+  )
     throw new RedirectionError({
       bash: `${path}: cannot overwrite existing file`,
       dash: `cannot create ${path}: File exists`,

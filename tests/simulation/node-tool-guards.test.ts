@@ -15,11 +15,14 @@ describe('the tools of a node', () => {
 
   beforeAll(async () => {
     student = await bootedCluster('node-tool-guards', { controlPlanes: 1, workers: 1 });
-    await student.sh(`echo 1 > a; echo 2 > b; ${onNode('mkdir /root/keep; echo kept > /root/keep/a; apt-mark hold kubectl; apt-mark unhold kubeadm')}`);
+    await student.sh(
+      `echo 1 > a; echo 2 > b; ${onNode('mkdir /root/keep; echo kept > /root/keep/a; apt-mark hold kubectl; apt-mark unhold kubeadm')}`,
+    );
     before = await student.sh(onNode(STATE));
   }, BOOT_LIMIT_MS);
 
-  const upgrade = 'kubeadm=$(apt-cache madison kubeadm | cut -d"|" -f2 | tr -d " " | grep -vxF "$(dpkg -s kubeadm | sed -n "s/Version: //p")" | head -1)';
+  const upgrade =
+    'kubeadm=$(apt-cache madison kubeadm | cut -d"|" -f2 | tr -d " " | grep -vxF "$(dpkg -s kubeadm | sed -n "s/Version: //p")" | head -1)';
 
   it.each([
     ['systemctl stop kubelet --bogus', "systemctl: unrecognized option '--bogus'"],

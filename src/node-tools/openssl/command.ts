@@ -15,7 +15,13 @@ export interface Options {
 }
 
 /** Reads `words`; `taking` are the options that take a value. Throws for an option that neither list knows, and for surplus operands. */
-export function readOptions(command: string, words: readonly string[], taking: readonly string[], switches: readonly string[], operandsMax = 0): Options {
+export function readOptions(
+  command: string,
+  words: readonly string[],
+  taking: readonly string[],
+  switches: readonly string[],
+  operandsMax = 0,
+): Options {
   const given = new Map<string, string[]>();
   const operands: string[] = [];
   for (let at = 0; at < words.length; at++) {

@@ -80,9 +80,7 @@ const upgradable = ({ files }: Process): InstalledPackage[] =>
 async function list(process: Process, options: GivenOptions, words: readonly string[]): Promise<number> {
   const rows = installedPackages(process.files).flatMap(({ name, version }) => {
     if (words.length > 0 && !words.includes(name)) return [];
-    const versions = options.has('a')
-      ? availableVersions(process.files, name)
-      : [version];
+    const versions = options.has('a') ? availableVersions(process.files, name) : [version];
     return versions.map((found) => `${name}/unknown ${found} amd64${found === version ? ' [installed]' : ''}\n`);
   });
   await process.stdout.write(`Listing... Done\n${rows.join('')}`);

@@ -9,7 +9,8 @@ const FAILED = 100;
 
 /** apt-mark hold|unhold|showhold. */
 export const aptMark: Program = aptProgram(async ({ files, stdout }, options) => {
-  if (options.last('h', 'v')) return stdout.write('apt 2.6.1 (amd64)\nUsage: apt-mark [options] hold|unhold|showhold PACKAGE...\n').then(() => 0);
+  if (options.last('h', 'v'))
+    return stdout.write('apt 2.6.1 (amd64)\nUsage: apt-mark [options] hold|unhold|showhold PACKAGE...\n').then(() => 0);
   const [verb = '', ...names] = options.operands;
   const installed = installedPackages(files);
   if (verb === 'showhold') {

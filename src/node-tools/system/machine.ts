@@ -46,7 +46,18 @@ export const lsmod: Program = async ({ files, stdout }) => {
 
 const MODPROBE_OPTIONS: OptionSpec = {
   flags: 'abfinqrsv',
-  long: { all: 'a', 'dry-run': 'n', force: 'f', 'ignore-install': 'i', quiet: 'q', remove: 'r', show: 'n', syslog: 's', 'use-blacklist': 'b', verbose: 'v' },
+  long: {
+    all: 'a',
+    'dry-run': 'n',
+    force: 'f',
+    'ignore-install': 'i',
+    quiet: 'q',
+    remove: 'r',
+    show: 'n',
+    syslog: 's',
+    'use-blacklist': 'b',
+    verbose: 'v',
+  },
   longFlags: ['first-time'],
 };
 

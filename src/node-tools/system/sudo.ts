@@ -50,7 +50,11 @@ function readTarget(process: Process, options: GivenOptions): { user: string; ho
   const groupId = group === undefined ? account[3] : findAccount(process, '/etc/group', group)?.[2];
   if (groupId === undefined) throw new UsageError(`unknown group ${group!}`);
   const [uid, gid] = [Number(account[2]), Number(groupId)];
-  return { user: account[0]!, home: account[5] ?? '/', credentials: uid === 0 ? { ...ROOT_CREDENTIALS, gid } : { uid, gid, groups: [gid] } };
+  return {
+    user: account[0]!,
+    home: account[5] ?? '/',
+    credentials: uid === 0 ? { ...ROOT_CREDENTIALS, gid } : { uid, gid, groups: [gid] },
+  };
 }
 
 /** The directory of -D, or the home directory for a login shell. Throws UsageError. */

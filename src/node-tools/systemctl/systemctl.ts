@@ -136,7 +136,10 @@ const GENERAL: readonly string[] = ['list-units', 'list-unit-files', 'daemon-rel
 /** Verbs that need no unit; undefined for the others. */
 async function general(process: Process, { services }: NodeServices, options: GivenOptions): Promise<number | undefined> {
   const [verb = 'list-units', ...names] = options.operands;
-  if (options.has('h')) return process.stdout.write(`systemctl [OPTIONS...] COMMAND ...\n\nCommands: ${[...GENERAL, ...Object.keys(verbs)].join(', ')}\n`).then(() => 0);
+  if (options.has('h'))
+    return process.stdout
+      .write(`systemctl [OPTIONS...] COMMAND ...\n\nCommands: ${[...GENERAL, ...Object.keys(verbs)].join(', ')}\n`)
+      .then(() => 0);
   if (options.has('version')) return process.stdout.write('systemd 252\n').then(() => 0);
   if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
     if (names.length > 0) return process.stderr.write('Too many arguments.\n').then(() => 1);
@@ -168,37 +171,37 @@ async function noSuchUnit({ stdout, stderr }: Process, verb: string, name: strin
 }
 
 async function run(process: Process, node: NodeServices, options: GivenOptions): Promise<number> {
-    const [given = '', ...names] = options.operands;
-    const done = await general(process, node, options);
-    if (done !== undefined) return done;
-    const word = ALIASES[given] ?? given;
-    const verb = Object.hasOwn(verbs, word) ? verbs[word] : undefined;
-    if (!verb) {
-      await process.stderr.write(`Unknown command verb '${given}'.\n`);
-      return 1;
+  const [given = '', ...names] = options.operands;
+  const done = await general(process, node, options);
+  if (done !== undefined) return done;
+  const word = ALIASES[given] ?? given;
+  const verb = Object.hasOwn(verbs, word) ? verbs[word] : undefined;
+  if (!verb) {
+    await process.stderr.write(`Unknown command verb '${given}'.\n`);
+    return 1;
+  }
+  if (names.length === 0) {
+    await process.stderr.write('Too few arguments.\n');
+    return 1;
+  }
+  if (names.includes('')) {
+    await process.stderr.write('Failed to mangle name: Invalid argument\n');
+    return 1;
+  }
+  let status = 0;
+  for (const name of names) {
+    const unit = node.services.units().find((candidate) => candidate.name === name.replace(/\.service$/, ''));
+    if (!unit) {
+      status = await noSuchUnit(process, given, name);
+      continue;
     }
-    if (names.length === 0) {
-      await process.stderr.write('Too few arguments.\n');
-      return 1;
-    }
-    if (names.includes('')) {
-      await process.stderr.write('Failed to mangle name: Invalid argument\n');
-      return 1;
-    }
-    let status = 0;
-    for (const name of names) {
-      const unit = node.services.units().find((candidate) => candidate.name === name.replace(/\.service$/, ''));
-      if (!unit) {
-        status = await noSuchUnit(process, given, name);
-        continue;
-      }
-      if (unit.needsReload && !QUIET.includes(word))
-        await process.stderr.write(
-          `Warning: The unit file, source configuration file or drop-ins of ${unit.name}.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n`,
-        );
-      if (!options.has('dry-run') || QUIET.includes(word)) status = (await verb(process, node, unit, options)) || status;
-    }
-    return status;
+    if (unit.needsReload && !QUIET.includes(word))
+      await process.stderr.write(
+        `Warning: The unit file, source configuration file or drop-ins of ${unit.name}.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n`,
+      );
+    if (!options.has('dry-run') || QUIET.includes(word)) status = (await verb(process, node, unit, options)) || status;
+  }
+  return status;
 }
 
 /** The program. */

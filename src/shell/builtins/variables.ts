@@ -120,7 +120,14 @@ async function shift(args: readonly string[], shell: RunningShell): Promise<numb
   return 0;
 }
 
-const LETTER_OPTIONS: Readonly<Record<string, keyof ShellOptions>> = { e: 'errexit', u: 'nounset', x: 'xtrace', f: 'noglob', n: 'noexec', C: 'noclobber' };
+const LETTER_OPTIONS: Readonly<Record<string, keyof ShellOptions>> = {
+  e: 'errexit',
+  u: 'nounset',
+  x: 'xtrace',
+  f: 'noglob',
+  n: 'noexec',
+  C: 'noclobber',
+};
 const NAMED_OPTIONS: readonly (keyof ShellOptions)[] = ['errexit', 'noclobber', 'noexec', 'noglob', 'nounset', 'pipefail', 'xtrace'];
 /** Options of bash that change nothing here. */
 const ACCEPTED_OPTIONS = [

@@ -75,7 +75,13 @@ export function readDate(text: string, nowMs: number): number {
 
 /** date */
 export const date = applet(
-  { flags: 'uR', values: 'd', long: { utc: 'u', date: 'd', 'iso-8601': 'iso', 'rfc-3339': 'rfc' }, longValues: ['rfc'], longOptionalValues: ['iso-8601'] },
+  {
+    flags: 'uR',
+    values: 'd',
+    long: { utc: 'u', date: 'd', 'iso-8601': 'iso', 'rfc-3339': 'rfc' },
+    longValues: ['rfc'],
+    longOptionalValues: ['iso-8601'],
+  },
   async (process, options) => {
     const ms = readDate(options.value('d') ?? 'now', process.clock.wallMs());
     const [format] = options.operands;

@@ -151,7 +151,11 @@ const LONG = {
 };
 
 /** grep */
-export const grep = applet({ flags: 'EFGPviyncoqrRwxlLshHaI', values: 'ABCefm', long: LONG, longOptionalValues: ['color', 'colour'] }, run, 2);
+export const grep = applet(
+  { flags: 'EFGPviyncoqrRwxlLshHaI', values: 'ABCefm', long: LONG, longOptionalValues: ['color', 'colour'] },
+  run,
+  2,
+);
 
 /** egrep: grep -E. */
 export const egrep = applet(

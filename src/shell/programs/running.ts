@@ -95,7 +95,8 @@ function itemsOf(text: string, options: GivenOptions, isBusybox: boolean): strin
       `Invalid input delimiter specification ${given}: the delimiter must be either a single character or an escape sequence starting with \\.`,
     );
   const separator = options.has('0') ? '\0' : given === undefined ? undefined : (SEPARATORS[given] ?? given);
-  if (separator !== undefined) return text.split(separator).flatMap((item, at, all) => (item !== '' || at < all.length - 1 ? [[item]] : []));
+  if (separator !== undefined)
+    return text.split(separator).flatMap((item, at, all) => (item !== '' || at < all.length - 1 ? [[item]] : []));
   const lines = text
     .split(/(?<!\\)\n/)
     .filter((line) => line.trim() !== '')
@@ -117,7 +118,10 @@ function commandsOf(lines: readonly string[][], options: GivenOptions): string[]
   const size = limit ? wholeNumber(limit.value, 'invalid number') : groups.length;
   if (limit && size < 1) throw new MisuseError(`value ${limit.value} for -${limit.name!} option should be >= 1`);
   if (groups.length === 0) return options.has('r') ? [] : [[...command]];
-  return Array.from({ length: Math.ceil(groups.length / size) }, (_, at) => [...command, ...groups.slice(at * size, (at + 1) * size).flat()]);
+  return Array.from({ length: Math.ceil(groups.length / size) }, (_, at) => [
+    ...command,
+    ...groups.slice(at * size, (at + 1) * size).flat(),
+  ]);
 }
 
 /** xargs: -n, -L, -I, -E, -r, -0, -d, -t, -P (one after the other), -a. */
@@ -209,7 +213,13 @@ const timeout = (programs: Programs): Program =>
 /** watch: -n, -t, -d; runs a shell line again and again. */
 const watch = (programs: Programs): Program =>
   applet(
-    { flags: 'tdegxbc', values: 'n', stopAtOperand: true, long: { interval: 'n', 'no-title': 't', differences: 'd' }, longOptionalValues: ['differences'] },
+    {
+      flags: 'tdegxbc',
+      values: 'n',
+      stopAtOperand: true,
+      long: { interval: 'n', 'no-title': 't', differences: 'd' },
+      longOptionalValues: ['differences'],
+    },
     async (process, options) => {
       const seconds = Number(options.value('n') ?? 2);
       const line = options.operands.join(' ');

@@ -181,12 +181,7 @@ function readMembers({ files, cwd }: Process, { sequence }: GivenOptions): { mem
   return { members: isPositional ? members : members.map(({ name }) => ({ name, directory })), directory };
 }
 
-async function create(
-  process: Process,
-  archive: string,
-  members: readonly Member[],
-  { isVerbose, isGzipped }: Making,
-): Promise<number> {
+async function create(process: Process, archive: string, members: readonly Member[], { isVerbose, isGzipped }: Making): Promise<number> {
   if (members.length === 0) throw new UsageError('Cowardly refusing to create an empty archive', 2);
   const chunks: Uint8Array[] = [];
   const write = async (block: Uint8Array): Promise<void> => {

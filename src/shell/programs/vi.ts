@@ -127,7 +127,10 @@ const NANO_OPTIONS: OptionSpec = {
   long: { view: 'v', backup: 'B', nowrap: 'w', linenumbers: 'l', constantshow: 'c', autoindent: 'i', tabstospaces: 'E', tabsize: 'T' },
 };
 
-const editor = (spec: OptionSpec, run: (process: Process, screen: Screen, name: string, options: GivenOptions) => Promise<number>): Program =>
+const editor = (
+  spec: OptionSpec,
+  run: (process: Process, screen: Screen, name: string, options: GivenOptions) => Promise<number>,
+): Program =>
   applet(spec, async (process, options) => {
     const name = options.operands.find((word) => !/^(\+|-$)/.test(word));
     if (!name) {

@@ -149,7 +149,8 @@ export function runEx(text: string, buffer: Buffer, host: ExHost): ExResult {
       return { exit: 1 };
     case 'e':
     case 'edit':
-      if (argument !== '' && argument !== '%' && !host.isOwnFile(argument)) return { message: 'This vi edits one file at a time: quit, then open the other one' };
+      if (argument !== '' && argument !== '%' && !host.isOwnFile(argument))
+        return { message: 'This vi edits one file at a time: quit, then open the other one' };
       if (buffer.changed && !bang) return { message: NO_WRITE };
       buffer.lines = host.read().replace(/\n$/, '').split('\n');
       buffer.changed = false;

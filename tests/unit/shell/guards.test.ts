@@ -61,7 +61,9 @@ describe('programs that send signals', () => {
     ['env kill $! ""', "failed to parse argument: ''", 2],
     ['env kill -0 $!', '', 2],
   ])('%s', async (line, error, survivors) => {
-    const { stdout, stderr } = await bench.alone(`sleep 1000 & sleep 1001 & sleep 1; ${line}; sleep 1; pgrep -c sleep; killall -q -9 sleep`);
+    const { stdout, stderr } = await bench.alone(
+      `sleep 1000 & sleep 1001 & sleep 1; ${line}; sleep 1; pgrep -c sleep; killall -q -9 sleep`,
+    );
     expect(stdout).toBe(`${survivors}\n`);
     if (error) expect(stderr).toContain(error);
     else expect(stderr).toBe('');
@@ -96,7 +98,10 @@ describe('programs that write files', () => {
     ['curl -o a http://site/1 -o b http://site/2 http://site/3; cat a b', '/3\n/1\n/2\n'],
     ['curl -G -d labelSelector=app -d x=1 http://site/pods', '/pods?labelSelector=app&x=1\n'],
     ['wget -q -P d http://site/a; cat d/a', '/a\n'],
-    ['mkdir -p /proc d/m; touch d/a d/m/b; echo "tmpfs $PWD/d/m tmpfs rw" > /proc/mounts; find d -xdev -type f -delete; find d -type f', 'd/m/b\n'],
+    [
+      'mkdir -p /proc d/m; touch d/a d/m/b; echo "tmpfs $PWD/d/m tmpfs rw" > /proc/mounts; find d -xdev -type f -delete; find d -type f',
+      'd/m/b\n',
+    ],
   ])('%s', async (line, stdout) => expect(await bench.alone(line)).toEqual({ stdout, stderr: '', code: 0 }));
 });
 

@@ -175,7 +175,9 @@ export const cp = applet(
       status: 0,
     };
     for (const source of new Set(destination.sources)) {
-      const shown = options.has('parents') ? joinPath(destination.target, source.replace(/^\/+/, '')) : destinationName(destination, source);
+      const shown = options.has('parents')
+        ? joinPath(destination.target, source.replace(/^\/+/, ''))
+        : destinationName(destination, source);
       await copy(copying, { source, shown });
     }
     return copying.status;

@@ -22,7 +22,13 @@ function relativePath(directory: string, path: string): string {
 }
 
 /** Makes one link. Returns the problem, if there is one. Throws FileError. */
-async function link(process: Tool, options: GivenOptions, overwriting: Overwriting, target: string, shown: string): Promise<string | undefined> {
+async function link(
+  process: Tool,
+  options: GivenOptions,
+  overwriting: Overwriting,
+  target: string,
+  shown: string,
+): Promise<string | undefined> {
   const { files, cwd, isBusybox } = process;
   const [from, path] = [resolvePath(cwd, target), resolvePath(cwd, shown)];
   const isSymbolic = options.has('s');

@@ -60,7 +60,10 @@ function readAptOptions(argv: readonly string[]): GivenOptions {
     const [, letter, word = ''] = /-- '(.)'|'(--[^']*)'/.exec(error.message) ?? [];
     if (error.message.includes('requires')) throw new UsageError(`E: Option ${letter ? `-${letter}` : word} requires an argument.`, FAILED);
     const named = letter ? `'${letter}' [from ${argv.find((each) => /^-[^-]/.test(each) && each.includes(letter)) ?? ''}]` : word;
-    throw new UsageError(`E: Command line option ${named} is not understood in combination with the other options${letter ? '.' : ''}`, FAILED);
+    throw new UsageError(
+      `E: Command line option ${named} is not understood in combination with the other options${letter ? '.' : ''}`,
+      FAILED,
+    );
   }
 }
 

@@ -106,7 +106,8 @@ async function aptInstall(process: Tool, options: GivenOptions, names: readonly 
   if (fresh.length)
     await process.stdout.write(`The following NEW packages will be installed:\n  ${fresh.map(({ name }) => name).join(' ')}\n`);
   await process.stdout.write(`0 upgraded, ${fresh.length} newly installed, 0 to remove and 0 not upgraded.\n`);
-  if (options.has('s')) return process.stdout.write(['Inst', 'Conf'].flatMap((step) => fresh.map(({ name }) => `${step} ${name}\n`)).join('')).then(() => 0);
+  if (options.has('s'))
+    return process.stdout.write(['Inst', 'Conf'].flatMap((step) => fresh.map(({ name }) => `${step} ${name}\n`)).join('')).then(() => 0);
   if (fresh.length && !(await confirmChanges(process, options))) return 1;
   if (options.has('d')) return process.stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const { name, programs } of fresh) {
@@ -141,33 +142,33 @@ const silent: ByteWriter = { write: () => Promise.resolve(), close: () => undefi
 
 /** apt-get and apt: update, install, remove, and what changes nothing here (upgrade, clean, autoremove). */
 export const apt = aptProgram(async (tool, options) => {
-    const [verb, ...names] = options.last('h', 'v') ? [] : options.operands;
-    const process = options.values('q').length > 1 ? { ...tool, stdout: silent } : tool;
-    if (process.name === 'apt' && !process.terminal)
-      await process.stderr.write('\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n');
-    if (process.credentials.uid !== 0) {
-      await process.stderr.write(
-        'E: Could not open lock file /var/lib/apt/lists/lock - open (13: Permission denied)\nE: Unable to lock directory /var/lib/apt/lists/\n',
-      );
-      return 100;
-    }
-    if (verb === 'update') return update(process);
-    if (verb === 'install')
-      return aptInstall(
-        process,
-        options,
-        names.map((name) => name.replace(/[=/].*$/, '')),
-      );
-    if (verb === 'remove' || verb === 'purge') return aptRemove(process, options, names);
-    if (verb !== undefined && ['upgrade', 'dist-upgrade', 'full-upgrade', 'clean', 'autoclean', 'autoremove'].includes(verb)) {
-      if (!verb.includes('clean'))
-        await process.stdout.write('Reading package lists... Done\n0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n');
-      return 0;
-    }
+  const [verb, ...names] = options.last('h', 'v') ? [] : options.operands;
+  const process = options.values('q').length > 1 ? { ...tool, stdout: silent } : tool;
+  if (process.name === 'apt' && !process.terminal)
+    await process.stderr.write('\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n');
+  if (process.credentials.uid !== 0) {
     await process.stderr.write(
-      verb === undefined ? 'apt 2.6.1 (amd64)\nUsage: apt-get [options] command\n' : `E: Invalid operation ${verb}\n`,
+      'E: Could not open lock file /var/lib/apt/lists/lock - open (13: Permission denied)\nE: Unable to lock directory /var/lib/apt/lists/\n',
     );
-    return verb === undefined ? 0 : 100;
+    return 100;
+  }
+  if (verb === 'update') return update(process);
+  if (verb === 'install')
+    return aptInstall(
+      process,
+      options,
+      names.map((name) => name.replace(/[=/].*$/, '')),
+    );
+  if (verb === 'remove' || verb === 'purge') return aptRemove(process, options, names);
+  if (verb !== undefined && ['upgrade', 'dist-upgrade', 'full-upgrade', 'clean', 'autoclean', 'autoremove'].includes(verb)) {
+    if (!verb.includes('clean'))
+      await process.stdout.write('Reading package lists... Done\n0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n');
+    return 0;
+  }
+  await process.stderr.write(
+    verb === undefined ? 'apt 2.6.1 (amd64)\nUsage: apt-get [options] command\n' : `E: Invalid operation ${verb}\n`,
+  );
+  return verb === undefined ? 0 : 100;
 });
 
 /** apk: add, update, del, info. */

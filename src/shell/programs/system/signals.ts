@@ -29,7 +29,8 @@ function signaling(
       (tool) => {
         const process: Tool = { ...tool, argv: given.argv };
         const end = given.argv.includes('--') ? given.argv.indexOf('--') : given.argv.length;
-        const isSignal = (word: string): boolean => /^-(\d|[A-Z]{2})/.test(word) || (word[0] === '-' && parseSignal(word.slice(1)) !== undefined);
+        const isSignal = (word: string): boolean =>
+          /^-(\d|[A-Z]{2})/.test(word) || (word[0] === '-' && parseSignal(word.slice(1)) !== undefined);
         const at = given.argv.slice(0, end).findIndex(isSignal);
         const argv = given.argv.flatMap((word, index) => (index === at ? ['--signal', word.slice(1)] : [word]));
         const options = readOptions(argv, { ...spec, longValues: ['signal'] });
@@ -46,7 +47,8 @@ function signaling(
 export const kill = signaling({ values: 's' }, async (process, { operands }, signal) => {
   if (operands.length === 0) throw new MisuseError(process.isBusybox ? '' : 'no process ID specified');
   const invalid = operands.find((word) => !/^\d+$/.test(word));
-  if (invalid !== undefined) throw new UsageError(process.isBusybox ? `invalid number '${invalid}'` : `failed to parse argument: '${invalid}'`);
+  if (invalid !== undefined)
+    throw new UsageError(process.isBusybox ? `invalid number '${invalid}'` : `failed to parse argument: '${invalid}'`);
   let status = 0;
   for (const word of operands) {
     if (send(process, Number(word), signal)) continue;
@@ -69,7 +71,8 @@ const SELECTION = {
 async function select(process: Tool, options: GivenOptions): Promise<ProcessInfo[]> {
   const [pattern, extra] = options.operands;
   if (extra !== undefined) throw new MisuseError('only one pattern can be provided', USAGE_FAILURE);
-  if (pattern === undefined && !options.last('u', 'U', 'P', 'n', 'o')) throw new MisuseError('no matching criteria specified', USAGE_FAILURE);
+  if (pattern === undefined && !options.last('u', 'U', 'P', 'n', 'o'))
+    throw new MisuseError('no matching criteria specified', USAGE_FAILURE);
   const syntax = { dialect: 'extended', anchor: options.has('x') && pattern !== undefined ? 'whole' : undefined } as const;
   const wording = { prefix: 'regex error: ', exitCode: USAGE_FAILURE };
   const expression = compileOrRefuse(process, await regexpsFor(process), pattern ?? '', syntax, wording);
@@ -117,7 +120,8 @@ export const killall = signaling(
     for (const name of options.operands) {
       const before = signaled.length;
       for (const info of processesOf(process)) {
-        if (info.pid === process.pid || info.name !== name || !options.values('u').every((user) => isOwnedBy(process, info, user))) continue;
+        if (info.pid === process.pid || info.name !== name || !options.values('u').every((user) => isOwnedBy(process, info, user)))
+          continue;
         if (options.has('i') && !(await confirm(`Kill ${name}(${info.pid}) ? (y/N) `))) continue;
         send(process, info.pid, signal);
         signaled.push(info.pid);

@@ -99,7 +99,9 @@ const owning = (isGroupOnly: boolean): Program =>
         gnu: (operand: string): string =>
           exists(operand) ? `changing ${isGroupOnly ? 'group' : 'ownership'} of '${operand}'` : `cannot access '${operand}'`,
       };
-      return forEachOperand(process, operands, wording, (path, operand) => change(operand.endsWith('/') ? (canonicalPath(process.files, path) ?? path) : path, true));
+      return forEachOperand(process, operands, wording, (path, operand) =>
+        change(operand.endsWith('/') ? (canonicalPath(process.files, path) ?? path) : path, true),
+      );
     },
   );
 

@@ -168,7 +168,13 @@ export const tee = applet({ flags: 'aip', long: { append: 'a', 'ignore-interrupt
 
 /** split: -l, -b, -d, -a; parts named PREFIXaa, PREFIXab … */
 export const split = applet(
-  { flags: 'd', values: 'lba', numberLetter: 'l', long: { lines: 'l', bytes: 'b', 'suffix-length': 'a', 'numeric-suffixes': 'd' }, longOptionalValues: ['numeric-suffixes'] },
+  {
+    flags: 'd',
+    values: 'lba',
+    numberLetter: 'l',
+    long: { lines: 'l', bytes: 'b', 'suffix-length': 'a', 'numeric-suffixes': 'd' },
+    longOptionalValues: ['numeric-suffixes'],
+  },
   async (process, options) => {
     const [input = '-', prefix = 'x', extra] = options.operands;
     if (extra !== undefined) throw new MisuseError(`extra operand '${extra}'`);

@@ -134,7 +134,8 @@ async function run(process: Tool, options: GivenOptions): Promise<number> {
     const status = await forEachInput(process, operands, async (input) => void inputs.push(input), process.isBusybox ? 1 : 2, missing);
     return (await edit(inputs, (text) => process.stdout.write(text))) || status;
   }
-  if (options.has('i') && operands.length === 0) throw new UsageError(process.isBusybox ? '-i requires an argument' : 'no input files', process.isBusybox ? 1 : 4);
+  if (options.has('i') && operands.length === 0)
+    throw new UsageError(process.isBusybox ? '-i requires an argument' : 'no input files', process.isBusybox ? 1 : 4);
   let code = 0;
   const status = await forEachInput(
     process,
