@@ -1,6 +1,7 @@
 // The one definition every kind of the API is made of: names, scope, storage, strategy (rest.RESTCreateStrategy and friends),
 // printer columns and selectable fields. The API server, kubectl, clients and the screen read kinds only through this shape.
 import type { FieldError, FieldSchema, Int64, KubeObject, TableRowCondition } from '#apimachinery';
+import type { Regexps } from '#stdlib';
 
 /** Verbs of discovery. */
 export type Verb = 'create' | 'delete' | 'deletecollection' | 'get' | 'list' | 'patch' | 'update' | 'watch';
@@ -15,6 +16,8 @@ export interface StrategyContext {
   newUid(): string;
   /** `length` random characters of the alphabet Kubernetes uses for generated names (see randomNameAlphabet). */
   randomSuffix(length: number): string;
+  /** Present for a kind whose strategy has `usesRegexps`. */
+  regexps?: Regexps | undefined;
   /** Who asks; absent for the server's own writes. */
   user?: {
     readonly name: string;
@@ -23,6 +26,9 @@ export interface StrategyContext {
     readonly extra?: Readonly<Record<string, readonly string[]>>;
   };
 }
+
+/** What validation may use beside the object. */
+export type ValidationContext = Pick<StrategyContext, 'regexps'>;
 
 /** The deletion a client asked for. */
 export interface DeletionRequest {
@@ -42,9 +48,11 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   /** Puts back what an update of the main resource may not change (status …). */
   prepareForUpdate?(object: T, old: T, context: StrategyContext): void;
   /** Everything wrong with the object, ObjectMeta aside. */
-  validate?(object: T): FieldError[];
+  validate?(object: T, context: ValidationContext): FieldError[];
   /** Everything wrong with the change, ObjectMeta aside; includes what `validate` finds where Kubernetes looks again. */
-  validateUpdate?(object: T, old: T): FieldError[];
+  validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
+  /** Validation needs regular expressions, which the API server then loads first. Default false. */
+  usesRegexps?: boolean;
   /** Texts for Warning headers. */
   warnings?(object: T, old?: T): string[];
   /** Checks metadata.name; returns messages without path. Default: DNS-1123 subdomain. `prefix` is true for a generateName. */
@@ -72,7 +80,7 @@ export interface Strategy<T extends KubeObject = KubeObject> {
 export interface SubresourceStrategy<T extends KubeObject = KubeObject> {
   /** Takes from the request only what this subresource may write; everything else is put back from `old`. */
   prepareForUpdate(object: T, old: T, context: StrategyContext): void;
-  validateUpdate?(object: T, old: T): FieldError[];
+  validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
   warnings?(object: T, old: T): string[];
 }
 

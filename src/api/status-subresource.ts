@@ -1,6 +1,6 @@
 // The status subresource most kinds have: it writes status and nothing else, while the main resource leaves status alone.
 import { deepCopy, type FieldError, type KubeObject } from '#apimachinery';
-import type { Subresource, Verb } from './kind.ts';
+import type { Subresource, Verb, ValidationContext } from './kind.ts';
 
 /** Verbs of subresources that read and write the parent object. */
 export const readWriteVerbs: readonly Verb[] = Object.freeze(['get', 'patch', 'update'] as const);
@@ -28,7 +28,7 @@ export function clearStatus(object: KubeObject): void {
 /** The status subresource of a kind: everything but status comes from the stored object; metadata too, but for what managers own. */
 export function statusSubresource<T extends KubeObject>(
   kind: string,
-  validateUpdate?: (object: T, old: T) => FieldError[],
+  validateUpdate?: (object: T, old: T, context: ValidationContext) => FieldError[],
 ): Subresource<T> {
   return {
     name: 'status',

@@ -45,7 +45,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(metadata);
   const errors = validateObjectMeta(object.metadata, kind.scope === 'Namespaced', nameRuleOf(kind), path('metadata'));
-  return [...errors, ...finalizerErrors(kind, object.metadata), ...(kind.strategy.validate?.(object) ?? [])];
+  return [...errors, ...finalizerErrors(kind, object.metadata), ...(kind.strategy.validate?.(object, context) ?? [])];
 }
 
 /** Definitions and their objects may have finalizers of any name, Kubernetes' own kinds not. */
@@ -86,7 +86,7 @@ export function beforeUpdate<T extends KubeObject>(
   }
   object.metadata = inMetaOrder(object.metadata);
   const errors = [...validateObjectMetaUpdate(object.metadata, kept, path('metadata')), ...finalizerErrors(kind, object.metadata)];
-  const own = strategy ? strategy.validateUpdate?.(object, old) : kind.strategy.validateUpdate?.(object, old);
+  const own = strategy ? strategy.validateUpdate?.(object, old, context) : kind.strategy.validateUpdate?.(object, old, context);
   return [...errors, ...(own ?? [])];
 }
 

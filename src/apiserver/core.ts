@@ -20,6 +20,7 @@ import type {
   Random,
   Span,
 } from '#host';
+import type { Regexps } from '#stdlib';
 import type { AdmissionChain } from './admission/chain.ts';
 import type { ServedKinds } from './apiextensions/served-kinds.ts';
 import type { Auditor } from './audit/auditor.ts';
@@ -85,6 +86,8 @@ export interface ApiServerOptions {
   readonly probe?: (port: number, path: string) => Promise<{ readonly status: number; readonly text: string }>;
   /** What OpenAPI says of types and fields, as JSON; fetched when first asked for. Absent: documents without descriptions. */
   readonly descriptions?: () => Promise<string>;
+  /** The engine for patterns in schemas and CEL, loaded when it is first asked for. */
+  readonly regexps: () => Promise<Regexps>;
   /** Notes requests (--audit-policy-file); absent: none are. */
   readonly audit?: Auditor;
   log(level: 'info' | 'warning' | 'error', message: string): void;

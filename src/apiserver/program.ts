@@ -2,7 +2,7 @@
 import { createEtcdClient } from '#etcd/client';
 import { createHttpClient, listenHttp, type Process, type Program } from '#host';
 import { componentMachine, startActor } from '#lifecycle';
-import { errorMessage, FlagError } from '#stdlib';
+import { errorMessage, FlagError, loadRegexps } from '#stdlib';
 import { admissionFor, idleAdmission } from './admission/index.ts';
 import { createAuditor } from './audit/auditor.ts';
 import { auditLog } from './audit/log.ts';
@@ -85,6 +85,7 @@ function makeServer(
     connect: ({ scheme, ...target }) =>
       createHttpClient(network, clock, { ...target, ...(scheme === 'https' && !target.rootCas ? { insecureSkipVerify: true } : {}) }),
     probe: (port, path) => probeComponent(process, port, path),
+    regexps: () => process.load(loadRegexps),
     descriptions: () => process.asset('explain'),
     ...(audit ? { audit: createAuditor(audit.policy, () => clock.wallMs(), auditLog(process, audit.path, audit)) } : {}),
     log,

@@ -1,7 +1,7 @@
 /** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
 import { userland, type Image } from '#runtime';
 import { componentImage, type ComponentImage } from './component-image.ts';
-import { lateAddon } from './late/programs.ts';
+import { lateAddon, latePatternAddon } from './late/programs.ts';
 
 const MIB = 1024 ** 2;
 
@@ -20,7 +20,7 @@ const PROMETHEUS: Omit<AddonImage, 'repository'> = {
   versions: ['v3.5.0', 'main', 'master'],
   lines: '3:8.1 2:55.1 1:8.2',
   path: '/bin/prometheus',
-  program: lateAddon('prometheus'),
+  program: latePatternAddon('prometheus'),
   hasBusybox: true,
   sizeBytes: 123_000_000,
   cpuMillis: 2,
@@ -55,9 +55,9 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     versions: ['v1.13.0'],
     lines: '1:15.9',
     path: '/nginx-ingress-controller',
-    program: lateAddon('ingressNginx'),
+    program: latePatternAddon('ingressNginx'),
     hasBusybox: true,
-    tools: { '/wait-shutdown': lateAddon('waitShutdown') },
+    tools: { '/wait-shutdown': latePatternAddon('waitShutdown') },
     sizeBytes: 112_000_000,
     cpuMillis: 2,
     memoryBytes: 60 * MIB,

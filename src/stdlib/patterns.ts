@@ -12,7 +12,7 @@
  */
 export type Dialect = 'go' | 'basic' | 'extended' | 'fixed' | 'awk' | 'emacs' | 'vim' | 'pcre' | 'oniguruma';
 
-/** How to read and match a pattern. The `go` dialect takes only `anchor: 'whole'`; its flags are part of the pattern. */
+/** How to read and match a pattern. The `go` dialect takes only `anchor: 'whole'` and `acceptsPerl`; its flags are part of the pattern. */
 export interface PatternOptions {
   readonly dialect: Dialect;
   readonly ignoreCase?: boolean;
@@ -26,6 +26,8 @@ export interface PatternOptions {
   readonly longest?: boolean;
   /** The match must begin the text, be all of it, or have no word character on either side. */
   readonly anchor?: 'start' | 'whole' | 'word' | undefined;
+  /** A pattern that Go's syntax refuses is read as PCRE. Earlier versions stored such patterns, and they must keep working. */
+  readonly acceptsPerl?: boolean;
   /** `grep` tolerates stray operators. `sed` reads escapes such as `\n` and `\x41`, also inside brackets. */
   readonly program?: 'grep' | 'sed';
   /** `\d` is a digit in a POSIX dialect, as in musl, Alpine's C library. */

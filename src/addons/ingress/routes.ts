@@ -1,7 +1,8 @@
 /** From Ingresses to nginx' servers and locations, and from a request to its location. Pure. */
 import type { Ingress, IngressBackend } from '#api';
 import { objectKey } from '#apimachinery';
-import { compilePattern, type Pattern } from '../prometheus/regexp.ts';
+import type { Pattern } from '#stdlib';
+import { compilePattern } from '#stdlib/regexp';
 
 const PREFIX = 'nginx.ingress.kubernetes.io/';
 const ANNOTATIONS = [
@@ -113,7 +114,7 @@ export function planRoutes(ingresses: readonly Ingress[]): Routes {
     if (!server.locations.some(wantsRegex)) continue;
     for (const location of server.locations) {
       try {
-        location.pattern = compilePattern(`(?i:${location.path}).*`);
+        location.pattern = compilePattern(`(?i)^${location.path}`, { dialect: 'go' });
       } catch (error) {
         routes.problems.push({ ingress: location.ingress, text: `path "${location.path}" is not served: ${String(error)}` });
       }
@@ -128,7 +129,7 @@ export const serverOf = ({ servers }: Routes, host: string): Server | undefined 
   servers.get(host) ?? servers.get(wildcardOf(host)) ?? servers.get(ANY_HOST);
 
 function matches({ pattern, path, pathType }: Location, asked: string): boolean {
-  if (pattern) return pattern(asked) !== undefined;
+  if (pattern) return pattern.test(asked);
   if (pathType === 'Prefix') return `${asked}/`.startsWith(path.replace(/\/?$/, '/'));
   return pathType === 'Exact' ? asked === path : asked.startsWith(path);
 }
@@ -142,6 +143,6 @@ export function locationOf(routes: Routes, host: string, path: string): Location
 /** The path that the backend is asked for. */
 export function rewritten({ ingress, pattern, path }: Location, asked: string): string {
   const target = annotation(ingress, 'rewrite-target');
-  const groups = pattern?.(asked);
-  return target && groups && target !== path ? target.replace(/\$(\d)/g, (_, at: string) => groups[at] ?? '') : asked;
+  const groups = pattern?.find(asked)?.groups;
+  return target && groups && target !== path ? target.replace(/\$(\d)/g, (_, at: string) => groups[Number(at)] ?? '') : asked;
 }

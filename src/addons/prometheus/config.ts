@@ -1,8 +1,7 @@
 /** prometheus.yml and the rule files that it names. */
 import type { Files } from '#host';
-import { errorMessage } from '#stdlib';
+import { compileGlob, errorMessage } from '#stdlib';
 import { fail, Unsupported, type Labels } from './model.ts';
-import { compilePattern } from './regexp.ts';
 import { readRelabel, type Relabel } from './relabel.ts';
 import { readGroups, type Group } from './rules.ts';
 import { readSections, type Section } from './section.ts';
@@ -126,10 +125,10 @@ function readJob(section: Section, globalIntervalMs: number, globalTimeoutMs: nu
 function glob(files: Files, path: string): string[] {
   const cut = path.lastIndexOf('/');
   const directory = path.slice(0, cut);
-  const pattern = compilePattern(path.slice(cut + 1).replace(/\W/g, (sign) => (sign === '*' ? '.*' : `\\${sign}`)));
+  const pattern = compileGlob(path.slice(cut + 1));
   const names = files.stat(directory || '/')?.kind === 'directory' ? files.list(directory || '/') : [];
   return names
-    .filter(pattern)
+    .filter((name) => pattern.matches(name))
     .map((name) => `${directory}/${name}`)
     .filter((file) => files.stat(file)?.kind === 'file');
 }

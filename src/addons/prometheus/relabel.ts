@@ -1,6 +1,6 @@
 /** Relabelling, of targets and of series. All actions but `hashmod`. */
 import { entryOf, fail, own, pick, Unsupported, type Labels } from './model.ts';
-import { compilePattern, expand } from './regexp.ts';
+import { labelPattern, expand } from './label-pattern.ts';
 import type { Section } from './section.ts';
 
 /** Undefined: dropped. */
@@ -12,7 +12,7 @@ function readStep(section: Section): Relabel {
   const action = section.text('action', 'replace').toLowerCase();
   const [sources, separator] = [section.texts('source_labels'), section.text('separator', ';')];
   const [target, replacement] = [section.text('target_label'), section.text('replacement', '$1')];
-  const pattern = compilePattern(section.text('regex', '(.*)'));
+  const pattern = labelPattern(section.text('regex', '(.*)'));
   section.refuseOthers('relabel.plain', /^modulus$/);
   if (action === 'hashmod') throw new Unsupported('action "hashmod"');
   // The same few names come again and again.

@@ -1,6 +1,8 @@
 // ValidatingAdmissionPolicy and its binding: rules for writes in the expression language CEL (registry/admissionregistration).
-import { CelError, compileCel, invalid, path, required, type FieldError, type FieldPath } from '#apimachinery';
+import { CelError, compileCel, deepEqual, invalid, path, required, type FieldError, type FieldPath } from '#apimachinery';
+import type { Regexps } from '#stdlib';
 import { defineKind } from '../define-kind.ts';
+import type { ValidationContext } from '../kind.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, integerColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../types.ts';
@@ -10,9 +12,9 @@ const spec = path('spec');
 const known = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'variables', 'authorizer'];
 
 /** What the compiler says of an expression. */
-function expressionErrors(at: FieldPath, expression: string): FieldError[] {
+function expressionErrors(at: FieldPath, expression: string, regexps: Regexps): FieldError[] {
   try {
-    compileCel(expression, known);
+    compileCel(expression, known, regexps).checkPatterns();
     return [];
   } catch (error) {
     if (error instanceof CelError) return [invalid(at, expression, error.message)];
@@ -20,7 +22,7 @@ function expressionErrors(at: FieldPath, expression: string): FieldError[] {
   }
 }
 
-function validate({ spec: wanted }: ValidatingAdmissionPolicy): FieldError[] {
+function validate({ spec: wanted }: ValidatingAdmissionPolicy, { regexps }: ValidationContext): FieldError[] {
   const { validations = [], auditAnnotations = [], matchConstraints, variables, matchConditions } = wanted ?? {};
   const errors: FieldError[] = [];
   if (!matchConstraints) errors.push(required(spec.child('matchConstraints')));
@@ -28,7 +30,7 @@ function validate({ spec: wanted }: ValidatingAdmissionPolicy): FieldError[] {
   if (validations.length === 0 && auditAnnotations.length === 0)
     errors.push(required(spec.child('validations'), 'validations or auditAnnotations must contain at least one item'));
   const check = (at: FieldPath, expression: string | null | undefined, isRequired = true): void => {
-    if (expression?.trim()) errors.push(...expressionErrors(at, expression));
+    if (expression?.trim()) errors.push(...expressionErrors(at, expression, regexps!));
     else if (isRequired) errors.push(required(at, 'expression is not specified'));
   };
   validations.forEach(({ expression, messageExpression }, index) => {
@@ -76,8 +78,10 @@ export const validatingAdmissionPolicy = defineKind<ValidatingAdmissionPolicy>({
     },
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
+    usesRegexps: true,
     validate,
-    validateUpdate: validate,
+    // A policy that an earlier version stored may have a pattern that Go refuses. Its metadata can still change.
+    validateUpdate: (policy, old, context) => (deepEqual(policy.spec, old.spec) ? [] : validate(policy, context)),
   },
   columns: [
     nameColumn(),

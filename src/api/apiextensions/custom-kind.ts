@@ -13,7 +13,19 @@ import {
   type KubeObject,
 } from '#apimachinery';
 import { defineKind } from '../define-kind.ts';
-import type { Cell, Column, Kind, OwnSchema, ScaleAccess, SelectableField, StoredForm, Strategy, Subresource, Verb } from '../kind.ts';
+import type {
+  Cell,
+  Column,
+  Kind,
+  OwnSchema,
+  ScaleAccess,
+  SelectableField,
+  StoredForm,
+  Strategy,
+  Subresource,
+  Verb,
+  ValidationContext,
+} from '../kind.ts';
 import { schemaNamed } from '../schema/compile.ts';
 import { decodeBySchema } from '../schema/decoding.ts';
 import { keepOld, keepOldStatus, statusSubresource } from '../status-subresource.ts';
@@ -22,7 +34,7 @@ import type { CustomResourceDefinition } from '../types.ts';
 import type { JsonSchema } from './json-schema.ts';
 import { resourceFieldsOf } from './structural-fields.ts';
 import { fillSchemaDefaults, pruneBySchema } from './structural-values.ts';
-import { validateByRules } from './value-rules.ts';
+import { usesRegexps, validateByRules } from './value-rules.ts';
 import { validateBySchema, validateListTypes } from './value-validation.ts';
 
 type Version = CustomResourceDefinition['spec']['versions'][number];
@@ -65,18 +77,21 @@ function ownSchemaOf(schema: JsonSchema): OwnSchema {
   };
 }
 
-function validateResource(schema: JsonSchema, object: KubeObject, old?: KubeObject): FieldError[] {
+function validateResource(schema: JsonSchema, object: KubeObject, { regexps }: ValidationContext, old?: KubeObject): FieldError[] {
   // Metadata has rules of its own, which the schema of a definition cannot change.
   const { metadata, ...rest } = fieldsOf(object);
   const before = old && fieldsOf(old);
-  const errors = validateBySchema({ ...rest, metadata: {} }, withoutMetadata(schema), before && { ...before, metadata: {} });
+  const errors = validateBySchema({ ...rest, metadata: {} }, withoutMetadata(schema), regexps, before && { ...before, metadata: {} });
   errors.push(...validateListTypes(rest, schema));
   // Of metadata, rules see the name alone.
   const named = (fields: object, { name, generateName }: KubeObject['metadata']): object => ({
     ...fields,
     metadata: { ...(name ? { name } : {}), ...(generateName ? { generateName } : {}) },
   });
-  return [...errors, ...validateByRules(named(rest, object.metadata), schema, errors, old && before && named(before, old.metadata))];
+  return [
+    ...errors,
+    ...validateByRules(named(rest, object.metadata), schema, errors, regexps, old && before && named(before, old.metadata)),
+  ];
 }
 
 function withoutMetadata(schema: JsonSchema): JsonSchema {
@@ -103,13 +118,14 @@ function strategyOf(schema: JsonSchema, hasStatus: boolean): Strategy {
       if (hasStatus) keepOldStatus(object, old);
       if (!deepEqual(desired(object, hasStatus), desired(old, hasStatus))) object.metadata.generation = (old.metadata.generation ?? 0) + 1;
     },
-    validate: (object) => validateResource(schema, object),
-    validateUpdate: (object, old) => validateResource(schema, object, old),
+    usesRegexps: usesRegexps(schema),
+    validate: (object, context) => validateResource(schema, object, context),
+    validateUpdate: (object, old, context) => validateResource(schema, object, context, old),
   };
 }
 
 function statusOf(kind: string, schema: JsonSchema): Subresource {
-  const status = statusSubresource(kind, (object: KubeObject, old: KubeObject) => validateResource(schema, object, old));
+  const status = statusSubresource(kind, (object: KubeObject, old: KubeObject, context) => validateResource(schema, object, context, old));
   const { prepareForUpdate } = status.strategy!;
   return {
     ...status,

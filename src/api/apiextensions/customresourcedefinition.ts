@@ -67,6 +67,7 @@ export const customResourceDefinition = defineKind<CustomResourceDefinition>({
     prepareForCreate,
     prepareForUpdate,
     prepareForDelete,
+    usesRegexps: true,
     validate: validateDefinition,
     validateUpdate: validateDefinitionUpdate,
     warnings: warningsOf,

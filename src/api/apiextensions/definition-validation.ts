@@ -1,6 +1,7 @@
 // What a CustomResourceDefinition may say (apiextensions validation): names, versions, columns, subresources; its schemas have rules of their own.
 import { goSyntax } from '../go/syntax.ts';
 import {
+  deepEqual,
   immutableFieldMessage,
   invalid,
   isDns1035Label,
@@ -12,6 +13,8 @@ import {
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
+import type { Regexps } from '#stdlib';
+import type { ValidationContext } from '../kind.ts';
 import type { CustomResourceDefinition } from '../types.ts';
 import type { JsonSchema } from './json-schema.ts';
 import { validateSchema } from './schema-rules.ts';
@@ -68,10 +71,12 @@ function validateSubresources({ subresources }: Version, at: FieldPath): FieldEr
   return errors;
 }
 
-function validateSchemas(versions: readonly Version[]): FieldError[] {
+function validateSchemas(versions: readonly Version[], regexps: Regexps): FieldError[] {
   return versions.flatMap(({ schema }, index) => {
     const at = spec.child('versions').index(index).child('schema', 'openAPIV3Schema');
-    return schema?.openAPIV3Schema ? validateSchema(schema.openAPIV3Schema as JsonSchema, at) : [required(at, 'schemas are required')];
+    return schema?.openAPIV3Schema
+      ? validateSchema(schema.openAPIV3Schema as JsonSchema, at, regexps)
+      : [required(at, 'schemas are required')];
   });
 }
 
@@ -162,7 +167,11 @@ function validateApproval(crd: CustomResourceDefinition): FieldError[] {
 }
 
 /** Everything wrong with a definition, ObjectMeta aside. */
-export function validateDefinition(crd: CustomResourceDefinition): FieldError[] {
+export function validateDefinition(
+  crd: CustomResourceDefinition,
+  { regexps }: ValidationContext,
+  old?: CustomResourceDefinition,
+): FieldError[] {
   const { metadata, spec: wanted } = crd;
   const { group, names, scope, versions = [] } = wanted;
   const errors: FieldError[] = [];
@@ -171,7 +180,9 @@ export function validateDefinition(crd: CustomResourceDefinition): FieldError[] 
   errors.push(...validateGroup(group));
   if (!scope) errors.push(required(spec.child('scope')));
   else if (!scopes.includes(scope)) errors.push(notSupported(spec.child('scope'), scope, scopes));
-  errors.push(...validateSchemas(versions), ...validateVersions(versions), ...validateNames(names));
+  // Schemas that an earlier version stored may have patterns that Go refuses. Such a definition can still be labeled and deleted.
+  if (!deepEqual(versions, old?.spec.versions)) errors.push(...validateSchemas(versions, regexps!));
+  errors.push(...validateVersions(versions), ...validateNames(names));
   const { strategy } = wanted.conversion ?? {};
   if (strategy && strategy !== 'None' && strategy !== 'Webhook')
     errors.push(notSupported(spec.child('conversion', 'strategy'), strategy, ['None', 'Webhook']));
@@ -187,8 +198,12 @@ export function validateDefinition(crd: CustomResourceDefinition): FieldError[] 
 }
 
 /** Everything wrong with a change: what an established definition serves under keeps its group, scope, kind and plural. */
-export function validateDefinitionUpdate(crd: CustomResourceDefinition, old: CustomResourceDefinition): FieldError[] {
-  const errors = validateDefinition(crd);
+export function validateDefinitionUpdate(
+  crd: CustomResourceDefinition,
+  old: CustomResourceDefinition,
+  context: ValidationContext,
+): FieldError[] {
+  const errors = validateDefinition(crd, context, old);
   if (findCondition(old.status?.conditions, 'Established')?.status !== 'True') return errors;
   const same = (place: FieldPath, now: string, before: string): void => {
     if (now !== before) errors.push(invalid(place, now, immutableFieldMessage));

@@ -1,7 +1,7 @@
 // What makes a schema of a CustomResourceDefinition acceptable (apiextensions validation, structural schemas): every value has a type,
 // nothing but validation stands inside allOf, anyOf, oneOf and not, defaults fit their own schema.
 import { forbiddenField, invalid, notSupported, required, type FieldError, type FieldPath } from '#apimachinery';
-import { goPattern } from './go-pattern.ts';
+import { PatternError, type Regexps } from '#stdlib';
 import type { JsonSchema } from './json-schema.ts';
 import { pruneBySchema } from './structural-values.ts';
 import { ruleErrors } from './value-rules.ts';
@@ -71,12 +71,12 @@ function listRules(schema: JsonSchema, at: FieldPath): FieldError[] {
   return errors;
 }
 
-function defaultRules(schema: JsonSchema, at: FieldPath): FieldError[] {
+function defaultRules(schema: JsonSchema, at: FieldPath, regexps: Regexps): FieldError[] {
   if (schema.default === undefined) return [];
   const field = at.child('default');
   const pruned = pruneBySchema({ value: schema.default }, { properties: { value: schema } });
   if (pruned.unknownFields.length > 0) return [invalid(field, schema.default, 'must not have unknown fields')];
-  return validateBySchema(schema.default, schema).map((error) => ({
+  return validateBySchema(schema.default, schema, regexps).map((error) => ({
     ...error,
     field: error.field === '<nil>' ? String(field) : `${String(field)}.${error.field}`,
   }));
@@ -95,32 +95,40 @@ function ownRules(schema: JsonSchema, at: FieldPath): FieldError[] {
   if ('$ref' in schema) errors.push(forbiddenField(at.child('$ref'), '$ref is not supported'));
   if (schema['x-kubernetes-preserve-unknown-fields'] === false)
     errors.push(invalid(at.child('x-kubernetes-preserve-unknown-fields'), false, 'must be true or undefined'));
-  if (schema.pattern !== undefined && !goPattern(schema.pattern))
-    errors.push(
-      invalid(
-        at.child('pattern'),
-        schema.pattern,
-        `must be a valid regular expression, but isn't: error parsing regexp: \`${schema.pattern}\``,
-      ),
-    );
   return errors;
 }
 
+function patternRules({ pattern }: JsonSchema, at: FieldPath, regexps: Regexps): FieldError[] {
+  try {
+    if (pattern !== undefined) regexps.compile(pattern, { dialect: 'go' });
+    return [];
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    return [invalid(at.child('pattern'), pattern, `must be a valid regular expression, but isn't: ${error.message}`)];
+  }
+}
+
 /** Everything wrong with a schema; `at` is where it stands. */
-export function validateSchema(schema: JsonSchema, at: FieldPath, where: Where = 'root'): FieldError[] {
-  const errors = [...ownRules(schema, at), ...typeRules(schema, at, where), ...listRules(schema, at), ...ruleErrors(schema, at)];
+export function validateSchema(schema: JsonSchema, at: FieldPath, regexps: Regexps, where: Where = 'root'): FieldError[] {
+  const errors = [
+    ...ownRules(schema, at),
+    ...patternRules(schema, at, regexps),
+    ...typeRules(schema, at, where),
+    ...listRules(schema, at),
+    ...ruleErrors(schema, at, regexps),
+  ];
   if (where === 'inside') errors.push(...insideRules(schema, at));
-  else errors.push(...defaultRules(schema, at));
+  else errors.push(...defaultRules(schema, at, regexps));
   for (const [name, property] of Object.entries(schema.properties ?? {}))
-    errors.push(...validateSchema(property, at.child('properties').key(name), where === 'inside' ? 'inside' : 'property'));
+    errors.push(...validateSchema(property, at.child('properties').key(name), regexps, where === 'inside' ? 'inside' : 'property'));
   if (Array.isArray(schema.items)) errors.push(forbiddenField(at.child('items'), 'items must be a schema object and not an array'));
-  else if (schema.items) errors.push(...validateSchema(schema.items, at.child('items'), where === 'inside' ? 'inside' : 'items'));
+  else if (schema.items) errors.push(...validateSchema(schema.items, at.child('items'), regexps, where === 'inside' ? 'inside' : 'items'));
   if (typeof schema.additionalProperties === 'object')
     errors.push(
-      ...validateSchema(schema.additionalProperties, at.child('additionalProperties'), where === 'inside' ? 'inside' : 'property'),
+      ...validateSchema(schema.additionalProperties, at.child('additionalProperties'), regexps, where === 'inside' ? 'inside' : 'property'),
     );
   for (const name of ['allOf', 'anyOf', 'oneOf'] as const)
-    (schema[name] ?? []).forEach((each, index) => errors.push(...validateSchema(each, at.child(name).index(index), 'inside')));
-  if (schema.not) errors.push(...validateSchema(schema.not, at.child('not'), 'inside'));
+    (schema[name] ?? []).forEach((each, index) => errors.push(...validateSchema(each, at.child(name).index(index), regexps, 'inside')));
+  if (schema.not) errors.push(...validateSchema(schema.not, at.child('not'), regexps, 'inside'));
   return errors;
 }

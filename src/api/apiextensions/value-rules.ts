@@ -11,6 +11,7 @@ import {
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
+import type { Regexps } from '#stdlib';
 import { goSyntax } from '../go/syntax.ts';
 import { isJsonObject, propertyOf, type JsonSchema, type ValidationRule } from './json-schema.ts';
 
@@ -22,6 +23,7 @@ interface Subject {
   readonly value: unknown;
   readonly old: unknown;
   readonly path: string;
+  readonly regexps: Regexps;
 }
 
 function messageOf({ message, rule }: ValidationRule): string {
@@ -37,10 +39,11 @@ function errorOf(rule: ValidationRule, at: string, type: string, message: string
 }
 
 /** Holds a value against one rule. */
-function judge(rule: ValidationRule, { value, old, path }: Subject, type: string): FieldError[] {
+function judge(rule: ValidationRule, { value, old, path, regexps }: Subject, type: string): FieldError[] {
   const previous = rule.optionalOldSelf ? celOptional(old) : old;
   if (comparesVersions(rule) && previous === undefined) return [];
-  const evaluate = (expression: string): unknown => compileCel(expression, NAMES).evaluate((name) => (name === 'self' ? value : previous));
+  const evaluate = (expression: string): unknown =>
+    compileCel(expression, NAMES, regexps).evaluate((name) => (name === 'self' ? value : previous));
   try {
     if (evaluate(rule.rule) === true) return [];
     const said = rule.messageExpression ? evaluate(rule.messageExpression) : undefined;
@@ -65,17 +68,19 @@ function broken(subject: Subject, schema: JsonSchema): FieldError[] {
   const errors = (schema['x-kubernetes-validations'] ?? []).flatMap((rule) => judge(rule, subject, schema.type ?? 'object'));
   if (Array.isArray(value) && schema.items)
     for (const [index, item] of value.entries())
-      errors.push(...broken({ value: item, old: oldItem(item, old, schema), path: `${path}[${index}]` }, schema.items));
+      errors.push(...broken({ ...subject, value: item, old: oldItem(item, old, schema), path: `${path}[${index}]` }, schema.items));
   if (!isJsonObject(value)) return errors;
   for (const [name, item] of Object.entries(value)) {
     const property = propertyOf(schema, name);
     const before = isJsonObject(old) ? old[name] : undefined;
-    if (property) errors.push(...broken({ value: item, old: before, path: path ? `${path}.${name}` : name }, property));
+    if (property) errors.push(...broken({ ...subject, value: item, old: before, path: path ? `${path}.${name}` : name }, property));
   }
   return errors;
 }
 
 const hasRules = (schema: JsonSchema): boolean => JSON.stringify(schema).includes('"x-kubernetes-validations"');
+/** Whether validating by a schema may need regular expressions. */
+export const usesRegexps = (schema: JsonSchema): boolean => hasRules(schema) || JSON.stringify(schema).includes('"pattern":');
 /** Faults after which rules could not be sure of what they find. */
 const blocking: readonly string[] = [
   'FieldValueNotSupported',
@@ -86,7 +91,13 @@ const blocking: readonly string[] = [
 ];
 
 /** Every rule of a schema that an object breaks; `others` is what its schema found wrong before. */
-export function validateByRules(value: object, schema: JsonSchema, others: readonly FieldError[], old?: object): FieldError[] {
+export function validateByRules(
+  value: object,
+  schema: JsonSchema,
+  others: readonly FieldError[],
+  regexps: Regexps | undefined,
+  old?: object,
+): FieldError[] {
   if (!hasRules(schema)) return [];
   if (others.some(({ reason }) => blocking.includes(reason)))
     return [
@@ -96,16 +107,16 @@ export function validateByRules(value: object, schema: JsonSchema, others: reado
         'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
       ),
     ];
-  return broken({ value, old, path: '' }, schema);
+  return broken({ value, old, path: '', regexps: regexps! }, schema);
 }
 
 /** What the compiler finds wrong with the rules of a schema; `at` is where it stands. */
-export function ruleErrors(schema: JsonSchema, at: FieldPath): FieldError[] {
+export function ruleErrors(schema: JsonSchema, at: FieldPath, regexps: Regexps): FieldError[] {
   const place = at.child('x-kubernetes-validations');
   return (schema['x-kubernetes-validations'] ?? []).flatMap((rule, index): FieldError[] => {
     if (!rule.rule?.trim()) return [required(place.index(index).child('rule'), 'rule is not specified')];
     try {
-      compileCel(rule.rule, NAMES);
+      compileCel(rule.rule, NAMES, regexps).checkPatterns();
       return [];
     } catch (error) {
       if (!(error instanceof CelError)) throw error;

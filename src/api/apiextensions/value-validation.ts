@@ -14,7 +14,7 @@ import {
   type FieldError,
   type Int64,
 } from '#apimachinery';
-import { goPattern } from './go-pattern.ts';
+import { PatternError, type Regexps } from '#stdlib';
 import { isJsonObject, propertyOf, type JsonSchema } from './json-schema.ts';
 import { hasFormat } from './value-formats.ts';
 
@@ -23,6 +23,8 @@ interface Subject {
   readonly value: unknown;
   readonly old: unknown;
   readonly path: string;
+  /** Undefined only if the schema has no pattern. */
+  readonly regexps: Regexps | undefined;
 }
 
 const typeOf = (value: unknown): string => {
@@ -51,15 +53,23 @@ function typeErrors({ value, path }: Subject, schema: JsonSchema): FieldError[] 
   return [typeInvalid(fieldOf(path), found, `${inBody(path)} must be of type ${type}: ${formatBadValue(found)}`)];
 }
 
-function textErrors(value: string, { path }: Subject, schema: JsonSchema): FieldError[] {
+function patternErrors(value: string, path: string, pattern: string, regexps: Regexps): FieldError[] {
+  const mismatch = (detail: string): FieldError[] => [invalid(fieldOf(path), value, `${inBody(path)} should match '${pattern}${detail}'`)];
+  try {
+    return regexps.compile(pattern, { dialect: 'go', acceptsPerl: true }).test(value) ? [] : mismatch('');
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    return mismatch(`, but ${error.kind === 'steps' ? 'the' : 'pattern is invalid:'} ${error.message}`);
+  }
+}
+
+function textErrors(value: string, { path, regexps }: Subject, schema: JsonSchema): FieldError[] {
   const at = fieldOf(path);
   const length = [...value].length;
   if (schema.maxLength !== undefined && length > schema.maxLength) return [tooLong(at, schema.maxLength)];
   if (schema.minLength !== undefined && length < schema.minLength)
     return [invalid(at, value, `${inBody(path)} should be at least ${schema.minLength} chars long`)];
-  if (schema.pattern !== undefined && goPattern(schema.pattern)?.test(value) === false)
-    return [invalid(at, value, `${inBody(path)} should match '${schema.pattern}'`)];
-  return [];
+  return schema.pattern === undefined ? [] : patternErrors(value, path, schema.pattern, regexps!);
 }
 
 function formatErrors(value: string, { path }: Subject, { format }: JsonSchema): FieldError[] {
@@ -90,12 +100,12 @@ function oldElement(old: unknown, item: unknown, schema: JsonSchema): unknown {
 }
 
 function listErrors(value: readonly unknown[], subject: Subject, schema: JsonSchema): FieldError[] {
-  const { path, old } = subject;
+  const { path, old, regexps } = subject;
   const { items, minItems, maxItems } = schema;
   const errors: FieldError[] = [];
   if (items)
     value.forEach((item, index) =>
-      errors.push(...check({ value: item, old: oldElement(old, item, schema), path: `${path}[${index}]` }, items)),
+      errors.push(...check({ regexps, value: item, old: oldElement(old, item, schema), path: `${path}[${index}]` }, items)),
     );
   if (minItems !== undefined && value.length < minItems)
     errors.push(invalid(fieldOf(path), value.length, `${inBody(path)} should have at least ${minItems} items`));
@@ -115,7 +125,7 @@ function objectErrors(value: Record<string, unknown>, subject: Subject, schema: 
   const errors: FieldError[] = [];
   for (const name of Object.keys(value).sort()) {
     const property = propertyOf(schema, name);
-    if (property) errors.push(...check({ value: value[name], old: old[name], path: below(name) }, property));
+    if (property) errors.push(...check({ ...subject, value: value[name], old: old[name], path: below(name) }, property));
   }
   for (const name of schema.required ?? [])
     if (value[name] === undefined && schema.properties?.[name]?.default === undefined) errors.push(required(below(name)));
@@ -173,8 +183,8 @@ function check(subject: Subject, schema: JsonSchema): FieldError[] {
 }
 
 /** Everything wrong with a value by its schema; `old` is the value it replaces. */
-export function validateBySchema(value: unknown, schema: JsonSchema, old?: unknown): FieldError[] {
-  return check({ value, old, path: '' }, schema);
+export function validateBySchema(value: unknown, schema: JsonSchema, regexps: Regexps | undefined, old?: unknown): FieldError[] {
+  return check({ value, old, path: '', regexps }, schema);
 }
 
 function duplicatesAt(value: unknown, schema: JsonSchema, path: string): FieldError[] {

@@ -1,5 +1,7 @@
 // CEL at work: the value of an expression for the given variables. Failures are errors in CEL's words; && and || need only one side that is known.
+import type { Regexps } from '#stdlib';
 import { globalFunctions, methods } from './functions.ts';
+import { callWithPattern, takesPattern } from './patterns.ts';
 import { Double, type Expression } from './syntax.ts';
 import { CelError, compare, Duration, equals, fromJson, isMap, numberOf, Optional, Timestamp } from './values.ts';
 
@@ -70,6 +72,8 @@ function relation(operator: string, a: unknown, b: unknown): boolean {
 
 class Evaluation {
   private steps = 0;
+
+  constructor(private readonly regexps: Regexps) {}
 
   value(node: Expression, variables: Variables): unknown {
     if (++this.steps > MAX_STEPS) throw new CelError('operation cancelled: actual cost limit exceeded');
@@ -148,6 +152,8 @@ class Evaluation {
     if (of?.type === 'name' && of.name === 'optional') return this.optional(name, parameters, variables);
     if (of && (name === 'optMap' || name === 'optFlatMap')) return this.mapped(name, of, parameters, variables);
     const values = (of ? [of, ...parameters] : parameters).map((each) => this.value(each, variables));
+    if (takesPattern(name, of !== undefined))
+      return callWithPattern(name, values, parameters[of ? 0 : 1]?.type === 'literal', this.regexps);
     const known = of ? methods[name] : globalFunctions[name];
     if (!known) throw new CelError('no such overload');
     return known(...values);
@@ -216,6 +222,6 @@ class Evaluation {
 }
 
 /** The value of an expression. Throws CelError. */
-export function evaluate(expression: Expression, variables: Variables): unknown {
-  return new Evaluation().value(expression, variables);
+export function evaluate(expression: Expression, variables: Variables, regexps: Regexps): unknown {
+  return new Evaluation(regexps).value(expression, variables);
 }

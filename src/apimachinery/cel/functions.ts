@@ -1,5 +1,5 @@
-// The functions of CEL and those Kubernetes adds to it: strings, lists, regular expressions, quantities, times, URLs.
-import { errorMessage, parseDuration } from '#stdlib';
+// The functions of CEL and those Kubernetes adds to it: strings, lists, quantities, times, URLs.
+import { parseDuration } from '#stdlib';
 import { addQuantity, maybeParseQuantity, parseQuantity, quantityValue, subtractQuantity } from '../quantity.ts';
 import { maybeParseTime, parseTime } from '../time.ts';
 import { Double } from './syntax.ts';
@@ -25,13 +25,6 @@ function list(value: unknown): readonly unknown[] {
 function amount(value: unknown): Amount {
   if (!(value instanceof Amount)) throw noOverload();
   return value;
-}
-function pattern(text: unknown, flags = ''): RegExp {
-  try {
-    return new RegExp(str(text), `u${flags}`);
-  } catch (error) {
-    throw new CelError(`error parsing regexp: ${errorMessage(error)}`);
-  }
 }
 
 function toInt(value: unknown): number {
@@ -128,12 +121,6 @@ export const methods: Readonly<Record<string, CelFunction>> = Object.freeze({
   contains: (text: unknown, part: unknown) => str(text).includes(str(part)),
   startsWith: (text: unknown, part: unknown) => str(text).startsWith(str(part)),
   endsWith: (text: unknown, part: unknown) => str(text).endsWith(str(part)),
-  matches: (text: unknown, expression: unknown) => pattern(expression).test(str(text)),
-  find: (text: unknown, expression: unknown) => pattern(expression).exec(str(text))?.[0] ?? '',
-  findAll: (text: unknown, expression: unknown, limit: unknown = -1) => {
-    const all = [...str(text).matchAll(pattern(expression, 'g'))].map(([found]) => found);
-    return int(limit) < 0 ? all : all.slice(0, int(limit));
-  },
   charAt: (text: unknown, index: unknown) => str(text).charAt(int(index)),
   indexOf: (value: unknown, part: unknown, from: unknown = 0) =>
     typeof value === 'string' ? value.indexOf(str(part), int(from)) : list(value).findIndex((item) => equals(item, part)),

@@ -1,6 +1,8 @@
 // CEL, the Common Expression Language, as Kubernetes evaluates it. Expressions are checked for their syntax and names, not for types.
+import { PatternError, type Regexps } from '#stdlib';
 import { evaluate, macros, typeNames, type Variables } from './evaluate.ts';
 import { globalFunctions, methods } from './functions.ts';
+import { takesPattern } from './patterns.ts';
 import { CelSyntaxError, parseExpression, type Expression } from './syntax.ts';
 import { CelError, Optional, textOf } from './values.ts';
 
@@ -9,6 +11,8 @@ export interface CelProgram {
   readonly text: string;
   /** The value for these variables. Throws CelError. */
   evaluate(variables: Variables): unknown;
+  /** Throws CelError if a pattern that is written out in the expression is malformed. */
+  checkPatterns(): void;
 }
 
 /** What is wrong with a text at a place, as the CEL compiler shows it. */
@@ -19,8 +23,28 @@ function compilerText(text: string, at: number, message: string): string {
   return `compilation failed: ERROR: <input>:${before.length}:${column + 1}: ${message}\n | ${line}\n | ${'.'.repeat(column)}^`;
 }
 
-function checkNames(node: Expression, known: readonly string[], fail: (at: number, message: string) => never): void {
-  const visit = (each: Expression, names = known): void => checkNames(each, names, fail);
+type Fail = (at: number, message: string) => never;
+
+/** A pattern that is written out as the argument of a function. */
+interface LiteralPattern {
+  readonly name: string;
+  readonly source: string;
+  readonly at: number;
+}
+
+function checkPattern({ name, source, at }: LiteralPattern, regexps: Regexps, fail: Fail): void {
+  try {
+    regexps.compile(source, { dialect: 'go' });
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    if (name === 'matches') fail(at, 'invalid matches argument');
+    throw new CelError(`program instantiation failed: ${error.message}`);
+  }
+}
+
+/** Checks that every name is declared, and collects the literal patterns. */
+function checkNames(node: Expression, known: readonly string[], fail: Fail, patterns: LiteralPattern[]): void {
+  const visit = (each: Expression, names = known): void => checkNames(each, names, fail, patterns);
   const undeclared = (name: string, at: number): never => fail(at, `undeclared reference to '${name}' (in container '')`);
   if (node.type === 'name' && !known.includes(node.name)) undeclared(node.name, node.at);
   if (node.type === 'list') node.items.forEach((each) => visit(each));
@@ -33,7 +57,10 @@ function checkNames(node: Expression, known: readonly string[], fail: (at: numbe
   const isOptional = of?.type === 'name' && of.name === 'optional';
   if (of && !isOptional) visit(of);
   const binds = of !== undefined && (macros.includes(name) || name === 'optMap' || name === 'optFlatMap');
-  if (!binds && !isOptional && !(name in (of ? methods : globalFunctions)) && name !== 'has') undeclared(name, at);
+  const hasPattern = takesPattern(name, of !== undefined);
+  const pattern = hasPattern ? parameters[of ? 0 : 1] : undefined;
+  if (pattern?.type === 'literal' && typeof pattern.value === 'string') patterns.push({ name, source: pattern.value, at: pattern.at });
+  if (!binds && !isOptional && !hasPattern && !(name in (of ? methods : globalFunctions)) && name !== 'has') undeclared(name, at);
   const first = parameters[0];
   const bound = binds && first?.type === 'name' ? [first.name] : [];
   const second = parameters[1];
@@ -42,7 +69,7 @@ function checkNames(node: Expression, known: readonly string[], fail: (at: numbe
 }
 
 /** Reads an expression that may use the variables `known`. Throws CelError with the compiler's text. */
-export function compileCel(text: string, known: readonly string[]): CelProgram {
+export function compileCel(text: string, known: readonly string[], regexps: Regexps): CelProgram {
   const fail = (at: number, message: string): never => {
     throw new CelError(compilerText(text, at, message));
   };
@@ -53,8 +80,13 @@ export function compileCel(text: string, known: readonly string[]): CelProgram {
     if (error instanceof CelSyntaxError) return fail(error.at, error.message);
     throw error;
   }
-  checkNames(expression, [...typeNames, ...known], fail);
-  return { text, evaluate: (variables) => evaluate(expression, variables) };
+  const patterns: LiteralPattern[] = [];
+  checkNames(expression, [...typeNames, ...known], fail, patterns);
+  return {
+    text,
+    evaluate: (variables) => evaluate(expression, variables, regexps),
+    checkPatterns: () => patterns.forEach((pattern) => checkPattern(pattern, regexps, fail)),
+  };
 }
 
 /** A value for expressions that may be missing: `oldSelf.hasValue()`. */

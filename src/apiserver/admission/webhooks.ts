@@ -14,7 +14,7 @@ import {
   type KubeObject,
   type StatusReason,
 } from '#apimachinery';
-import { errorMessage } from '#stdlib';
+import { errorMessage, type Regexps } from '#stdlib';
 import type { Core } from '../core.ts';
 import { isExempt, isRuled, isSelected, requestOf, type ResourceRule, type Selectors } from '../dynamic-admission/matching.ts';
 import { askWebhook, type WebhookAnswer } from '../dynamic-admission/webhook-call.ts';
@@ -23,7 +23,7 @@ import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin
 const GROUP = 'admissionregistration.k8s.io';
 
 /** Whether the conditions of a webhook hold: one that does not decides, whatever the others fail of. Throws a refusal where nobody can tell. */
-function meetsConditions({ matchConditions, failurePolicy }: MutatingWebhook, attributes: AdmissionAttributes): boolean {
+function meetsConditions({ matchConditions, failurePolicy }: MutatingWebhook, attributes: AdmissionAttributes, regexps: Regexps): boolean {
   const values: Readonly<Record<string, unknown>> = {
     object: attributes.object,
     oldObject: attributes.old,
@@ -32,7 +32,7 @@ function meetsConditions({ matchConditions, failurePolicy }: MutatingWebhook, at
   const failures: string[] = [];
   for (const { expression } of matchConditions ?? []) {
     try {
-      const holds = compileCel(expression, [...Object.keys(values), 'authorizer']).evaluate((name) => values[name] ?? null);
+      const holds = compileCel(expression, [...Object.keys(values), 'authorizer'], regexps).evaluate((name) => values[name] ?? null);
       if (holds === false) return false;
     } catch (error) {
       if (!(error instanceof CelError)) throw error;
@@ -52,11 +52,11 @@ async function webhooksOf(core: Core, kindName: string): Promise<MutatingWebhook
 }
 
 /** Whether a webhook wants to hear of a write. */
-function isCalled(core: Core, webhook: MutatingWebhook, attributes: AdmissionAttributes): boolean {
+async function isCalled(core: Core, webhook: MutatingWebhook, attributes: AdmissionAttributes): Promise<boolean> {
   if (isExempt(attributes)) return false;
   const rules = webhook.rules as ResourceRule[] | null | undefined;
   if (!rules?.some((rule) => isRuled(core, attributes, rule)) || !isSelected(core, attributes, webhook as Selectors)) return false;
-  return meetsConditions(webhook, attributes);
+  return !webhook.matchConditions?.length || meetsConditions(webhook, attributes, await core.regexps());
 }
 
 /** A refusal as the API server passes it on: never a success, and with the webhook's name. */
@@ -131,7 +131,7 @@ export const mutatingWebhooks: AdmissionPlugin = {
     let lastChange = -1;
     // One after the other: each sees what those before it made of the object.
     for (const webhook of await webhooksOf(core, 'MutatingWebhookConfiguration')) {
-      if (!isCalled(core, webhook, attributes)) continue;
+      if (!(await isCalled(core, webhook, attributes))) continue;
       const answer = await ask(core, webhook, attributes, true);
       if (answer && change(attributes, webhook, answer)) lastChange = heard.length;
       heard.push(webhook);
@@ -143,7 +143,7 @@ export const mutatingWebhooks: AdmissionPlugin = {
     if (!deepEqual(before, attributes.object)) lastChange = heard.length;
     // Who asked for it sees once more what others changed after it.
     for (const [at, webhook] of heard.entries()) {
-      if (at >= lastChange || webhook.reinvocationPolicy !== 'IfNeeded' || !isCalled(core, webhook, attributes)) continue;
+      if (at >= lastChange || webhook.reinvocationPolicy !== 'IfNeeded' || !(await isCalled(core, webhook, attributes))) continue;
       const answer = await ask(core, webhook, attributes, true);
       if (answer && change(attributes, webhook, answer)) lastChange = heard.length;
     }
@@ -155,7 +155,9 @@ export const validatingWebhooks: AdmissionPlugin = {
   name: 'ValidatingAdmissionWebhook',
   isOnByDefault: true,
   async validate(attributes, core) {
-    const webhooks = (await webhooksOf(core, 'ValidatingWebhookConfiguration')).filter((webhook) => isCalled(core, webhook, attributes));
+    const webhooks: MutatingWebhook[] = [];
+    for (const webhook of await webhooksOf(core, 'ValidatingWebhookConfiguration'))
+      if (await isCalled(core, webhook, attributes)) webhooks.push(webhook);
     await Promise.all(webhooks.map((webhook) => ask(core, webhook, attributes, false)));
   },
 };

@@ -4,16 +4,23 @@
  */
 import { beforeCreate, beforeUpdate, warningsFor, type Kind, type Subresource } from '#api';
 import { invalidObject, type KubeObject } from '#apimachinery';
+import type { Regexps } from '#stdlib';
 import { forbidEscalation } from '../authorization/escalation.ts';
 import type { Core } from '../core.ts';
 import type { WriteContext } from '../registry/write-context.ts';
 import { stagedAtOnce } from '../trace.ts';
 
 /** Completes a new object as its kind does, and throws 422 with all that is wrong with it. */
-export function validateNew(core: Core, kind: Kind, object: KubeObject, { user, warnings }: WriteContext): void {
+export function validateNew(
+  core: Core,
+  kind: Kind,
+  object: KubeObject,
+  { user, warnings }: WriteContext,
+  regexps: Regexps | undefined,
+): void {
   stagedAtOnce(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, undefined);
-    const errors = beforeCreate(kind, object, { ...core.strategyContext(), user });
+    const errors = beforeCreate(kind, object, { ...core.strategyContext(), user, regexps });
     if (errors.length > 0) throw invalidObject(kind, object.metadata.name ?? '', errors);
     for (const warning of warningsFor(kind, object)) warnings.add(warning);
   });
@@ -27,10 +34,11 @@ export function validateChange(
   old: KubeObject,
   subresource: Subresource | undefined,
   { user, warnings }: WriteContext,
+  regexps: Regexps | undefined,
 ): void {
   stagedAtOnce(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, old);
-    const errors = beforeUpdate(kind, object, old, core.strategyContext(), subresource);
+    const errors = beforeUpdate(kind, object, old, { ...core.strategyContext(), regexps }, subresource);
     if (errors.length > 0) throw invalidObject(kind, old.metadata.name, errors);
     for (const warning of warningsFor(kind, object, old, subresource)) warnings.add(warning);
   });

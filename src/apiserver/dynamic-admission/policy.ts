@@ -1,6 +1,7 @@
 /** One ValidatingAdmissionPolicy with one binding, held against one write: what its expressions find wrong. */
 import { apiVersionOf, storageKey, type ValidatingAdmissionPolicy, type ValidatingAdmissionPolicyBinding } from '#api';
 import { CelError, compileCel, selectorFromLabelSelector, type KubeObject, type LabelSelector } from '#apimachinery';
+import type { Regexps } from '#stdlib';
 import type { AdmissionAttributes } from '../admission/chain.ts';
 import type { Core } from '../core.ts';
 import { namespaceOf, requestOf } from './matching.ts';
@@ -13,21 +14,18 @@ export interface Violation {
 }
 
 const KNOWN = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'variables', 'authorizer'];
-type Scope = (name: string) => unknown;
+/** Evaluates an expression with the variables of one write. */
+type Evaluate = (expression: string) => unknown;
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
 
-function evaluate(expression: string, scope: Scope): unknown {
-  return compileCel(expression, KNOWN).evaluate(scope);
-}
-
 /** The policy's own variables, each made when it is first asked for. */
-function variablesOf({ variables = [] }: Spec, scope: Scope): object {
+function variablesOf({ variables = [] }: Spec, evaluate: Evaluate): object {
   const made = {};
   for (const { name, expression } of variables ?? []) {
     let value: unknown;
     let isMade = false;
     const get = (): unknown => {
-      if (!isMade) value = evaluate(expression, scope);
+      if (!isMade) value = evaluate(expression);
       isMade = true;
       return value;
     };
@@ -36,7 +34,7 @@ function variablesOf({ variables = [] }: Spec, scope: Scope): object {
   return made;
 }
 
-function scopeOf(core: Core, attributes: AdmissionAttributes, spec: Spec, params: KubeObject | undefined): Scope {
+function evaluatorOf(core: Core, attributes: AdmissionAttributes, spec: Spec, params: KubeObject | undefined, regexps: Regexps): Evaluate {
   const values: Record<string, () => unknown> = {
     object: () => attributes.object ?? null,
     oldObject: () => attributes.old ?? null,
@@ -44,14 +42,15 @@ function scopeOf(core: Core, attributes: AdmissionAttributes, spec: Spec, params
     params: () => params ?? null,
     namespaceObject: () => namespaceOf(core, attributes) ?? null,
   };
-  const scope: Scope = (name) => {
+  const scope = (name: string): unknown => {
     if (name === 'variables') return own;
     const read = values[name];
     if (!read) throw new CelError(`${name} is not available in this API server`);
     return read();
   };
-  const own = variablesOf(spec, scope);
-  return scope;
+  const evaluate: Evaluate = (expression) => compileCel(expression, KNOWN, regexps).evaluate(scope);
+  const own = variablesOf(spec, evaluate);
+  return evaluate;
 }
 
 /** The objects a binding names as parameters; undefined where the policy wants none. */
@@ -80,28 +79,28 @@ async function paramsOf(
     .filter(({ metadata }) => selector.matches(metadata.labels));
 }
 
-function judge(spec: Spec, scope: Scope): Violation[] {
+function judge(spec: Spec, evaluate: Evaluate): Violation[] {
   const isLenient = spec.failurePolicy === 'Ignore';
   const found: Violation[] = [];
   for (const { expression, message, messageExpression, reason } of spec.validations ?? []) {
     const text = expression.trim();
     try {
-      if (evaluate(expression, scope) === true) continue;
+      if (evaluate(expression) === true) continue;
     } catch (error) {
       if (!(error instanceof CelError)) throw error;
       if (!isLenient) found.push({ message: `expression '${text}' resulted in error: ${error.message}`, reason: '' });
       continue;
     }
-    found.push({ message: told(messageExpression, scope) || message?.trim() || `failed expression: ${text}`, reason: reason ?? '' });
+    found.push({ message: told(messageExpression, evaluate) || message?.trim() || `failed expression: ${text}`, reason: reason ?? '' });
   }
   return found;
 }
 
 /** The message an expression makes; '' where it makes none, and the fixed one counts. */
-function told(expression: string | null | undefined, scope: Scope): string {
+function told(expression: string | null | undefined, evaluate: Evaluate): string {
   if (!expression) return '';
   try {
-    const made = evaluate(expression, scope);
+    const made = evaluate(expression);
     return typeof made === 'string' ? made.trim() : '';
   } catch (error) {
     if (error instanceof CelError) return '';
@@ -117,6 +116,7 @@ export async function violationsOf(
   binding: ValidatingAdmissionPolicyBinding,
 ): Promise<Violation[]> {
   const spec = policy.spec ?? {};
+  const regexps = await core.regexps();
   try {
     const params = await paramsOf(core, attributes, spec, binding);
     if (params?.length === 0) {
@@ -124,9 +124,9 @@ export async function violationsOf(
       throw new CelError('no params found for policy binding with `Deny` parameterNotFoundAction');
     }
     return (params ?? [undefined]).flatMap((each) => {
-      const scope = scopeOf(core, attributes, spec, each);
-      const applies = (spec.matchConditions ?? []).every(({ expression }) => evaluate(expression, scope) === true);
-      return applies ? judge(spec, scope) : [];
+      const evaluate = evaluatorOf(core, attributes, spec, each, regexps);
+      const applies = (spec.matchConditions ?? []).every(({ expression }) => evaluate(expression) === true);
+      return applies ? judge(spec, evaluate) : [];
     });
   } catch (error) {
     if (!(error instanceof CelError)) throw error;

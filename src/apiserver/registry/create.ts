@@ -33,7 +33,7 @@ async function createNamed(
   attributes: AdmissionAttributes,
   context: WriteContext,
 ): Promise<KubeObject | undefined> {
-  validateNew(core, kind, object, context);
+  validateNew(core, kind, object, context, kind.strategy.usesRegexps ? await core.regexps() : undefined);
   await admitValidating(core, { ...attributes, object, name: object.metadata.name });
   if (object.metadata.resourceVersion) throw failure(500, '', 'resourceVersion should not be set on objects to be created');
   return storeNew(core, kind, object, context.dryRun);

@@ -96,7 +96,7 @@ async function change(
     warnings,
   };
   await admitMutating(core, attributes);
-  validateChange(core, kind, object, old, subresource, context);
+  validateChange(core, kind, object, old, subresource, context, kind.strategy.usesRegexps ? await core.regexps() : undefined);
   await admitValidating(core, attributes);
   const reservation = await core.services.reserve(kind, object, old, dryRun);
   object.metadata.resourceVersion = old.metadata.resourceVersion;

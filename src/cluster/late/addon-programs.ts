@@ -3,7 +3,6 @@ export {
   cloudControllerManager,
   csiDriver,
   fileServer,
-  ingressNginx,
   kubeRbacProxy,
   kubeStateMetrics,
   labCloud,
@@ -11,7 +10,5 @@ export {
   logStore,
   metricsServer,
   nodeExporter,
-  prometheus,
-  waitShutdown,
   webhookCertgen,
 } from '#addons';

@@ -1,6 +1,6 @@
 /** kubectl proxy: a local HTTP server that hands requests to the API server under kubectl's identity. */
 import { listenHttp, NetworkError, type HttpAnswer, type IncomingRequest } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, loadRegexps, PatternError, type Pattern } from '#stdlib';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
@@ -8,8 +8,23 @@ import { CommandError } from '../errors.ts';
 /** Headers that belong to one hop. */
 const OWN_HEADERS = ['connection', 'host', 'authorization', 'content-length', 'transfer-encoding', 'keep-alive'];
 
-const matchesOne = (patterns: string, text: string): boolean =>
-  patterns.split(',').some((pattern) => pattern !== '' && new RegExp(pattern).test(text));
+/** Whether a text matches one of the patterns of a flag. */
+type Filter = (flag: 'accept-paths' | 'reject-paths' | 'reject-methods', text: string) => boolean;
+
+/** Compiles the filter flags. Throws CommandError for a malformed pattern. */
+async function readFilter({ session, flags }: Invocation): Promise<Filter> {
+  const regexps = await session.process.load(loadRegexps);
+  const compile = (source: string): Pattern => {
+    try {
+      return regexps.compile(source, { dialect: 'go' });
+    } catch (error) {
+      throw error instanceof PatternError ? new CommandError(`Error compiling regexps: ${error.message}`) : error;
+    }
+  };
+  const read = (flag: string): Pattern[] => flags.text(flag).split(',').filter(Boolean).map(compile);
+  const patterns = { 'accept-paths': read('accept-paths'), 'reject-paths': read('reject-paths'), 'reject-methods': read('reject-methods') };
+  return (flag, text) => patterns[flag].some((pattern) => pattern.test(text));
+}
 
 const refusal = (status: number, text: string): HttpAnswer => ({
   status,
@@ -17,11 +32,10 @@ const refusal = (status: number, text: string): HttpAnswer => ({
   body: `${text}\n`,
 });
 
-async function handOn({ session, flags }: Invocation, request: IncomingRequest): Promise<HttpAnswer> {
+async function handOn({ session, flags }: Invocation, matches: Filter | undefined, request: IncomingRequest): Promise<HttpAnswer> {
   const path = request.path.split('?')[0]!;
-  const isFree = flags.on('disable-filter');
-  const isTaken = matchesOne(flags.text('accept-paths'), path) && !matchesOne(flags.text('reject-paths'), path);
-  if (!isFree && (!isTaken || matchesOne(flags.text('reject-methods'), request.method))) return refusal(403, 'Forbidden');
+  if (matches && (!matches('accept-paths', path) || matches('reject-paths', path) || matches('reject-methods', request.method)))
+    return refusal(403, 'Forbidden');
   const prefix = flags.text('api-prefix').replace(/\/$/, '');
   if (prefix !== '' && !request.path.startsWith(prefix)) return refusal(404, '404 page not found');
   const response = await session.client.request({
@@ -43,10 +57,11 @@ async function handOn({ session, flags }: Invocation, request: IncomingRequest):
 async function run(invocation: Invocation): Promise<number> {
   const { session, flags } = invocation;
   const [address, port] = [flags.text('address'), flags.number('port')];
+  const filter = flags.on('disable-filter') ? undefined : await readFilter(invocation);
   const { network } = session.process;
   const tell = (error: unknown): void => void session.err(`${errorMessage(error)}\n`);
   try {
-    const listener = await listenHttp(network, port, { address }, (request) => handOn(invocation, request), tell);
+    const listener = await listenHttp(network, port, { address }, (request) => handOn(invocation, filter, request), tell);
     await session.out(`Starting to serve on ${address}:${listener.port}\n`);
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;

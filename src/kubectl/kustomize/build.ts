@@ -144,15 +144,15 @@ async function accumulate(build: Build, root: string, kustomization: Kustomizati
       throw new CommandError(`accumulating components: accumulateDirectory: ${JSON.stringify(error.message)}`);
     }
   }
-  runPatches(process, root, kustomization, resources);
+  await runPatches(process, root, kustomization, resources);
   setNamespace(resources, kustomization.namespace);
   affixNames(resources, kustomization);
   setLabels(resources, kustomization);
   setAnnotations(resources, kustomization);
-  runJsonPatches(process, root, kustomization, resources);
+  await runJsonPatches(process, root, kustomization, resources);
   setReplicas(resources, kustomization);
   setImages(resources, kustomization);
-  runReplacements(process, root, kustomization, resources);
+  await runReplacements(process, root, kustomization, resources);
 }
 
 const LOCAL = 'config.kubernetes.io/local-config';

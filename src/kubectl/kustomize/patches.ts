@@ -2,6 +2,7 @@
 import { applyJsonPatch, decodeJsonPatch, StatusError, untypedSchema, type JsonObject, type JsonPatchOperation } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
 import type { Process } from '#host';
+import { loadRegexps } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
@@ -125,7 +126,7 @@ function textOf(process: Process, root: string, patch: Patch, configured: () => 
   }
 }
 
-function runPatch(process: Process, root: string, resources: Resource[], patch: Patch): void {
+async function runPatch(process: Process, root: string, resources: Resource[], patch: Patch): Promise<void> {
   const configured = (): string => `trouble configuring builtin PatchTransformer with config: \`\n${writeYaml(patch)}\`: `;
   const text = textOf(process, root, patch, configured);
   const told = patch.path === undefined ? `patch: ${JSON.stringify(text.trim())}` : `path: ${JSON.stringify(patch.path)}`;
@@ -136,7 +137,8 @@ function runPatch(process: Process, root: string, resources: Resource[], patch: 
     return mergeByName(resources, merges, patch.options);
   }
   const target = patch.target;
-  for (const resource of resources.filter((one) => isSelected(one, target))) {
+  const regexps = await process.load(loadRegexps);
+  for (const resource of resources.filter((one) => isSelected(one, target, regexps))) {
     if (operations) patchJson(resource, operations);
     else if (!merges.every((merge) => mergeInto(resource, merge, patch.options))) resources.splice(resources.indexOf(resource), 1);
   }
@@ -156,7 +158,7 @@ function strategicFile(process: Process, root: string, path: string, paths: read
 }
 
 /** Strategic patches and patches with targets: they see names before this kustomization's prefix. */
-export function runPatches(process: Process, root: string, kustomization: Kustomization, resources: Resource[]): void {
+export async function runPatches(process: Process, root: string, kustomization: Kustomization, resources: Resource[]): Promise<void> {
   const { patchesStrategicMerge = [], patches = [] } = kustomization;
   for (const entry of patchesStrategicMerge) {
     const isInline = entry.includes('\n') || /^\s*\{/.test(entry);
@@ -167,10 +169,15 @@ export function runPatches(process: Process, root: string, kustomization: Kustom
       ).merges,
     );
   }
-  for (const patch of patches) runPatch(process, root, resources, patch);
+  for (const patch of patches) await runPatch(process, root, resources, patch);
 }
 
 /** patchesJson6902, which run after names, labels and annotations are set. */
-export function runJsonPatches(process: Process, root: string, { patchesJson6902 = [] }: Kustomization, resources: Resource[]): void {
-  for (const patch of patchesJson6902) runPatch(process, root, resources, patch);
+export async function runJsonPatches(
+  process: Process,
+  root: string,
+  { patchesJson6902 = [] }: Kustomization,
+  resources: Resource[],
+): Promise<void> {
+  for (const patch of patchesJson6902) await runPatch(process, root, resources, patch);
 }

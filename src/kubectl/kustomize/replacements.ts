@@ -1,6 +1,7 @@
 /** replacements: a value of one resource copied into fields of others. */
 import { deepCopy } from '#apimachinery';
 import type { Process } from '#host';
+import { loadRegexps, type Regexps } from '#stdlib';
 import { parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { readRootText } from './files.ts';
@@ -87,13 +88,13 @@ function withPart(options: ReplacementOptions | undefined, old: unknown, value: 
   return parts.join(options.delimiter);
 }
 
-function sourceValue(resources: readonly Resource[], source: NonNullable<Replacement['source']>): unknown {
+function sourceValue(resources: readonly Resource[], source: NonNullable<Replacement['source']>, regexps: Regexps): unknown {
   const { fieldPath = 'metadata.name', options, ...selector } = source;
   const exact = (resource: Resource): boolean =>
     identitiesOf(resource).some(
       (one) => (!selector.name || one.name === selector.name) && (!selector.namespace || one.namespace === selector.namespace),
     );
-  const found = resources.filter((one) => isSelected(one, { ...selector, name: '', namespace: '' } as Selector) && exact(one));
+  const found = resources.filter((one) => isSelected(one, { ...selector, name: '', namespace: '' } as Selector, regexps) && exact(one));
   const told = `${selector.kind ?? '[noKind]'}.${selector.version ?? '[noVer]'}.${selector.group ?? '[noGrp]'}/${selector.name ?? '[noName]'}.${selector.namespace ?? '[noNs]'}`;
   if (found.length === 0) throw new CommandError(`nothing selected by ${told}`);
   if (found.length > 1) throw new CommandError(`multiple matches for selector ${told}`);
@@ -116,29 +117,29 @@ function replaceIn(resource: Resource, target: ReplacementTarget, value: unknown
   }
 }
 
-function replace(resources: readonly Resource[], { source, targets }: Replacement): void {
+function replace(resources: readonly Resource[], { source, targets }: Replacement, regexps: Regexps): void {
   if (!source || !targets) throw new CommandError('replacements must specify a source and at least one target');
-  const value = sourceValue(resources, source);
+  const value = sourceValue(resources, source, regexps);
   for (const target of targets) {
     const { select } = target;
     if (!select) throw new CommandError('target must specify resources to select');
     for (const resource of resources) {
-      if (!isSelected(resource, select)) continue;
-      if (target.reject?.some((one) => Object.keys(one).length > 0 && isSelected(resource, one))) continue;
+      if (!isSelected(resource, select, regexps)) continue;
+      if (target.reject?.some((one) => Object.keys(one).length > 0 && isSelected(resource, one, regexps))) continue;
       replaceIn(resource, target, value);
     }
   }
 }
 
 /** Runs the replacements of a kustomization. Throws CommandError in kustomize's words. */
-export function runReplacements(
+export async function runReplacements(
   process: Process,
   root: string,
   { replacements = [] }: Kustomization,
   resources: readonly Resource[],
-): void {
+): Promise<void> {
   for (const entry of replacements) {
     const all = entry.path === undefined ? [entry] : parseDocuments(readRootText(process, root, entry.path), entry.path).flat();
-    for (const one of all) replace(resources, one as Replacement);
+    for (const one of all) replace(resources, one as Replacement, await process.load(loadRegexps));
   }
 }

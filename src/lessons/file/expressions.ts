@@ -1,5 +1,6 @@
 /** The expressions of a lesson's file: CEL, as in Kubernetes' own admission policies, over what is seen of the cluster. */
 import { CelError, compileCel, type CelProgram } from '#apimachinery';
+import { createRegexps } from '#stdlib/regexp';
 import { RESOURCES } from '../engine/resources.ts';
 import { LessonError, type Place } from './lesson-error.ts';
 import type { Template } from './lesson.ts';
@@ -35,7 +36,7 @@ const LETTERS_MAX = 5_000;
 export function readExpression(text: string, place: Place): CelProgram {
   if (text.length > LETTERS_MAX) throw new LessonError(place, `an expression has at most ${LETTERS_MAX} letters`);
   try {
-    return compileCel(text.trim(), KNOWN);
+    return compileCel(text.trim(), KNOWN, createRegexps());
   } catch (error) {
     if (!(error instanceof CelError)) throw error;
     const [, reason = error.message] = /ERROR: <input>:\d+:\d+: (.*)/.exec(error.message) ?? [];

@@ -15,7 +15,7 @@ import {
 } from '#host';
 import { errorMessage, type FlagNames } from '#stdlib';
 import { parseCorefile, type ServerBlock } from './corefile.ts';
-import { answerBy, blockFor, type PluginSurroundings } from './plugins.ts';
+import { answerBy, blockFor, withPatterns, type PluginSurroundings } from './plugins.ts';
 import { endpointName, type ClusterNames } from './records.ts';
 
 const DEFAULT_TTL = 5;
@@ -95,26 +95,29 @@ function followCorefile(process: Process, path: string, first: readonly ServerBl
   const { files, clock, stdout } = process;
   let blocks = first;
   let text = files.readText(path);
+  const reload = async (changed: string): Promise<void> => {
+    try {
+      blocks = await blocksOf(process, changed, path);
+      void stdout.write('[INFO] Reloading\n[INFO] Reloading complete\n');
+    } catch (error) {
+      void stdout.write(`[ERROR] plugin/reload: Corefile changed but reload failed: ${errorMessage(error)}\n`);
+    }
+  };
   clock.every(RELOAD_MS, () => {
     if (!blocks.some(({ plugins }) => plugins.some(({ name }) => name === 'reload')) || files.stat(path)?.kind !== 'file') return;
     const now = files.readText(path);
     if (now === text) return;
     text = now;
-    try {
-      blocks = blocksOf(now, path);
-      void stdout.write('[INFO] Reloading\n[INFO] Reloading complete\n');
-    } catch (error) {
-      void stdout.write(`[ERROR] plugin/reload: Corefile changed but reload failed: ${(error as Error).message}\n`);
-    }
+    void reload(now);
   });
   return () => blocks;
 }
 
 /** The blocks of a Corefile. Throws an Error with CoreDNS' text. */
-function blocksOf(text: string, path: string): ServerBlock[] {
+async function blocksOf(process: Process, text: string, path: string): Promise<readonly ServerBlock[]> {
   const blocks = parseCorefile(text, path);
   if (!blocks.length) throw new Error(`${path}: no server block`);
-  return blocks;
+  return withPatterns(process, blocks);
 }
 
 async function serveHealth(process: Process, isSynced: () => boolean): Promise<void> {
@@ -155,7 +158,7 @@ const serve: FlagProgram = async (process, flags) => {
   const path = flags.get('conf') ?? '/etc/coredns/Corefile';
   let first: readonly ServerBlock[];
   try {
-    first = blocksOf(files.readText(path), path);
+    first = await blocksOf(process, files.readText(path), path);
   } catch (error) {
     await process.stdout.write(`${errorMessage(error)}\n`);
     return 1;

@@ -1,10 +1,13 @@
 /** The Corefile: CoreDNS' configuration, as far as kubeadm's uses it. Unknown plug-ins are refused with CoreDNS' words. */
+import type { Pattern } from '#stdlib';
 
 /** A plug-in of a server block: its name, the words after it, and its block's lines. */
 export interface CorefilePlugin {
   readonly name: string;
   readonly args: readonly string[];
   readonly properties: readonly (readonly string[])[];
+  /** The compiled pattern of `rewrite name regex`. */
+  readonly pattern?: Pattern;
 }
 
 /** A server block. */

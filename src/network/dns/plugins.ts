@@ -1,6 +1,6 @@
 /** Server blocks at work: which block answers a name, and its plug-ins in CoreDNS' order: rewrite, hosts, kubernetes, forward. */
-import type { DnsAnswer, DnsQuery, DnsRecord } from '#host';
-import { isDottedQuad } from '#stdlib';
+import type { DnsAnswer, DnsQuery, DnsRecord, Process } from '#host';
+import { isDottedQuad, loadRegexps, PatternError } from '#stdlib';
 import type { CorefilePlugin, ServerBlock } from './corefile.ts';
 import { answerFor, type ClusterNames } from './records.ts';
 
@@ -27,21 +27,43 @@ export function blockFor(blocks: readonly ServerBlock[], name: string): ServerBl
 
 const pluginsOf = (block: ServerBlock, name: string): CorefilePlugin[] => block.plugins.filter((plugin) => plugin.name === name);
 
-/** `rewrite [stop|continue] name [exact|prefix|suffix|substring|regex] FROM TO`: the name that is asked instead. */
+/** Reads `rewrite [stop|continue] name [exact|prefix|suffix|substring|regex] FROM TO`; undefined for any other plug-in or rule. */
+function nameRuleOf({ name, args }: CorefilePlugin): { kind: string; from: string; to: string } | undefined {
+  const words = ['stop', 'continue'].includes(args[0] ?? '') ? args.slice(1) : args;
+  if (name !== 'rewrite' || words[0] !== 'name') return undefined;
+  const hasKind = ['exact', 'prefix', 'suffix', 'substring', 'regex'].includes(words[1] ?? '');
+  const [from = '', to = ''] = words.slice(hasKind ? 2 : 1);
+  return { kind: hasKind ? words[1]! : 'exact', from, to };
+}
+
+/** Compiles the patterns of `rewrite` rules, and loads the engine only if there is one. Throws an Error with CoreDNS' text. */
+export async function withPatterns(process: Pick<Process, 'load'>, blocks: readonly ServerBlock[]): Promise<readonly ServerBlock[]> {
+  if (!blocks.some(({ plugins }) => plugins.some((plugin) => nameRuleOf(plugin)?.kind === 'regex'))) return blocks;
+  const regexps = await process.load(loadRegexps);
+  const compiled = (plugin: CorefilePlugin): CorefilePlugin => {
+    const rule = nameRuleOf(plugin);
+    try {
+      return rule?.kind === 'regex' ? { ...plugin, pattern: regexps.compile(rule.from, { dialect: 'go' }) } : plugin;
+    } catch (error) {
+      if (!(error instanceof PatternError)) throw error;
+      throw new Error(`plugin/rewrite: invalid regex matching pattern: ${rule!.from}`, { cause: error });
+    }
+  };
+  return blocks.map((block) => ({ ...block, plugins: block.plugins.map(compiled) }));
+}
+
+/** The name that is asked instead, by the block's `rewrite` rules. */
 export function rewritten(block: ServerBlock, name: string): string {
-  for (const { args } of pluginsOf(block, 'rewrite')) {
-    const words = ['stop', 'continue'].includes(args[0] ?? '') ? args.slice(1) : args;
-    if (words[0] !== 'name') continue;
-    const hasKind = ['exact', 'prefix', 'suffix', 'substring', 'regex'].includes(words[1] ?? '');
-    const kind = hasKind ? words[1]! : 'exact';
-    const [from = '', to = ''] = words.slice(hasKind ? 2 : 1);
-    const [old, fresh] = [kind === 'regex' ? from : bare(from), bare(to)];
+  for (const plugin of block.plugins) {
+    const rule = nameRuleOf(plugin);
+    if (!rule) continue;
+    const { kind, from, to } = rule;
+    const [old, fresh] = [bare(from), bare(to)];
     if (kind === 'exact' && name === old) return fresh;
     if (kind === 'suffix' && name.endsWith(old)) return name.slice(0, name.length - old.length) + fresh;
     if (kind === 'prefix' && name.startsWith(old)) return fresh + name.slice(old.length);
     if (kind === 'substring' && name.includes(old)) return name.replace(old, fresh);
-    if (kind !== 'regex') continue;
-    const match = new RegExp(old).exec(`${name}.`) ?? new RegExp(old).exec(name);
+    const match = (plugin.pattern?.find(`${name}.`) ?? plugin.pattern?.find(name))?.groups;
     if (match) return fresh.replace(/\{(\d+)\}/g, (_whole, group: string) => match[Number(group)] ?? '');
   }
   return name;

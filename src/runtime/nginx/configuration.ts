@@ -1,5 +1,6 @@
 /** nginx's configuration language: directives and blocks, includes, and the servers and locations that come out of it. */
-import { type Files } from '#host';
+import type { Files, Process } from '#host';
+import { loadRegexps, PatternError, type Pattern, type Regexps } from '#stdlib';
 
 /** One directive, with its block if it has one. */
 export interface Directive {
@@ -93,6 +94,7 @@ export function readConfiguration(files: Files, path: string, depth = 0): Direct
 export interface Location {
   readonly kind: 'exact' | 'prefix' | 'pattern';
   readonly path: string;
+  readonly pattern?: Pattern;
   readonly directives: readonly Directive[];
 }
 
@@ -109,8 +111,8 @@ export function directiveOf(directives: readonly Directive[], name: string): Dir
   return directives.findLast((directive) => directive.name === name);
 }
 
-/** The servers of a configuration. Throws ConfigurationError for directives nginx does not know at the top. */
-export function serversOf(top: readonly Directive[]): Server[] {
+/** The servers of a configuration. Throws ConfigurationError for a malformed pattern, and for an unknown directive at the top. */
+export async function serversOf(process: Process, top: readonly Directive[]): Promise<Server[]> {
   const KNOWN = [
     'user',
     'worker_processes',
@@ -135,6 +137,7 @@ export function serversOf(top: readonly Directive[]): Server[] {
     );
   }
   const http = top.filter((directive) => directive.name === 'http').flatMap((directive) => directive.block ?? []);
+  const regexps = http.some(({ block }) => block?.some(isPatternLocation)) ? await process.load(loadRegexps) : undefined;
   return http
     .filter((directive) => directive.name === 'server')
     .map((server) => {
@@ -148,28 +151,35 @@ export function serversOf(top: readonly Directive[]): Server[] {
         ports: [...new Set(ports.length ? ports : [80])],
         names: directiveOf(directives, 'server_name')?.args ?? [''],
         directives: [...inherited, ...directives],
-        locations: directives.filter((directive) => directive.name === 'location').map((location) => locationOf(location)),
+        locations: directives.filter((directive) => directive.name === 'location').map((location) => locationOf(location, regexps)),
       };
     });
 }
 
-function locationOf(directive: Directive): Location {
+const isPatternLocation = ({ name, args }: Directive): boolean => name === 'location' && (args[0] === '~' || args[0] === '~*');
+
+function patternOf({ args: [operator, source = ''], file, line }: Directive, regexps: Regexps): Pattern {
+  try {
+    return regexps.compile(source, { dialect: 'pcre', ignoreCase: operator === '~*' });
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    throw new ConfigurationError(`pcre2_compile() failed: ${error.message} in "${source}" in ${file}:${line}`);
+  }
+}
+
+function locationOf(directive: Directive, regexps: Regexps | undefined): Location {
   const [first = '/', second] = directive.args;
   if (first === '=') return { kind: 'exact', path: second ?? '/', directives: directive.block ?? [] };
-  if (first === '~' || first === '~*')
-    return { kind: 'pattern', path: `${first === '~*' ? '(?i)' : ''}${second ?? ''}`, directives: directive.block ?? [] };
+  if (isPatternLocation(directive))
+    return { kind: 'pattern', path: second ?? '', pattern: patternOf(directive, regexps!), directives: directive.block ?? [] };
   return { kind: 'prefix', path: first === '^~' ? (second ?? '/') : first, directives: directive.block ?? [] };
 }
 
-/** The location that serves a path: exact, then a pattern, then the longest prefix. */
+/** The location that serves a path: exact, then a pattern, then the longest prefix. Throws PatternError if a pattern takes too long. */
 export function findLocation(server: Server, path: string): Location | undefined {
   const exact = server.locations.find((location) => location.kind === 'exact' && location.path === path);
   if (exact) return exact;
-  const pattern = server.locations.find((location) => {
-    if (location.kind !== 'pattern') return false;
-    const ignoreCase = location.path.startsWith('(?i)');
-    return new RegExp(ignoreCase ? location.path.slice(4) : location.path, ignoreCase ? 'i' : '').test(path);
-  });
+  const pattern = server.locations.find((location) => location.pattern?.test(path));
   if (pattern) return pattern;
   const prefixes = server.locations.filter((location) => location.kind === 'prefix' && path.startsWith(location.path));
   return prefixes.sort((a, b) => b.path.length - a.path.length)[0];

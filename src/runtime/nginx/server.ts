@@ -11,6 +11,7 @@ import {
   type Process,
   type Program,
 } from '#host';
+import { errorMessage, PatternError } from '#stdlib';
 import {
   ConfigurationError,
   directiveOf,
@@ -146,7 +147,15 @@ function variables(text: string, process: Process, request: IncomingRequest): st
 function answer(surroundings: Surroundings, server: Server, request: IncomingRequest): HttpAnswer {
   const path = decodeURIComponent(request.path.split('?')[0]!);
   if (path.split('/').includes('..')) return plain(400, surroundings.version);
-  const location = findLocation(server, path);
+  let location: Location | undefined;
+  try {
+    location = findLocation(server, path);
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    // -47 is PCRE2_ERROR_MATCHLIMIT.
+    logError(surroundings, request, `pcre2_match() failed: -47 on "${path}"`);
+    return plain(500, surroundings.version);
+  }
   const directives = [...server.directives, ...(location?.directives ?? [])];
   const returned = directiveOf(location?.directives ?? [], 'return') ?? directiveOf(server.directives, 'return');
   if (!returned) return serveFile(surroundings, request, path, location, directives);
@@ -262,10 +271,10 @@ const runNginx: Program = async (process) => {
   if (argv.includes('-v')) return process.stderr.write(`nginx version: nginx/${version}\n`).then(() => 0);
   const told = argv.indexOf('-s');
   if (told >= 0) return signalMaster(process, argv[told + 1] ?? '');
-  const load = (): Server[] => serversOf(readConfiguration(process.files, CONFIGURATION_PATH));
+  const load = async (): Promise<Server[]> => serversOf(process, readConfiguration(process.files, CONFIGURATION_PATH));
   let servers: Server[];
   try {
-    servers = load();
+    servers = await load();
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
     if (argv.includes('-t')) await process.stderr.write(`nginx: configuration file ${CONFIGURATION_PATH} test failed\n`);
@@ -288,21 +297,17 @@ const runNginx: Program = async (process) => {
     );
   }
   startWorkers(process);
-  process.onSignal('HUP', () => {
+  const reload = async (): Promise<void> => {
     try {
-      const next = load();
+      const next = await load();
       for (const listener of listeners) listener.close();
-      serve(surroundings, next).then(
-        (bound) => (listeners = bound),
-        (error: unknown) => process.telemetry.log('error', String(error)),
-      );
+      listeners = await serve(surroundings, next);
     } catch (error) {
       // A configuration that does not read leaves the old one in force.
-      void process.stderr.write(
-        `${errorTime(process.clock.wallMs())} [emerg] ${process.pid}#${process.pid}: ${(error as Error).message}\n`,
-      );
+      await process.stderr.write(`${errorTime(process.clock.wallMs())} [emerg] ${process.pid}#${process.pid}: ${errorMessage(error)}\n`);
     }
-  });
+  };
+  process.onSignal('HUP', () => void reload());
   // There are no log files to be opened anew.
   process.onSignal('USR1', () => undefined);
   return new Promise((resolve) => {

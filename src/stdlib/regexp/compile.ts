@@ -73,7 +73,18 @@ function matcherOf(trees: readonly Node[], groupCount: number, isLongest: boolea
 export function compilePattern(source: string | readonly string[], options: PatternOptions): Pattern {
   const sources = typeof source === 'string' ? [source] : source;
   const { dialect } = options;
-  if (dialect === 'go') return compileGo(sources.join('|'), options);
+  if (dialect === 'go') {
+    try {
+      return compileGo(sources.join('|'), options);
+    } catch (error) {
+      if (!options.acceptsPerl || !(error instanceof PatternError)) throw error;
+      try {
+        return compilePattern(source, { ...options, dialect: 'pcre' });
+      } catch (other) {
+        throw other instanceof PatternError ? error : other;
+      }
+    }
+  }
   if (sources.reduce((sum, { length }) => sum + length + 1, 0) > LITERALS_LENGTH_MAX) throw tooBig();
   const isPerl = dialect === 'pcre' || dialect === 'oniguruma';
   const collected: Collected = { names: [undefined], warnings: [] };

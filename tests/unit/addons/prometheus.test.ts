@@ -4,7 +4,7 @@ import type { Files } from '#host';
 import { answerApi } from '../../../src/addons/prometheus/api.ts';
 import { loadConfig, type Config } from '../../../src/addons/prometheus/config.ts';
 import { pageReader } from '../../../src/addons/prometheus/exposition.ts';
-import { compilePattern } from '../../../src/addons/prometheus/regexp.ts';
+import { labelPattern } from '../../../src/addons/prometheus/label-pattern.ts';
 import { evaluateGroup, showAlerts } from '../../../src/addons/prometheus/rules.ts';
 import { Storage } from '../../../src/addons/prometheus/storage.ts';
 
@@ -109,10 +109,10 @@ describe('PromQL', () => {
   it('matches as other regular expressions do, in linear time', () => {
     for (const source of ['([^:]+)(?::\\d+)?;(\\d+)', '(a|ab)(c|bcd)?', '(.+?)(\\d{1,2})', '(a{2,}|)', ''])
       for (const text of ['h:80;90', 'h;9', 'abcd', 'a', 'aaa', '']) {
-        const groups = compilePattern(source)(text);
+        const groups = labelPattern(source)(text);
         expect(groups && Object.values(groups)).toEqual(new RegExp(`^(?:${source})$`).exec(text)?.map((group) => group ?? ''));
       }
-    expect(compilePattern('(.*)*x')('a'.repeat(500))).toBeUndefined();
+    expect(labelPattern('(.*)*x')('a'.repeat(500))).toBeUndefined();
   });
 });
 

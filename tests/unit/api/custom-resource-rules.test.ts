@@ -1,6 +1,7 @@
 // Rules in CEL of a definition's schema, and what is said of the objects that break them.
 import { describe, expect, test } from 'vitest';
 import { path } from '#apimachinery';
+import { createRegexps } from '#stdlib/regexp';
 import type { JsonSchema } from '../../../src/api/apiextensions/json-schema.ts';
 import { validateSchema } from '../../../src/api/apiextensions/schema-rules.ts';
 import { validateByRules } from '../../../src/api/apiextensions/value-rules.ts';
@@ -45,7 +46,7 @@ const schema = {
 } as unknown as JsonSchema;
 const resource = (spec: object, name = 'a'): object => ({ metadata: { name }, spec: { min: 1, max: 2, ...spec } });
 const shown = (value: object, old?: object): string[] =>
-  validateByRules(value, schema, [], old).map(({ field, message }) => `${field}: ${message}`);
+  validateByRules(value, schema, [], createRegexps(), old).map(({ field, message }) => `${field}: ${message}`);
 
 describe('rules of a definition', () => {
   test('hold new objects against what they say of them', () => {
@@ -71,13 +72,13 @@ describe('rules of a definition', () => {
 
   test('wait until the schema itself is met', () => {
     const others = [{ reason: 'FieldValueRequired', field: 'spec.min', message: 'Required value' }] as const;
-    expect(validateByRules(resource({ min: 3 }), schema, others)).toMatchObject([
+    expect(validateByRules(resource({ min: 3 }), schema, others, createRegexps())).toMatchObject([
       { field: '<nil>', message: expect.stringMatching(/^Invalid value: "null": some validation rules were not checked/) as string },
     ]);
   });
 
   test('must compile', () => {
-    const [error] = validateSchema({ type: 'object', ...rules({ rule: 'self.a >' }) } as JsonSchema, path('schema'));
+    const [error] = validateSchema({ type: 'object', ...rules({ rule: 'self.a >' }) } as JsonSchema, path('schema'), createRegexps());
     expect(error).toMatchObject({
       field: 'schema.x-kubernetes-validations[0].rule',
       message: expect.stringMatching(

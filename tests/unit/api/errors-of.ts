@@ -1,5 +1,6 @@
 /** What the strategies of kinds say about objects, for tables of tests. */
 import { formatFieldError, type KubeObject } from '#apimachinery';
+import { createRegexps } from '#stdlib/regexp';
 import { applyDefaults, decodeObject, kindOf } from '#api';
 
 /** An object as the API server has it once it is decoded and its defaults are filled in. */
@@ -12,6 +13,9 @@ export function defaulted(apiVersion: string, kindName: string, body: object): K
 export function errorsOf(apiVersion: string, kindName: string, body: object, old?: object): string[] {
   const { strategy } = kindOf(apiVersion, kindName)!;
   const object = defaulted(apiVersion, kindName, body);
-  const errors = old ? strategy.validateUpdate?.(object, defaulted(apiVersion, kindName, old)) : strategy.validate?.(object);
+  const context = { regexps: createRegexps() };
+  const errors = old
+    ? strategy.validateUpdate?.(object, defaulted(apiVersion, kindName, old), context)
+    : strategy.validate?.(object, context);
   return (errors ?? []).map(formatFieldError);
 }

@@ -1,5 +1,6 @@
 /** CEL as Kubernetes evaluates it: a table of expressions, and what it says of wrong ones. */
 import { CelError, compileCel } from '#apimachinery';
+import { createRegexps } from '#stdlib/regexp';
 import { describe, expect, it } from 'vitest';
 
 const object = {
@@ -17,7 +18,8 @@ const object = {
     },
   },
 };
-const run = (text: string): unknown => compileCel(text, ['object', 'none']).evaluate((name) => (name === 'object' ? object : null));
+const run = (text: string): unknown =>
+  compileCel(text, ['object', 'none'], createRegexps()).evaluate((name) => (name === 'object' ? object : null));
 
 describe('an expression', () => {
   it.each([

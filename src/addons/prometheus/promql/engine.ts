@@ -1,6 +1,6 @@
 /** Evaluates PromQL. Each node is computed for all steps at once, so that labels are looked at once and not at every step. */
 import { fail, own, pick, readNumber, STALE, unnamed } from '../model.ts';
-import { compilePattern, expand } from '../regexp.ts';
+import { labelPattern, expand } from '../label-pattern.ts';
 import type { Samples, Storage } from '../storage.ts';
 import { AGGREGATIONS, bucketQuantile, OF_SAMPLE, OVER_WINDOW, valuesIn, type Window } from './arithmetic.ts';
 import type { Expression } from './syntax.ts';
@@ -99,7 +99,7 @@ function histogramQuantile(rows: readonly Row[], shares: readonly number[]): Row
 function labelReplace({ spend }: Query, rows: readonly Row[], args: readonly Expression[]): Row[] {
   const [, target = '', replacement = '', source = '', regex = ''] = args.map((arg) => (arg.kind === 'literal' ? String(arg.value) : ''));
   if (!target) fail('invalid destination label name in label_replace(): ');
-  const pattern = compilePattern(regex);
+  const pattern = labelPattern(regex);
   return distinct(
     rows.map(({ labels, values }) => {
       const text = own(labels, source) ?? '';

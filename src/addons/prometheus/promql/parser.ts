@@ -1,7 +1,7 @@
 /** Reads PromQL and checks its types, complaining as Prometheus does. */
 import { errorMessage } from '#stdlib';
 import { durationMs, fail, own, readNumber, Unsupported } from '../model.ts';
-import { compilePattern } from '../regexp.ts';
+import { labelPattern } from '../label-pattern.ts';
 import type { Matcher } from '../storage.ts';
 import { isAggregation, signatureOf, TYPES, type Expression, type Grouping, type Type } from './syntax.ts';
 
@@ -35,7 +35,7 @@ const LENGTH_MAX = 16_384;
 const SUBQUERY_STEP_MS = 60_000;
 
 function matcher(name: string, operator: string, value: string): Matcher {
-  const pattern = operator[1] === '~' && compilePattern(value);
+  const pattern = operator[1] === '~' && labelPattern(value);
   return {
     name,
     equals: operator === '=' ? value : undefined,

@@ -8,6 +8,7 @@ import {
   type KubeletConnector,
 } from '#apiserver';
 import { createCrypto, createMetrics, seededRandom, type BodyChunk, type Certificate, type HttpAnswer, type IncomingRequest } from '#host';
+import { createRegexps } from '#stdlib/regexp';
 import { createManualClock, settle, type ManualClock } from './manual-clock.ts';
 import { createMemoryEtcd, type MemoryEtcd } from './memory-etcd.ts';
 
@@ -114,6 +115,7 @@ export async function startLab(
   const crypto = createCrypto(random.fork('crypto'));
   const key = crypto.generateKey();
   const logs: string[] = [];
+  const regexps = createRegexps();
   const server = createApiServer({
     config: { ...defaultConfig, advertiseAddress: '10.0.0.11', signingKey: key, verificationKeys: [key.publicKey], ...options.config },
     etcd,
@@ -121,6 +123,7 @@ export async function startLab(
     random,
     crypto,
     metrics: createMetrics(),
+    regexps: () => Promise.resolve(regexps),
     ...(options.kubelets ? { kubelets: options.kubelets } : {}),
     ...(options.connect ? { connect: options.connect } : {}),
     ...(options.audit ? { audit: options.audit(() => clock.wallMs()) } : {}),
