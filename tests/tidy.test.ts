@@ -6,6 +6,7 @@ import { contractProblems } from './gates/contracts.ts';
 import { errorProblems } from './gates/errors.ts';
 import { importProblems } from './gates/imports.ts';
 import { packageProblems, type Manifest } from './gates/packages.ts';
+import { regExpExceptions, regExpProblems } from './gates/regexps.ts';
 import { registryProblems } from './gates/registries.ts';
 import { sizeProblems, waiverProblems, type Waiver } from './gates/size.ts';
 import { listFiles, readSources, readText } from './gates/source.ts';
@@ -57,6 +58,10 @@ describe('the house', () => {
 
   test('no error is swallowed', () => {
     expect([...house, ...around].flatMap((file) => errorProblems(file, waivers))).toEqual([]);
+  });
+
+  test('no RegExp is built from run-time text outside of the standard library', () => {
+    expect(regExpProblems(house, regExpExceptions)).toEqual([]);
   });
 
   test('every source file opens with what it is', () => {

@@ -12,7 +12,8 @@ export interface Quantity {
 
 const formatWrong = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const suffixWrong = "unable to parse quantity's suffix";
-const shape = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[-+]?\d*)$/;
+/** The look-ahead keeps the number's digits out of the exponent; without it, refusing a long number takes quadratic time. */
+const shape = /^([+-]?)(\d*)(?:\.(\d*))?(?!\d)([eEinumkKMGTP]*[-+]?\d*)$/;
 const decimalExponents: Readonly<Record<string, number>> = Object.freeze({
   n: -9,
   u: -6,

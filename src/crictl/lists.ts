@@ -3,6 +3,7 @@ import type { cri } from '#contracts';
 import type { Process } from '#host';
 import { readOptions, type GivenOptions } from '#shell';
 import { columns, durationInWords, humanSize, shortId } from './format.ts';
+import { nameFilter } from './name-filter.ts';
 import type { Runtime } from './runtime-client.ts';
 
 /** One command of crictl. */
@@ -67,10 +68,11 @@ export const ps: CrictlCommand = async (process, runtime, argv) => {
     ),
   );
   const state = options.value('s')?.toLowerCase();
+  const hasName = await nameFilter(process, options.value('name'));
   const isShown = ({ state: own, metadata, podSandboxId, labels, id }: cri.Container): boolean =>
     (options.has('a') || state !== undefined || own === 'CONTAINER_RUNNING') &&
     (state === undefined || STATES[own]!.toLowerCase() === state) &&
-    (!options.has('name') || new RegExp(options.value('name')!).test(metadata.name)) &&
+    hasName(metadata.name) &&
     (!options.has('p') || podSandboxId.startsWith(options.value('p')!)) &&
     (!options.has('id') || id.startsWith(options.value('id')!)) &&
     (!options.has('namespace') || labels[POD_NAMESPACE] === options.value('namespace')) &&
@@ -105,10 +107,11 @@ export const ps: CrictlCommand = async (process, runtime, argv) => {
 export const pods: CrictlCommand = async (process, runtime, argv) => {
   const options = readOptions(argv, LIST_OPTIONS);
   const nameOf = (state: cri.PodSandboxState): string => (state === 'SANDBOX_READY' ? 'Ready' : 'NotReady');
+  const hasName = await nameFilter(process, options.value('name'));
   const found = (await runtime.sandboxes())
     .filter(
       ({ metadata, state, labels, id }) =>
-        (!options.has('name') || new RegExp(options.value('name')!).test(metadata.name)) &&
+        hasName(metadata.name) &&
         (!options.has('namespace') || metadata.namespace === options.value('namespace')) &&
         (!options.has('s') || nameOf(state).toLowerCase() === options.value('s')!.toLowerCase()) &&
         (!options.has('id') || id.startsWith(options.value('id')!)) &&

@@ -60,7 +60,7 @@ function localImages({ catalogue, store, crypto }: ImageServiceOptions) {
       // What is no reference names no image; the pull says what is wrong with it.
       return undefined;
     }
-    const withoutTag = name.replace(/:[^/@]+@/, '@');
+    const withoutTag = name.replace(/:[^/@:]+@/, '@');
     return store.list().find((record) => record.repoTags.includes(name) || record.repoDigests.includes(withoutTag));
   };
   const keep = (reference: string, definition?: Definition): ImageRecord => {

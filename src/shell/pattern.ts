@@ -24,7 +24,7 @@ export function quotePattern(text: string): string {
 }
 
 /** A pattern's text with its backslashes taken away. */
-export function unquotePattern(pattern: string): string {
+function unquotePattern(pattern: string): string {
   return pattern.replace(/\\([^])/g, '$1');
 }
 

@@ -27,8 +27,9 @@ export {
   isStrictSubnet,
   numberToIpv4,
 } from './ip.ts';
+export { loadRegexps } from './load-regexps.ts';
 export { PatternError } from './pattern-error.ts';
-export { loadRegexps, type Dialect, type Match, type Pattern, type PatternOptions, type Regexps } from './patterns.ts';
+export type { Dialect, Match, Pattern, PatternOptions, Regexps } from './patterns.ts';
 export { int64Of, type Int64 } from './int64.ts';
 export { NESTING_MAX } from './nesting.ts';
 export { quoteGo } from './quote.ts';

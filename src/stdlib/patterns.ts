@@ -64,6 +64,3 @@ export interface Regexps {
   /** Compiles a pattern, or a list of alternative patterns. Throws PatternError. */
   compile(source: string | readonly string[], options: PatternOptions): Pattern;
 }
-
-/** Imports the engine. `process.load` calls this once per machine, so each machine has its own cache. */
-export const loadRegexps = (): Promise<Regexps> => import('./regexp/index.ts').then(({ createRegexps }) => createRegexps());

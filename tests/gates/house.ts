@@ -7,7 +7,8 @@ const words = ['apimachinery', 'api', 'client', 'host'] as const;
 
 /** Rooms that any room of the list may enter, by the front door. A right that nobody uses is taken back. */
 export const mayEnter: Readonly<Record<string, readonly string[]>> = {
-  stdlib: [],
+  stdlib: ['stdlib/regexp'],
+  'stdlib/regexp': [],
   'stdlib/yaml': [],
   apimachinery: [],
   raft: [],
@@ -60,6 +61,7 @@ export const isStandardLibrary = (room: string): boolean => room === 'stdlib' ||
 
 /** Rooms inside another folder (a folder, or one file): they may use the enclosing folder's own files where true, and never the other way round. */
 export const innerRooms: Readonly<Record<string, { readonly mayUseEnclosing: boolean }>> = {
+  'stdlib/regexp': { mayUseEnclosing: true },
   'stdlib/yaml': { mayUseEnclosing: true },
   'host/browser': { mayUseEnclosing: true },
   'host/simulated': { mayUseEnclosing: true },
@@ -92,7 +94,7 @@ export const packages: readonly PackageRule[] = [
   { name: '@xterm/addon-fit', rooms: ['ui'], why: 'the terminal fills its panel' },
   { name: 'diff', rooms: ['ui'], why: 'what an edit changes, line by line; loaded with the editor' },
   { name: 'fflate', rooms: ['ui'], why: 'progress has to fit into the 4,096 characters of SCORM 1.2; only in its launch page' },
-  { name: 're2js', rooms: ['stdlib'], why: 'regular expressions in linear time; loaded on first use' },
+  { name: 're2js', rooms: ['stdlib/regexp'], why: 'regular expressions in linear time; loaded on first use' },
   { name: 'unbash', rooms: ['shell'], why: "the grammar of the shell's language" },
   { name: 'xstate', rooms: ['lifecycle'], why: 'lifecycles as data, the same for the cluster and for the diagram' },
   {

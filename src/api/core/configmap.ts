@@ -27,7 +27,7 @@ function validateConfigMap(object: ConfigMap): FieldError[] {
 
 /** Bytes a base64 text stands for. */
 export function decodedLength(base64: string): number {
-  return Math.floor((base64.replace(/=+$/, '').length * 3) / 4);
+  return Math.floor((base64.replace(/==?$/, '').length * 3) / 4);
 }
 
 function validateConfigMapUpdate(object: ConfigMap, old: ConfigMap): FieldError[] {

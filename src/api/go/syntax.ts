@@ -16,7 +16,7 @@ function address(value: unknown): string {
 function quantitySyntax(value: unknown): string {
   const text = value === undefined ? '' : String(value);
   const format = text === '' ? '' : /[KMGTPE]i$/.test(text) ? 'BinarySI' : /\d[eE][-+]?\d+$/.test(text) ? 'DecimalExponent' : 'DecimalSI';
-  const [, sign = '', whole = '', fraction = '', suffix = ''] = /^([-+]?)(\d*)(?:\.(\d*))?(.*)$/.exec(text) ?? [];
+  const [, sign = '', whole = '', fraction = '', suffix = ''] = /^([-+]?)(\d*)(?:\.(\d*))?(.*)$/s.exec(text) ?? [];
   const scales: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 };
   const scale = format === 'BinarySI' ? 0 : (scales[suffix] ?? Number(/^[eE]([-+]?\d+)$/.exec(suffix)?.[1] ?? 0)) - fraction.length;
   const units =

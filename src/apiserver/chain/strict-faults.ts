@@ -25,7 +25,7 @@ function keysInOrder(json: string): string[] {
   for (const [token] of json.matchAll(/"(?:[^"\\]|\\.)*"(?:\s*:)?|[{}[\],]/g)) {
     const parent = parents.at(-1)!;
     if (token.endsWith(':')) {
-      const key = JSON.parse(token.replace(/\s*:$/, '')) as string;
+      const key = JSON.parse(token.slice(0, -1)) as string;
       here = parent.path ? `${parent.path}.${key}` : key;
       found.push(here);
     } else if (token === '{' || token === '[') parents.push({ path: here, index: token === '[' ? 0 : -1 });

@@ -31,9 +31,12 @@ const attributesByTag: Readonly<Record<string, readonly string[]>> = {
   video: ['poster', 'src'],
 };
 
-/** A comment, the whole of an element whose content is no markup, or a start tag with its attributes. */
+/**
+ * A comment, the whole of an element whose content is no markup, or a start tag with its attributes. What is never closed runs to the
+ * end of the page, as in a browser, so the expression never backtracks.
+ */
 const markup =
-  /<!--[\s\S]*?-->|(<(script|style|textarea|title|noscript|iframe|xmp)\b(?:[^>"']|"[^"]*"|'[^']*')*>)([\s\S]*?)(?=<\/\2[\s>])|<([a-zA-Z][^\s/>]*)((?:[^>"']|"[^"]*"|'[^']*')*)>/gi;
+  /<!--[\s\S]*?(?:-->|$)|(<(script|style|textarea|title|noscript|iframe|xmp)\b(?:=\s*"[^"]*"|=\s*'[^']*'|[^>])*(?:>|$))([\s\S]*?)(?=<\/\2[\s>]|$)|<[a-zA-Z](?:=\s*"[^"]*"|=\s*'[^']*'|[^>])*(?:>|$)/gi;
 const attribute = /([^\s"'<>/=]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+)))?/g;
 
 const escapes: Readonly<Record<string, string>> = { '&': '&amp;', "'": '&#39;', '<': '&lt;', '>': '&gt;', '"': '&#34;', '\r': '&#13;' };
@@ -56,7 +59,7 @@ function rewriteTag(tag: string, rewrite: (url: string) => string): string {
 /** The page with each link given to `rewrite`. */
 export function rewriteLinks(page: string, rewrite: (url: string) => string): string {
   return page.replace(markup, (found: string, open?: string, _name?: string, content?: string) => {
-    if (found.startsWith('<!--')) return found;
+    if (found.startsWith('<!--') || !(open ?? found).endsWith('>')) return found;
     return open ? `${rewriteTag(open, rewrite)}${content ?? ''}` : rewriteTag(found, rewrite);
   });
 }

@@ -81,7 +81,7 @@ function nodeNameOf(pod: Pod): string {
 }
 
 const offeredProtocols = (headers: HeaderPairs): string[] =>
-  headers.filter(([key]) => key === 'sec-websocket-protocol').flatMap(([, value]) => value.split(/\s*,\s*/));
+  headers.filter(([key]) => key === 'sec-websocket-protocol').flatMap(([, value]) => value.split(',').map((protocol) => protocol.trim()));
 
 const refusedProtocols = (offered: readonly string[]): StatusError =>
   failure(403, 'Forbidden', `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}]`);

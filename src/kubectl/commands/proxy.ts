@@ -18,7 +18,7 @@ async function readFilter({ session, flags }: Invocation): Promise<Filter> {
     try {
       return regexps.compile(source, { dialect: 'go' });
     } catch (error) {
-      throw error instanceof PatternError ? new CommandError(`Error compiling regexps: ${error.message}`) : error;
+      throw error instanceof PatternError ? new CommandError(`Error compiling re: ${error.message}`) : error;
     }
   };
   const read = (flag: string): Pattern[] => flags.text(flag).split(',').filter(Boolean).map(compile);

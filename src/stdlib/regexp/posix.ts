@@ -85,6 +85,7 @@ class PosixReader extends Cursor {
       // In a basic expression, an operator with nothing before it is an ordinary character.
       const hasOperand = last !== undefined && last.type !== 'assertion';
       const start = this.at;
+      if (!hasOperand && this.isExtended && this.sees('{') && !this.allowsLiteralBrace) fail(NOTHING_TO_REPEAT);
       const repeat = hasOperand || this.isExtended ? this.repeat() : undefined;
       if (!repeat) items.push(this.atom(depth, items.length === 0));
       else if (hasOperand) items[items.length - 1] = { type: 'repeat', body: last, ...repeat };
@@ -107,13 +108,19 @@ class PosixReader extends Cursor {
     return dialect !== 'emacs' && this.sees(`${prefix}{`) ? this.interval() : undefined;
   }
 
-  /** Reads `{n,m}`. In awk and `grep -E`, a brace that starts no interval is an ordinary character. */
+  /** In awk and `grep -E`, a brace that starts no interval is an ordinary character. */
+  private get allowsLiteralBrace(): boolean {
+    const { dialect, program, isMusl = false } = this.options;
+    return program === 'grep' || dialect === 'awk' || isMusl;
+  }
+
+  /** Reads `{n,m}`. */
   private interval(): Count | undefined {
-    const { dialect, program, isMusl } = this.options;
+    const { dialect } = this.options;
     const vim = dialect === 'vim' ? this.match(/\\\{(-?)(\d*)(,?)(\d*)\\?\}/y) : undefined;
     const found = vim ?? this.match(this.isExtended ? /\{()(\d*)(,?)(\d*)\}/y : /\\\{()(\d*)(,?)(\d*)\\\}/y);
     if (!found) {
-      if (this.isExtended && (program === 'grep' || dialect === 'awk' || isMusl)) return undefined;
+      if (this.isExtended && this.allowsLiteralBrace) return undefined;
       fail(this.source.includes(`${this.prefix}}`, this.at) ? 'Invalid content of \\{\\}' : 'Unmatched \\{');
     }
     const [, lazy, from, comma, to] = found;

@@ -1,5 +1,5 @@
 /** The linear-time engine: re2js, a port of Go's `regexp`, behind limits on a pattern's size and on the work for one text. */
-import { MatcherInput, RE2JS, RE2JSException } from 're2js';
+import { MatcherInput, MatcherInputBase, RE2JS, RE2JSException } from 're2js';
 import { PatternError } from '../pattern-error.ts';
 import { SIZE_MAX, tooManySteps, WORK_MAX } from './limits.ts';
 
@@ -91,6 +91,21 @@ class MeteredText {
   }
 }
 
+/** Hands a metered text to re2js, which calls nothing but the methods above on its input. */
+class MeteredInput extends MatcherInputBase {
+  constructor(private readonly text: MeteredText) {
+    super();
+  }
+
+  override isUTF16Encoding(): boolean {
+    return true;
+  }
+
+  override asCharSequence(): string {
+    return this.text as unknown as string;
+  }
+}
+
 /** Matches with a compiled pattern. `width` is the most instructions that can be active at one position. */
 export function re2Matcher(compiled: RE2JS, width = compiled.programSize()): Matcher {
   const engine = compiled.re2();
@@ -99,7 +114,7 @@ export function re2Matcher(compiled: RE2JS, width = compiled.programSize()): Mat
   return (text) => {
     const { length } = text;
     const passes = Math.max(WORK_MAX / width, width <= SMALL_SIZE ? 4 * length : 0);
-    const input = MatcherInput.utf16(length * length > passes ? new MeteredText(text, passes * READS_PER_PASS) : text);
+    const input = length * length > passes ? new MeteredInput(new MeteredText(text, passes * READS_PER_PASS)) : MatcherInput.utf16(text);
     return (from, wantsOffsets) => {
       // The prefilter scans the rest of the text for required strings. Doing that after every match would be quadratic.
       engine.prefilter = from === 0 ? prefilter : null;

@@ -77,6 +77,15 @@ describe('rules of a definition', () => {
     ]);
   });
 
+  test('and patterns are refused where Go refuses them', () => {
+    const messageOf = (schema: object): string | undefined =>
+      validateSchema({ type: 'object', properties: { a: { type: 'string', ...schema } } } as JsonSchema, path('schema'), createRegexps())[0]?.message;
+    expect(messageOf({ pattern: '^(?!a)' })).toContain("but isn't: error parsing regexp: invalid or unsupported Perl syntax: `(?!`");
+    expect(messageOf(rules({ rule: "self.matches('(?!a)')" }))).toContain('ERROR: <input>:1:14: invalid matches argument');
+    expect(messageOf(rules({ rule: "self.find('(a') == ''" }))).toContain('program instantiation failed: error parsing regexp: missing closing )');
+    expect(messageOf(rules({ rule: "matches(self, '(?i)[[:alpha:]]')" }))).toBeUndefined();
+  });
+
   test('must compile', () => {
     const [error] = validateSchema({ type: 'object', ...rules({ rule: 'self.a >' }) } as JsonSchema, path('schema'), createRegexps());
     expect(error).toMatchObject({

@@ -49,6 +49,8 @@ const edits: readonly (readonly [title: string, keys: string, text: string])[] =
   ['undoes and redoes', 'ddddu', 'four five\nsix\n'],
   ['goes to lines and ends', 'G$x:1\rx', 'ne two three\nfour five\nsi\n'],
   ['searches', '/fi\rD', START.replace(' five', ' ')],
+  ['searches for a pattern', '/f.v\\w\rD', START.replace(' five', ' ')],
+  ['keeps the text after a malformed pattern', 'x:s/\\(/y/\r/\\(\r', START.slice(1)],
   ['substitutes on all lines', ':%s/i\\(.\\)/<\\1>/g\r', 'one two three\nfour f<v>e\ns<x>\n'],
   ['joins and replaces', 'jJ0rF', 'one two three\nFour five six\n'],
   ['goes by arrows while inserting', 'i\x1b[B\x1b[C-\x1b', START.replace('four', 'f-our')],
@@ -112,6 +114,10 @@ describe('less', () => {
     expect(screen).toContain('\x1b[1;1H6\x1b[K');
     await type('/22\r');
     expect(screen).toContain('\x1b[1;1H22\x1b[K');
+    await type('/^2[4-9]\r');
+    expect(screen).toContain('\x1b[1;1H24\x1b[K');
+    await type('/(\r');
+    expect(screen).toContain('Invalid pattern');
     await type('G');
     expect(screen).toContain('(END)');
     await type('q');
