@@ -11,7 +11,8 @@ const STEPS_BEFORE_REMEMBERING = 2_000;
 const VISITED_BITS_MAX = 2 ** 27;
 
 function holds(kind: Assertion, text: string, at: number): boolean {
-  const [isWordBefore, isWordAfter] = [isWordCode(text.charCodeAt(at - 1)), isWordCode(text.charCodeAt(at))];
+  const isWordBefore = at > 0 && isWordCode(text.charCodeAt(at - 1));
+  const isWordAfter = at < text.length && isWordCode(text.charCodeAt(at));
   switch (kind) {
     case 'start':
       return at === 0;

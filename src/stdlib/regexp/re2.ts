@@ -1,17 +1,18 @@
 /** The linear-time engine: re2js, a port of Go's `regexp`, behind limits on a pattern's size and on the work for one text. */
-import { MatcherInput, MatcherInputBase, RE2JS, RE2JSException } from 're2js';
+import { MatcherInput, RE2JS, RE2JSException } from 're2js';
 import { PatternError } from '../pattern-error.ts';
-import { SIZE_MAX, tooManySteps, WORK_MAX } from './limits.ts';
+import { SIZE_MAX, WORK_MAX } from './limits.ts';
+import { MeteredText } from './metered-text.ts';
 
 /** Searches one text from a position. Returns the offsets of the match and its groups, which may be left out unless `wantsOffsets`. */
 export type Search = (from: number, wantsOffsets: boolean) => readonly number[] | undefined;
 /** Starts the searches in one text. They share one budget. */
 export type Matcher = (text: string) => Search;
 
-/** A pattern up to this size may read any text in full, whatever `WORK_MAX` says. */
+/** A pattern up to this size may read any text several times, whatever `WORK_MAX` says. */
 const SMALL_SIZE = 500;
-/** re2js reads each character about this often in one pass. */
-const READS_PER_PASS = 3;
+const SMALL_PASSES = 16;
+const UNANCHORED = 0;
 /** Building a large Unicode class takes as long as compiling this many instructions, and folding its case much longer. */
 const UNICODE_CLASS_COST = 20;
 const FOLDED_RANGE_COST = 1_000;
@@ -67,45 +68,6 @@ export function isRe2Class(source: string): boolean {
   }
 }
 
-/**
- * A text that counts how often it is read. One search takes time in proportion to the text times the pattern, and finding all
- * matches of a pattern like `a|a*b` reads the text once per match.
- */
-class MeteredText {
-  readonly length: number;
-
-  constructor(
-    private readonly text: string,
-    private readsLeft: number,
-  ) {
-    this.length = text.length;
-  }
-
-  charCodeAt(at: number): number {
-    if (--this.readsLeft < 0) throw tooManySteps();
-    return this.text.charCodeAt(at);
-  }
-
-  indexOf(part: string, from: number): number {
-    return this.text.indexOf(part, from);
-  }
-}
-
-/** Hands a metered text to re2js, which calls nothing but the methods above on its input. */
-class MeteredInput extends MatcherInputBase {
-  constructor(private readonly text: MeteredText) {
-    super();
-  }
-
-  override isUTF16Encoding(): boolean {
-    return true;
-  }
-
-  override asCharSequence(): string {
-    return this.text as unknown as string;
-  }
-}
-
 /** Matches with a compiled pattern. `width` is the most instructions that can be active at one position. */
 export function re2Matcher(compiled: RE2JS, width = compiled.programSize()): Matcher {
   const engine = compiled.re2();
@@ -113,13 +75,17 @@ export function re2Matcher(compiled: RE2JS, width = compiled.programSize()): Mat
   const groups = compiled.groupCount() + 1;
   return (text) => {
     const { length } = text;
-    const passes = Math.max(WORK_MAX / width, width <= SMALL_SIZE ? 4 * length : 0);
-    const input = length * length > passes ? new MeteredInput(new MeteredText(text, passes * READS_PER_PASS)) : MatcherInput.utf16(text);
+    const readsMax = Math.max(WORK_MAX / width, width <= SMALL_SIZE ? SMALL_PASSES * length : 0);
+    const input = length * length > readsMax ? new MeteredText(text, readsMax) : MatcherInput.utf16(text);
     return (from, wantsOffsets) => {
-      // The prefilter scans the rest of the text for required strings. Doing that after every match would be quadratic.
-      engine.prefilter = from === 0 ? prefilter : null;
-      const [, offsets] = engine.matchWithGroup(input, from, length, 0, wantsOffsets ? groups : 0) as [boolean, number[] | null];
-      return offsets ?? undefined;
+      const wanted = wantsOffsets ? groups : 0;
+      // The prefilter scans the rest of a text for required strings. Doing that after every match in a long text would be quadratic.
+      engine.prefilter = input instanceof MeteredText ? null : prefilter;
+      const offsets: unknown =
+        input instanceof MeteredText
+          ? engine.executeEngine(input, from, UNANCHORED, 2 * wanted)
+          : engine.matchWithGroup(input, from, length, UNANCHORED, wanted)[1];
+      return (offsets as number[] | null) ?? undefined;
     };
   };
 }

@@ -101,6 +101,18 @@ describe('the limits', () => {
     expect(compilePattern('(foo|bar)[0-9]|a+', { dialect: 'extended' }).replace('a '.repeat(100_000), () => '')).toHaveLength(100_000);
   });
 
+  test.each(['(?m)^a|b$', '\\Aa|\\Ba\\b', 'ab', 'a(b|😀)', '.\\z'])(
+    'change no result: %s matches a long text as JavaScript does',
+    (source) => {
+      const text = 'ab a😀\naa b\n'.repeat(2_000) + 'x';
+      const native = new RegExp(
+        source.replace('(?m)', '').replace('\\A', '^').replace('\\z', '$'),
+        source.startsWith('(?m)') ? 'gmu' : 'gu',
+      );
+      expect(compilePattern(source, { dialect: 'go' }).replace(text, () => '-')).toBe(text.replace(native, '-'));
+    },
+  );
+
   test('stop a search whose text times pattern is too much', () => {
     const pattern = compilePattern(`a*b|${'c{1000}'.repeat(20)}|a`, { dialect: 'extended' });
     expect(failureOf(() => pattern.replace('a'.repeat(5_000), () => ''))).toMatch(/^steps: /);
