@@ -1,21 +1,10 @@
-/** crictl inspect, inspectp, logs, exec, stop, rm, stopp, rmp, pull, rmi, info, version. */
+/** crictl inspect, inspectp, logs, exec, pull, info, version. */
 import type { cri } from '#contracts';
 import { RpcError, type Process } from '#host';
-import { readOptions } from '#shell';
-import type { CrictlCommand } from './lists.ts';
+import { idsOf, type CrictlAction, type CrictlCommand } from './command.ts';
 import { CrictlError, type Runtime } from './runtime-client.ts';
 
 const json = (process: Process, value: unknown): Promise<void> => process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
-
-function ids(argv: readonly string[], what: string): readonly string[] {
-  const { operands } = readOptions(argv, {
-    flags: 'qfa',
-    values: 'ot',
-    long: { timeout: 't', output: 'o', force: 'f', all: 'a', quiet: 'q' },
-  });
-  if (operands.length === 0) throw new CrictlError(`${what} cannot be empty`);
-  return operands;
-}
 
 const time = (ms: number): string => (ms === 0 ? '0001-01-01T00:00:00Z' : new Date(ms).toISOString().replace('Z', '000000Z'));
 
@@ -24,8 +13,8 @@ async function statusOf(runtime: Runtime, prefix: string): Promise<cri.Container
   return (await runtime.call<{ status: cri.ContainerStatus }>('Runtime/ContainerStatus', { containerId: id })).status;
 }
 
-const inspect: CrictlCommand = async (process, runtime, argv) => {
-  for (const prefix of ids(argv, 'ID')) {
+const inspect: CrictlAction = async (process, runtime, flags) => {
+  for (const prefix of idsOf(flags)) {
     const { createdAt, startedAt, finishedAt, image, ...status } = await statusOf(runtime, prefix);
     await json(process, {
       status: {
@@ -47,8 +36,8 @@ const inspect: CrictlCommand = async (process, runtime, argv) => {
   }
 };
 
-const inspectp: CrictlCommand = async (process, runtime, argv) => {
-  for (const prefix of ids(argv, 'ID')) {
+const inspectp: CrictlAction = async (process, runtime, flags) => {
+  for (const prefix of idsOf(flags)) {
     const { id } = await runtime.sandbox(prefix);
     const { createdAt, ip, hostNetwork, ...status } = (
       await runtime.call<{ status: cri.PodSandboxStatus }>('Runtime/PodSandboxStatus', { podSandboxId: id })
@@ -79,34 +68,24 @@ function logText(content: string, withTime: boolean): { stdout: string; stderr: 
     });
 }
 
-const logs: CrictlCommand = async (process, runtime, argv) => {
-  const options = readOptions(argv, {
-    flags: 'ftp',
-    values: 'n',
-    long: { follow: 'f', timestamps: 't', previous: 'p', tail: 'n', since: 'since' },
-    longValues: ['since'],
-  });
-  const [prefix] = options.operands;
-  if (prefix === undefined) throw new CrictlError('ID cannot be empty');
-  const status = await statusOf(runtime, prefix);
+const logs: CrictlAction = async (process, runtime, flags) => {
+  const status = await statusOf(runtime, idsOf(flags)[0]!);
+  const { attempt, name } = status.metadata;
+  if (flags.on('previous') && attempt === 0) throw new CrictlError(`previous terminated container ${name} not found`);
+  const path = flags.on('previous') ? status.logPath.replace(/\d+\.log$/, `${attempt - 1}.log`) : status.logPath;
   const { files } = process;
-  const read = (): string => (files.stat(status.logPath) ? files.readText(status.logPath) : '');
+  const read = (): string => (files.stat(path) ? files.readText(path) : '');
   const write = async (lines: readonly { stdout: string; stderr: string }[]): Promise<void> => {
     for (const { stdout, stderr } of lines) await (stdout === '' ? process.stderr.write(stderr) : process.stdout.write(stdout));
   };
   let content = read();
-  const all = logText(content, options.has('t'));
-  await write(
-    options.has('n') && Number(options.value('n')) >= 0
-      ? Number(options.value('n')) === 0
-        ? []
-        : all.slice(-Number(options.value('n')))
-      : all,
-  );
-  while (options.has('f')) {
+  const all = logText(content, flags.on('timestamps'));
+  const tail = flags.number('tail', -1);
+  await write(tail < 0 ? all : all.slice(Math.max(0, all.length - tail)));
+  while (flags.on('follow')) {
     await process.clock.sleep(FOLLOW_MS);
     const now = read();
-    if (now.length > content.length) await write(logText(now.slice(content.length), options.has('t')));
+    if (now.length > content.length) await write(logText(now.slice(content.length), flags.on('timestamps')));
     content = now;
     if ((await statusOf(runtime, status.id)).state !== 'CONTAINER_RUNNING') return;
   }
@@ -153,85 +132,25 @@ async function execStream(
   }
 }
 
-const exec: CrictlCommand = async (process, runtime, argv) => {
-  const options = readOptions(argv, { flags: 'its', values: '', long: { interactive: 'i', tty: 't', sync: 's' }, stopAtOperand: true });
-  const [prefix, ...command] = options.operands;
-  if (prefix === undefined) throw new CrictlError('ID cannot be empty');
+const exec: CrictlAction = async (process, runtime, flags) => {
+  const [prefix = '', ...command] = flags.args;
   const { id } = await runtime.container(prefix);
-  const code = await execStream(process, runtime, id, command, options.has('i'), options.has('t') && process.terminal !== undefined);
+  const code = await execStream(process, runtime, id, command, flags.on('interactive'), flags.on('tty') && process.terminal !== undefined);
   if (code !== 0) throw new CrictlError(`execing command in container: command terminated with exit code ${code}`);
 };
 
-/** Commands that do one thing to each id and print it. */
-const eachContainer =
-  (method: string, more: (argv: readonly string[]) => Record<string, unknown> = () => ({})): CrictlCommand =>
-  async (process, runtime, argv) => {
-    for (const prefix of ids(argv, 'ID')) {
-      const { id } = await runtime.container(prefix);
-      await runtime.call(method, { containerId: id, ...more(argv) }, Infinity);
-      await process.stdout.write(`${prefix}\n`);
-    }
-  };
-
-const eachSandbox =
-  (method: string, verb: string): CrictlCommand =>
-  async (process, runtime, argv) => {
-    for (const prefix of ids(argv, 'ID')) {
-      const { id } = await runtime.sandbox(prefix);
-      await runtime.call(method, { podSandboxId: id }, Infinity);
-      await process.stdout.write(`${verb} sandbox ${prefix}\n`);
-    }
-  };
-
-const stopTimeout = (argv: readonly string[]): Record<string, unknown> => ({
-  timeoutSeconds: Number(readOptions(argv, { values: 't', long: { timeout: 't' } }).value('t') ?? 0),
-});
-
-const remove: CrictlCommand = async (process, runtime, argv) => {
-  const force = readOptions(argv, { flags: 'fa', long: { force: 'f', all: 'a' } }).has('f');
-  for (const prefix of ids(argv, 'ID')) {
-    const { id, state } = await runtime.container(prefix);
-    if (state === 'CONTAINER_RUNNING') {
-      if (!force)
-        throw new CrictlError(
-          `removing the container "${prefix}": rpc error: code = Unknown desc = container "${prefix}" is running, please stop it first`,
-        );
-      await runtime.call('Runtime/StopContainer', { containerId: id, timeoutSeconds: 0 }, Infinity);
-    }
-    await runtime.call('Runtime/RemoveContainer', { containerId: id });
-    await process.stdout.write(`${prefix}\n`);
-  }
-};
-
-const pull: CrictlCommand = async (process, runtime, argv) => {
-  const [image] = ids(argv, 'IMAGE');
+const pull: CrictlAction = async (process, runtime, flags) => {
+  const [image] = idsOf(flags, 'image name');
   const imageRef = await runtime.pull(image!);
   await process.stdout.write(`Image is up to date for ${imageRef}\n`);
 };
 
-/** Whether a short name (`busybox:1.35`, `nginx`) means a full one, as containerd completes it. */
-function isSameImage(full: string, name: string): boolean {
-  const tagged = name.slice(name.lastIndexOf('/') + 1).includes(':') ? name : `${name}:latest`;
-  return [tagged, `docker.io/${tagged}`, `docker.io/library/${tagged}`].includes(full);
-}
-
-const rmi: CrictlCommand = async (process, runtime, argv) => {
-  for (const name of ids(argv, 'IMAGE')) {
-    const found = (await runtime.images()).find(
-      ({ id, repoTags }) => repoTags.some((tag) => isSameImage(tag, name)) || id.replace('sha256:', '').startsWith(name),
-    );
-    if (!found) throw new CrictlError(`unable to remove the image(s): no such image ${name}`);
-    await runtime.call('Image/RemoveImage', { image: found.id });
-    await process.stdout.write(found.repoTags.map((tag) => `Deleted: ${tag}\n`).join(''));
-  }
-};
-
-const info: CrictlCommand = async (process, runtime) => {
+const info: CrictlAction = async (process, runtime) => {
   const { conditions } = await runtime.call<cri.StatusResponse>('Runtime/Status', {});
   await json(process, { status: { conditions } });
 };
 
-const version: CrictlCommand = async (process, runtime) => {
+const version: CrictlAction = async (process, runtime) => {
   const answer = await runtime.call<cri.VersionResponse>('Runtime/Version', {});
   await process.stdout.write(
     `Version:  ${answer.version}\nRuntimeName:  ${answer.runtimeName}\nRuntimeVersion:  ${answer.runtimeVersion}\nRuntimeApiVersion:  ${answer.runtimeApiVersion}\n`,
@@ -240,16 +159,11 @@ const version: CrictlCommand = async (process, runtime) => {
 
 /** The commands by name. */
 export const containerCommands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
-  inspect,
-  inspectp,
-  logs,
-  exec,
-  stop: eachContainer('Runtime/StopContainer', stopTimeout),
-  rm: remove,
-  stopp: eachSandbox('Runtime/StopPodSandbox', 'Stopped'),
-  rmp: eachSandbox('Runtime/RemovePodSandbox', 'Removed'),
-  pull,
-  rmi,
-  info,
-  version,
+  inspect: { run: inspect, flags: { string: 'output,o' }, ignored: { bool: 'all,a quiet,q' } },
+  inspectp: { run: inspectp, flags: { string: 'output,o' }, ignored: { bool: 'quiet,q' } },
+  logs: { run: logs, flags: { bool: 'follow,f previous,p timestamps,t', int: 'tail,n' }, ignored: { string: 'since' } },
+  exec: { run: exec, flags: { bool: 'interactive,i sync,s tty,t' }, endsFlagsAtArgument: true },
+  pull: { run: pull },
+  info: { run: info, flags: { string: 'output,o' }, ignored: { bool: 'quiet,q', string: 'template' } },
+  version: { run: version },
 });

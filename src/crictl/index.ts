@@ -1,21 +1,22 @@
 /** The front door of crictl: the client of this machine's container runtime. Left out: attach, port-forward, events. */
-import type { Program } from '#host';
-import { UsageError } from '#shell';
+import type { Process, Program } from '#host';
+import { declareFlags, FlagError, parseFlags, type FlagSpec } from '#stdlib';
+import { log, type CrictlCommand } from './command.ts';
 import { containerCommands } from './containers.ts';
-import { images, pods, ps, stats, type CrictlCommand } from './lists.ts';
-import { createRuntime, CrictlError } from './runtime-client.ts';
+import { listCommands } from './lists.ts';
+import { removingCommands } from './removing.ts';
+import { createRuntime, CrictlError, type Runtime } from './runtime-client.ts';
 import { startingCommands } from './starting.ts';
 
 const commands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
-  ps,
-  pods,
-  images,
-  image: images,
-  img: images,
-  stats,
+  ...listCommands,
   ...containerCommands,
+  ...removingCommands,
   ...startingCommands,
 });
+
+/** The endpoint is this machine's containerd, whatever these flags name. */
+const GLOBAL_FLAGS = { bool: 'help,h version,v', duration: 'timeout,t', string: 'config,c image-endpoint,i runtime-endpoint,r' } as const;
 
 const help = (): string =>
   `NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nVERSION:\n   v1.33.0\n\nCOMMANDS:\n${Object.keys(
@@ -25,31 +26,38 @@ const help = (): string =>
     .map((name) => `   ${name}\n`)
     .join('')}`;
 
-/** The program. Errors end it with 1 and a fatal log line, as crictl off a terminal writes it. */
+function commandHelp(name: string, specs: readonly FlagSpec[]): string {
+  const lines = specs.map((spec) => `   --${spec.name}${spec.type === 'bool' ? '' : ' value'}${spec.short ? `, -${spec.short}` : ''}\n`);
+  return `USAGE:\n   crictl ${name} [command options] [arguments...]\n\nOPTIONS:\n${lines.sort().join('')}`;
+}
+
+async function run(process: Process, runtime: Runtime): Promise<void> {
+  const global = parseFlags(process.argv, declareFlags(GLOBAL_FLAGS), { dialect: 'go' });
+  const [name = 'help', ...argv] = global.args;
+  if (global.on('version')) return process.stdout.write('crictl version v1.33.0\n');
+  if (global.on('help') || name === 'help') return process.stdout.write(help());
+  const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+  if (!command) throw new CrictlError(`command "${name}" not found.`);
+  const ignored = declareFlags(command.ignored ?? {});
+  const specs = [...declareFlags(command.flags ?? {}), ...ignored, ...declareFlags({ bool: 'help,h' })];
+  // The real program takes a flag after an argument for another ID. Here it is checked, so that a mistake stops the whole command.
+  const flags = parseFlags(argv, specs, { dialect: 'go', groupsShorthands: true, isInterspersed: !command.endsFlagsAtArgument });
+  if (flags.on('help')) return process.stdout.write(commandHelp(name, specs));
+  for (const spec of ignored) if (flags.given(spec.name)) await log(process, 'warning', `--${spec.name} has no effect in this lab`);
+  const output = flags.text('output');
+  if (!['', 'json', 'table'].includes(output)) await log(process, 'warning', `--output=${output} has no effect in this lab`);
+  return command.run(process, runtime, flags);
+}
+
+/** The program. Errors end it with 1 and a fatal log line. */
 export const crictl: Program = async (process) => {
-  const words = [...process.argv];
-  // The endpoint is this machine's containerd, whatever is named.
-  while (/^(-r|-i|--runtime-endpoint|--image-endpoint|--timeout|--config|-t|-c)(=|$)/.test(words[0] ?? ''))
-    if (!words.shift()!.includes('=')) words.shift();
-  const [name, ...argv] = words;
-  if (name === undefined || name === 'help' || name === '--help' || name === '-h') {
-    await process.stdout.write(help());
-    return 0;
-  }
-  if (name === '--version' || name === '-v') {
-    await process.stdout.write('crictl version v1.33.0\n');
-    return 0;
-  }
   const runtime = createRuntime(process);
   try {
-    const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
-    if (!command) throw new CrictlError(`command "${name}" not found.`);
-    return (await command(process, runtime, argv)) ?? 0;
+    await run(process, runtime);
+    return 0;
   } catch (error) {
-    if (!(error instanceof CrictlError) && !(error instanceof UsageError)) throw error;
-    await process.stderr.write(
-      `time="${new Date(process.clock.wallMs()).toISOString().slice(0, 19)}Z" level=fatal msg=${JSON.stringify(error.message)}\n`,
-    );
+    if (!(error instanceof CrictlError) && !(error instanceof FlagError)) throw error;
+    await log(process, 'fatal', error.message);
     return 1;
   } finally {
     runtime.rpc.close();

@@ -1,13 +1,11 @@
 /** crictl ps, pods, images, stats: tables, ids alone (-q), or JSON. */
 import type { cri } from '#contracts';
 import type { Process } from '#host';
-import { readOptions, type GivenOptions } from '#shell';
+import type { Flags } from '#stdlib';
+import type { CrictlAction, CrictlCommand } from './command.ts';
 import { columns, durationInWords, humanSize, shortId } from './format.ts';
 import { nameFilter } from './name-filter.ts';
-import type { Runtime } from './runtime-client.ts';
-
-/** One command of crictl. */
-export type CrictlCommand = (process: Process, runtime: Runtime, argv: readonly string[]) => Promise<number | void>;
+import { CrictlError, findImage } from './runtime-client.ts';
 
 const STATES: Readonly<Record<string, string>> = {
   CONTAINER_CREATED: 'Created',
@@ -18,27 +16,15 @@ const STATES: Readonly<Record<string, string>> = {
 
 const age = (process: Process, createdAt: number): string => `${durationInWords(process.clock.wallMs() - createdAt)} ago`;
 
-const LIST_OPTIONS = {
-  flags: 'aqvrlL',
-  values: 'opns',
-  long: {
-    all: 'a',
-    quiet: 'q',
-    latest: 'l',
-    output: 'o',
-    pod: 'p',
-    name: 'name',
-    namespace: 'namespace',
-    state: 's',
-    label: 'label',
-    image: 'image',
-    id: 'id',
-    'no-trunc': 'no-trunc',
-    last: 'n',
-    verbose: 'v',
-  },
-  longValues: ['name', 'namespace', 'label', 'image', 'id', 'state'],
-} as const;
+/** The lowercase value of `--state`; undefined without one. Throws CrictlError for a state that is not in `known`. */
+function stateOf(flags: Flags, known: readonly string[]): string | undefined {
+  const state = flags.text('state').toLowerCase();
+  if (state === '' || known.includes(state)) return state || undefined;
+  throw new CrictlError(`--state should be ${known.length > 2 ? 'one of ' : ''}${known.slice(0, -1).join(', ')} or ${known.at(-1)}`);
+}
+
+/** How many of the newest items `--latest` or `--last` asks for. */
+const countOf = (flags: Flags): number => (flags.on('latest') ? 1 : flags.number('last') > 0 ? flags.number('last') : Infinity);
 
 /** Whether labels hold every `key=value` of --label. */
 const hasLabels = (labels: Readonly<Record<string, string>>, wanted: readonly string[]): boolean =>
@@ -46,13 +32,13 @@ const hasLabels = (labels: Readonly<Record<string, string>>, wanted: readonly st
 
 async function show(
   process: Process,
-  options: GivenOptions,
+  flags: Flags,
   ids: readonly string[],
   json: unknown,
   table: readonly (readonly string[])[],
 ): Promise<void> {
-  if (options.has('q')) await process.stdout.write(ids.map((id) => `${id}\n`).join(''));
-  else if (options.value('o') === 'json') await process.stdout.write(`${JSON.stringify(json, undefined, 2)}\n`);
+  if (flags.on('quiet')) await process.stdout.write(ids.map((id) => `${id}\n`).join(''));
+  else if (flags.get('output') === 'json') await process.stdout.write(`${JSON.stringify(json, undefined, 2)}\n`);
   else await process.stdout.write(columns(table));
 }
 
@@ -60,31 +46,34 @@ const POD_NAME = 'io.kubernetes.pod.name';
 const POD_NAMESPACE = 'io.kubernetes.pod.namespace';
 
 /** crictl ps [-a] [-q] [--name] [--pod] [--state] [--label] [--namespace]. */
-export const ps: CrictlCommand = async (process, runtime, argv) => {
-  const options = readOptions(argv, LIST_OPTIONS);
+const ps: CrictlAction = async (process, runtime, flags) => {
+  const known = await runtime.images();
   const images = new Map(
-    (await runtime.images()).flatMap((image) =>
-      [...image.repoTags, ...image.repoDigests, image.id].map((name) => [name, image.id] as const),
-    ),
+    known.flatMap((image) => [...image.repoTags, ...image.repoDigests, image.id].map((name) => [name, image.id] as const)),
   );
-  const state = options.value('s')?.toLowerCase();
-  const hasName = await nameFilter(process, options.value('name'));
-  const isShown = ({ state: own, metadata, podSandboxId, labels, id }: cri.Container): boolean =>
-    (options.has('a') || state !== undefined || own === 'CONTAINER_RUNNING') &&
+  const imageIdOf = (image: string, imageRef: string): string => images.get(image) ?? images.get(imageRef) ?? image;
+  const wantedImage = findImage(known, flags.text('image'))?.id;
+  const state = stateOf(flags, ['created', 'running', 'exited', 'unknown']);
+  const hasName = await nameFilter(process, flags.get('name'));
+  const isShown = ({ state: own, metadata, podSandboxId, labels, id, image, imageRef }: cri.Container): boolean =>
+    (flags.on('all') || countOf(flags) < Infinity || state !== undefined || own === 'CONTAINER_RUNNING') &&
     (state === undefined || STATES[own]!.toLowerCase() === state) &&
     hasName(metadata.name) &&
-    (!options.has('p') || podSandboxId.startsWith(options.value('p')!)) &&
-    (!options.has('id') || id.startsWith(options.value('id')!)) &&
-    (!options.has('namespace') || labels[POD_NAMESPACE] === options.value('namespace')) &&
-    hasLabels(labels, options.values('label'));
-  let found = (await runtime.containers()).filter(isShown).sort((one, other) => other.createdAt - one.createdAt);
-  if (options.has('l')) found = found.slice(0, 1);
-  const id = options.has('no-trunc') ? (text: string) => text : shortId;
+    podSandboxId.startsWith(flags.text('pod')) &&
+    (flags.text('image') === '' || (wantedImage !== undefined && imageIdOf(image, imageRef) === wantedImage)) &&
+    id.startsWith(flags.text('id')) &&
+    (!flags.given('namespace') || labels[POD_NAMESPACE] === flags.get('namespace')) &&
+    hasLabels(labels, flags.list('label'));
+  const found = (await runtime.containers())
+    .filter(isShown)
+    .sort((one, other) => other.createdAt - one.createdAt)
+    .slice(0, countOf(flags));
+  const id = flags.on('no-trunc') ? (text: string) => text : shortId;
   const rows = found.map((container) => {
     const { id: containerId, image, imageRef, createdAt, state: own, metadata, podSandboxId, labels } = container;
     return [
       id(containerId),
-      id(images.get(image) ?? images.get(imageRef) ?? image),
+      id(imageIdOf(image, imageRef)),
       age(process, createdAt),
       STATES[own]!,
       metadata.name,
@@ -96,7 +85,7 @@ export const ps: CrictlCommand = async (process, runtime, argv) => {
   });
   await show(
     process,
-    options,
+    flags,
     found.map(({ id: containerId }) => containerId),
     { containers: found },
     [['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'], ...rows],
@@ -104,21 +93,22 @@ export const ps: CrictlCommand = async (process, runtime, argv) => {
 };
 
 /** crictl pods [-q] [--name] [--namespace] [--state] [--label]. */
-export const pods: CrictlCommand = async (process, runtime, argv) => {
-  const options = readOptions(argv, LIST_OPTIONS);
+const pods: CrictlAction = async (process, runtime, flags) => {
+  const hasName = await nameFilter(process, flags.get('name'));
+  const wanted = stateOf(flags, ['ready', 'notready']);
   const nameOf = (state: cri.PodSandboxState): string => (state === 'SANDBOX_READY' ? 'Ready' : 'NotReady');
-  const hasName = await nameFilter(process, options.value('name'));
   const found = (await runtime.sandboxes())
     .filter(
       ({ metadata, state, labels, id }) =>
         hasName(metadata.name) &&
-        (!options.has('namespace') || metadata.namespace === options.value('namespace')) &&
-        (!options.has('s') || nameOf(state).toLowerCase() === options.value('s')!.toLowerCase()) &&
-        (!options.has('id') || id.startsWith(options.value('id')!)) &&
-        hasLabels(labels, options.values('label')),
+        (!flags.given('namespace') || metadata.namespace === flags.get('namespace')) &&
+        (wanted === undefined || nameOf(state).toLowerCase() === wanted) &&
+        id.startsWith(flags.text('id')) &&
+        hasLabels(labels, flags.list('label')),
     )
-    .sort((one, other) => other.createdAt - one.createdAt);
-  const id = options.has('no-trunc') ? (text: string) => text : shortId;
+    .sort((one, other) => other.createdAt - one.createdAt)
+    .slice(0, countOf(flags));
+  const id = flags.on('no-trunc') ? (text: string) => text : shortId;
   const rows = found.map(({ id: sandboxId, createdAt, state, metadata }) => [
     id(sandboxId),
     age(process, createdAt),
@@ -130,7 +120,7 @@ export const pods: CrictlCommand = async (process, runtime, argv) => {
   ]);
   await show(
     process,
-    options,
+    flags,
     found.map(({ id: sandboxId }) => sandboxId),
     { items: found },
     [['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'], ...rows],
@@ -138,24 +128,23 @@ export const pods: CrictlCommand = async (process, runtime, argv) => {
 };
 
 /** crictl images [-q]. */
-export const images: CrictlCommand = async (process, runtime, argv) => {
-  const options = readOptions(argv, LIST_OPTIONS);
+const images: CrictlAction = async (process, runtime, flags) => {
   const found = (await runtime.images()).filter(
-    ({ repoTags }) => options.operands.length === 0 || repoTags.some((tag) => tag.includes(options.operands[0]!)),
+    ({ repoTags }) => flags.args.length === 0 || repoTags.some((tag) => tag.includes(flags.args[0]!)),
   );
   const rows = found
     .flatMap(({ id, repoTags, repoDigests, sizeBytes }) =>
       (repoTags.length > 0 ? repoTags : [`${repoDigests[0]?.split('@')[0] ?? '<none>'}:<none>`]).map((tag) => [
         tag.slice(0, tag.lastIndexOf(':')),
         tag.slice(tag.lastIndexOf(':') + 1),
-        options.has('no-trunc') ? id : shortId(id),
+        flags.on('no-trunc') ? id : shortId(id),
         humanSize(sizeBytes),
       ]),
     )
     .sort((one, other) => (one[0]! < other[0]! ? -1 : 1));
   await show(
     process,
-    options,
+    flags,
     found.map(({ id }) => id),
     { images: found },
     [['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows],
@@ -166,11 +155,10 @@ export const images: CrictlCommand = async (process, runtime, argv) => {
 const STATS_SECONDS = 1;
 
 /** crictl stats [id]. */
-export const stats: CrictlCommand = async (process, runtime, argv) => {
-  const options = readOptions(argv, LIST_OPTIONS);
+const stats: CrictlAction = async (process, runtime, flags) => {
   const read = async (): Promise<readonly cri.ContainerStats[]> =>
     (await runtime.call<{ stats: cri.ContainerStats[] }>('Runtime/ListContainerStats', {})).stats.filter(
-      ({ id }) => options.operands.length === 0 || options.operands.some((prefix) => id.startsWith(prefix)),
+      ({ id }) => flags.args.length === 0 || flags.args.some((prefix) => id.startsWith(prefix)),
     );
   const before = new Map((await read()).map((each) => [each.id, each]));
   await process.clock.sleep(STATS_SECONDS * 1_000);
@@ -190,9 +178,34 @@ export const stats: CrictlCommand = async (process, runtime, argv) => {
   });
   await show(
     process,
-    options,
+    flags,
     after.map(({ id }) => id),
     { stats: after },
     [['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES'], ...rows],
   );
 };
+
+const FILTERS = 'id name namespace output,o state,s';
+const IMAGES: CrictlCommand = Object.freeze({
+  run: images,
+  flags: { bool: 'no-trunc quiet,q', string: 'output,o' },
+  ignored: { bool: 'verbose,v' },
+});
+
+/** The commands by name. */
+export const listCommands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
+  ps: {
+    run: ps,
+    flags: { bool: 'all,a latest,l no-trunc quiet,q', int: 'last,n', list: 'label', string: `${FILTERS} image pod,p` },
+    ignored: { bool: 'resolve-image-path,r verbose,v' },
+  },
+  pods: {
+    run: pods,
+    flags: { bool: 'latest,l no-trunc quiet,q', int: 'last,n', list: 'label', string: FILTERS },
+    ignored: { bool: 'verbose,v' },
+  },
+  images: IMAGES,
+  image: IMAGES,
+  img: IMAGES,
+  stats: { run: stats, flags: { string: 'output,o' }, ignored: { bool: 'all,a', int: 'seconds,s', list: 'label', string: 'id pod,p' } },
+});

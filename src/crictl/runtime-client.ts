@@ -28,6 +28,7 @@ const notFound = (what: string, id: string): CrictlError =>
   new CrictlError(`rpc error: code = NotFound desc = an error occurred when try to find ${what} "${id}": not found`);
 
 function onlyOne<Item extends { readonly id: string }>(items: readonly Item[], prefix: string, what: string): Item {
+  if (prefix === '') throw new CrictlError('ID cannot be empty');
   const found = items.filter(({ id }) => id.startsWith(prefix));
   if (found.length === 0) throw notFound(what, prefix);
   if (found.length > 1)
@@ -35,6 +36,16 @@ function onlyOne<Item extends { readonly id: string }>(items: readonly Item[], p
       `rpc error: code = NotFound desc = an error occurred when try to find ${what} "${prefix}": multiple IDs found with provided prefix: ${prefix}`,
     );
   return found[0]!;
+}
+
+/** The image that a name means, as containerd completes it (`nginx` is `docker.io/library/nginx:latest`), or the only one whose ID begins so. */
+export function findImage(images: readonly cri.Image[], name: string): cri.Image | undefined {
+  const tagged = name.slice(name.lastIndexOf('/') + 1).includes(':') ? name : `${name}:latest`;
+  const spellings = [tagged, `docker.io/${tagged}`, `docker.io/library/${tagged}`];
+  const named = images.find(({ repoTags, repoDigests }) => [...repoTags, ...repoDigests].some((full) => spellings.includes(full)));
+  const prefix = name.replace(/^sha256:/, '');
+  const byId = images.filter(({ id }) => prefix !== '' && id.startsWith(`sha256:${prefix}`));
+  return named ?? (byId.length === 1 ? byId[0] : undefined);
 }
 
 /** A client of this machine's runtime. */

@@ -1,8 +1,9 @@
 /** crictl runp, create, start and run: sandboxes and containers from JSON files, without a kubelet. */
 import type { cri } from '#contracts';
 import type { Process } from '#host';
-import { readOptions, resolvePath } from '#shell';
-import type { CrictlCommand } from './lists.ts';
+import { resolvePath } from '#shell';
+import type { Flags } from '#stdlib';
+import { idsOf, type CrictlAction, type CrictlCommand } from './command.ts';
 import { CrictlError, type Runtime } from './runtime-client.ts';
 
 type Texts = Readonly<Record<string, string>>;
@@ -90,10 +91,9 @@ async function containerConfig(process: Process, path: string): Promise<cri.Cont
 }
 
 /** The operands of a command, one for each of `names`. */
-function operandsOf(argv: readonly string[], ...names: readonly string[]): readonly string[] {
-  const { operands } = readOptions(argv, {});
-  if (operands.length !== names.length) throw new CrictlError(`expected arguments: ${names.join(' ')}`);
-  return operands;
+function operandsOf({ args }: Flags, ...names: readonly string[]): readonly string[] {
+  if (args.length !== names.length) throw new CrictlError(`expected arguments: ${names.join(' ')}`);
+  return args;
 }
 
 const runSandbox = async (runtime: Runtime, config: cri.PodSandboxConfig): Promise<string> =>
@@ -102,13 +102,13 @@ const runSandbox = async (runtime: Runtime, config: cri.PodSandboxConfig): Promi
 const createContainer = async (runtime: Runtime, podSandboxId: string, config: cri.ContainerConfig): Promise<string> =>
   (await runtime.call<cri.ContainerReference>('Runtime/CreateContainer', { podSandboxId, config })).containerId;
 
-const runp: CrictlCommand = async (process, runtime, argv) => {
-  const [path] = operandsOf(argv, 'pod-config.json');
+const runp: CrictlAction = async (process, runtime, flags) => {
+  const [path] = operandsOf(flags, 'pod-config.json');
   await process.stdout.write(`${await runSandbox(runtime, await sandboxConfig(process, path!))}\n`);
 };
 
-const create: CrictlCommand = async (process, runtime, argv) => {
-  const [prefix, containerPath, sandboxPath] = operandsOf(argv, 'POD', 'container-config.json', 'pod-config.json');
+const create: CrictlAction = async (process, runtime, flags) => {
+  const [prefix, containerPath, sandboxPath] = operandsOf(flags, 'POD', 'container-config.json', 'pod-config.json');
   const config = await containerConfig(process, containerPath!);
   // Only checked: this runtime remembers the configuration of its sandboxes.
   await sandboxConfig(process, sandboxPath!);
@@ -116,17 +116,15 @@ const create: CrictlCommand = async (process, runtime, argv) => {
   await process.stdout.write(`${await createContainer(runtime, id, config)}\n`);
 };
 
-const start: CrictlCommand = async (process, runtime, argv) => {
-  const { operands } = readOptions(argv, {});
-  if (operands.length === 0) throw new CrictlError('ID cannot be empty');
-  for (const prefix of operands) {
+const start: CrictlAction = async (process, runtime, flags) => {
+  for (const prefix of idsOf(flags)) {
     await runtime.call('Runtime/StartContainer', { containerId: (await runtime.container(prefix)).id });
     await process.stdout.write(`${prefix}\n`);
   }
 };
 
-const run: CrictlCommand = async (process, runtime, argv) => {
-  const [containerPath, sandboxPath] = operandsOf(argv, 'container-config.json', 'pod-config.json');
+const run: CrictlAction = async (process, runtime, flags) => {
+  const [containerPath, sandboxPath] = operandsOf(flags, 'container-config.json', 'pod-config.json');
   const config = await containerConfig(process, containerPath!);
   const podSandboxId = await runSandbox(runtime, await sandboxConfig(process, sandboxPath!));
   await runtime.pull(config.image);
@@ -136,4 +134,9 @@ const run: CrictlCommand = async (process, runtime, argv) => {
 };
 
 /** The commands by their names. */
-export const startingCommands: Readonly<Record<string, CrictlCommand>> = Object.freeze({ runp, create, start, run });
+export const startingCommands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
+  runp: { run: runp },
+  create: { run: create },
+  start: { run: start },
+  run: { run },
+});

@@ -1,5 +1,6 @@
 /** etcdutl 3.5: `snapshot status` and `snapshot restore`, which work on files of this machine and need no running etcd. Left out: backup, migrate and hashkv; a data directory has no database file that defrag could shorten. */
-import { FileError, parseFlags, type Flags, type Process, type Program } from '#host';
+import { FileError, type Process, type Program } from '#host';
+import { declareFlags, parseFlags, type FlagNames, type Flags } from '#stdlib';
 import { restoreSnapshot, snapshotStatus, type SnapshotStatus } from './restore.ts';
 import { SnapshotCorruptError } from './state-image.ts';
 
@@ -51,8 +52,8 @@ const log = (process: Process, caller: string, message: string, fields: Readonly
 /** `--bump-revision`, which goes with --mark-compacted only. */
 function bumpOf(flags: Flags): number {
   const by = flags.number('bump-revision', 0);
-  if (by < 0 || !Number.isSafeInteger(by)) throw new UsageError(`invalid argument "${by}" for "--bump-revision" flag`, 1);
-  const isMarked = flags.boolean('mark-compacted', false);
+  if (!Number.isSafeInteger(by)) throw new UsageError(`invalid argument "${by}" for "--bump-revision" flag`, 1);
+  const isMarked = flags.on('mark-compacted', false);
   if (by > 0 && !isMarked) throw new UsageError('--mark-compacted required if --revision-bump > 0', 1);
   if (by === 0 && isMarked) throw new UsageError('--mark-compacted disallowed if --revision-bump = 0', 1);
   return by;
@@ -60,9 +61,11 @@ function bumpOf(flags: Flags): number {
 
 async function restore(process: Process, flags: Flags, path: string): Promise<number> {
   const bumpRevision = bumpOf(flags);
-  const name = flags.get('name') ?? 'default';
-  const dataDir = absolute(process.cwd, flags.get('data-dir') ?? `${name}.etcd`);
+  const name = flags.text('name') || 'default';
+  const dataDir = absolute(process.cwd, flags.text('data-dir') || `${name}.etcd`);
   const text = read(process, path);
+  for (const flag of ['wal-dir', 'initial-memory-map-size'])
+    if (flags.given(flag)) await process.stderr.write(`Warning: --${flag} has no effect in this lab\n`);
   const described = { path, 'wal-dir': `${dataDir}/member/wal`, 'data-dir': dataDir, 'snap-dir': `${dataDir}/member/snap` };
   await log(process, 'snapshot/v3_snapshot.go:265', 'restoring snapshot', { ...described, 'initial-memory-map-size': 0 });
   named('snapshot missing hash but --skip-hash-check=false', () => snapshotStatus(text));
@@ -136,14 +139,28 @@ function defrag({ files, cwd }: Process, flags: Flags): number {
   return 0;
 }
 
+const GLOBAL_FLAGS: FlagNames = Object.freeze({ bool: 'help,h', string: 'write-out,w' });
+const COMMAND_FLAGS: Readonly<Record<string, FlagNames>> = Object.freeze({
+  defrag: { string: 'data-dir' },
+  'snapshot restore': {
+    bool: 'mark-compacted skip-hash-check',
+    uint: 'bump-revision initial-memory-map-size',
+    string: 'data-dir initial-advertise-peer-urls initial-cluster initial-cluster-token name wal-dir',
+  },
+});
+
+/** Finds the command with the flags of all commands, then reads the line with its own. Throws FlagError. */
+function readFlags(argv: readonly string[]): Flags {
+  const { args } = parseFlags(argv, [GLOBAL_FLAGS, ...Object.values(COMMAND_FLAGS)].flatMap(declareFlags));
+  const own = Object.entries(COMMAND_FLAGS).find(([name]) => name.split(' ').every((word, at) => args[at] === word));
+  return parseFlags(argv, [GLOBAL_FLAGS, own?.[1] ?? {}].flatMap(declareFlags));
+}
+
 async function run(process: Process, statusText: StatusText): Promise<number> {
-  const words = process.argv.map((word) =>
-    word === '-w' ? '--write-out' : word === '-h' ? '--help' : word.startsWith('-w=') ? `--write-out=${word.slice(3)}` : word,
-  );
-  const flags = parseFlags(words, ['skip-hash-check', 'mark-compacted', 'help']);
+  const flags = readFlags(process.argv);
   const asked = (flags.args[0] === 'help' ? flags.args.slice(1) : flags.args).slice(0, flags.args[0] === 'snapshot' ? 2 : 1).join(' ');
   const isIncomplete = asked === '' || asked === 'snapshot';
-  if ((isIncomplete || flags.boolean('help', false) || flags.args[0] === 'help') && (asked === '' || HELP[asked])) {
+  if ((isIncomplete || flags.on('help', false) || flags.args[0] === 'help') && (asked === '' || HELP[asked])) {
     await process.stdout.write(helpOf(asked));
     return 0;
   }

@@ -4,25 +4,26 @@
  */
 import type { EtcdClient } from '#etcd/client';
 import { RpcError, type Process, type Program, type Random } from '#host';
+import { FlagError, type Flags } from '#stdlib';
 import { CommandError } from './command.ts';
 import { clientsOf, type Clients } from './connect.ts';
-import { FlagError, readFlags, type FlagSpec, type GivenFlags } from './flags.ts';
+import { readFlags, type FlagSpec } from './flags.ts';
 import { givenUser } from './password.ts';
 import { Report, reportText, type Stats } from './report.ts';
 import { humanBytes } from './printers/printer.ts';
 
 const SHARED_FLAGS: readonly FlagSpec[] = Object.freeze([
-  { name: 'cacert', fallback: '', usage: 'verify certificates of HTTPS-enabled servers using this CA bundle' },
-  { name: 'cert', fallback: '', usage: 'identify HTTPS client using this SSL certificate file' },
-  { name: 'clients', fallback: '1', type: 'int', usage: 'Total number of gRPC clients' },
-  { name: 'conns', fallback: '1', type: 'int', usage: 'Total number of gRPC connections' },
-  { name: 'dial-timeout', fallback: '0s', type: 'duration', usage: 'dial timeout for client connections' },
-  { name: 'endpoints', fallback: '127.0.0.1:2379', type: 'strings', usage: 'gRPC endpoints' },
-  { name: 'help', shorthand: 'h', fallback: 'false', isSwitch: true, usage: 'help for benchmark' },
-  { name: 'key', fallback: '', usage: 'identify HTTPS client using this SSL key file' },
-  { name: 'precise', fallback: 'false', isSwitch: true, usage: 'use full floating point precision' },
-  { name: 'target-leader', fallback: 'false', isSwitch: true, usage: 'connect only to the leader node' },
-  { name: 'user', fallback: '', usage: 'provide username[:password] and prompt if password is not supplied.' },
+  { name: 'cacert', type: 'string', initial: '', usage: 'verify certificates of HTTPS-enabled servers using this CA bundle' },
+  { name: 'cert', type: 'string', initial: '', usage: 'identify HTTPS client using this SSL certificate file' },
+  { name: 'clients', initial: '1', type: 'int', usage: 'Total number of gRPC clients' },
+  { name: 'conns', initial: '1', type: 'int', usage: 'Total number of gRPC connections' },
+  { name: 'dial-timeout', initial: '0s', type: 'duration', usage: 'dial timeout for client connections' },
+  { name: 'endpoints', initial: '127.0.0.1:2379', type: 'list', usage: 'gRPC endpoints' },
+  { name: 'help', short: 'h', initial: 'false', type: 'bool', usage: 'help for benchmark' },
+  { name: 'key', type: 'string', initial: '', usage: 'identify HTTPS client using this SSL key file' },
+  { name: 'precise', initial: 'false', type: 'bool', usage: 'use full floating point precision' },
+  { name: 'target-leader', initial: 'false', type: 'bool', usage: 'connect only to the leader node' },
+  { name: 'user', type: 'string', initial: '', usage: 'provide username[:password] and prompt if password is not supplied.' },
 ] as const);
 
 /** Digits behind the point: of a report, and of a precise one. */
@@ -41,13 +42,13 @@ interface Load {
   readonly summary: string;
   readonly flags: readonly FlagSpec[];
   /** Makes the requests one after the other. Throws CommandError. */
-  requests(flags: GivenFlags, random: Random): () => Ask;
+  requests(flags: Flags, random: Random): () => Ask;
   /** What is printed after the report. */
-  after?(flags: GivenFlags, process: Process, clients: Clients, endpoint: string): Promise<string>;
+  after?(flags: Flags, process: Process, clients: Clients, endpoint: string): Promise<string>;
 }
 
-const positive = (flags: GivenFlags, name: string): number => {
-  const value = flags.int(name);
+const positive = (flags: Flags, name: string): number => {
+  const value = flags.number(name);
   if (value <= 0) throw new CommandError(`expected positive --${name}, got (${value})`);
   return value;
 };
@@ -57,18 +58,18 @@ const put: Load = {
   usage: 'put',
   summary: 'Benchmark put',
   flags: [
-    { name: 'check-hashkv', fallback: 'false', isSwitch: true, usage: "'true' to check hashkv" },
-    { name: 'key-size', fallback: '8', type: 'int', usage: 'Key size of put request' },
-    { name: 'key-space-size', fallback: '1', type: 'int', usage: 'Maximum possible keys' },
-    { name: 'rate', fallback: '0', type: 'int', usage: 'Maximum puts per second (0 is no limit)' },
-    { name: 'sequential-keys', fallback: 'false', isSwitch: true, usage: 'Use sequential keys' },
-    { name: 'total', fallback: '10000', type: 'int', usage: 'Total number of put requests' },
-    { name: 'val-size', fallback: '8', type: 'int', usage: 'Value size of request' },
+    { name: 'check-hashkv', initial: 'false', type: 'bool', usage: "'true' to check hashkv" },
+    { name: 'key-size', initial: '8', type: 'int', usage: 'Key size of put request' },
+    { name: 'key-space-size', initial: '1', type: 'int', usage: 'Maximum possible keys' },
+    { name: 'rate', initial: '0', type: 'int', usage: 'Maximum puts per second (0 is no limit)' },
+    { name: 'sequential-keys', initial: 'false', type: 'bool', usage: 'Use sequential keys' },
+    { name: 'total', initial: '10000', type: 'int', usage: 'Total number of put requests' },
+    { name: 'val-size', initial: '8', type: 'int', usage: 'Value size of request' },
   ],
   requests(flags, random) {
     const keys = positive(flags, 'key-space-size');
-    const [keySize, isInOrder] = [flags.int('key-size'), flags.switch('sequential-keys')];
-    const value = Array.from({ length: flags.int('val-size') }, () => LETTERS[random.below(LETTERS.length)]!).join('');
+    const [keySize, isInOrder] = [flags.number('key-size'), flags.on('sequential-keys')];
+    const value = Array.from({ length: flags.number('val-size') }, () => LETTERS[random.below(LETTERS.length)]!).join('');
     let at = 0;
     return () => {
       const number = isInOrder ? at++ % keys : random.below(keys);
@@ -77,7 +78,7 @@ const put: Load = {
     };
   },
   async after(flags, { clock }, clients, endpoint) {
-    if (!flags.switch('check-hashkv')) return '';
+    if (!flags.on('check-hashkv')) return '';
     const startedMs = clock.monotonicMs();
     const { hash } = await clients.of(endpoint).hashKv({ revision: 0 });
     const { dbSize } = await clients.of(endpoint).status({});
@@ -91,11 +92,11 @@ const range: Load = {
   usage: 'range key [end]',
   summary: 'Benchmark range',
   flags: [
-    { name: 'consistency', fallback: 'l', usage: 'Linearizable(l) or Serializable(s)' },
-    { name: 'count-only', fallback: 'false', isSwitch: true, usage: 'Only returns the count of keys' },
-    { name: 'limit', fallback: '0', type: 'int', usage: 'Maximum number of results to return from range request (0 is no limit)' },
-    { name: 'rate', fallback: '0', type: 'int', usage: 'Maximum range requests per second (0 is no limit)' },
-    { name: 'total', fallback: '10000', type: 'int', usage: 'Total number of range requests' },
+    { name: 'consistency', type: 'string', initial: 'l', usage: 'Linearizable(l) or Serializable(s)' },
+    { name: 'count-only', initial: 'false', type: 'bool', usage: 'Only returns the count of keys' },
+    { name: 'limit', initial: '0', type: 'int', usage: 'Maximum number of results to return from range request (0 is no limit)' },
+    { name: 'rate', initial: '0', type: 'int', usage: 'Maximum range requests per second (0 is no limit)' },
+    { name: 'total', initial: '10000', type: 'int', usage: 'Total number of range requests' },
   ],
   requests(flags) {
     const [key, end, ...more] = flags.args;
@@ -106,8 +107,8 @@ const range: Load = {
       key,
       ...(end === undefined ? {} : { rangeEnd: end }),
       ...(consistency === 's' ? { serializable: true } : {}),
-      ...(flags.switch('count-only') ? { countOnly: true } : {}),
-      limit: flags.int('limit'),
+      ...(flags.on('count-only') ? { countOnly: true } : {}),
+      limit: flags.number('limit'),
     };
     return () => (client) => client.range(request, { timeoutMs: REQUEST_MS });
   },
@@ -162,17 +163,17 @@ async function leaders(clients: Clients, endpoints: readonly string[]): Promise<
   return found;
 }
 
-async function run(process: Process, load: Load, flags: GivenFlags): Promise<number> {
+async function run(process: Process, load: Load, flags: Flags): Promise<number> {
   const next = load.requests(flags, process.random.fork('benchmark'));
   const endpoints = flags.list('endpoints');
-  const limits = { dialTimeoutMs: flags.duration('dial-timeout') || DIAL_MS, timeoutMs: REQUEST_MS };
+  const limits = { dialTimeoutMs: flags.durationMs('dial-timeout') || DIAL_MS, timeoutMs: REQUEST_MS };
   const clients = clientsOf(process, flags, { endpoints, user: await givenUser(process, flags), isSecure: false, limits });
   try {
-    const targets = flags.switch('target-leader') ? await leaders(clients, endpoints) : endpoints;
+    const targets = flags.on('target-leader') ? await leaders(clients, endpoints) : endpoints;
     const connections = Array.from({ length: positive(flags, 'conns') }, (_, at) => clients.of(targets[at % targets.length]!, at));
     const users = Array.from({ length: positive(flags, 'clients') }, (_, at) => connections[at % connections.length]!);
-    const stats = await measure(process, users, flags.int('total'), flags.int('rate'), next);
-    await process.stdout.write(`${reportText(stats, flags.switch('precise') ? DIGITS.precise : DIGITS.normal)}\n`);
+    const stats = await measure(process, users, flags.number('total'), flags.number('rate'), next);
+    await process.stdout.write(`${reportText(stats, flags.on('precise') ? DIGITS.precise : DIGITS.normal)}\n`);
     await process.stdout.write((await load.after?.(flags, process, clients, endpoints[0]!)) ?? '');
     return 0;
   } finally {
@@ -181,22 +182,21 @@ async function run(process: Process, load: Load, flags: GivenFlags): Promise<num
 }
 
 function flagLines(specs: readonly FlagSpec[]): string {
-  const words = { int: 'int', duration: 'duration', strings: 'strings' } as const;
-  const left = specs.map(({ name, shorthand, isSwitch, type }) => {
-    const value = isSwitch ? '' : ` ${type ? words[type] : 'string'}`;
-    return `${shorthand ? `  -${shorthand}, ` : '      '}--${name}${value}`;
+  const left = specs.map(({ name, short, type }) => {
+    const value = type === 'bool' ? '' : ` ${type === 'list' ? 'strings' : type}`;
+    return `${short ? `  -${short}, ` : '      '}--${name}${value}`;
   });
   const width = Math.max(...left.map((text) => text.length));
   return specs
-    .map(({ usage, fallback, isSwitch, type }, at) => {
+    .map(({ usage, initial, type }, at) => {
       const shown =
-        isSwitch || ['', '0', '0s'].includes(fallback)
+        type === 'bool' || ['', '0', '0s'].includes(initial)
           ? ''
-          : type === 'strings'
-            ? ` (default [${fallback}])`
-            : type
-              ? ` (default ${fallback})`
-              : ` (default "${fallback}")`;
+          : type === 'list'
+            ? ` (default [${initial}])`
+            : type !== 'string'
+              ? ` (default ${initial})`
+              : ` (default "${initial}")`;
       return `${left[at]!.padEnd(width)}   ${usage}${shown}\n`;
     })
     .join('');
@@ -220,7 +220,7 @@ export const benchmark: Program = async (process) => {
     const at = process.argv.indexOf(name ?? '');
     const argv = process.argv.filter((_, index) => index !== at);
     const flags = readFlags(argv, [...(load?.flags ?? []), ...SHARED_FLAGS], {});
-    if (load && !flags.switch('help')) return await run(process, load, flags);
+    if (load && !flags.on('help')) return await run(process, load, flags);
     await process.stdout.write(helpText(load));
     return 0;
   } catch (error) {

@@ -1,7 +1,8 @@
 /** What a command of etcdctl is: its words, its flags, what it does; and what it is given to do it with. */
 import type { EtcdClient } from '#etcd/client';
 import type { Process } from '#host';
-import type { FlagSpec, GivenFlags } from './flags.ts';
+import type { Flags } from '#stdlib';
+import type { FlagSpec } from './flags.ts';
 import type { Printer } from './printers/printer.ts';
 
 /** Exit codes of etcdctl (pkg/cobrautl). */
@@ -31,7 +32,7 @@ export type RunWords = (words: readonly string[], env: Readonly<Record<string, s
 /** What a command works with. */
 export interface Context {
   readonly process: Process;
-  readonly flags: GivenFlags;
+  readonly flags: Flags;
   readonly args: readonly string[];
   readonly printer: Printer;
   /** The endpoints as they were given. */

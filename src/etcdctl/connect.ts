@@ -2,8 +2,8 @@
 import { createEtcdClient, type Credentials, type EtcdClient, type EtcdClientOptions } from '#etcd/client';
 import { FileError, localAddressOf, type Certificate, type Identity, type Process } from '#host';
 import { resolvePath } from '#shell';
+import type { Flags } from '#stdlib';
 import { CommandError, EXIT } from './command.ts';
-import type { GivenFlags } from './flags.ts';
 import { toldClient } from './told.ts';
 
 /** etcd's client port where an endpoint names none. */
@@ -34,7 +34,7 @@ interface Tls {
   readonly rootCas?: readonly Certificate[];
 }
 
-function readTls(process: Process, flags: GivenFlags): Tls {
+function readTls(process: Process, flags: Flags): Tls {
   const { crypto, files, cwd } = process;
   const [cacert, cert, key] = [flags.text('cacert'), flags.text('cert'), flags.text('key')];
   const read = (path: string): string => {
@@ -57,7 +57,7 @@ function readTls(process: Process, flags: GivenFlags): Tls {
 }
 
 /** Makes them from `--cacert`, `--cert` and `--key`. Throws CommandError where a file or an endpoint is no good. */
-export function clientsOf(process: Process, flags: GivenFlags, { endpoints, user, isSecure, isTold, limits }: ConnectSettings): Clients {
+export function clientsOf(process: Process, flags: Flags, { endpoints, user, isSecure, isTold, limits }: ConnectSettings): Clients {
   const { network, clock, random } = process;
   const tls = readTls(process, flags);
   const scheme = isSecure || tls.identity !== undefined || tls.rootCas !== undefined ? 'https' : 'http';

@@ -4,16 +4,17 @@
  */
 import { RpcError, type Process, type Program } from '#host';
 import type { Programs } from '#shell';
+import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, type Command, type Context } from './command.ts';
 import { commands } from './commands/index.ts';
 import { clientsOf } from './connect.ts';
 import { failureOf, logLine } from './failure.ts';
-import { FlagError, GLOBAL_FLAGS, readFlags, variableOf, type FlagSpec, type GivenFlags } from './flags.ts';
+import { GLOBAL_FLAGS, readFlags, variableOf, type FlagSpec } from './flags.ts';
 import { commandHelp, groupHelp, rootHelp } from './help.ts';
 import { givenUser } from './password.ts';
 import { printerOf } from './printers/index.ts';
 
-const HELP_FLAG: FlagSpec = { name: 'help', shorthand: 'h', fallback: 'false', isSwitch: true, usage: 'help for etcdctl' };
+const HELP_FLAG: FlagSpec = { name: 'help', short: 'h', initial: 'false', type: 'bool', usage: 'help for etcdctl' };
 
 /** Words of the line that are not flags, up to the second one, and where they stand. */
 function commandWords(argv: readonly string[]): { words: string[]; at: number[] } {
@@ -27,8 +28,8 @@ function commandWords(argv: readonly string[]): { words: string[]; at: number[] 
       at.push(index);
       continue;
     }
-    const known = GLOBAL_FLAGS.find(({ name, shorthand }) => word === `--${name}` || (shorthand !== undefined && word === `-${shorthand}`));
-    if (known && !known.isSwitch) index++;
+    const known = GLOBAL_FLAGS.find(({ name, short }) => word === `--${name}` || (short !== undefined && word === `-${short}`));
+    if (known && known.type !== 'bool') index++;
   }
   return { words, at };
 }
@@ -36,7 +37,7 @@ function commandWords(argv: readonly string[]): { words: string[]; at: number[] 
 /** Cobra's prefix matching: `compact` means `compaction` while nothing else begins so. */
 function match(names: readonly string[], word: string): string | undefined {
   if (names.includes(word)) return word;
-  const found = names.filter((name) => name.startsWith(word));
+  const found = names.filter((name) => word !== '' && name.startsWith(word));
   return found.length === 1 ? found[0] : undefined;
 }
 
@@ -79,7 +80,7 @@ function runWith(process: Process, programs: Programs): Context['run'] {
 }
 
 /** Clashes between variables and flags end etcdctl; unknown variables are told. */
-async function checkVariables(process: Process, flags: GivenFlags, argv: readonly string[]): Promise<void> {
+async function checkVariables(process: Process, flags: Flags, argv: readonly string[]): Promise<void> {
   for (const [variable, value] of Object.entries(process.env)) {
     if (!variable.startsWith('ETCDCTL_') || variable === 'ETCDCTL_API' || variable.startsWith('ETCDCTL_WATCH_')) continue;
     const spec = GLOBAL_FLAGS.find(({ name }) => variableOf(name) === variable);
@@ -91,7 +92,7 @@ async function checkVariables(process: Process, flags: GivenFlags, argv: readonl
           'environment-variable': `${variable}=${value}`,
         }),
       );
-    else if (flags.isGiven(spec.name) && argv.some((word) => word === `--${spec.name}` || word.startsWith(`--${spec.name}=`)))
+    else if (flags.given(spec.name) && argv.some((word) => word === `--${spec.name}` || word.startsWith(`--${spec.name}=`)))
       throw new CommandError(
         logLine(process, 'fatal', {
           caller: 'flags/flag.go:85',
@@ -104,7 +105,7 @@ async function checkVariables(process: Process, flags: GivenFlags, argv: readonl
 
 async function runCommand(process: Process, programs: Programs, command: Command, argv: readonly string[]): Promise<number> {
   const flags = readFlags(argv, [...(command.flags ?? []), ...GLOBAL_FLAGS, HELP_FLAG], process.env);
-  if (flags.switch('help')) {
+  if (flags.on('help')) {
     await process.stdout.write(commandHelp(command));
     return 0;
   }
@@ -113,13 +114,13 @@ async function runCommand(process: Process, programs: Programs, command: Command
   const clients = clientsOf(process, flags, {
     endpoints,
     user: await givenUser(process, flags),
-    isSecure: !flags.switch('insecure-transport'),
+    isSecure: !flags.on('insecure-transport'),
     isTold: true,
     limits: {
-      dialTimeoutMs: flags.duration('dial-timeout'),
-      keepAliveMs: flags.duration('keepalive-time'),
-      keepAliveTimeoutMs: flags.duration('keepalive-timeout'),
-      timeoutMs: flags.duration('command-timeout'),
+      dialTimeoutMs: flags.durationMs('dial-timeout'),
+      keepAliveMs: flags.durationMs('keepalive-time'),
+      keepAliveTimeoutMs: flags.durationMs('keepalive-timeout'),
+      timeoutMs: flags.durationMs('command-timeout'),
     },
   });
   const aborter = new AbortController();
@@ -129,10 +130,10 @@ async function runCommand(process: Process, programs: Programs, command: Command
     process,
     flags,
     args: flags.args,
-    printer: printerOf(flags.text('write-out'), flags.switch('hex')),
+    printer: printerOf(flags.text('write-out'), flags.on('hex')),
     endpoints,
     client: (endpoint) => (endpoint === undefined ? clients.all() : clients.of(endpoint)),
-    timeoutMs: flags.duration('command-timeout'),
+    timeoutMs: flags.durationMs('command-timeout'),
     print: (line) => process.stdout.write(`${line}\n`),
     interrupted: aborter.signal,
     run: runWith(process, programs),

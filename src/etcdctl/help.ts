@@ -3,10 +3,9 @@ import type { Command } from './command.ts';
 import { GLOBAL_FLAGS, type FlagSpec } from './flags.ts';
 
 function flagLines(specs: readonly FlagSpec[]): string {
-  const shown = specs.map(({ name, shorthand, fallback, isSwitch, type, usage }) => {
-    const value =
-      isSwitch || type === 'int' || type === 'duration' ? fallback : type === 'strings' ? `[${fallback}]` : JSON.stringify(fallback);
-    return [`  ${shorthand ? `-${shorthand}, ` : '    '}--${name}${isSwitch ? `[=${fallback}]` : `=${value}`}`, usage] as const;
+  const shown = specs.map(({ name, short, initial, type, usage }) => {
+    const value = type === 'string' ? JSON.stringify(initial) : type === 'list' ? `[${initial}]` : initial;
+    return [`  ${short ? `-${short}, ` : '    '}--${name}${type === 'bool' ? `[=${initial}]` : `=${value}`}`, usage] as const;
   });
   return shown.map(([flag, usage]) => `${flag}\t${usage}\n`).join('');
 }

@@ -1,6 +1,6 @@
 /** Who --user names, and passwords typed at a prompt: shown is only the question. */
 import { readLines, type Process } from '#host';
-import type { GivenFlags } from './flags.ts';
+import type { Flags } from '#stdlib';
 
 /** Asks one question after the other and gives what was typed; empty where standard input ends. */
 export async function askPasswords(process: Process, questions: readonly string[]): Promise<string[]> {
@@ -16,7 +16,7 @@ export async function askPasswords(process: Process, questions: readonly string[
 }
 
 /** The user of `--user name[:password]` and `--password`; undefined where none is given. */
-export async function givenUser(process: Process, flags: GivenFlags): Promise<{ name: string; password: string } | undefined> {
+export async function givenUser(process: Process, flags: Flags): Promise<{ name: string; password: string } | undefined> {
   const user = flags.text('user');
   if (user === '') return undefined;
   const password = flags.text('password');

@@ -26,6 +26,8 @@ export interface FlagOptions {
   readonly dialect?: 'pflag' | 'go';
   /** Whether flags may follow arguments. The default is true for pflag and false for Go's `flag` package. */
   readonly isInterspersed?: boolean;
+  /** In Go's dialect, whether `-it` means `-i -t`, as it does with urfave/cli. */
+  readonly groupsShorthands?: boolean;
   /** Whether `--a_b` means `--a-b`, as it does in Kubernetes' programs. */
   readonly normalizesUnderscores?: boolean;
   /** Keeps undeclared flags as text instead of refusing them. Such a flag takes the next word unless that begins with a dash. */
@@ -117,6 +119,8 @@ function readNamed(reading: Reading, word: string): void {
   const [name, attached] = equals < 0 ? [body, undefined] : [body.slice(0, equals), body.slice(equals + 1)];
   const wanted = options.normalizesUnderscores ? name.replaceAll('_', '-') : name;
   const spec = specs.find((one) => one.name === wanted || (isGo && one.short === wanted));
+  const isGroup = options.groupsShorthands && [...word.slice(1)].every((letter) => specs.some(({ short }) => short === letter));
+  if (!spec && isGroup) return readShorthands(reading, word);
   if (!spec && options.keepsUnknown) return keepUnknown(reading, wanted, attached);
   if (!spec) throw new FlagError(isGo ? `flag provided but not defined: -${name}` : `unknown flag: --${name}`);
   const value = attached ?? bareOf(spec) ?? reading.words[reading.at++];

@@ -40,12 +40,13 @@ const perf: Command = {
   flags: [
     {
       name: 'load',
-      fallback: 's',
+      type: 'string',
+      initial: 's',
       usage: "The performance check's workload model. Accepted workloads: s(small), m(medium), l(large), xl(xLarge)",
     },
-    { name: 'prefix', fallback: '/etcdctl-check-perf/', usage: "The prefix for writing the performance check's keys." },
-    { name: 'auto-compact', fallback: 'false', isSwitch: true, usage: 'Compact storage with last revision after test is finished.' },
-    { name: 'auto-defrag', fallback: 'false', isSwitch: true, usage: 'Defragment storage after test is finished.' },
+    { name: 'prefix', type: 'string', initial: '/etcdctl-check-perf/', usage: "The prefix for writing the performance check's keys." },
+    { name: 'auto-compact', initial: 'false', type: 'bool', usage: 'Compact storage with last revision after test is finished.' },
+    { name: 'auto-defrag', initial: 'false', type: 'bool', usage: 'Defragment storage after test is finished.' },
   ],
   async run({ flags, client, process, print, interrupted, timeoutMs, endpoints }) {
     const { clock } = process;
@@ -81,11 +82,11 @@ const perf: Command = {
     await Promise.all(Array.from({ length: load.clients }, work));
     const stats = report.stats((clock.monotonicMs() - startedMs) / 1_000);
     const { header } = await client().deleteRange(range, { timeoutMs: CLEAN_UP_MS });
-    if (flags.switch('auto-compact')) {
+    if (flags.on('auto-compact')) {
       await client().compact({ revision: header.revision }, { timeoutMs });
       await print(`Compacting with revision ${header.revision}\nCompacted with revision ${header.revision}`);
     }
-    if (flags.switch('auto-defrag')) {
+    if (flags.on('auto-defrag')) {
       for (const endpoint of endpoints) {
         await client(endpoint).defragment({}, { timeoutMs });
         await print(`Defragmenting "${endpoint}"\nDefragmented "${endpoint}"`);

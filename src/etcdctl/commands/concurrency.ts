@@ -69,12 +69,12 @@ const lock: Command = {
   name: 'lock',
   usage: '<lockname> [exec-command arg1 arg2 ...]',
   summary: 'Acquires a named lock',
-  flags: [{ name: 'ttl', fallback: '10', type: 'int', usage: 'timeout for session' }],
+  flags: [{ name: 'ttl', initial: '10', type: 'int', usage: 'timeout for session' }],
   async run(context) {
     const { args, flags, client, printer, process, run, timeoutMs } = context;
     const [name, ...words] = args;
     if (name === undefined) throw new CommandError('lock takes one lock name argument and an optional command to execute', EXIT.badArgs);
-    const session = await openSession(context, flags.int('ttl'));
+    const session = await openSession(context, flags.number('ttl'));
     const key = `${name}/${session.lease}`;
     let code = 0;
     if (await waitForTurn(context, `${name}/`, await enter(context, key, session.lease, ''))) {
@@ -120,13 +120,13 @@ const elect: Command = {
   name: 'elect',
   usage: '<election-name> [proposal]',
   summary: 'Observes and participates in leader election',
-  flags: [{ name: 'listen', shorthand: 'l', fallback: 'false', isSwitch: true, usage: 'observation mode' }],
+  flags: [{ name: 'listen', short: 'l', initial: 'false', type: 'bool', usage: 'observation mode' }],
   async run(context) {
     const { args, flags, client, printer, process, timeoutMs } = context;
     const [name, proposal] = args;
     if (name === undefined || args.length > 2)
       throw new CommandError('elect takes one election name argument and an optional proposal argument', EXIT.badArgs);
-    if (flags.switch('listen')) {
+    if (flags.on('listen')) {
       if (proposal !== undefined) throw new CommandError('no proposal given for listen mode', EXIT.badArgs);
       return observe(context, `${name}/`);
     }

@@ -1,25 +1,26 @@
 /** `etcdctl del`: removes a key, a range, a prefix. */
 import type { etcd } from '#contracts';
+import type { Flags } from '#stdlib';
 import type { Command } from '../command.ts';
-import type { FlagSpec, GivenFlags } from '../flags.ts';
+import type { FlagSpec } from '../flags.ts';
 import { rangeOf } from './get.ts';
 
 /** Its flags. */
 export const DEL_FLAGS: readonly FlagSpec[] = Object.freeze([
   {
     name: 'from-key',
-    fallback: 'false',
-    isSwitch: true,
+    initial: 'false',
+    type: 'bool',
     usage: 'delete keys that are greater than or equal to the given key using byte compare',
   },
-  { name: 'prefix', fallback: 'false', isSwitch: true, usage: 'delete keys with matching prefix' },
-  { name: 'prev-kv', fallback: 'false', isSwitch: true, usage: 'return deleted key-value pairs' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'delete keys with matching prefix' },
+  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'return deleted key-value pairs' },
 ] as const);
 
 /** The request a command line means. */
-export const delRequest = (args: readonly string[], flags: GivenFlags): etcd.DeleteRangeRequest => ({
+export const delRequest = (args: readonly string[], flags: Flags): etcd.DeleteRangeRequest => ({
   ...rangeOf('del', args, flags),
-  ...(flags.switch('prev-kv') ? { prevKv: true } : {}),
+  ...(flags.on('prev-kv') ? { prevKv: true } : {}),
 });
 
 export const del: Command = {

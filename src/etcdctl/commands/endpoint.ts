@@ -9,14 +9,14 @@ import type { EndpointHash, EndpointHealth, EndpointStatus } from '../printers/i
 
 const CLUSTER_FLAG: FlagSpec = {
   name: 'cluster',
-  fallback: 'false',
-  isSwitch: true,
+  initial: 'false',
+  type: 'bool',
   usage: 'use all endpoints from the cluster member list',
 };
 
 /** The endpoints to ask. Rejects where the member list cannot be had. */
 export async function askedEndpoints({ flags, client, timeoutMs, endpoints }: Context): Promise<readonly string[]> {
-  if (!flags.switch('cluster')) return endpoints;
+  if (!flags.on('cluster')) return endpoints;
   const { members } = await client().memberList({ linearizable: true }, { timeoutMs });
   return members.flatMap(({ clientUrls }) => clientUrls);
 }
@@ -116,10 +116,10 @@ const hashKv: Command = {
   name: 'endpoint hashkv',
   usage: '[options]',
   summary: 'Prints the KV history hash for each endpoint in --endpoints',
-  flags: [CLUSTER_FLAG, { name: 'rev', fallback: '0', type: 'int', usage: 'maximum revision to hash (default: latest revision)' }],
+  flags: [CLUSTER_FLAG, { name: 'rev', initial: '0', type: 'int', usage: 'maximum revision to hash (default: latest revision)' }],
   async run(context) {
     const { process, printer, client, timeoutMs, flags } = context;
-    const revision = flags.int('rev');
+    const revision = flags.number('rev');
     const { answers, hasFailed } = await askEach(context, 'hash', async (endpoint): Promise<EndpointHash> => ({
       endpoint,
       hash: await client(endpoint).hashKv({ revision }, { timeoutMs }),

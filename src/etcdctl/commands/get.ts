@@ -1,31 +1,32 @@
 /** `etcdctl get`: a key, a range, a prefix, at a revision, sorted. */
 import type { etcd } from '#contracts';
+import type { Flags } from '#stdlib';
 import { CommandError, EXIT, prefixEnd, type Command } from '../command.ts';
-import type { FlagSpec, GivenFlags } from '../flags.ts';
+import type { FlagSpec } from '../flags.ts';
 
 /** Its flags. */
 export const GET_FLAGS: readonly FlagSpec[] = Object.freeze([
-  { name: 'consistency', fallback: 'l', usage: 'Linearizable(l) or Serializable(s)' },
-  { name: 'count-only', fallback: 'false', isSwitch: true, usage: 'Get only the count' },
+  { name: 'consistency', type: 'string', initial: 'l', usage: 'Linearizable(l) or Serializable(s)' },
+  { name: 'count-only', initial: 'false', type: 'bool', usage: 'Get only the count' },
   {
     name: 'from-key',
-    fallback: 'false',
-    isSwitch: true,
+    initial: 'false',
+    type: 'bool',
     usage: 'Get keys that are greater than or equal to the given key using byte compare',
   },
-  { name: 'keys-only', fallback: 'false', isSwitch: true, usage: 'Get only the keys' },
-  { name: 'limit', fallback: '0', type: 'int', usage: 'Maximum number of results' },
-  { name: 'order', fallback: '', usage: 'Order of results; ASCEND or DESCEND (ASCEND by default)' },
-  { name: 'prefix', fallback: 'false', isSwitch: true, usage: 'Get keys with matching prefix' },
-  { name: 'print-value-only', fallback: 'false', isSwitch: true, usage: 'Only write values when using the "simple" output format' },
-  { name: 'rev', fallback: '0', type: 'int', usage: 'Specify the kv revision' },
-  { name: 'sort-by', fallback: '', usage: 'Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION' },
+  { name: 'keys-only', initial: 'false', type: 'bool', usage: 'Get only the keys' },
+  { name: 'limit', initial: '0', type: 'int', usage: 'Maximum number of results' },
+  { name: 'order', type: 'string', initial: '', usage: 'Order of results; ASCEND or DESCEND (ASCEND by default)' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'Get keys with matching prefix' },
+  { name: 'print-value-only', initial: 'false', type: 'bool', usage: 'Only write values when using the "simple" output format' },
+  { name: 'rev', initial: '0', type: 'int', usage: 'Specify the kv revision' },
+  { name: 'sort-by', type: 'string', initial: '', usage: 'Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION' },
 ] as const);
 
 /** The range that arguments and --prefix or --from-key name. Throws CommandError in etcdctl's words. */
-export function rangeOf(command: string, args: readonly string[], flags: GivenFlags): { key: string; rangeEnd?: string } {
-  const isPrefix = flags.switch('prefix');
-  const isFromKey = flags.switch('from-key');
+export function rangeOf(command: string, args: readonly string[], flags: Flags): { key: string; rangeEnd?: string } {
+  const isPrefix = flags.on('prefix');
+  const isFromKey = flags.on('from-key');
   if (isPrefix && isFromKey) throw new CommandError('`--prefix` and `--from-key` cannot be set at the same time, choose one', EXIT.badArgs);
   if (args.length === 0 || args.length > 2)
     throw new CommandError(`${command} command needs one argument as key and an optional argument as range_end`, EXIT.badArgs);
@@ -49,7 +50,7 @@ const TARGETS: Readonly<Record<string, NonNullable<etcd.RangeRequest['sortTarget
   VERSION: 'VERSION',
 };
 
-function sortOf(flags: GivenFlags): Pick<etcd.RangeRequest, 'sortOrder' | 'sortTarget'> {
+function sortOf(flags: Flags): Pick<etcd.RangeRequest, 'sortOrder' | 'sortTarget'> {
   const order = flags.text('order').toUpperCase();
   const by = flags.text('sort-by').toUpperCase();
   if (order !== '' && order !== 'ASCEND' && order !== 'DESCEND')
@@ -61,21 +62,21 @@ function sortOf(flags: GivenFlags): Pick<etcd.RangeRequest, 'sortOrder' | 'sortT
 }
 
 /** The request a command line means. */
-export function getRequest(args: readonly string[], flags: GivenFlags): etcd.RangeRequest {
+export function getRequest(args: readonly string[], flags: Flags): etcd.RangeRequest {
   const consistency = flags.text('consistency');
   if (consistency !== 'l' && consistency !== 's')
     throw new CommandError(`unknown consistency flag ${JSON.stringify(consistency)}`, EXIT.badFeature);
   const range = rangeOf('get', args, flags);
-  if (flags.switch('keys-only') && flags.switch('count-only'))
+  if (flags.on('keys-only') && flags.on('count-only'))
     throw new CommandError('`--keys-only` and `--count-only` cannot be set at the same time, choose one', EXIT.badArgs);
   return {
     ...range,
     ...sortOf(flags),
-    ...(flags.int('limit') > 0 ? { limit: flags.int('limit') } : {}),
-    ...(flags.int('rev') > 0 ? { revision: flags.int('rev') } : {}),
+    ...(flags.number('limit') > 0 ? { limit: flags.number('limit') } : {}),
+    ...(flags.number('rev') > 0 ? { revision: flags.number('rev') } : {}),
     ...(consistency === 's' ? { serializable: true } : {}),
-    ...(flags.switch('keys-only') ? { keysOnly: true } : {}),
-    ...(flags.switch('count-only') ? { countOnly: true } : {}),
+    ...(flags.on('keys-only') ? { keysOnly: true } : {}),
+    ...(flags.on('count-only') ? { countOnly: true } : {}),
   };
 }
 
@@ -86,8 +87,8 @@ export const get: Command = {
   flags: GET_FLAGS,
   async run({ flags, args, printer, client, timeoutMs, process }) {
     const request = getRequest(args, flags);
-    const isValueOnly = flags.switch('print-value-only');
-    if (flags.switch('count-only') && printer.format !== 'fields')
+    const isValueOnly = flags.on('print-value-only');
+    if (flags.on('count-only') && printer.format !== 'fields')
       throw new CommandError('--count-only is only for `--write-out=fields`', EXIT.badArgs);
     if (isValueOnly && printer.format !== 'simple')
       throw new CommandError('print-value-only is only for `--write-out=simple`', EXIT.badArgs);

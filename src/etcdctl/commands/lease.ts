@@ -33,12 +33,12 @@ const timeToLive: Command = {
   name: 'lease timetolive',
   usage: '<leaseID> [options]',
   summary: 'Get lease information',
-  flags: [{ name: 'keys', fallback: 'false', isSwitch: true, usage: 'Get keys attached to this lease' }],
+  flags: [{ name: 'keys', initial: 'false', type: 'bool', usage: 'Get keys attached to this lease' }],
   async run(context) {
     const { client, printer, process, timeoutMs, flags } = context;
     const id = oneId(context, 'lease timetolive command needs lease ID as argument');
     await process.stdout.write(
-      printer.timeToLive(await client().leaseTimeToLive({ id, keys: flags.switch('keys') }, { timeoutMs }), flags.switch('keys')),
+      printer.timeToLive(await client().leaseTimeToLive({ id, keys: flags.on('keys') }, { timeoutMs }), flags.on('keys')),
     );
   },
 };
@@ -59,8 +59,8 @@ const keepAlive: Command = {
   flags: [
     {
       name: 'once',
-      fallback: 'false',
-      isSwitch: true,
+      initial: 'false',
+      type: 'bool',
       usage: 'Resets the keep-alive time to its original value and cobrautl.Exits immediately',
     },
   ],
@@ -70,12 +70,12 @@ const keepAlive: Command = {
     for (;;) {
       const answer = await client().leaseKeepAliveOnce({ id }, { timeoutMs });
       if (answer.ttl <= 0) {
-        if (flags.switch('once')) throw new CommandError('etcdserver: requested lease not found');
+        if (flags.on('once')) throw new CommandError('etcdserver: requested lease not found');
         await process.stdout.write(`lease ${id16(id)} expired or revoked.\n`);
         return;
       }
       await process.stdout.write(printer.keepAlive(answer));
-      if (flags.switch('once') || interrupted.aborted) return;
+      if (flags.on('once') || interrupted.aborted) return;
       // clientv3 renews after a third of the TTL.
       await new Promise<void>((resolve) => {
         const stop = process.clock.after((answer.ttl * 1_000) / 3, resolve);

@@ -8,13 +8,13 @@ const compaction: Command = {
   usage: '[options] <revision>',
   summary: 'Compacts the event history in etcd',
   flags: [
-    { name: 'physical', fallback: 'false', isSwitch: true, usage: "'true' to wait for compaction to physically remove all old revisions" },
+    { name: 'physical', initial: 'false', type: 'bool', usage: "'true' to wait for compaction to physically remove all old revisions" },
   ],
   async run({ args, client, timeoutMs, flags, print }) {
     if (args.length !== 1) throw new CommandError('compaction command needs 1 argument', EXIT.badArgs);
     const [text = ''] = args;
     if (!/^[-+]?\d+$/.test(text)) throw new CommandError(`strconv.ParseInt: parsing "${text}": invalid syntax`);
-    await client().compact({ revision: Number(text), ...(flags.switch('physical') ? { physical: true } : {}) }, { timeoutMs });
+    await client().compact({ revision: Number(text), ...(flags.on('physical') ? { physical: true } : {}) }, { timeoutMs });
     await print(`compacted revision ${Number(text)}`);
   },
 };
@@ -23,7 +23,7 @@ const defrag: Command = {
   name: 'defrag',
   usage: '',
   summary: 'Defragments the storage of the etcd members with given endpoints',
-  flags: [{ name: 'cluster', fallback: 'false', isSwitch: true, usage: 'use all endpoints from the cluster member list' }],
+  flags: [{ name: 'cluster', initial: 'false', type: 'bool', usage: 'use all endpoints from the cluster member list' }],
   async run(context) {
     const { client, process, print, timeoutMs } = context;
     let failures = 0;
@@ -44,7 +44,8 @@ const alarmList: Command = {
   name: 'alarm list',
   usage: '',
   summary: 'Lists all alarms',
-  async run({ client, printer, process, timeoutMs }) {
+  async run({ args, client, printer, process, timeoutMs }) {
+    if (args.length > 0) throw new CommandError('alarm list command accepts no arguments', EXIT.badArgs);
     await process.stdout.write(printer.alarm(await client().alarm({ action: 'GET' }, { timeoutMs })));
   },
 };
@@ -53,7 +54,8 @@ const alarmDisarm: Command = {
   name: 'alarm disarm',
   usage: '',
   summary: 'Disarms all alarms',
-  async run({ client, printer, process, timeoutMs }) {
+  async run({ args, client, printer, process, timeoutMs }) {
+    if (args.length > 0) throw new CommandError('alarm disarm command accepts no arguments', EXIT.badArgs);
     await process.stdout.write(printer.alarm(await client().alarm({ action: 'DEACTIVATE' }, { timeoutMs })));
   },
 };

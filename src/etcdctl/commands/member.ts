@@ -10,7 +10,7 @@ const list: Command = {
   name: 'member list',
   usage: '',
   summary: 'Lists all members in the cluster',
-  flags: [{ name: 'consistency', fallback: 'l', usage: 'Linearizable(l) or Serializable(s)' }],
+  flags: [{ name: 'consistency', type: 'string', initial: 'l', usage: 'Linearizable(l) or Serializable(s)' }],
   async run({ client, printer, process, timeoutMs, flags }) {
     await process.stdout.write(
       printer.memberList(await client().memberList({ linearizable: flags.text('consistency') !== 's' }, { timeoutMs })),
@@ -23,8 +23,8 @@ const add: Command = {
   usage: '<memberName> [options]',
   summary: 'Adds a member into the cluster',
   flags: [
-    { name: 'learner', fallback: 'false', isSwitch: true, usage: 'indicates if the new member is raft learner' },
-    { name: 'peer-urls', fallback: '', type: 'strings', usage: 'comma separated peer URLs for the new member.' },
+    { name: 'learner', initial: 'false', type: 'bool', usage: 'indicates if the new member is raft learner' },
+    { name: 'peer-urls', initial: '', type: 'list', usage: 'comma separated peer URLs for the new member.' },
   ],
   async run({ args, flags, client, printer, process, timeoutMs, print }) {
     const [name] = args;
@@ -32,7 +32,7 @@ const add: Command = {
     if (args.length > 1) throw new CommandError(`too many arguments: ${args.join(' ')}`, EXIT.badArgs);
     const peerUrls = flags.list('peer-urls');
     if (peerUrls.length === 0) throw new CommandError('member peer urls not provided', EXIT.badArgs);
-    const answer = await client().memberAdd({ peerUrls, ...(flags.switch('learner') ? { isLearner: true } : {}) }, { timeoutMs });
+    const answer = await client().memberAdd({ peerUrls, ...(flags.on('learner') ? { isLearner: true } : {}) }, { timeoutMs });
     await process.stdout.write(printer.memberAdd(answer));
     if (printer.format !== 'simple') return;
     const cluster = answer.members.flatMap((member) =>
@@ -60,7 +60,7 @@ const update: Command = {
   name: 'member update',
   usage: '<memberID> [options]',
   summary: 'Updates a member in the cluster',
-  flags: [{ name: 'peer-urls', fallback: '', type: 'strings', usage: 'comma separated peer URLs for the updated member.' }],
+  flags: [{ name: 'peer-urls', initial: '', type: 'list', usage: 'comma separated peer URLs for the updated member.' }],
   async run(context) {
     const id = memberId(context);
     const peerUrls = context.flags.list('peer-urls');

@@ -9,16 +9,16 @@ export type Permission = etcd.Permission;
 const RANGE_FLAGS: readonly FlagSpec[] = Object.freeze([
   {
     name: 'from-key',
-    fallback: 'false',
-    isSwitch: true,
+    initial: 'false',
+    type: 'bool',
     usage: 'grant a permission of keys that are greater than or equal to the given key using byte compare',
   },
-  { name: 'prefix', fallback: 'false', isSwitch: true, usage: 'grant a prefix permission' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'grant a prefix permission' },
 ] as const);
 
 /** The key or range that words and flags name. Throws CommandError in etcdctl's words. */
 function rangeOf({ flags }: Context, key: string, given: string | undefined): Pick<Permission, 'key' | 'rangeEnd'> {
-  const [isPrefix, isFromKey] = [flags.switch('prefix'), flags.switch('from-key')];
+  const [isPrefix, isFromKey] = [flags.on('prefix'), flags.on('from-key')];
   if (isPrefix && isFromKey) throw new CommandError('--from-key and --prefix flags are mutually exclusive', EXIT.badArgs);
   if ((isPrefix || isFromKey) && given !== undefined)
     throw new CommandError('unexpected endkey argument with --prefix or --from-key flag', EXIT.badArgs);

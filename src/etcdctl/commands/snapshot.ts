@@ -15,6 +15,10 @@ const save: Command = {
     if (endpoints.length !== 1)
       throw new CommandError(`snapshot must be requested to one selected node, not multiple [${endpoints.join(' ')}]`, EXIT.badArgs);
     const target = resolvePath(process.cwd, path);
+    if (process.files.stat(target)?.kind === 'directory') {
+      const why = path === '' ? 'no such file or directory' : 'file exists';
+      throw new CommandError(`could not rename ${path}.part to ${path} (rename ${path}.part ${path}: ${why})`, EXIT.interrupted);
+    }
     const tell = (fields: Record<string, string | number>): Promise<void> => process.stderr.write(logLine(process, 'info', fields));
     const part = `${target}.part`;
     try {
@@ -54,7 +58,7 @@ const movedToEtcdutl = (verb: 'status' | 'restore', summary: string): Command =>
   async run({ args, process, run, flags }) {
     await process.stderr.write(`Deprecated: Use \`etcdutl snapshot ${verb}\` instead.\n\n`);
     return run(
-      ['etcdutl', 'snapshot', verb, ...args, ...(flags.isGiven('write-out') ? [`--write-out=${flags.text('write-out')}`] : [])],
+      ['etcdutl', 'snapshot', verb, ...args, ...(flags.given('write-out') ? [`--write-out=${flags.text('write-out')}`] : [])],
       process.env,
     );
   },
@@ -78,14 +82,14 @@ const restore: Command = {
   ...movedToEtcdutl('restore', 'Restores an etcd member snapshot to an etcd directory'),
   flags: RESTORE_FLAGS.map((name) => ({
     name,
-    fallback: SWITCHES.includes(name) ? 'false' : '',
+    type: SWITCHES.includes(name) ? 'bool' : 'string',
+    initial: SWITCHES.includes(name) ? 'false' : '',
     usage: '',
-    isSwitch: SWITCHES.includes(name),
   })),
   async run({ args, process, run, flags }) {
     await process.stderr.write('Deprecated: Use `etcdutl snapshot restore` instead.\n\n');
-    const given = RESTORE_FLAGS.filter((name) => flags.isGiven(name)).map((name) => `--${name}=${flags.text(name)}`);
-    return run(['etcdutl', 'snapshot', 'restore', ...args, ...given], process.env);
+    const given = RESTORE_FLAGS.filter((name) => flags.given(name)).map((name) => `--${name}=${flags.text(name)}`);
+    return run(['etcdutl', 'snapshot', 'restore', ...given, '--', ...args], process.env);
   },
 };
 

@@ -1,6 +1,7 @@
 /** `etcdctl txn`: comparisons, then what to do if they hold, then what else; each section ends with an empty line. */
 import type { etcd } from '#contracts';
 import { readLines } from '#host';
+import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, idOf, type Command } from '../command.ts';
 import { readFlags, type FlagSpec } from '../flags.ts';
 import { DEL_FLAGS, delRequest } from './del.ts';
@@ -71,23 +72,30 @@ export function parseCompare(line: string): etcd.Compare {
 export async function parseRequest(line: string): Promise<etcd.RequestOp> {
   const [verb = '', ...words] = argify(line);
   if (words.length === 0) throw new CommandError(`invalid txn compare request: ${line}`, EXIT.invalidInput);
-  const read = (specs: readonly FlagSpec[]): ReturnType<typeof readFlags> => readFlags(words, specs, {});
+  const invalid = new CommandError(`invalid txn request: ${line}`, EXIT.invalidInput);
+  const read = (specs: readonly FlagSpec[]): Flags => {
+    try {
+      return readFlags(words, specs, {});
+    } catch (error) {
+      throw error instanceof FlagError ? invalid : error;
+    }
+  };
   if (verb === 'get') return { range: getRequest(read(GET_FLAGS).args, read(GET_FLAGS)) };
   if (verb === 'put') return { put: await putRequest(read(PUT_FLAGS).args, read(PUT_FLAGS)) };
   if (verb === 'del') return { deleteRange: delRequest(read(DEL_FLAGS).args, read(DEL_FLAGS)) };
-  throw new CommandError(`invalid txn request: ${line}`, EXIT.invalidInput);
+  throw invalid;
 }
 
 export const txn: Command = {
   name: 'txn',
   usage: '[options]',
   summary: 'Txn processes all the requests in one transaction',
-  flags: [{ name: 'interactive', shorthand: 'i', fallback: 'false', isSwitch: true, usage: 'Input transaction in interactive mode' }],
+  flags: [{ name: 'interactive', short: 'i', initial: 'false', type: 'bool', usage: 'Input transaction in interactive mode' }],
   async run({ flags, args, printer, client, timeoutMs, process, print }) {
     if (args.length > 0) throw new CommandError('txn command does not accept argument', EXIT.badArgs);
     const lines = readLines(process.stdin);
     const section = async (title: string): Promise<string[]> => {
-      if (flags.switch('interactive')) await print(title);
+      if (flags.on('interactive')) await print(title);
       const given: string[] = [];
       for (;;) {
         const next = await lines.next();

@@ -6,14 +6,14 @@ import { roleText, type Permission } from './role.ts';
 
 const INTERACTIVE: FlagSpec = {
   name: 'interactive',
-  fallback: 'true',
-  isSwitch: true,
+  initial: 'true',
+  type: 'bool',
   usage: 'Read password from stdin instead of interactive terminal',
 };
 
 /** Asks for a new password, twice where somebody types it. */
 async function newPassword({ process, flags }: Context, name: string): Promise<string> {
-  if (!flags.switch('interactive')) return (await askPasswords(process, ['']))[0] ?? '';
+  if (!flags.on('interactive')) return (await askPasswords(process, ['']))[0] ?? '';
   const questions = [`Password of ${name}: `, `Type password of ${name} again for confirmation: `];
   const [first = '', second = ''] = await askPasswords(process, questions);
   if (first !== second) throw new CommandError('given passwords are different', EXIT.badArgs);
@@ -34,14 +34,14 @@ const add: Command = {
   summary: 'Adds a new user',
   flags: [
     INTERACTIVE,
-    { name: 'new-user-password', fallback: '', usage: 'Supply password from the command line flag' },
-    { name: 'no-password', fallback: 'false', isSwitch: true, usage: 'Create a user without password (CN based auth only)' },
+    { name: 'new-user-password', type: 'string', initial: '', usage: 'Supply password from the command line flag' },
+    { name: 'no-password', initial: 'false', type: 'bool', usage: 'Create a user without password (CN based auth only)' },
   ],
   async run(context) {
     const given = onlyName(context, 'add');
     const { flags } = context;
-    if (flags.switch('no-password')) return change(context, 'UserAdd', { name: given }, `User ${given} created`);
-    if (flags.isGiven('new-user-password'))
+    if (flags.on('no-password')) return change(context, 'UserAdd', { name: given }, `User ${given} created`);
+    if (flags.given('new-user-password'))
       return change(context, 'UserAdd', { name: given, password: flags.text('new-user-password') }, `User ${given} created`);
     const colon = given.indexOf(':');
     const name = colon < 0 ? given : given.slice(0, colon);
@@ -65,12 +65,12 @@ const get: Command = {
   name: 'user get',
   usage: '<user name> [options]',
   summary: 'Gets detailed information of a user',
-  flags: [{ name: 'detail', fallback: 'false', isSwitch: true, usage: 'Show permissions of roles granted to the user' }],
+  flags: [{ name: 'detail', initial: 'false', type: 'bool', usage: 'Show permissions of roles granted to the user' }],
   async run(context) {
     const name = onlyName(context, 'get');
     const { client, timeoutMs, flags, printer, process } = context;
     const answer = await client().auth<{ roles: readonly string[] }>('UserGet', { name }, { timeoutMs });
-    if (!flags.switch('detail')) {
+    if (!flags.on('detail')) {
       const text = `User: ${name}\nRoles:${answer.roles.map((role) => ` ${role}`).join('')}\n`;
       return process.stdout.write(printer.auth(answer, text, { roles: answer.roles }));
     }

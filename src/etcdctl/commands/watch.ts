@@ -1,30 +1,31 @@
 /** `etcdctl watch`: changes as they come, from a revision on; with `--`, a program run for each of them; with -i, watches typed one after another. */
 import type { EtcdWatch } from '#etcd/client';
 import { readLines, RpcError } from '#host';
+import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, prefixEnd, type Command, type Context } from '../command.ts';
-import { FlagError, readFlags, type FlagSpec, type GivenFlags } from '../flags.ts';
+import { readFlags, type FlagSpec } from '../flags.ts';
 import { argify } from './txn.ts';
 
 const WATCH_FLAGS: readonly FlagSpec[] = Object.freeze([
-  { name: 'interactive', shorthand: 'i', fallback: 'false', isSwitch: true, usage: 'Interactive mode' },
-  { name: 'prefix', fallback: 'false', isSwitch: true, usage: 'Watch on a prefix if prefix is set' },
-  { name: 'prev-kv', fallback: 'false', isSwitch: true, usage: 'get the previous key-value pair before the event happens' },
-  { name: 'progress-notify', fallback: 'false', isSwitch: true, usage: 'get periodic watch progress notification from server' },
-  { name: 'rev', fallback: '0', type: 'int', usage: 'Revision to start watching' },
+  { name: 'interactive', short: 'i', initial: 'false', type: 'bool', usage: 'Interactive mode' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'Watch on a prefix if prefix is set' },
+  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'get the previous key-value pair before the event happens' },
+  { name: 'progress-notify', initial: 'false', type: 'bool', usage: 'get periodic watch progress notification from server' },
+  { name: 'rev', initial: '0', type: 'int', usage: 'Revision to start watching' },
 ] as const);
 
-function open({ client, interrupted, process }: Context, keys: readonly string[], flags: GivenFlags): Promise<EtcdWatch> {
+function open({ client, interrupted, process }: Context, keys: readonly string[], flags: Flags): Promise<EtcdWatch> {
   const [key, rangeEnd] = keys;
   if (key === undefined || keys.length > 2) throw new CommandError('bad number of arguments', EXIT.badArgs);
-  if (rangeEnd !== undefined && flags.switch('prefix'))
+  if (rangeEnd !== undefined && flags.on('prefix'))
     throw new CommandError('`range_end` and `--prefix` are mutually exclusive', EXIT.badArgs);
-  const end = flags.switch('prefix') ? prefixEnd(key) : rangeEnd;
+  const end = flags.on('prefix') ? prefixEnd(key) : rangeEnd;
   const request = {
-    key: key === '' && flags.switch('prefix') ? '\0' : key,
+    key: key === '' && flags.on('prefix') ? '\0' : key,
     ...(end === undefined ? {} : { rangeEnd: end }),
-    ...(flags.int('rev') > 0 ? { startRevision: flags.int('rev') } : {}),
-    ...(flags.switch('prev-kv') ? { prevKv: true } : {}),
-    ...(flags.switch('progress-notify') ? { progressNotify: true } : {}),
+    ...(flags.number('rev') > 0 ? { startRevision: flags.number('rev') } : {}),
+    ...(flags.on('prev-kv') ? { prevKv: true } : {}),
+    ...(flags.on('progress-notify') ? { progressNotify: true } : {}),
   };
   return client()
     .watch(request, { signal: interrupted })
@@ -43,7 +44,7 @@ async function follow(context: Context, watch: EtcdWatch, words: readonly string
   try {
     for (let answer = await watch.receive(); answer; answer = await watch.receive()) {
       const isProgress = answer.events.length === 0;
-      if (isProgress && (flags.switch('progress-notify') || flags.switch('interactive')))
+      if (isProgress && (flags.on('progress-notify') || flags.on('interactive')))
         await process.stdout.write(`progress notify: ${answer.header.revision}\n`);
       if (!isProgress) await process.stdout.write(printer.watch(answer));
       if (words.length === 0) continue;
@@ -95,8 +96,8 @@ export const watch: Command = {
   flags: WATCH_FLAGS,
   async run(context) {
     const { flags, args, process } = context;
-    if (flags.switch('interactive')) return interactive(context);
-    const words = flags.afterDash ?? [];
+    if (flags.on('interactive')) return interactive(context);
+    const words = flags.dashAt < 0 ? [] : args.slice(flags.dashAt);
     let keys = args.slice(0, args.length - words.length);
     const fromEnv = process.env['ETCDCTL_WATCH_KEY'];
     if (keys.length === 0 && fromEnv)

@@ -1,6 +1,6 @@
 /** ctr, containerd's own client: namespaces, containers, tasks and images, reading only. crictl shows the same as pods. */
 import type { cri } from '#contracts';
-import { createRpcClient, RpcError, type Process, type Program } from '#host';
+import { createRpcClient, RpcError, withFlags, type Process, type Program } from '#host';
 import { formatTable } from '#stdlib';
 
 /** Loopback stand-in for the runtime's socket (`WellKnownPorts.cri`). */
@@ -40,16 +40,14 @@ async function listing({ network, clock }: Process, object: string, isQuiet: boo
   }
 }
 
+/** The socket is this machine's, whatever `--address` names. */
+const FLAGS = { bool: 'debug quiet,q', string: 'address,a namespace,n' } as const;
+
 /** The program. */
-export const ctr: Program = async (process) => {
-  const words = [...process.argv];
-  let namespace = process.env['CONTAINERD_NAMESPACE'] ?? 'default';
-  while (words[0]?.startsWith('-')) {
-    const word = words.shift()!;
-    if (/^(-n|--namespace)$/.test(word)) namespace = words.shift() ?? namespace;
-    else namespace = /^(?:-n=?|--namespace=)(.+)$/.exec(word)?.[1] ?? namespace;
-  }
-  const [given = '', verb = 'ls', ...options] = words;
+export const ctr: Program = withFlags(FLAGS, { dialect: 'go', isInterspersed: true, keepsUnknown: true }, async (process, flags) => {
+  const namespace = flags.get('namespace') ?? process.env['CONTAINERD_NAMESPACE'] ?? 'default';
+  const words = flags.args;
+  const [given = '', verb = 'ls'] = words;
   const object = ALIASES[given] ?? given;
   if (object === 'version') {
     await process.stdout.write('Client:\n  Version:  2.1.1\nServer:\n  Version:  2.1.1\n');
@@ -64,7 +62,7 @@ export const ctr: Program = async (process) => {
     return 0;
   }
   try {
-    const isQuiet = options.includes('-q');
+    const isQuiet = flags.on('quiet');
     const empty = {
       images: 'REF TYPE DIGEST SIZE PLATFORMS LABELS \n',
       containers: 'CONTAINER    IMAGE    RUNTIME    \n',
@@ -77,4 +75,4 @@ export const ctr: Program = async (process) => {
     await process.stderr.write(`ctr: cannot access socket /run/containerd/containerd.sock: ${error.message}\n`);
     return 1;
   }
-};
+});

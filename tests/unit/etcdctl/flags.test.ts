@@ -1,6 +1,7 @@
 /** etcdctl's command line: where flags stand, what they take, and what is said of wrong ones. */
+import { FlagError } from '#stdlib';
 import { describe, expect, it } from 'vitest';
-import { FlagError, GLOBAL_FLAGS, readFlags, variableOf } from '../../../src/etcdctl/flags.ts';
+import { GLOBAL_FLAGS, readFlags, variableOf } from '../../../src/etcdctl/flags.ts';
 import { GET_FLAGS } from '../../../src/etcdctl/commands/get.ts';
 
 const specs = [...GET_FLAGS, ...GLOBAL_FLAGS];
@@ -9,27 +10,27 @@ describe('flags of etcdctl', () => {
   it('may stand anywhere, long or short, with = or as the next word', () => {
     const flags = readFlags(['foo', '--limit', '3', '-w=json', '--prefix', '--endpoints=a:1,b:2', '--endpoints', 'c:3'], specs, {});
     expect(flags.args).toEqual(['foo']);
-    expect(flags.int('limit')).toBe(3);
+    expect(flags.number('limit')).toBe(3);
     expect(flags.text('write-out')).toBe('json');
-    expect(flags.switch('prefix')).toBe(true);
+    expect(flags.on('prefix')).toBe(true);
     expect(flags.list('endpoints')).toEqual(['a:1', 'b:2', 'c:3']);
   });
 
   it('end at --, and what follows is known', () => {
     const flags = readFlags(['foo', '--', 'echo', '--prefix'], specs, {});
     expect(flags.args).toEqual(['foo', 'echo', '--prefix']);
-    expect(flags.afterDash).toEqual(['echo', '--prefix']);
-    expect(flags.switch('prefix')).toBe(false);
+    expect(flags.dashAt).toBe(1);
+    expect(flags.on('prefix')).toBe(false);
   });
 
   it('take their values from ETCDCTL_ variables unless given', () => {
     expect(variableOf('dial-timeout')).toBe('ETCDCTL_DIAL_TIMEOUT');
     const env = { ETCDCTL_ENDPOINTS: 'x:1', ETCDCTL_DIAL_TIMEOUT: '1s', ETCDCTL_PREFIX: 'true' };
     expect(readFlags([], specs, env).list('endpoints')).toEqual(['x:1']);
-    expect(readFlags([], specs, env).duration('dial-timeout')).toBe(1_000);
+    expect(readFlags([], specs, env).durationMs('dial-timeout')).toBe(1_000);
     expect(readFlags(['--endpoints=y:2'], specs, env).list('endpoints')).toEqual(['y:2']);
     // Only global flags have variables.
-    expect(readFlags([], specs, env).switch('prefix')).toBe(false);
+    expect(readFlags([], specs, env).on('prefix')).toBe(false);
   });
 
   it.each([

@@ -95,6 +95,11 @@ describe("Go's flag package", () => {
     ['--n a -- -all', 'name=a | -all'],
   ])('reads %s', (line, expected) => expect(summary(read(line, GO))).toBe(expected));
 
+  it('groups shorthands on request, as urfave/cli does', () => {
+    expect(summary(read('-fan web', { ...GO, groupsShorthands: true }))).toBe('force=true all=true name=web |');
+    expect(() => read('-fx', { ...GO, groupsShorthands: true })).toThrow('flag provided but not defined: -fx');
+  });
+
   it.each([
     ['--force=x', 'invalid boolean value "x" for -force: parse error'],
     ['--count=-1', 'invalid value "-1" for flag -count: parse error'],
@@ -115,7 +120,12 @@ describe('any command line', () => {
     value,
     flag.map((parts) => parts.join('')),
   );
-  const options = fc.record({ dialect: fc.constantFrom('pflag', 'go'), keepsUnknown: fc.boolean(), isInterspersed: fc.boolean() });
+  const options = fc.record({
+    dialect: fc.constantFrom('pflag', 'go'),
+    keepsUnknown: fc.boolean(),
+    groupsShorthands: fc.boolean(),
+    isInterspersed: fc.boolean(),
+  });
 
   function outcome(words: readonly string[], given: FlagOptions = {}): 'read' | 'refused' {
     let flags: Flags;
