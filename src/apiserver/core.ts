@@ -33,6 +33,7 @@ import type { ApiServerConfig } from './config.ts';
 import type { HealthChecks } from './health/checks.ts';
 import type { ServerMetrics } from './health/server-metrics.ts';
 import type { OpenApiDocuments } from './openapi/documents.ts';
+import type { PodLimit } from './pod-limit.ts';
 import type { RequestInfo } from './request-info.ts';
 import type { Etcd } from './store/etcd.ts';
 import type { ObjectStore } from './store/object-store.ts';
@@ -109,6 +110,7 @@ export interface Core extends ApiServerOptions {
   readonly rules: RbacRules;
   readonly admission: AdmissionChain<Core>;
   readonly services: ServiceAllocator;
+  readonly podLimit: PodLimit;
   readonly health: HealthChecks;
   readonly serverMetrics: ServerMetrics;
   readonly openApi: OpenApiDocuments;

@@ -2,7 +2,7 @@
  * The API server as a function from request to answer: it takes its etcd, clock, chance and keys from outside, so that the
  * same server runs behind a socket, in the simulator and in a test. The chain's stages are in chain/, in order of their numbers.
  */
-import type { StrategyContext } from '#api';
+import { kindOf, type StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { header, randomSuffix, randomUid, type HeaderPairs, type HttpAnswer, type HttpHandler, type IncomingRequest } from '#host';
 import { errorMessage } from '#stdlib';
@@ -22,6 +22,7 @@ import type { User } from './authentication/user.ts';
 import type { ApiServerOptions, Core, Exchange } from './core.ts';
 import { dispatch } from './dispatch.ts';
 import { createClassifier } from './flowcontrol/classification.ts';
+import { createPodLimit } from './pod-limit.ts';
 import { createHealthChecks } from './health/checks.ts';
 import { etcdCheck, sharedLook } from './health/etcd-check.ts';
 import { createServerMetrics } from './health/server-metrics.ts';
@@ -125,6 +126,7 @@ function createCore(options: ApiServerOptions): Core {
     verifyToken: createTokenVerifier(crypto, config.verificationKeys),
     admission: admissionFor(config),
     services: createServiceAllocator(ips, ports),
+    podLimit: createPodLimit(() => caches.of(kindOf('v1', 'Pod')!)),
     health,
     serverMetrics,
     openApi: createOpenApiDocuments(crypto, clock, served, () => descriptionsOf(options)),

@@ -41,6 +41,7 @@ const NODE_EXPORTER: Omit<AddonImage, 'repository'> = {
 const FILE_SERVER = {
   path: '/file-server',
   program: lateAddon('fileServer'),
+  isSystem: true,
   hasBusybox: true,
   sizeBytes: 8_200_000,
   cpuMillis: 1,

@@ -129,6 +129,7 @@ function launch(process: Process, state: Running, executables: ReadonlyMap<strin
       argv: words,
       env: { PATH: SEARCH_PATH, ...env, ...unit.environmentOf?.(process.files) },
       privileged: true,
+      isSystem: true,
       stdout: journal,
       stderr: journal,
     });

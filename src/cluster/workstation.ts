@@ -1,7 +1,7 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
 import type { workstation } from '#contracts';
 import { loadKubeconfig, type RestConfig } from '#client';
-import { createPipe, createRpcClient, type ByteWriter, type Process, type Terminal } from '#host';
+import { createPipe, createRpcClient, type ByteWriter, type Process, type Stop, type Terminal } from '#host';
 import { benchmark, etcdctl } from '#etcdctl';
 import { kubeadm } from '#kubeadm';
 import { completeKubectl, examplePage, kubectl } from '#kubectl';
@@ -70,6 +70,23 @@ function writerTo(fd: 1 | 2, onOutput: (fd: 1 | 2, text: string) => Promise<void
   };
 }
 
+/** The most output of one `lab.run`, which collects all of it. */
+const RUN_OUTPUT_MEBIBYTES_MAX = 64;
+
+type OnOutput = (fd: 1 | 2, text: string) => Promise<void>;
+
+/** Passes output on up to the limit; then it says so once and calls `interrupt`. */
+function limitedOutput(onOutput: OnOutput, interrupt: () => void): OnOutput {
+  let left = RUN_OUTPUT_MEBIBYTES_MAX * 1024 ** 2;
+  return (fd, text) => {
+    if (left < 0) return Promise.resolve();
+    left -= text.length;
+    if (left >= 0) return onOutput(fd, text);
+    interrupt();
+    return onOutput(2, `bash: interrupted: the output exceeds the lab's limit of ${RUN_OUTPUT_MEBIBYTES_MAX} MiB\n`);
+  };
+}
+
 function createRuns(init: Process): Pick<Workstation, 'run' | 'interrupt'> {
   const sessions = new Map<string, Promise<ShellSession>>();
   const runs = new Map<string, AbortController>();
@@ -86,6 +103,7 @@ function createRuns(init: Process): Pick<Workstation, 'run' | 'interrupt'> {
       const aborter = new AbortController();
       runs.set(id, aborter);
       const input = createPipe();
+      const output = limitedOutput(onOutput, () => aborter.abort());
       try {
         const given = stdin === undefined ? undefined : input.reader;
         if (stdin !== undefined) {
@@ -95,8 +113,8 @@ function createRuns(init: Process): Pick<Workstation, 'run' | 'interrupt'> {
         }
         const exitCode = await shell.run(line, {
           ...(given ? { stdin: given } : {}),
-          stdout: writerTo(1, onOutput),
-          stderr: writerTo(2, onOutput),
+          stdout: writerTo(1, output),
+          stderr: writerTo(2, output),
           signal: aborter.signal,
         });
         if (shell.hasExited) sessions.delete(session);
@@ -168,17 +186,22 @@ function createTerminals(init: Process): Pick<Workstation, 'openTerminal' | 'ter
 
 /** How soon what a student saves is durable; a burst of writes is one. */
 const SAVE_MS = 20;
+/** A file is stored whole each time, so a large one waits longer: one that keeps growing is not stored again every few bytes. */
+const SAVED_BYTES_PER_MS = 1_024;
 
 /** Writes the home directory through to the disk: a student's file outlives a crash of the tab, whatever the page cache would do. */
 function keepHome({ files, clock, telemetry }: Process): void {
-  let isScheduled = false;
-  files.watch('/home', () => {
-    if (isScheduled) return;
-    isScheduled = true;
-    clock.after(SAVE_MS, () => {
-      isScheduled = false;
+  let scheduled: { readonly atMs: number; readonly stop: Stop } | undefined;
+  files.watch('/home', (path) => {
+    const waitMs = SAVE_MS + Math.floor((files.stat(path, { follow: false })?.sizeBytes ?? 0) / SAVED_BYTES_PER_MS);
+    const atMs = clock.monotonicMs() + waitMs;
+    if (scheduled && scheduled.atMs <= atMs) return;
+    scheduled?.stop();
+    const stop = clock.after(waitMs, () => {
+      scheduled = undefined;
       files.sync().catch((error: unknown) => telemetry.log('error', `the home directory could not be saved: ${errorMessage(error)}`));
     });
+    scheduled = { atMs, stop };
   });
 }
 

@@ -1,9 +1,36 @@
 /** Container logs in the CRI's format: `<RFC 3339 time> <stream> <F|P> <line>`; lines over 16 KiB are cut into partial ones (P). */
-import type { Clock, Files } from '#host';
+import { createRateLimit, FILE_SPACE_BYTES, type ByteReader, type Clock, type Process } from '#host';
 
 const LINE_BYTES_MAX = 16 * 1024;
 /** As the kubelet's containerLogMaxSize: beyond it the file becomes `<name>.1` and a new one begins. */
 const FILE_BYTES_MAX = 10 * 1024 * 1024;
+/** The same limit once half of the node's space for files is used, so that logs do not take the rest. */
+const CROWDED_FILE_BYTES_MAX = 256 * 1024;
+/** How many lines a container may write to one stream before its writes wait. A long line counts as several. */
+const LINES = { burst: 20_000, perSecond: 5_000, bytes: 256 } as const;
+const PIECE_BYTES = 4_096;
+const NEWLINE = 10;
+
+/** A container's output at the rate that a log may grow. Nothing is dropped: the pipe fills, and the writer waits. */
+export function throttledOutput(reader: ByteReader, clock: Clock, isRunning: () => boolean): ByteReader {
+  const limit = createRateLimit(LINES.burst, LINES.perSecond);
+  let rest: Uint8Array | undefined;
+  let waitMs = 0;
+  return {
+    async read() {
+      if (waitMs > 0 && isRunning()) await clock.sleep(waitMs);
+      const chunk = rest ?? (await reader.read());
+      if (!chunk) return undefined;
+      rest = chunk.length > PIECE_BYTES ? chunk.subarray(PIECE_BYTES) : undefined;
+      const piece = rest ? chunk.subarray(0, PIECE_BYTES) : chunk;
+      let lines = 0;
+      for (let at = piece.indexOf(NEWLINE); at >= 0; at = piece.indexOf(NEWLINE, at + 1)) lines++;
+      waitMs = limit(Math.max(lines, piece.length / LINES.bytes), clock.monotonicMs());
+      return piece;
+    },
+    cancel: () => reader.cancel(),
+  };
+}
 
 /** RFC 3339 with nanoseconds, of which the lab's clock knows the first three digits. */
 function formatLogTime(wallMs: number): string {
@@ -23,13 +50,13 @@ export interface ContainerLog {
 }
 
 /** Opens a log for appending; its directory is made. */
-export function openContainerLog(files: Files, clock: Clock, path: string): ContainerLog {
+export function openContainerLog({ files, clock, fileSpace }: Pick<Process, 'files' | 'clock' | 'fileSpace'>, path: string): ContainerLog {
   const directory = path.slice(0, path.lastIndexOf('/'));
   files.makeDirectory(directory, { recursive: true });
   let sizeBytes = files.stat(path)?.sizeBytes ?? 0;
   if (!files.stat(path)) files.write(path, '', { mode: 0o640 });
   const append = (text: string): void => {
-    if (sizeBytes > FILE_BYTES_MAX) {
+    if (sizeBytes > (fileSpace().usedBytes > FILE_SPACE_BYTES / 2 ? CROWDED_FILE_BYTES_MAX : FILE_BYTES_MAX)) {
       if (files.stat(`${path}.1`)) files.remove(`${path}.1`);
       files.rename(path, `${path}.1`);
       files.write(path, '', { mode: 0o640 });
@@ -42,7 +69,8 @@ export function openContainerLog(files: Files, clock: Clock, path: string): Cont
     stream(name) {
       let decoder: TextDecoder | undefined;
       let rest = '';
-      const entry = (tag: 'F' | 'P', line: string): string => `${formatLogTime(clock.wallMs())} ${name} ${tag} ${line}\n`;
+      let time = '';
+      const entry = (tag: 'F' | 'P', line: string): string => `${time} ${name} ${tag} ${line}\n`;
       const cut = (line: string): string => {
         let text = '';
         while (line.length > LINE_BYTES_MAX) {
@@ -54,6 +82,7 @@ export function openContainerLog(files: Files, clock: Clock, path: string): Cont
       return {
         write(chunk) {
           decoder ??= new TextDecoder();
+          time = formatLogTime(clock.wallMs());
           rest += decoder.decode(chunk, { stream: true });
           const lines = rest.split('\n');
           rest = lines.pop()!;
@@ -66,6 +95,7 @@ export function openContainerLog(files: Files, clock: Clock, path: string): Cont
         },
         end() {
           // A line that never ended is told as such: readers put no newline after it.
+          time = formatLogTime(clock.wallMs());
           if (rest) append(entry('P', rest));
           rest = '';
         },

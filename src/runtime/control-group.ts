@@ -16,6 +16,8 @@ export interface ControlGroupOptions {
 /** A group whose limit may change while it lives. */
 export interface ControlGroup extends Accounting {
   limitMemory(bytes: number): void;
+  /** The processes that run in it, by their ids on the machine. */
+  readonly members: ReadonlySet<number>;
 }
 
 /** Makes the group of one container. */
@@ -27,12 +29,16 @@ export function createControlGroup({
 }: ControlGroupOptions): ControlGroup {
   let memoryLimitBytes = atFirst;
   const byProcess = new Map<number, ResourceUsage>();
+  const members = new Set<number>();
   let isOver = false;
   return {
+    members,
+    entered: (pid) => void members.add(pid),
     limitMemory(bytes) {
       memoryLimitBytes = bytes;
     },
     used(pid, usage) {
+      if (!usage) members.delete(pid);
       if (!usage && !byProcess.has(pid)) return;
       if (usage) byProcess.set(pid, usage);
       else byProcess.delete(pid);

@@ -55,6 +55,8 @@ export interface Image {
   readonly links?: Readonly<Record<string, string>>;
   /** Name under which its main process is a component of the machine (`etcd`, `kube-proxy`); for images that run once per machine. */
   readonly component?: string;
+  /** Its main process stores data for others, so the limit on its node's files does not apply to it. Its clients have their own. */
+  readonly isSystem?: boolean;
   /** What one running container is taken to use, for stats: there is no real CPU to measure. Default 1 milli-CPU and 8 MiB. */
   readonly usage?: { readonly cpuMillis: number; readonly memoryBytes: number };
   /** A stand-in for software the lab has no program for; said in its log, in an event and in the image's annotations. */

@@ -17,7 +17,7 @@ import { RpcError } from '#host';
 import type { Catalogue } from './catalogue.ts';
 import { createControlGroup } from './control-group.ts';
 import { userOf } from './container-user.ts';
-import { openContainerLog } from './container-log.ts';
+import { openContainerLog, throttledOutput } from './container-log.ts';
 import type { ExecMessage, ExecRequest } from './cri-types.ts';
 import { commandOf } from './entrypoint.ts';
 import { environmentOf, type ResolvedImage } from './image.ts';
@@ -77,22 +77,6 @@ async function takeInput(
 
 async function pump(reader: ByteReader, take: (chunk: Uint8Array) => Promise<void> | void): Promise<void> {
   for (let chunk = await reader.read(); chunk; chunk = await reader.read()) await take(chunk);
-}
-
-/** Kills what a container's main process has started: as in a pid namespace, nothing survives its init. */
-function killDescendants(kernel: Kernel, pid: number): void {
-  const below = new Set([pid]);
-  const processes = kernel.processes();
-  for (let grown = true; grown;) {
-    grown = false;
-    for (const info of processes) {
-      if (below.has(info.pid) || !below.has(info.parentPid)) continue;
-      below.add(info.pid);
-      grown = true;
-    }
-  }
-  below.delete(pid);
-  for (const child of below) kernel.signal(child, 'KILL');
 }
 
 /** The processes it is among. */
@@ -201,17 +185,18 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       if (error instanceof ExecError) throw new RpcError('Unknown', `${CREATE_FAILED}${error.message}: unknown`);
       throw error;
     }
-    const log = request.logPath ? openContainerLog(process.files, clock, request.logPath) : undefined;
+    const log = request.logPath ? openContainerLog(process, request.logPath) : undefined;
     const stdout = createPipe();
     const stderr = request.tty ? stdout : createPipe();
     const pumps = (request.tty ? (['stdout'] as const) : (['stdout', 'stderr'] as const)).map((name) => {
       const lines = log?.stream(name);
-      return pump((name === 'stdout' ? stdout : stderr).reader, (chunk) => {
+      const { reader } = name === 'stdout' ? stdout : stderr;
+      return pump(throttledOutput(reader, clock, () => child?.state !== 'dead'), (chunk) => {
         lines?.write(chunk);
         for (const listener of listeners) listener(name, chunk);
       }).then(() => lines?.end());
     });
-    const { component } = resolved.image;
+    const { component, isSystem = false } = resolved.image;
     child = process.spawn(executable.program, {
       ...spawnOptions,
       name: baseName(executable.argv[0]!),
@@ -222,13 +207,16 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       stderr: stderr.writer,
       ...(terminal ? { terminal } : {}),
       ...(component ? { component } : {}),
+      isSystem,
     });
     const { pid } = child;
     const user = { uid: credentials.uid, gid: credentials.gid, supplementalGroups: credentials.groups };
     state = { ...state, pid, state: 'running', startedAt: clock.wallMs(), user };
     onChange(state);
     void child.exit.then(async (status) => {
-      killDescendants(kernel, pid);
+      // Nothing in a container survives its main process.
+      for (const member of accounting.members) kernel.signal(member, 'KILL');
+      root.discard();
       stdout.writer.close();
       stderr.writer.close();
       await Promise.all(pumps);

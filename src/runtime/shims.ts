@@ -39,6 +39,7 @@ export function createShims(process: Process, kernel: Kernel, catalogue: Catalog
         name: SHIM_NAME,
         argv: ['-namespace', 'k8s.io', '-id', sandboxId, '-netns', namespace, '-address', '/run/containerd/containerd.sock'],
         privileged: true,
+        isSystem: true,
         stdout: output.writer,
       });
       void child.exit.then(() => output.writer.close());

@@ -1,7 +1,6 @@
 /** What the generic programs share: reading options as getopt does, opening their operands, telling failures as coreutils do. */
-import { BrokenPipeError, type ByteReader, type Process, type Program } from '#host';
+import { BrokenPipeError, exhaustionText, type ByteReader, type Process, type Program } from '#host';
 import { busyboxUsage } from './busybox.ts';
-import { MemoryExhausted } from './input.ts';
 import { openForReading } from './io.ts';
 import { failureText } from './messages.ts';
 import { MisuseError, readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
@@ -35,7 +34,7 @@ export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOpti
         await process.stderr.write(complaint(process, error));
         return codeOf(error.exitCode);
       }
-      await process.stderr.write(`${process.name}: ${error instanceof MemoryExhausted ? error.message : failureText(error)}\n`);
+      await process.stderr.write(`${process.name}: ${exhaustionText(error) ?? failureText(error)}\n`);
       return codeOf(1);
     }
   };

@@ -1,17 +1,10 @@
 /** Reading for programs that need a whole input or a whole line at once: bounded, as an endless source (/dev/zero, yes) has no end to wait for. */
-import type { ByteReader } from '#host';
+import { FILE_SPACE_BYTES, MemoryExhausted, readAll, TEXT_LENGTH_MAX, type ByteReader } from '#host';
 
-/** Raised where a program needs more at once than it may have; `message` is coreutils' text. */
-export class MemoryExhausted extends Error {
-  constructor() {
-    super('memory exhausted');
-  }
-}
-
-/** The most a program holds of one input. */
-const INPUT_MAX_BYTES = 128 * 1024 ** 2;
-/** The longest line. */
-const LINE_MAX_BYTES = 16 * 1024 ** 2;
+/** The most a program holds of one input: any file fits. */
+export const INPUT_MAX_BYTES = FILE_SPACE_BYTES;
+/** The most words, lines or array elements that a program holds at once. */
+export const ITEMS_MAX = 2_000_000;
 const NEWLINE = 10;
 
 /** Everything a reader gives until its end. Throws MemoryExhausted. */
@@ -33,8 +26,29 @@ export async function readBytes(reader: ByteReader): Promise<Uint8Array> {
   return all;
 }
 
-/** As `readBytes`, decoded as UTF-8. */
-export const readText = async (reader: ByteReader): Promise<string> => new TextDecoder().decode(await readBytes(reader));
+/** A whole input as text, for programs that split it into lines. Throws MemoryExhausted. */
+export async function readText(reader: ByteReader): Promise<string> {
+  let lines = 0;
+  return readAll({
+    async read() {
+      const chunk = await reader.read();
+      for (let at = chunk?.indexOf(NEWLINE) ?? -1; at >= 0; at = chunk!.indexOf(NEWLINE, at + 1)) lines++;
+      if (lines > ITEMS_MAX) throw new MemoryExhausted();
+      return chunk;
+    },
+    cancel: () => reader.cancel(),
+  });
+}
+
+/** Throws MemoryExhausted if a text of this length is too long to build. */
+export function demandLength(length: number): void {
+  if (length > TEXT_LENGTH_MAX) throw new MemoryExhausted();
+}
+
+/** Throws MemoryExhausted if a list of this many items is too long to build. */
+export function demandItems(count: number): void {
+  if (count > ITEMS_MAX) throw new MemoryExhausted();
+}
 
 /** A reader that refuses to go on with a line that does not end. */
 function boundedLines(reader: ByteReader): ByteReader {
@@ -45,7 +59,7 @@ function boundedLines(reader: ByteReader): ByteReader {
       if (!chunk) return undefined;
       const last = chunk.lastIndexOf(NEWLINE);
       sinceNewline = last < 0 ? sinceNewline + chunk.length : chunk.length - last - 1;
-      if (sinceNewline > LINE_MAX_BYTES) throw new MemoryExhausted();
+      if (sinceNewline > TEXT_LENGTH_MAX) throw new MemoryExhausted();
       return chunk;
     },
     cancel: () => reader.cancel(),

@@ -15,6 +15,7 @@ const TEXTS: Readonly<Record<FileErrorCode, string>> = {
   ENOSPC: 'No space left on device',
   EIO: 'Input/output error',
   EBUSY: 'Device or resource busy',
+  ENAMETOOLONG: 'File name too long',
   ELOOP: 'Too many levels of symbolic links',
 };
 

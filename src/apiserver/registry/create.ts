@@ -1,12 +1,13 @@
 /** Creating an object: managed fields, mutating admission, strategy, validating admission, then a write guarded by absence. */
-import type { Kind } from '#api';
+import { storageKey, type Kind } from '#api';
 import { alreadyExists, badRequest, failure, generateNameConflict, type KubeObject } from '#apimachinery';
-import type { AdmissionAttributes } from '../admission/plugin.ts';
+import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
 import { validateNew } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
 import { storeNew } from '../chain/7-storage.ts';
 import type { Core } from '../core.ts';
+import { needsPodPlace, POD_LIMIT_TEXT } from '../pod-limit.ts';
 import { draftOf } from '../store/codec.ts';
 import { fieldWriteOf, recordManagedFields, type WriteContext } from './write-context.ts';
 
@@ -36,7 +37,15 @@ async function createNamed(
   validateNew(core, kind, object, context, kind.strategy.usesRegexps ? await core.regexps() : undefined);
   await admitValidating(core, { ...attributes, object, name: object.metadata.name });
   if (object.metadata.resourceVersion) throw failure(500, '', 'resourceVersion should not be set on objects to be created');
-  return storeNew(core, kind, object, context.dryRun);
+  if (!needsPodPlace(attributes)) return storeNew(core, kind, object, context.dryRun);
+  const place = core.podLimit.take(storageKey(kind, object.metadata.name, attributes.namespace));
+  if (!place) throw refuse({ ...attributes, object }, POD_LIMIT_TEXT);
+  let stored: KubeObject | undefined;
+  try {
+    return (stored = await storeNew(core, kind, object, context.dryRun));
+  } finally {
+    place(stored && !context.dryRun ? Number(stored.metadata.resourceVersion) : undefined);
+  }
 }
 
 /** Creates an object that was decoded and defaulted; the object is used up. Throws StatusError. */

@@ -27,6 +27,8 @@ export interface WatchCache {
   readonly revision: number;
   /** Grows with every change: a cheap "is my derived index stale?". */
   readonly generation: number;
+  /** How many objects it holds. */
+  readonly size: number;
   get(key: string): StoredVersion | undefined;
   list(scope?: WatchScope): Version[];
   /** Resolves when everything up to `revision` is in the cache; rejects after three seconds: 504, or 429 before the cache was filled. */
@@ -178,6 +180,9 @@ class Cache implements WatchCache {
 
   get(key: string): StoredVersion | undefined {
     return this.snapshot.get(key);
+  }
+  get size(): number {
+    return this.snapshot.size;
   }
   list(scope: WatchScope = {}): Version[] {
     return this.snapshot.list(scope);

@@ -5,14 +5,19 @@ import { maybeParseTime } from '#apimachinery';
 /** Annotation and label with a pod's index. */
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
 
-/** Reads `0-3,5,7-8`; what is no range is left out, as are indexes from `below` on. */
+/** The ranges of `0-3,5,7-8`; what is no range is left out, as are indexes from `below` on. */
+export function parseRanges(text: string | undefined, below: number): { first: number; last: number }[] {
+  return (text ?? '').split(',').flatMap((range) => {
+    const [, from, to] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
+    const [first, last] = [Number(from), Math.min(Number(to ?? from), below - 1)];
+    return first <= last ? [{ first, last }] : [];
+  });
+}
+
+/** Every index of those ranges. */
 export function parseIndexes(text: string | undefined, below: number): Set<number> {
   const indexes = new Set<number>();
-  for (const range of (text ?? '').split(',')) {
-    const [, first, last] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
-    if (first === undefined) continue;
-    for (let index = Number(first); index <= Number(last ?? first) && index < below; index++) indexes.add(index);
-  }
+  for (const { first, last } of parseRanges(text, below)) for (let index = first; index <= last; index++) indexes.add(index);
   return indexes;
 }
 

@@ -1,7 +1,7 @@
 /** The decisions of the job controller: when a job has succeeded or failed, and how many pods should run, of which indexes. Pure. */
 import type { Job, Pod } from '#api';
 import { asDouble, parseTime } from '#apimachinery';
-import { isPodActive } from '../workloads/pod-control.ts';
+import { BURST_REPLICAS, isPodActive } from '../workloads/pod-control.ts';
 import { earlierFailures, isFailed, replacesOnlyFailed, totalOf, type Accounting } from './accounting.ts';
 import { indexOf, isIndexed, nextIndexes, surplusPods } from './indexes.ts';
 import { failureDecision, metSuccessRule } from './policies.ts';
@@ -123,7 +123,7 @@ export function planPods(job: Job, accounting: Accounting, pods: readonly Pod[],
   const kept = active.filter((pod) => !surplus.includes(pod));
   const difference = wantedPods(job, accounting, kept.length) - kept.length;
   if (difference <= 0) return { create: [], remove: difference < 0 ? [...surplus, ...kept.slice(difference)] : surplus, waitMs: 0 };
-  const count = Math.max(0, difference - going);
+  const count = Math.min(BURST_REPLICAS, Math.max(0, difference - going));
   const isPerIndex = job.spec?.backoffLimitPerIndex !== undefined;
   const waitMs = isPerIndex ? 0 : retryDelayMs(pods, totalOf(accounting).failed, nowMs);
   if (waitMs > 0) return { create: [], remove: surplus, waitMs };

@@ -1,6 +1,6 @@
 /** What a job says of pods that failed (podFailurePolicy) and of when it has enough (successPolicy). Pure. */
 import type { ContainerStatus, Job, Pod } from '#api';
-import { parseIndexes } from './indexes.ts';
+import { parseRanges } from './indexes.ts';
 
 type FailureRule = NonNullable<NonNullable<Job['spec']>['podFailurePolicy']>['rules'][number];
 
@@ -46,9 +46,9 @@ export function failureDecision(job: Job, pod: Pod): FailureDecision | undefined
 export function metSuccessRule(job: Job, succeeded: ReadonlySet<number>): number | undefined {
   const completions = job.spec?.completions ?? 0;
   const met = (job.spec?.successPolicy?.rules ?? []).findIndex(({ succeededIndexes, succeededCount }) => {
-    const wanted = succeededIndexes === undefined ? undefined : parseIndexes(succeededIndexes, completions);
-    const count = wanted ? [...wanted].filter((index) => succeeded.has(index)).length : succeeded.size;
-    return count >= (succeededCount ?? wanted?.size ?? completions);
+    const wanted = succeededIndexes === undefined ? undefined : parseRanges(succeededIndexes, completions);
+    const count = [...succeeded].filter((index) => wanted?.some(({ first, last }) => first <= index && index <= last) ?? true).length;
+    return count >= (succeededCount ?? wanted?.reduce((sum, { first, last }) => sum + last - first + 1, 0) ?? completions);
   });
   return met < 0 ? undefined : met;
 }

@@ -1,14 +1,11 @@
 /** The arithmetic of ReplicaSets and ReplicationControllers: which pods to make, which to delete, and the status. Pure. */
 import type { Pod, ReplicaSet, ReplicationController } from '#api';
 import { formatTime, setCondition, type Condition } from '#apimachinery';
-import { byDispensability, untilAvailableMs } from '../workloads/pod-control.ts';
+import { BURST_REPLICAS, byDispensability, untilAvailableMs } from '../workloads/pod-control.ts';
 
 /** A ReplicaSet or a ReplicationController: they differ in their selectors only. */
 export type Replicated = ReplicaSet | ReplicationController;
 type ReplicaStatus = NonNullable<ReplicaSet['status']>;
-
-/** Pods made or deleted in one pass at most. */
-const BURST_REPLICAS = 500;
 
 /** How many pods to make, or which to delete. `related` gives the pods of all that have the same owner; only a deletion asks for them. */
 export function planReplicas(

@@ -1,6 +1,6 @@
 /** What a StatefulSet does next: which pods are made and deleted now, one by one or all at once (defaultStatefulSetControl). Pure. */
 import type { Pod, StatefulSet } from '#api';
-import { untilAvailableMs } from '../workloads/pod-control.ts';
+import { BURST_REPLICAS, untilAvailableMs } from '../workloads/pod-control.ts';
 import { hasEnded, isGoing, isRunningAndReady, ordinalOf, ordinalRange, REVISION } from './pods.ts';
 
 /** The next step. */
@@ -59,10 +59,10 @@ function planInOrder(set: StatefulSet, { byOrdinal, condemned, start, end }: Sit
   return isGoing(last) || (!isWell(last) && last !== lowestUnwell) ? wait(undefined) : { create: [], remove: [last] };
 }
 
-/** The steps of Parallel: all at once. */
+/** The steps of Parallel: no pod waits for another. */
 function planInParallel({ byOrdinal, condemned, start, end }: Situation): StatefulSetPlan | undefined {
   const create: number[] = [];
-  for (let ordinal = start; ordinal < end; ordinal++) if (!byOrdinal.has(ordinal)) create.push(ordinal);
+  for (let ordinal = start; ordinal < end && create.length < BURST_REPLICAS; ordinal++) if (!byOrdinal.has(ordinal)) create.push(ordinal);
   const remove = [...[...byOrdinal.values()].filter(hasEnded), ...condemned].filter((pod) => !isGoing(pod));
   return create.length + remove.length > 0 ? { create, remove } : undefined;
 }

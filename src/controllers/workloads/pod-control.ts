@@ -5,6 +5,9 @@ import { resources, type EventRecorder, type Informer, type RestClient, type Wat
 import { errorMessage } from '#stdlib';
 import type { Expectations } from './expectations.ts';
 
+/** The most pods that a controller creates in one pass, whatever the spec asks for. */
+export const BURST_REPLICAS = 500;
+
 /** A pod of a template, owned by `owner`. */
 export function podFromTemplate(template: PodTemplateSpec, owner: KubeObject): Pod {
   const { labels, annotations, finalizers } = template.metadata ?? {};

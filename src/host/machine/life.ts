@@ -11,7 +11,7 @@ import type { Stop } from './clock.ts';
 const COMPLETIONS_PER_TURN = 64;
 
 /** Kinds of resources that are counted. */
-export type ResourceKind = 'timer' | 'listener' | 'connection' | 'file-watch' | 'pipe' | 'relay';
+export type ResourceKind = 'timer' | 'listener' | 'connection' | 'file-watch' | 'pipe' | 'relay' | 'mount';
 
 /** The process that a life is of, as tools name it. */
 export interface LifeOwner {

@@ -18,7 +18,9 @@ import { createNetworkStack, type NetworkStack } from '../network/network-stack.
 import { createOverlay } from '../storage/overlay.ts';
 import type { Address } from '../network/network.ts';
 import type { MachineBody } from './machine-body.ts';
-import { ProcessLimitError, type Child, type ExitStatus, type Program, type Signal, type SpawnOptions } from './process.ts';
+import type { Child, ExitStatus, Program, Signal, SpawnOptions } from './process.ts';
+import { createProcessLimits } from './process-limits.ts';
+import { createSpaceLedger, type SpaceLedger } from '../storage/file-space.ts';
 import { createPidNamespaces } from './pid-namespaces.ts';
 import { createProcess, type RunningProcess } from './running-process.ts';
 import { createEcdsa, type Ecdsa } from '../crypto/ecdsa.ts';
@@ -95,8 +97,6 @@ export interface Machine {
   readonly recorder: Recorder;
 }
 
-/** A machine runs so many processes at the most. */
-const PROCESSES_MAX = 2_048;
 const DEFAULT_CPUS = 4;
 const DEFAULT_MEMORY_BYTES = 8 * 1024 ** 3;
 const DEFAULT_STORAGE_BYTES = 100 * 1024 ** 3;
@@ -117,6 +117,7 @@ interface Parts {
   readonly crypto: Crypto;
   readonly stack: NetworkStack;
   readonly durable: DurableFiles;
+  readonly space: SpaceLedger;
   readonly recorder: Recorder;
   readonly disk: WriteBackDisk;
   readonly table: Table;
@@ -163,7 +164,10 @@ function createKernel(
     serviceRules: (owner) => stack.serviceRules(owner),
     setTrafficPolicies: (policies) => stack.setTrafficPolicies(policies),
     createTmpfs: () => createFileTree({ nowMs: parts.wallMs }),
-    overlay: (base, mounts, overlayOptions) => createOverlay(base, mounts, parts.wallMs, overlayOptions),
+    overlay(base, mounts, overlayOptions) {
+      const { onGrowth, discard } = parts.space.addLayer();
+      return { ...createOverlay(base, mounts, parts.wallMs, { ...overlayOptions, onGrowth }), discard };
+    },
   };
 }
 
@@ -210,12 +214,14 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const means = { address: options.address, queue, timers, wallMs, card, recorder };
   const stack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
   const table: Table = { processes: new ByNumber(), nextPid: 1, ofFile: () => undefined };
-  const parts: Parts = { options, body, queue, timers, random, crypto, stack, durable, recorder, disk, table, wallMs };
+  const space = createSpaceLedger(durable);
+  const limits = createProcessLimits();
+  const parts: Parts = { options, body, queue, timers, random, crypto, stack, durable, space, recorder, disk, table, wallMs };
   const facts = factsOf(options, randomUid(random.fork('boot-id')));
   const pidNamespaces = createPidNamespaces(table.processes);
   const spawnAs = (parentPid: number, program: Program, spawnOptions: SpawnOptions): Child => {
-    // What init starts keeps the machine running, whatever others have started.
-    if (parentPid > 1 && table.processes.size >= PROCESSES_MAX) throw new ProcessLimitError();
+    const isSystem = parentPid === 0 || spawnOptions.component !== undefined || spawnOptions.isSystem === true;
+    const admission = isSystem ? undefined : limits.admit(table.nextPid, parentPid, timers.nowMs);
     const pid = table.nextPid++;
     const running = createProcess({
       ...parts,
@@ -225,11 +231,16 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
       pid,
       parentPid,
       program,
+      isSystem,
+      delayMs: admission?.delayMs ?? 0,
       spawnOptions,
       spawnAs,
       load,
       machineProgram: (text) => table.ofFile(text),
-      onEnd: () => table.processes.delete(pid),
+      onEnd() {
+        table.processes.delete(pid);
+        admission?.leave();
+      },
     });
     table.processes.set(pid, running);
     return running.child;

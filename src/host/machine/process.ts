@@ -5,6 +5,7 @@
 import type { Clock } from './clock.ts';
 import type { Crypto } from '../crypto/crypto.ts';
 import type { Disk } from '../storage/disk.ts';
+import type { FileSpace } from '../storage/file-space.ts';
 import type { Files, Mount } from '../storage/files.ts';
 import type { Credentials } from '../storage/user-files.ts';
 import type { MachineFacts, Namespaces, NetworkMount, ProcessInfo, Route, ServiceRule, TrafficPolicies } from './kernel.ts';
@@ -35,6 +36,8 @@ export interface ExitStatus {
 /** Hears what the processes of a control group say they use; undefined: the process has ended. */
 export interface Accounting {
   used(pid: number, usage: ResourceUsage | undefined): void;
+  /** A process has started in the group. */
+  entered?(pid: number): void;
 }
 
 /** A controlling terminal: its size, and a way to hear of a new size. */
@@ -74,6 +77,11 @@ export interface SpawnOptions {
   readonly credentials?: Credentials;
   /** Whether the child gets the machine's kernel facet (containerd, kubelet, kube-proxy, a root shell). Default false. */
   readonly privileged?: boolean;
+  /**
+   * The child keeps its machine running, as init and every component do: no limit on files or processes applies to it, and each of its
+   * own children starts a new session with its own count of processes. Not inherited.
+   */
+  readonly isSystem?: boolean;
 }
 
 /** The processes of a container, as one inside sees and reaches them. */
@@ -84,7 +92,7 @@ export interface ProcessView {
   signal(pid: number, signal: Signal): boolean;
 }
 
-/** Thrown by `spawn` on a machine that runs as many processes as it can. */
+/** Thrown by `spawn` when the session or the machine runs as many processes as it may. */
 export class ProcessLimitError extends Error {
   readonly code = 'EAGAIN';
   constructor() {
@@ -123,6 +131,8 @@ export interface Process {
   readonly credentials: Credentials;
   /** The root file system it sees, with its user's rights: the machine's own, or image layers and mounts. */
   readonly files: Files;
+  /** The size and use of its machine's space for files (statfs). */
+  readonly fileSpace: () => FileSpace;
   readonly disk: Disk;
   /** Its network namespace. */
   readonly network: Network;
@@ -137,7 +147,7 @@ export interface Process {
   /** Says that a piece of work took that much processor time; it counts on top of what is declared. */
   spendCpu(ms: number): void;
   onSignal(signal: CatchableSignal, handler: () => void): void;
-  /** Throws ProcessLimitError where the machine has no room for another process. */
+  /** Throws ProcessLimitError where there is no room for another process. */
   spawn(program: Program, options: SpawnOptions): Child;
   /** Becomes another program (`exec`): the same process under another name. Settles as that program does. */
   exec(program: Program, options: { readonly name: string; readonly argv: readonly string[]; readonly title?: string }): Promise<number>;
@@ -151,6 +161,12 @@ export interface Process {
   asset(name: string): Promise<string>;
   /** Late code. Granted and simulated time wait for it, as for a disk. Rejects where it cannot be fetched. */
   load<Module>(importer: Importer<Module>): Promise<Module>;
+}
+
+/** The root file system of a container. */
+export interface Overlay extends Files {
+  /** Gives the space of its writable layer back to the machine. The end of the process that made it does that too. */
+  discard(): void;
 }
 
 /** The kernel facet of a privileged process. */
@@ -178,7 +194,7 @@ export interface Kernel {
   /** A file tree in memory only (tmpfs), empty. */
   createTmpfs(): Files;
   /** The root file system of a container: `base` (read as layers, written copy-on-write or, `readOnly`, not at all) with mounts laid over it. */
-  overlay(base: Files, mounts: readonly Mount[], options?: { readonly readOnly?: boolean }): Files;
+  overlay(base: Files, mounts: readonly Mount[], options?: { readonly readOnly?: boolean }): Overlay;
   /** The machine's own durable root file system. */
   readonly root: Files;
   /** What is mounted over the network, by mount point. */

@@ -2,10 +2,12 @@
 import { processClock } from './process-clock.ts';
 import type { Clock } from './clock.ts';
 import type { Disk, Log, Records } from '../storage/disk.ts';
-import type { Files } from '../storage/files.ts';
+import { withSpaceLimit, type SpaceLedger } from '../storage/file-space.ts';
+import { FileError, type Files } from '../storage/files.ts';
 import type { Kernel } from './process.ts';
 import { processUsage } from './process-usage.ts';
 import type { MachineFacts, ProcessInfo } from './kernel.ts';
+import { exhaustionText } from './exhaustion.ts';
 import { Life } from './life.ts';
 import { createMetrics } from './metrics.ts';
 import type { PidNamespaces } from './pid-namespaces.ts';
@@ -54,6 +56,11 @@ export interface ProcessParts {
   readonly pidNamespaces: PidNamespaces;
   readonly pid: number;
   readonly parentPid: number;
+  /** No limit on files applies to it. */
+  readonly isSystem: boolean;
+  /** How long it waits before its program starts. */
+  readonly delayMs: number;
+  readonly space: SpaceLedger;
   readonly program: Program;
   readonly spawnOptions: SpawnOptions;
   readonly spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child;
@@ -109,6 +116,17 @@ function guardKernel(life: Life, kernel: Kernel): Kernel {
   return {
     ...kernel,
     wait: (pid) => life.guard(kernel.wait(pid)),
+    overlay(base, mounts, options) {
+      const overlay = kernel.overlay(base, mounts, options);
+      const letGo = life.hold('mount', overlay.discard);
+      return {
+        ...overlay,
+        discard() {
+          letGo();
+          overlay.discard();
+        },
+      };
+    },
     spawnDetached(program, options) {
       const child = kernel.spawnDetached(program, options);
       return guardChild(life, child);
@@ -168,6 +186,13 @@ function createTelemetry(component: string, random: Random, recorder: Recorder, 
   };
 }
 
+/** What a program that threw leaves on its standard error: one line if it ran out of something, a panic if it has a defect. */
+function lastWords(name: string, error: unknown): string {
+  const exhausted = exhaustionText(error);
+  if (exhausted !== undefined) return `${name}: ${exhausted}`;
+  return `panic: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
+}
+
 const isPlainRoot = ({ uid, gid, capabilities }: Credentials): boolean => uid === 0 && gid === 0 && capabilities === undefined;
 
 /** Where a process stands among others: its id and its children's ids as it knows them, and whom it sees. */
@@ -214,11 +239,12 @@ export function createProcess(parts: ProcessParts): RunningProcess {
   };
   const crash = (error: unknown): void => {
     if (life.state === 'dead') return;
-    const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    recorder.log({ component: options.component ?? options.name, level: 'error', atMs: timers.nowMs, message: `panic: ${message}` });
-    const told = options.stderr?.write(`panic: ${message}\n`) ?? Promise.resolve();
+    const message = lastWords(title.name, error);
+    recorder.log({ component: options.component ?? options.name, level: 'error', atMs: timers.nowMs, message });
+    const told = options.stderr?.write(`${message}\n`) ?? Promise.resolve();
     told.catch((reason: unknown) => {
-      if (!(reason instanceof BrokenPipeError)) recorder.fault(reason);
+      // Its standard error may be a pipe without a reader, or a file on a full disk.
+      if (!(reason instanceof BrokenPipeError || reason instanceof FileError)) recorder.fault(reason);
     });
     // In a turn of its own, so that nothing else of the program is under way.
     queue.enqueue(() => end({ code: CRASH_EXIT_CODE }), { barrier: true });
@@ -238,7 +264,8 @@ export function createProcess(parts: ProcessParts): RunningProcess {
   const clock = processClock(timers, queue, life, parts.wallMs);
   const namespace = options.namespace ?? 'host';
   const credentials = options.credentials ?? ROOT_CREDENTIALS;
-  const tree = options.files ?? parts.kernel.root;
+  const given = options.files ?? parts.kernel.root;
+  const tree = parts.isSystem ? given : withSpaceLimit(given, parts.space.measure);
   // Root may do everything and makes everything its own: that is the tree itself.
   const files = guardFiles(life, isPlainRoot(credentials) ? tree : filesOf(tree, credentials));
   const process: Process = {
@@ -254,6 +281,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     terminal: options.terminal,
     credentials,
     files,
+    fileSpace: parts.space.measure,
     disk: guardDisk(life, parts.disk),
     network: parts.stack.networkFor(life, namespace),
     clock,
@@ -292,7 +320,9 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       (error: unknown) => crash(error),
     );
   };
-  queue.enqueue(begin);
+  options.accounting?.entered?.(pid);
+  if (parts.delayMs > 0) clock.after(parts.delayMs, begin);
+  else queue.enqueue(begin);
   return {
     life,
     component: options.component,

@@ -8,6 +8,18 @@ export class BrokenPipeError extends Error {
   }
 }
 
+/** Raised where a program needs more at once than it may have; `message` is coreutils' text. */
+export class MemoryExhausted extends Error {
+  constructor() {
+    super('memory exhausted');
+  }
+}
+
+/** The longest line, and the longest text that a shell, awk, sed or jq builds, in UTF-16 units. */
+export const TEXT_LENGTH_MAX = 16 * 1024 ** 2;
+/** The longest input that a program reads as one text. */
+const INPUT_LENGTH_MAX = 64 * 1024 ** 2;
+
 /** The reading end of a stream. */
 export interface ByteReader {
   /** The next chunk, or undefined at the end of the stream. */
@@ -126,26 +138,31 @@ export function readerOf(text: string | Uint8Array): ByteReader {
   };
 }
 
-/** Everything a reader gives until its end, decoded as UTF-8. */
-export async function readAll(reader: ByteReader): Promise<string> {
+/** Everything a reader gives until its end, decoded as UTF-8. Throws MemoryExhausted beyond `lengthMax`. */
+export async function readAll(reader: ByteReader, lengthMax: number = INPUT_LENGTH_MAX): Promise<string> {
   const decoder = new TextDecoder();
   let text = '';
-  for (let chunk = await reader.read(); chunk; chunk = await reader.read()) text += decoder.decode(chunk, { stream: true });
+  for (let chunk = await reader.read(); chunk; chunk = await reader.read()) {
+    text += decoder.decode(chunk, { stream: true });
+    if (text.length > lengthMax) throw new MemoryExhausted();
+  }
   return text + decoder.decode();
 }
 
-/** The lines of a reader without their newline; the last one also when it lacks a newline. */
+/** The lines of a reader without their newline; the last one also when it lacks a newline. Throws MemoryExhausted. */
 export async function* readLines(reader: ByteReader): AsyncGenerator<string> {
   const decoder = new TextDecoder();
   let rest = '';
   for (let chunk = await reader.read(); chunk; chunk = await reader.read()) {
-    rest += decoder.decode(chunk, { stream: true });
+    const text = decoder.decode(chunk, { stream: true });
     let from = 0;
-    for (let at = rest.indexOf('\n', from); at >= 0; at = rest.indexOf('\n', from)) {
-      yield rest.slice(from, at);
+    for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', from)) {
+      yield rest + text.slice(from, at);
+      rest = '';
       from = at + 1;
     }
-    rest = rest.slice(from);
+    rest += text.slice(from);
+    if (rest.length > TEXT_LENGTH_MAX) throw new MemoryExhausted();
   }
   rest += decoder.decode();
   if (rest) yield rest;

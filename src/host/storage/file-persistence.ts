@@ -2,7 +2,7 @@
 import type { Disk } from './disk.ts';
 import type { DiskImage } from './disk-image.ts';
 import { FileJournal } from './file-journal.ts';
-import { createFileTree, isWithin, type FileTree } from './file-tree.ts';
+import { createFileTree, isWithin, spaceOf, type FileTree } from './file-tree.ts';
 import { FILES, recordsOf } from './stored-files.ts';
 
 /** How long a change may stay in memory only, as Linux' dirty_writeback_centisecs. */
@@ -23,6 +23,8 @@ export interface DurableFiles {
   /** The tree as it would be saved, dirty or not. */
   asRecords(): DiskImage['records'];
   readonly isDirty: boolean;
+  /** What the tree takes of the disk, volatile paths included. */
+  readonly usedBytes: number;
 }
 
 /** The tree of `disk`'s record set `files`. `onDirty` is called when the first unsynced change appears. */
@@ -31,8 +33,10 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
   /** Directories that went since the last flush: what is stored below them is gone, whatever stands there now. */
   let gone = new Set<string>();
   let flushing: Promise<void> = Promise.resolve();
+  let usedBytes = 0;
   const files = createFileTree({
     nowMs,
+    onGrowth: (bytes) => void (usedBytes += bytes),
     onChange(path) {
       if (isVolatile(path)) return;
       if (dirty.size === 0) onDirty();
@@ -78,9 +82,13 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
             uid: 0,
             gid: 0,
           });
+      usedBytes = spaceOf(files.root);
     },
     flush,
     asRecords: () => recordsOf(files.root, isVolatile),
+    get usedBytes() {
+      return usedBytes;
+    },
     get isDirty() {
       return dirty.size > 0;
     },

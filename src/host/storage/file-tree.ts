@@ -19,8 +19,12 @@ type Directory = Extract<Node, { kind: 'directory' }>;
 const MAX_LINKS = 16;
 const REACHED_MAX = 1_024;
 
-/** Bytes of UTF-8 that `text` takes. */
-const utf8Length = (text: string): number => (/[\u0080-\uffff]/.test(text) ? new TextEncoder().encode(text).length : text.length);
+/** What a file, directory or link takes of a disk beside its content. */
+export const ENTRY_BYTES = 512;
+
+/** The bytes of a file's content; text counts as UTF-8. */
+export const byteLength = (content: string | Uint8Array): number =>
+  typeof content === 'string' && /[\u0080-\uffff]/.test(content) ? new TextEncoder().encode(content).length : content.length;
 
 /** Splits an absolute path; `.` and `..` are resolved. */
 export function pathParts(path: string): string[] {
@@ -60,6 +64,8 @@ export interface TreeOptions {
   /** A directory went from a path, with all it held; called before `onChange`. What is made there later is another. */
   readonly onDirectoryGone?: (path: string) => void;
   readonly sync?: () => Promise<void>;
+  /** The tree takes this many bytes more of its disk, or fewer. It is not called for what `load` puts there. */
+  readonly onGrowth?: (bytes: number) => void;
   /** Throws the FileError of a disk that cannot be written. */
   readonly checkWritable?: (path: string) => void;
 }
@@ -118,7 +124,18 @@ function walk(root: Directory, given: string, followLast: boolean, links: number
 
 function sizeOf(node: Node): number {
   if (node.kind !== 'file') return node.kind === 'directory' ? 4096 : node.target.length;
-  return typeof node.content === 'string' ? (node.countedBytes ??= utf8Length(node.content)) : node.content.length;
+  return typeof node.content === 'string' ? (node.countedBytes ??= byteLength(node.content)) : node.content.length;
+}
+
+/** What a node and everything below it take of a disk. */
+export function spaceOf(top: Node | undefined): number {
+  let bytes = 0;
+  const nodes = top ? [top] : [];
+  for (const node of nodes) {
+    bytes += ENTRY_BYTES + (node.kind === 'directory' ? 0 : sizeOf(node));
+    if (node.kind === 'directory') for (const entry of node.entries.values()) nodes.push(entry);
+  }
+  return bytes;
 }
 
 /** An empty tree. */
@@ -162,20 +179,29 @@ export function createFileTree(options: TreeOptions): FileTree {
     return node;
   };
   const writable = (path: string): void => options.checkWritable?.(path);
+  /** Puts a node under a name, or removes what is there. */
+  const replace = (parent: Directory, name: string, node: Node | undefined): void => {
+    options.onGrowth?.(spaceOf(node) - spaceOf(parent.entries.get(name)));
+    if (node) parent.entries.set(name, node);
+    else parent.entries.delete(name);
+  };
   /** Puts a file; what stands there keeps its mode and its owner. */
   const put = (
     path: string,
     content: (existing: Node | undefined) => string | Uint8Array,
     { mode, owner }: { mode?: number; owner?: FileOwner },
+    appended?: string | Uint8Array,
   ): void => {
     writable(path);
     const found = find(path, true);
     if (found.node?.kind === 'directory') throw new FileError('EISDIR', path);
     if (!found.parent) throw new FileError('ENOENT', path);
     const { uid, gid } = found.node ?? ownerIn(found.parent, owner);
-    found.parent.entries.set(found.name, {
+    replace(found.parent, found.name, {
       kind: 'file',
       content: content(found.node),
+      // An append costs what it adds: a long log is not measured again.
+      ...(appended !== undefined && found.node ? { countedBytes: sizeOf(found.node) + byteLength(appended) } : {}),
       mode: mode ?? found.node?.mode ?? 0o644,
       modifiedMs: options.nowMs(),
       uid,
@@ -228,7 +254,7 @@ export function createFileTree(options: TreeOptions): FileTree {
         const tail = typeof content === 'string' ? new TextEncoder().encode(content) : content;
         return appendBytes(filled, head, tail);
       };
-      put(path, joined, appendOptions);
+      put(path, joined, appendOptions, content);
     },
     list(path) {
       const node = mustFind(path);
@@ -251,7 +277,7 @@ export function createFileTree(options: TreeOptions): FileTree {
         }
         if (!found.parent) throw new FileError('ENOENT', path);
         const mode = (makeOptions.mode ?? 0o755) | (found.parent.mode & SETGID);
-        found.parent.entries.set(found.name, newDirectory(mode, options.nowMs(), ownerIn(found.parent, makeOptions.owner)));
+        replace(found.parent, found.name, newDirectory(mode, options.nowMs(), ownerIn(found.parent, makeOptions.owner)));
         changed(found.path);
       };
       make(cleanPath(path));
@@ -262,7 +288,7 @@ export function createFileTree(options: TreeOptions): FileTree {
       if (!found.node || !found.parent) throw new FileError('ENOENT', path);
       if (found.node.kind === 'directory' && found.node.entries.size > 0 && !removeOptions.recursive)
         throw new FileError('ENOTEMPTY', path);
-      found.parent.entries.delete(found.name);
+      replace(found.parent, found.name, undefined);
       gone(found.path, found.node);
     },
     rename(from, to) {
@@ -274,6 +300,7 @@ export function createFileTree(options: TreeOptions): FileTree {
       if (target.node === source.node) return;
       demandMovable(from, source.node.kind, to, target.node?.kind);
       if (target.node?.kind === 'directory' && target.node.entries.size > 0) throw new FileError('ENOTEMPTY', to);
+      options.onGrowth?.(-spaceOf(target.node));
       source.parent.entries.delete(source.name);
       target.parent.entries.set(target.name, source.node);
       gone(source.path, source.node);
@@ -289,7 +316,7 @@ export function createFileTree(options: TreeOptions): FileTree {
       if (found.node) throw new FileError('EEXIST', path);
       if (!found.parent) throw new FileError('ENOENT', path);
       const owner = ownerIn(found.parent, linkOptions.owner);
-      found.parent.entries.set(found.name, { kind: 'symlink', target, mode: 0o777, modifiedMs: options.nowMs(), ...owner });
+      replace(found.parent, found.name, { kind: 'symlink', target, mode: 0o777, modifiedMs: options.nowMs(), ...owner });
       changed(found.path);
     },
     readLink(path) {

@@ -6,7 +6,7 @@ import type { Stop } from '../machine/clock.ts';
 
 /** POSIX error codes a file operation may end with. */
 export type FileErrorCode =
-  'ENOENT' | 'EEXIST' | 'ENOTDIR' | 'EISDIR' | 'ENOTEMPTY' | 'EROFS' | 'EACCES' | 'EPERM' | 'EINVAL' | 'ENOSPC' | 'ELOOP' | 'EIO' | 'EBUSY';
+  'ENOENT' | 'EEXIST' | 'ENOTDIR' | 'EISDIR' | 'ENOTEMPTY' | 'EROFS' | 'EACCES' | 'EPERM' | 'EINVAL' | 'ENOSPC' | 'ELOOP' | 'EIO' | 'EBUSY' | 'ENAMETOOLONG';
 
 const FILE_ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
   ENOENT: 'no such file or directory',
@@ -21,6 +21,7 @@ const FILE_ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
   ENOSPC: 'no space left on device',
   EIO: 'input/output error',
   EBUSY: 'device or resource busy',
+  ENAMETOOLONG: 'file name too long',
   ELOOP: 'too many levels of symbolic links',
 };
 

@@ -21,10 +21,10 @@ export function createOverlay(
   base: Files,
   mounts: readonly Mount[],
   nowMs: () => number,
-  options: { readonly readOnly?: boolean } = {},
+  options: { readonly readOnly?: boolean; readonly onGrowth?: (bytes: number) => void } = {},
 ): Files {
   const isReadOnly = options.readOnly ?? false;
-  const upper = createFileTree({ nowMs });
+  const upper = createFileTree({ nowMs, onGrowth: (bytes) => options.onGrowth?.(bytes) });
   /** What was removed of the base, for good: whatever is made there stands in the upper layer, and a directory made anew is empty. */
   const whiteouts = new Set<string>();
   // The deepest mount wins, so longer paths come first.

@@ -2,7 +2,7 @@
 import type { ByteReader } from '#host';
 import { PatternError, type Pattern, type PatternOptions } from '#stdlib';
 import { applet, UsageError, wholeNumber, type GivenOptions, type Tool } from '../applet.ts';
-import { linesOf, MemoryExhausted, readText } from '../input.ts';
+import { linesOf, readText } from '../input.ts';
 import { createPace, pacedReader } from '../pace.ts';
 import { openForReading } from '../io.ts';
 import { failureText } from '../messages.ts';

@@ -85,7 +85,8 @@ function sizeOf(text: string, complaint: string): number {
   return Number(number) * SIZES[unit];
 }
 
-function resize(files: Files, path: string, size: number): void {
+function resize({ files, fileSpace }: Tool, path: string, size: number): void {
+  demandSpace(files, fileSpace(), path, size);
   const before = files.stat(path) ? files.readBytes(path) : new Uint8Array(0);
   const after = new Uint8Array(size);
   after.set(before.subarray(0, size));
@@ -107,7 +108,7 @@ export const truncate = applet({ flags: 'co', values: 'sr', long: { size: 's', '
     const stat = process.files.stat(path);
     if (!stat && options.has('c')) return;
     const old = (reference ?? stat)?.sizeBytes ?? 0;
-    resize(process.files, path, given.startsWith('+') ? old + amount : given.startsWith('-') ? Math.max(0, old - amount) : amount);
+    resize(process, path, given.startsWith('+') ? old + amount : given.startsWith('-') ? Math.max(0, old - amount) : amount);
   });
 });
 

@@ -1,5 +1,5 @@
 /** mount, umount, mountpoint and df, over /proc/mounts. Volumes are mounted by the runtime: here one only looks. */
-import { diskSpace, FileError, SYSTEM_DISK_BYTES, type Process } from '#host';
+import { diskSpace, FILE_SPACE_BYTES, FileError, type Process } from '#host';
 import { applet, UsageError, type Tool } from '../../applet.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { humanSize } from '../files/attributes.ts';
@@ -69,14 +69,11 @@ function usedBytes(process: Tool, path: string, mounted: ReadonlySet<string>): n
   return sum;
 }
 
-/** What a node's disk is taken to hold where no kernel tells it. */
-const DISK_BYTES = 50 * 1024 ** 3;
-const TMPFS_BYTES = 64 * 1024 ** 2;
-
 interface Row {
   readonly line: MountLine;
   readonly size: number;
   readonly used: number;
+  readonly available: number;
 }
 
 async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean): Promise<Row[]> {
@@ -88,22 +85,24 @@ async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean
       .sort((a, b) => b.path.length - a.path.length)[0];
   const wanted = operands.length ? operands.flatMap((operand) => longest(resolvePath(process.cwd, operand)) ?? []) : shown;
   const mounted = new Set(mounts.map(({ path }) => path));
-  const disk = process.kernel?.facts.storageBytes ?? DISK_BYTES;
-  const isFull = (await diskSpace(process.disk, disk)).availableBytes === 0;
+  const isFull = (await diskSpace(process.disk, Infinity)).availableBytes === 0;
+  // Every mount takes its room from the machine's one space for files.
+  const space = process.fileSpace();
+  const available = isFull ? 0 : space.availableBytes;
   return wanted.flatMap((line) => {
-    let content;
+    const kib = /\bsize=(\d+)k/.exec(line.options)?.[1];
+    if (!kib && line.type !== 'tmpfs' && !line.type.startsWith('nfs'))
+      return { line, size: FILE_SPACE_BYTES, used: Math.max(space.usedBytes, FILE_SPACE_BYTES - available), available };
+    let used;
     try {
-      content = process.files.stat(line.path)?.kind === 'directory' ? usedBytes(process, line.path, mounted) : 0;
+      used = process.files.stat(line.path)?.kind === 'directory' ? usedBytes(process, line.path, mounted) : 0;
     } catch (error) {
       if (!(error instanceof FileError) || error.code !== 'EIO') throw error;
       void process.stderr.write(`df: ${line.path}: Input/output error\n`);
       return [];
     }
-    const kib = /\bsize=(\d+)k/.exec(line.options)?.[1];
-    if (kib) return { line, size: Number(kib) * 1024, used: content };
-    return line.type === 'tmpfs'
-      ? { line, size: TMPFS_BYTES, used: content }
-      : { line, size: disk, used: isFull ? disk : SYSTEM_DISK_BYTES + content };
+    const size = kib ? Number(kib) * 1024 : FILE_SPACE_BYTES;
+    return { line, size, used, available: Math.max(0, Math.min(size - used, space.availableBytes)) };
   });
 }
 
@@ -125,13 +124,13 @@ export const df = applet(
     const title = isHuman
       ? ['Size', 'Used', process.isBusybox ? 'Available' : 'Avail']
       : [options.has('m') ? '1M-blocks' : '1K-blocks', 'Used', 'Available'];
-    const cells = rows.map(({ line, size, used }) => [
+    const cells = rows.map(({ line, size, used, available }) => [
       line.device,
       ...(options.has('T') ? [line.type] : []),
       show(size),
       show(used),
-      show(size - used),
-      `${Math.ceil((100 * used) / size)}%`,
+      show(available),
+      `${Math.ceil((100 * used) / (used + available || 1))}%`,
       line.path,
     ]);
     const table = [['Filesystem', ...(options.has('T') ? ['Type'] : []), ...title, 'Use%', 'Mounted on'], ...cells];

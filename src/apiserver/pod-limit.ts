@@ -1,0 +1,47 @@
+/**
+ * The lab's own admission rule: a cluster holds at most 6,000 pods, because all of them live in one browser tab. It is not a plugin,
+ * so no flag turns it off. Each API server counts what its watch cache holds plus what it has admitted and not yet seen there.
+ */
+import type { AdmissionAttributes } from './admission/chain.ts';
+import type { WatchCache } from './watch-cache/cache.ts';
+
+/** The most pods in a cluster, finished and terminating ones included. */
+export const PODS_MAX = 6_000;
+
+/** Why a pod is refused. */
+export const POD_LIMIT_TEXT = `exceeded the lab's limit of ${PODS_MAX} pods per cluster: scale down or delete pods to make room`;
+
+/** A pod's place while it is being written. Call it with the revision that stored the pod, or with nothing if it was not stored. */
+export type PodPlace = (revision?: number) => void;
+
+/** The places for pods, as one API server knows them. */
+export interface PodLimit {
+  /** Takes a place for the pod with this storage key; undefined if the cluster is full. */
+  take(key: string): PodPlace | undefined;
+}
+
+/** Whether a new object needs a place. A kubelet's mirror pod does not: the control plane stays visible in a full cluster. */
+export function needsPodPlace({ kind, object, user }: AdmissionAttributes): boolean {
+  if (kind.group !== '' || kind.plural !== 'pods') return false;
+  return !(object?.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined && user.groups.includes('system:nodes'));
+}
+
+/** Counts the pods of a watch cache. */
+export function createPodLimit(podCache: () => Pick<WatchCache, 'size' | 'revision' | 'get'>): PodLimit {
+  /** Admitted pods that the cache may not hold yet. The revision is Infinity while the write is under way. */
+  const admitted = new Set<{ readonly key: string; revision: number }>();
+  return {
+    take(key) {
+      const cache = podCache();
+      for (const pod of admitted) if (pod.revision <= cache.revision || cache.get(pod.key)) admitted.delete(pod);
+      // A name that is taken adds no pod, and gets AlreadyExists.
+      if (cache.size + admitted.size >= PODS_MAX && !cache.get(key)) return undefined;
+      const pod = { key, revision: Infinity };
+      admitted.add(pod);
+      return (revision) => {
+        if (revision === undefined) admitted.delete(pod);
+        else pod.revision = revision;
+      };
+    },
+  };
+}

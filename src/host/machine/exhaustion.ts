@@ -1,0 +1,20 @@
+/** Tells running out of something from a defect, so that a program that hits a limit ends with one line instead of a stack trace. */
+import { FileError } from '../storage/files.ts';
+import { ProcessLimitError } from './process.ts';
+import { MemoryExhausted } from './streams.ts';
+
+/** The words of V8, JavaScriptCore and SpiderMonkey. */
+const STACK_OVERFLOW = /call stack size|too much recursion|too many (function )?arguments/i;
+const TOO_LARGE =
+  /invalid (string|array|typed array) length|allocation (failed|size overflow)|out of memory|maximum (string )?size|string longer than|length too large/i;
+
+/** The reason in the C library's style if `error` means that space, processes, memory or the stack ran out; otherwise undefined. */
+export function exhaustionText(error: unknown): string | undefined {
+  if (error instanceof ProcessLimitError) return `fork: ${error.message}`;
+  if (error instanceof MemoryExhausted) return error.message;
+  if (error instanceof FileError) return error.code === 'ENOSPC' ? 'write error: No space left on device' : undefined;
+  if (!(error instanceof RangeError || (error instanceof Error && (error.name === 'InternalError' || error.message === 'Out of memory'))))
+    return undefined;
+  if (STACK_OVERFLOW.test(error.message)) return 'stack overflow: the input is nested too deeply or is too long';
+  return TOO_LARGE.test(error.message) ? 'memory exhausted' : undefined;
+}

@@ -1,0 +1,51 @@
+/**
+ * How many processes may run. They are counted by session, which is everything that descends from one container command, one
+ * `kubectl exec`, one ssh login or one terminal. A fork bomb uses up its own session, and a new session can still start and end it.
+ */
+import { ProcessLimitError } from './process.ts';
+import { createRateLimit, type RateLimit } from './rate-limit.ts';
+
+/** The most processes of one session. */
+const SESSION_PROCESSES_MAX = 1_024;
+/** When the sessions of a machine have this many together, each may only have a few. */
+const CROWDED_PROCESSES = 2_048;
+const CROWDED_SESSION_PROCESSES_MAX = 16;
+/** The most processes of all sessions of a machine. */
+const MACHINE_PROCESSES_MAX = 4_096;
+/** Starting processes takes time. Otherwise scripts that start each other would never let the lab's clock move. */
+const STARTS = { burst: 2_048, perSecond: 500 } as const;
+
+/** A process that may run. */
+export interface Admission {
+  /** How long it waits before its program starts. */
+  readonly delayMs: number;
+  /** Called at its end. */
+  leave(): void;
+}
+
+/** The sessions of one machine. System processes belong to none. */
+export interface ProcessLimits {
+  /** Counts a new process. Throws ProcessLimitError. */
+  admit(pid: number, parentPid: number, nowMs: number): Admission;
+}
+
+/** Limits for a machine without processes. */
+export function createProcessLimits(): ProcessLimits {
+  const sessions = new Map<number, { processes: number; readonly starts: RateLimit }>();
+  return {
+    admit(pid, parentPid, nowMs) {
+      const session = sessions.get(parentPid) ?? { processes: 0, starts: createRateLimit(STARTS.burst, STARTS.perSecond) };
+      const allowed = sessions.size >= CROWDED_PROCESSES ? CROWDED_SESSION_PROCESSES_MAX : SESSION_PROCESSES_MAX;
+      if (session.processes >= allowed || sessions.size >= MACHINE_PROCESSES_MAX) throw new ProcessLimitError();
+      session.processes++;
+      sessions.set(pid, session);
+      return {
+        delayMs: session.starts(1, nowMs),
+        leave() {
+          session.processes--;
+          sessions.delete(pid);
+        },
+      };
+    },
+  };
+}

@@ -1,0 +1,87 @@
+/**
+ * How much a machine's files may hold. They live in the tab's memory, so the limit is far below the disk that the node reports to
+ * Kubernetes. It works like a quota: shells and containers get ENOSPC, and the machine's own services keep writing, as root does on ext4.
+ */
+import { byteLength, ENTRY_BYTES } from './file-tree.ts';
+import { FileError, type Files } from './files.ts';
+
+/** The space for all files of one machine: its own, its volumes' and what its containers write. */
+export const FILE_SPACE_BYTES = 128 * 1024 ** 2;
+/** Linux's PATH_MAX, which also bounds how deep directories nest. */
+const PATH_LENGTH_MAX = 4_096;
+
+/** What statfs reports. `usedBytes` can exceed the size: services write beyond it, and older stored clusters may hold more. */
+export interface FileSpace {
+  readonly usedBytes: number;
+  readonly availableBytes: number;
+}
+
+/** Adds up a machine's own tree and the writable layers of its containers. */
+export interface SpaceLedger {
+  readonly measure: () => FileSpace;
+  /** Counts one more layer until it is discarded. */
+  addLayer(): { readonly onGrowth: (bytes: number) => void; readonly discard: () => void };
+}
+
+/** The ledger of a machine with this tree. */
+export function createSpaceLedger(root: { readonly usedBytes: number }): SpaceLedger {
+  let layersBytes = 0;
+  return {
+    measure() {
+      const usedBytes = root.usedBytes + layersBytes;
+      return { usedBytes, availableBytes: Math.max(0, FILE_SPACE_BYTES - usedBytes) };
+    },
+    addLayer() {
+      let ownBytes = 0;
+      let isDiscarded = false;
+      const onGrowth = (bytes: number): void => {
+        if (isDiscarded) return;
+        ownBytes += bytes;
+        layersBytes += bytes;
+      };
+      return {
+        onGrowth,
+        discard() {
+          onGrowth(-ownBytes);
+          isDiscarded = true;
+        },
+      };
+    },
+  };
+}
+
+/** Throws ENOSPC unless the file at `path` can have `sizeBytes`. A program calls it before it allocates the content. */
+export function demandSpace(files: Files, space: FileSpace, path: string, sizeBytes: number): void {
+  const stat = files.stat(path);
+  if (sizeBytes - (stat ? stat.sizeBytes : -ENTRY_BYTES) > space.availableBytes) throw new FileError('ENOSPC', path);
+}
+
+/** Files that refuse to grow beyond the space. Removing, shrinking and renaming always work. */
+export function withSpaceLimit(files: Files, measure: () => FileSpace): Files {
+  /** Looks the path up only when space is short. */
+  const demand = (path: string, bytes: number, isAppended = false): void => {
+    if (path.length > PATH_LENGTH_MAX) throw new FileError('ENAMETOOLONG', path);
+    const space = measure();
+    if (bytes + ENTRY_BYTES <= space.availableBytes) return;
+    demandSpace(files, space, path, bytes + (isAppended ? (files.stat(path)?.sizeBytes ?? 0) : 0));
+  };
+  return {
+    ...files,
+    write(path, content, options) {
+      demand(path, byteLength(content));
+      files.write(path, content, options);
+    },
+    append(path, content, options) {
+      demand(path, byteLength(content), true);
+      files.append(path, content, options);
+    },
+    makeDirectory(path, options) {
+      demand(path, 0);
+      files.makeDirectory(path, options);
+    },
+    symlink(target, path, options) {
+      demand(path, target.length);
+      files.symlink(target, path, options);
+    },
+  };
+}
