@@ -12,6 +12,7 @@ interface AddonImage extends Omit<ComponentImage, 'version'> {
   readonly lines?: string;
   /** Built on busybox: it has a shell, wget and kill. */
   readonly hasBusybox?: boolean;
+  readonly isSystem?: boolean;
   /** Further programs beside busybox, by path. */
   readonly tools?: Readonly<Record<string, ComponentImage['program']>>;
 }
@@ -144,10 +145,11 @@ const ADDON_IMAGES: readonly AddonImage[] = [
 
 /** As the registries hold them. */
 export const addonImages = (): readonly Image[] =>
-  ADDON_IMAGES.map(({ versions, lines, hasBusybox, tools, ...image }) => ({
+  ADDON_IMAGES.map(({ versions, lines, hasBusybox, isSystem, tools, ...image }) => ({
     ...componentImage({ ...image, version: versions[0] }),
     releases: versions.map((version) => ({ version, tags: [version] })),
     ...(lines ? { versions: { lines, prefix: 'v' } as const } : {}),
+    ...(isSystem && { isSystem }),
     ...(hasBusybox && { programs: userland({ system: 'busybox', own: { ...tools, [image.path]: image.program } }) }),
     pullMs: undefined,
     // Its pods come and go like any others: their end is no fault of the machine.

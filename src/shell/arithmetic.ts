@@ -12,6 +12,18 @@ export interface ArithmeticScope {
 }
 
 const MAX_DEPTH = 64;
+/** The most variables that one variable's value may lead to: `a=b+b; b=c+c; …` doubles them at each level. */
+const REFERENCES_MAX = 20_000;
+
+/** How far an evaluation has followed variables whose values are expressions. */
+interface Descent {
+  readonly depth: number;
+  readonly followed: { count: number };
+}
+
+const top = (): Descent => ({ depth: 0, followed: { count: 0 } });
+
+const below = ({ depth, followed }: Descent): Descent => ({ depth: depth + 1, followed });
 
 function parseNumber(text: string): number | undefined {
   if (/^0[xX][0-9a-fA-F]+$/.test(text)) return parseInt(text.slice(2), 16);
@@ -43,23 +55,23 @@ export function parseArithmetic(text: string): ArithmeticExpression {
 }
 
 /** The value of a text as arithmetic reads it: a number, a variable's name, or an expression. */
-export async function arithmeticValue(text: string, scope: ArithmeticScope, depth = 0): Promise<number> {
+export async function arithmeticValue(text: string, scope: ArithmeticScope, descent = top()): Promise<number> {
   const trimmed = text.trim();
   if (trimmed === '') return 0;
   const negative = /^[-+]\d/.test(trimmed);
   const number = parseNumber(negative ? trimmed.slice(1) : trimmed);
   if (number !== undefined) return trimmed.startsWith('-') ? -number : number;
-  if (depth > MAX_DEPTH) throw new ExpansionError(`${trimmed}: expression recursion level exceeded (error token is "${trimmed}")`);
-  const reference = await referenceOf(trimmed, scope, depth);
-  if (reference) return arithmeticValue(scope.get(reference.name, reference.index), scope, depth + 1);
+  if (descent.depth > MAX_DEPTH || ++descent.followed.count > REFERENCES_MAX) throw new ExpansionError(`${trimmed}: expression recursion level exceeded (error token is "${trimmed}")`);
+  const reference = await referenceOf(trimmed, scope, descent);
+  if (reference) return arithmeticValue(scope.get(reference.name, reference.index), scope, below(descent));
   if (/^[\w.]+$/.test(trimmed)) throw new ExpansionError(`${trimmed}: value too great for base (error token is "${trimmed}")`);
-  return evaluateArithmetic(parseArithmetic(trimmed), scope, depth + 1);
+  return evaluateArithmetic(parseArithmetic(trimmed), scope, below(descent));
 }
 
-async function referenceOf(text: string, scope: ArithmeticScope, depth: number): Promise<{ name: string; index?: number } | undefined> {
+async function referenceOf(text: string, scope: ArithmeticScope, descent: Descent): Promise<{ name: string; index?: number } | undefined> {
   const match = /^([A-Za-z_]\w*)(?:\[([^]*)\])?$/.exec(text);
   if (!match) return undefined;
-  return match[2] === undefined ? { name: match[1]! } : { name: match[1]!, index: await arithmeticValue(match[2], scope, depth + 1) };
+  return match[2] === undefined ? { name: match[1]! } : { name: match[1]!, index: await arithmeticValue(match[2], scope, below(descent)) };
 }
 
 function compute(operator: string, left: number, right: number, text: string): number {
@@ -114,33 +126,33 @@ function compute(operator: string, left: number, right: number, text: string): n
 async function assign(
   target: ArithmeticExpression,
   scope: ArithmeticScope,
-  depth: number,
+  descent: Descent,
   change: (old: number) => number,
 ): Promise<{ old: number; value: number }> {
-  const reference = target.type === 'ArithmeticWord' ? await referenceOf(target.value, scope, depth) : undefined;
+  const reference = target.type === 'ArithmeticWord' ? await referenceOf(target.value, scope, descent) : undefined;
   if (!reference) throw new ExpansionError('attempted assignment to non-variable (error token is "=")');
-  const old = await arithmeticValue(scope.get(reference.name, reference.index), scope, depth + 1);
+  const old = await arithmeticValue(scope.get(reference.name, reference.index), scope, below(descent));
   const value = change(old);
   scope.set(reference.name, String(value), reference.index);
   return { old, value };
 }
 
 /** The value of a parsed expression. Throws ExpansionError. */
-export async function evaluateArithmetic(node: ArithmeticExpression, scope: ArithmeticScope, depth = 0): Promise<number> {
-  const value = (part: ArithmeticExpression): Promise<number> => evaluateArithmetic(part, scope, depth);
+export async function evaluateArithmetic(node: ArithmeticExpression, scope: ArithmeticScope, descent = top()): Promise<number> {
+  const value = (part: ArithmeticExpression): Promise<number> => evaluateArithmetic(part, scope, descent);
   switch (node.type) {
     case 'ArithmeticGroup':
       return value(node.expression);
     case 'ArithmeticWord':
-      return arithmeticValue(node.parts || node.value.includes('$') ? await scope.expand(node) : node.value, scope, depth);
+      return arithmeticValue(node.parts || node.value.includes('$') ? await scope.expand(node) : node.value, scope, descent);
     case 'ArithmeticCommandExpansion':
-      return arithmeticValue(await scope.expand(node), scope, depth);
+      return arithmeticValue(await scope.expand(node), scope, descent);
     case 'ArithmeticTernary':
       return (await value(node.test)) !== 0 ? value(node.consequent) : value(node.alternate);
     case 'ArithmeticUnary': {
       if (node.operator === '++' || node.operator === '--') {
         const by = node.operator === '++' ? 1 : -1;
-        const result = await assign(node.operand, scope, depth, (old) => old + by);
+        const result = await assign(node.operand, scope, descent, (old) => old + by);
         return node.prefix ? result.value : result.old;
       }
       const operand = await value(node.operand);
@@ -155,7 +167,7 @@ export async function evaluateArithmetic(node: ArithmeticExpression, scope: Arit
       if (assignment) {
         const right = await value(node.right);
         const operator = assignment[1];
-        return (await assign(node.left, scope, depth, (old) => (operator ? compute(operator, old, right, '') : right))).value;
+        return (await assign(node.left, scope, descent, (old) => (operator ? compute(operator, old, right, '') : right))).value;
       }
       const left = await value(node.left);
       const right = await value(node.right);

@@ -1,4 +1,6 @@
 /** Brace expansion, {a,b} and {1..3}, on a word's source text as bash does it: before any other expansion, quotes respected. */
+import { TEXT_LENGTH_MAX } from '#host';
+import { ExpansionError } from './control-flow.ts';
 
 /** End of the quoted or escaped piece that begins at `at`, or `at` where nothing is quoted. */
 function skipQuoted(text: string, at: number): number {
@@ -53,7 +55,23 @@ function readBrace(text: string, open: number): { pieces: string[]; end: number 
   return undefined;
 }
 
-const MAX_SEQUENCE = 100_000;
+/** The most words that the braces of one word give. */
+const WORDS_MAX = 1_000_000;
+
+/** Throws before too many words, or too long ones, are built. */
+function demandWords(count: number, length = 0): void {
+  if (count > WORDS_MAX || length > TEXT_LENGTH_MAX)
+    throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);
+}
+
+const lengthOf = (words: readonly string[]): number => words.reduce((sum, word) => sum + word.length, 0);
+
+/** The words of `{a,b,…}`. */
+function alternatives(pieces: readonly string[]): string[] {
+  const words: string[] = [];
+  for (const piece of pieces) for (const word of expandBraces(piece)) demandWords(words.push(word));
+  return words;
+}
 
 function sequence(text: string): string[] | undefined {
   const match = /^(-?\d+|[A-Za-z])\.\.(-?\d+|[A-Za-z])(?:\.\.(-?\d+))?$/.exec(text);
@@ -65,8 +83,10 @@ function sequence(text: string): string[] | undefined {
   const to = letters ? last.charCodeAt(0) : Number(last);
   const step = Math.max(1, Math.abs(Number(by ?? 1)));
   const padded = /^-?0\d/.test(first) || /^-?0\d/.test(last) ? Math.max(first.length, last.length) : 0;
+  const count = Math.floor(Math.abs(to - from) / step) + 1;
+  demandWords(count, count * padded);
   const items: string[] = [];
-  for (let value = from; (from <= to ? value <= to : value >= to) && items.length < MAX_SEQUENCE; value += from <= to ? step : -step) {
+  for (let value = from; items.length < count; value += from <= to ? step : -step) {
     items.push(
       letters
         ? String.fromCharCode(value)
@@ -78,7 +98,7 @@ function sequence(text: string): string[] | undefined {
   return items;
 }
 
-/** The words a word's source text stands for. */
+/** The words a word's source text stands for. Throws ExpansionError if they are too many. */
 export function expandBraces(text: string): string[] {
   for (let at = 0; at < text.length;) {
     const beyond = skipQuoted(text, at);
@@ -88,10 +108,12 @@ export function expandBraces(text: string): string[] {
     }
     if (text[at] === '{') {
       const brace = readBrace(text, at);
-      const items = brace && (brace.pieces.length > 1 ? brace.pieces.flatMap(expandBraces) : sequence(brace.pieces[0] ?? ''));
+      const items = brace && (brace.pieces.length > 1 ? alternatives(brace.pieces) : sequence(brace.pieces[0] ?? ''));
       if (brace && items) {
         const before = text.slice(0, at);
         const rest = expandBraces(text.slice(brace.end));
+        const count = items.length * rest.length;
+        demandWords(count, count * before.length + lengthOf(items) * rest.length + lengthOf(rest) * items.length);
         return items.flatMap((item) => rest.map((after) => before + item + after));
       }
     }

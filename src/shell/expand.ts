@@ -5,9 +5,10 @@
 import { parse, type DoubleQuotedChild, type Word, type WordPart } from 'unbash';
 import { arithmeticValue, evaluateArithmetic, parseArithmetic, type ArithmeticScope } from './arithmetic.ts';
 import { expandBraces } from './brace.ts';
+import { demandItems, demandLength } from './input.ts';
 import { expandPathname, isPattern, quotePattern } from './pattern.ts';
 import { expandParameter, expandSimple, type WordExpansion } from './parameter.ts';
-import { setVariable, variableText } from './state.ts';
+import { chargeAssignment, setVariable, variableText } from './state.ts';
 import type { Expander, Piece } from './running-shell.ts';
 
 const piece = (text: string, quoted: boolean, splits = false): Piece => ({ text, quoted, splits });
@@ -61,6 +62,7 @@ export function arithmeticScope(expander: Expander): ArithmeticScope {
       if (index === undefined) return setVariable(state, name, value);
       const known = state.variables.get(name)?.value;
       const array = known instanceof Map ? known : new Map<number, string>(known === undefined ? [] : [[0, known]]);
+      chargeAssignment(state, value);
       array.set(index, value);
       setVariable(state, name, array);
     },
@@ -96,6 +98,12 @@ async function expandDoubleQuoted(parts: readonly DoubleQuotedChild[], expander:
   return pieces;
 }
 
+function withoutFinalNewlines(text: string): string {
+  let end = text.length;
+  while (text[end - 1] === '\n') end--;
+  return text.slice(0, end);
+}
+
 /** How the words inside of ${…} are expanded. */
 const words: WordExpansion = {
   parts: (parts, expander, quoted) => expandParts(parts, expander, quoted),
@@ -107,6 +115,10 @@ const words: WordExpansion = {
 /** Expands the parts of a word. `quoted`: inside double quotes or a here-document. */
 export async function expandParts(parts: readonly WordPart[], expander: Expander, quoted: boolean): Promise<Piece[]> {
   const pieces: Piece[] = [];
+  const addAll = (more: readonly Piece[]): void => {
+    demandItems(pieces.length + more.length);
+    for (const one of more) pieces.push(one);
+  };
   for (const part of parts) {
     switch (part.type) {
       case 'Literal': {
@@ -129,16 +141,16 @@ export async function expandParts(parts: readonly WordPart[], expander: Expander
         break;
       case 'DoubleQuoted':
       case 'LocaleString':
-        pieces.push(...(await expandDoubleQuoted(part.parts, expander)));
+        addAll(await expandDoubleQuoted(part.parts, expander));
         break;
       case 'SimpleExpansion':
-        pieces.push(...expandSimple(part.text.slice(1), expander, quoted));
+        addAll(expandSimple(part.text.slice(1), expander, quoted));
         break;
       case 'ParameterExpansion':
-        pieces.push(...(await expandParameter(part, expander, quoted, words)));
+        addAll(await expandParameter(part, expander, quoted, words));
         break;
       case 'CommandExpansion': {
-        const output = part.script ? (await expander.capture(part.script)).replace(/\n+$/, '') : '';
+        const output = part.script ? withoutFinalNewlines(await expander.capture(part.script)) : '';
         pieces.push(piece(output, quoted, !quoted));
         break;
       }
@@ -154,6 +166,7 @@ export async function expandParts(parts: readonly WordPart[], expander: Expander
       }
     }
   }
+  demandLength(pieces.reduce((sum, one) => sum + one.text.length, 0));
   return pieces;
 }
 
@@ -191,7 +204,7 @@ function splitFields(pieces: readonly Piece[], ifs: string): Field[] {
   let isAfterBlank = false;
   const current = (): Field => (field ??= { text: '', pattern: '', kept: false });
   const finish = (): void => {
-    if (field) fields.push(field);
+    if (field) demandItems(fields.push(field));
     field = undefined;
   };
   for (const one of pieces) {
@@ -206,9 +219,12 @@ function splitFields(pieces: readonly Piece[], ifs: string): Field[] {
       for (let at = 0; at < one.text.length; at++) {
         const char = one.text[at]!;
         if (!ifs.includes(char)) {
+          const from = at;
+          while (at + 1 < one.text.length && !ifs.includes(one.text[at + 1]!)) at++;
           const target = current();
-          target.text += char;
-          target.pattern += char;
+          const run = one.text.slice(from, at + 1);
+          target.text += run;
+          target.pattern += run;
           isAfterBlank = false;
         } else if (/\s/.test(char)) {
           isAfterBlank ||= field !== undefined;
@@ -233,22 +249,30 @@ const PLAIN_WORD = /^[\w./:=,-]+$/;
 export async function expandToFields(words: readonly Word[], expander: Expander): Promise<string[]> {
   const result: string[] = [];
   const { state } = expander;
+  let length = 0;
   for (const word of words) {
     if (PLAIN_WORD.test(word.text)) {
       result.push(word.text);
       continue;
     }
     const braced = state.dialect === 'bash' && word.parts?.some((part) => part.type === 'BraceExpansion');
-    for (const single of braced ? expandBraces(word.text).map(wordOf) : [word]) {
-      const pieces = await piecesOf(single, expander);
+    for (const text of braced ? expandBraces(word.text) : [word.text]) {
+      if (braced && PLAIN_WORD.test(text)) {
+        result.push(text);
+        continue;
+      }
+      const pieces = await piecesOf(braced ? wordOf(text) : word, expander);
       for (const field of splitFields(pieces, variableText(state, 'IFS') ?? ' \t\n')) {
         if (field.text === '' && !field.kept) continue;
         const isGlob = !state.options.noglob && isPattern(field.pattern);
         const paths = isGlob ? expandPathname(field.pattern, expander.files, state.cwd, state.shopt.has('dotglob')) : [];
-        if (paths.length > 0) result.push(...paths);
+        if (paths.length > 0) for (const path of paths) result.push(path);
         else if (!isGlob || !state.shopt.has('nullglob')) result.push(field.text);
+        demandLength((length += field.text.length));
       }
+      demandItems(result.length);
     }
+    demandItems(result.length);
   }
   return result;
 }

@@ -1,4 +1,6 @@
 /** Gzip files (RFC 1952): made without compressing (stored blocks, which every reader takes), read in full (RFC 1951). */
+import { MemoryExhausted } from '#host';
+import { INPUT_MAX_BYTES } from './input.ts';
 
 /** What is no gzip file, or a broken one. */
 export class GzipError extends Error {}
@@ -124,7 +126,23 @@ const fixedCodes = (): readonly [Codes, Codes] => [
   codesOf(Array.from({ length: 30 }, () => 5)),
 ];
 
-function inflateBlock(bits: Bits, [literals, distances]: readonly [Codes, Codes], result: number[]): void {
+/** What has been unpacked so far. A small file can unpack to more than any disk holds, so it is bounded. */
+class Unpacked {
+  bytes = new Uint8Array(4_096);
+  length = 0;
+
+  push(byte: number): void {
+    if (this.length === this.bytes.length) {
+      if (this.length >= INPUT_MAX_BYTES) throw new MemoryExhausted();
+      const larger = new Uint8Array(2 * this.length);
+      larger.set(this.bytes);
+      this.bytes = larger;
+    }
+    this.bytes[this.length++] = byte;
+  }
+}
+
+function inflateBlock(bits: Bits, [literals, distances]: readonly [Codes, Codes], result: Unpacked): void {
   for (let symbol = bits.symbol(literals); symbol !== 256; symbol = bits.symbol(literals)) {
     if (symbol < 256) {
       result.push(symbol);
@@ -135,7 +153,7 @@ function inflateBlock(bits: Bits, [literals, distances]: readonly [Codes, Codes]
     const far = bits.symbol(distances);
     const distance = DISTANCE_BASES[far]! + (far < 4 ? 0 : bits.take((far >> 1) - 1));
     if (distance > result.length) throw new GzipError('invalid compressed data--format violated');
-    for (let copied = 0; copied < length; copied++) result.push(result[result.length - distance]!);
+    for (let copied = 0; copied < length; copied++) result.push(result.bytes[result.length - distance]!);
   }
 }
 
@@ -152,10 +170,10 @@ function dataStart(bytes: Uint8Array): number {
   return flags & 2 ? at + 2 : at;
 }
 
-/** The content of a gzip file. Throws GzipError. */
+/** The content of a gzip file. Throws GzipError and MemoryExhausted. */
 export function gunzip(bytes: Uint8Array): Uint8Array {
   const bits = new Bits(bytes, dataStart(bytes));
-  const result: number[] = [];
+  const result = new Unpacked();
   for (let isLast = false; !isLast;) {
     isLast = bits.take(1) === 1;
     const kind = bits.take(2);
@@ -163,5 +181,5 @@ export function gunzip(bytes: Uint8Array): Uint8Array {
     else if (kind === 3) throw new GzipError('invalid compressed data--format violated');
     else inflateBlock(bits, kind === 1 ? fixedCodes() : dynamicCodes(bits), result);
   }
-  return Uint8Array.from(result);
+  return result.bytes.slice(0, result.length);
 }

@@ -2,7 +2,7 @@
  * The interpreter of a parsed script: lists, pipelines, compound commands, functions. It models bash; a pipeline's stages run
  * side by side on copies of the state, programs are processes of their own, everything of the shell itself runs in its process.
  */
-import { BrokenPipeError, createPipe, readAll, type ByteWriter, type Child, type Files, type Random } from '#host';
+import { BrokenPipeError, createPipe, INPUT_LENGTH_MAX, readAll, TEXT_LENGTH_MAX, type ByteWriter, type Child, type Files, type Random } from '#host';
 import {
   parse,
   type AndOr,
@@ -17,12 +17,14 @@ import {
   type Redirection,
   type Statement,
 } from 'unbash';
+import { startBackground } from './background.ts';
 import { runCompound } from './compound.ts';
 import { ExpansionError, FunctionReturn, LoopControl, ShellExit } from './control-flow.ts';
 import { headOf } from './complaint.ts';
 import { wordsOf, type Words } from './dialect.ts';
-import { keptOpen, openForReading, readerOf, shareReader, standardDescriptors, writerOf, type Descriptors } from './io.ts';
-import { createJob, JobSignalled, nextJobId, signalExitCode, type Job } from './jobs.ts';
+import { openForReading, readerOf, shareReader, writerOf, type Descriptors } from './io.ts';
+import { JobSignalled, type Job } from './jobs.ts';
+import { asShellError, forkFailure, SUBSHELLS_MAX, unlessDiskIsFull } from './limits.ts';
 import { resolvePath } from './paths.ts';
 import { BROKEN_PIPE_EXIT_CODE, findExecutable, type Executable, type Place } from './program.ts';
 import { applyRedirections, RedirectionError } from './redirect.ts';
@@ -31,10 +33,6 @@ import { runSimpleCommand } from './simple-command.ts';
 import { specialVariable } from './special-variables.ts';
 import { copyState, variableText, type ShellState } from './state.ts';
 import { foreignFault, syntaxComplaint } from './syntax-fault.ts';
-
-/** As `ulimit -u`: a subshell more is refused, which is what ends a fork bomb. */
-const MAX_SUBSHELLS = 1_000;
-const MAX_FUNCTION_DEPTH = 512;
 
 /** One place in a running script. */
 export class Interpreter implements RunningShell {
@@ -73,7 +71,6 @@ export class Interpreter implements RunningShell {
 
   /** The same place with some of its surroundings changed. */
   with(change: Partial<Surroundings>, depth = this.depth): Interpreter {
-    if (depth > MAX_FUNCTION_DEPTH) throw new ExpansionError('maximum function nesting level exceeded');
     return new Interpreter(this.host, { state: this.state, io: this.io, job: this.job, tested: this.tested, ...change }, depth);
   }
 
@@ -91,7 +88,7 @@ export class Interpreter implements RunningShell {
   }
 
   async complain(words: Words, command?: string): Promise<void> {
-    await this.writer(2).write(`${headOf(this.state, command)}${wordsOf(words, this.state.dialect)}\n`);
+    await unlessDiskIsFull(this.writer(2).write(`${headOf(this.state, command)}${wordsOf(words, this.state.dialect)}\n`));
   }
 
   /**
@@ -124,9 +121,12 @@ export class Interpreter implements RunningShell {
   /** Runs statements in order; the status is the last one's. */
   async runStatements(statements: readonly Statement[], source?: string): Promise<number> {
     for (const statement of statements) {
-      if (statement.background) this.startBackground(statement, source);
-      else await this.runNode(statement.command);
-      if (statement.background) await this.announceBackground();
+      const { command } = statement;
+      if (!statement.background) await this.runNode(command);
+      else {
+        const text = source?.slice(command.pos, command.end).trim() ?? '';
+        await startBackground(this, text, (change) => this.subshell((shell) => shell.runNode(command), change));
+      }
     }
     return this.state.status;
   }
@@ -152,7 +152,10 @@ export class Interpreter implements RunningShell {
       await this.runText(this.state.traps.get(trap) ?? '');
       this.state.status = status;
     }
-    await pace.spend();
+    const turn = pace.spend();
+    // A busy job that starts no process must not keep its shell waiting for one.
+    if (turn) this.job.markStarted();
+    await turn;
   }
 
   /** set -e: a failure that nobody tests ends the shell. */
@@ -228,9 +231,9 @@ export class Interpreter implements RunningShell {
     input?: { cancel(): void },
   ): Promise<number> {
     const { counts } = this.host;
-    if (counts.subshells >= MAX_SUBSHELLS) {
+    if (counts.subshells >= SUBSHELLS_MAX) {
       input?.cancel();
-      throw new ExpansionError('fork: retry: Resource temporarily unavailable', 254);
+      throw forkFailure();
     }
     counts.subshells++;
     const shell = this.with({ state: copyState(this.state), ...change });
@@ -247,7 +250,8 @@ export class Interpreter implements RunningShell {
     const outcome = async (run: () => Promise<number>): Promise<number> => {
       try {
         return await run();
-      } catch (error) {
+      } catch (thrown) {
+        const error = asShellError(thrown);
         if (error instanceof ShellExit || error instanceof FunctionReturn) return error.status;
         if (error instanceof LoopControl) return 0;
         // A stage of a pipeline that nobody reads any more ends as SIGPIPE ends it.
@@ -317,7 +321,7 @@ export class Interpreter implements RunningShell {
   }
 
   /** The output of a command substitution. */
-  async capture(script: ParsedScript): Promise<string> {
+  async capture(script: ParsedScript, lengthMax = TEXT_LENGTH_MAX): Promise<string> {
     const only = script.commands.length === 1 ? script.commands[0]?.command : undefined;
     if (
       only?.type === 'Command' &&
@@ -326,14 +330,15 @@ export class Interpreter implements RunningShell {
       only.prefix[0]?.type === 'Redirect' &&
       only.prefix[0].operator === '<'
     ) {
-      return readAll(readerOf(await this.redirect(only.redirects), 0));
+      return readAll(readerOf(await this.redirect(only.redirects), 0), lengthMax);
     }
     const pipe = createPipe();
     const io = new Map(this.io).set(1, { writer: pipe.writer });
     const running = this.subshell((shell) => shell.runStatements(script.commands), { io, tested: false }).finally(() =>
       pipe.writer.close(),
     );
-    const [status, text] = await Promise.all([running, readAll(pipe.reader)]);
+    // When the output is too long, the writer gets a broken pipe.
+    const [status, text] = await Promise.all([running, readAll(pipe.reader, lengthMax).finally(() => pipe.reader.cancel())]);
     this.state.status = status;
     return text;
   }
@@ -342,46 +347,8 @@ export class Interpreter implements RunningShell {
   async captureToFile(script: ParsedScript): Promise<string> {
     const path = `/tmp/sh-np-${this.host.process.pid}-${++this.host.counts.substitutions}`;
     this.files.makeDirectory('/tmp', { recursive: true });
-    this.files.write(path, await this.capture(script));
+    this.files.write(path, await this.capture(script, INPUT_LENGTH_MAX));
     return path;
-  }
-
-  private startBackground(statement: Statement, source: string | undefined): void {
-    const text = source?.slice(statement.command.pos, statement.command.end).trim() ?? '';
-    const { state } = this;
-    const job = createJob(nextJobId(state.jobs), text, async (self) => {
-      // Let the caller have the job before its work begins.
-      await Promise.resolve();
-      const io = new Map(this.io).set(0, {
-        reader: standardDescriptors(
-          { read: () => Promise.resolve(undefined), cancel: () => undefined },
-          keptOpen(this.writer(1)),
-          this.writer(2),
-        ).get(0)!.reader!,
-      });
-      return this.runJob(self, () => this.subshell((shell) => shell.runNode(statement.command), { io, job: self, tested: false }));
-    });
-    state.jobs.push(job);
-    state.status = 0;
-  }
-
-  private async announceBackground(): Promise<void> {
-    const job = this.state.jobs.at(-1);
-    if (!job) return;
-    await job.started;
-    job.pid ??= this.pid + job.id;
-    this.state.lastBackgroundPid = job.pid;
-    if (this.state.isInteractive && !this.state.isSubshell) await this.writer(2).write(`[${job.id}] ${job.pid}\n`);
-  }
-
-  /** The exit code of a job whose shell part may be ended by a signal. */
-  async runJob(job: Job, work: () => Promise<number>): Promise<number> {
-    try {
-      return await work();
-    } catch (error) {
-      if (error instanceof JobSignalled) return signalExitCode(job);
-      throw error;
-    }
   }
 
   /** Starts a program as a process of this job and waits for its end. */

@@ -41,6 +41,8 @@ export interface Job {
   done: Promise<number>;
   /** Settles when its first process has started or it has ended. */
   readonly started: Promise<void>;
+  /** Settles `started` for a job that keeps running without a process. */
+  markStarted(): void;
   /** Said by the interpreter for each process it starts. */
   adopt(child: Child): void;
   /** Sends a signal to all its processes; TERM, INT, HUP and KILL also stop the shell's own work for it. */
@@ -81,6 +83,7 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
     exitCode: undefined,
     done: Promise.resolve(0),
     started,
+    markStarted: () => tellStarted(),
     adopt(child) {
       job.pid ??= child.pid;
       job.children.add(child);

@@ -38,15 +38,20 @@ export function createPace(process: Process): Pace {
     }
     lastMs = process.clock.monotonicMs();
   };
+  /** Everything in the process waits for the same turn, so that many subshells are no faster than one. */
+  let turn: Promise<void> | undefined;
   return {
     spend(more = 1) {
       units += more;
-      if (units < UNITS_PER_TURN) return undefined;
+      if (turn || units < UNITS_PER_TURN) return turn;
       units = 0;
-      return wait();
+      return (turn = wait().then(() => (turn = undefined)));
     },
   };
 }
+
+/** What it costs to handle a text or a list of this length. */
+export const unitsOf = (length: number): number => length >> 10;
 
 /** What a block of input costs, whatever is done with it. */
 const UNITS_PER_CHUNK = 64;

@@ -1,4 +1,5 @@
 /** `printf` and `echo -e`: formats and backslash escapes as bash's builtins read them. */
+import { demandLength } from './input.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
@@ -90,9 +91,16 @@ function numberOf(text: string | undefined, errors: string[]): number {
   return Number.parseFloat(trimmed) || 0;
 }
 
+/** JavaScript prints at most 100 digits, and %g may add four zeros after the point. Further digits are zeros here. */
+const DIGITS_MAX = 96;
+
 /** A number in one of C's floating formats. */
 function formatFloat(value: number, letter: string, precision: number): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'nan' : value < 0 ? '-inf' : 'inf';
+  if (precision > DIGITS_MAX) {
+    const zeros = /[gG]/.test(letter) ? '' : '0'.repeat(precision - DIGITS_MAX);
+    return formatFloat(value, letter, DIGITS_MAX).replace(/(?=e)|$/, zeros);
+  }
   if (letter === 'f' || letter === 'F') return value.toFixed(precision);
   const exponential = (text: string): string => text.replace(/e([-+])(\d)$/, 'e$10$2');
   if (letter === 'e' || letter === 'E') return exponential(value.toExponential(precision));
@@ -118,7 +126,7 @@ function formatInteger(value: number, letter: string, precision: number | undefi
 
 const CONVERSION = /%(?:%|([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d+)?)?(?:hh|h|ll|l|j|z|t|L)?([diouxXcsbqfFeEgG]))/;
 
-/** One pass of a format over arguments; takes from `args` what it needs. */
+/** One pass of a format over arguments; takes what it needs from the end of `args`, which are in reverse order. */
 function formatOnce(
   format: string,
   args: string[],
@@ -157,10 +165,11 @@ function formatOnce(
       string | undefined,
       string,
     ];
-    const width = widthText === '*' ? numberOf(args.shift(), errors) : Number(widthText ?? 0);
+    const width = widthText === '*' ? numberOf(args.pop(), errors) : Number(widthText ?? 0);
     const hasPrecision = /\./.test(match[0]);
-    const precision = !hasPrecision ? undefined : precisionText === '*' ? numberOf(args.shift(), errors) : Number(precisionText ?? 0);
-    const arg = args.shift();
+    const precision = !hasPrecision ? undefined : precisionText === '*' ? numberOf(args.pop(), errors) : Number(precisionText ?? 0);
+    demandLength(text.length + Math.max(Math.abs(width), letter === 's' ? 0 : (precision ?? 0)));
+    const arg = args.pop();
     let piece: string;
     let stop = false;
     if ('diouxX'.includes(letter)) piece = formatInteger(numberOf(arg, errors), letter, precision, flags);
@@ -178,12 +187,13 @@ function formatOnce(
 
 /** What `printf format args…` prints; the format is used again while arguments are left. `quote` serves %q. */
 export function formatPrintf(format: string, args: readonly string[], quote: (text: string) => string): PrintfResult {
-  const rest = [...args];
+  const rest = args.toReversed();
   const errors: string[] = [];
   let text = '';
   do {
     const once = formatOnce(format, rest, errors, quote);
     text += once.text;
+    demandLength(text.length);
     if (once.stop || !once.used) break;
   } while (rest.length > 0);
   return { text, errors };
@@ -191,5 +201,5 @@ export function formatPrintf(format: string, args: readonly string[], quote: (te
 
 /** One pass of a format whose escapes were read before (awk's printf). Too many arguments are passed over. */
 export function formatWithoutEscapes(format: string, args: readonly string[]): string {
-  return formatOnce(format.replaceAll('\\', '\\\\'), [...args], [], (text) => text).text;
+  return formatOnce(format.replaceAll('\\', '\\\\'), args.toReversed(), [], (text) => text).text;
 }

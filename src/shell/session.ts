@@ -1,6 +1,6 @@
 /** A shell session: lines run one after the other on one state (directory, variables, functions, aliases), as in one terminal tab. */
-import { discardWriter, emptyReader, type ByteReader, type ByteWriter, type Process } from '#host';
-import { parse } from 'unbash';
+import { discardWriter, emptyReader, exhaustionText, type ByteReader, type ByteWriter, type Process } from '#host';
+import { parse, type ParsedScript } from 'unbash';
 import { expandAliases } from './aliases.ts';
 import { ShellExit } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
@@ -65,12 +65,21 @@ function builtinsOf(dialect: Dialect): ReadonlyMap<string, Builtin> {
 
 const END_OF_INPUT_MESSAGES = /^(unterminated|expected|missing)/;
 
+/** None for a line that is nested too deeply to parse: running it reports that. */
+function syntaxErrorsOf(line: string): ParsedScript['errors'] {
+  try {
+    return parse(line).errors;
+  } catch (error) {
+    if (exhaustionText(error) === undefined) throw error;
+    return undefined;
+  }
+}
+
 /** Whether a line is only the beginning of a command: an open quote, here-document, `if` … or a trailing backslash, `|`, `&&`. */
 export function isIncomplete(line: string): boolean {
   if (/(^|[^\\])(\\\\)*\\$/.test(line)) return true;
-  const script = parse(line);
   if (
-    script.errors?.some(
+    syntaxErrorsOf(line)?.some(
       (error) =>
         END_OF_INPUT_MESSAGES.test(error.message) && (error.pos >= line.trimEnd().length || error.message.startsWith('unterminated')),
     )
@@ -105,7 +114,7 @@ export function createShellSession(process: Process, options: SessionOptions): S
     builtins: builtinsOf(options.dialect ?? 'bash'),
     startedMs: process.clock.monotonicMs(),
     pace: createPace(process),
-    counts: { subshells: 0, substitutions: 0 },
+    counts: { subshells: 0, jobs: 0, substitutions: 0 },
     pendingTraps: [],
   };
   let hasExited = false;

@@ -1,6 +1,7 @@
 /** The shell as a program: `sh -c '…'`, `bash script args`, commands from standard input, or a prompt where there is a terminal. */
 import { readAll, type Process, type Program } from '#host';
 import type { Dialect } from './dialect.ts';
+import { demandLength } from './input.ts';
 import { runInteractive } from './interactive.ts';
 import { keptOpen, openForReading, shareReader, standardDescriptors, type SharedReader } from './io.ts';
 import { failureText } from './messages.ts';
@@ -77,6 +78,7 @@ async function readLine(reader: SharedReader): Promise<string | undefined> {
   for (let chunk = await reader.read(); chunk; chunk = await reader.read()) {
     const end = chunk.indexOf(NEWLINE);
     text = (text ?? '') + decoder.decode(end < 0 ? chunk : chunk.subarray(0, end), { stream: true });
+    demandLength(text.length);
     if (end < 0) continue;
     reader.unread(chunk.subarray(end + 1));
     break;

@@ -1,14 +1,19 @@
 /** A simple command: assignments, expansion, then a function, a builtin, a program or a script, in bash's order. */
-import type { Program } from '#host';
+import { FileError, type Program } from '#host';
 import type { Assignment, Command, CommandArgument, Word } from 'unbash';
 import { arithmeticScope, arithmeticValueOf, expandToFields, expandToText } from './expand.ts';
 import { FunctionReturn } from './control-flow.ts';
 import type { RunningShell } from './running-shell.ts';
+import { demandItems, demandLength } from './input.ts';
+import { demandNesting } from './limits.ts';
+import { fileErrorText } from './messages.ts';
+import { unitsOf } from './pace.ts';
 import { keptOpen, keptReading, readerOf, writerOf } from './io.ts';
 import { prepareLaunch, type Launch } from './launch.ts';
 import { endingOnBrokenPipe } from './program.ts';
 import { quoteForShell } from './parameter.ts';
 import {
+  chargeAssignment,
   environmentOf,
   leaveScope,
   makeLocal,
@@ -26,10 +31,11 @@ const UNITS_PER_PROCESS = 64;
 async function assignArray(node: Assignment, elements: readonly Word[], shell: RunningShell): Promise<void> {
   const { state } = shell;
   const variable = state.variables.get(node.name);
-  const array: ArrayValue = node.append && variable?.value instanceof Map ? new Map(variable.value) : new Map();
+  const array: ArrayValue = node.append && variable?.value instanceof Map && !variable.readonly ? variable.value : new Map();
   let next = nextIndexOf(array);
   for (const element of await expandToFields(elements, shell)) {
     const [, key, text = element] = /^\[([^\]]*)\]=([^]*)$/.exec(element) ?? [];
+    chargeAssignment(state, text);
     if (variable?.isAssociative) {
       if (key !== undefined) array.set(key, text);
       continue;
@@ -37,6 +43,7 @@ async function assignArray(node: Assignment, elements: readonly Word[], shell: R
     if (key !== undefined) next = await arithmeticValueOf(key, shell);
     array.set(next++, text);
   }
+  await shell.host.pace.spend(unitsOf(array.size * 8));
   if (variable?.readonly || !variable) setVariable(state, node.name, array);
   else variable.value = array;
 }
@@ -47,6 +54,7 @@ async function assign(node: Assignment, shell: RunningShell): Promise<void> {
   const variable = state.variables.get(node.name);
   const known = variable?.value;
   const text = await expandToText(node.value, shell);
+  if (unitsOf(text.length) > 0) await shell.host.pace.spend(unitsOf(text.length));
   if (state.options.xtrace) await shell.writer(2).write(`+ ${node.name}${node.append ? '+' : ''}=${quoteForShell(text)}\n`);
   const joined = async (old: string): Promise<string> => {
     if (variable?.becomes !== 'integer') return node.append ? old + text : text;
@@ -55,7 +63,9 @@ async function assign(node: Assignment, shell: RunningShell): Promise<void> {
   if (!node.index) return setVariable(state, node.name, await joined(known instanceof Map ? (known.get(0) ?? '') : (known ?? '')));
   const given = await expandToText(node.index, shell);
   if (variable?.isAssociative && known instanceof Map) {
-    known.set(given, await joined(known.get(given) ?? ''));
+    const value = await joined(known.get(given) ?? '');
+    chargeAssignment(state, given + value);
+    known.set(given, value);
     return;
   }
   const index = await arithmeticValueOf(given, shell);
@@ -75,13 +85,14 @@ function announceArray(command: string, fields: readonly string[], name: string,
 async function expandArguments(command: string, args: readonly CommandArgument[], shell: RunningShell): Promise<string[]> {
   const fields: string[] = [];
   for (const arg of args) {
-    if (arg.type === 'Word') fields.push(...(await expandToFields([arg], shell)));
+    if (arg.type === 'Word') for (const field of await expandToFields([arg], shell)) fields.push(field);
     else if (arg.value.type === 'Word') fields.push(`${arg.name}${arg.append ? '+' : ''}=${await expandToText(arg.value, shell)}`);
     else {
       announceArray(command, fields, arg.name, shell);
       await assign(arg, shell);
       fields.push(arg.name);
     }
+    demandItems(fields.length);
   }
   return fields;
 }
@@ -112,6 +123,7 @@ async function withAssignments(shell: RunningShell, assignments: readonly Assign
 /** Calls a shell function with arguments. */
 async function callFunction(fn: ShellFunction, args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
+  demandNesting('function', fn.name, shell.depth + 1);
   const { positional, script, position, calls, loops } = state;
   state.loops = 0;
   state.positional = [...args];
@@ -158,7 +170,12 @@ export async function runNamed(
   const fn = options.functions ? shell.state.functions.get(name) : undefined;
   if (fn) return callFunction(fn, args, shell);
   const builtin = shell.host.builtins.get(name);
-  if (builtin) return builtin.run(args, shell);
+  if (builtin)
+    return builtin.run(args, shell).catch(async (error: unknown) => {
+      if (!(error instanceof FileError && error.code === 'ENOSPC')) throw error;
+      await shell.complain(`write error: ${fileErrorText(error.code)}`, name);
+      return 1;
+    });
   const launch = prepareLaunch(name, args, shell.host.programs, shell.place);
   if (launch?.program) return spawnProgram(launch, shell);
   const reason = launch?.reason;
@@ -171,6 +188,9 @@ export async function runNamed(
 export async function runSimpleCommand(node: Command, shell: RunningShell): Promise<number> {
   const words = node.name ? await expandToFields([node.name], shell) : [];
   const [name, ...rest] = [...words, ...(await expandArguments(words[0] ?? '', node.args, shell))];
+  const length = rest.reduce((sum, word) => sum + word.length, 0);
+  demandLength(length);
+  if (unitsOf(length) > 0) await shell.host.pace.spend(unitsOf(length));
   const assignments = node.prefix.filter((item) => item.type === 'Assignment');
   if (name === undefined) {
     // The status of an assignment is that of its last command substitution.

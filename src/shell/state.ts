@@ -1,7 +1,9 @@
 /** What a shell session remembers between lines: variables, functions, aliases, options, working directory, jobs. */
+import { MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
 import type { CompoundCommand, Function as FunctionNode, Redirected, CompoundList } from 'unbash';
 import { ExpansionError } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
+import { demandLength } from './input.ts';
 import type { Job } from './jobs.ts';
 
 /** The elements of an array by index, or by key where it is associative. */
@@ -90,6 +92,10 @@ export interface ShellState {
   /** Loops, and sourced files, around the command that runs. */
   loops: number;
   sources: number;
+  /** Calls of `eval` around the command that runs. */
+  evals: number;
+  /** How much was assigned since the variables were last measured. */
+  assignedLength: number;
   /** Whether all loops around the command go through a list, and so have an end; undefined outside of loops. */
   loopsEnd?: boolean | undefined;
   /** $_ */
@@ -135,6 +141,8 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
     shopt: new Set(),
     loops: 0,
     sources: 0,
+    evals: 0,
+    assignedLength: 0,
     lastArgument: '',
     history: [],
     isInteractive: false,
@@ -171,8 +179,31 @@ export const elementsOf = (value: ArrayValue): (readonly [number | string, strin
   [...value].sort(([a], [b]) => (typeof a === 'number' && typeof b === 'number' ? a - b : 0));
 
 /** The index after the last one. */
-export const nextIndexOf = (value: ArrayValue): number =>
-  Math.max(-1, ...[...value.keys()].filter((key): key is number => typeof key === 'number')) + 1;
+export function nextIndexOf(value: ArrayValue): number {
+  let last = -1;
+  for (const key of value.keys()) if (typeof key === 'number' && key > last) last = key;
+  return last + 1;
+}
+
+/** The most that all variables of a shell hold together, in UTF-16 units. Each element also counts `ELEMENT_LENGTH`. */
+const VARIABLES_LENGTH_MAX = 8 * TEXT_LENGTH_MAX;
+const ELEMENT_LENGTH = 48;
+
+/** Counts a text that is about to be assigned. Throws MemoryExhausted if it is too long, or if the variables hold too much already. */
+export function chargeAssignment(state: ShellState, text: string): void {
+  demandLength(text.length);
+  state.assignedLength += text.length + ELEMENT_LENGTH;
+  if (state.assignedLength < TEXT_LENGTH_MAX) return;
+  state.assignedLength = 0;
+  let length = 0;
+  for (const scope of [state.variables, ...state.scopes])
+    for (const variable of scope.values()) {
+      const value = variable?.value ?? '';
+      if (typeof value === 'string') length += value.length + ELEMENT_LENGTH;
+      else for (const [key, item] of value) length += String(key).length + item.length + ELEMENT_LENGTH;
+    }
+  if (length > VARIABLES_LENGTH_MAX) throw new MemoryExhausted();
+}
 
 /** The text of a variable; an array gives its element 0. Undefined when unset. */
 export function variableText(state: ShellState, name: string): string | undefined {
@@ -184,6 +215,7 @@ export function variableText(state: ShellState, name: string): string | undefine
 export function setVariable(state: ShellState, name: string, value: string | ArrayValue, exported?: boolean): void {
   const known = state.variables.get(name);
   if (known?.readonly) throw new ExpansionError({ bash: `${name}: readonly variable`, dash: `${name}: is read only` });
+  if (typeof value === 'string') chargeAssignment(state, value);
   if (typeof value === 'string' && known?.becomes === 'lower') value = value.toLowerCase();
   if (typeof value === 'string' && known?.becomes === 'upper') value = value.toUpperCase();
   if (known) {

@@ -18,7 +18,7 @@ export class MemoryExhausted extends Error {
 /** The longest line, and the longest text that a shell, awk, sed or jq builds, in UTF-16 units. */
 export const TEXT_LENGTH_MAX = 16 * 1024 ** 2;
 /** The longest input that a program reads as one text. */
-const INPUT_LENGTH_MAX = 64 * 1024 ** 2;
+export const INPUT_LENGTH_MAX = 64 * 1024 ** 2;
 
 /** The reading end of a stream. */
 export interface ByteReader {

@@ -6,7 +6,7 @@ import type { NetworkMount } from '../machine/kernel.ts';
 import type { Kernel, Process } from '../machine/process.ts';
 import { lookUp } from '../network/dns.ts';
 import { createRpcClient, RpcError, type RpcClient } from '../network/rpc.ts';
-import { isWithin } from './file-tree.ts';
+import { byteLength, isWithin } from './file-tree.ts';
 import { FileError, type Files } from './files.ts';
 import {
   applyNfsEntry,
@@ -38,9 +38,6 @@ export interface NfsMountWish {
   readonly target: string;
   readonly readOnly: boolean;
 }
-
-const bytesIn = (content: string | Uint8Array): number =>
-  (typeof content === 'string' ? new TextEncoder().encode(content) : content).length;
 
 class NfsMount implements NetworkMount {
   readonly device: string;
@@ -181,11 +178,11 @@ class NfsMount implements NetworkMount {
         throw new FileError('ENOSPC', path);
     };
     const write: Files['write'] = (path, content, options) => {
-      demandRoom(path, bytesIn(content) - (cache.stat(path)?.sizeBytes ?? 0));
+      demandRoom(path, byteLength(content) - (cache.stat(path)?.sizeBytes ?? 0));
       cache.write(path, content, options);
     };
     const append: Files['append'] = (path, content, options) => {
-      demandRoom(path, bytesIn(content));
+      demandRoom(path, byteLength(content));
       this.#cause = { content };
       try {
         cache.append(path, content, options);

@@ -1,5 +1,6 @@
 /** Runs an awk program over records. */
 import type { Pattern } from '#stdlib';
+import { demandLength } from '../input.ts';
 import { callBuiltin, isBuiltin } from './builtins.ts';
 import type { AwkWorld, RunningAwk } from './running-awk.ts';
 import type { AwkState } from './state.ts';
@@ -150,7 +151,7 @@ export class AwkRun implements RunningAwk {
   async assign(target: Expression, value: Value): Promise<void> {
     if (target.type === 'variable') this.state.set(target.name, value);
     else if (target.type === 'field') this.state.setField(numberOf(await this.value(target.index)), textOf(value));
-    else if (target.type === 'element') this.state.array(target.name).set(await this.key(target.keys), value);
+    else if (target.type === 'element') this.state.setElement(target.name, await this.key(target.keys), value);
     else throw new AwkSyntaxError('assignment to something that is no variable');
   }
 
@@ -170,7 +171,7 @@ export class AwkRun implements RunningAwk {
       case 'element': {
         const array = state.array(expression.name);
         const key = await this.key(expression.keys);
-        if (!array.has(key)) array.set(key, undefined);
+        if (!array.has(key)) state.setElement(expression.name, key, undefined);
         return array.get(key);
       }
       case 'in':
@@ -234,7 +235,11 @@ export class AwkRun implements RunningAwk {
       return Number(found === (operator === '~'));
     }
     const b = await this.value(right);
-    if (operator === ' ') return textOf(a) + textOf(b);
+    if (operator === ' ') {
+      const text = textOf(a) + textOf(b);
+      demandLength(text.length);
+      return text;
+    }
     if (!/[<>=]/.test(operator)) return this.arithmetic(operator, numberOf(a), numberOf(b));
     const order = compareValues(a, b);
     const holds: Readonly<Record<string, boolean>> = {

@@ -1,9 +1,20 @@
 /** The variables, arrays and fields of a running awk program. */
 import type { Pattern } from '#stdlib';
+import { MemoryExhausted } from '#host';
+import { demandItems, demandLength } from '../input.ts';
 import { formatWithoutEscapes } from '../printf.ts';
+import { AwkSyntaxError } from './syntax.ts';
 import { InputText, numberOf, textOf, type Value } from './values.ts';
 
 type Slot = Value | Map<string, Value>;
+
+/** How deep functions may call each other. */
+const CALL_DEPTH_MAX = 20_000;
+/** The most that the arrays of a program hold together, in UTF-16 units. Each element also counts `ELEMENT_LENGTH`. */
+const ARRAYS_LENGTH_MAX = 128 * 1024 ** 2;
+const ELEMENT_LENGTH = 64;
+
+const lengthOf = (key: string, value: Value): number => ELEMENT_LENGTH + key.length + (typeof value === 'number' ? 0 : textOf(value).length);
 
 /** All that an awk program remembers. */
 export class AwkState {
@@ -23,6 +34,8 @@ export class AwkState {
   private readonly frames: Map<string, Slot>[] = [];
   private record = '';
   private fields: string[] = [];
+  /** How much was put into arrays since they were last measured. */
+  private storedLength = 0;
 
   constructor(readonly regExp: (source: string) => Pattern) {}
 
@@ -32,6 +45,7 @@ export class AwkState {
   }
 
   enter(frame: Map<string, Slot>): void {
+    if (this.frames.length >= CALL_DEPTH_MAX) throw new AwkSyntaxError(`program limit exceeded: function call nesting size=${CALL_DEPTH_MAX}`);
     this.frames.push(frame);
   }
 
@@ -45,6 +59,7 @@ export class AwkState {
   }
 
   set(name: string, value: Value): void {
+    if (typeof value === 'string') demandLength(value.length);
     this.scopeOf(name).set(name, value);
     if (name === 'NF') this.rebuild(numberOf(value));
   }
@@ -57,6 +72,18 @@ export class AwkState {
     const made = new Map<string, Value>();
     scope.set(name, made);
     return made;
+  }
+
+  /** Sets an element. Throws MemoryExhausted if the arrays hold too much. */
+  setElement(name: string, key: string, value: Value): void {
+    this.array(name).set(key, value);
+    this.storedLength += lengthOf(key, value);
+    if (this.storedLength < ARRAYS_LENGTH_MAX / 4) return;
+    this.storedLength = 0;
+    let length = 0;
+    for (const slot of new Set([this.globals, ...this.frames].flatMap((scope) => [...scope.values()])))
+      if (slot instanceof Map) for (const [held, item] of slot) length += lengthOf(held, item);
+    if (length > ARRAYS_LENGTH_MAX) throw new MemoryExhausted();
   }
 
   /** The array of a name if it is one, or may become one because nothing was put there. */
@@ -97,12 +124,14 @@ export class AwkState {
   }
 
   setRecord(text: string): void {
+    demandLength(text.length);
     this.record = text;
     this.fields = this.split(text, textOf(this.get('FS')));
     this.globals.set('NF', this.fields.length);
   }
 
   private rebuild(count: number): void {
+    demandItems(count);
     this.fields = Array.from({ length: count }, (_, at) => this.fields[at] ?? '');
     this.record = this.fields.join(textOf(this.get('OFS')));
     this.globals.set('NF', count);
@@ -116,6 +145,7 @@ export class AwkState {
 
   setField(index: number, text: string): void {
     if (index === 0) return this.setRecord(text);
+    demandItems(index);
     while (this.fields.length < index) this.fields.push('');
     this.fields[index - 1] = text;
     this.rebuild(this.fields.length);

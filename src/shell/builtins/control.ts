@@ -1,6 +1,7 @@
 /** Builtins that steer the shell: break, continue, return, exit, eval, source, exec, trap, and the ones that do nothing. */
 import { FileError } from '#host';
 import { FunctionReturn, LoopControl, ShellExit } from '../control-flow.ts';
+import { demandNesting } from '../limits.ts';
 import { fileErrorText } from '../messages.ts';
 import { runNamed } from '../simple-command.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
@@ -42,6 +43,7 @@ async function source(name: string, args: readonly string[], shell: RunningShell
     if (state.dialect === 'bash') await shell.writer(2).write(`${name}: usage: ${name} filename [arguments]\n`);
     return 2;
   }
+  demandNesting('source', name, state.sources + 1);
   const outer = state.positional;
   if (rest.length) state.positional = rest;
   state.sources++;
@@ -58,6 +60,17 @@ async function source(name: string, args: readonly string[], shell: RunningShell
   } finally {
     state.sources--;
     state.positional = outer;
+  }
+}
+
+async function evaluate(args: readonly string[], shell: RunningShell): Promise<number> {
+  const { state } = shell;
+  demandNesting('eval', 'eval', state.evals + 1);
+  state.evals++;
+  try {
+    return await shell.runText(args.join(' '), 'eval');
+  } finally {
+    state.evals--;
   }
 }
 
@@ -118,7 +131,7 @@ export const controlBuiltins: readonly Builtin[] = [
   { name: 'return', run: (args, shell) => leave('return', args, shell) },
   { name: 'exit', run: (args, shell) => leave('exit', args, shell) },
   { name: 'logout', run: (args, shell) => leave('exit', args, shell) },
-  { name: 'eval', run: (args, shell) => shell.runText(args.join(' '), 'eval') },
+  { name: 'eval', run: evaluate },
   ...['source', '.'].map((name): Builtin => ({ name, run: (args, shell) => source(name, args, shell) })),
   { name: 'exec', run: exec },
   { name: 'trap', run: trap },

@@ -1,7 +1,7 @@
 /** Builtins about variables: export, declare, local, readonly, unset, shift, set, read, getopts, let. */
-import { readAll } from '#host';
 import { ShellExit } from '../control-flow.ts';
 import { arithmeticValueOf } from '../expand.ts';
+import { demandLength, readText } from '../input.ts';
 import { readerOf } from '../io.ts';
 import { quoteForShell } from '../parameter.ts';
 import { makeLocal, setVariable, variableText, type ShellOptions, type Variable } from '../state.ts';
@@ -238,6 +238,7 @@ async function readRecord(shell: RunningShell, options: ReadOptions): Promise<{ 
   for (;;) {
     const chunk = await shell.job.untilSignalled(reader.read());
     if (!chunk) return { text: decoder.decode(new Uint8Array(bytes)), ended: true };
+    demandLength(bytes.length);
     for (let at = 0; at < chunk.length; at++) {
       const escaped = !options.raw && bytes.at(-1) === 92 && bytes.at(-2) !== 92;
       if (chunk[at] === end && escaped && end === 10) {
@@ -349,7 +350,7 @@ async function getopts(args: readonly string[], shell: RunningShell): Promise<nu
 async function mapfile(args: readonly string[], shell: RunningShell): Promise<number> {
   const strip = args.includes('-t');
   const name = args.find((arg) => !arg.startsWith('-')) ?? 'MAPFILE';
-  const lines = (await readAll(readerOf(shell.io, 0))).match(/[^\n]*\n|[^\n]+$/g) ?? [];
+  const lines = (await readText(readerOf(shell.io, 0))).match(/[^\n]*\n|[^\n]+$/g) ?? [];
   shell.state.variables.set(name, {
     value: new Map(lines.map((line, index) => [index, strip ? line.replace(/\n$/, '') : line])),
     exported: false,

@@ -2,8 +2,11 @@
 import { pathsOf, results, run, step, type Builtin, type Item, type Scope } from './evaluate.ts';
 import { changeAt, deletePaths, valueAt, type Path } from './paths.ts';
 import type { Filter } from './syntax.ts';
-import { compare, format, isFields, isTrue, JqError, operate, shown, sortedKeys, textOf, typeOf, type Fields } from './values.ts';
+import { bounded, compare, format, isFields, isTrue, JqError, operate, shown, sortedKeys, textOf, typeOf, type Fields } from './values.ts';
 import { regularFunctions } from './regular.ts';
+
+/** How deep recurse, repeat, while and until may go. */
+const RECURSION_MAX = 100_000;
 
 /** A function of its input alone. */
 const plain =
@@ -153,6 +156,24 @@ const first: Builtin = function* (item, [filter], scope) {
   }
 };
 
+/** recurse(f): an item, then what `f` makes of it, depth first. It is a loop, since repeat, while and until run as deep as they are long. */
+function* descend(item: Item, next: (item: Item) => Iterator<Item>): Generator<Item> {
+  const open: Iterator<Item>[] = [[item].values()];
+  for (let innermost = open.at(-1); innermost; innermost = open.at(-1)) {
+    const result = innermost.next();
+    if (result.done) open.pop();
+    else {
+      yield result.value;
+      if (open.push(next(result.value)) > RECURSION_MAX) throw new JqError(`stopped after ${RECURSION_MAX} levels of recursion`);
+    }
+  }
+}
+
+const until: Builtin = function* (item, [condition, update], scope) {
+  const isDone = ({ value }: Item): boolean => isTrue(results(condition!, value, scope).next().value);
+  for (const one of descend(item, (from) => (isDone(from) ? [].values() : run(update!, from, scope)))) if (isDone(one)) yield one;
+};
+
 const valueFunctions: readonly (readonly [string, (value: unknown) => unknown])[] = [
   ['length', lengthOf],
   ['utf8bytelength', (value) => new TextEncoder().encode(stringOf(value, 'utf8bytelength')).length],
@@ -162,13 +183,13 @@ const valueFunctions: readonly (readonly [string, (value: unknown) => unknown])[
   ['not', (value) => !isTrue(value)],
   ['tostring', textOf],
   ['tonumber', numberFrom],
-  ['tojson', (value) => JSON.stringify(value ?? null)],
+  ['tojson', (value) => JSON.stringify(bounded(value) ?? null)],
   ['fromjson', fromJson],
   ['add', (value) => (isFields(value) ? Object.values(value) : listOf(value, 'added')).reduce((sum, one) => operate('+', sum, one), null)],
   ['sort', (value) => [...listOf(value, 'sorted')].sort(compare)],
   ['unique', (value) => [...listOf(value, 'sorted')].sort(compare).filter((one, at, all) => at === 0 || compare(one, all[at - 1]) !== 0)],
   ['reverse', (value) => (typeof value === 'string' ? [...value].reverse().join('') : [...((value ?? []) as unknown[])].reverse())],
-  ['flatten', (value) => flatten(value, Infinity)],
+  ['flatten', (value) => flatten(bounded(value), Infinity)],
   [
     'transpose',
     (value) =>
@@ -224,7 +245,7 @@ const argumentFunctions: readonly (readonly [string, (value: unknown, ...args: n
         .map((item) => (item === null ? '' : textOf(item)))
         .join(stringOf(separator, 'join')),
   ],
-  ['flatten/1', (value, depth: unknown) => flatten(value, numberFrom(depth))],
+  ['flatten/1', (value, depth: unknown) => flatten(bounded(value), numberFrom(depth))],
   ['indices/1', indices],
   [
     'getpath/1',
@@ -232,7 +253,6 @@ const argumentFunctions: readonly (readonly [string, (value: unknown, ...args: n
   ],
   ['setpath/2', (value, path: Path, to: unknown) => changeAt(value, path, () => to)],
   ['delpaths/1', deletePaths as (value: unknown, paths: Path[]) => unknown],
-  ['tojson/0', (value) => JSON.stringify(value)],
   ['pow/2', (_, base: number, exponent: number) => base ** exponent],
   ['strftime/1', strftime],
   ['splits/0', (value) => value],
@@ -256,6 +276,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['path/1', ({ value }, [filter], scope) => [...pathsOf(filter!, value, scope)].map((path) => ({ value: path }))],
   ['sort_by/1', ({ value }, [filter], scope) => [{ value: keyed(value, filter!, scope, 'sorted').map(({ item }) => item) }]],
   ['group_by/1', ({ value }, [filter], scope) => [{ value: groups(value, filter!, scope) }]],
+  ['recurse/1', (item, [filter], scope) => descend(item, (from) => run(filter!, from, scope))],
+  ['until/2', until],
   ['range/2', range],
   ['range/3', range],
   ['infinite/0', () => [{ value: Infinity }]],

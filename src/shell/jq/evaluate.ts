@@ -1,5 +1,7 @@
 /** Runs a filter: for one input it yields any number of results; where paths are asked for, each with the way to it. */
 import type { Regexps } from '#stdlib';
+import { demandLength } from '../input.ts';
+import { unitsOf } from '../pace.ts';
 import { changeAt, valueAt, type Path } from './paths.ts';
 import { JqSyntaxError, parseFilter, type Filter } from './syntax.ts';
 import { format, isFields, isTrue, JqError, operate, shown, textOf, typeOf, type Fields } from './values.ts';
@@ -38,8 +40,9 @@ export interface Scope {
 export const STEPS_MAX = 1_000_000;
 
 /** Counts a step. Throws JqError when there are too many. */
-export function step({ meter }: Scope): void {
-  if (--meter.left < 0) throw new JqError(`stopped after ${STEPS_MAX} steps without a result`);
+export function step({ meter }: Scope, count = 1): void {
+  meter.left -= count;
+  if (meter.left < 0) throw new JqError(`stopped after ${STEPS_MAX} steps without a result`);
 }
 
 const withVariable = (scope: Scope, name: string, value: unknown): Scope => ({
@@ -72,9 +75,10 @@ function* iterate(item: Item): Generator<Item> {
   else throw new JqError(`Cannot iterate over ${value === null || value === undefined ? 'null' : shown(value)}`);
 }
 
-function* recurse(item: Item): Generator<Item> {
+function* recurse(item: Item, scope: Scope): Generator<Item> {
+  step(scope);
   yield item;
-  if (typeof item.value === 'object' && item.value !== null) for (const child of iterate(item)) yield* recurse(child);
+  if (typeof item.value === 'object' && item.value !== null) for (const child of iterate(item)) yield* recurse(child, scope);
 }
 
 /** Every combination of an object's keys and values. */
@@ -140,7 +144,11 @@ function* binary(filter: Filter & { type: 'binary' }, item: Item, scope: Scope):
   } else if (/[^=!<>]=$|^=$|^\|=$/.test(operator)) yield* assign(operator, left, right, item, scope);
   else
     for (const b of results(right, item.value, scope))
-      for (const a of results(left, item.value, scope)) yield { value: operate(operator, a, b) };
+      for (const a of results(left, item.value, scope)) {
+        const value = operate(operator, a, b);
+        if (Array.isArray(value)) step(scope, unitsOf(value.length));
+        yield { value };
+      }
 }
 
 function* attempt(filter: Filter & { type: 'try' }, item: Item, scope: Scope): Generator<Item> {
@@ -169,6 +177,7 @@ function* fold(filter: Filter & { type: 'reduce' | 'foreach' }, item: Item, scop
 }
 
 function* text(filter: Filter & { type: 'text' }, item: Item, scope: Scope, at = 0, sofar = ''): Generator<Item> {
+  demandLength(sofar.length);
   const part = filter.parts[at];
   if (part === undefined) yield { value: sofar };
   else if (typeof part === 'string') yield* text(filter, item, scope, at + 1, sofar + part);
@@ -220,7 +229,7 @@ export function* run(filter: Filter, item: Item, scope: Scope): Generator<Item> 
       yield item;
       break;
     case 'recurse':
-      yield* recurse(item);
+      yield* recurse(item, scope);
       break;
     case 'literal':
       yield { value: filter.value };
@@ -300,7 +309,7 @@ function* runNamed(filter: Filter, item: Item, scope: Scope): Generator<Item> {
 
 /** Functions that jq defines in its own language. */
 const PRELUDE = `
-def map(f): [.[] | f]; def select(f): if f then . else empty end; def recurse(f): def r: ., (f | r); r; def recurse: recurse(.[]?);
+def map(f): [.[] | f]; def select(f): if f then . else empty end; def recurse: recurse(.[]?);
 def values: select(. != null); def nulls: select(. == null); def strings: select(type == "string"); def numbers: select(type == "number");
 def arrays: select(type == "array"); def objects: select(type == "object"); def booleans: select(type == "boolean");
 def scalars: select(type != "array" and type != "object"); def iterables: select(type == "array" or type == "object");
@@ -311,8 +320,8 @@ def paths: path(..) | select(length > 0); def paths(f): path(.. | select(f)) | s
 def any: reduce .[] as $x (false; . or $x); def all: reduce .[] as $x (true; . and $x);
 def any(f): reduce (.[] | f) as $x (false; . or $x); def all(f): reduce (.[] | f) as $x (true; . and $x);
 def in(xs): . as $x | xs | has($x); def inside(xs): . as $x | xs | contains($x); def add(f): reduce f as $x (null; . + $x);
-def range($n): range(0; $n); def while(c; u): def w: if c then ., (u | w) else empty end; w; def until(c; u): def w: if c then . else (u | w) end; w;
-def repeat(f): def r: ., (f | r); r; def first: .[0]; def last: .[-1]; def nth($n): .[$n]; def finites: select(isinfinite or isnan | not);
+def range($n): range(0; $n); def while(c; u): select(c) | recurse(u | select(c));
+def repeat(f): recurse(f); def first: .[0]; def last: .[-1]; def nth($n): .[$n]; def finites: select(isinfinite or isnan | not);
 def walk(f): def w: if type == "object" then map_values(w) elif type == "array" then map(w) else . end | f; w;
 def todate: strftime("%Y-%m-%dT%H:%M:%SZ"); def ascii_only: .; def combinations: if length == 0 then [] else .[0][] as $x | (.[1:] | combinations) as $w | [$x] + $w end;
 def min_by(f): sort_by(f) | first; def max_by(f): sort_by(f) | last; def min: sort | first; def max: sort | last; def unique_by(f): [group_by(f)[] | .[0]];

@@ -1,4 +1,5 @@
 /** Reading, replacing and deleting at a path of keys, numbers and slices. */
+import { ITEMS_MAX } from '../input.ts';
 import { compare, isFields, JqError, shown, typeOf, type Fields } from './values.ts';
 
 /** A slice as a path element. */
@@ -45,6 +46,7 @@ export function changeAt(value: unknown, path: Path, change: (old: unknown) => u
     const list = [...((value ?? []) as unknown[])];
     const at = key < 0 ? list.length + key : key;
     if (at < 0) throw new JqError('Out of bounds negative array index');
+    if (at >= ITEMS_MAX && next !== undefined) throw new JqError('Array index too large');
     if (next === undefined) list.splice(at, 1);
     else {
       while (list.length < at) list.push(null);

@@ -1,10 +1,12 @@
 /** JSON values as jq sees them: their types, order, arithmetic and texts. */
 import { decodeBase64Url, encodeBase64 } from '#stdlib';
+import { INPUT_LENGTH_MAX, MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
+import { demandItems, demandLength } from '../input.ts';
 
 /** A failure of a program while it runs; `value` is what `catch` gets. */
 export class JqError extends Error {
   constructor(readonly value: unknown) {
-    super(typeof value === 'string' ? value : `${JSON.stringify(value)} (not a string)`);
+    super(typeof value === 'string' ? value : `${textOf(value)} (not a string)`);
   }
 }
 
@@ -21,6 +23,26 @@ export function typeOf(value: unknown): string {
 
 export const isTrue = (value: unknown): boolean => value !== null && value !== undefined && value !== false;
 
+/** How deep arrays and objects may nest. */
+export const DEPTH_MAX = 1_000;
+
+/**
+ * A value that is safe to print or walk. Values share their parts, so `[.,.]` forty times over is small here and endless as text.
+ * Throws JqError if it is too deep and MemoryExhausted if it is too large.
+ */
+export function bounded<Value>(top: Value): Value {
+  let length = 0;
+  const measure = (value: unknown, depth: number): void => {
+    if (depth > DEPTH_MAX) throw new JqError('Exceeds depth limit for printing');
+    length += 4 + depth + (typeof value === 'string' ? value.length : 0);
+    if (length > 2 * INPUT_LENGTH_MAX) throw new MemoryExhausted();
+    if (Array.isArray(value)) for (const item of value) measure(item, depth + 1);
+    else if (isFields(value)) for (const key in value) measure(value[key], depth + 1);
+  };
+  measure(top, 0);
+  return top;
+}
+
 /** A value with the keys of its objects in order (-S and comparisons). */
 export function sortedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortedKeys);
@@ -34,7 +56,7 @@ export function sortedKeys(value: unknown): unknown {
 
 /** A value in an error's text, cut as jq cuts it. */
 export function shown(value: unknown): string {
-  const text = JSON.stringify(value ?? null);
+  const text = JSON.stringify(bounded(value) ?? null);
   return `${typeOf(value)} (${text.length > 11 ? `${text.slice(0, 10)}...` : text})`;
 }
 
@@ -42,6 +64,7 @@ const ORDER = ['null', 'boolean', 'number', 'string', 'array', 'object'];
 
 /** Total order of JSON values: null, false, true, numbers, strings, arrays, objects. */
 export function compare(a: unknown, b: unknown): number {
+  if (a === b) return 0;
   const rank = ORDER.indexOf(typeOf(a)) - ORDER.indexOf(typeOf(b));
   if (rank !== 0) return rank;
   if (typeof a === 'number') return a - (b as number);
@@ -70,8 +93,14 @@ function add(a: unknown, b: unknown): unknown {
   if (typeOf(a) === 'null') return b;
   if (typeOf(b) === 'null') return a;
   if (typeof a === 'number' && typeof b === 'number') return a + b;
-  if (typeof a === 'string' && typeof b === 'string') return a + b;
-  if (Array.isArray(a) && Array.isArray(b)) return [...(a as unknown[]), ...(b as unknown[])];
+  if (typeof a === 'string' && typeof b === 'string') {
+    demandLength(a.length + b.length);
+    return a + b;
+  }
+  if (Array.isArray(a) && Array.isArray(b)) {
+    demandItems(a.length + b.length);
+    return (a as unknown[]).concat(b);
+  }
   if (isFields(a) && isFields(b)) return { ...a, ...b };
   throw new JqError(`${shown(a)} and ${shown(b)} cannot be added`);
 }
@@ -118,13 +147,16 @@ function calculate(operator: string, a: unknown, b: unknown): unknown {
   if (operator === '-' && Array.isArray(a) && Array.isArray(b))
     return a.filter((item) => !(b as unknown[]).some((other) => compare(item, other) === 0));
   if (operator === '*' && isFields(a) && isFields(b)) return mergeDeeply(a, b);
-  if (operator === '*' && typeof a === 'string' && typeof b === 'number') return b > 0 ? a.repeat(Math.ceil(b)) : null;
+  if (operator === '*' && typeof a === 'string' && typeof b === 'number') {
+    if (!(a.length * b <= TEXT_LENGTH_MAX)) throw new JqError('Repeat string result too long');
+    return b > 0 ? a.repeat(Math.ceil(b)) : null;
+  }
   if (operator === '/' && typeof a === 'string' && typeof b === 'string') return a.split(b);
   throw new JqError(`${shown(a)} and ${shown(b)} cannot be ${words[operator]!}`);
 }
 
 /** A value as text: a string as it is, anything else as JSON. */
-export const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value ?? null));
+export const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(bounded(value) ?? null));
 
 function base64Decode(text: string): string {
   const bytes = /[_-]/.test(text) ? undefined : decodeBase64Url(text.replace(/\s/g, ''));
@@ -144,7 +176,7 @@ export function format(name: string, value: unknown): string {
     case 'text':
       return textOf(value);
     case 'json':
-      return JSON.stringify(value);
+      return JSON.stringify(bounded(value));
     case 'base64':
       return encodeBase64(textOf(value));
     case 'base64d':

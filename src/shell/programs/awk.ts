@@ -8,6 +8,7 @@ import { AwkRun } from '../awk/run.ts';
 import type { AwkWorld } from '../awk/running-awk.ts';
 import { AwkState } from '../awk/state.ts';
 import { AwkSyntaxError } from '../awk/syntax.ts';
+import { demandLength } from '../input.ts';
 import { openForReading, openForWriting } from '../io.ts';
 import { failureText } from '../messages.ts';
 import { createPace, type Pace } from '../pace.ts';
@@ -18,20 +19,27 @@ import { regexpsFor } from '../regular-expression.ts';
 /** Records of lines: one a line, or for RS="" one a paragraph. */
 async function* recordsOf(lines: AsyncGenerator<string>, separatorOf: () => string): AsyncGenerator<string> {
   let paragraph: string[] = [];
+  let length = 0;
   for await (const line of lines) {
     const separator = separatorOf();
     if (separator === '\n') yield line;
     else if (separator === '') {
-      if (line !== '') paragraph.push(line);
-      else if (paragraph.length) {
+      if (line !== '') {
+        paragraph.push(line);
+        demandLength((length += line.length + 1));
+      } else if (paragraph.length) {
+        length = 0;
         yield paragraph.join('\n');
         paragraph = [];
       }
     } else {
       paragraph.push(line);
+      demandLength((length += line.length + 1));
+      if (!line.includes(separator) && !separator.includes('\n')) continue;
       const parts = paragraph.join('\n').split(separator);
       yield* parts.slice(0, -1);
       paragraph = [parts.at(-1)!];
+      length = paragraph[0]!.length;
     }
   }
   if (paragraph.length && paragraph.join('\n') !== '') yield paragraph.join('\n');

@@ -1,6 +1,6 @@
 /** grep: lines that fit a pattern; -E -F -G -P -v -i -n -c -o -l -L -A -B -C -q -r -w -x -s -h -H -m -e -f. */
-import type { ByteReader } from '#host';
 import { PatternError, type Pattern, type PatternOptions } from '#stdlib';
+import { MemoryExhausted, type ByteReader } from '#host';
 import { applet, UsageError, wholeNumber, type GivenOptions, type Tool } from '../applet.ts';
 import { linesOf, readText } from '../input.ts';
 import { createPace, pacedReader } from '../pace.ts';

@@ -4,10 +4,11 @@ import { openForReading } from '../io.ts';
 import { builtins } from '../jq/builtins.ts';
 import { baseScope, results, STEPS_MAX } from '../jq/evaluate.ts';
 import { usesRegexps } from '../jq/regular.ts';
+import { readValues } from '../jq/json-input.ts';
 import { JqSyntaxError, parseFilter, type Filter } from '../jq/syntax.ts';
-import { isTrue, JqError, sortedKeys } from '../jq/values.ts';
+import { bounded, isTrue, JqError, sortedKeys } from '../jq/values.ts';
 import { failureText } from '../messages.ts';
-import { createPace } from '../pace.ts';
+import { createPace, unitsOf } from '../pace.ts';
 import { resolvePath } from '../paths.ts';
 import { regexpsFor } from '../regular-expression.ts';
 
@@ -81,24 +82,6 @@ function readOptions(process: Process): Options {
   return { letters, variables, indent: letters.has('c') ? 0 : indent, filter, files };
 }
 
-/** JSON values one after the other. Throws JqError with jq's words. */
-function readValues(text: string): unknown[] {
-  const values: unknown[] = [];
-  for (let rest = text.trim(); rest !== '';) {
-    try {
-      values.push(JSON.parse(rest));
-      return values;
-    } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
-      const position = Number(/after JSON at position (\d+)/.exec(error.message)?.[1] ?? 0);
-      if (position === 0) throw new JqError('parse error: Invalid numeric literal or unfinished JSON term');
-      values.push(JSON.parse(rest.slice(0, position)));
-      rest = rest.slice(position).trim();
-    }
-  }
-  return values;
-}
-
 async function inputText(process: Process, files: readonly string[]): Promise<string> {
   if (files.length === 0) return readAll(process.stdin);
   let text = '';
@@ -108,17 +91,18 @@ async function inputText(process: Process, files: readonly string[]): Promise<st
 
 function printed(value: unknown, { letters, indent }: Options): string {
   if (typeof value === 'string' && (letters.has('r') || letters.has('j'))) return letters.has('j') ? value : `${value}\n`;
+  bounded(value);
   const text = JSON.stringify(letters.has('S') ? sortedKeys(value) : (value ?? null), null, indent);
   return letters.has('j') ? text : `${text}\n`;
 }
 
 async function runFilter(process: Process, filter: Filter, options: Options, values: unknown[]): Promise<number> {
-  const waiting = [...values];
+  const waiting = values.toReversed();
   const regexps = usesRegexps(options.filter) ? await regexpsFor(process) : undefined;
   const base = baseScope(builtins, options.variables, {
     next() {
       if (waiting.length === 0) throw new JqError('No more inputs');
-      return waiting.shift();
+      return waiting.pop();
     },
     get isEmpty() {
       return waiting.length === 0;
@@ -126,25 +110,31 @@ async function runFilter(process: Process, filter: Filter, options: Options, val
   });
   const scope = { ...base, regexps };
   const pace = createPace(process);
+  /** Pays for the steps since the last result or input, and allows as many again. */
+  const pay = (units: number): Promise<void> | undefined => {
+    const steps = STEPS_MAX - scope.meter.left;
+    scope.meter.left = STEPS_MAX;
+    return pace.spend(units + unitsOf(steps * 16));
+  };
   let status = 0;
   let last: unknown;
   let any = false;
   const inputs = options.letters.has('n') ? [null] : undefined;
   while (inputs ? inputs.length > 0 : waiting.length > 0) {
-    const input = inputs ? inputs.shift() : waiting.shift();
+    const input = inputs ? inputs.shift() : waiting.pop();
     try {
       for (const value of results(filter, input, scope)) {
         last = value;
         any = true;
         await process.stdout.write(printed(value, options));
-        scope.meter.left = STEPS_MAX;
-        await pace.spend(8);
+        await pay(8);
       }
     } catch (error) {
       if (!(error instanceof JqError)) throw error;
       await process.stderr.write(`jq: error (at <stdin>:0): ${error.message}\n`);
       status = 5;
     }
+    await pay(1);
   }
   if (status !== 0 || !options.letters.has('e')) return status;
   return any ? (isTrue(last) ? 0 : 1) : 4;

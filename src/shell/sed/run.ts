@@ -1,6 +1,7 @@
 /** Runs sed's commands over lines: pattern space and hold space, jumps, ranges that stay open. */
 import { UsageError } from '../applet.ts';
-import type { Pace } from '../pace.ts';
+import { demandItems, demandLength } from '../input.ts';
+import { unitsOf, type Pace } from '../pace.ts';
 import type { Address, Command, Pattern } from './syntax.ts';
 
 /** What a script reads and writes. */
@@ -153,6 +154,7 @@ export class SedRun {
   /** Commands that write or change the texts; true where the letter is one of them. */
   private async edit(command: Command): Promise<boolean> {
     const { letter, text } = command;
+    if (letter === 's' || letter === 'y') await this.pace.spend(unitsOf(this.pattern.length));
     if (letter === 's') {
       if (this.substitute(command)) {
         if (command.isPrinted) await this.world.write(this.pattern + this.world.separator);
@@ -187,6 +189,8 @@ export class SedRun {
   /** Runs all commands on the pattern space. */
   private async cycle(): Promise<Outcome> {
     for (let at = 0; at < this.commands.length; at++) {
+      demandLength(Math.max(this.pattern.length, this.hold.length));
+      demandItems(this.after.length);
       await this.pace.spend();
       const command = this.commands[at]!;
       const { letter } = command;

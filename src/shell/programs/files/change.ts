@@ -1,5 +1,5 @@
 /** Programs that make and resize files: mkdir, touch, truncate, mktemp. */
-import { FileError, type Files } from '#host';
+import { demandSpace, FileError } from '#host';
 import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import { directoryName, joinPath, resolvePath } from '../../paths.ts';
 import { readDate } from '../date.ts';

@@ -1,5 +1,6 @@
 /** dd: copies blocks; if, of, bs, ibs, obs, count, skip, seek, conv (notrunc, ucase, lcase, sync, noerror, fsync), status. */
-import { FileError, type Program } from '#host';
+import { demandSpace, FileError, type Program } from '#host';
+import { INPUT_MAX_BYTES } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
 import { createPace } from '../../pace.ts';
@@ -20,8 +21,7 @@ const UNITS: Readonly<Record<string, number>> = {
   GB: 1e9,
 };
 const OPERANDS = ['if', 'of', 'bs', 'ibs', 'obs', 'cbs', 'count', 'skip', 'seek', 'conv', 'status', 'iflag', 'oflag'];
-/** The most that one run writes to a file: what is written is kept in memory. */
-const OUTPUT_MAX_BYTES = 512 * 1024 ** 2;
+const ENDLESS_INPUTS = ['/dev/zero', '/dev/full', '/dev/urandom', '/dev/random'];
 
 class DdError extends Error {}
 
@@ -110,6 +110,7 @@ interface Copied {
 async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, take: (block: Uint8Array) => Promise<void>): Promise<Copied> {
   const size = numberOf(given.get('bs') ?? given.get('ibs'), 512);
   const count = given.has('count') ? numberOf(given.get('count'), 0) : Infinity;
+  if (size > INPUT_MAX_BYTES && count > 0) throw new DdError(`memory exhausted by input buffer of size ${size} bytes${human(size).replace(/[^(]*, /, '')}`);
   const input = given.get('if');
   const reader = input === undefined ? process.stdin : openForReading(process.files, resolvePath(process.cwd, input), process.random);
   const conversions = (given.get('conv') ?? '').split(',');
@@ -127,6 +128,7 @@ async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, tak
     const parts = [rest];
     let length = rest.length;
     while (length < size && !isEnded) {
+      if (skipped > 0) await pace.spend(16);
       const chunk = await reader.read();
       isEnded = chunk === undefined;
       const used = chunk?.subarray(Math.min(skipped, chunk.length));
@@ -156,34 +158,41 @@ async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, tak
   return copied;
 }
 
-/** Gathers the output and writes the file at once: appending block by block would copy it each time. */
+/** Gathers the output and writes the file at once. An output that is known not to fit is refused before anything is read or changed. */
 function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(block: Uint8Array): Promise<void>; finish(): void } {
+  const { files } = process;
   const path = resolvePath(process.cwd, given.get('of')!);
   const isKept = (given.get('conv') ?? '').split(',').includes('notrunc');
   const seek = numberOf(given.get('seek'), 0) * numberOf(given.get('bs') ?? given.get('obs'), 512);
-  const stat = process.files.stat(path);
+  const stat = files.stat(path);
   if (stat?.kind === 'directory') throw new FileError('EISDIR', path);
-  if (!stat) process.files.write(path, '');
-  const before = stat && (isKept || seek > 0) ? process.files.readBytes(path) : new Uint8Array(0);
-  const blocks: Uint8Array[] = [];
-  let length = 0;
+  const blockBytes = numberOf(given.get('bs') ?? given.get('ibs'), 512);
+  const knownBytes = ENDLESS_INPUTS.includes(given.get('if') ?? '') ? numberOf(given.get('count'), 0) * blockBytes : 0;
+  demandSpace(files, process.fileSpace(), path, seek + knownBytes);
+  if (!stat) files.write(path, '');
+  const before = stat && (isKept || seek > 0) ? files.readBytes(path) : new Uint8Array(0);
+  const roomBytes = (): number => process.fileSpace().availableBytes + (files.stat(path)?.sizeBytes ?? 0);
+  let content = new Uint8Array(Math.max(seek + knownBytes, isKept ? before.length : 0));
+  content.set(before.subarray(0, isKept ? before.length : seek));
+  let end = seek;
+  const finish = (): void => {
+    const length = isKept ? Math.max(end, before.length) : end;
+    files.write(path, length === content.length ? content : content.slice(0, length));
+  };
   return {
+    finish,
     take(block) {
-      length += block.length;
-      if (seek + length > OUTPUT_MAX_BYTES) return Promise.reject(new FileError('ENOSPC', path));
-      blocks.push(block);
-      return Promise.resolve();
-    },
-    finish() {
-      const end = seek + length;
-      const content = new Uint8Array(isKept ? Math.max(end, before.length) : end);
-      content.set(before.subarray(0, content.length));
-      let at = seek;
-      for (const block of blocks) {
-        content.set(block, at);
-        at += block.length;
+      if (end + block.length > content.length) {
+        const larger = new Uint8Array(Math.max(content.length, Math.min(roomBytes(), 2 * (end + block.length))));
+        larger.set(content);
+        content = larger;
       }
-      process.files.write(path, content);
+      const fitting = block.subarray(0, content.length - end);
+      content.set(fitting, end);
+      end += fitting.length;
+      if (fitting.length === block.length) return Promise.resolve();
+      finish();
+      return Promise.reject(new FileError('ENOSPC', path));
     },
   };
 }
@@ -216,7 +225,7 @@ export const dd: Program = async (process: Tool) => {
       process.argv.find((word) => /^[io]f=/.test(word) && resolvePath(process.cwd, word.slice(3)) === path)?.slice(3) ?? path;
     if (error instanceof DdError) await process.stderr.write(`dd: ${error.message}\n`);
     else if (error instanceof FileError && error.code === 'ENOSPC')
-      await process.stderr.write(`dd: error writing '${named(error.path)}': ${failureText(error)}\n`);
+      await process.stderr.write(`dd: error writing '${process.argv.some((word) => word.startsWith('of=')) ? named(error.path) : 'standard output'}': ${failureText(error)}\n`);
     else if (error instanceof FileError)
       await process.stderr.write(
         `dd: ${process.isBusybox ? "can't open" : 'failed to open'} '${named(error.path)}': ${failureText(error)}\n`,

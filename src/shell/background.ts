@@ -1,0 +1,39 @@
+/** Commands that end in `&`: each becomes a job of its shell and runs in a subshell without standard input. */
+import { emptyReader } from '#host';
+import { shareReader } from './io.ts';
+import { createJob, JobSignalled, nextJobId, signalExitCode } from './jobs.ts';
+import { BACKGROUND_JOBS_MAX, forkFailure } from './limits.ts';
+import type { RunningShell, Surroundings } from './running-shell.ts';
+
+/** Starts a job and resolves once it has a process id. `run` runs its command in a subshell. Throws if there is no room for it. */
+export async function startBackground(
+  shell: RunningShell,
+  text: string,
+  run: (surroundings: Partial<Surroundings>) => Promise<number>,
+): Promise<void> {
+  const { state } = shell;
+  const { counts } = shell.host;
+  if (counts.jobs >= BACKGROUND_JOBS_MAX) throw forkFailure();
+  // A script that never waits forgets its oldest finished job, as bash does beyond CHILD_MAX.
+  const forgotten = state.jobs.length >= BACKGROUND_JOBS_MAX ? state.jobs.findIndex((job) => job.state === 'done') : -1;
+  if (forgotten >= 0) state.jobs.splice(forgotten, 1);
+  counts.jobs++;
+  const job = createJob(nextJobId(state.jobs), text, async (self) => {
+    // Let the caller have the job before its work begins.
+    await Promise.resolve();
+    try {
+      return await run({ io: new Map(shell.io).set(0, { reader: shareReader(emptyReader) }), job: self, tested: false });
+    } catch (error) {
+      if (error instanceof JobSignalled) return signalExitCode(self);
+      throw error;
+    } finally {
+      counts.jobs--;
+    }
+  });
+  state.jobs.push(job);
+  state.status = 0;
+  await job.started;
+  job.pid ??= shell.pid + job.id;
+  state.lastBackgroundPid = job.pid;
+  if (state.isInteractive && !state.isSubshell) await shell.writer(2).write(`[${job.id}] ${job.pid}\n`);
+}

@@ -1,0 +1,46 @@
+/** Reads jq's input: JSON values one after the other. */
+import { demandItems } from '../input.ts';
+import { DEPTH_MAX, JqError } from './values.ts';
+
+const unfinished = (): JqError => new JqError('parse error: Invalid numeric literal or unfinished JSON term');
+
+function tooDeep(text: string, at: number): JqError {
+  const lines = text.slice(0, at + 1).split('\n');
+  return new JqError(`parse error: Exceeds depth limit for parsing at line ${lines.length}, column ${lines.at(-1)!.length}`);
+}
+
+const isBlank = (char: string): boolean => char === ' ' || char === '\n' || char === '\t' || char === '\r';
+
+/** Where the value that starts at `from` ends. It only matches brackets and quotes; JSON.parse judges the rest. */
+function endOfValue(text: string, from: number): number {
+  let depth = 0;
+  for (let at = from; at < text.length; at++) {
+    const char = text[at]!;
+    if (depth === 0 && at > from && (isBlank(char) || '"[{'.includes(char))) return at;
+    if (char === '"') {
+      for (at++; at < text.length && text[at] !== '"'; at++) if (text[at] === '\\') at++;
+      if (depth === 0) return at + 1;
+    } else if (char === '[' || char === '{') {
+      if (++depth > DEPTH_MAX) throw tooDeep(text, at);
+    } else if ((char === ']' || char === '}') && --depth <= 0) return at + 1;
+  }
+  return text.length;
+}
+
+/** The values in a text. Throws JqError in jq's words, and MemoryExhausted. */
+export function readValues(given: string): unknown[] {
+  const text = given.trimEnd();
+  const values: unknown[] = [];
+  for (let at = 0; at < text.length; at++) {
+    if (isBlank(text[at]!)) continue;
+    const end = endOfValue(text, at);
+    try {
+      values.push(JSON.parse(text.slice(at, end)));
+    } catch (error) {
+      throw error instanceof SyntaxError ? unfinished() : error;
+    }
+    demandItems(values.length);
+    at = end - 1;
+  }
+  return values;
+}

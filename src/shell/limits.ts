@@ -1,0 +1,37 @@
+/** What a shell refuses so that its machine keeps running: too many jobs and subshells, deep recursion, too much in its variables. */
+import { exhaustionText, FileError, ProcessLimitError } from '#host';
+import { ExpansionError } from './control-flow.ts';
+
+/** The most background jobs that run at once. Subshells may be a few more, so that `kill $(jobs -p)` still works. */
+export const BACKGROUND_JOBS_MAX = 1_000;
+export const SUBSHELLS_MAX = 1_100;
+/** How deep functions, `eval` and `source` may each call themselves. */
+export const NESTING_MAX = 512;
+
+/** A fork that failed, in each shell's words. It ends a script, or the line at a prompt. */
+export const forkFailure = (): ExpansionError =>
+  new ExpansionError(
+    { bash: 'fork: retry: Resource temporarily unavailable', dash: 'Cannot fork', ash: "can't fork: Resource temporarily unavailable" },
+    254,
+  );
+
+/** Throws if a function, `eval` or `source` is nested too deeply. */
+export function demandNesting(kind: 'function' | 'eval' | 'source', name: string, depth: number): void {
+  if (depth > NESTING_MAX) throw new ExpansionError(`${name}: maximum ${kind} nesting level exceeded (${NESTING_MAX})`);
+}
+
+/** The shell's own error for running out of processes, memory, space or stack; any other error is returned as it is. */
+export function asShellError(error: unknown): unknown {
+  if (error instanceof ProcessLimitError) return forkFailure();
+  const text = exhaustionText(error);
+  return text === undefined ? error : new ExpansionError(text, error instanceof FileError ? 1 : 2);
+}
+
+/** Waits for an error message to be written. If standard error is a file on a full disk, the exit status is all that can report it. */
+export async function unlessDiskIsFull(writing: Promise<void>): Promise<void> {
+  try {
+    await writing;
+  } catch (error) {
+    if (!(error instanceof FileError && error.code === 'ENOSPC')) throw error;
+  }
+}
