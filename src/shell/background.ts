@@ -1,8 +1,9 @@
 /** Commands that end in `&`: each becomes a job of its shell and runs in a subshell without standard input. */
 import { emptyReader } from '#host';
+import { ExpansionError } from './control-flow.ts';
 import { shareReader } from './io.ts';
 import { createJob, JobSignalled, nextJobId, signalExitCode } from './jobs.ts';
-import { BACKGROUND_JOBS_MAX, forkFailure } from './limits.ts';
+import { BACKGROUND_JOBS_MAX, demandFork } from './limits.ts';
 import type { RunningShell, Surroundings } from './running-shell.ts';
 
 /** Starts a job and resolves once it has a process id. `run` runs its command in a subshell. Throws if there is no room for it. */
@@ -13,7 +14,7 @@ export async function startBackground(
 ): Promise<void> {
   const { state } = shell;
   const { counts } = shell.host;
-  if (counts.jobs >= BACKGROUND_JOBS_MAX) throw forkFailure();
+  demandFork(shell, true);
   // A script that never waits forgets its oldest finished job, as bash does beyond CHILD_MAX.
   const forgotten = state.jobs.length >= BACKGROUND_JOBS_MAX ? state.jobs.findIndex((job) => job.state === 'done') : -1;
   if (forgotten >= 0) state.jobs.splice(forgotten, 1);
@@ -25,7 +26,9 @@ export async function startBackground(
       return await run({ io: new Map(shell.io).set(0, { reader: shareReader(emptyReader) }), job: self, tested: false });
     } catch (error) {
       if (error instanceof JobSignalled) return signalExitCode(self);
-      throw error;
+      if (!(error instanceof ExpansionError)) throw error;
+      await shell.complain(error.words);
+      return error.status;
     } finally {
       counts.jobs--;
     }

@@ -1,20 +1,22 @@
 /** Reading for programs that need a whole input or a whole line at once: bounded, as an endless source (/dev/zero, yes) has no end to wait for. */
-import { FILE_SPACE_BYTES, MemoryExhausted, readAll, TEXT_LENGTH_MAX, type ByteReader } from '#host';
+import { FILE_SPACE_BYTES, INPUT_LENGTH_MAX, MemoryExhausted, readAll, TEXT_LENGTH_MAX, type ByteReader } from '#host';
+import { unpaced } from './pace.ts';
 
 /** The most a program holds of one input: any file fits. */
 export const INPUT_MAX_BYTES = FILE_SPACE_BYTES;
 /** The most words, lines or array elements that a program holds at once. */
-export const ITEMS_MAX = 2_000_000;
+export const ITEMS_MAX = 1_000_000;
 const NEWLINE = 10;
 
 /** Everything a reader gives until its end. Throws MemoryExhausted. */
-export async function readBytes(reader: ByteReader): Promise<Uint8Array> {
+export async function readBytes(given: ByteReader, bytesMax: number = INPUT_MAX_BYTES): Promise<Uint8Array> {
+  const reader = unpaced(given);
   const chunks: Uint8Array[] = [];
   let length = 0;
   for (let chunk = await reader.read(); chunk; chunk = await reader.read()) {
     chunks.push(chunk);
     length += chunk.length;
-    if (length > INPUT_MAX_BYTES) throw new MemoryExhausted();
+    if (length > bytesMax) throw new MemoryExhausted();
   }
   if (chunks.length === 1) return chunks[0]!;
   const all = new Uint8Array(length);
@@ -26,19 +28,26 @@ export async function readBytes(reader: ByteReader): Promise<Uint8Array> {
   return all;
 }
 
-/** A whole input as text, for programs that split it into lines. Throws MemoryExhausted. */
-export async function readText(reader: ByteReader): Promise<string> {
+/** The input of a program that keeps all its lines. It throws MemoryExhausted when they are too many or too long. */
+export function heldInput(given: ByteReader): ByteReader {
+  const reader = unpaced(given);
   let lines = 0;
-  return readAll({
+  let bytes = 0;
+  return {
     async read() {
       const chunk = await reader.read();
-      for (let at = chunk?.indexOf(NEWLINE) ?? -1; at >= 0; at = chunk!.indexOf(NEWLINE, at + 1)) lines++;
-      if (lines > ITEMS_MAX) throw new MemoryExhausted();
+      if (!chunk) return undefined;
+      for (let at = chunk.indexOf(NEWLINE); at >= 0; at = chunk.indexOf(NEWLINE, at + 1)) lines++;
+      bytes += chunk.length;
+      if (lines > ITEMS_MAX || bytes > INPUT_LENGTH_MAX) throw new MemoryExhausted();
       return chunk;
     },
     cancel: () => reader.cancel(),
-  });
+  };
 }
+
+/** A whole input as text, for programs that split it into lines. Throws MemoryExhausted. */
+export const readText = (reader: ByteReader): Promise<string> => readAll(heldInput(reader));
 
 /** Throws MemoryExhausted if a text of this length is too long to build. */
 export function demandLength(length: number): void {

@@ -24,7 +24,7 @@ import { headOf } from './complaint.ts';
 import { wordsOf, type Words } from './dialect.ts';
 import { openForReading, readerOf, shareReader, writerOf, type Descriptors } from './io.ts';
 import { JobSignalled, type Job } from './jobs.ts';
-import { asShellError, forkFailure, SUBSHELLS_MAX, unlessDiskIsFull } from './limits.ts';
+import { asShellError, demandFork, unlessDiskIsFull } from './limits.ts';
 import { resolvePath } from './paths.ts';
 import { BROKEN_PIPE_EXIT_CODE, findExecutable, type Executable, type Place } from './program.ts';
 import { applyRedirections, RedirectionError } from './redirect.ts';
@@ -231,13 +231,10 @@ export class Interpreter implements RunningShell {
     input?: { cancel(): void },
   ): Promise<number> {
     const { counts } = this.host;
-    if (counts.subshells >= SUBSHELLS_MAX) {
-      input?.cancel();
-      throw forkFailure();
-    }
     counts.subshells++;
-    const shell = this.with({ state: copyState(this.state), ...change });
     try {
+      demandFork(this, false);
+      const shell = this.with({ state: copyState(this.state), ...change });
       return await shell.contain(() => work(shell));
     } finally {
       counts.subshells--;

@@ -89,11 +89,11 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
       job.children.add(child);
       void child.exit.then(() => job.children.delete(child));
       // A process that comes up after the signal was sent (a pipeline being built) gets it as well.
-      if (job.signal) child.kill(job.signal);
+      if (job.signal) child.killGroup(job.signal);
       tellStarted();
     },
     send(signal) {
-      for (const child of job.children) child.kill(signal);
+      for (const child of job.children) child.killGroup(signal);
       if (signal === 'STOP') {
         job.state = 'stopped';
         stopListener();

@@ -1,19 +1,32 @@
 /** What a shell refuses so that its machine keeps running: too many jobs and subshells, deep recursion, too much in its variables. */
 import { exhaustionText, FileError, ProcessLimitError } from '#host';
 import { ExpansionError } from './control-flow.ts';
+import type { RunningShell } from './running-shell.ts';
 
 /** The most background jobs that run at once. Subshells may be a few more, so that `kill $(jobs -p)` still works. */
 export const BACKGROUND_JOBS_MAX = 1_000;
-export const SUBSHELLS_MAX = 1_100;
+const SUBSHELLS_MAX = 1_100;
 /** How deep functions, `eval` and `source` may each call themselves. */
-export const NESTING_MAX = 512;
+const NESTING_MAX = 512;
 
 /** A fork that failed, in each shell's words. It ends a script, or the line at a prompt. */
-export const forkFailure = (): ExpansionError =>
+const forkFailure = (): ExpansionError =>
   new ExpansionError(
     { bash: 'fork: retry: Resource temporarily unavailable', dash: 'Cannot fork', ash: "can't fork: Resource temporarily unavailable" },
     254,
   );
+
+/** After a refusal no subshell may fork for this long. All branches of a fork bomb fail together, and none takes over the freed room. */
+const REFUSAL_MS = 1_000;
+
+/** Throws unless there is room for another subshell, or for another background job with its subshell. */
+export function demandFork({ host: { counts, process }, state }: RunningShell, isBackground: boolean): void {
+  const nowMs = process.clock.monotonicMs();
+  if (state.isSubshell && nowMs < counts.refusedAtMs + REFUSAL_MS) throw forkFailure();
+  if (counts.subshells < SUBSHELLS_MAX && !(isBackground && counts.jobs >= BACKGROUND_JOBS_MAX)) return;
+  counts.refusedAtMs = nowMs;
+  throw forkFailure();
+}
 
 /** Throws if a function, `eval` or `source` is nested too deeply. */
 export function demandNesting(kind: 'function' | 'eval' | 'source', name: string, depth: number): void {

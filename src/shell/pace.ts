@@ -57,10 +57,14 @@ export const unitsOf = (length: number): number => length >> 10;
 const UNITS_PER_CHUNK = 64;
 
 /** A reader whose every chunk is paid for, so that a source without end (/dev/zero, yes) is no loop without end. */
-export const pacedReader = (reader: ByteReader, pace: Pace): ByteReader => ({
+export const pacedReader = (reader: ByteReader, pace: Pace): ByteReader & { readonly source: ByteReader } => ({
+  source: reader,
   async read() {
     await pace.spend(UNITS_PER_CHUNK);
     return reader.read();
   },
   cancel: () => reader.cancel(),
 });
+
+/** The reader behind a paced one. A program that reads up to a fixed limit needs no pace, and reaches its refusal sooner. */
+export const unpaced = (reader: ByteReader & { readonly source?: ByteReader }): ByteReader => (reader.source ? unpaced(reader.source) : reader);

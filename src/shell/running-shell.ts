@@ -40,8 +40,8 @@ export interface ShellHost {
   readonly builtins: ReadonlyMap<string, Builtin>;
   readonly startedMs: number;
   readonly pace: Pace;
-  /** Subshells and background jobs that run now, and process substitutions there were. */
-  readonly counts: { subshells: number; jobs: number; substitutions: number };
+  /** Subshells and background jobs that run now, process substitutions there were, and when a fork was last refused. */
+  readonly counts: { subshells: number; jobs: number; substitutions: number; refusedAtMs: number };
   /** The terminal programs get, where it is not the process's own. */
   terminal?: Terminal;
   /** Signals that came for traps and were not yet served. */

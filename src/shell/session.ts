@@ -114,7 +114,7 @@ export function createShellSession(process: Process, options: SessionOptions): S
     builtins: builtinsOf(options.dialect ?? 'bash'),
     startedMs: process.clock.monotonicMs(),
     pace: createPace(process),
-    counts: { subshells: 0, jobs: 0, substitutions: 0 },
+    counts: { subshells: 0, jobs: 0, substitutions: 0, refusedAtMs: -Infinity },
     pendingTraps: [],
   };
   let hasExited = false;

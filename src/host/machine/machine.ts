@@ -215,7 +215,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const stack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
   const table: Table = { processes: new ByNumber(), nextPid: 1, ofFile: () => undefined };
   const space = createSpaceLedger(durable);
-  const limits = createProcessLimits();
+  const limits = createProcessLimits(table.processes);
   const parts: Parts = { options, body, queue, timers, random, crypto, stack, durable, space, recorder, disk, table, wallMs };
   const facts = factsOf(options, randomUid(random.fork('boot-id')));
   const pidNamespaces = createPidNamespaces(table.processes);

@@ -7,11 +7,11 @@ import { createRateLimit, type RateLimit } from './rate-limit.ts';
 
 /** The most processes of one session. */
 const SESSION_PROCESSES_MAX = 1_024;
-/** When the sessions of a machine have this many together, each may only have a few. */
-const CROWDED_PROCESSES = 2_048;
+/** When a machine runs this many, each session may only have a few. */
+const CROWDED_PROCESSES = 1_536;
 const CROWDED_SESSION_PROCESSES_MAX = 16;
-/** The most processes of all sessions of a machine. */
-const MACHINE_PROCESSES_MAX = 4_096;
+/** When a machine runs this many, it starts only system processes and init's children. */
+const MACHINE_PROCESSES_MAX = 2_048;
 /** Starting processes takes time. Otherwise scripts that start each other would never let the lab's clock move. */
 const STARTS = { burst: 2_048, perSecond: 500 } as const;
 
@@ -29,14 +29,14 @@ export interface ProcessLimits {
   admit(pid: number, parentPid: number, nowMs: number): Admission;
 }
 
-/** Limits for a machine without processes. */
-export function createProcessLimits(): ProcessLimits {
+/** Limits for a machine with this process table. */
+export function createProcessLimits(table: { readonly size: number }): ProcessLimits {
   const sessions = new Map<number, { processes: number; readonly starts: RateLimit }>();
   return {
     admit(pid, parentPid, nowMs) {
       const session = sessions.get(parentPid) ?? { processes: 0, starts: createRateLimit(STARTS.burst, STARTS.perSecond) };
-      const allowed = sessions.size >= CROWDED_PROCESSES ? CROWDED_SESSION_PROCESSES_MAX : SESSION_PROCESSES_MAX;
-      if (session.processes >= allowed || sessions.size >= MACHINE_PROCESSES_MAX) throw new ProcessLimitError();
+      const allowed = table.size >= CROWDED_PROCESSES ? CROWDED_SESSION_PROCESSES_MAX : SESSION_PROCESSES_MAX;
+      if (session.processes >= allowed || (parentPid > 1 && table.size >= MACHINE_PROCESSES_MAX)) throw new ProcessLimitError();
       session.processes++;
       sessions.set(pid, session);
       return {

@@ -107,6 +107,8 @@ export interface Child {
   readonly name: string;
   /** Sends a signal; a signal to a process that has ended does nothing. */
   kill(signal: Signal): void;
+  /** Sends a signal to the process and its descendants, as a terminal does to a process group. */
+  killGroup(signal: Signal): void;
   /** Settles when the process has ended, however that came about. Never rejects. */
   readonly exit: Promise<ExitStatus>;
   readonly state: 'running' | 'stopped' | 'dead';

@@ -5,6 +5,7 @@ import type { Disk, Log, Records } from '../storage/disk.ts';
 import { withSpaceLimit, type SpaceLedger } from '../storage/file-space.ts';
 import { FileError, type Files } from '../storage/files.ts';
 import type { Kernel } from './process.ts';
+import { createProcessGroup } from './process-group.ts';
 import { processUsage } from './process-usage.ts';
 import type { MachineFacts, ProcessInfo } from './kernel.ts';
 import { exhaustionText } from './exhaustion.ts';
@@ -140,6 +141,7 @@ class ChildProcess implements Child {
     readonly pid: number,
     readonly name: string,
     readonly kill: Child['kill'],
+    readonly killGroup: Child['killGroup'],
     readonly exit: Child['exit'],
     private readonly life: Pick<Child, 'state'>,
   ) {}
@@ -150,7 +152,7 @@ class ChildProcess implements Child {
 }
 
 const guardChild = (life: Life, child: Child, pid = child.pid): Child =>
-  new ChildProcess(pid, child.name, child.kill, life.guard(child.exit), child);
+  new ChildProcess(pid, child.name, child.kill, child.killGroup, life.guard(child.exit), child);
 
 function createTelemetry(component: string, random: Random, recorder: Recorder, clock: Clock, exit: Promise<unknown>): Telemetry {
   return {
@@ -260,6 +262,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     else queue.enqueue(() => end({ code: 128 + SIGNAL_NUMBERS[name], signal: name }), { barrier: true });
     if (options.component && (name === 'STOP' || name === 'CONT')) recorder.facts(options.component, { isFrozen: name === 'STOP' });
   };
+  const group = createProcessGroup(signal, (name) => handlers.has(name));
   const random = parts.random.fork(`process-${pid}-${options.name}`);
   const clock = processClock(timers, queue, life, parts.wallMs);
   const namespace = options.namespace ?? 'host';
@@ -294,6 +297,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     spawn(program, childOptions) {
       const inherited = { env: process.env, cwd: process.cwd, ...surroundingsOf(parts) };
       const child = parts.spawnAs(pid, program, { ...inherited, ...childOptions });
+      group.add(child);
       return guardChild(life, child, place.pidOf(child));
     },
     exec(program, as) {
@@ -329,7 +333,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     exit,
     signal,
     handles: (name) => handlers.has(name),
-    child: new ChildProcess(pid, options.name, signal, exit, life),
+    child: new ChildProcess(pid, options.name, signal, group.signal, exit, life),
     info: () => ({
       pid,
       parentPid: parts.parentPid,

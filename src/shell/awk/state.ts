@@ -12,7 +12,7 @@ type Slot = Value | Map<string, Value>;
 const CALL_DEPTH_MAX = 20_000;
 /** The most that the arrays of a program hold together, in UTF-16 units. Each element also counts `ELEMENT_LENGTH`. */
 const ARRAYS_LENGTH_MAX = 128 * 1024 ** 2;
-const ELEMENT_LENGTH = 64;
+const ELEMENT_LENGTH = 128;
 
 const lengthOf = (key: string, value: Value): number => ELEMENT_LENGTH + key.length + (typeof value === 'number' ? 0 : textOf(value).length);
 

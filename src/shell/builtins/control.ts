@@ -102,7 +102,7 @@ async function trap(args: readonly string[], shell: RunningShell): Promise<numbe
     state.traps.set(name, action);
     if (name !== 'TERM' && name !== 'INT' && name !== 'HUP' && name !== 'USR1') continue;
     host.process.onSignal(name, () => {
-      host.pendingTraps.push(name);
+      if (!host.pendingTraps.includes(name)) host.pendingTraps.push(name);
     });
   }
   return status;

@@ -1,6 +1,7 @@
 /** diff: files or directories line by line; normal and unified (-u, -U N) form, -q, -N, -r, -i, -w, -b, -B is left out. */
-import { readAll, type Process } from '#host';
+import { type Process } from '#host';
 import { applet, UsageError, wholeNumber, type GivenOptions } from '../applet.ts';
+import { readText } from '../input.ts';
 import { diffTexts, hunksOf, unifiedDiff, type Edit, type Hunk } from '../diff-lines.ts';
 import { baseName, joinPath, resolvePath } from '../paths.ts';
 
@@ -19,7 +20,7 @@ interface Side {
 }
 
 async function readSide(process: Process, path: string, options: GivenOptions): Promise<Side> {
-  if (path === '-') return { path, text: await readAll(process.stdin), modifiedMs: process.clock.wallMs() };
+  if (path === '-') return { path, text: await readText(process.stdin), modifiedMs: process.clock.wallMs() };
   const absolute = resolvePath(process.cwd, path);
   const stat = process.files.stat(absolute);
   if (!stat && options.has('N')) return { path, text: '', modifiedMs: 0 };

@@ -1,5 +1,6 @@
 /** jq: filters JSON; -r -j -c -n -s -e -S -a --arg --argjson --args --tab --indent, colours left out. */
 import { readAll, type Process, type Program } from '#host';
+import { demandItems, ITEMS_MAX } from '../input.ts';
 import { openForReading } from '../io.ts';
 import { builtins } from '../jq/builtins.ts';
 import { baseScope, results, STEPS_MAX } from '../jq/evaluate.ts';
@@ -150,7 +151,8 @@ export const jq: Program = async (process) => {
         ? ''
         : await inputText(process, options.files);
     const raw = options.letters.has('R');
-    const lines = raw ? (options.letters.has('s') ? [text] : text.replace(/\n$/, '').split('\n')) : readValues(text);
+    const lines = raw ? (options.letters.has('s') ? [text] : text.replace(/\n$/, '').split('\n', ITEMS_MAX + 1)) : readValues(text);
+    demandItems(lines.length);
     return await runFilter(process, filter, options, options.letters.has('s') && !raw ? [lines] : lines);
   } catch (error) {
     if (error instanceof JqSyntaxError) {

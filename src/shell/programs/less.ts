@@ -1,8 +1,9 @@
 /** less and more: a text page by page on a terminal; without one (a pipe, a script) they pass it through like cat. */
-import { readAll, type Process } from '#host';
+import type { Process } from '#host';
 import { PatternError, type Regexps } from '#stdlib';
 import { applet, forEachInput } from '../applet.ts';
 import { regexpsFor } from '../regular-expression.ts';
+import { readText } from '../input.ts';
 import { withScreen, type Screen } from '../screen.ts';
 
 interface View {
@@ -118,7 +119,7 @@ export const less = applet({ flags: 'NSRFXEinr' }, async (process, options) => {
       for (let chunk = await reader.read(); chunk; chunk = await reader.read()) await process.stdout.write(chunk);
     });
   let text = '';
-  const status = await forEachInput(process, options.operands, async ({ reader }) => void (text += await readAll(reader)));
+  const status = await forEachInput(process, options.operands, async ({ reader }) => void (text += await readText(reader)));
   if (status !== 0) return status;
   if (options.has('F') && text.split('\n').length <= process.terminal.rows) await process.stdout.write(text);
   else await page(process, text);

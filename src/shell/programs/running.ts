@@ -198,10 +198,10 @@ const timeout = (programs: Programs): Program =>
       const stops = [
         process.clock.after(seconds * 1000, () => {
           isLate = true;
-          if (signal) child.kill(signal);
+          if (signal) child.killGroup(signal);
         }),
       ];
-      if (more !== undefined) stops.push(process.clock.after((seconds + more) * 1000, () => child.kill('KILL')));
+      if (more !== undefined) stops.push(process.clock.after((seconds + more) * 1000, () => child.killGroup('KILL')));
       const { code } = await child.exit;
       for (const stop of stops) stop();
       // busybox only passes on how the command ended.

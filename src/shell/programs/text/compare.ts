@@ -1,6 +1,6 @@
 /** Programs that hold two files against each other: cmp, comm, join. */
 import { applet, MisuseError, type Tool } from '../../applet.ts';
-import { linesOf, readBytes } from '../../input.ts';
+import { heldInput, linesOf, readBytes } from '../../input.ts';
 import { openForReading } from '../../io.ts';
 import { resolvePath } from '../../paths.ts';
 import { FileError, type ByteReader } from '#host';
@@ -93,7 +93,7 @@ export const join = applet({ flags: 'i', values: 't12jaeo' }, async (process, op
   const separator = options.value('t');
   const rows = async (name: string, field: number): Promise<{ key: string; rest: string[] }[]> => {
     const found: { key: string; rest: string[] }[] = [];
-    for await (const line of linesOf(opened(process, name, 1))) {
+    for await (const line of linesOf(heldInput(opened(process, name, 1)))) {
       const fields = separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
       const [key = ''] = fields.splice(field - 1, 1);
       found.push({ key, rest: fields });

@@ -1,6 +1,11 @@
 /** Bytes as numbers and characters: od, hexdump (hd), xxd, strings. */
+import { MemoryExhausted } from '#host';
+import { binaryString } from '#stdlib';
 import { applet, forEachInput, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { readBytes } from '../../input.ts';
+
+/** The most that od, hexdump and xxd read of one input: they format all of it at once. */
+const DUMPED_BYTES_MAX = 4 * 1024 ** 2;
 
 const ROW = 16;
 
@@ -69,12 +74,13 @@ async function gather(process: Tool, options: GivenOptions): Promise<{ bytes: Ui
       : undefined;
   const skip = Number(options.value('j') ?? options.value('s') ?? 0);
   const status = await forEachInput(process, options.operands, async ({ reader }) => {
-    if (limit === undefined) return void parts.push(await readBytes(reader));
+    if (limit === undefined) return void parts.push(await readBytes(reader, DUMPED_BYTES_MAX));
     for (let left = limit + skip; left > 0;) {
       const chunk = await reader.read();
       if (!chunk) return;
       parts.push(chunk.subarray(0, left));
       left -= chunk.length;
+      if (limit + skip - Math.max(0, left) > DUMPED_BYTES_MAX) throw new MemoryExhausted();
     }
   });
   const bytes = Uint8Array.from(parts.length === 1 ? parts[0]! : parts.flatMap((part) => [...part]));
@@ -193,7 +199,7 @@ export const xxd = applet({ flags: 'pru', values: 'lscgo' }, async (process, opt
 export const strings = applet({ flags: 'af', values: 'n', numberLetter: 'n' }, (process, options) => {
   const length = Number(options.value('n') ?? 4);
   return forEachInput(process, options.operands, async ({ reader }) => {
-    const text = Array.from(await readBytes(reader), (byte) => String.fromCharCode(byte)).join('');
+    const text = binaryString(await readBytes(reader));
     const runs = (text.match(/[\t -~]+/g) ?? []).filter((run) => run.length >= length);
     await process.stdout.write(runs.map((run) => `${run}\n`).join(''));
   });

@@ -1,6 +1,6 @@
 /** Programs that arrange lines: tac, rev, nl, fold, expand, unexpand, paste, shuf, tee. */
 import { applet, cannotOpen, forEachInput, MisuseError, UsageError, wholeNumber, type Tool } from '../../applet.ts';
-import { lineBlocks, linesOf, readText } from '../../input.ts';
+import { heldInput, lineBlocks, linesOf, readText } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
 import { resolvePath } from '../../paths.ts';
@@ -94,7 +94,7 @@ export const paste = applet({ flags: 'sz', values: 'd', long: { serial: 's', del
   if (options.has('s'))
     return forEachInput(process, options.operands, async ({ reader }) => {
       const lines: string[] = [];
-      for await (const line of linesOf(reader)) lines.push(line);
+      for await (const line of linesOf(heldInput(reader))) lines.push(line);
       await process.stdout.write(`${join(lines)}\n`);
     });
   // Several `-` take turns on standard input.
@@ -132,7 +132,7 @@ export const shuf = applet(
     } else if (options.has('e')) items = [...options.operands];
     else
       status = await forEachInput(process, options.operands.slice(0, 1), async ({ reader }) => {
-        for await (const line of linesOf(reader)) items.push(line);
+        for await (const line of linesOf(heldInput(reader))) items.push(line);
       });
     const count = options.has('n') ? wholeNumber(options.value('n')!, 'invalid line count') : items.length;
     for (let at = items.length - 1; at > 0; at--) {

@@ -1,6 +1,6 @@
 /** sort and uniq. Texts are compared by their bytes, as in the C locale. */
 import { applet, forEachInput, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { linesOf } from '../../input.ts';
+import { heldInput, linesOf } from '../../input.ts';
 import { openForWriting } from '../../io.ts';
 import { resolvePath } from '../../paths.ts';
 
@@ -102,7 +102,7 @@ async function allLines(process: Tool, operands: readonly string[]): Promise<{ l
     process,
     operands,
     async ({ reader }) => {
-      for await (const line of linesOf(reader)) lines.push(line);
+      for await (const line of linesOf(heldInput(reader))) lines.push(line);
     },
     2,
     (operand, isBusybox) => (isBusybox ? operand : `cannot read: ${operand}`),
