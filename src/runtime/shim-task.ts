@@ -191,10 +191,13 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     const pumps = (request.tty ? (['stdout'] as const) : (['stdout', 'stderr'] as const)).map((name) => {
       const lines = log?.stream(name);
       const { reader } = name === 'stdout' ? stdout : stderr;
-      return pump(throttledOutput(reader, clock, () => child?.state !== 'dead'), (chunk) => {
-        lines?.write(chunk);
-        for (const listener of listeners) listener(name, chunk);
-      }).then(() => lines?.end());
+      return pump(
+        throttledOutput(reader, clock, () => child?.state !== 'dead'),
+        (chunk) => {
+          lines?.write(chunk);
+          for (const listener of listeners) listener(name, chunk);
+        },
+      ).then(() => lines?.end());
     });
     const { component, isSystem = false } = resolved.image;
     child = process.spawn(executable.program, {

@@ -61,7 +61,8 @@ export async function arithmeticValue(text: string, scope: ArithmeticScope, desc
   const negative = /^[-+]\d/.test(trimmed);
   const number = parseNumber(negative ? trimmed.slice(1) : trimmed);
   if (number !== undefined) return trimmed.startsWith('-') ? -number : number;
-  if (descent.depth > MAX_DEPTH || ++descent.followed.count > REFERENCES_MAX) throw new ExpansionError(`${trimmed}: expression recursion level exceeded (error token is "${trimmed}")`);
+  if (descent.depth > MAX_DEPTH || ++descent.followed.count > REFERENCES_MAX)
+    throw new ExpansionError(`${trimmed}: expression recursion level exceeded (error token is "${trimmed}")`);
   const reference = await referenceOf(trimmed, scope, descent);
   if (reference) return arithmeticValue(scope.get(reference.name, reference.index), scope, below(descent));
   if (/^[\w.]+$/.test(trimmed)) throw new ExpansionError(`${trimmed}: value too great for base (error token is "${trimmed}")`);

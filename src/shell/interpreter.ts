@@ -2,7 +2,17 @@
  * The interpreter of a parsed script: lists, pipelines, compound commands, functions. It models bash; a pipeline's stages run
  * side by side on copies of the state, programs are processes of their own, everything of the shell itself runs in its process.
  */
-import { BrokenPipeError, createPipe, INPUT_LENGTH_MAX, readAll, TEXT_LENGTH_MAX, type ByteWriter, type Child, type Files, type Random } from '#host';
+import {
+  BrokenPipeError,
+  createPipe,
+  INPUT_LENGTH_MAX,
+  readAll,
+  TEXT_LENGTH_MAX,
+  type ByteWriter,
+  type Child,
+  type Files,
+  type Random,
+} from '#host';
 import {
   parse,
   type AndOr,

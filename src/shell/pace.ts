@@ -67,4 +67,5 @@ export const pacedReader = (reader: ByteReader, pace: Pace): ByteReader & { read
 });
 
 /** The reader behind a paced one. A program that reads up to a fixed limit needs no pace, and reaches its refusal sooner. */
-export const unpaced = (reader: ByteReader & { readonly source?: ByteReader }): ByteReader => (reader.source ? unpaced(reader.source) : reader);
+export const unpaced = (reader: ByteReader & { readonly source?: ByteReader }): ByteReader =>
+  reader.source ? unpaced(reader.source) : reader;

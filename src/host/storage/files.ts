@@ -6,7 +6,20 @@ import type { Stop } from '../machine/clock.ts';
 
 /** POSIX error codes a file operation may end with. */
 export type FileErrorCode =
-  'ENOENT' | 'EEXIST' | 'ENOTDIR' | 'EISDIR' | 'ENOTEMPTY' | 'EROFS' | 'EACCES' | 'EPERM' | 'EINVAL' | 'ENOSPC' | 'ELOOP' | 'EIO' | 'EBUSY' | 'ENAMETOOLONG';
+  | 'ENOENT'
+  | 'EEXIST'
+  | 'ENOTDIR'
+  | 'EISDIR'
+  | 'ENOTEMPTY'
+  | 'EROFS'
+  | 'EACCES'
+  | 'EPERM'
+  | 'EINVAL'
+  | 'ENOSPC'
+  | 'ELOOP'
+  | 'EIO'
+  | 'EBUSY'
+  | 'ENAMETOOLONG';
 
 const FILE_ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
   ENOENT: 'no such file or directory',

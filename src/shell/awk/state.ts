@@ -14,7 +14,8 @@ const CALL_DEPTH_MAX = 20_000;
 const ARRAYS_LENGTH_MAX = 128 * 1024 ** 2;
 const ELEMENT_LENGTH = 128;
 
-const lengthOf = (key: string, value: Value): number => ELEMENT_LENGTH + key.length + (typeof value === 'number' ? 0 : textOf(value).length);
+const lengthOf = (key: string, value: Value): number =>
+  ELEMENT_LENGTH + key.length + (typeof value === 'number' ? 0 : textOf(value).length);
 
 /** All that an awk program remembers. */
 export class AwkState {
@@ -45,7 +46,8 @@ export class AwkState {
   }
 
   enter(frame: Map<string, Slot>): void {
-    if (this.frames.length >= CALL_DEPTH_MAX) throw new AwkSyntaxError(`program limit exceeded: function call nesting size=${CALL_DEPTH_MAX}`);
+    if (this.frames.length >= CALL_DEPTH_MAX)
+      throw new AwkSyntaxError(`program limit exceeded: function call nesting size=${CALL_DEPTH_MAX}`);
     this.frames.push(frame);
   }
 

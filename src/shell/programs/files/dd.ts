@@ -110,7 +110,8 @@ interface Copied {
 async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, take: (block: Uint8Array) => Promise<void>): Promise<Copied> {
   const size = numberOf(given.get('bs') ?? given.get('ibs'), 512);
   const count = given.has('count') ? numberOf(given.get('count'), 0) : Infinity;
-  if (size > INPUT_MAX_BYTES && count > 0) throw new DdError(`memory exhausted by input buffer of size ${size} bytes${human(size).replace(/[^(]*, /, '')}`);
+  if (size > INPUT_MAX_BYTES && count > 0)
+    throw new DdError(`memory exhausted by input buffer of size ${size} bytes${human(size).replace(/[^(]*, /, '')}`);
   const input = given.get('if');
   const reader = input === undefined ? process.stdin : openForReading(process.files, resolvePath(process.cwd, input), process.random);
   const conversions = (given.get('conv') ?? '').split(',');
@@ -225,7 +226,9 @@ export const dd: Program = async (process: Tool) => {
       process.argv.find((word) => /^[io]f=/.test(word) && resolvePath(process.cwd, word.slice(3)) === path)?.slice(3) ?? path;
     if (error instanceof DdError) await process.stderr.write(`dd: ${error.message}\n`);
     else if (error instanceof FileError && error.code === 'ENOSPC')
-      await process.stderr.write(`dd: error writing '${process.argv.some((word) => word.startsWith('of=')) ? named(error.path) : 'standard output'}': ${failureText(error)}\n`);
+      await process.stderr.write(
+        `dd: error writing '${process.argv.some((word) => word.startsWith('of=')) ? named(error.path) : 'standard output'}': ${failureText(error)}\n`,
+      );
     else if (error instanceof FileError)
       await process.stderr.write(
         `dd: ${process.isBusybox ? "can't open" : 'failed to open'} '${named(error.path)}': ${failureText(error)}\n`,
