@@ -6,7 +6,7 @@ import type { AdmissionAttributes } from './admission/chain.ts';
 import type { WatchCache } from './watch-cache/cache.ts';
 
 /** The most pods in a cluster, finished and terminating ones included. */
-export const PODS_MAX = 6_000;
+const PODS_MAX = 6_000;
 
 /** Why a pod is refused. */
 export const POD_LIMIT_TEXT = `exceeded the lab's limit of ${PODS_MAX} pods per cluster: scale down or delete pods to make room`;
