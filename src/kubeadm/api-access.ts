@@ -1,7 +1,9 @@
 /** How kubeadm reaches the API: which kubeconfig it takes, a client for it, and its patience with a server that does not answer. */
 import { StatusError } from '#apimachinery';
 import { loadKubeconfig, RequestError, restClient, type RestClient } from '#client';
-import type { Flags, Process } from '#host';
+import type { Process } from '#host';
+import { resolvePath } from '#shell';
+import type { Flags } from '#stdlib';
 import { CommandError } from './command-error.ts';
 
 export const ADMIN_CONF = '/etc/kubernetes/admin.conf';
@@ -12,8 +14,9 @@ const CALL_LIMIT_MS = 60_000;
 const CALL_RETRY_MS = 500;
 
 /** --kubeconfig, else the machine's own, else KUBECONFIG. */
-export const kubeconfigPath = (process: Process, flags: Flags, fallback = ADMIN_CONF): string =>
-  flags.get('kubeconfig') ?? (process.files.stat(fallback) ? fallback : (process.env['KUBECONFIG'] ?? fallback));
+export function kubeconfigPath({ files, cwd, env }: Process, flags: Flags, fallback = ADMIN_CONF): string {
+  return resolvePath(cwd, flags.get('kubeconfig') || (files.stat(fallback) ? fallback : env['KUBECONFIG'] || fallback));
+}
 
 /** A client for a kubeconfig. Throws CommandError where there is none. */
 export function clientAt({ network, clock, files, crypto }: Process, path: string): RestClient {
@@ -33,11 +36,10 @@ export async function waitForApiServer(process: Process, client: RestClient): Pr
       const response = await client.request({ method: 'GET', path: '/livez', timeoutMs: 10_000 });
       if (response.status === 200) return;
     } catch (error) {
-      if (process.clock.monotonicMs() - startedMs > HEALTH_LIMIT_MS)
-        throw new CommandError(`error execution phase wait-control-plane: ${(error as Error).message}`);
+      if (process.clock.monotonicMs() - startedMs > HEALTH_LIMIT_MS) throw new CommandError(`${(error as Error).message}`);
     }
     if (process.clock.monotonicMs() - startedMs > HEALTH_LIMIT_MS)
-      throw new CommandError('error execution phase wait-control-plane: failed while waiting for the control plane to start');
+      throw new CommandError('failed while waiting for the control plane to start');
     await process.clock.sleep(500);
   }
 }

@@ -70,9 +70,7 @@ function unseal(crypto: Crypto, key: Uint8Array, sealed: string): string {
     bytes.subarray(NONCE_BYTES + BLOCK_BYTES),
   ];
   if (String(crypto.hmacSha256(key, joined(nonce, hidden))) !== String(tag))
-    throw new CommandError(
-      'error execution phase control-plane-prepare/download-certs: error downloading certs: error decoding secret data with provided key: cipher: message authentication failed',
-    );
+    throw new CommandError('error downloading certs: error decoding secret data with provided key: cipher: message authentication failed');
   return new TextDecoder().decode(streamed(crypto, key, nonce, hidden));
 }
 
@@ -89,7 +87,10 @@ export async function uploadCertificates(process: Process, client: RestClient, c
   );
   const owner = await client.create(
     resources.secrets,
-    bootstrapTokenSecret(token, process.clock.wallMs(), 'Proxy for managing TTL for the kubeadm-certs secret', TTL_MS) as unknown as Secret,
+    bootstrapTokenSecret(token, process.clock.wallMs(), {
+      description: 'Proxy for managing TTL for the kubeadm-certs secret',
+      ttlMs: TTL_MS,
+    }) as unknown as Secret,
   );
   const { name, uid = '' } = owner.metadata;
   const ownerReferences = [{ apiVersion: 'v1', blockOwnerDeletion: true, controller: true, kind: 'Secret', name, uid }];
@@ -108,7 +109,7 @@ export async function downloadCertificates(process: Process, client: RestClient,
   } catch (error) {
     if (!(error instanceof StatusError) || !isNotFound(error)) throw error;
     throw new CommandError(
-      `error execution phase control-plane-prepare/download-certs: error downloading certs: error downloading the secret: Secret "${SECRET}" was not found in the "${NAMESPACE}" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
+      `error downloading certs: error downloading the secret: Secret "${SECRET}" was not found in the "${NAMESPACE}" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
     );
   }
   const generated = Object.entries(secret.data ?? {}).flatMap(([name, value]) => {

@@ -67,6 +67,8 @@ interface ExtraArgsHolder {
 /** A ClusterConfiguration as people write it. */
 export interface ConfigurationText {
   readonly clusterName?: string;
+  readonly certificatesDir?: string;
+  readonly imageRepository?: string;
   readonly kubernetesVersion?: string;
   readonly controlPlaneEndpoint?: string;
   readonly networking?: { readonly podSubnet?: string; readonly serviceSubnet?: string; readonly dnsDomain?: string };

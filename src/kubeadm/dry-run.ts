@@ -1,13 +1,17 @@
-/** What --dry-run says instead of doing it: the files that would be written and the objects that would be created. */
+/** How phases change the machine and the cluster, and what --dry-run prints instead. */
 import { kindOf } from '#api';
+import type { RestClient } from '#client';
+import type { Process } from '#host';
 import { writeYaml } from '#stdlib/yaml';
 import type { ApiObject } from './api-objects.ts';
+import { writeFiles } from './apply.ts';
 import type { GeneratedFile } from './configuration.ts';
+import { createOrUpdate } from './create-objects.ts';
 
 const isSecret = ({ path }: GeneratedFile): boolean => /\.(key|crt|pub|pem)$|\.conf$/.test(path);
 
 /** Certificates, keys and kubeconfigs are named; the rest is shown with its content. */
-export function wouldWrite(files: readonly GeneratedFile[]): string {
+function wouldWrite(files: readonly GeneratedFile[]): string {
   const hidden = files.filter(isSecret).map(({ path }) => `[dryrun] Would write file "${path}"\n`);
   const shown = files.filter((file) => !isSecret(file));
   return [...hidden, ...shown.map(({ path, content }) => `[dryrun] Would write file "${path}" with content:\n${content}`)].join('');
@@ -18,4 +22,35 @@ export function wouldCreate(object: ApiObject): string {
   const [group, version] = object.apiVersion.includes('/') ? object.apiVersion.split('/') : ['core', object.apiVersion];
   const resource = kindOf(object.apiVersion, object.kind)?.plural ?? `${object.kind.toLowerCase()}s`;
   return `[dryrun] Would perform action CREATE on resource "${resource}" in API group "${group}/${version}"\n[dryrun] Attached object:\n${writeYaml(object)}`;
+}
+
+/** Everything that a phase changes goes through this, so that a dry run changes nothing. */
+export interface Changes {
+  readonly isDryRun: boolean;
+  /** Writes files to disk. */
+  write(files: readonly GeneratedFile[]): Promise<void>;
+  /** Creates or updates objects. A dry run asks for no client. */
+  apply(client: () => RestClient, objects: readonly ApiObject[]): Promise<void>;
+  /** Does anything else. `what` completes the sentence "Would …". */
+  perform(what: string, act: () => Promise<unknown>): Promise<void>;
+}
+
+/** The changes of one run. */
+export function changesOf({ files, stdout }: Process, isDryRun: boolean): Changes {
+  if (isDryRun)
+    return {
+      isDryRun,
+      write: (generated) => stdout.write(wouldWrite(generated)),
+      apply: (_client, objects) => stdout.write(objects.map(wouldCreate).join('')),
+      perform: (what) => stdout.write(`[dryrun] Would ${what}\n`),
+    };
+  return {
+    isDryRun,
+    write(generated) {
+      writeFiles(files, generated);
+      return files.sync();
+    },
+    apply: (client, objects) => createOrUpdate(client(), objects),
+    perform: async (_what, act) => void (await act()),
+  };
 }

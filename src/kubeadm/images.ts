@@ -8,15 +8,15 @@ const CRI_PORT: cri.Port = 10010;
 const PULL_TIMEOUT_MS = 120_000;
 
 /** Images of a version, in kubeadm's order. */
-export function imageList(version: string): string[] {
+export function imageList(version: string, repository = 'registry.k8s.io'): string[] {
   const own = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map(
-    (name) => `registry.k8s.io/${name}:${version}`,
+    (name) => `${repository}/${name}:${version}`,
   );
   return [
     ...own,
-    `registry.k8s.io/coredns/coredns:${IMAGE_TAGS.coredns}`,
-    `registry.k8s.io/pause:${IMAGE_TAGS.pause}`,
-    `registry.k8s.io/etcd:${IMAGE_TAGS.etcd}`,
+    `${repository}/${repository === 'registry.k8s.io' ? 'coredns/' : ''}coredns:${IMAGE_TAGS.coredns}`,
+    `${repository}/pause:${IMAGE_TAGS.pause}`,
+    `${repository}/etcd:${IMAGE_TAGS.etcd}`,
   ];
 }
 

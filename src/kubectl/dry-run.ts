@@ -1,7 +1,7 @@
 /** --dry-run and --validate, as every writing command reads them. */
 import { klogLine } from '#client';
 import { parseGoBool, StrconvError } from '#stdlib';
-import { type Command } from './command.ts';
+import type { Command } from './command.ts';
 import { dryRunFlag, outputFlags } from './common-flags.ts';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';

@@ -7,7 +7,7 @@ import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
 
 /** The files in order of precedence. */
-export function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
+function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
   if (flags.text('kubeconfig') !== '') return { paths: [resolvePath(process.cwd, flags.text('kubeconfig'))], explicit: true };
   const list = (process.env.KUBECONFIG ?? '').split(':').filter((path) => path !== '');
   if (list.length > 0) return { paths: list.map((path) => resolvePath(process.cwd, path)), explicit: false };

@@ -3,7 +3,7 @@ import { failure, StatusError, type KubeObject } from '#apimachinery';
 import { apiVersionOfResource, goResource, isNotFound, pathOf, type ApiResource } from './discovery.ts';
 import { CommandError, ErrorList } from './errors.ts';
 import type { Invocation } from './command.ts';
-import { type Flags } from './flags.ts';
+import type { Flags } from './flags.ts';
 import { hasFiles, readManifests } from './manifests.ts';
 import type { Session } from './session.ts';
 

@@ -160,17 +160,19 @@ export const certsCommands: readonly KubeadmCommand[] = [
   {
     name: 'certs check-expiration',
     about: 'Check certificates expiration for a Kubernetes cluster',
-    values: ['output'],
+    flags: 'cert-dir config kubeconfig output',
     run: ({ process }) => `${readConfigText('check-expiration')}${checkExpiration(process)}`,
   },
   {
     name: 'certs renew all',
     about: 'Renew all available certificates',
+    flags: 'cert-dir config dry-run kubeconfig',
     run: async (invocation) => `${await runRenewal(invocation, RENEWABLE)}${invocation.isDryRun ? '' : DONE}`,
   },
   ...RENEWABLE.map((item): KubeadmCommand => ({
     name: `certs renew ${item.name}`,
     about: `Renew the ${item.about}`,
+    flags: 'cert-dir config dry-run kubeconfig',
     run: (invocation) => runRenewal(invocation, [item]),
   })),
 ];

@@ -1,6 +1,8 @@
 /** What a command of kubeadm is: its words, its flags, and what it does. */
+import type { Process } from '#host';
+import type { Flags } from '#stdlib';
 import { CommandError, type UnitControl } from '../command-error.ts';
-import type { Flags, Process } from '#host';
+import type { FixedSetting } from '../flags.ts';
 
 /** One run of a command. */
 export interface Invocation {
@@ -19,26 +21,22 @@ export interface KubeadmCommand {
   readonly name: string;
   /** One line for the help. */
   readonly about: string;
-  /** Names of flags that take a value, and of those that take none. */
-  readonly values?: readonly string[];
-  readonly switches?: readonly string[];
-  run(invocation: Invocation): Promise<string> | string;
+  /** What its own help prints after `about`. */
+  readonly details?: string;
+  /** Its arguments as the usage line shows them: `[token]`, or `[token] ...` for several. Without this it takes none. */
+  readonly usage?: string;
+  /** The names of its flags (see flags.ts), separated by spaces. */
+  readonly flags?: string;
+  /** Flags that are fixed elsewhere in the lab, but whose every value this command acts on. */
+  readonly variable?: readonly FixedSetting[];
+  /** Whether the help leaves it out. */
+  readonly isHidden?: boolean;
+  /** Without it, the command is only a group of others. */
+  run?(invocation: Invocation): Promise<string> | string;
 }
 
-/** Flags of every command, and of those that read a kubeconfig. */
-export const COMMON_VALUES: readonly string[] = [
-  'kubeconfig',
-  'rootfs',
-  'v',
-  'config',
-  'ignore-preflight-errors',
-  'cri-socket',
-  'cert-dir',
-];
-export const COMMON_SWITCHES: readonly string[] = ['help', 'dry-run', 'add-dir-header', 'skip-headers', 'one-output'];
-
 /** Answers a question with a yes or ends the command, as kubeadm asks before what cannot be undone. */
-export async function confirm({ process }: Invocation, action: string, question: string): Promise<void> {
+export async function confirm(process: Process, action: string, question: string): Promise<void> {
   await process.stdout.write(`[${action}] ${question} [y/N]: `);
   const decoder = new TextDecoder();
   let answer = '';
@@ -48,5 +46,5 @@ export async function confirm({ process }: Invocation, action: string, question:
     answer += decoder.decode(chunk, { stream: true });
   }
   if (!/^(y|yes)$/i.test(answer.split('\n')[0]!.trim()))
-    throw new CommandError("error execution phase preflight: won't proceed; the user didn't answer (Y|y) in order to continue");
+    throw new CommandError("won't proceed; the user didn't answer (Y|y) in order to continue");
 }

@@ -1,14 +1,15 @@
 /** `kubeadm config`: the documents init and join start from, the images of a version, and configuration files as this version reads them. */
-import { releaseOf } from '#client';
 import { resolvePath } from '#shell';
 import { writeYaml } from '#stdlib/yaml';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
 import { CommandError } from '../command-error.ts';
-import { readDocuments } from '../configuration-file.ts';
+import { readDocuments, type ConfigurationText } from '../configuration-file.ts';
 import { defaultClusterConfiguration } from '../configuration.ts';
+import { requireFixed } from '../flags.ts';
 import { imageList, pullImages } from '../images.ts';
 import { kubeletConfiguration } from '../kubelet-start.ts';
 
+import { configDocuments, kubernetesVersionOf } from '../settings.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
 const API_VERSION = 'kubeadm.k8s.io/v1beta4';
@@ -137,7 +138,7 @@ async function migrate(invocation: Invocation): Promise<string> {
     return writeYaml(isOwn ? { ...(migrated(document) as object), apiVersion: API_VERSION } : document);
   });
   const target = flags.get('new-config');
-  if (target === undefined) return documents.join('---\n');
+  if (!target) return documents.join('---\n');
   process.files.write(resolvePath(process.cwd, target), documents.join('---\n'), { mode: 0o600 });
   await process.files.sync();
   return '';
@@ -148,33 +149,40 @@ function validate(invocation: Invocation): string {
   return 'ok\n';
 }
 
-const versionOf = ({ flags, process }: Invocation): string => {
-  const text = flags.get('kubernetes-version') ?? releaseOf(process);
-  return text.startsWith('v') ? text : `v${text}`;
-};
+/** The version and the registry of the images that the flags or the file ask for. */
+function imageSource({ flags, process }: Invocation): { version: string; repository: string } {
+  const cluster = configDocuments(process, flags)?.find(({ kind }) => kind === 'ClusterConfiguration') as ConfigurationText | undefined;
+  return {
+    version: kubernetesVersionOf(process, String(cluster?.kubernetesVersion ?? flags.text('kubernetes-version'))),
+    repository: cluster?.imageRepository ?? flags.text('image-repository'),
+  };
+}
 
 export const configCommands: readonly KubeadmCommand[] = [
   {
     name: 'config images list',
     about:
       'Print a list of images kubeadm will use. The configuration file is used in case any images or image repositories are customized',
-    values: ['kubernetes-version', 'image-repository', 'output', 'feature-gates'],
-    run: (invocation) =>
-      imageList(versionOf(invocation))
-        .map((image) => `${image}\n`)
-        .join(''),
+    flags: 'config feature-gates image-repository kubeconfig kubernetes-version output',
+    variable: ['image-repository'],
+    run(invocation) {
+      const { version, repository } = imageSource(invocation);
+      return `${imageList(version, repository).join('\n')}\n`;
+    },
   },
   {
     name: 'config images pull',
     about: 'Pull images used by kubeadm',
-    values: ['kubernetes-version', 'image-repository', 'feature-gates'],
+    flags: 'config cri-socket dry-run feature-gates image-repository kubeconfig kubernetes-version',
     async run(invocation) {
+      const { version, repository } = imageSource(invocation);
+      requireFixed('image-repository', repository, 'imageRepository');
       if (invocation.isDryRun)
-        return imageList(versionOf(invocation))
+        return imageList(version)
           .map((image) => `[dryrun] Would pull ${image}\n`)
           .join('');
       const { stdout } = invocation.process;
-      await pullImages(invocation.process, versionOf(invocation), (image) => stdout.write(`[config/images] Pulled ${image}\n`));
+      await pullImages(invocation.process, version, (image) => stdout.write(`[config/images] Pulled ${image}\n`));
       return '';
     },
   },
@@ -182,34 +190,37 @@ export const configCommands: readonly KubeadmCommand[] = [
     name: 'config migrate',
     about:
       'Read an older version of the kubeadm configuration API types from a file, and output the similar config object for the newer version',
-    values: ['old-config', 'new-config'],
+    flags: 'allow-experimental-api kubeconfig new-config old-config',
     run: migrate,
   },
   {
     name: 'config print init-defaults',
     about: "Print default init configuration, that can be used for 'kubeadm init'",
-    values: ['component-configs'],
+    flags: 'component-configs kubeconfig',
     run: print(initConfiguration, clusterConfiguration),
   },
   {
     name: 'config print join-defaults',
     about: "Print default join configuration, that can be used for 'kubeadm join'",
-    values: ['component-configs'],
+    flags: 'component-configs kubeconfig',
     run: print(joinConfiguration),
   },
   {
     name: 'config print reset-defaults',
     about: "Print default reset configuration, that can be used for 'kubeadm reset'",
+    flags: 'kubeconfig',
     run: print(resetConfiguration),
   },
   {
     name: 'config print upgrade-defaults',
     about: "Print default upgrade configuration, that can be used for 'kubeadm upgrade'",
+    flags: 'kubeconfig',
     run: print(upgradeConfiguration),
   },
   {
     name: 'config validate',
     about: 'Read a file containing the kubeadm configuration API and report any validation errors',
+    flags: 'allow-experimental-api config kubeconfig',
     run: validate,
   },
 ];

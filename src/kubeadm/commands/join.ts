@@ -1,66 +1,75 @@
 /** `kubeadm join`: makes this machine a worker, or with --control-plane a further control plane, of a cluster that it finds by a token. */
-import type { Flags, Process } from '#host';
 import { clientAt } from '../api-access.ts';
-import { markWorker, writeFiles } from '../apply.ts';
-import { downloadCertificates } from '../certificates-secret.ts';
-import { CommandError, preflightError } from '../command-error.ts';
-import type { GeneratedFile, NodeConfiguration } from '../configuration.ts';
-import { wouldWrite } from '../dry-run.ts';
-import { checkSharedCertificates, joinControlPlane } from '../join/control-plane.ts';
-import { bootstrapClient, discover, type Discovered, type JoinTarget } from '../join/discovery.ts';
+import { markWorker } from '../apply.ts';
+import type { GeneratedFile } from '../configuration.ts';
+import { controlPlaneFiles, controlPlaneJoin, controlPlanePrepare, waitControlPlane } from '../join/control-plane-phases.ts';
+import { checkSharedCertificates } from '../join/control-plane.ts';
 import { awaitBootstrap, checkNodeName, credentialFiles, KUBELET_CONF, startKubelet } from '../join/kubelet-start.ts';
 import { until } from '../join/patience.ts';
+import { DISCOVERY_FLAGS, ENDPOINT_USAGE, planJoin, type JoinPhase, type JoinRun } from '../join/plan.ts';
 import { kubeletFiles } from '../kubelet-start.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
+import { filesInTheWay, reportChecks } from '../preflight.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
-import type { Invocation, KubeadmCommand } from './command.ts';
+import { workflowCommands } from '../workflow.ts';
 
 const CA_FILE = `${PKI_DIRECTORY}/ca.crt`;
+const NODE_FLAGS = `${DISCOVERY_FLAGS} config cri-socket dry-run node-name`;
+const PREFLIGHT_FLAGS = `${NODE_FLAGS} apiserver-advertise-address apiserver-bind-port certificate-key control-plane ignore-preflight-errors`;
 
-function preflight({ files }: Process, isControlPlane: boolean): void {
-  const failed: [string, string][] = [];
-  if (files.stat(MANIFESTS_DIRECTORY) && files.list(MANIFESTS_DIRECTORY).length > 0)
-    failed.push(['DirAvailable--etc-kubernetes-manifests', `${MANIFESTS_DIRECTORY} is not empty`]);
-  if (files.stat(KUBELET_CONF)) failed.push(['FileAvailable--etc-kubernetes-kubelet.conf', `${KUBELET_CONF} already exists`]);
-  if (!isControlPlane && files.stat(CA_FILE)) failed.push(['FileAvailable--etc-kubernetes-pki-ca.crt', `${CA_FILE} already exists`]);
-  if (failed.length > 0) throw preflightError(...failed);
-}
-
-function targetOf(flags: Flags): JoinTarget {
-  const endpoint = flags.args[1];
-  if (flags.get('discovery-file') !== undefined)
-    throw new CommandError('--discovery-file is not simulated: join with --token and --discovery-token-ca-cert-hash');
-  const token = flags.get('token') ?? flags.get('discovery-token') ?? '';
-  if (endpoint === undefined || !/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
-    throw new CommandError('discovery.bootstrapToken.token: Invalid value: "": the bootstrap token is invalid');
-  const caHashes = flags.list('discovery-token-ca-cert-hash');
-  if (caHashes.length === 0 && !flags.boolean('discovery-token-unsafe-skip-ca-verification', false))
-    throw new CommandError(
-      'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
+const preflight: JoinPhase = {
+  name: 'preflight',
+  about: 'Run join pre-flight checks',
+  usage: ENDPOINT_USAGE,
+  flags: PREFLIGHT_FLAGS,
+  async run(run) {
+    const { process, isControlPlane } = run;
+    const { files, stdout } = process;
+    await stdout.write('[preflight] Running pre-flight checks\n');
+    const failed = filesInTheWay(process, isControlPlane ? [KUBELET_CONF] : [KUBELET_CONF, CA_FILE]);
+    if (files.stat(MANIFESTS_DIRECTORY) && files.list(MANIFESTS_DIRECTORY).length > 0)
+      failed.unshift(['DirAvailable--etc-kubernetes-manifests', `${MANIFESTS_DIRECTORY} is not empty`]);
+    await reportChecks(process, failed, run.ignoredChecks);
+    await stdout.write(
+      '[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[preflight] Use \'kubeadm init phase upload-config --config your-config-file\' to re-upload it.\n',
     );
-  return { endpoint, token, caHashes };
+    await run.cluster();
+    if (!isControlPlane) return;
+    if (run.certificateKey === undefined) checkSharedCertificates(process);
+    await stdout.write('[preflight] Running pre-flight checks before initializing the new control plane instance\n');
+  },
+};
+
+/** A control plane has the CA's key and signs its kubelet's certificate itself. A worker's kubelet asks the cluster for one. */
+async function kubeletCredentialsOf(run: JoinRun): Promise<GeneratedFile[]> {
+  const { process, node } = run;
+  if (run.isControlPlane)
+    return (await controlPlaneFiles(run)).filter(({ path }) => path === KUBELET_CONF || path.startsWith('/var/lib/kubelet/pki/'));
+  const discovered = await run.discovered();
+  if (!run.ignoredChecks.includes('all')) await checkNodeName(process, discovered, run.target(), node.name);
+  return [{ path: CA_FILE, content: discovered.caPem, mode: 0o644 }, ...credentialFiles(process, discovered, run.target(), node)];
 }
 
-/** Control planes share certificates: they are here already, or another one has stored them under the key. */
-async function provideSharedCertificates(
-  process: Process,
-  certificateKey: string | undefined,
-  discovered: Discovered,
-  target: JoinTarget,
-  isDryRun: boolean,
-): Promise<void> {
-  if (certificateKey === undefined) checkSharedCertificates(process);
-  await process.stdout.write('[preflight] Running pre-flight checks before initializing the new control plane instance\n');
-  if (certificateKey === undefined) return;
-  await process.stdout.write(`[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n`);
-  if (isDryRun) return;
-  const client = bootstrapClient(process, discovered, target);
-  await until(process, 'control-plane-prepare/download-certs', () => downloadCertificates(process, client, certificateKey));
-  client.close();
-  await process.stdout.write(`[download-certs] Saving the certificates to the folder: "${PKI_DIRECTORY}"\n`);
-}
+const kubeletStart: JoinPhase = {
+  name: 'kubelet-start',
+  about: 'Write kubelet settings, certificates and (re)start the kubelet',
+  usage: ENDPOINT_USAGE,
+  flags: `${NODE_FLAGS} patches`,
+  async run(run) {
+    const { process, units, changes, node } = run;
+    await changes.write([...(await kubeletCredentialsOf(run)), ...kubeletFiles(await run.cluster(), node)]);
+    await changes.perform('start the kubelet', async () => {
+      await startKubelet(process, units);
+      // A control plane's kubelet can register only after its etcd member has joined.
+      if (run.isControlPlane) return;
+      await awaitBootstrap(process);
+      const client = clientAt(process, KUBELET_CONF);
+      await until(process, () => markWorker(client, node.name));
+    });
+  },
+};
 
-const JOINED = `
+const WORKER_JOINED = `
 This node has joined the cluster:
 * Certificate signing request was sent to apiserver and a response was received.
 * The Kubelet was informed of the new secure connection details.
@@ -69,59 +78,34 @@ Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 
 `;
 
-async function run({ process, flags, units, isDryRun }: Invocation): Promise<string> {
-  const { files, stdout } = process;
-  const target = targetOf(flags);
-  const isControlPlane = flags.boolean('control-plane', false);
-  const node: NodeConfiguration = {
-    name: flags.get('node-name') ?? process.hostname,
-    address: flags.get('apiserver-advertise-address') ?? process.network.addresses[0] ?? '127.0.0.1',
-  };
-  await stdout.write('[preflight] Running pre-flight checks\n');
-  const isChecked = !flags.list('ignore-preflight-errors').includes('all');
-  if (isChecked) preflight(process, isControlPlane);
-  await stdout.write(
-    '[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[preflight] Use \'kubeadm init phase upload-config --config your-config-file\' to re-upload it.\n',
-  );
-  const discovered = await until(process, 'preflight', () => discover(process, target));
-  if (isControlPlane) await provideSharedCertificates(process, flags.get('certificate-key'), discovered, target, isDryRun);
-  if (isControlPlane && !isDryRun) {
-    await joinControlPlane(process, units, discovered.cluster, node);
-    return '';
-  }
-  if (isChecked) await checkNodeName(process, discovered, target, node.name);
-  const generated: GeneratedFile[] = [
-    { path: CA_FILE, content: discovered.caPem, mode: 0o644 },
-    ...credentialFiles(process, discovered, target, node),
-    ...kubeletFiles(discovered.cluster, node),
-  ];
-  if (isDryRun)
-    return `${wouldWrite(generated)}[dryrun] Would start the kubelet\n${isControlPlane ? '[dryrun] Would join etcd and write the manifests of a control plane\n' : ''}[dryrun] Finished dry-running successfully\n`;
-  writeFiles(files, generated);
-  await files.sync();
-  await startKubelet(process, units);
-  await awaitBootstrap(process);
-  const client = clientAt(process, KUBELET_CONF);
-  await until(process, 'kubelet-start', () => markWorker(client, node.name));
-  return JOINED;
+function closing({ process, changes, isControlPlane }: JoinRun): string {
+  if (changes.isDryRun) return '[dryrun] Finished dry-running successfully\n';
+  if (!isControlPlane) return WORKER_JOINED;
+  const hasEtcd = process.files.stat(`${MANIFESTS_DIRECTORY}/etcd.yaml`) !== undefined;
+  return `
+This node has joined the cluster and a new control plane instance was created:
+
+* The Kubelet was informed of the new secure connection details.
+* Control plane label and taint were applied to the new node.
+* The Kubernetes control plane instances scaled up.
+${hasEtcd ? '* A new etcd member was added to the local/stacked etcd cluster.\n' : ''}
+To start administering your cluster from this node, you need to run the following as a regular user:
+
+\tmkdir -p $HOME/.kube
+\tsudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
+\tsudo chown $(id -u):$(id -g) $HOME/.kube/config
+
+Run 'kubectl get nodes' to see this node join the cluster.
+
+`;
 }
 
-export const join: KubeadmCommand = {
+export const joinCommands = workflowCommands<JoinRun>({
   name: 'join',
   about: 'Run this on any machine you wish to join an existing cluster',
-  values: [
-    'apiserver-advertise-address',
-    'apiserver-bind-port',
-    'certificate-key',
-    'discovery-file',
-    'discovery-token',
-    'discovery-token-ca-cert-hash',
-    'node-name',
-    'patches',
-    'skip-phases',
-    'tls-bootstrap-token',
-    'token',
-  ],
-  switches: ['control-plane', 'discovery-token-unsafe-skip-ca-verification'],
-  run,
-};
+  usage: ENDPOINT_USAGE,
+  flags: `${PREFLIGHT_FLAGS} patches`,
+  phases: [preflight, controlPlanePrepare, kubeletStart, controlPlaneJoin, waitControlPlane],
+  plan: planJoin,
+  closing,
+});

@@ -2,7 +2,7 @@
 import { parseDuration } from '#stdlib';
 import { CommandError } from '../command-error.ts';
 import { clusterServer } from '../configuration.ts';
-import { planInit } from '../init/plan.ts';
+import { configuredCluster } from '../init/plan.ts';
 import { kubeconfigText } from '../kubeconfigs.ts';
 import { issue, PKI_DIRECTORY, readAuthority } from '../pki.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
@@ -11,7 +11,7 @@ function run({ process, flags }: Invocation): string {
   const { crypto, files, clock } = process;
   const name = flags.get('client-name');
   if (name === undefined) throw new CommandError('required flag(s) "client-name" not set');
-  const { cluster, node } = planInit(process, flags, undefined);
+  const { cluster, node } = configuredCluster(process, flags);
   for (const ending of ['crt', 'key'])
     if (!files.stat(`${PKI_DIRECTORY}/ca.${ending}`))
       throw new CommandError(
@@ -31,7 +31,7 @@ export const kubeconfigCommands: readonly KubeadmCommand[] = [
   {
     name: 'kubeconfig user',
     about: 'Output a kubeconfig file for an additional user',
-    values: ['client-name', 'org', 'token', 'validity-period'],
+    flags: 'client-name config org token validity-period',
     run,
   },
 ];

@@ -1,34 +1,91 @@
 /** `kubeadm reset`: the etcd member leaves its cluster, the kubelet stops, the pods go, and what init or join wrote is deleted. */
 import type { cri } from '#contracts';
 import { createRpcClient, RpcError, type Process } from '#host';
-import { ADMIN_CONF, clientAt } from '../api-access.ts';
+import { resolvePath } from '#shell';
+import { errorMessage } from '#stdlib';
+import { clientOf } from '../api-access.ts';
 import { CommandError } from '../command-error.ts';
+import { changesOf, type Changes } from '../dry-run.ts';
+import { requireFixed } from '../flags.ts';
 import { etcdEndpoints, etcdMembers } from '../join/etcd-members.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
+import { COMMON_FIELDS, configDocument, type CommonSettings } from '../settings.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
-import { confirm, type Invocation, type KubeadmCommand } from './command.ts';
+import { workflowCommands, type Phase, type WorkflowRun } from '../workflow.ts';
+import { confirm, type Invocation } from './command.ts';
 
 const ETCD_MANIFEST = `${MANIFESTS_DIRECTORY}/etcd.yaml`;
 const ETCD_DATA = '/var/lib/etcd';
 const KUBELET_DATA = '/var/lib/kubelet';
 const CRI_PORT: cri.Port = 10010;
 const STOP_TIMEOUT_MS = 60_000;
+const TMP_DIRECTORY = '/etc/kubernetes/tmp';
 
-async function removeEtcdMember(process: Process): Promise<void> {
-  const { files, stdout } = process;
-  if (!files.stat(ETCD_MANIFEST)) return;
-  const client = clientAt(process, ADMIN_CONF);
-  await stdout.write('[reset] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n');
-  const members = etcdMembers(process, await etcdEndpoints(client));
-  const list = await members.list();
-  const own = list.find(({ name }) => name === process.hostname);
-  if (!own) return;
-  // The last member of a cluster is not taken out; it goes with its data.
-  if (list.length === 1) return;
-  await members.remove(own.id);
+interface ResetSettings extends CommonSettings {
+  readonly certificatesDir?: string;
+  readonly cleanupTmpDir?: boolean;
+  readonly criSocket?: string;
+  readonly force?: boolean;
 }
 
-async function removeSandboxes({ network, clock }: Process): Promise<void> {
+interface ResetRun extends WorkflowRun, Pick<Invocation, 'process' | 'flags' | 'units'> {
+  readonly changes: Changes;
+  readonly isForced: boolean;
+  /** The directories that cleanup-node empties. remove-etcd-member adds etcd's, which etcd may write to until it is stopped. */
+  readonly directories: string[];
+}
+
+function plan({ process, flags, units }: Invocation): ResetRun {
+  const settings = configDocument<ResetSettings>(process, flags, 'ResetConfiguration', {
+    ...COMMON_FIELDS,
+    certificatesDir: 'string',
+    cleanupTmpDir: 'bool',
+    criSocket: 'string',
+    force: 'bool',
+    ignorePreflightErrors: '[]string',
+    unmountFlags: '[]string',
+  });
+  requireFixed('cri-socket', settings.criSocket, 'criSocket');
+  const certificates = flags.get('cert-dir') ?? (settings.certificatesDir || PKI_DIRECTORY);
+  if (!certificates.startsWith('/')) throw new CommandError(`certificatesDir: Invalid value: "${certificates}": path is not absolute`);
+  const cleansTmp = flags.on('cleanup-tmp-dir', settings.cleanupTmpDir);
+  return {
+    process,
+    flags,
+    units,
+    changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
+    isForced: flags.on('force', settings.force),
+    directories: [MANIFESTS_DIRECTORY, KUBELET_DATA, resolvePath('/', certificates), ...(cleansTmp ? [TMP_DIRECTORY] : [])],
+    skipPhases: settings.skipPhases ?? [],
+  };
+}
+
+const contentsOf = ({ files }: Process, directory: string): string[] =>
+  files.stat(directory)?.kind === 'directory' ? files.list(directory).map((name) => `${directory}/${name}`) : [];
+
+async function removeAll({ files }: Process, paths: readonly string[]): Promise<void> {
+  for (const path of paths) if (files.stat(path, { follow: false })) files.remove(path, { recursive: true });
+  await files.sync();
+}
+
+async function leaveEtcd({ process, flags }: ResetRun): Promise<void> {
+  try {
+    const client = clientOf(process, flags);
+    await process.stdout.write('[reset] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n');
+    const members = etcdMembers(process, await etcdEndpoints(client));
+    const list = await members.list();
+    const own = list.find(({ name }) => name === process.hostname);
+    // The last member of a cluster is not taken out; it goes with its data.
+    if (own && list.length > 1) await members.remove(own.id);
+  } catch (error) {
+    // A cluster that does not answer must not keep a machine from being reset.
+    await process.stderr.write(
+      `W [reset] Failed to remove etcd member: ${errorMessage(error)}, please manually remove this etcd member using etcdctl\n`,
+    );
+  }
+}
+
+async function removeSandboxes({ network, clock, stderr }: Process): Promise<void> {
   const runtime = createRpcClient(network, clock, '127.0.0.1', CRI_PORT);
   try {
     const { items } = await runtime.call<{ items: cri.PodSandbox[] }>('Runtime/ListPodSandbox', {});
@@ -37,8 +94,8 @@ async function removeSandboxes({ network, clock }: Process): Promise<void> {
       await runtime.call('Runtime/RemovePodSandbox', { podSandboxId: id }, { timeoutMs: STOP_TIMEOUT_MS });
     }
   } catch (error) {
-    if (error instanceof RpcError) throw new CommandError(`[reset] Failed to remove containers: ${error.message}`);
-    throw error;
+    if (!(error instanceof RpcError)) throw error;
+    await stderr.write(`W [reset] Failed to remove containers: ${error.message}\n`);
   } finally {
     runtime.close();
   }
@@ -56,62 +113,68 @@ For information on how to perform this cleanup manually, please see:
 
 `;
 
-/** What reset would do, in its order. */
-function wouldReset({ files }: Process): string {
-  const hasEtcd = files.stat(ETCD_MANIFEST) !== undefined;
-  return [
-    ...(hasEtcd
-      ? ['remove the etcd member on this node from the etcd cluster', `delete contents of the etcd data directory: ${ETCD_DATA}`]
-      : []),
-    'stop the kubelet service',
-    `unmount mounted directories in "${KUBELET_DATA}"`,
-    'remove Kubernetes-managed containers',
-    `delete contents of directories: [${[MANIFESTS_DIRECTORY, KUBELET_DATA, PKI_DIRECTORY].join(' ')}]`,
-    `delete files: [${CONFIGS.join(' ')}]`,
-  ]
-    .map((what) => `[dryrun] Would ${what}\n`)
-    .join('');
-}
+const preflight: Phase<ResetRun> = {
+  name: 'preflight',
+  about: 'Run reset pre-flight checks',
+  flags: 'dry-run force ignore-preflight-errors',
+  async run({ process, isForced, changes }) {
+    if (!isForced && !changes.isDryRun) {
+      await process.stderr.write("W [reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n");
+      await confirm(process, 'reset', 'Are you sure you want to proceed?');
+    }
+    await process.stdout.write('[preflight] Running pre-flight checks\n');
+  },
+};
 
-async function leaveEtcd(process: Process): Promise<void> {
-  try {
-    await removeEtcdMember(process);
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    // A cluster that does not answer must not keep a machine from being reset.
-    await process.stderr.write(
-      `W [reset] Failed to remove etcd member: ${error.message}, please manually remove this etcd member using etcdctl\n`,
-    );
-  }
-}
+const removeEtcdMember: Phase<ResetRun> = {
+  name: 'remove-etcd-member',
+  about: 'Remove a local etcd member.',
+  flags: 'dry-run kubeconfig',
+  async run(run) {
+    const { process, changes, directories } = run;
+    if (!process.files.stat(ETCD_MANIFEST) && contentsOf(process, ETCD_DATA).length === 0) return;
+    directories.push(ETCD_DATA);
+    await changes.perform('remove the etcd member on this node from the etcd cluster', () => leaveEtcd(run));
+    await changes.perform(`delete contents of the etcd data directory: ${ETCD_DATA}`, async () => {
+      await removeAll(process, contentsOf(process, ETCD_DATA));
+      await process.stdout.write(`[reset] Deleted contents of the etcd data directory: ${ETCD_DATA}\n`);
+    });
+  },
+};
 
-async function run(invocation: Invocation): Promise<string> {
-  const { process, flags, units, isDryRun } = invocation;
-  const { files, stdout } = process;
-  if (!flags.boolean('force', false) && !isDryRun) {
-    await process.stderr.write("W [reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n");
-    await confirm(invocation, 'reset', 'Are you sure you want to proceed?');
-  }
-  await stdout.write('[preflight] Running pre-flight checks\n');
-  if (isDryRun) return `${wouldReset(process)}${LAST_WORDS}`;
-  await leaveEtcd(process);
-  await stdout.write('[reset] Stopping the kubelet service\n');
-  await units?.stop('kubelet');
-  await stdout.write(`[reset] Unmounting mounted directories in "${KUBELET_DATA}"\n`);
-  await removeSandboxes(process);
-  const directories = [MANIFESTS_DIRECTORY, KUBELET_DATA, PKI_DIRECTORY, ...(files.stat(ETCD_DATA) ? [ETCD_DATA] : [])];
-  await stdout.write(`[reset] Deleting contents of directories: [${directories.join(' ')}]\n`);
-  for (const directory of directories)
-    if (files.stat(directory)) for (const name of files.list(directory)) files.remove(`${directory}/${name}`, { recursive: true });
-  for (const path of CONFIGS) if (files.stat(path)) files.remove(path);
-  await files.sync();
-  return `[reset] Deleting files: [${CONFIGS.join(' ')}]\n${LAST_WORDS}`;
-}
+const cleanupNode: Phase<ResetRun> = {
+  name: 'cleanup-node',
+  about: 'Run cleanup node.',
+  flags: 'cert-dir cleanup-tmp-dir cri-socket dry-run',
+  async run({ process, units, changes, directories }) {
+    const { stdout } = process;
+    await changes.perform('stop the kubelet service', async () => {
+      await stdout.write('[reset] Stopping the kubelet service\n');
+      await units?.stop('kubelet');
+    });
+    const mounts = `mounted directories in "${KUBELET_DATA}"`;
+    await changes.perform(`unmount ${mounts}`, () => stdout.write(`[reset] Unmounting ${mounts}\n`));
+    await changes.perform('remove Kubernetes-managed containers', () => removeSandboxes(process));
+    await changes.perform(`delete contents of directories: [${directories.join(' ')}]`, async () => {
+      await stdout.write(`[reset] Deleting contents of directories: [${directories.join(' ')}]\n`);
+      await removeAll(
+        process,
+        directories.flatMap((directory) => contentsOf(process, directory)),
+      );
+    });
+    await changes.perform(`delete files: [${CONFIGS.join(' ')}]`, async () => {
+      await removeAll(process, CONFIGS);
+      await stdout.write(`[reset] Deleting files: [${CONFIGS.join(' ')}]\n`);
+    });
+  },
+};
 
-export const reset: KubeadmCommand = {
+export const resetCommands = workflowCommands<ResetRun>({
   name: 'reset',
   about: "Performs a best effort revert of changes made to this host by 'kubeadm init' or 'kubeadm join'",
-  values: ['skip-phases'],
-  switches: ['force', 'cleanup-tmp-dir'],
-  run,
-};
+  flags: 'cert-dir cleanup-tmp-dir config cri-socket dry-run force ignore-preflight-errors kubeconfig',
+  variable: ['cert-dir'],
+  phases: [preflight, removeEtcdMember, cleanupNode],
+  plan,
+  closing: () => LAST_WORDS,
+});

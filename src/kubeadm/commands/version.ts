@@ -7,7 +7,8 @@ import type { KubeadmCommand } from './command.ts';
 export const version: KubeadmCommand = {
   name: 'version',
   about: 'Print the version of kubeadm',
-  values: ['output'],
+  flags: 'output',
+  variable: ['output'],
   run({ flags, process }) {
     const release = releaseOf(process);
     const clientVersion = { major: '1', minor: '33', ...buildOf(release) };

@@ -1,18 +1,22 @@
 /** The phases of `kubeadm init` that change the cluster through its API: configuration, certificates, marks, tokens and add-ons. */
+import type { RestClient } from '#client';
+import type { Certificate } from '#host';
+import { writeYaml } from '#stdlib/yaml';
 import { coreDnsObjects } from '../addons/coredns.ts';
 import { kubeProxyObjects } from '../addons/kube-proxy.ts';
+import type { ApiObject } from '../api-objects.ts';
 import { markControlPlane } from '../apply.ts';
-import { createOrUpdate } from '../create-objects.ts';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { uploadCertificates } from '../certificates-secret.ts';
 import { clusterServer, IMAGE_TAGS } from '../configuration.ts';
 import { until } from '../join/patience.ts';
-import { readCa } from '../pki.ts';
+import { PKI_DIRECTORY, readCa } from '../pki.ts';
 import { newToken } from '../tokens.ts';
-import type { InitPhase } from './phase.ts';
-import type { InitRun } from './plan.ts';
+import type { InitPhase, InitRun } from './plan.ts';
 
-const isOfKubelet = ({ metadata }: { readonly metadata: { readonly name: string } }): boolean => metadata.name.includes('kubelet-config');
+/** Whether an object belongs to the kubelet's configuration, not to kubeadm's. */
+export const isOfKubelet = ({ metadata }: { readonly metadata: { readonly name: string } }): boolean =>
+  metadata.name.includes('kubelet-config');
 
 export const uploadConfig: InitPhase = {
   name: 'upload-config',
@@ -21,12 +25,13 @@ export const uploadConfig: InitPhase = {
     {
       name: 'kubeadm',
       about: 'Upload the kubeadm ClusterConfiguration to a ConfigMap',
+      flags: 'config cri-socket dry-run kubeconfig',
       async run(run) {
         await run.process.stdout.write(
           '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n',
         );
-        await createOrUpdate(
-          run.client(),
+        await run.changes.apply(
+          run.client,
           uploadConfigObjects(run.cluster).filter((object) => !isOfKubelet(object)),
         );
       },
@@ -34,11 +39,12 @@ export const uploadConfig: InitPhase = {
     {
       name: 'kubelet',
       about: 'Upload the kubelet component config to a ConfigMap',
+      flags: 'config cri-socket dry-run kubeconfig',
       async run(run) {
         await run.process.stdout.write(
           '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster\n',
         );
-        await createOrUpdate(run.client(), uploadConfigObjects(run.cluster).filter(isOfKubelet));
+        await run.changes.apply(run.client, uploadConfigObjects(run.cluster).filter(isOfKubelet));
       },
     },
   ],
@@ -47,41 +53,75 @@ export const uploadConfig: InitPhase = {
 export const uploadCerts: InitPhase = {
   name: 'upload-certs',
   about: 'Upload certificates to kubeadm-certs',
+  flags: 'certificate-key config dry-run kubeconfig skip-certificate-key-print upload-certs',
   async run(run) {
     const { process, flags, certificateKey } = run;
-    if (!flags.boolean('upload-certs', false)) return process.stdout.write('[upload-certs] Skipping phase. Please see --upload-certs\n');
+    if (!flags.on('upload-certs')) return process.stdout.write('[upload-certs] Skipping phase. Please see --upload-certs\n');
     await process.stdout.write('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n');
-    await uploadCertificates(process, run.client(), certificateKey, newToken(process));
-    return flags.boolean('skip-certificate-key-print', false)
+    await run.changes.perform('upload the certificates', () =>
+      uploadCertificates(process, run.client(), certificateKey, newToken(process)),
+    );
+    return flags.on('skip-certificate-key-print')
       ? undefined
       : process.stdout.write(`[upload-certs] Using certificate key:\n${certificateKey}\n`);
   },
 };
 
+/** The phase mark-control-plane, which init and join share. */
+export async function markAsControlPlane(
+  { process, changes, node: { name } }: Pick<InitRun, 'process' | 'changes' | 'node'>,
+  client: () => RestClient,
+): Promise<void> {
+  await process.stdout.write(
+    `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: [node-role.kubernetes.io/control-plane node.kubernetes.io/exclude-from-external-load-balancers]\n[mark-control-plane] Marking the node ${name} as control-plane by adding the taints [node-role.kubernetes.io/control-plane:NoSchedule]\n`,
+  );
+  await changes.perform(`label and taint the node ${name}`, () => until(process, () => markControlPlane(client(), name)));
+}
+
+/** The cluster's CA. In a dry run it may exist only among the files that would be written. */
+export function caOf(run: InitRun): Certificate {
+  const { files, crypto } = run.process;
+  const path = `${PKI_DIRECTORY}/ca.crt`;
+  if (!run.changes.isDryRun || files.stat(path)) return readCa(files, crypto);
+  return crypto.certificatesFromPem(run.files().find((file) => file.path === path)!.content)[0]!;
+}
+
 export const markNode: InitPhase = {
   name: 'mark-control-plane',
   about: 'Mark a node as a control-plane',
-  async run(run) {
-    const { name } = run.node;
-    await run.process.stdout.write(
-      `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: [node-role.kubernetes.io/control-plane node.kubernetes.io/exclude-from-external-load-balancers]\n[mark-control-plane] Marking the node ${name} as control-plane by adding the taints [node-role.kubernetes.io/control-plane:NoSchedule]\n`,
-    );
-    await until(run.process, 'mark-control-plane', () => markControlPlane(run.client(), name));
-  },
+  flags: 'config dry-run node-name',
+  run: (run) => markAsControlPlane(run, run.client),
 };
 
 export const bootstrapToken: InitPhase = {
   name: 'bootstrap-token',
   about: 'Generates bootstrap tokens used to join a node to a cluster',
+  flags: 'config dry-run kubeconfig skip-token-print',
   async run(run) {
-    const { crypto, clock, stdout, files } = run.process;
+    const { crypto, clock, stdout } = run.process;
+    if (!run.flags.on('skip-token-print')) await stdout.write(`[bootstrap-token] Using token: ${run.token}\n`);
     await stdout.write(
-      `[bootstrap-token] Using token: ${run.token}\n[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials\n[bootstrap-token] Configured RBAC rules to allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token\n[bootstrap-token] Configured RBAC rules to allow certificate rotation for all node client certificates in the cluster\n[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace\n`,
+      `[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials\n[bootstrap-token] Configured RBAC rules to allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token\n[bootstrap-token] Configured RBAC rules to allow certificate rotation for all node client certificates in the cluster\n[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace\n`,
     );
-    const ca = { certificate: readCa(files, crypto) };
-    await createOrUpdate(run.client(), bootstrapTokenObjects(crypto, { ca }, run.cluster, run.node, run.token, clock.wallMs()));
+    const ca = { certificate: caOf(run) };
+    await run.changes.apply(
+      run.client,
+      bootstrapTokenObjects(crypto, { ca }, run.cluster, run.node, run.token, clock.wallMs(), run.tokenOptions),
+    );
   },
 };
+
+async function installAddon(
+  { process: { stdout }, flags, changes, client }: InitRun,
+  name: string,
+  objects: readonly ApiObject[],
+): Promise<void> {
+  if (flags.on('print-manifest')) return stdout.write(objects.map((object) => `---\n${writeYaml(object)}`).join(''));
+  await changes.apply(client, objects);
+  return stdout.write(`[addons] Applied essential addon: ${name}\n`);
+}
+
+const ADDON_FLAGS = 'config dry-run image-repository kubeconfig kubernetes-version print-manifest';
 
 export const addon: InitPhase = {
   name: 'addon',
@@ -90,18 +130,14 @@ export const addon: InitPhase = {
     {
       name: 'coredns',
       about: 'Install the CoreDNS addon to a Kubernetes cluster',
-      async run(run: InitRun) {
-        await createOrUpdate(run.client(), coreDnsObjects(run.cluster, IMAGE_TAGS.coredns));
-        await run.process.stdout.write('[addons] Applied essential addon: CoreDNS\n');
-      },
+      flags: `${ADDON_FLAGS} feature-gates service-cidr service-dns-domain`,
+      run: (run) => installAddon(run, 'CoreDNS', coreDnsObjects(run.cluster, IMAGE_TAGS.coredns)),
     },
     {
       name: 'kube-proxy',
       about: 'Install the kube-proxy addon to a Kubernetes cluster',
-      async run(run: InitRun) {
-        await createOrUpdate(run.client(), kubeProxyObjects(run.cluster, clusterServer(run.cluster, run.node)));
-        await run.process.stdout.write('[addons] Applied essential addon: kube-proxy\n');
-      },
+      flags: `${ADDON_FLAGS} apiserver-advertise-address apiserver-bind-port control-plane-endpoint pod-network-cidr`,
+      run: (run) => installAddon(run, 'kube-proxy', kubeProxyObjects(run.cluster, clusterServer(run.cluster, run.node))),
     },
   ],
 };

@@ -1,14 +1,13 @@
 /** The phases of `kubeadm init` that change the machine: certificates, kubeconfigs, manifests and the kubelet. */
-import { createHttpClient, NetworkError } from '#host';
 import { waitForApiServer } from '../api-access.ts';
-import { writeFiles } from '../apply.ts';
-import { CommandError, preflightError } from '../command-error.ts';
-import { API_SERVER_PORT } from '../configuration.ts';
-import { startKubelet } from '../join/kubelet-start.ts';
+import { CommandError } from '../command-error.ts';
+import { awaitControlPlane } from '../control-plane-health.ts';
+import { KUBELET_CONF, startKubelet } from '../join/kubelet-start.ts';
+import { kubeletFiles } from '../kubelet-start.ts';
 import { apiServerNames, PKI_DIRECTORY } from '../pki.ts';
+import { filesInTheWay, reportChecks } from '../preflight.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
-import type { InitPhase } from './phase.ts';
-import type { InitRun } from './plan.ts';
+import type { InitPhase, InitRun } from './plan.ts';
 
 const CONFIGURATION = '/etc/kubernetes';
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
@@ -16,16 +15,31 @@ const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler
 export const preflight: InitPhase = {
   name: 'preflight',
   about: 'Run pre-flight checks',
-  async run({ process: { files, stdout }, flags }) {
-    await stdout.write('[preflight] Running pre-flight checks\n');
-    const ignored = flags.list('ignore-preflight-errors').map((name) => name.toLowerCase());
-    const present = [...COMPONENTS, 'etcd'].map((name) => `${MANIFESTS_DIRECTORY}/${name}.yaml`).filter((path) => files.stat(path));
-    const failed = present
-      .map((path) => [`FileAvailable-${path.replaceAll('/', '-')}`, `${path} already exists`] as const)
-      .filter(([check]) => !ignored.includes('all') && !ignored.includes(check.toLowerCase()));
-    if (failed.length > 0) throw preflightError(...failed);
+  flags: 'config cri-socket dry-run ignore-preflight-errors image-repository',
+  async run({ process, ignoredChecks }) {
+    await process.stdout.write('[preflight] Running pre-flight checks\n');
+    const manifests = [...COMPONENTS, 'etcd'].map((name) => `${MANIFESTS_DIRECTORY}/${name}.yaml`);
+    await reportChecks(process, filesInTheWay(process, manifests), ignoredChecks);
   },
 };
+
+const CERTIFICATE_FLAGS = 'cert-dir config dry-run kubernetes-version';
+const API_SERVER_NAME_FLAGS =
+  'apiserver-advertise-address apiserver-cert-extra-sans control-plane-endpoint service-cidr service-dns-domain';
+
+/** Throws CommandError if a CA is not on disk: what a made-up one signed would be trusted by nobody. A dry run has not written its CAs. */
+function requireAuthority({ process, changes }: InitRun, authority: string): void {
+  for (const [ending, what] of [
+    ['crt', 'certificate'],
+    ['key', 'private key'],
+  ] as const) {
+    const path = `${PKI_DIRECTORY}/${authority}.${ending}`;
+    if (!changes.isDryRun && !process.files.stat(path))
+      throw new CommandError(
+        `couldn't load CA certificate ${authority.replace('/', '-')}: couldn't load the ${what} file ${path}: open ${path}: no such file or directory`,
+      );
+  }
+}
 
 /** A certificate: kubeadm's name, its path under the PKI directory, and whose authority signs it. */
 const CERTIFICATES: readonly (readonly [name: string, path: string, authority?: string])[] = [
@@ -55,18 +69,14 @@ async function makeCertificate(run: InitRun, path: string, authority: string | u
   const { files, stdout } = run.process;
   // With external etcd its authority and all it signs come from elsewhere.
   if ((authority ?? path) === 'etcd/ca' && run.cluster.etcd.kind === 'external') return;
-  const [certificate, ca] = [`${PKI_DIRECTORY}/${path}.crt`, `${PKI_DIRECTORY}/${authority ?? path}.crt`];
+  const certificate = `${PKI_DIRECTORY}/${path}.crt`;
   if (files.stat(certificate)) {
     await stdout.write(`[certs] Using existing ${path} certificate ${authority === undefined ? 'authority' : 'and key on disk'}\n`);
     return;
   }
-  if (authority !== undefined && !files.stat(ca))
-    throw new CommandError(
-      `error execution phase certs/${path.replace('/', '-')}: couldn't load CA certificate ${authority.replace('/', '-')}: couldn't load the certificate file ${ca}: open ${ca}: no such file or directory`,
-    );
+  if (authority !== undefined) requireAuthority(run, authority);
   const generated = run.files().filter((file) => [certificate, certificate.replace(/crt$/, 'key')].includes(file.path));
-  writeFiles(files, generated);
-  await files.sync();
+  await run.changes.write(generated);
   await stdout.write(`[certs] Generating "${path}" certificate and key\n${namesText(run, path)}`);
 }
 
@@ -78,19 +88,17 @@ export const certs: InitPhase = {
     ...CERTIFICATES.map(([name, path, authority]) => ({
       name,
       about: `Generate the ${path} certificate`,
+      flags: name === 'apiserver' ? `${CERTIFICATE_FLAGS} ${API_SERVER_NAME_FLAGS}` : CERTIFICATE_FLAGS,
       run: (run: InitRun) => makeCertificate(run, path, authority),
     })),
     {
       name: 'sa',
       about: 'Generate a private key for signing service account tokens along with its public key',
+      flags: CERTIFICATE_FLAGS,
       async run(run) {
         const { files, stdout } = run.process;
         if (files.stat(`${PKI_DIRECTORY}/sa.key`)) return stdout.write('[certs] Using the existing "sa" key\n');
-        writeFiles(
-          files,
-          run.files().filter(({ path }) => path.startsWith(`${PKI_DIRECTORY}/sa.`)),
-        );
-        await files.sync();
+        await run.changes.write(run.files().filter(({ path }) => path.startsWith(`${PKI_DIRECTORY}/sa.`)));
         return stdout.write('[certs] Generating "sa" key and public key\n');
       },
     },
@@ -106,28 +114,33 @@ export const kubeconfigs: InitPhase = {
   parts: KUBECONFIGS.map((name) => ({
     name,
     about: `Generate a kubeconfig file for the ${name}`,
+    flags: `${CERTIFICATE_FLAGS} apiserver-advertise-address apiserver-bind-port control-plane-endpoint kubeconfig-dir${name === 'kubelet' ? ' node-name' : ''}`,
     async run(run: InitRun) {
       const { files, stdout } = run.process;
       const path = `${CONFIGURATION}/${name}.conf`;
       if (files.stat(path)) return stdout.write(`[kubeconfig] Using existing kubeconfig file: "${path}"\n`);
-      writeFiles(
-        files,
+      requireAuthority(run, 'ca');
+      await run.changes.write(
         run.files().filter((file) => file.path === path || (name === 'kubelet' && file.path.startsWith('/var/lib/kubelet/pki/'))),
       );
-      await files.sync();
       return stdout.write(`[kubeconfig] Writing "${name}.conf" kubeconfig file\n`);
     },
   })),
 };
 
 async function writeManifest(run: InitRun, name: string, said: string): Promise<void> {
-  const { files, stdout } = run.process;
   const generated = run.files().filter(({ path }) => path === `${MANIFESTS_DIRECTORY}/${name}.yaml`);
   if (generated.length === 0) return;
-  writeFiles(files, generated);
-  await files.sync();
-  await stdout.write(said);
+  await run.changes.write(generated);
+  await run.process.stdout.write(said);
 }
+
+const MANIFEST_FLAGS = 'cert-dir config dry-run image-repository patches';
+const COMPONENT_FLAGS = {
+  'kube-apiserver': 'apiserver-advertise-address apiserver-bind-port control-plane-endpoint feature-gates kubernetes-version service-cidr',
+  'kube-controller-manager': 'kubernetes-version pod-network-cidr',
+  'kube-scheduler': 'kubernetes-version',
+} as const;
 
 export const etcd: InitPhase = {
   name: 'etcd',
@@ -136,6 +149,7 @@ export const etcd: InitPhase = {
     {
       name: 'local',
       about: 'Generate the static Pod manifest file for a local, single-node local etcd instance',
+      flags: MANIFEST_FLAGS,
       run: (run) => writeManifest(run, 'etcd', `[etcd] Creating static Pod manifest for local etcd in "${MANIFESTS_DIRECTORY}"\n`),
     },
   ],
@@ -148,6 +162,7 @@ export const controlPlane: InitPhase = {
   parts: COMPONENTS.map((name) => ({
     name: name.replace('kube-', ''),
     about: `Generates the ${name} static Pod manifest`,
+    flags: `${MANIFEST_FLAGS} ${COMPONENT_FLAGS[name]}`,
     run: (run: InitRun) => writeManifest(run, name, `[control-plane] Creating static Pod manifest for "${name}"\n`),
   })),
 };
@@ -155,58 +170,46 @@ export const controlPlane: InitPhase = {
 export const kubeletStart: InitPhase = {
   name: 'kubelet-start',
   about: 'Write kubelet settings and (re)start the kubelet',
-  async run(run) {
-    writeFiles(
-      run.process.files,
-      run.files().filter(({ path }) => path.startsWith('/var/lib/kubelet/')),
-    );
-    await run.process.files.sync();
-    await startKubelet(run.process, run.units);
+  flags: 'config cri-socket dry-run image-repository node-name patches',
+  async run({ process, units, changes, cluster, node }) {
+    await changes.write(kubeletFiles(cluster, node));
+    await changes.perform('start the kubelet', () => startKubelet(process, units));
   },
 };
-
-/** Where the components say that they are healthy; of the last two only this machine may ask. */
-const HEALTH: readonly (readonly [component: string, port: number, path: string])[] = [
-  ['kube-apiserver', API_SERVER_PORT, 'livez'],
-  ['kube-controller-manager', 10257, 'healthz'],
-  ['kube-scheduler', 10259, 'livez'],
-];
-const LOOK_EVERY_MS = 500;
-const PATIENCE_MS = 240_000;
-
-async function awaitHealth({ process }: InitRun, address: string, [component, port, path]: (typeof HEALTH)[number]): Promise<void> {
-  const { network, clock, stdout } = process;
-  const startedMs = clock.monotonicMs();
-  for (;;) {
-    const client = createHttpClient(network, clock, { address, port, insecureSkipVerify: true });
-    try {
-      const answer = await client.request({ method: 'GET', path: `/${path}`, headers: [] }, { timeoutMs: 10_000 });
-      await answer.text();
-      if (answer.status === 200) break;
-    } catch (error) {
-      if (!(error instanceof NetworkError)) throw error;
-    } finally {
-      client.close();
-    }
-    if (clock.monotonicMs() - startedMs > PATIENCE_MS)
-      throw new CommandError(
-        `error execution phase wait-control-plane: failed while waiting for the control plane to start: ${component} check failed at https://${address}:${port}/${path}`,
-      );
-    await clock.sleep(LOOK_EVERY_MS);
-  }
-  await stdout.write(`[control-plane-check] ${component} is healthy after ${((clock.monotonicMs() - startedMs) / 1_000).toFixed(3)}s\n`);
-}
 
 export const waitControlPlane: InitPhase = {
   name: 'wait-control-plane',
   about: 'Wait for the control plane to start',
-  async run(run) {
-    const checks = HEALTH.map((check) => [check[0] === 'kube-apiserver' ? run.node.address : '127.0.0.1', check] as const);
-    const { stdout } = run.process;
-    await stdout.write(
-      `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFESTS_DIRECTORY}"\n[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s\n${checks.map(([address, [name, port, path]]) => `[control-plane-check] Checking ${name} at https://${address}:${port}/${path}\n`).join('')}`,
-    );
-    await Promise.all(checks.map(([address, check]) => awaitHealth(run, address, check)));
-    await waitForApiServer(run.process, run.client());
-  },
+  isHidden: true,
+  run: (run) =>
+    run.changes.perform("wait for the API Server's /healthz endpoint to return 'ok'", async () => {
+      await run.process.stdout.write(
+        `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFESTS_DIRECTORY}"\n`,
+      );
+      await awaitControlPlane(run.process, run.node);
+      await waitForApiServer(run.process, run.client());
+    }),
+};
+
+const ROTATED_CERTIFICATE = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+
+export const kubeletFinalize: InitPhase = {
+  name: 'kubelet-finalize',
+  about: 'Updates settings relevant to the kubelet after TLS bootstrap',
+  parts: [
+    {
+      name: 'enable-client-cert-rotation',
+      about: 'Enable kubelet client certificate rotation',
+      flags: 'cert-dir config dry-run',
+      async run({ process: { files, stdout }, changes, units }) {
+        if (!files.stat(KUBELET_CONF) || !files.stat(ROTATED_CERTIFICATE)) return;
+        const present = files.readText(KUBELET_CONF);
+        const content = present.replace(/(client-certificate|client-key)-data: .*/g, `$1: ${ROTATED_CERTIFICATE}`);
+        if (content === present) return;
+        await stdout.write(`[kubelet-finalize] Updating "${KUBELET_CONF}" to point to a rotatable kubelet client certificate and key\n`);
+        await changes.write([{ path: KUBELET_CONF, content, mode: 0o600 }]);
+        await changes.perform('restart the kubelet', async () => units?.restart('kubelet'));
+      },
+    },
+  ],
 };

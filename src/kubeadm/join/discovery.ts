@@ -15,7 +15,10 @@ import type { ClusterConfiguration } from '../configuration.ts';
 export interface JoinTarget {
   /** `10.0.0.10:6443`. */
   readonly endpoint: string;
+  /** The token that verifies cluster-info. */
   readonly token: string;
+  /** The token that the machine authenticates with afterward; usually the same one. */
+  readonly bootstrapToken: string;
   /** `sha256:…`; empty with --discovery-token-unsafe-skip-ca-verification. */
   readonly caHashes: readonly string[];
 }
@@ -48,7 +51,7 @@ const clientWith = ({ network, clock, files }: Process, config: RestConfig): Res
   restClient({ network, clock, files, config, userAgent: 'kubeadm/v1.33.0 (linux/amd64)' });
 
 /** A client of a cluster that has been found, with the token's rights. */
-export const bootstrapClient = (process: Process, { caPem }: Discovered, { endpoint, token }: JoinTarget): RestClient =>
+export const bootstrapClient = (process: Process, { caPem }: Discovered, { endpoint, bootstrapToken: token }: JoinTarget): RestClient =>
   clientWith(process, {
     server: `https://${endpoint}`,
     rootCas: process.crypto.certificatesFromPem(caPem),
@@ -76,16 +79,16 @@ export async function discover(process: Process, { endpoint, token, caHashes }: 
     );
   if (!isSignedByToken(crypto, signature, text, secret))
     throw new CommandError(
-      "error execution phase preflight: couldn't validate the identity of the API Server: failed to verify JWS signature of received cluster info object, can't trust this API Server",
+      "couldn't validate the identity of the API Server: failed to verify JWS signature of received cluster info object, can't trust this API Server",
     );
   const config = readYaml(text) as Kubeconfig;
   const caPem = decodeBase64Text(config.clusters?.[0]?.cluster['certificate-authority-data'] ?? '');
   const [ca] = crypto.certificatesFromPem(caPem);
-  if (!ca) throw new CommandError('error execution phase preflight: cluster CA found in cluster-info ConfigMap is invalid');
+  if (!ca) throw new CommandError('cluster CA found in cluster-info ConfigMap is invalid');
   const hash = caCertHash(crypto, ca.publicKey);
   if (caHashes.length > 0 && !caHashes.includes(hash))
     throw new CommandError(
-      `error execution phase preflight: couldn't validate the identity of the API Server: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hash}" are pinned`,
+      `couldn't validate the identity of the API Server: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hash}" are pinned`,
     );
   const trusted = clientWith(process, { server, rootCas: [ca], token: () => token, namespace: 'default' } as RestConfig);
   const { data } = await readConfigMap(trusted, 'kube-system', 'kubeadm-config');

@@ -73,7 +73,7 @@ export function etcdMembers(process: Process, endpoints: readonly string[]): Etc
       } catch (error) {
         if (!(error instanceof Error)) throw error;
         if (isDone(error)) return undefined;
-        if (clock.monotonicMs() >= deadlineMs) throw new CommandError(`error execution phase etcd-join: ${what}: ${error.message}`);
+        if (clock.monotonicMs() >= deadlineMs) throw new CommandError(`${what}: ${error.message}`);
         telemetry.log('info', `[etcd] ${what}: ${error.message}. Will retry`);
       }
       await clock.sleep(RETRY_MS);

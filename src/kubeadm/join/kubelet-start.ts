@@ -30,7 +30,11 @@ function handedConf(process: Process, { cluster, caPem }: Discovered, node: Node
 }
 
 /** The kubeconfig with which a kubelet asks for its certificate: the token is its user. */
-function bootstrapConf({ crypto }: Process, { cluster, caPem }: Discovered, { token, endpoint }: JoinTarget): GeneratedFile {
+function bootstrapConf(
+  { crypto }: Process,
+  { cluster, caPem }: Discovered,
+  { bootstrapToken: token, endpoint }: JoinTarget,
+): GeneratedFile {
   const ca = { certificate: crypto.certificatesFromPem(caPem)[0]! };
   const content = kubeconfigText(crypto, cluster.clusterName, `https://${endpoint}`, { ca }, 'tls-bootstrap-token-user', { token });
   return { path: BOOTSTRAP_CONF, content, mode: 0o600 };
@@ -44,11 +48,11 @@ export const credentialFiles = (process: Process, found: Discovered, target: Joi
 export async function checkNodeName(process: Process, found: Discovered, target: JoinTarget, name: string): Promise<void> {
   const client = bootstrapClient(process, found, target);
   try {
-    const node: Node = await until(process, 'kubelet-start', () => client.get(resources.nodes, name).catch(absent));
+    const node: Node = await until(process, () => client.get(resources.nodes, name).catch(absent));
     const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
     if (ready?.status !== 'True') return;
     throw new CommandError(
-      `error execution phase kubelet-start: a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
+      `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );
   } finally {
     client.close();
@@ -66,13 +70,12 @@ export async function startKubelet(process: Process, units: UnitControl | undefi
   await stdout.write(
     '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"\n[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"\n[kubelet-start] Starting the kubelet\n',
   );
-  if (units && !(await units.restart('kubelet')))
-    throw new CommandError('error execution phase kubelet-start: the kubelet could not be started');
+  if (units && !(await units.restart('kubelet'))) throw new CommandError('the kubelet could not be started');
   await stdout.write(
     `[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:${HEALTHZ_PORT}/healthz. This can take up to 4m0s\n`,
   );
   const startedMs = clock.monotonicMs();
-  await until(process, 'kubelet-start', async () => {
+  await until(process, async () => {
     const client = createHttpClient(network, clock, { address: '127.0.0.1', port: HEALTHZ_PORT });
     try {
       const answer = await client.request({ method: 'GET', path: '/healthz', headers: [] }, { timeoutMs: 10_000 });
@@ -90,7 +93,7 @@ export async function awaitBootstrap(process: Process): Promise<void> {
   const { files, stdout } = process;
   if (files.stat(BOOTSTRAP_CONF)) {
     await stdout.write('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');
-    await until(process, 'kubelet-start', () =>
+    await until(process, () =>
       files.stat(KUBELET_CONF) ? Promise.resolve() : Promise.reject(new Error(`open ${KUBELET_CONF}: no such file or directory`)),
     );
     files.remove(BOOTSTRAP_CONF);

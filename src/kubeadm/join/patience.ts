@@ -6,7 +6,7 @@ const PATIENCE_MS = 240_000;
 const RETRY_MS = 500;
 
 /** Tries until it works, at most four minutes. */
-export async function until<Result>(process: Process, phase: string, act: () => Promise<Result>): Promise<Result> {
+export async function until<Result>(process: Process, act: () => Promise<Result>): Promise<Result> {
   const { clock } = process;
   const deadlineMs = clock.monotonicMs() + PATIENCE_MS;
   for (;;) {
@@ -14,8 +14,8 @@ export async function until<Result>(process: Process, phase: string, act: () => 
       return await act();
     } catch (error) {
       if (!(error instanceof Error) || error instanceof CommandError) throw error;
-      if (clock.monotonicMs() >= deadlineMs) throw new CommandError(`error execution phase ${phase}: ${error.message}`);
-      process.telemetry.log('info', `kubeadm: ${phase}: ${error.message}; trying again`);
+      if (clock.monotonicMs() >= deadlineMs) throw new CommandError(error.message);
+      process.telemetry.log('info', `kubeadm: ${error.message}; trying again`);
     }
     await clock.sleep(RETRY_MS);
   }

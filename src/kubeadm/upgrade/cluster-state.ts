@@ -45,7 +45,11 @@ export async function kubeletVersions(client: RestClient): Promise<ComponentVers
 
 /** Compares `v1.33.9` with `v1.33.13`: below zero where the first is older. */
 export function compareVersions(one: string, other: string): number {
-  const parts = (text: string): number[] => text.replace(/^v/, '').split('.').map(Number);
+  const parts = (text: string): number[] =>
+    text
+      .replace(/^v|[-+].*$/g, '')
+      .split('.')
+      .map(Number);
   const [a, b] = [parts(one), parts(other)];
   return a.map((value, at) => value - (b[at] ?? 0)).find((difference) => difference !== 0) ?? 0;
 }

@@ -1,11 +1,11 @@
 /** `kubeadm upgrade plan`: which versions the cluster has, and which it could have. */
 import { releaseOf } from '#client';
 import { formatTable } from '#stdlib';
-import { clientOf } from '../api-access.ts';
 import { CommandError } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
 import { IMAGE_TAGS } from '../configuration.ts';
-import { compareVersions, controlPlaneVersions, CONTROL_PLANE_COMPONENTS, kubeletVersions, readConfiguration } from './cluster-state.ts';
+import { compareVersions, controlPlaneVersions, CONTROL_PLANE_COMPONENTS, kubeletVersions } from './cluster-state.ts';
+import { planUpgrade } from './run.ts';
 
 /** The newest patch of the release that there is; the lab asks no Internet. */
 const NEWEST_RELEASE = 'v1.33.14';
@@ -24,18 +24,15 @@ ${LINE}
 
 const table = (rows: readonly (readonly string[])[]): string => formatTable(rows, { minWidth: 10, padding: 3 }).replace(/ +$/gm, '');
 
-export const READING = `[upgrade] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
-[upgrade] Use 'kubeadm init phase upload-config --config your-config-file' to re-upload it.
-`;
-
 /** The text of the plan. */
 export async function plan(invocation: Invocation): Promise<string> {
-  const { process, flags, args } = invocation;
+  const run = planUpgrade(invocation, 'plan');
+  const { process, version: target = NEWEST_RELEASE } = run;
   const own = releaseOf(process);
-  await process.stdout.write(`[preflight] Running pre-flight checks.\n${READING}[upgrade] Running cluster health checks\n`);
-  const client = clientOf(process, flags);
-  const { kubernetesVersion: current } = await readConfiguration(client);
-  const target = args[0] ?? NEWEST_RELEASE;
+  await process.stdout.write('[preflight] Running pre-flight checks.\n');
+  const { kubernetesVersion: current } = await run.present();
+  await process.stdout.write('[upgrade] Running cluster health checks\n');
+  const client = run.client();
   if (compareVersions(target, current) < 0) throw new CommandError(`the version ${target} is older than the cluster's, ${current}`);
   const heading = `[upgrade] Fetching available versions to upgrade to\n[upgrade/versions] Cluster version: ${current.replace(/^v/, '')}\n[upgrade/versions] kubeadm version: ${own}\n[upgrade/versions] Target version: ${target}\n[upgrade/versions] Latest version in the v1.33 series: ${NEWEST_RELEASE}\n\n`;
   const [components, kubelets] = [await controlPlaneVersions(client), await kubeletVersions(client)];

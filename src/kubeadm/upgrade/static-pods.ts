@@ -2,6 +2,7 @@
 import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { Process } from '#host';
+import { unifiedDiff } from '#shell';
 import { writeFiles } from '../apply.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, GeneratedFile, NodeConfiguration } from '../configuration.ts';
@@ -20,6 +21,12 @@ export const newManifests = (
     name: pod.metadata.name,
     ...manifestFile(pod),
   }));
+
+/** What would change in this machine's manifests, as a unified diff. */
+export const manifestsDiff = ({ files }: Process, cluster: ClusterConfiguration, node: NodeConfiguration): string =>
+  newManifests(cluster, node)
+    .map(({ path, content }) => unifiedDiff(files.stat(path) ? files.readText(path) : '', content, { from: path, to: 'new manifest' }))
+    .join('');
 
 /** Whether the pod of a component on a node runs in a version and is ready. */
 async function runs(client: RestClient, name: string, node: string, version: string): Promise<boolean> {
@@ -50,9 +57,6 @@ export async function upgradeStaticPods(
 ): Promise<void> {
   const { files, stdout, clock } = process;
   const backup = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${new Date(clock.wallMs()).toISOString().slice(0, 19).replace(/[T:]/g, '-')}`;
-  await stdout.write(
-    '[upgrade/staticpods] Preparing for "etcd" upgrade\n[upgrade/staticpods] Current and new manifests of etcd are equal, skipping upgrade\n',
-  );
   for (const { name, ...manifest } of newManifests(cluster, node)) {
     const present = files.stat(manifest.path) ? files.readText(manifest.path) : '';
     await stdout.write(`[upgrade/staticpods] Preparing for "${name}" upgrade\n`);

@@ -2,7 +2,7 @@
 import type { KubeObject } from '#apimachinery';
 import { klogLine } from '#client';
 import type { Invocation } from '../command.ts';
-import { type DeleteOptions } from '../deletion.ts';
+import type { DeleteOptions } from '../deletion.ts';
 import { dryRunOf, dryRunSuffix } from '../dry-run.ts';
 import { isNotFound, pathOf, printedName } from '../discovery.ts';
 import { CommandError } from '../errors.ts';

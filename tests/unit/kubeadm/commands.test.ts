@@ -1,49 +1,7 @@
 /** kubeadm's commands on a machine of their own: what they change, and that --dry-run changes nothing. */
-import { createCrypto, createPipe, seededRandom, type Files } from '#host';
-import { createSimulation } from '#host/simulated';
-import { createClusterPki, defaultClusterConfiguration, kubeadm, provisionControlPlane, writeFiles } from '#kubeadm';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-
-const NODE = { name: 'control-plane', address: '10.0.0.11' };
-const PKI = '/etc/kubernetes/pki';
-
-function everyFile(files: Files, directory = '/'): string[] {
-  return files.list(directory).flatMap((name) => {
-    const path = `${directory === '/' ? '' : directory}/${name}`;
-    return files.stat(path)?.kind === 'directory' ? everyFile(files, path) : [`${path} ${files.readText(path)}`];
-  });
-}
-
-async function controlPlane() {
-  const simulation = createSimulation({ seed: 'kubeadm commands', turn: (run) => void setImmediate(run) });
-  const machine = await simulation.powerOn({ ...NODE, zone: 'a' });
-  const crypto = createCrypto(seededRandom('kubeadm commands'));
-  const nowMs = machine.facts.bootedWallMs;
-  const pki = createClusterPki(crypto, nowMs);
-  const input = { crypto, nowMs, pki, cluster: defaultClusterConfiguration, node: NODE };
-  writeFiles(machine.files, provisionControlPlane(input, { members: [NODE], isJoining: false }));
-  const run = async (line: string, typed = ''): Promise<{ code: number; text: string }> => {
-    let text = '';
-    const output = {
-      write: (chunk: Uint8Array | string) => {
-        text += typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
-        return Promise.resolve();
-      },
-      close: () => undefined,
-    };
-    const stdin = createPipe();
-    void stdin.writer.write(typed);
-    stdin.writer.close();
-    const argv = line.split(' ');
-    const child = machine.spawn(kubeadm, { name: 'kubeadm', argv, stdin: stdin.reader, stdout: output, stderr: output, privileged: true });
-    let code: number | undefined;
-    void child.exit.then((exit) => (code = exit.code));
-    await simulation.until(() => code !== undefined, 60_000, line);
-    return { code: code!, text };
-  };
-  return { machine, crypto, run };
-}
+import { controlPlane, everyFile, PKI } from './control-plane.ts';
 
 describe('kubeadm', () => {
   let site: Awaited<ReturnType<typeof controlPlane>>;

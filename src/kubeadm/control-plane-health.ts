@@ -1,0 +1,45 @@
+/** Waiting for the control plane components of this machine, as init and join do. */
+import { createHttpClient, NetworkError, type Process } from '#host';
+import { CommandError } from './command-error.ts';
+import { API_SERVER_PORT, type NodeConfiguration } from './configuration.ts';
+
+/** Where the components say that they are healthy; of the last two only this machine may ask. */
+const HEALTH: readonly (readonly [component: string, port: number, path: string])[] = [
+  ['kube-apiserver', API_SERVER_PORT, 'livez'],
+  ['kube-controller-manager', 10257, 'healthz'],
+  ['kube-scheduler', 10259, 'livez'],
+];
+const LOOK_EVERY_MS = 500;
+const PATIENCE_MS = 240_000;
+
+async function awaitHealth(process: Process, address: string, [component, port, path]: (typeof HEALTH)[number]): Promise<void> {
+  const { network, clock, stdout } = process;
+  const startedMs = clock.monotonicMs();
+  for (;;) {
+    const client = createHttpClient(network, clock, { address, port, insecureSkipVerify: true });
+    try {
+      const answer = await client.request({ method: 'GET', path: `/${path}`, headers: [] }, { timeoutMs: 10_000 });
+      await answer.text();
+      if (answer.status === 200) break;
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error;
+    } finally {
+      client.close();
+    }
+    if (clock.monotonicMs() - startedMs > PATIENCE_MS)
+      throw new CommandError(
+        `failed while waiting for the control plane to start: ${component} check failed at https://${address}:${port}/${path}`,
+      );
+    await clock.sleep(LOOK_EVERY_MS);
+  }
+  await stdout.write(`[control-plane-check] ${component} is healthy after ${((clock.monotonicMs() - startedMs) / 1_000).toFixed(3)}s\n`);
+}
+
+/** Waits until every component is healthy. Rejects with CommandError after four minutes. */
+export async function awaitControlPlane(process: Process, node: NodeConfiguration): Promise<void> {
+  const checks = HEALTH.map((check) => [check[0] === 'kube-apiserver' ? node.address : '127.0.0.1', check] as const);
+  await process.stdout.write(
+    `[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s\n${checks.map(([address, [name, port, path]]) => `[control-plane-check] Checking ${name} at https://${address}:${port}/${path}\n`).join('')}`,
+  );
+  await Promise.all(checks.map(([address, check]) => awaitHealth(process, address, check)));
+}

@@ -1,0 +1,119 @@
+/** Every flag of kubeadm with its type and its help. A command names the ones that it takes. */
+import type { FlagSpec, FlagType, Flags } from '#stdlib';
+import { CommandError } from './command-error.ts';
+
+/** A flag with its line of the help. */
+export interface KubeadmFlag extends FlagSpec {
+  readonly help: string;
+}
+
+const flag = (name: string, type: FlagType, help: string, more: Partial<FlagSpec> = {}): KubeadmFlag => ({ name, type, help, ...more });
+
+/** In the order of the help. */
+export const FLAGS: readonly KubeadmFlag[] = [
+  flag('add-dir-header', 'bool', 'Add the directory of the source file to the header of log messages.'),
+  flag('allow-experimental-api', 'bool', 'Accept experimental versions of the configuration API.'),
+  flag('allow-experimental-upgrades', 'bool', 'Allow an upgrade to an alpha, beta or release candidate version.'),
+  flag('allow-release-candidate-upgrades', 'bool', 'Allow an upgrade to a release candidate.'),
+  flag('apiserver-advertise-address', 'string', "The IP address that the API server advertises. The default is the machine's address."),
+  flag('apiserver-bind-port', 'int32', 'The port that the API server listens on.', { initial: '6443' }),
+  flag('apiserver-cert-extra-sans', 'list', "More IP addresses and DNS names for the API server's certificate."),
+  flag('cert-dir', 'string', 'The directory that holds the certificates.', { initial: '/etc/kubernetes/pki' }),
+  flag('certificate-key', 'string', 'The key that encrypts the certificates in the kubeadm-certs Secret.'),
+  flag('certificate-renewal', 'bool', 'Renew the certificates of the control plane during the upgrade.', { initial: 'true' }),
+  flag('cleanup-tmp-dir', 'bool', 'Also delete the contents of /etc/kubernetes/tmp.'),
+  flag('client-name', 'string', "The user's name, which becomes the common name of the client certificate."),
+  flag('component-configs', 'list', 'Also print the defaults of KubeletConfiguration or KubeProxyConfiguration.'),
+  flag('config', 'string', 'The path of a kubeadm configuration file.'),
+  flag('control-plane', 'bool', 'Create a new control plane instance on this node.'),
+  flag('control-plane-endpoint', 'string', 'A stable IP address or DNS name for the control plane.'),
+  flag('cri-socket', 'string', 'The socket of the container runtime.'),
+  flag('description', 'string', 'A note on what the token is for.'),
+  flag('discovery-file', 'string', 'A kubeconfig to find the cluster with, instead of a token.'),
+  flag('discovery-token', 'string', 'The token that verifies the cluster information from the API server.'),
+  flag('discovery-token-ca-cert-hash', 'list', "The hash that the public key of the cluster's CA must have (sha256:<hex>)."),
+  flag('discovery-token-unsafe-skip-ca-verification', 'bool', 'Join without --discovery-token-ca-cert-hash.'),
+  flag('dry-run', 'bool', 'Change nothing, and print what would be done.'),
+  flag('etcd-upgrade', 'bool', 'Also upgrade etcd.', { initial: 'true' }),
+  flag('feature-gates', 'string', "kubeadm's feature gates, as key=value pairs."),
+  flag('force', 'bool', 'Do not ask for confirmation. An upgrade also skips its version checks.', { short: 'f' }),
+  flag('groups', 'list', 'The extra groups that the token authenticates as.'),
+  flag('help', 'bool', 'Print this help.', { short: 'h' }),
+  flag('ignore-preflight-errors', 'list', "Checks whose errors become warnings, or 'all'."),
+  flag('image-repository', 'string', 'The registry that the control plane images come from.', { initial: 'registry.k8s.io' }),
+  flag('kubeconfig', 'string', 'The kubeconfig file for talking to the cluster.', { initial: '/etc/kubernetes/admin.conf' }),
+  flag('kubeconfig-dir', 'string', 'The directory that kubeconfig files are written to.', { initial: '/etc/kubernetes' }),
+  flag('kubernetes-version', 'string', 'The Kubernetes version of the control plane. The default is that of kubeadm.'),
+  flag('new-config', 'string', 'The file to write the migrated configuration to. The default is standard output.'),
+  flag('node-name', 'string', 'The name of this node. The default is the host name.'),
+  flag('old-config', 'string', 'The configuration file to migrate.'),
+  flag('one-output', 'bool', 'Write log messages only at their own severity level.'),
+  flag('org', 'list', "The user's groups, which become the organizations of the client certificate."),
+  flag('output', 'string', 'The output format.', { short: 'o' }),
+  flag('patches', 'string', "A directory of patches for the static pods and the kubelet's configuration."),
+  flag('pod-network-cidr', 'string', 'The address range of the pod network. Each node gets a part of it.'),
+  flag('print-config', 'bool', 'Print the cluster configuration that the upgrade uses.'),
+  flag('print-join-command', 'bool', "Print the whole 'kubeadm join' command instead of the token alone."),
+  flag('print-manifest', 'bool', "Print the add-on's manifests instead of installing them."),
+  flag('rootfs', 'string', 'A directory to use as the root of the file system.'),
+  flag('service-cidr', 'string', 'The address range of Services.'),
+  flag('service-dns-domain', 'string', 'The DNS domain of Services.', { initial: 'cluster.local' }),
+  flag('skip-certificate-key-print', 'bool', 'Do not print the key that encrypts the certificates.'),
+  flag('skip-headers', 'bool', 'Leave the headers out of log messages.'),
+  flag('skip-phases', 'list', 'The phases to skip.'),
+  flag('skip-token-print', 'bool', 'Do not print the bootstrap token.'),
+  flag('tls-bootstrap-token', 'string', 'The token that the kubelet authenticates with until it has a certificate.'),
+  flag('token', 'string', 'The token to use. A bootstrap token has the form abcdef.0123456789abcdef.'),
+  flag('token-ttl', 'duration', 'How long the token is valid; 0 means forever.', { initial: '24h0m0s' }),
+  flag('ttl', 'duration', 'How long the token is valid; 0 means forever.', { initial: '24h0m0s' }),
+  flag('upload-certs', 'bool', 'Upload the control plane certificates to the kubeadm-certs Secret.'),
+  flag('usages', 'list', 'What the token may be used for.', { initial: 'signing,authentication' }),
+  flag('v', 'level', 'The log level.', { short: 'v' }),
+  flag('validity-period', 'duration', 'How long the client certificate is valid.', { initial: '8760h0m0s' }),
+  flag('yes', 'bool', 'Do not ask for confirmation.', { short: 'y' }),
+];
+
+/** The flags that every command takes. */
+export const GLOBAL_FLAGS = 'add-dir-header one-output rootfs skip-headers v';
+
+/** The flags with the given names, which are separated by spaces. */
+export function flagsNamed(names: string): KubeadmFlag[] {
+  const wanted = names.split(' ');
+  return FLAGS.filter(({ name }) => wanted.includes(name));
+}
+
+const SOCKETS = ['/run', '/var/run'].flatMap((run) => [`unix://${run}/containerd/containerd.sock`, `${run}/containerd/containerd.sock`]);
+
+/** Settings that the lab cannot vary, by the name of their flag, with the values that mean what the lab does anyway. */
+const FIXED = {
+  'apiserver-bind-port': ['6443'],
+  'cert-dir': ['/etc/kubernetes/pki', '/etc/kubernetes/pki/'],
+  'cri-socket': SOCKETS,
+  'discovery-file': [],
+  'feature-gates': [],
+  'image-repository': ['registry.k8s.io'],
+  'kubeconfig-dir': ['/etc/kubernetes', '/etc/kubernetes/'],
+  output: ['text'],
+  patches: [],
+  rootfs: ['/'],
+} as const;
+
+/** A setting that the lab cannot vary. */
+export type FixedSetting = keyof typeof FIXED;
+
+/** Throws CommandError if a setting that the lab cannot vary has another value. `shown` is the flag or the field that gave it. */
+export function requireFixed(setting: FixedSetting, value: string | number | undefined, shown = `--${setting}`): void {
+  const allowed: readonly string[] = FIXED[setting];
+  if (!value || allowed.includes(String(value))) return;
+  const instead = setting === 'discovery-file' ? ': join with --token and --discovery-token-ca-cert-hash' : '';
+  throw new CommandError(
+    allowed.length === 0
+      ? `${shown} is not simulated${instead}`
+      : `${shown} is not simulated for "${value}": the lab supports only "${allowed[0]!}"`,
+  );
+}
+
+/** Throws CommandError for a flag that the command would have to ignore. It acts on any value of the flags in `variable`. */
+export function requireSupported(flags: Flags, variable: readonly FixedSetting[] = []): void {
+  for (const name of Object.keys(FIXED) as FixedSetting[]) if (!variable.includes(name)) requireFixed(name, flags.get(name));
+}

@@ -1,0 +1,43 @@
+/** The help of a kubeadm command, laid out as cobra does it. */
+import type { KubeadmCommand } from './commands/command.ts';
+import { flagsNamed, GLOBAL_FLAGS, type KubeadmFlag } from './flags.ts';
+
+/** Rows of two columns, the second one aligned. */
+export function twoColumns(rows: readonly (readonly [string, string])[]): string {
+  const width = Math.max(...rows.map(([left]) => left.length)) + 2;
+  return rows.map(([left, right]) => `${left.padEnd(width)}${right}\n`).join('');
+}
+
+function flagRow({ name, short, type, initial, help }: KubeadmFlag): [string, string] {
+  const value = type === 'bool' ? '' : ` ${type === 'list' ? 'strings' : type}`;
+  const shownDefault = initial === undefined ? '' : ` (default ${type === 'string' ? `"${initial}"` : initial})`;
+  return [`  ${short ? `-${short},` : '   '} --${name}${value} `, `${help}${shownDefault}`];
+}
+
+/** The commands directly below one. */
+function subcommandsOf(commands: readonly KubeadmCommand[], { name }: KubeadmCommand): KubeadmCommand[] {
+  const prefix = name === '' ? '' : `${name} `;
+  return commands.filter((other) => other.name.startsWith(prefix) && !other.name.slice(prefix.length).includes(' '));
+}
+
+/** The text of `--help`. */
+export function helpText(commands: readonly KubeadmCommand[], command: KubeadmCommand): string {
+  const path = `kubeadm ${command.name}`.trimEnd();
+  const below = subcommandsOf(commands, command)
+    .filter(({ isHidden }) => !isHidden)
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, about }) => [`  ${name.split(' ').at(-1)!}`, about] as const);
+  const own = command.run ? `  ${path}${command.usage ? ` ${command.usage}` : ''} [flags]\n` : '';
+  const hasBelow = below.length > 0;
+  return [
+    `${command.about}\n`,
+    command.details,
+    `Usage:\n${own}${hasBelow ? `  ${path} [command]\n` : ''}`,
+    hasBelow && `Available Commands:\n${twoColumns(below)}`,
+    `Flags:\n${twoColumns(flagsNamed(`help ${command.flags ?? ''}`).map(flagRow))}`,
+    `Global Flags:\n${twoColumns(flagsNamed(GLOBAL_FLAGS).map(flagRow))}`,
+    hasBelow && `Use "${path} [command] --help" for more information about a command.\n`,
+  ]
+    .filter(Boolean)
+    .join('\n');
+}

@@ -1,0 +1,145 @@
+/** The phases of `kubeadm join` that do something only with --control-plane. */
+import { ADMIN_CONF, clientAt } from '../api-access.ts';
+import { downloadCertificates } from '../certificates-secret.ts';
+import type { GeneratedFile } from '../configuration.ts';
+import { awaitControlPlane } from '../control-plane-health.ts';
+import { markAsControlPlane } from '../init/cluster-phases.ts';
+import { PKI_DIRECTORY, readClusterPki, readOrCreateClusterPki } from '../pki.ts';
+import { provisionControlPlane } from '../provision.ts';
+import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
+import { newManifests } from '../upgrade/static-pods.ts';
+import { checkSharedCertificates, joinEtcd } from './control-plane.ts';
+import { bootstrapClient } from './discovery.ts';
+import { etcdEndpoints } from './etcd-members.ts';
+import { until } from './patience.ts';
+import { DISCOVERY_FLAGS, ENDPOINT_USAGE, type JoinPhase, type JoinRun } from './plan.ts';
+
+const FLAGS = 'config control-plane dry-run';
+
+const ifControlPlane =
+  (act: (run: JoinRun) => Promise<void>) =>
+  (run: JoinRun): Promise<void> | undefined =>
+    run.isControlPlane ? act(run) : undefined;
+
+/** The files of this control plane, signed by the shared CAs. A dry run has not downloaded those, and only names what they would sign. */
+export async function controlPlaneFiles(run: JoinRun): Promise<GeneratedFile[]> {
+  const { process, changes, node } = run;
+  const { files, crypto, clock } = process;
+  const cluster = await run.cluster();
+  const [isStacked, nowMs] = [cluster.etcd.kind === 'local', clock.wallMs()];
+  if (!changes.isDryRun) checkSharedCertificates(process);
+  const pki = changes.isDryRun ? readOrCreateClusterPki(files, crypto, nowMs) : readClusterPki(files, crypto, isStacked);
+  return provisionControlPlane({ crypto, nowMs, pki, cluster, node }, isStacked ? { members: [], isJoining: true } : undefined);
+}
+
+async function downloadCerts(run: JoinRun): Promise<void> {
+  const { process, changes, certificateKey } = run;
+  if (certificateKey === undefined) return;
+  const client = bootstrapClient(process, await run.discovered(), run.target());
+  await process.stdout.write(`[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n`);
+  await changes.perform(`save the certificates to "${PKI_DIRECTORY}"`, async () => {
+    await until(process, () => downloadCertificates(process, client, certificateKey));
+    await process.stdout.write(`[download-certs] Saving the certificates to the folder: "${PKI_DIRECTORY}"\n`);
+  });
+  client.close();
+}
+
+async function makeCertificates(run: JoinRun): Promise<void> {
+  const { files, stdout } = run.process;
+  await stdout.write(`[certs] Using certificateDir folder "${PKI_DIRECTORY}"\n`);
+  await run.changes.write((await controlPlaneFiles(run)).filter(({ path }) => path.startsWith(PKI_DIRECTORY) && !files.stat(path)));
+  await stdout.write(`[certs] Valid certificates and keys now exist in "${PKI_DIRECTORY}"\n[certs] Using the existing "sa" key\n`);
+}
+
+async function makeKubeconfigs(run: JoinRun): Promise<void> {
+  const { files, stdout } = run.process;
+  await stdout.write('[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "/etc/kubernetes"\n');
+  const generated = await controlPlaneFiles(run);
+  for (const name of ['admin.conf', 'controller-manager.conf', 'scheduler.conf']) {
+    const path = `/etc/kubernetes/${name}`;
+    const isPresent = files.stat(path) !== undefined;
+    await stdout.write(
+      isPresent ? `[kubeconfig] Using existing kubeconfig file: "${path}"\n` : `[kubeconfig] Writing "${name}" kubeconfig file\n`,
+    );
+    if (!isPresent) await run.changes.write(generated.filter((file) => file.path === path));
+  }
+}
+
+async function makeManifests(run: JoinRun): Promise<void> {
+  const manifests = newManifests(await run.cluster(), run.node);
+  const lines = manifests.map(({ name }) => `[control-plane] Creating static Pod manifest for "${name}"\n`);
+  await run.process.stdout.write(`[control-plane] Using manifest folder "${MANIFESTS_DIRECTORY}"\n${lines.join('')}`);
+  await run.changes.write(manifests);
+}
+
+export const controlPlanePrepare: JoinPhase = {
+  name: 'control-plane-prepare',
+  about: 'Prepare the machine for serving a control plane',
+  parts: [
+    {
+      name: 'download-certs',
+      about: 'Download certificates shared among control-plane nodes from the kubeadm-certs Secret',
+      usage: ENDPOINT_USAGE,
+      flags: `${FLAGS} ${DISCOVERY_FLAGS} certificate-key`,
+      run: ifControlPlane(downloadCerts),
+    },
+    {
+      name: 'certs',
+      about: 'Generate the certificates for the new control plane components',
+      usage: ENDPOINT_USAGE,
+      flags: `${FLAGS} ${DISCOVERY_FLAGS} apiserver-advertise-address node-name`,
+      run: ifControlPlane(makeCertificates),
+    },
+    {
+      name: 'kubeconfig',
+      about: 'Generate the kubeconfig for the new control plane components',
+      usage: ENDPOINT_USAGE,
+      flags: `${FLAGS} ${DISCOVERY_FLAGS} certificate-key`,
+      run: ifControlPlane(makeKubeconfigs),
+    },
+    {
+      name: 'control-plane',
+      about: 'Generate the manifests for the new control plane components',
+      flags: `${FLAGS} apiserver-advertise-address apiserver-bind-port patches`,
+      run: ifControlPlane(makeManifests),
+    },
+  ],
+};
+
+async function addEtcdMember(run: JoinRun): Promise<void> {
+  const { process, changes, node } = run;
+  const cluster = await run.cluster();
+  if (cluster.etcd.kind !== 'local')
+    return process.stdout.write('[control-plane-join] Using external etcd - no local stacked instance added\n');
+  return changes.perform('add a member to the etcd cluster and write its static Pod manifest', async () => {
+    const client = clientAt(process, ADMIN_CONF);
+    await joinEtcd(process, cluster, node, await until(process, () => etcdEndpoints(client)));
+  });
+}
+
+export const controlPlaneJoin: JoinPhase = {
+  name: 'control-plane-join',
+  about: 'Join a machine as a control plane instance',
+  parts: [
+    {
+      name: 'etcd',
+      about: 'Add a new local etcd member',
+      flags: `${FLAGS} apiserver-advertise-address node-name patches`,
+      run: ifControlPlane(addEtcdMember),
+    },
+    {
+      name: 'mark-control-plane',
+      about: 'Mark a node as a control-plane',
+      flags: `${FLAGS} node-name`,
+      run: ifControlPlane((run) => markAsControlPlane(run, () => clientAt(run.process, ADMIN_CONF))),
+    },
+  ],
+};
+
+export const waitControlPlane: JoinPhase = {
+  name: 'wait-control-plane',
+  about: 'Wait for the control plane to start',
+  run: ifControlPlane(({ process, changes, node }) =>
+    changes.perform('wait for the control plane', () => awaitControlPlane(process, node)),
+  ),
+};

@@ -1,0 +1,108 @@
+/** What `kubeadm join` is asked for by its flags or its configuration file. */
+import type { Process } from '#host';
+import type { Flags } from '#stdlib';
+import { ADMIN_CONF, clientAt } from '../api-access.ts';
+import { CommandError, type UnitControl } from '../command-error.ts';
+import type { Invocation } from '../commands/command.ts';
+import type { ClusterConfiguration, NodeConfiguration } from '../configuration.ts';
+import { changesOf, type Changes } from '../dry-run.ts';
+import { requireFixed } from '../flags.ts';
+import { COMMON_FIELDS, configDocument, nodeOf, type CommonSettings, type NodeSettings } from '../settings.ts';
+import { TOKEN } from '../tokens.ts';
+import { readConfiguration } from '../upgrade/cluster-state.ts';
+import type { Phase, WorkflowRun } from '../workflow.ts';
+import { discover, type Discovered, type JoinTarget } from './discovery.ts';
+import { until } from './patience.ts';
+
+/** One run of join, or of one of its phases. The cluster is asked when a phase first needs it. */
+export interface JoinRun extends WorkflowRun {
+  readonly process: Process;
+  readonly units: UnitControl | undefined;
+  readonly changes: Changes;
+  readonly node: NodeConfiguration;
+  readonly isControlPlane: boolean;
+  readonly certificateKey: string | undefined;
+  readonly ignoredChecks: readonly string[];
+  /** Throws CommandError if the endpoint or the token is missing. */
+  target(): JoinTarget;
+  discovered(): Promise<Discovered>;
+  /** By discovery or, for a phase that was given no endpoint, with this machine's admin.conf. */
+  cluster(): Promise<ClusterConfiguration>;
+}
+
+/** A phase of join. */
+export type JoinPhase = Phase<JoinRun>;
+
+/** The flags and the argument that find the cluster. */
+export const DISCOVERY_FLAGS =
+  'discovery-file discovery-token discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification tls-bootstrap-token token';
+export const ENDPOINT_USAGE = '[api-server-endpoint]';
+
+interface JoinSettings extends CommonSettings, Pick<NodeSettings, 'nodeRegistration'> {
+  readonly caCertPath?: string;
+  readonly controlPlane?: Pick<NodeSettings, 'localAPIEndpoint'> & { readonly certificateKey?: string };
+  readonly discovery?: {
+    readonly bootstrapToken?: {
+      readonly apiServerEndpoint?: string;
+      readonly token?: string;
+      readonly caCertHashes?: readonly string[];
+      readonly unsafeSkipCAVerification?: boolean;
+    };
+    readonly file?: { readonly kubeConfigPath?: string };
+    readonly tlsBootstrapToken?: string;
+  };
+}
+
+function targetOf(flags: Flags, endpoint: string | undefined, { discovery }: JoinSettings): JoinTarget {
+  const given = discovery?.bootstrapToken;
+  const token = flags.text('discovery-token') || flags.text('token') || given?.token || '';
+  const bootstrapToken = flags.text('tls-bootstrap-token') || flags.text('token') || discovery?.tlsBootstrapToken || token;
+  if (!endpoint) throw new CommandError('discovery: Invalid value: "": bootstrapToken or file must be set');
+  if (!/:\d+$/.test(endpoint))
+    throw new CommandError(
+      `discovery.bootstrapToken.apiServerEndpoint: Invalid value: "${endpoint}": address ${endpoint}: missing port in address`,
+    );
+  if (!TOKEN.test(token)) throw new CommandError('discovery.bootstrapToken.token: Invalid value: "": the bootstrap token is invalid');
+  if (!TOKEN.test(bootstrapToken)) throw new CommandError('discovery.tlsBootstrapToken: Invalid value: "": the bootstrap token is invalid');
+  const caHashes = given?.caCertHashes ?? flags.list('discovery-token-ca-cert-hash');
+  if (caHashes.length === 0 && !flags.on('discovery-token-unsafe-skip-ca-verification', given?.unsafeSkipCAVerification))
+    throw new CommandError(
+      'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
+    );
+  return { endpoint, token, bootstrapToken, caHashes };
+}
+
+/** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
+export function planJoin({ process, flags, args, units }: Invocation, isWhole: boolean): JoinRun {
+  const settings = configDocument<JoinSettings>(process, flags, 'JoinConfiguration', {
+    ...COMMON_FIELDS,
+    caCertPath: 'string',
+    controlPlane: 'struct',
+    discovery: 'struct',
+    nodeRegistration: 'struct',
+  });
+  const { controlPlane, discovery, nodeRegistration } = settings;
+  requireFixed('discovery-file', discovery?.file?.kubeConfigPath, 'discovery.file');
+  requireFixed('cert-dir', settings.caCertPath?.replace(/\/ca\.crt$/, ''), 'caCertPath');
+  const endpoint = discovery?.bootstrapToken?.apiServerEndpoint ?? args[0];
+  const target = (): JoinTarget => targetOf(flags, endpoint, settings);
+  if (isWhole || endpoint !== undefined) target();
+  let found: Promise<Discovered> | undefined;
+  const discovered = (): Promise<Discovered> => (found ??= until(process, () => discover(process, target())));
+  return {
+    process,
+    units,
+    changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
+    node: nodeOf(process, flags, { nodeRegistration, localAPIEndpoint: controlPlane?.localAPIEndpoint }),
+    isControlPlane: flags.on('control-plane', Boolean(controlPlane)),
+    certificateKey: flags.text('certificate-key') || controlPlane?.certificateKey,
+    ignoredChecks: [...flags.list('ignore-preflight-errors'), ...(nodeRegistration?.ignorePreflightErrors ?? [])],
+    skipPhases: settings.skipPhases ?? [],
+    target,
+    discovered,
+    cluster: async () =>
+      endpoint === undefined && process.files.stat(ADMIN_CONF)
+        ? readConfiguration(clientAt(process, ADMIN_CONF))
+        : (await discovered()).cluster,
+  };
+}

@@ -1,0 +1,36 @@
+/** The bootstrap token that `kubeadm init` and `kubeadm token create` are asked for, by flags or by a configuration file. */
+import type { Process } from '#host';
+import { parseDuration, quoteGo, type Flags } from '#stdlib';
+import type { TokenOptions } from './bootstrap-objects.ts';
+import { CommandError } from './command-error.ts';
+import { newToken, TOKEN } from './tokens.ts';
+
+/** An item of `bootstrapTokens` in an InitConfiguration. */
+export interface TokenSettings extends Omit<TokenOptions, 'ttlMs'> {
+  readonly token?: string;
+  readonly ttl?: string;
+}
+
+const GROUP = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
+
+/** The token, a new one unless `given` or the file names it, and what it is for. Throws CommandError. */
+export function plannedToken(
+  process: Process,
+  flags: Flags,
+  given: string | undefined,
+  settings: TokenSettings = {},
+): TokenOptions & { token: string } {
+  const token = given ?? settings.token ?? newToken(process);
+  if (!TOKEN.test(token))
+    throw new CommandError(`the bootstrap token ${quoteGo(token)} was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`);
+  const usages = flags.given('usages') ? flags.list('usages') : settings.usages;
+  const badUsages = usages?.filter((usage) => usage !== 'signing' && usage !== 'authentication') ?? [];
+  if (badUsages.length > 0)
+    throw new CommandError(`invalid bootstrap token usage string: ${badUsages.join(',')}, valid usage options: signing,authentication`);
+  const groups = flags.given('groups') ? flags.list('groups') : settings.groups;
+  const badGroup = groups?.find((group) => !GROUP.test(group));
+  if (badGroup !== undefined) throw new CommandError(`bootstrap group ${quoteGo(badGroup)} is invalid (must match ${GROUP.source})`);
+  const ttl = flags.get('ttl') ?? flags.get('token-ttl') ?? settings.ttl;
+  const description = flags.get('description') ?? settings.description;
+  return { token, usages, groups, description, ttlMs: ttl === undefined ? undefined : parseDuration(String(ttl)) };
+}

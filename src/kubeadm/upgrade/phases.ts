@@ -1,0 +1,229 @@
+/** The phases of `kubeadm upgrade apply` on the first control plane and of `kubeadm upgrade node` on every other machine. */
+import { isNotFound } from '#apimachinery';
+import { releaseOf, resources, type Resource } from '#client';
+import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
+import { CommandError } from '../command-error.ts';
+import { renewAll } from '../commands/certs.ts';
+import { confirm } from '../commands/command.ts';
+import { IMAGE_TAGS } from '../configuration.ts';
+import { pullImages } from '../images.ts';
+import { isOfKubelet } from '../init/cluster-phases.ts';
+import { kubeletFiles } from '../kubelet-start.ts';
+import { readCa } from '../pki.ts';
+import type { Phase } from '../workflow.ts';
+import { compareVersions, controlPlaneVersions } from './cluster-state.ts';
+import type { UpgradeRun } from './run.ts';
+import { manifestsDiff, upgradeStaticPods } from './static-pods.ts';
+
+type UpgradePhase = Phase<UpgradeRun>;
+
+const FLAGS = 'config dry-run kubeconfig';
+
+function checkVersion({ process, flags, settings }: UpgradeRun, current: string, target: string): void {
+  const own = releaseOf(process);
+  const allowsUnstable =
+    flags.on('allow-experimental-upgrades', settings.allowExperimentalUpgrades) ||
+    (target.includes('-rc') && flags.on('allow-release-candidate-upgrades', settings.allowRCUpgrades));
+  const problems = [
+    compareVersions(target, own) > 0 &&
+      `is higher than the kubeadm version "${own}". Upgrade kubeadm first using the tool you used to install kubeadm`,
+    compareVersions(target, current) < 0 && `is lower than the cluster's version "${current}"; the lab does not go back`,
+    target.includes('-') &&
+      !allowsUnstable &&
+      "is an unstable version and such upgrades weren't allowed via setting the --allow-*-upgrades flags",
+  ].flatMap((problem) => (problem ? [`\t- Specified version to upgrade to "${target}" ${problem}\n`] : []));
+  if (problems.length === 0) return;
+  throw new CommandError(
+    `[upgrade/version] FATAL: the --version argument is invalid due to these errors:\n\n${problems.join('')}\nCan be bypassed if you pass the --force flag`,
+  );
+}
+
+const pull = ({ process, changes }: UpgradeRun, version: string): Promise<void> =>
+  changes.perform('pull the required images', async () => {
+    await process.stdout.write('[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster\n');
+    await pullImages(process, version, () => undefined);
+  });
+
+const applyPreflight: UpgradePhase = {
+  name: 'preflight',
+  about: 'Run preflight checks before upgrade',
+  flags: `${FLAGS} allow-experimental-upgrades allow-release-candidate-upgrades force ignore-preflight-errors yes`,
+  async run(run) {
+    const { process, flags, settings, changes } = run;
+    const [{ kubernetesVersion: current }, { kubernetesVersion: target }] = [await run.present(), await run.cluster()];
+    await process.stdout.write(
+      `[upgrade/preflight] Running preflight checks\n[upgrade] Running cluster health checks\n[upgrade/preflight] You have chosen to upgrade the cluster version to "${target}"\n[upgrade/versions] Cluster version: ${current}\n[upgrade/versions] kubeadm version: ${releaseOf(process)}\n`,
+    );
+    const isForced = flags.on('force', settings.forceUpgrade);
+    if (!isForced) checkVersion(run, current, target);
+    if (!isForced && !flags.on('yes') && !changes.isDryRun) await confirm(process, 'upgrade', 'Are you sure you want to proceed?');
+    await pull(run, target);
+  },
+};
+
+const nodePreflight: UpgradePhase = {
+  name: 'preflight',
+  about: 'Run upgrade node pre-flight checks',
+  flags: 'config ignore-preflight-errors',
+  async run(run) {
+    const { stdout } = run.process;
+    const { kubernetesVersion } = await run.cluster();
+    await stdout.write('[upgrade/preflight] Running pre-flight checks\n');
+    await (run.isControlPlane
+      ? pull(run, kubernetesVersion)
+      : stdout.write('[upgrade/preflight] Skipping prepull. Not a control plane node.\n'));
+  },
+};
+
+const controlPlane: UpgradePhase = {
+  name: 'control-plane',
+  about: 'Upgrade the control plane instance on this node, if there is one',
+  flags: `${FLAGS} certificate-renewal etcd-upgrade patches`,
+  async run(run) {
+    const { process, flags, settings, changes, node } = run;
+    const { stdout } = process;
+    if (!run.isControlPlane) return stdout.write('[upgrade/control-plane] Skipping phase. Not a control plane node.\n');
+    const cluster = await run.cluster();
+    if (changes.isDryRun) await stdout.write(manifestsDiff(process, cluster, node));
+    return changes.perform(`upgrade the static Pods of this node to "${cluster.kubernetesVersion}"`, async () => {
+      await stdout.write(
+        `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${cluster.kubernetesVersion}" (timeout: 5m0s)...\n`,
+      );
+      if (flags.on('certificate-renewal', settings.certificateRenewal ?? true)) renewAll(process);
+      await process.files.sync();
+      if (flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
+        await stdout.write(
+          '[upgrade/staticpods] Preparing for "etcd" upgrade\n[upgrade/staticpods] Current and new manifests of etcd are equal, skipping upgrade\n',
+        );
+      await upgradeStaticPods(process, run.client(), cluster, node);
+      await stdout.write('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n');
+    });
+  },
+};
+
+const uploadPart = (name: 'kubeadm' | 'kubelet', said: string): UpgradePhase => ({
+  name,
+  about: `Upload the ${name} configuration to a ConfigMap`,
+  flags: FLAGS,
+  async run(run) {
+    const objects = uploadConfigObjects(await run.cluster()).filter(
+      (object) => object.kind === 'ConfigMap' && isOfKubelet(object) === (name === 'kubelet'),
+    );
+    await run.process.stdout.write(said);
+    await run.changes.apply(run.client, objects);
+  },
+});
+
+const uploadConfig: UpgradePhase = {
+  name: 'upload-config',
+  about: 'Upload the kubeadm and kubelet configurations to ConfigMaps',
+  parts: [
+    uploadPart('kubeadm', '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n'),
+    uploadPart(
+      'kubelet',
+      '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster\n',
+    ),
+  ],
+};
+
+/** It points a control plane's kubelet at its own API server, which the lab's kubelets use from the start. */
+const kubeconfig: UpgradePhase = {
+  name: 'kubeconfig',
+  about: 'Upgrade the kubeconfig files for this node',
+  flags: FLAGS,
+  isHidden: true,
+  run: ({ process, isControlPlane }) =>
+    process.stdout.write(
+      `[upgrade/kubeconfig] ${isControlPlane ? 'The kubeconfig files for this node were successfully upgraded!' : 'Skipping phase. Not a control plane node.'}\n`,
+    ),
+};
+
+const kubeletConfig: UpgradePhase = {
+  name: 'kubelet-config',
+  about: 'Upgrade the kubelet configuration for this node',
+  flags: `${FLAGS} patches`,
+  async run(run) {
+    await run.changes.write(kubeletFiles(await run.cluster(), run.node).filter(({ path }) => path.endsWith('config.yaml')));
+    if (run.changes.isDryRun) return;
+    await run.process.stdout.write(
+      '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"\n[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n',
+    );
+  },
+};
+
+const bootstrapToken: UpgradePhase = {
+  name: 'bootstrap-token',
+  about: 'Configures bootstrap token and cluster-info RBAC rules',
+  flags: FLAGS,
+  async run(run) {
+    const { files, crypto, stdout } = run.process;
+    const objects = bootstrapTokenObjects(crypto, { ca: { certificate: readCa(files, crypto) } }, await run.cluster(), run.node, '', 0);
+    await stdout.write('[bootstrap-token] Configuring the RBAC rules of bootstrap tokens and of the cluster-info ConfigMap\n');
+    await run.changes.apply(
+      run.client,
+      objects.filter(({ kind }) => kind.includes('Role')),
+    );
+  },
+};
+
+/** An add-on gets its new image once every control plane has the version. One that was removed stays removed. */
+async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, shown: string): Promise<void> {
+  const { stdout, stderr } = run.process;
+  if (!run.isControlPlane) return stdout.write(`[upgrade/addon] Skipping the addon/${name} phase. Not a control plane node.\n`);
+  const { kubernetesVersion } = await run.cluster();
+  const image =
+    name === 'coredns' ? `registry.k8s.io/coredns/coredns:${IMAGE_TAGS.coredns}` : `registry.k8s.io/kube-proxy:${kubernetesVersion}`;
+  return run.changes.perform(`upgrade the addon ${shown} to ${image}`, async () => {
+    const versions = await controlPlaneVersions(run.client());
+    const behind = versions.filter(({ component, version }) => component === 'kube-apiserver' && version !== kubernetesVersion);
+    const nodes = behind.map(({ node }) => node).join(' ');
+    if (nodes)
+      return stdout.write(`[upgrade/addon] Skipping upgrade of addons because control plane instances [${nodes}] have not been upgraded\n`);
+    try {
+      await run
+        .client()
+        .patch(resource, name, 'kube-system', 'strategic', { spec: { template: { spec: { containers: [{ name, image }] } } } });
+    } catch (error) {
+      if (!isNotFound(error)) throw error;
+      return stderr.write(`W [upgrade/addon] ${shown} is not deployed in this cluster. Skipping the addon/${name} phase.\n`);
+    }
+    return stdout.write(`[addons] Applied essential addon: ${shown}\n`);
+  });
+}
+
+const addon: UpgradePhase = {
+  name: 'addon',
+  about: 'Upgrade the default kubeadm addons',
+  parts: [
+    {
+      name: 'coredns',
+      about: 'Upgrade the CoreDNS addon',
+      flags: `${FLAGS} patches`,
+      run: (run) => upgradeAddon(run, resources.deployments as Resource, 'coredns', 'CoreDNS'),
+    },
+    {
+      name: 'kube-proxy',
+      about: 'Upgrade the kube-proxy addon',
+      flags: FLAGS,
+      run: (run) => upgradeAddon(run, resources.daemonsets as Resource, 'kube-proxy', 'kube-proxy'),
+    },
+  ],
+};
+
+/** It holds the tasks that are special to a release. An upgrade between patches of 1.33 has none. */
+const postUpgrade: UpgradePhase = { name: 'post-upgrade', about: 'Run post upgrade tasks', flags: FLAGS };
+
+/** The phases of `upgrade apply`, in order. */
+export const applyPhases: readonly UpgradePhase[] = [
+  applyPreflight,
+  controlPlane,
+  uploadConfig,
+  kubeconfig,
+  kubeletConfig,
+  bootstrapToken,
+  addon,
+  postUpgrade,
+];
+
+/** The phases of `upgrade node`, in order. */
+export const nodePhases: readonly UpgradePhase[] = [nodePreflight, controlPlane, kubeconfig, kubeletConfig, addon, postUpgrade];

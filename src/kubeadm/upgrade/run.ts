@@ -1,0 +1,101 @@
+/** What the commands of `kubeadm upgrade` are asked for by their flags or their configuration file. */
+import type { RestClient } from '#client';
+import type { Process } from '#host';
+import type { Flags } from '#stdlib';
+import { ADMIN_CONF, clientOf } from '../api-access.ts';
+import { clusterConfigurationText } from '../bootstrap-objects.ts';
+import { CommandError } from '../command-error.ts';
+import type { Invocation } from '../commands/command.ts';
+import type { ClusterConfiguration, NodeConfiguration } from '../configuration.ts';
+import { changesOf, type Changes } from '../dry-run.ts';
+import { KUBELET_CONF } from '../join/kubelet-start.ts';
+import { checkFields, COMMON_FIELDS, configDocument, kubernetesVersionOf, nodeOf, type CommonSettings } from '../settings.ts';
+import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
+import type { WorkflowRun } from '../workflow.ts';
+import { readConfiguration } from './cluster-state.ts';
+
+type Verb = 'apply' | 'diff' | 'node' | 'plan';
+
+/** The section of an UpgradeConfiguration for one command. */
+interface UpgradeSettings extends CommonSettings {
+  readonly allowExperimentalUpgrades?: boolean;
+  readonly allowRCUpgrades?: boolean;
+  readonly certificateRenewal?: boolean;
+  readonly etcdUpgrade?: boolean;
+  readonly forceUpgrade?: boolean;
+  readonly kubernetesVersion?: string;
+  readonly printConfig?: boolean;
+}
+
+/** One run of an upgrade command, or of one of its phases. The cluster is asked when a phase first needs it. */
+export interface UpgradeRun extends WorkflowRun {
+  readonly process: Process;
+  readonly flags: Flags;
+  readonly settings: UpgradeSettings;
+  readonly changes: Changes;
+  readonly node: NodeConfiguration;
+  readonly isControlPlane: boolean;
+  /** The version that was asked for, if any. */
+  readonly version: string | undefined;
+  readonly client: () => RestClient;
+  /** The cluster's configuration before the upgrade. */
+  present(): Promise<ClusterConfiguration>;
+  /** The same with the version that was asked for. */
+  cluster(): Promise<ClusterConfiguration>;
+}
+
+const READING = `[upgrade] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
+[upgrade] Use 'kubeadm init phase upload-config --config your-config-file' to re-upload it.
+`;
+
+function settingsOf(process: Process, flags: Flags, verb: Verb): UpgradeSettings {
+  const sections = { apply: 'struct', diff: 'struct', node: 'struct', plan: 'struct' } as const;
+  const settings = configDocument<Partial<Record<Verb, UpgradeSettings>>>(process, flags, 'UpgradeConfiguration', sections)[verb] ?? {};
+  const known = {
+    allowExperimentalUpgrades: 'bool',
+    allowRCUpgrades: 'bool',
+    certificateRenewal: 'bool',
+    etcdUpgrade: 'bool',
+    forceUpgrade: 'bool',
+    ignorePreflightErrors: '[]string',
+    imagePullPolicy: 'string',
+    imagePullSerial: 'bool',
+    kubernetesVersion: 'string',
+    printConfig: 'bool',
+  } as const;
+  checkFields(`UpgradeConfiguration.${verb}`, settings, { ...COMMON_FIELDS, ...known }, verb !== 'diff');
+  return settings;
+}
+
+/** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
+export function planUpgrade({ process, flags, args }: Invocation, verb: Verb): UpgradeRun {
+  const settings = settingsOf(process, flags, verb);
+  const given = args[0] ?? settings.kubernetesVersion;
+  if (given === '') throw new CommandError('the version may not be empty');
+  const version = given === undefined ? undefined : kubernetesVersionOf(process, given);
+  let made: RestClient | undefined;
+  const client = (): RestClient =>
+    (made ??= clientOf(process, flags, verb === 'node' && !process.files.stat(ADMIN_CONF) ? KUBELET_CONF : ADMIN_CONF));
+  let read: ClusterConfiguration | undefined;
+  const present = async (): Promise<ClusterConfiguration> => {
+    if (read) return read;
+    if (verb !== 'diff') await process.stdout.write(READING);
+    read = await readConfiguration(client());
+    if (flags.on('print-config', settings.printConfig))
+      await process.stdout.write(`[upgrade/config] Configuration used:\n${clusterConfigurationText(read)}`);
+    return read;
+  };
+  return {
+    process,
+    flags,
+    settings,
+    changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
+    node: nodeOf(process, flags),
+    isControlPlane: process.files.stat(`${MANIFESTS_DIRECTORY}/kube-apiserver.yaml`) !== undefined,
+    version,
+    skipPhases: settings.skipPhases ?? [],
+    client,
+    present,
+    cluster: async () => ({ ...(await present()), ...(version ? { kubernetesVersion: version } : {}) }),
+  };
+}

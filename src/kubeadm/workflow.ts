@@ -1,0 +1,107 @@
+/**
+ * kubeadm's phase runner, which init, join, reset and upgrade share. A workflow becomes one command that runs every phase that is not
+ * skipped, and one command for each phase: `kubeadm WORKFLOW phase NAME [PART]`.
+ */
+import { BrokenPipeError } from '#host';
+import { errorMessage } from '#stdlib';
+import { CommandError } from './command-error.ts';
+import type { Invocation, KubeadmCommand } from './commands/command.ts';
+import { twoColumns } from './help.ts';
+
+/** A step of a workflow. `Run` is what all its steps work with. */
+export interface Phase<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usage' | 'flags' | 'isHidden'> {
+  /** What the phase does, before its parts if it has any. */
+  run?(run: Run): Promise<void> | undefined;
+  /** Parts that can each run alone, or together as `all`, which takes the flags of all of them. */
+  readonly parts?: readonly Phase<Run>[];
+}
+
+/** What every run of a workflow has. */
+export interface WorkflowRun {
+  /** `skipPhases` of the configuration file. --skip-phases replaces it. */
+  readonly skipPhases: readonly string[];
+}
+
+/** A command that consists of phases. */
+export interface Workflow<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usage' | 'flags' | 'variable'> {
+  readonly phases: readonly Phase<Run>[];
+  /** Reads the flags and the configuration file, and changes nothing. `isWhole` is false for a single phase. Throws CommandError. */
+  plan(invocation: Invocation, isWhole: boolean): Run;
+  /** What the whole command prints first and last. A single phase prints neither. */
+  opening?(run: Run): string;
+  closing?(run: Run): string;
+}
+
+/** A phase or a part under the name that --skip-phases knows: `addon/coredns`. */
+interface Step<Run> {
+  readonly path: string;
+  readonly phase: Phase<Run>;
+}
+
+const stepsOf = <Run>(phases: readonly Phase<Run>[]): Step<Run>[] =>
+  phases.flatMap((phase) => [
+    { path: phase.name, phase },
+    ...(phase.parts ?? []).map((part) => ({ path: `${phase.name}/${part.name}`, phase: part })),
+  ]);
+
+const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}/`);
+
+/** Runs the phase `only` with its parts, or without it the whole workflow. */
+async function runPhases<Run extends WorkflowRun>(workflow: Workflow<Run>, invocation: Invocation, only?: string): Promise<string> {
+  const { flags, process } = invocation;
+  const run = workflow.plan(invocation, only === undefined);
+  const steps = stepsOf(workflow.phases);
+  const skipped = flags.list('skip-phases').length > 0 ? flags.list('skip-phases') : run.skipPhases;
+  const unknown = skipped.find((name) => !steps.some(({ path }) => path === name));
+  if (unknown !== undefined) throw new CommandError(`invalid phase name: ${unknown}`);
+  if (only === undefined && workflow.opening) await process.stdout.write(workflow.opening(run));
+  for (const { path, phase } of steps) {
+    if ((only !== undefined && !isWithin(path, only)) || skipped.some((name) => isWithin(path, name))) continue;
+    try {
+      await phase.run?.(run);
+    } catch (error) {
+      throw error instanceof BrokenPipeError ? error : new CommandError(`error execution phase ${path}: ${errorMessage(error)}`);
+    }
+  }
+  return only === undefined ? (workflow.closing?.(run) ?? '') : '';
+}
+
+function phasesText<Run>({ name, phases }: Workflow<Run>): string {
+  const rows = stepsOf(phases.filter(({ isHidden }) => !isHidden)).map(
+    ({ path, phase }) => [path.replace(/^.*\//, '  /'), phase.about] as const,
+  );
+  return `The "${name}" command executes the following phases:\n\`\`\`\n${twoColumns(rows)}\`\`\`\n`;
+}
+
+/** The commands of a workflow: the whole, the group `phase`, and each phase and part. */
+export function workflowCommands<Run extends WorkflowRun>(workflow: Workflow<Run>): KubeadmCommand[] {
+  const { name, about, usage, flags = '', variable, phases } = workflow;
+  const single = (words: string, path: string, phase: Phase<Run>): KubeadmCommand => ({
+    ...phase,
+    name: `${name} phase ${words}`,
+    variable,
+    run: (invocation) => runPhases(workflow, invocation, path),
+  });
+  const commandsOf = ({ parts, ...phase }: Phase<Run>): KubeadmCommand[] => {
+    if (!parts) return [single(phase.name, phase.name, phase)];
+    const all = { ...phase, flags: parts.map((part) => part.flags).join(' '), usage: parts.find((part) => part.usage)?.usage };
+    return [
+      { name: `${name} phase ${phase.name}`, about: phase.about },
+      single(`${phase.name} all`, phase.name, all),
+      ...parts.map((part) => single(`${phase.name} ${part.name}`, `${phase.name}/${part.name}`, part)),
+    ];
+  };
+  return [
+    {
+      name,
+      about,
+      usage,
+      variable,
+      details: phasesText(workflow),
+      flags: `${flags} skip-phases`,
+      run: (invocation) => runPhases(workflow, invocation),
+    },
+    { name: `${name} phase`, about: `Use this command to invoke single phase of the "${name}" workflow` },
+    ...phases.flatMap(commandsOf),
+  ];
+}
