@@ -54,6 +54,10 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
       requestMemoryDisk: (port: MessagePort) => void,
       onTrouble: (message: string) => void,
     ): Promise<void> {
+      // For the watchdog: the first message says that this worker runs, and each ping gets another.
+      const pong = (): void => ports.telemetry.postMessage(undefined);
+      ports.telemetry.onmessage = pong;
+      pong();
       const made = await createBrowserMachine({
         ...boot,
         name: boot.machine,

@@ -46,6 +46,7 @@ export const labMethods: Readonly<Record<string, Method<Lab>>> = {
   'machines.skew': changes('string, number', (lab, name: string, ms: number) => lab.machines.skew(name, ms)),
   'machines.powerOff': changes('string', (lab, name: string) => lab.machines.powerOff(name)),
   'machines.powerOn': changes('string', (lab, name: string) => lab.machines.powerOn(name)),
+  'machines.restart': changes('string', (lab, name: string) => lab.machines.restart(name)),
   'machines.kill': changes('string, string', (lab, name: string, component: string) => lab.machines.kill(name, component)),
   'machines.stop': changes('string, string', (lab, name: string, component: string) => lab.machines.stop(name, component)),
   'machines.start': changes('string, string', (lab, name: string, component: string) => lab.machines.start(name, component)),

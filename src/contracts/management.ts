@@ -167,6 +167,8 @@ export interface DataCentre {
   onTrouble(listener: (trouble: MachineTrouble) => void): void;
   /** A worker that ended by itself. */
   onDied(listener: (name: string, reason: string) => void): void;
+  /** Where machines have threads of their own: one has stopped responding, or responds again. */
+  onSilence?(listener: (name: string, isSilent: boolean) => void): void;
   /** Deletes everything the machines of a cluster have stored. */
   wipe(cluster: string, machines: readonly string[]): Promise<void>;
   /** Whether the machine is on or off; empty where it never was on. */

@@ -21,6 +21,7 @@ import { createPower, type Power } from './power.ts';
 import { createRoster } from './roster.ts';
 import { beginLoad, copyDisks, finishLoad, stateAfter } from './save-and-load.ts';
 import { checkSaved, type SavedCluster } from './saved-cluster.ts';
+import { createStuckCalls } from './stuck-calls.ts';
 import { createTerminals } from './terminals.ts';
 import { survives, type TopologyFacts } from './topology.ts';
 
@@ -37,6 +38,7 @@ class RunningLab implements Lab {
   readonly #options: LabOptions;
   readonly #events = createEvents();
   readonly #roster = createRoster((machine) => this.#events.emit('machine', machine));
+  readonly #stuck = createStuckCalls(() => this.#roster.stuckNames());
   readonly #terminals = createTerminals(() => this.#power.workstation());
   readonly #time: LabTime;
   readonly #state: LabState;
@@ -57,6 +59,7 @@ class RunningLab implements Lab {
       wallMs: Math.max(latestWallMs(stored, realWallMs()), freshWallMs(options)),
       realWallMs,
       rate: options.paused ? 0 : (options.rate ?? 1),
+      untilAnyStuck: (step) => (dataCentre.onSilence ? this.#stuck.untilAnyStuck(step) : step),
     });
     this.time = this.#time.open;
     this.#state = createLabState(store, stored, this.#events, () => this.#time.markClock());
@@ -69,6 +72,7 @@ class RunningLab implements Lab {
       state: this.#state,
       time: this.#time,
       roster: this.#roster,
+      stuck: this.#stuck,
       plan: () => this.#plan,
       onBooted: () => this.#links.apply(),
     });
@@ -88,8 +92,12 @@ class RunningLab implements Lab {
     dataCentre.onTrouble(({ machine, message }) => this.#events.emit('error', { machine, message }));
     dataCentre.onDied((name, reason) => {
       this.#power.cutOff(name);
-      this.#roster.setState(name, 'down');
+      this.#roster.send(name, 'CRASHED');
       this.#events.emit('error', { machine: name, message: reason });
+    });
+    dataCentre.onSilence?.((name, isSilent) => {
+      this.#roster.send(name, isSilent ? 'SILENT' : 'ANSWERED');
+      if (isSilent) this.#stuck.giveUp();
     });
   }
 
@@ -111,6 +119,7 @@ class RunningLab implements Lab {
     const demandGeneration = (): void => {
       if (generation !== this.#generation) throw new Error('another cluster was begun');
     };
+    const { lastRestart } = this.#power;
     try {
       await this.#time.hurry(this.time.rate > 0);
       demandGeneration();
@@ -127,6 +136,11 @@ class RunningLab implements Lab {
       demandGeneration();
       const report = await this.#power.workstation().startAddons(addons, cluster);
       for (const fact of remarksOnAddons(addons, report)) this.#events.emit('notice', toldOf(fact));
+    } catch (error) {
+      if (this.#power.lastRestart === lastRestart || generation !== this.#generation) throw error;
+      // A restart has ended a call that the boot was waiting for.
+      await this.#power.lastRestart;
+      await this.#bootAll(generation);
     } finally {
       // However the boot ended; unless another has begun, whose hurry it is now.
       if (generation === this.#generation) await this.#time.hurry(false);
@@ -203,6 +217,7 @@ class RunningLab implements Lab {
       if (this.#power.running.has(name)) throw new LabError({ what: 'already-on', machine: name });
       await this.#power.switchOn([planned]);
     },
+    restart: (name) => this.#power.restart(name),
     kill: (name, component) => this.#power.signal(name, component, 'KILL'),
     stop: (name, component) => this.#power.signal(name, component, 'TERM'),
     start: (name, component) => this.#power.signal(name, component, 'START'),

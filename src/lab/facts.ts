@@ -19,7 +19,7 @@ export type LabFact =
   | { readonly what: 'not-loaded'; readonly reason: string }
   | { readonly what: 'load-unfinished'; readonly reason: string }
   | { readonly what: 'not-booted'; readonly machine: string; readonly reason: string }
-  | { readonly what: 'already-on' | 'off' | 'booting'; readonly machine: string }
+  | { readonly what: 'already-on' | 'off' | 'booting' | 'stuck'; readonly machine: string }
   | { readonly what: 'no-component'; readonly machine: string; readonly component: string };
 
 type Sentences = { readonly [What in LabFact['what']]: (fact: Extract<LabFact, { readonly what: What }>) => string };
@@ -53,6 +53,7 @@ const sentences: Sentences = {
   'already-on': ({ machine }) => `${machine} is already on`,
   off: ({ machine }) => `${called(machine)} is switched off`,
   booting: ({ machine }) => `${called(machine)} is still booting`,
+  stuck: ({ machine }) => `${called(machine)} isn't responding: restart it first`,
   'no-component': ({ machine, component }) => `no component "${component}" runs on ${machine}`,
 };
 

@@ -59,10 +59,13 @@ export interface LabTimeOptions {
   readonly wallMs: number;
   readonly realWallMs: () => number;
   readonly rate: number;
+  /** Ends the wait for a step early when a stuck machine keeps it from finishing. */
+  readonly untilAnyStuck: (step: Promise<unknown>) => Promise<unknown>;
 }
 
 /** Time of a lab whose wall clock shows `wallMs` when the keeper begins. */
-export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate: firstRate }: LabTimeOptions): LabTime {
+export function createLabTime(options: LabTimeOptions): LabTime {
+  const { keeper, events, state, wallMs, realWallMs, rate: firstRate, untilAnyStuck } = options;
   let baseMs = wallMs;
   let rate = firstRate;
   /** The fastest that time may go while a change is under way. */
@@ -76,7 +79,7 @@ export function createLabTime({ keeper, events, state, wallMs, realWallMs, rate:
   const tellHurry = (): Promise<void> => keeper.setHurry(!isHeld && hurriesUntilMs !== undefined);
   const setHeld = (isOn: boolean): Promise<unknown> => {
     isHeld = isOn;
-    return Promise.all([tellRate(), tellHurry(), stepping]);
+    return Promise.all([tellRate(), tellHurry(), untilAnyStuck(stepping)]);
   };
   const nowMs = (): number => baseMs + keeper.status().labMs;
   const pace = (): number => Math.max(fastest, hurriesUntilMs === undefined ? 0 : HURRY_RATE);

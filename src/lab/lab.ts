@@ -21,8 +21,8 @@ export interface MachineInfo {
   readonly name: string;
   readonly roles: readonly MachineRole[];
   readonly power: 'on' | 'off';
-  /** What became of it, in a word for the screen: `running`, `booting`, `off`, `down` (its worker died), `frozen`. */
-  readonly state: 'running' | 'booting' | 'off' | 'down' | 'frozen';
+  /** `down`: its worker died. `frozen`: a fault has stopped it. `stuck`: its worker isn't responding, until it recovers or is restarted. */
+  readonly state: 'running' | 'booting' | 'off' | 'down' | 'frozen' | 'stuck';
   readonly address: string;
   readonly zone: string;
   /** It stands in the lab's cloud. */
@@ -150,6 +150,8 @@ export interface Lab {
     skew(name: string, ms: number): Promise<void>;
     powerOff(name: string): Promise<void>;
     powerOn(name: string): Promise<void>;
+    /** Cuts the power and boots the machine from its disk, even when it is stuck. On the workstation, running commands reject. */
+    restart(name: string): Promise<void>;
     kill(name: string, component: string): Promise<void>;
     /** SIGTERM to a component; its supervisor decides what follows. */
     stop(name: string, component: string): Promise<void>;
@@ -195,7 +197,10 @@ export interface Lab {
   readonly lessons: Lessons;
   dial(machine: string, port: number): Promise<unknown>;
   reset(spec?: Partial<ClusterSpec>): Promise<void>;
-  /** The whole cluster as one file: the disks of all machines, on or off, their faults and the clock. Time stands still while it is copied. */
+  /**
+   * The whole cluster as one file: the disks of all machines, on or off, their faults and the clock. Time stands still while it is copied.
+   * Rejects while a machine is stuck.
+   */
   save(): Promise<Blob>;
   /**
    * Puts a saved cluster in place of this one and starts it cold. Resolves when that boot has ended (`ready` tells how), in a paused lab

@@ -10,6 +10,7 @@ import type { LabOptions } from './lab-options.ts';
 import type { LabState } from './lab-state.ts';
 import type { LabTime } from './lab-time.ts';
 import type { Roster } from './roster.ts';
+import type { StuckCalls } from './stuck-calls.ts';
 
 /** What is asked of a machine that is on. */
 export type RunningMachine = management.MachineManagement & Partial<workstation.WorkstationManagement>;
@@ -33,7 +34,11 @@ export interface Power {
   switchOn(machines: readonly PlannedMachine[]): Promise<void>;
   /** Takes the power away: nothing is flushed, and a boot that is under way ends. */
   switchOff(name: string): Promise<void>;
-  /** The same without storing it: for machines that are about to be no more. */
+  /** Cuts the power and boots the machine again. It is never stored as off, so a reload in between boots it too. */
+  restart(name: string): Promise<void>;
+  /** The boot of the latest restart; undefined until there was one. */
+  readonly lastRestart: Promise<void> | undefined;
+  /** Takes the power away without storing it: for machines that are about to be no more. */
   cutOff(name: string): void;
   signal(name: string, component: string | undefined, signal: Signal): Promise<void>;
   /** What each machine is told of the others. */
@@ -46,6 +51,7 @@ export interface PowerOptions {
   readonly state: LabState;
   readonly time: LabTime;
   readonly roster: Roster;
+  readonly stuck: StuckCalls;
   readonly plan: () => readonly PlannedMachine[];
   /** Puts the faults of links in force for machines that have just booted. */
   readonly onBooted: () => Promise<void>;
@@ -57,10 +63,11 @@ interface Boot {
 }
 
 /** Switches, all of them off. */
-export function createPower({ options, state, time, roster, plan, onBooted }: PowerOptions): Power {
+export function createPower({ options, state, time, roster, stuck, plan, onBooted }: PowerOptions): Power {
   const { dataCentre, cluster, storage, assets = {} } = options;
   const running = new Map<string, RunningMachine>();
   const booting = new Map<string, Boot>();
+  let lastRestart: Promise<void> | undefined;
   const provisioning = (): Readonly<Record<string, unknown>> => {
     const { spec, createdWallMs, machines } = state.stored;
     return { spec, machines: plan(), createdWallMs, off: Object.keys(machines).filter((name) => machines[name]!.power === 'off') };
@@ -92,23 +99,23 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
       assets,
     });
     demandLife();
-    running.set(name, machine);
+    running.set(name, dataCentre.onSilence ? stuck.guard(name, machine) : machine);
     const disk = state.stored.disks?.[name];
     if (disk) await machine.diskFault(disk);
     demandLife();
-    roster.setState(name, 'running');
+    roster.send(name, 'BOOTED');
   };
   /** One boot of a machine, from the moment it is stored. */
   const begin = (machine: PlannedMachine, incarnation: number, stored: Promise<void>): Promise<void> => {
     const { name } = machine;
-    roster.setState(name, 'booting');
+    roster.send(name, 'POWER_ON');
     const done = stored
       .then(() => boot(machine, incarnation))
       .catch((error: unknown) => {
         // What did not boot must not run on, and may be switched on again.
         if (isLife(name, incarnation)) {
           cutOff(name);
-          roster.setState(name, 'down');
+          roster.send(name, 'CRASHED');
         }
         const reason = errorMessage(error);
         throw new LabError({ what: 'not-booted', machine: name, reason }, { cause: error });
@@ -166,14 +173,22 @@ export function createPower({ options, state, time, roster, plan, onBooted }: Po
     async switchOff(name) {
       const { incarnation = 0 } = state.stored.machines[power.planned(name).name] ?? {};
       cutOff(name);
-      roster.setState(name, 'off');
+      roster.send(name, 'POWER_OFF');
       await state.save({ machines: { ...state.stored.machines, [name]: { power: 'off', incarnation } } });
       tellCloud();
+    },
+    async restart(name) {
+      const planned = power.planned(name);
+      cutOff(name);
+      await (lastRestart = power.switchOn([planned]));
+    },
+    get lastRestart() {
+      return lastRestart;
     },
     async signal(name, component, signal) {
       const found = await power.on(name).signal(component, signal);
       if (!found) throw new LabError({ what: 'no-component', machine: name, component: component ?? '' });
-      if (component === undefined) roster.setState(name, signal === 'STOP' ? 'frozen' : 'running');
+      if (component === undefined) roster.send(name, signal === 'STOP' ? 'FREEZE' : 'THAW');
     },
   };
   return power;

@@ -1,5 +1,6 @@
-/** What is known of every machine: power, state, components; kept from telemetry, which tells changes only. */
+/** What is known of every machine: its state, which an actor of `machineMachine` decides, and its components, from telemetry. */
 import type { management } from '#contracts';
+import { machineMachine, startActor, type MachineEvent } from '#lifecycle';
 import type { PlannedMachine } from './cluster-spec.ts';
 import type { ComponentInfo, LabEvents, MachineInfo } from './lab.ts';
 
@@ -10,7 +11,10 @@ export interface Roster {
   add(machine: PlannedMachine): void;
   /** The machine is gone. */
   remove(name: string): void;
-  setState(name: string, state: MachineInfo['state']): void;
+  /** Sends an event to the machine's lifecycle. */
+  send(name: string, event: MachineEvent['type']): void;
+  /** The machines whose state is `stuck`. */
+  stuckNames(): string[];
   /** Takes a batch in; gives the Raft movements in it. */
   take(batch: management.TelemetryBatch): LabEvents['raft'][];
   list(): MachineInfo[];
@@ -19,7 +23,23 @@ export interface Roster {
 interface Entry {
   readonly planned: PlannedMachine;
   state: MachineInfo['state'];
+  readonly send: (event: MachineEvent) => void;
   readonly components: Map<string, management.ComponentStatus>;
+}
+
+/** A machine's lifecycle has no delayed transitions. */
+const NO_CLOCK = {
+  after(): never {
+    throw new Error('the lifecycle of a machine has no clock');
+  },
+};
+
+/** The lab sends neither READY nor SHUT_DOWN, so the outer states that an actor reaches are those of `MachineInfo`. */
+function entryOf(planned: PlannedMachine): Entry {
+  const entry: Entry = { planned, state: 'off', components: new Map(), send: (event) => actor.send(event) };
+  const onState = (state: string): void => void (entry.state = state.split('.')[0] as MachineInfo['state']);
+  const actor = startActor(machineMachine, { clock: NO_CLOCK, id: `machine/${planned.name}`, onState });
+  return entry;
 }
 
 const toInfo = (status: management.ComponentStatus): ComponentInfo => {
@@ -43,23 +63,27 @@ export function createRoster(onChange: (machine: MachineInfo) => void): Roster {
   return {
     plan(machines, powerOf) {
       entries.clear();
-      for (const planned of machines)
-        entries.set(planned.name, { planned, state: powerOf(planned.name) === 'on' ? 'booting' : 'off', components: new Map() });
+      for (const planned of machines) {
+        const entry = entryOf(planned);
+        if (powerOf(planned.name) === 'on') entry.send({ type: 'POWER_ON' });
+        entries.set(planned.name, entry);
+      }
       for (const entry of entries.values()) onChange(infoOf(entry));
     },
     add(planned) {
-      const entry: Entry = { planned, state: 'off', components: new Map() };
+      const entry = entryOf(planned);
       entries.set(planned.name, entry);
       onChange(infoOf(entry));
     },
     remove: (name) => void entries.delete(name),
-    setState(name, state) {
+    send(name, type) {
       const entry = entries.get(name);
       if (!entry) return;
-      entry.state = state;
-      if (state === 'off' || state === 'down' || state === 'booting') entry.components.clear();
+      entry.send({ type });
+      if (type === 'POWER_ON' || type === 'POWER_OFF' || type === 'CRASHED') entry.components.clear();
       onChange(infoOf(entry));
     },
+    stuckNames: () => [...entries].flatMap(([name, { state }]) => (state === 'stuck' ? name : [])),
     take(batch) {
       const entry = entries.get(batch.machine);
       if (!entry || entry.state === 'off' || entry.state === 'down') return [];

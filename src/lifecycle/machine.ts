@@ -2,8 +2,8 @@
 import { setup } from 'xstate';
 
 /** What happens to a machine. */
-type MachineEvent =
-  | { type: 'POWER_ON' }
+export type MachineEvent =
+  | { type: 'POWER_ON' } // also a restart of a machine that is on
   | { type: 'BOOTED' } // its first programs run
   | { type: 'READY' } // what its role promises is served
   | { type: 'UNREADY' }
@@ -12,7 +12,7 @@ type MachineEvent =
   | { type: 'FREEZE' }
   | { type: 'THAW' }
   | { type: 'CRASHED' } // the worker died by itself
-  | { type: 'SILENT' } // it has not answered the management channel for its deadline
+  | { type: 'SILENT' } // the watchdog reports that its worker has stopped responding
   | { type: 'ANSWERED' };
 
 /** States: off, booting, running, ready, frozen, shutting-down, stuck, down. */
@@ -20,20 +20,22 @@ export const machineMachine = setup({ types: { events: {} as MachineEvent } }).c
   id: 'machine',
   initial: 'off',
   states: {
-    off: { on: { POWER_ON: 'booting' } },
+    off: {},
     booting: { on: { BOOTED: 'running', SILENT: 'stuck.booting' } },
     running: { on: { READY: 'ready', SILENT: 'stuck.running', FREEZE: 'frozen' } },
     ready: { on: { UNREADY: 'running', SILENT: 'stuck.running', FREEZE: 'frozen' } },
-    frozen: { on: { THAW: 'running' } },
+    frozen: { on: { THAW: 'running', SILENT: 'stuck.frozen' } },
     'shutting-down': {},
+    // It remembers what it returns to. The answer to an earlier call may still arrive and change that.
     stuck: {
       initial: 'running',
       states: {
-        booting: { on: { ANSWERED: '#machine.booting' } },
-        running: { on: { ANSWERED: '#machine.running' } },
+        booting: { on: { ANSWERED: '#machine.booting', BOOTED: 'running' } },
+        running: { on: { ANSWERED: '#machine.running', FREEZE: 'frozen' } },
+        frozen: { on: { ANSWERED: '#machine.frozen', THAW: 'running' } },
       },
     },
-    down: { on: { POWER_ON: 'booting' } },
+    down: {},
   },
-  on: { POWER_OFF: '.off', CRASHED: '.down', SHUT_DOWN: '.shutting-down' },
+  on: { POWER_ON: '.booting', POWER_OFF: '.off', CRASHED: '.down', SHUT_DOWN: '.shutting-down' },
 });

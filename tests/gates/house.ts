@@ -39,7 +39,7 @@ export const mayEnter: Readonly<Record<string, readonly string[]>> = {
     ...['shell', 'kubeadm', 'crictl', 'node-tools', 'kubectl', 'etcdctl'],
     ...[...words, 'contracts', 'lifecycle'],
   ],
-  lab: ['contracts', 'lab/faults'],
+  lab: ['contracts', 'lab/faults', 'lifecycle'],
   'lab/faults': [],
   'lab/fetch': ['contracts'],
   'lab/file': [],

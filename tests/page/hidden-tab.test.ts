@@ -16,6 +16,7 @@ const UNTHROTTLED = [
 declare global {
   interface Window {
     pageTicks: number;
+    stuckMachines: string[];
   }
 }
 
@@ -35,7 +36,11 @@ describe.skipIf(!browserPath)('a tab that nobody sees', () => {
     page = (await browser.pages())[0]!;
     await page.goto(server.url + SMALL);
     await page.waitForFunction(() => typeof window.lab?.run === 'function', { timeout: PATIENCE_MS });
-    await page.evaluate(() => lab.ready);
+    await page.evaluate(() => {
+      window.stuckMachines = [];
+      lab.on('machine', ({ name, state }) => void (state === 'stuck' && window.stuckMachines.push(name)));
+      return lab.ready;
+    });
   });
   afterAll(async () => {
     await browser?.close();
@@ -79,5 +84,15 @@ describe.skipIf(!browserPath)('a tab that nobody sees', () => {
         .split('\n')
         .map((row) => row.split(/ +/)[1]),
     ).toEqual(['Ready', 'Ready']);
+  });
+
+  it('has no machine reported as stuck, also while it is paused', async () => {
+    await page.evaluate(async () => {
+      await lab.time.setRate(0);
+      window.pageTicks = 0;
+    });
+    // The watchdog's timer is held back like the one that counts these ticks.
+    await until('the watchdog has had eight rounds', () => page.evaluate(() => window.pageTicks >= 8));
+    expect(await page.evaluate(() => window.stuckMachines)).toEqual([]);
   });
 });

@@ -6,6 +6,7 @@ import * as Comlink from 'comlink';
 import { createDiskRoom } from './disk-room.ts';
 import { createOpenCalls, withCallbacks, withinDeadline, type OpenCalls } from './management-calls.ts';
 import { createSharedClock, type SharedClock } from './shared-clock.ts';
+import { createWatchdog } from './watchdog.ts';
 
 /** What this data centre needs of a boot message. */
 export interface BootLike {
@@ -69,6 +70,12 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
   let onTelemetry: (batch: Batch) => void = () => undefined;
   let onTrouble: (trouble: { machine: string; message: string }) => void = () => undefined;
   let onDied: (name: string, reason: string) => void = () => undefined;
+  let onSilence: (name: string, isSilent: boolean) => void = () => undefined;
+  const watchdog = createWatchdog({
+    after: (ms, callback) => void setTimeout(callback, ms),
+    work: clock.referenceWork,
+    onChange: (name, isSilent) => onSilence(name, isSilent),
+  });
   const disks = createDiskRoom(options.storage, () => options.startWorker('memory-disks', 'memory-disks'));
   const byAddress = (address: string): Running<Boot, Management> | undefined =>
     [...running.values()].find(({ boot }) => boot.address === address);
@@ -83,6 +90,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     const machine = running.get(name);
     if (!machine) return undefined;
     running.delete(name);
+    watchdog.forget(name);
     machine.worker.terminate();
     machine.calls.fail(new Error(reason));
     void clock.detach(name);
@@ -126,7 +134,12 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       void clock.expect(name);
       const time = new MessageChannel();
       const telemetry = new MessageChannel();
-      telemetry.port1.onmessage = ({ data }: MessageEvent<Batch>) => onTelemetry(data);
+      const ping = (): void => telemetry.port1.postMessage(undefined);
+      // An empty message is the answer to a ping.
+      telemetry.port1.onmessage = ({ data }: MessageEvent<Batch | undefined>) => {
+        if (isOn()) watchdog.heard(name, ping);
+        if (data) onTelemetry(data);
+      };
       const requestLink = (address: string): void => {
         const target = byAddress(address);
         if (target && isOn() && !machine.links.has(address)) connect(machine, target);
@@ -165,6 +178,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     onTelemetry: (listener: (batch: Batch) => void): void => void (onTelemetry = listener),
     onTrouble: (listener: (trouble: { machine: string; message: string }) => void): void => void (onTrouble = listener),
     onDied: (listener: (name: string, reason: string) => void): void => void (onDied = listener),
+    onSilence: (listener: (name: string, isSilent: boolean) => void): void => void (onSilence = listener),
     readDisk: disks.read,
     writeDisk: disks.write,
     wipe: disks.wipe,

@@ -4,6 +4,7 @@ export * from './data-centre.ts';
 export { databaseName, openIndexedDbDisk } from './indexeddb-disk.ts';
 export { createMemoryDisks } from './memory-disks.ts';
 export { peekRecord } from './peek-record.ts';
+export { referenceWork } from './reference-work.ts';
 export { createSharedClock, type SharedClock } from './shared-clock.ts';
 export * from './time-keeper.ts';
 export { claimCluster, type Ownership } from './ownership.ts';

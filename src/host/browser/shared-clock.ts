@@ -16,7 +16,7 @@ export type SharedClock = ReturnType<typeof createSharedClock>;
 
 /** The clock in `worker`, which ends when the last data centre has left. */
 export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'terminate'>) {
-  const keeper = Comlink.wrap<TimeKeeper>(worker);
+  const keeper = Comlink.wrap<TimeKeeper & { referenceWork(): number }>(worker);
   const seats = new Set<Seat>();
   let joined = 0;
   // Until the keeper of time has spoken for the first time nothing is reckoned on: its worker may take seconds to start.
@@ -48,6 +48,7 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
       attach: (name: string, port: MessagePort): Promise<void> => keeper.attach(prefix + name, Comlink.transfer(port, [port])),
       detach: (name: string): Promise<void> => keeper.detach(prefix + name),
       askLabMs: async (): Promise<number> => (await keeper.status()).labMs,
+      referenceWork: async (): Promise<void> => void (await keeper.referenceWork()),
       time: {
         setRate(rate: number): Promise<void> {
           for (const other of seats) if (other !== seat) other.onRate?.(rate);

@@ -160,6 +160,8 @@ export function createTimeKeeper(): TimeKeeper {
       const standsMs = realNowMs() - grantedMs;
       if (standsMs < STUCK_AFTER_MS) return watch(0, STUCK_AFTER_MS - standsMs);
       if (asked > 0) lostFrames = reported()?.underWay ?? lostFrames;
+      // The lab learns which machine time is waiting for.
+      measure();
       tell({ kind: 'ask' });
       watch(asked + 1);
     }, waitMs);

@@ -16,7 +16,7 @@
 
   $effect(() => {
     if (comparison.sides.length === 0) return;
-    page.compared = { status: () => comparison.status, foot };
+    page.compared = { status: () => comparison.status, views: () => comparison.sides.map(({ view }) => view), foot };
     return () => (page.compared = undefined);
   });
   onDestroy(() => comparison.end());

@@ -3,7 +3,7 @@ import type { OpenAside } from '../context.ts';
 import { compareWords } from '../language/en/compare.ts';
 import { reasonOf } from '../language/reason-of.ts';
 import type { LabView } from '../state/lab-view.svelte.ts';
-import type { ClusterStatus } from '../words/cluster-status.ts';
+import { stuckStatus, type ClusterStatus } from '../words/cluster-status.ts';
 import { pairWords, PAIRS, type Pair } from './shapes.ts';
 import { Side, type Verdict } from './side.svelte.ts';
 
@@ -54,6 +54,8 @@ export class Comparison {
 
   /** Both in the one line at the head of the page. */
   get status(): ClusterStatus {
+    const stuck = stuckStatus(this.sides.flatMap(({ view }) => [...view.machines.values()]));
+    if (stuck) return stuck;
     const { status, off } = compareWords();
     const faults = this.off.length > 0 ? [off(this.off.join(', '))] : [];
     const more = [...this.briefs, ...faults, status.kept];

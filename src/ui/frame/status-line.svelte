@@ -5,6 +5,7 @@
   import { clockText } from '../words/lab-clock.ts';
   import { getViews } from '../context.ts';
   import { frameWords } from '../language/en/frame.ts';
+  import RestartButton from './restart-button.svelte';
 
   const { lab, page, parameters } = getViews();
   const words = $derived(frameWords().head);
@@ -29,6 +30,7 @@
     >{#each [...status.more, ...(parameters.readonly ? [words.readonly] : [])] as part (part)}{` · ${part}`}{/each}
   {/if}
 </p>
+<RestartButton views={page.compared?.views()} />
 
 <style>
   .status {
@@ -37,6 +39,13 @@
     overflow: hidden;
     text-overflow: ellipsis;
     color: var(--ink-soft);
+  }
+  /* The button stays next to the words that explain it. */
+  .status:has(:global(+ .restart)) {
+    flex: 0 1 auto;
+  }
+  .status + :global(.restart) {
+    margin-right: auto;
   }
   b {
     color: var(--ink);

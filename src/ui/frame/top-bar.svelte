@@ -75,7 +75,8 @@
       padding: 0 var(--s2) 0 14px;
     }
     .brand,
-    .simulated {
+    .simulated,
+    header:has(:global(.restart)) :is(.cluster, .help) {
       display: none;
     }
     .cluster {

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { getViews } from '../context.ts';
+  import RestartButton from '../frame/restart-button.svelte';
   import { mapWords } from '../language/en/map.ts';
   import { lookOf } from '../words/state-words.ts';
   import type { Boxes } from './boxes.svelte.ts';
@@ -38,7 +39,7 @@
   const tag = $derived(machineTag(machine, node, lab.faults, apart, !hasAgents));
   const words = $derived(mapWords());
   const isWorker = $derived(machine.roles.includes('worker'));
-  const isReporting = $derived(machine.state !== 'off' && machine.state !== 'down');
+  const isReporting = $derived(machine.state !== 'off' && machine.state !== 'down' && machine.state !== 'stuck');
   const boxName = $derived(machine.name);
 </script>
 
@@ -80,6 +81,8 @@
         />
       </div>
     {/if}
+  {:else if machine.state === 'stuck'}
+    <RestartButton machine={machine.name} tabindex={-1} />
   {:else if !isSlim}
     <p>{words.machine[machine.state === 'down' ? 'down' : page.isInMemory ? 'offInMemory' : 'off']}</p>
   {/if}

@@ -1,4 +1,4 @@
-/** What the map says of a component of a machine. What is on a frozen machine stands still, too. Pure. */
+/** What the map says of a component of a machine. What is on a frozen or stuck machine stands still, too. Pure. */
 import type { ComponentInfo, MachineInfo } from '#lab';
 import { componentOf } from '../words/cluster-summary.ts';
 import { actsNow, lookOf } from '../words/state-words.ts';
@@ -15,6 +15,6 @@ export interface PartSight {
 /** How a component of a machine is shown. */
 export function partSight(machine: MachineInfo, name: string): PartSight {
   const told = componentOf(machine, name) ?? { name, state: 'absent' };
-  const component = machine.state === 'frozen' ? { ...told, state: 'frozen' } : told;
+  const component = machine.state === 'frozen' || machine.state === 'stuck' ? { ...told, state: machine.state } : told;
   return { component, look: lookOf(component.state), acts: actsNow(component) };
 }

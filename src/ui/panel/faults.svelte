@@ -6,6 +6,7 @@
   import { healAll, healTold } from './fault-actions.ts';
   import { faultText, toldFaults } from '../words/fault-words.ts';
   import { panelWords } from '../language/en/panel.ts';
+  import RestartButton from '../frame/restart-button.svelte';
   import FaultMenu from './fault-menu.svelte';
   import { faultVerbs, type Verb } from './verb.ts';
   import Verbs from './verbs.svelte';
@@ -42,6 +43,7 @@
   {#each ill as part (illText(part))}
     <li>
       {illText(part)}
+      <RestartButton machine={part.machine.name} />
       <Verbs label={words.one(illText(part))} verbs={waysOut(part)} />
     </li>
   {/each}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { getViews } from '../context.ts';
+  import RestartButton from '../frame/restart-button.svelte';
   import { panelWords } from '../language/en/panel.ts';
   import { conditionHolds } from '../state/objects.ts';
   import { ownComponents } from '../words/cluster-summary.ts';
@@ -43,6 +44,7 @@
 </script>
 
 <Thing name={machine.name} sentence={machineSentence(machine)} why={whyMachine(machine, node)}>
+  {#if machine.state === 'stuck'}<p class="restart"><RestartButton machine={machine.name} /></p>{/if}
   <BreakIt
     verbs={faultVerbs('machine', seen)}
     sentence={isOn ? withoutMachine(machine, { machines: lab.machines, faults: lab.faults }) : kept}
@@ -74,6 +76,9 @@
 </Thing>
 
 <style>
+  .restart {
+    margin-bottom: 14px;
+  }
   h3 {
     margin-bottom: 4px;
   }

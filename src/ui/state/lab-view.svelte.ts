@@ -288,8 +288,8 @@ export class LabView {
     const before = this.#changed.get(machine.name) ?? this.machines.get(machine.name);
     this.#changed.set(machine.name, machine);
     if (differsOnlyInFigures(before, machine)) this.#slowBatch.request();
-    // A mark does not wait for the beat: at 60× that is half a minute, and a hidden page has none.
-    else if (this.phase !== 'booting' && happenings(before, machine).some(isMarked)) this.#show();
+    // A mark does not wait for the beat: at 60× that is half a minute, and a hidden page has none. Nor may a terminal miss a restart.
+    else if (before?.state === 'stuck' || (this.phase !== 'booting' && happenings(before, machine).some(isMarked))) this.#show();
     else this.#batch.request();
   }
 

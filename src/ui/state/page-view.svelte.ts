@@ -3,6 +3,7 @@ import type { StoredClusters } from '../keep/stored-clusters.ts';
 import type { Snippet } from 'svelte';
 import type { Course, OpenLesson } from '#lessons';
 import type { Looks, Theme } from '../parameters.ts';
+import type { LabView } from './lab-view.svelte.ts';
 import type { ClusterStatus } from '../words/cluster-status.ts';
 
 /** A thing that the panel explains. */
@@ -67,8 +68,8 @@ export class PageView {
   storedClusters = $state.raw<() => Promise<StoredClusters>>();
   /** Set while another tab has the cluster; there is no lab here then. */
   elsewhere = $state.raw<Elsewhere | undefined>(undefined);
-  /** Set while two clusters are compared: their status line, and what stands in place of time bar and terminal. */
-  compared = $state.raw<{ readonly status: () => ClusterStatus; readonly foot: Snippet }>();
+  /** Set while two clusters are compared: their status line, their views, and what stands in place of time bar and terminal. */
+  compared = $state.raw<{ readonly status: () => ClusterStatus; readonly views: () => readonly LabView[]; readonly foot: Snippet }>();
 
   /** There once anybody has asked `lab.lessons`. */
   course = $state.raw<Course | undefined>();

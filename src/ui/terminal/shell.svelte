@@ -26,7 +26,7 @@
   const words = $derived(terminalWords());
   let shell = $state<HTMLElement>();
   const station = $derived(machineOfRole(lab.machines.values(), 'workstation'));
-  const isReachable = $derived(station?.state === 'running' || station?.state === 'frozen');
+  const isReachable = $derived(station?.state === 'running' || station?.state === 'frozen' || station?.state === 'stuck');
   const waiting = $derived.by(() => {
     if (lab.phase === 'failed' && !lab.lab) return words.station.none(lab.problem);
     if (!station) return words.station.notYet;
@@ -88,6 +88,8 @@
 <div class="shell" class:hidden={!isShown} bind:this={shell} onfocusin={onFocus}>
   {#if waiting !== ''}
     <p>{waiting}</p>
+  {:else if station?.state === 'stuck'}
+    <p>{words.station.stuck}</p>
   {:else if session.state === 'loading'}
     <p>{words.loading}</p>
   {:else if session.state === 'ended' || session.state === 'failed'}

@@ -1,7 +1,7 @@
 /** The cluster in one line: its state in a word, then what is wrong, then the nodes, then who leads. Cut from the end where there is no room. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
 import { statusWords } from '../language/en/status.ts';
-import { etcdLeader, faultsOf, healthyBackends, readyNodes } from './cluster-summary.ts';
+import { etcdLeader, faultsOf, healthyBackends, readyNodes, stuckNames } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
 import { faultText, toldFaults } from './fault-words.ts';
 import type { NodeObject } from '../state/objects.ts';
@@ -35,6 +35,12 @@ function nodesText(nodes: readonly NodeObject[], isHeard: boolean): string[] {
   return all === 0 ? [] : [statusWords().nodes(ready, all, isHeard, cordoned)];
 }
 
+/** The line while machines aren't responding. It comes before all others, because what else is known may be out of date. */
+export function stuckStatus(machines: Iterable<MachineInfo>): ClusterStatus | undefined {
+  const names = stuckNames(machines);
+  return names.length > 0 ? { light: 'bad', word: statusWords().stuck.word, more: [names.join(', ')], faults: [] } : undefined;
+}
+
 /** The line for what is true now. */
 export function clusterStatus({ phase, machines, faults, nodes, isHeard, isInMemory }: StatusSight): ClusterStatus {
   const texts = statusWords();
@@ -50,6 +56,8 @@ export function clusterStatus({ phase, machines, faults, nodes, isHeard, isInMem
     more: [...more, ...end],
     faults: wrong,
   });
+  const stuck = stuckStatus(all);
+  if (stuck) return { ...stuck, faults: wrong };
   if (phase === 'starting' || phase === 'booting') {
     const { healthy, all: servers } = healthyBackends(all);
     const steps = all.length === 0 ? [] : [leader ? texts.hasLeader : texts.electsLeader, texts.serversReady(healthy, servers)];

@@ -42,6 +42,10 @@ export function isUp(machine: MachineInfo): boolean {
   return machine.power === 'on' && (machine.state === 'running' || machine.state === 'booting');
 }
 
+/** The names of the machines that have stopped responding. */
+export const stuckNames = (machines: Iterable<MachineInfo>): string[] =>
+  [...machines].flatMap(({ name, state }) => (state === 'stuck' ? name : []));
+
 /** Whether a machine tells the same as before but for figures, which move all the time: indexes, counts, countdowns. */
 export function differsOnlyInFigures(before: MachineInfo | undefined, after: MachineInfo): boolean {
   if (before?.state !== after.state || before.components.length !== after.components.length) return false;
@@ -108,10 +112,10 @@ export interface IllPart {
   readonly component?: ComponentInfo;
 }
 
-/** What is out of order: machines off, down or frozen, components frozen or failed. A machine that is off stands for all that ran on it. */
+/** What is out of order: machines off, down, frozen or stuck, components frozen or failed. A machine that is off stands for all that ran on it. */
 export function illParts(machines: Iterable<MachineInfo>): IllPart[] {
   return [...machines].flatMap((machine): IllPart[] => {
-    if (machine.state === 'off' || machine.state === 'down' || machine.state === 'frozen') return [{ machine }];
+    if (['off', 'down', 'frozen', 'stuck'].includes(machine.state)) return [{ machine }];
     return ownComponents(machine)
       .filter(({ state }) => ['failed', 'frozen'].includes(lookOf(state).tone))
       .map((component) => ({ machine, component }));

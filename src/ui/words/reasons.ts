@@ -2,6 +2,7 @@
 import type { LabFault, MachineInfo } from '#lab';
 import { panelWords } from '../language/en/panel.ts';
 import { reasonWords } from '../language/en/reasons.ts';
+import { statusWords } from '../language/en/status.ts';
 import type { NodeObject } from '../state/objects.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
@@ -46,6 +47,7 @@ export function whyComponent(name: string, machine: string, seen: Seen): string 
 /** Why a machine is not as it should be; empty where it is. */
 export function whyMachine({ state }: MachineInfo, node: NodeObject | undefined): string {
   const { machine: words } = reasonWords();
+  if (state === 'stuck') return statusWords().stuck.why;
   if (state === 'off' || state === 'down' || state === 'frozen') return words[state];
   const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready && ready.status !== 'True') return words.notReady(ready.message ?? ready.reason ?? ready.status);

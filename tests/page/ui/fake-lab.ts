@@ -182,6 +182,7 @@ export function createFakeLab(options: FakeOptions): Lab {
           state: 'running',
           components: machinesOf({ spec: options.spec }).find((machine) => machine.name === name)?.components ?? [],
         }),
+      restart: (name) => change(name, { state: 'running' }),
       kill: (name, component) => setState(name, component, 'failed'),
       stop: (name, component) => setState(name, component, 'stopped'),
       start: (name, component) => setState(name, component, 'running'),

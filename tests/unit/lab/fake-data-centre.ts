@@ -26,11 +26,15 @@ export interface FakeDataCentre extends management.DataCentre {
   pass(ms: number): void;
   /** Machines of these names boot only when the test ends their boot. */
   readonly held: Set<string>;
+  /** Machines of these names answer no call. It fails when they lose power. */
+  readonly blocked: Set<string>;
+  /** What the watchdog reports. */
+  report(name: string, isSilent: boolean): void;
 }
 
 export function fakeDataCentre(): FakeDataCentre {
   let onStatus: (status: management.TimeStatus) => void = () => undefined;
-  const cuts = new Map<string, (reason: Error) => void>();
+  const cuts = new Map<string, ((reason: Error) => void)[]>();
   const centre: FakeDataCentre = {
     boots: [],
     running: [],
@@ -38,6 +42,8 @@ export function fakeDataCentre(): FakeDataCentre {
     disks: new Map(),
     told: [],
     held: new Set(),
+    blocked: new Set(),
+    report: () => undefined,
     isHurrying: false,
     rate: 1,
     labMs: 0,
@@ -49,7 +55,7 @@ export function fakeDataCentre(): FakeDataCentre {
       const { machine: name } = message;
       centre.running.push(name);
       return new Promise((resolve, reject) => {
-        cuts.set(name, reject);
+        cuts.set(name, [reject]);
         const machine = {
           linkFault: (peer: string, fault: object) =>
             Promise.resolve(void centre.told.push(`${name} link ${peer} ${JSON.stringify(fault)}`)),
@@ -61,8 +67,12 @@ export function fakeDataCentre(): FakeDataCentre {
           awaitReady: () => Promise.resolve(),
           run: (_id: string, _line: string, _options: object, onOutput: (fd: 1 | 2, text: string) => Promise<void>) =>
             onOutput(1, 'kubeadm join').then(() => ({ exitCode: 0 })),
-        } as unknown as management.MachineManagement;
-        const boot: AskedBoot = { message, succeed: () => resolve(machine), fail: (reason) => reject(new Error(reason)) };
+        };
+        const unanswered = (): Promise<never> => new Promise((_, fail) => cuts.get(name)!.push(fail));
+        const calls = new Proxy(machine, {
+          get: (target, call: keyof typeof machine) => (centre.blocked.has(name) && call in target ? unanswered : target[call]),
+        }) as unknown as management.MachineManagement;
+        const boot: AskedBoot = { message, succeed: () => resolve(calls), fail: (reason) => reject(new Error(reason)) };
         centre.boots.push(boot);
         if (!centre.held.has(name)) boot.succeed();
       });
@@ -70,7 +80,7 @@ export function fakeDataCentre(): FakeDataCentre {
     powerOff(name) {
       const at = centre.running.indexOf(name);
       if (at >= 0) centre.running.splice(at, 1);
-      cuts.get(name)?.(new Error(`${name} was switched off`));
+      for (const fail of cuts.get(name) ?? []) fail(new Error(`${name} was switched off`));
     },
     time: {
       setRate: (rate) => Promise.resolve(void (centre.rate = rate)),
@@ -82,6 +92,7 @@ export function fakeDataCentre(): FakeDataCentre {
     onTelemetry: () => undefined,
     onTrouble: () => undefined,
     onDied: () => undefined,
+    onSilence: (listener) => void (centre.report = listener),
     wipe(_cluster, machines) {
       for (const machine of machines) centre.disks.delete(machine);
       return Promise.resolve(void centre.wiped.push([...machines]));

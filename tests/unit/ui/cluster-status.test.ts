@@ -38,6 +38,8 @@ const slow: LabFault = { kind: 'disk', machine: 'cp-3', fault: 'slow' };
 
 test.each([
   ['all is well', told([plane(1), plane(2), plane(3)]), 'ok · Works · 2 of 2 nodes Ready · cp-1 leads etcd'],
+  ['a machine is stuck', told([plane(1), plane(2), plane(3, { state: 'stuck' })]), 'bad · Not responding · cp-3'],
+  ['a machine is stuck during the boot', told([plane(1, { state: 'stuck' })], { phase: 'booting' }), 'bad · Not responding · cp-1'],
   [
     'a member is off: its faults come first',
     told([plane(1), plane(2), plane(3, off)]),

@@ -17,7 +17,7 @@ const does: Readonly<Record<keyof Catalogue['states']['words'], string>> = {
   stopping: 'wird beendet',
   'shutting-down': 'fährt herunter',
   frozen: 'ist eingefroren',
-  stuck: 'hängt',
+  stuck: 'reagiert nicht',
   failed: 'ist ausgefallen',
   exited: 'hat sich beendet',
   down: 'ist abgestürzt',

@@ -36,6 +36,7 @@ const sentences: Sentences = {
   'already-on': ({ machine }) => `${machine} ist schon eingeschaltet.`,
   off: ({ machine }) => `${machine} ist ausgeschaltet.`,
   booting: ({ machine }) => `${machine} fährt noch hoch.`,
+  stuck: ({ machine }) => `${machine} reagiert nicht. Starte die Maschine zuerst neu.`,
   'no-component': ({ machine, component }) => `Auf ${machine} läuft keine Komponente „${component}“.`,
 };
 

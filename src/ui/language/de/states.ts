@@ -17,7 +17,7 @@ export const states: Catalogue['states'] = {
     stopping: 'wird beendet',
     'shutting-down': 'fährt herunter',
     frozen: 'eingefroren',
-    stuck: 'hängt',
+    stuck: 'reagiert nicht',
     failed: 'ausgefallen',
     exited: 'beendet',
     down: 'abgestürzt',

@@ -14,6 +14,12 @@ export const status: Catalogue['status'] = {
   noQuorum: 'Kein Quorum',
   noLeader: 'Kein etcd-Leader',
   notReady: 'Nicht bereit',
+  stuck: {
+    word: 'Reagiert nicht',
+    why: 'Der Thread dieser Maschine in deinem Browser reagiert nicht. Warte, oder starte sie neu: Die Daten auf ihrer Festplatte bleiben erhalten.',
+    restart: 'Neu starten',
+    restartOf: (machines) => `Neu starten: ${machines}`,
+  },
   membersAnswer: (answering, members) =>
     answering === 1 ? `1 von ${members} etcd-Mitgliedern antwortet` : `${answering} von ${members} etcd-Mitgliedern antworten`,
   nodes: (ready, all, isHeard, cordoned) =>

@@ -25,6 +25,7 @@ export const terminal: Catalogue['terminal'] = {
     notYet: 'Die Workstation ist noch nicht eingeschaltet …',
     booting: 'Die Workstation fährt hoch …',
     off: (state) => `Die Workstation ist ${state}. Schalte sie ein, dann bekommst du eine Shell.`,
+    stuck: 'Die Workstation reagiert nicht. Ein Neustart öffnet eine neue Shell, deine gespeicherten Dateien bleiben erhalten.',
     gone: 'Die Workstation ist weg, und die Shell mit ihr.',
   },
   transcript: {

@@ -18,7 +18,7 @@ export const english = {
     stopping: 'stopping',
     'shutting-down': 'shutting down',
     frozen: 'frozen',
-    stuck: 'stuck',
+    stuck: 'not responding',
     failed: 'failed',
     exited: 'exited',
     down: 'down',

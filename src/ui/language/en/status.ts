@@ -14,6 +14,13 @@ export const english = {
   noQuorum: 'No quorum',
   noLeader: 'No etcd leader',
   notReady: 'Not ready',
+  /** A machine's thread has stopped responding. */
+  stuck: {
+    word: 'Not responding',
+    why: "This machine's thread in your browser isn't responding. Wait, or restart the machine: the data on its disk is kept.",
+    restart: 'Restart',
+    restartOf: (machines: string) => `Restart ${machines}`,
+  },
   membersAnswer: (answering: number, members: number) => `${answering} of ${members} etcd members answer`,
   /** `isHeard` false: the API server does not answer, and this is old. */
   nodes: (ready: number, all: number, isHeard: boolean, cordoned: readonly string[]) =>

@@ -25,6 +25,7 @@ export const english = {
     notYet: 'The workstation has not been switched on yet …',
     booting: 'The workstation is booting …',
     off: (state: string) => `The workstation is ${state}. Power it on to get a shell.`,
+    stuck: "The workstation isn't responding. A restart opens a new shell and keeps your saved files.",
     gone: 'The workstation is gone, and the shell with it.',
   },
   transcript: {

@@ -1,0 +1,15 @@
+/** A fixed amount of computing, by which the watchdog tells a slow device from a worker that is stuck. */
+
+/** About 50 ms on a laptop: short enough for the clock's worker to keep time between two pieces. */
+const STEPS = 25_000_000;
+
+/** Runs one piece. The result is returned only so that the compiler can't drop the loop. */
+export function referenceWork(): number {
+  let bits = 1;
+  for (let step = 0; step < STEPS; step++) {
+    bits ^= bits << 13;
+    bits ^= bits >>> 17;
+    bits ^= bits << 5;
+  }
+  return bits;
+}

@@ -1,0 +1,83 @@
+/**
+ * Notices a worker whose thread has stopped responding. It never reads a clock. It counts its own rounds, so a sleeping laptop, a
+ * throttled tab or a blocked page costs one round however long it lasts. A silent worker is only reported once another thread has
+ * finished a fixed amount of work in the meantime, so a slow device gets as much more time as it is slower.
+ */
+
+/** Real milliseconds between two rounds, at least. */
+const ROUND_MS = 1_000;
+/** Rounds without a message until a worker is pinged, until the reference work begins, and until it may be reported. */
+const ROUNDS = { ping: 2, suspect: 3, report: 6 } as const;
+/** Pieces of reference work that must be finished while a worker is suspected: together about a second on a laptop. */
+const REFERENCE_PIECES = 20;
+
+/** What the watchdog needs from the page. */
+export interface WatchdogOptions {
+  /** Calls back once, after `ms` or any time later. */
+  readonly after: (ms: number, callback: () => void) => void;
+  /** Runs one piece of reference work on a thread that isn't watched. */
+  readonly work: () => Promise<void>;
+  /** A worker has stopped responding, or responds again. */
+  readonly onChange: (name: string, isSilent: boolean) => void;
+}
+
+/** The watchdog of one data center. */
+export interface Watchdog {
+  /** A message came from a worker's event loop. The first one starts the watch, so a slow download is never reported. */
+  heard(name: string, ping: () => void): void;
+  forget(name: string): void;
+}
+
+interface Watched {
+  readonly ping: () => void;
+  silentRounds: number;
+  piecesDone: number;
+  isReported: boolean;
+}
+
+const needsWork = ({ silentRounds, piecesDone }: Watched): boolean => silentRounds >= ROUNDS.suspect && piecesDone < REFERENCE_PIECES;
+
+/** A watchdog without workers. It has a timer only while it watches any. */
+export function createWatchdog({ after, work, onChange }: WatchdogOptions): Watchdog {
+  const workers = new Map<string, Watched>();
+  let isScheduled = false;
+  let isWorking = false;
+  const suspects = (): Watched[] => [...workers.values()].filter(needsWork);
+  const workWhileSuspected = async (): Promise<void> => {
+    isWorking = true;
+    try {
+      for (let waiting = suspects(); waiting.length > 0; waiting = suspects()) {
+        await work();
+        for (const worker of waiting) worker.piecesDone++;
+      }
+    } finally {
+      isWorking = false;
+    }
+  };
+  const round = (): void => {
+    isScheduled = false;
+    schedule();
+    for (const [name, worker] of workers) {
+      // One ping is enough: it waits in the worker's queue.
+      if (++worker.silentRounds === ROUNDS.ping) worker.ping();
+      if (worker.isReported || worker.silentRounds < ROUNDS.report || worker.piecesDone < REFERENCE_PIECES) continue;
+      worker.isReported = true;
+      onChange(name, true);
+    }
+    if (!isWorking) void workWhileSuspected();
+  };
+  const schedule = (): void => {
+    if (isScheduled || workers.size === 0) return;
+    isScheduled = true;
+    after(ROUND_MS, round);
+  };
+  return {
+    heard(name, ping) {
+      const wasReported = workers.get(name)?.isReported;
+      workers.set(name, { ping, silentRounds: 0, piecesDone: 0, isReported: false });
+      schedule();
+      if (wasReported) onChange(name, false);
+    },
+    forget: (name) => void workers.delete(name),
+  };
+}
