@@ -1,5 +1,6 @@
 // JSON of API objects, read and written without losing a digit: whole numbers of 64 bits beyond 2^53 are bigint (see int64.ts).
 // Everything that carries objects goes through these two; for texts without such numbers they are JSON.parse and JSON.stringify.
+import { NESTING_MAX } from '#stdlib';
 import { parseJsonStrict } from './strict.ts';
 
 /** Numbers with fewer digits are exact as they are. */
@@ -29,6 +30,14 @@ export function parseJson(text: string): unknown {
     // Only the slow reader knows Go's words for what is wrong.
     return parseJsonStrict(text).value;
   }
+}
+
+/** Throws a SyntaxError in the words of Go's decoder if a value is nested too deeply for the recursive code that handles objects. */
+export function checkNesting(value: unknown, depth = 0): void {
+  if (typeof value !== 'object' || value === null) return;
+  if (depth >= NESTING_MAX) throw new SyntaxError(`invalid character '${Array.isArray(value) ? '[' : '{'}' exceeded max depth`);
+  if (Array.isArray(value)) for (const item of value) checkNesting(item, depth + 1);
+  else for (const key in value) checkNesting((value as Record<string, unknown>)[key], depth + 1);
 }
 
 /** The JSON text of a value; `indent` blanks for each level, none for one line. */

@@ -17,7 +17,11 @@ export interface JsonPathOptions {
 
 const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** The most values that one template may find on its way. Each `..` and each union multiplies them. */
+const VALUES_MAX = 5_000_000;
+
 class Evaluator {
+  private found = 0;
   private readonly allowMissing: boolean;
   constructor(allowMissing: boolean) {
     this.allowMissing = allowMissing;
@@ -30,7 +34,7 @@ class Evaluator {
       if (node.type === 'fault') throw new Error(node.message);
       if (node.type === 'text') results.push([node.text]);
       else if (node.type === 'range') {
-        for (const value of this.path(node.path, [current])) results.push(...this.template(node.body, value));
+        for (const value of this.path(node.path, [current])) for (const result of this.template(node.body, value)) results.push(result);
       } else results.push(this.path(node.path, [current]));
     }
     return results;
@@ -38,7 +42,13 @@ class Evaluator {
 
   path(nodes: readonly Node[], start: readonly unknown[]): unknown[] {
     let values = [...start];
-    for (const node of nodes) values = this.step(node, values);
+    for (const node of nodes) values = this.counted(this.step(node, values));
+    return values;
+  }
+
+  private counted(values: unknown[]): unknown[] {
+    this.found += values.length;
+    if (this.found > VALUES_MAX) throw new Error(`the template finds more than ${VALUES_MAX} values`);
     return values;
   }
 
@@ -55,7 +65,7 @@ class Evaluator {
       case 'wildcard':
         return values.flatMap((value) => (Array.isArray(value) ? (value as unknown[]) : isObject(value) ? Object.values(value) : []));
       case 'recursive':
-        return values.flatMap((value) => descendants(value));
+        return values.flatMap((value) => this.counted(descendants(value)));
       case 'slice':
         return values.flatMap((value) => this.slice(node, value));
       case 'union':

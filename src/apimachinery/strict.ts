@@ -16,8 +16,8 @@ export function strictDecodingError(texts: readonly string[]): string {
   return `strict decoding error: ${texts.join(', ')}`;
 }
 
-/** Nesting deeper than this is refused, as Go's decoder does. */
-const maxDepth = 10_000;
+/** What this recursive reader can take. It is more than requests may have, since it also reads objects that were stored earlier. */
+const maxDepth = 2_000;
 
 function quoteChar(char: string): string {
   if (char === "'") return `'\\''`;
@@ -62,8 +62,8 @@ class JsonReader {
   }
 
   private value(path: string, depth: number): unknown {
-    if (depth > maxDepth) throw new SyntaxError('exceeded max depth');
     this.skipBlanks();
+    if (depth > maxDepth) throw this.unexpected('exceeded max depth');
     const char = this.text[this.at];
     if (char === '{') return this.object(path, depth);
     if (char === '[') return this.array(path, depth);

@@ -75,8 +75,19 @@ class Evaluation {
 
   constructor(private readonly regexps: Regexps) {}
 
+  private spend(steps: number): void {
+    this.steps += steps;
+    if (this.steps > MAX_STEPS) throw new CelError('operation cancelled: actual cost limit exceeded');
+  }
+
+  /** A string or list that was built costs by its length, so that doubling it ends soon. */
+  private paid(result: unknown): unknown {
+    if (typeof result === 'string' || Array.isArray(result)) this.spend(result.length >> 4);
+    return result;
+  }
+
   value(node: Expression, variables: Variables): unknown {
-    if (++this.steps > MAX_STEPS) throw new CelError('operation cancelled: actual cost limit exceeded');
+    this.spend(1);
     switch (node.type) {
       case 'literal':
         return node.value;
@@ -91,9 +102,9 @@ class Evaluation {
       case 'index':
         return this.maybe(node.isOptional, () => item(this.value(node.of, variables), this.value(node.key, variables)));
       case 'operator':
-        return this.operate(node.operator, node.operands, variables);
+        return this.paid(this.operate(node.operator, node.operands, variables));
       case 'call':
-        return this.call(node, variables);
+        return this.paid(this.call(node, variables));
     }
   }
 

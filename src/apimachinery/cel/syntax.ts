@@ -94,6 +94,22 @@ const levels: readonly (readonly string[])[] = [['||'], ['&&'], ['==', '!=', '<'
 const constants: Readonly<Record<string, unknown>> = { true: true, false: false, null: null };
 /** Nesting beyond this is refused. */
 const MAX_DEPTH = 250;
+/** Chains such as `a + b + c` and `a.b.c` are read by loops, and still make the tree deep for whoever walks it. */
+const MAX_TREE_DEPTH = 1_000;
+
+function childrenOf(node: Expression): readonly Expression[] {
+  if (node.type === 'list') return node.items;
+  if (node.type === 'map') return node.entries.flat();
+  if (node.type === 'field') return [node.of];
+  if (node.type === 'index') return [node.of, node.key];
+  if (node.type === 'call') return node.of ? [node.of, ...node.parameters] : node.parameters;
+  return node.type === 'operator' ? node.operands : [];
+}
+
+function checkTreeDepth(node: Expression, depth: number): void {
+  if (depth > MAX_TREE_DEPTH) throw new CelSyntaxError('max recursion depth exceeded', node.at);
+  for (const child of childrenOf(node)) checkTreeDepth(child, depth + 1);
+}
 
 class Parser {
   private next = 0;
@@ -103,6 +119,7 @@ class Parser {
   whole(): Expression {
     const expression = this.expression();
     if (this.token.kind !== 'end') throw this.unexpected();
+    checkTreeDepth(expression, 1);
     return expression;
   }
 
@@ -150,9 +167,12 @@ class Parser {
   }
 
   private unary(): Expression {
-    const found = this.take('!', '-');
-    if (!found) return this.member();
-    return { type: 'operator', operator: found.text === '-' ? 'negate' : '!', operands: [this.unary()], at: found.at };
+    const signs: Token[] = [];
+    for (let found = this.take('!', '-'); found; found = this.take('!', '-')) signs.push(found);
+    return signs.reduceRight<Expression>(
+      (operand, { text, at }) => ({ type: 'operator', operator: text === '-' ? 'negate' : '!', operands: [operand], at }),
+      this.member(),
+    );
   }
 
   private member(): Expression {

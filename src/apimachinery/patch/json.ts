@@ -1,5 +1,6 @@
 // JSON Patch (RFC 6902), application/json-patch+json, with the answers of the API server's patch handler.
 import { deepCopy, deepEqual } from '../equality.ts';
+import { checkNesting, formatJson } from '../json.ts';
 import { badRequest, failure } from '../status.ts';
 
 /** One operation. */
@@ -12,6 +13,10 @@ export interface JsonPatchOperation {
 
 /** The API server refuses longer patches. */
 const maxOperations = 10_000;
+/** How much the copy operations of one patch may add, as in the API server: each one can double the document. */
+const maxCopiedLength = 3 * 1024 * 1024;
+/** The managed fields of an object repeat its shape a few levels further down. */
+const managedFieldsDepth = 8;
 
 /** Checks a decoded body. Throws badRequest with the API server's text for anything but a list of operations. */
 export function decodeJsonPatch(body: unknown): JsonPatchOperation[] {
@@ -125,7 +130,24 @@ function replaced(document: unknown, tokens: readonly string[], value: unknown):
   return document;
 }
 
+/** A value that the operations have not nested deeper than a request may be. */
+function shallow(value: unknown): unknown {
+  try {
+    checkNesting(value, -managedFieldsDepth);
+    return value;
+  } catch (error) {
+    throw error instanceof SyntaxError ? badRequest(error.message) : error;
+  }
+}
+
 /** The document after all operations (the given one is untouched). Throws StatusError 422 when an operation cannot be done. */
 export function applyJsonPatch(document: unknown, operations: readonly JsonPatchOperation[]): unknown {
-  return operations.reduce(applied, deepCopy(document));
+  let patched = deepCopy(document);
+  let copiedLength = 0;
+  for (const operation of operations) {
+    if (operation.op === 'copy') copiedLength += formatJson(shallow(valueAt(patched, tokensOf(operation.from)))).length;
+    if (copiedLength > maxCopiedLength) throw cannotApply();
+    patched = applied(patched, operation);
+  }
+  return shallow(patched);
 }

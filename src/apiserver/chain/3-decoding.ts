@@ -4,7 +4,7 @@
  * admission, as in the real server.
  */
 import { apiVersionOf, applyDefaults, decodeObject, kindOf, type Kind } from '#api';
-import { badRequest, formatJson, invalid, invalidObject, type KubeObject, parseJson, parseJsonStrict } from '#apimachinery';
+import { badRequest, checkNesting, formatJson, invalid, invalidObject, type KubeObject, parseJson, parseJsonStrict } from '#apimachinery';
 import { header } from '#host';
 import { errorMessage } from '#stdlib';
 import type { Exchange } from '../core.ts';
@@ -25,6 +25,7 @@ function bodyShown(text: string): string {
 /** The value of a JSON text and the paths of its duplicate fields. Throws an Error with Go's text. */
 export function parseJsonBody(text: string): ParsedBody {
   const value = parseJson(text);
+  checkNesting(value);
   // Clients write compact JSON: then equal lengths prove that no field came twice, without the slow reader.
   if (formatJson(value).length === text.trimEnd().length) return { value, duplicates: [], json: text };
   return { ...parseJsonStrict(text), json: text };

@@ -1,4 +1,5 @@
 /** Runs a Go template over an object (text/template/exec), with the complaints Go has. */
+import { INPUT_LENGTH_MAX, MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
 import { goText } from './format.ts';
 import { functionOf, isTrue } from './functions.ts';
 import { callText, GoFloat, operandText, pipeText, type Block, type Call, type Node, type Operand, type Pipe } from './nodes.ts';
@@ -34,14 +35,21 @@ interface Place {
 const NONE = Symbol('none');
 /** As deep as templates may call each other. */
 const MAX_DEPTH = 1_000;
+/** A template runs in one go, so it must end: this many nodes and rounds of `range`. */
+const MAX_STEPS = 2_000_000;
 
 type Walk = 'on' | 'break' | 'continue';
+
+function* countTo(end: bigint): Generator<readonly [bigint, bigint]> {
+  for (let at = 0n; at < end; at++) yield [at, at];
+}
 
 class Execution {
   output = '';
   private place: Place = { at: 0, text: '' };
   private variables: Variable[];
   private depth = 0;
+  private steps = 0;
   constructor(
     private readonly template: Template,
     private readonly options: TemplateOptions,
@@ -57,6 +65,9 @@ class Execution {
   }
 
   walk(nodes: readonly Node[], dot: unknown): Walk {
+    this.steps += 1 + nodes.length;
+    if (this.steps > MAX_STEPS) this.fail(`exceeded maximum number of steps (${MAX_STEPS})`);
+    if (this.output.length > INPUT_LENGTH_MAX) throw new MemoryExhausted();
     for (const node of nodes) {
       const outcome = this.step(node, dot);
       if (outcome !== 'on') return outcome;
@@ -115,7 +126,9 @@ class Execution {
     const value = this.pipeline(pipe, dot);
     const entries = this.entriesOf(value);
     const known = this.variables.length;
+    let isEmpty = true;
     for (const [key, item] of entries) {
+      isEmpty = false;
       const [first, second] = pipe.declared;
       if (first !== undefined) {
         const values = second === undefined ? [item] : [key, item];
@@ -128,14 +141,14 @@ class Execution {
       this.variables.length = known;
       if (outcome === 'break') break;
     }
-    return entries.length === 0 && other ? this.walk(other, dot) : 'on';
+    return isEmpty && other ? this.walk(other, dot) : 'on';
   }
 
-  private entriesOf(value: unknown): (readonly [unknown, unknown])[] {
+  private entriesOf(value: unknown): Iterable<readonly [unknown, unknown]> {
     if (value === undefined || value === null) return [];
     if (Array.isArray(value)) return value.map((item, at) => [BigInt(at), item] as const);
     if (typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value)))
-      return Array.from({ length: Math.max(0, Number(value)) }, (_, at) => [BigInt(at), BigInt(at)] as const);
+      return countTo(BigInt(value));
     if (typeof value !== 'object' || value instanceof GoFloat) return this.fail(`range can't iterate over ${goText(value)}`);
     return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
   }
@@ -202,7 +215,9 @@ class Execution {
     });
     if (final !== NONE) values.push(firstIsText && values.length === 0 ? this.textOf(undefined, final) : final);
     try {
-      return run(...values);
+      const result = run(...values);
+      if (typeof result === 'string' && result.length > TEXT_LENGTH_MAX) throw new MemoryExhausted();
+      return result;
     } catch (error) {
       if (!(error instanceof Error) || error instanceof TemplateError) throw error;
       this.place = { at: call.at, text: callText(call) };

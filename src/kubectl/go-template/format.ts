@@ -134,6 +134,9 @@ export function goSource(value: unknown): string {
 /** A value as %s prints it. */
 export const goStringText = (value: unknown): string => formatted(value, { flags: '', width: undefined, precision: undefined, verb: 's' });
 
+/** The largest width or precision, as in Go's fmt. */
+const WIDTH_MAX = 1_000_000;
+
 function padded(text: string, { flags, width = 0, verb }: Directive): string {
   const missing = width - [...text].length;
   if (missing <= 0) return text;
@@ -160,6 +163,8 @@ export function sprintf(format: string, values: readonly unknown[]): string {
       const position = first ?? second;
       const wide = countOf(width);
       const exact = countOf(precision);
+      if (Math.abs(wide ?? 0) > WIDTH_MAX) return '%!(BADWIDTH)';
+      if ((exact ?? 0) > WIDTH_MAX) return '%!(BADPREC)';
       if (position !== undefined) [next, isReordered] = [Number(position) - 1, true];
       if (next >= values.length) return position === undefined ? `%!${verb}(MISSING)` : `%!${verb}(BADINDEX)`;
       const directive: Directive = {

@@ -1,5 +1,5 @@
 /** JSON values as jq sees them: their types, order, arithmetic and texts. */
-import { decodeBase64Url, encodeBase64 } from '#stdlib';
+import { decodeBase64Url, encodeBase64, NESTING_MAX } from '#stdlib';
 import { INPUT_LENGTH_MAX, MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
 import { demandItems, demandLength } from '../input.ts';
 
@@ -23,8 +23,8 @@ export function typeOf(value: unknown): string {
 
 export const isTrue = (value: unknown): boolean => value !== null && value !== undefined && value !== false;
 
-/** How deep arrays and objects may nest. */
-export const DEPTH_MAX = 1_000;
+/** How deep arrays and objects may nest: any API object fits, with room for a list around it. */
+export const DEPTH_MAX = 2 * NESTING_MAX;
 
 /**
  * A value that is safe to print or walk. Values share their parts, so `[.,.]` forty times over is small here and endless as text.

@@ -176,7 +176,7 @@ const timeout = (programs: Programs): Program =>
       flags: 'v',
       values: 'sk',
       stopAtOperand: true,
-      long: { signal: 's', 'kill-after': 'k', foreground: 'v', 'preserve-status': 'preserve' },
+      long: { signal: 's', 'kill-after': 'k', foreground: 'foreground', 'preserve-status': 'preserve' },
     },
     async (process, options) => {
       const [duration, ...words] = options.operands;
@@ -194,14 +194,15 @@ const timeout = (programs: Programs): Program =>
       const launch = await launchOf(process, programs, words);
       if (!launch) return 127;
       const child = spawnChild(process, launch);
+      const kill = options.has('foreground') ? child.kill : child.killGroup;
       let isLate = false;
       const stops = [
         process.clock.after(seconds * 1000, () => {
           isLate = true;
-          if (signal) child.killGroup(signal);
+          if (signal) kill(signal);
         }),
       ];
-      if (more !== undefined) stops.push(process.clock.after((seconds + more) * 1000, () => child.killGroup('KILL')));
+      if (more !== undefined) stops.push(process.clock.after((seconds + more) * 1000, () => kill('KILL')));
       const { code } = await child.exit;
       for (const stop of stops) stop();
       // busybox only passes on how the command ended.

@@ -32,6 +32,19 @@ describe('jobs', () => {
   const ofIndex = (name: string, index: number, phase: string, extra: object = {}) =>
     pod(name, {}, { phase, ...extra }, { ...tracked, annotations: { 'batch.kubernetes.io/job-completion-index': String(index) } });
 
+  it('plans one burst of pods, however many are asked for', () => {
+    const huge = { parallelism: 2e9, completions: 2e9 };
+    expect(planPods(job(huge), none, [], 0).create).toHaveLength(500);
+    expect(planPods(job({ ...huge, completionMode: 'Indexed' }), none, [], 0).create).toHaveLength(500);
+  });
+
+  it('judges a success rule by its ranges, not index by index', () => {
+    const rules = [{ succeededIndexes: '1-1999999999', succeededCount: 2 }];
+    const huge = job({ completions: 2e9, completionMode: 'Indexed', successPolicy: { rules } });
+    expect(judge(huge, { ...none, succeededIndexes: new Set([0, 5]) }, [], 0)).toBeUndefined();
+    expect(judge(huge, { ...none, succeededIndexes: new Set([4, 5]) }, [], 0)?.reason).toBe('SuccessPolicy');
+  });
+
   it.each([
     [{}, {}, 0, 2],
     [{}, { succeeded: 2 }, 0, 1],

@@ -126,3 +126,8 @@ it('the claims of a pod belong to the set or to the pod as persistentVolumeClaim
   expect(owner('Delete', 'Delete', true)).toEqual(['Pod']);
   expect(owner('Retain', 'Delete', false)).toEqual([]);
 });
+
+it('a parallel StatefulSet plans one burst of pods, however many are asked for', () => {
+  const { create } = stepOf(setOf({ replicas: 2e9, podManagementPolicy: 'Parallel' }), podNamed(0));
+  expect([create.length, create[0]]).toEqual([500, 1]);
+});

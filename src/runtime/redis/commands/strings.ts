@@ -1,12 +1,18 @@
 /** String commands of Redis. */
+import { TEXT_LENGTH_MAX } from '#host';
 import { CommandError } from '../database.ts';
 import { OK } from '../resp.ts';
 import { float, formatFloat, integer, read, sliceOf, syntaxError, write, type CommandContext, type CommandTable } from './command.ts';
 
 const textOf = ({ db }: CommandContext, key: string): string | undefined => db.of(key, 'string')?.text;
 
+function demandSize(length: number): void {
+  if (length > TEXT_LENGTH_MAX) throw new CommandError('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
+}
+
 /** Changes a text without touching its expiry. */
 function put({ db }: CommandContext, key: string, text: string): void {
+  demandSize(text.length);
   const known = db.of(key, 'string');
   if (known) known.text = text;
   else db.set(key, { type: 'string', text });
@@ -98,6 +104,7 @@ export const stringCommands: CommandTable = {
     return text.slice(from, to);
   }),
   setrange: write(4, (context, [key, offset, more]) => {
+    demandSize(integer(offset));
     const before = (textOf(context, key!) ?? '').padEnd(integer(offset), '\0');
     const next = before.slice(0, integer(offset)) + more! + before.slice(integer(offset) + more!.length);
     put(context, key!, next);

@@ -129,7 +129,7 @@ export const df = applet(
       ...(options.has('T') ? [line.type] : []),
       show(size),
       show(used),
-      show(available),
+      show(available - (available % 1024)),
       `${Math.ceil((100 * used) / (used + available || 1))}%`,
       line.path,
     ]);
