@@ -1,7 +1,7 @@
 /** Manifests: files, directories, standard input; several YAML or JSON documents each; lists flattened (kubectl's resource builder). */
 import { parseSelector, type KubeObject, type Selector } from '#apimachinery';
-import type { ByteReader } from '#host';
-import { joinPath, resolvePath } from '#shell';
+import { INPUT_LENGTH_MAX } from '#host';
+import { joinPath, readBytes, resolvePath } from '#shell';
 import { errorMessage } from '#stdlib';
 import { manifestText, parseManifest } from './documents.ts';
 import { CommandError } from './errors.ts';
@@ -52,21 +52,9 @@ function flatten(value: unknown, source: string): Manifest[] {
   return [{ source, object: { ...object, metadata: metadata as KubeObject['metadata'] } }];
 }
 
-async function bytesOf(input: ByteReader): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  for (let chunk = await input.read(); chunk !== undefined; chunk = await input.read()) chunks.push(chunk);
-  const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    bytes.set(chunk, at);
-    at += chunk.length;
-  }
-  return bytes;
-}
-
 /** The text of a file, or of standard input for `-`. Throws CommandError where there is none. */
 export async function manifestBytes({ process }: Session, path: string): Promise<Uint8Array> {
-  if (path === '-') return bytesOf(process.stdin);
+  if (path === '-') return readBytes(process.stdin, INPUT_LENGTH_MAX);
   const absolute = resolvePath(process.cwd, path);
   if (process.files.stat(absolute)?.kind !== 'file') throw new CommandError(`open ${path}: no such file or directory`);
   return process.files.readBytes(absolute);
@@ -94,7 +82,7 @@ async function readAllManifests(session: Session, flags: Flags): Promise<Manifes
       continue;
     }
     if (given === '-') {
-      manifests.push(...manifestsOf(manifestText(await bytesOf(session.process.stdin)), 'STDIN'));
+      manifests.push(...manifestsOf(manifestText(await readBytes(session.process.stdin, INPUT_LENGTH_MAX)), 'STDIN'));
       continue;
     }
     const found = filesOf(session, given, flags.on('recursive'));

@@ -1,5 +1,5 @@
 /** The history of lines: kept in ~/.bash_history, walked with the arrows, searched with Ctrl-R, expanded by !! and friends. */
-import type { Process } from '#host';
+import { FileError, type Process } from '#host';
 import { joinPath } from './paths.ts';
 
 /** Lines kept at most. */
@@ -27,7 +27,12 @@ export function addToHistory(process: Process, history: string[], line: string):
   const stored = line.replaceAll('\\n', '\\\\n').replaceAll('\n', '\\n');
   const path = fileOf(process);
   const directory = path.slice(0, path.lastIndexOf('/'));
-  if (process.files.stat(directory)?.kind === 'directory') process.files.append(path, `${stored}\n`);
+  try {
+    if (process.files.stat(directory)?.kind === 'directory') process.files.append(path, `${stored}\n`);
+  } catch (error) {
+    // The line must run even if the file can't be written: it may be the `rm` that frees the disk.
+    if (!(error instanceof FileError)) throw error;
+  }
 }
 
 /** !!, !$, !n, !-n, !text in a line. Undefined text: nothing to expand; an error text where no event fits. */

@@ -5,7 +5,7 @@ export { createConfirm } from './confirm.ts';
 export { readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms } from './programs/busybox.ts';
 export { type Completer } from './completion.ts';
-export { linesOf } from './input.ts';
+export { linesOf, readBytes } from './input.ts';
 export { runInteractive } from './interactive.ts';
 export { unifiedDiff } from './diff-lines.ts';
 export { isBeyondLab, NO_INTERNET } from './outside.ts';

@@ -57,6 +57,11 @@ describe('limits', { timeout: BOOT_LIMIT_MS }, () => {
     expect(await availableKibibytes()).toBeGreaterThan(126 * 1024);
   });
 
+  it('ends programs whose input has no end', async () => {
+    expect(await out('yes | kubectl apply -f -')).toMatch(/^[^\n]*memory exhausted\n$/);
+    expect(await out('yes | curl -d @- worker-1')).toBe('curl: memory exhausted\n');
+  });
+
   it('interrupts a line whose output has no end', async () => {
     const { stderr, exitCode } = (await student.attempt('yes', 60_000))!;
     expect([stderr, exitCode]).toEqual(["bash: interrupted: the output exceeds the lab's limit of 64 MiB\n", 130]);

@@ -1,5 +1,5 @@
 /** What a command of kubeadm is: its words, its flags, and what it does. */
-import type { Process } from '#host';
+import { readLines, type Process } from '#host';
 import type { Flags } from '#stdlib';
 import { CommandError, type UnitControl } from '../command-error.ts';
 import type { FixedSetting } from '../flags.ts';
@@ -38,13 +38,6 @@ export interface KubeadmCommand {
 /** Answers a question with a yes or ends the command, as kubeadm asks before what cannot be undone. */
 export async function confirm(process: Process, action: string, question: string): Promise<void> {
   await process.stdout.write(`[${action}] ${question} [y/N]: `);
-  const decoder = new TextDecoder();
-  let answer = '';
-  while (!answer.includes('\n')) {
-    const chunk = await process.stdin.read();
-    if (!chunk) break;
-    answer += decoder.decode(chunk, { stream: true });
-  }
-  if (!/^(y|yes)$/i.test(answer.split('\n')[0]!.trim()))
-    throw new CommandError("won't proceed; the user didn't answer (Y|y) in order to continue");
+  const { value: answer = '' } = (await readLines(process.stdin).next()) as IteratorResult<string, undefined>;
+  if (!/^(y|yes)$/i.test(answer.trim())) throw new CommandError("won't proceed; the user didn't answer (Y|y) in order to continue");
 }

@@ -147,8 +147,7 @@ class Execution {
   private entriesOf(value: unknown): Iterable<readonly [unknown, unknown]> {
     if (value === undefined || value === null) return [];
     if (Array.isArray(value)) return value.map((item, at) => [BigInt(at), item] as const);
-    if (typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value)))
-      return countTo(BigInt(value));
+    if (typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value))) return countTo(BigInt(value));
     if (typeof value !== 'object' || value instanceof GoFloat) return this.fail(`range can't iterate over ${goText(value)}`);
     return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
   }

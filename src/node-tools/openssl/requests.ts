@@ -1,5 +1,5 @@
 /** openssl req: a signing request, or with -x509 a certificate that signs itself. */
-import type { CertificateTemplate, DistinguishedName, PrivateKey, Process } from '#host';
+import { readLines, type CertificateTemplate, type DistinguishedName, type PrivateKey, type Process } from '#host';
 import { nameText, requestText } from './certificate-text.ts';
 import { OpensslError, readInput, readOptions, writeOutput, type Options } from './command.ts';
 import { addedExtensions, distinguishedName, extensionsOf, parseSections, parseSubject, type Sections } from './configuration.ts';
@@ -51,18 +51,10 @@ const QUESTIONS: readonly (readonly [type: string, question: string, preset: str
 ];
 
 async function askedSubject({ stdin, stderr }: Process): Promise<DistinguishedName> {
-  const decoder = new TextDecoder();
-  let typed = '';
+  const lines = readLines(stdin);
   const line = async (): Promise<string | undefined> => {
-    while (!typed.includes('\n')) {
-      const chunk = await stdin.read();
-      if (!chunk) return undefined;
-      typed += decoder.decode(chunk, { stream: true });
-    }
-    const end = typed.indexOf('\n');
-    const text = typed.slice(0, end).trim();
-    typed = typed.slice(end + 1);
-    return text;
+    const next = await lines.next();
+    return next.done ? undefined : next.value.trim();
   };
   await stderr.write('You are about to be asked to enter information that will be incorporated\ninto your certificate request.\n-----\n');
   const pairs: [string, string][] = [];

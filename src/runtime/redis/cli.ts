@@ -1,5 +1,5 @@
 /** redis-cli: one command of its arguments, or lines of its input; replies formatted for a terminal, raw for a pipe. */
-import { NetworkError, type Process, type Program } from '#host';
+import { MemoryExhausted, TEXT_LENGTH_MAX, NetworkError, type Process, type Program } from '#host';
 import { errorMessage } from '#stdlib';
 import { connectRedis, type RedisClient } from './client.ts';
 import { inlineWords, isError, type Reply } from './resp.ts';
@@ -85,6 +85,7 @@ async function lines(process: Process, client: RedisClient, { host, port, isRaw 
   for (let chunk = await process.stdin.read(); chunk; chunk = await process.stdin.read()) {
     const parts = (rest + decoder.decode(chunk, { stream: true })).replace(/\r\n?/g, '\n').split('\n');
     rest = parts.pop()!;
+    if (rest.length > TEXT_LENGTH_MAX) throw new MemoryExhausted();
     for (const line of parts) {
       const words = inlineWords(line);
       if (['quit', 'exit'].includes(words[0]?.toLowerCase() ?? '')) return 0;

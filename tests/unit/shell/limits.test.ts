@@ -1,6 +1,7 @@
 /** What is too large, too deep or too many gets one line of error, and the shell keeps working. */
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { FILE_SPACE_BYTES } from '#host';
 import { createWorkbench } from './workbench.ts';
 
 const SLOW = { timeout: 60_000 };
@@ -92,7 +93,7 @@ describe('within the limits', SLOW, () => {
 });
 
 describe('a disk that is almost full', SLOW, () => {
-  const AVAILABLE = 'df -k /tmp | tail -1 | awk \'{print $2, $4}\'';
+  const AVAILABLE = "df -k /tmp | tail -1 | awk '{print $2, $4}'";
   const nearlyFull = async (line: string): ReturnType<Awaited<ReturnType<typeof createWorkbench>>['alone']> =>
     (await createWorkbench()).alone(`cd /tmp; truncate -s 131000K big; ${line}`);
 
@@ -130,4 +131,11 @@ describe('a fork bomb', SLOW, () => {
     expect((await bench.alone("echo './s | ./s & wait' > s; chmod +x s; timeout 0.2 ./s; echo $?; sleep 1")).stdout).toBe('124\n');
     expect(bench.machine.counts().processes).toBe(1);
   });
+});
+
+it('a prompt on a full disk still runs the line that frees it', async () => {
+  const bench = await createWorkbench();
+  bench.machine.files.write('/tmp/big', new Uint8Array(FILE_SPACE_BYTES));
+  expect((await bench.alone("printf 'rm /tmp/big\\rexit\\r' | bash -i")).code).toBe(0);
+  expect(bench.machine.files.stat('/tmp/big')).toBeUndefined();
 });

@@ -15,6 +15,7 @@ import { encodeBase64 } from '#stdlib';
 import { applet, UsageError, type GivenOptions } from '../../applet.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { nothingOutside, pageResponse, withCause, type Outside } from '../../outside.ts';
+import { unpaced } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
 import { told, type Traced } from './told.ts';
@@ -82,7 +83,7 @@ async function bodyOf(process: Process, options: GivenOptions): Promise<string |
       }
       const text =
         value === '@-'
-          ? await readAll(process.stdin)
+          ? await readAll(unpaced(process.stdin))
           : await readAll(openForReading(process.files, resolvePath(process.cwd, value.slice(1))));
       parts.push(letter === 'd' ? text.replace(/[\r\n]/g, '') : text);
     }

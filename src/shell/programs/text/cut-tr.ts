@@ -1,6 +1,6 @@
 /** cut and tr: parts of lines, and characters for characters. Both work on bytes, as coreutils do. */
 import { applet, forEachInput, MisuseError, UsageError } from '../../applet.ts';
-import { lineBlocks } from '../../input.ts';
+import { demandItems, lineBlocks } from '../../input.ts';
 import { readEscapes } from '../../printf.ts';
 
 interface Range {
@@ -76,7 +76,10 @@ function setOf(spec: string): number[] {
   const plain = spec
     .replace(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole)
     .replace(/\[=(.)=\]/g, '$1')
-    .replace(/\[(\\.|.)\*(\d*)\]/g, (_, character: string, count: string) => character.repeat(Number(count || 1)));
+    .replace(/\[(\\.|.)\*(\d*)\]/g, (_, character: string, count: string) => {
+      demandItems(Number(count));
+      return character.repeat(Number(count || 1));
+    });
   const bytes = new TextEncoder().encode(readEscapes(plain, false).text);
   const result: number[] = [];
   for (let at = 0; at < bytes.length; at++) {

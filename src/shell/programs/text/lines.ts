@@ -1,6 +1,6 @@
 /** Programs that arrange lines: tac, rev, nl, fold, expand, unexpand, paste, shuf, tee. */
 import { applet, cannotOpen, forEachInput, MisuseError, UsageError, wholeNumber, type Tool } from '../../applet.ts';
-import { heldInput, lineBlocks, linesOf, readText } from '../../input.ts';
+import { demandItems, heldInput, lineBlocks, linesOf, readText } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
 import { resolvePath } from '../../paths.ts';
@@ -29,6 +29,7 @@ export const rev = applet({}, (process, options) => byLine(process, options.oper
 /** nl: -b a|t|n, -w, -s, -n ln|rn|rz, -v, -i. */
 export const nl = applet({ values: 'bwsnvifhdl', flags: 'p' }, async (process, options) => {
   const width = wholeNumber(options.value('w') ?? '6', 'invalid line number field width');
+  demandItems(width);
   const [style, format, separator] = [options.value('b') ?? 't', options.value('n') ?? 'rn', options.value('s') ?? '\t'];
   const step = wholeNumber(options.value('i') ?? '1', 'invalid line number increment');
   let number = wholeNumber(options.value('v') ?? '1', 'invalid starting line number');
