@@ -44,7 +44,10 @@ test('definitions and policies use RE2, also in an API server that found them st
 
 test('a stored definition with a pattern that Go refuses still validates, and can be deleted', async () => {
   const key = '/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.example.com';
-  await student.sh(`etcdctl get ${key} --print-value-only | sed 's/"pattern":"^/&(?!x)/' | tr -d '\\n' | etcdctl put ${key} && sleep 2`);
+  const pki = '/etc/kubernetes/pki/etcd';
+  const etcdctl = `kubectl -n kube-system exec -i etcd-control-plane -- etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key`;
+  await student.sh(`${etcdctl} get ${key} --print-value-only < /dev/null | sed 's/"pattern":"^/&(?!x)/' | tr -d '\\n' > stored`);
+  await student.sh(`${etcdctl} put ${key} < stored && sleep 2`);
   expect(await widget('x', { id: 'x1' })).toContain("should match '^(?!x)([a-z0-9]+-?)*$'");
   expect(await widget('y', { id: 'y1' })).toContain('created');
   expect(await outputOf('kubectl label crd widgets.example.com a=b && kubectl delete crd widgets.example.com')).toMatch(/deleted\nexit=0/);

@@ -14,8 +14,9 @@ export const REPEAT_MAX = 32_767;
 /** Steps of the backtracking matcher on one text: PCRE's default, plus a share for each character. */
 export const STEPS_MAX = 10_000_000;
 export const STEPS_PER_CHARACTER = 50;
-/** Characters read times instructions, for RE2 on one text. */
-export const WORK_MAX = 200_000_000;
+/** Characters read times instructions, for RE2 on one text. A long text gets a share for each character instead. */
+export const WORK_MAX = 100_000_000;
+export const WORK_PER_CHARACTER = 1_000;
 
 export const tooBig = (): PatternError => new PatternError('size', 'Regular expression too big');
 export const tooManySteps = (): PatternError => new PatternError('steps', 'regular expression exceeded the match limit');

@@ -1,7 +1,7 @@
 /** The linear-time engine: re2js, a port of Go's `regexp`, behind limits on a pattern's size and on the work for one text. */
 import { MatcherInput, RE2JS, RE2JSException } from 're2js';
 import { PatternError } from '../pattern-error.ts';
-import { SIZE_MAX, WORK_MAX } from './limits.ts';
+import { SIZE_MAX, WORK_MAX, WORK_PER_CHARACTER } from './limits.ts';
 import { MeteredText } from './metered-text.ts';
 
 /** Searches one text from a position. Returns the offsets of the match and its groups, which may be left out unless `wantsOffsets`. */
@@ -9,13 +9,15 @@ export type Search = (from: number, wantsOffsets: boolean) => readonly number[] 
 /** Starts the searches in one text. They share one budget. */
 export type Matcher = (text: string) => Search;
 
-/** A pattern up to this size may read any text several times, whatever `WORK_MAX` says. */
-const SMALL_SIZE = 500;
-const SMALL_PASSES = 16;
+/** How often a small pattern may read a long text. */
+const PASSES_MAX = 16;
+/** Copying the offsets of this many groups takes as long as one instruction. */
+const GROUPS_PER_INSTRUCTION = 16;
 const UNANCHORED = 0;
 /** Building a large Unicode class takes as long as compiling this many instructions, and folding its case much longer. */
 const UNICODE_CLASS_COST = 20;
-const FOLDED_RANGE_COST = 1_000;
+const FOLDED_RANGE_COST = 200;
+const FOLDED_WIDE_RANGE_COST = 800;
 
 /** Estimates the cost of compiling a source, in instructions, so that a huge pattern is refused before it is compiled. */
 function estimateSize(source: string): number {
@@ -39,8 +41,10 @@ function estimateSize(source: string): number {
     } else size += last = token.startsWith('\\Q') ? token.length : 1;
   }
   const count = (expression: RegExp): number => source.match(expression)?.length ?? 0;
-  const foldedRanges = /\(\?[a-zU]*i/.test(source) ? count(/-(?:\\x\{0*[1-9a-f][\da-f]{3}|[\u1000-\uffff])/gi) : 0;
-  return size + count(/\\[pP]/g) * UNICODE_CLASS_COST + foldedRanges * FOLDED_RANGE_COST;
+  size += count(/\\[pP]/g) * UNICODE_CLASS_COST;
+  if (!/\(\?[imsU]{0,3}i/.test(source)) return size;
+  size += count(/-(?:\\x\{0*[1-9a-f][\da-f]{2}|[\u0100-\uffff])/gi) * FOLDED_RANGE_COST;
+  return size + count(/-(?:\\x\{0*[1-9a-f][\da-f]{3}|[\u1000-\uffff])/gi) * FOLDED_WIDE_RANGE_COST;
 }
 
 /** Compiles a source in Go's syntax. Throws PatternError with Go's text. */
@@ -75,9 +79,13 @@ export function re2Matcher(compiled: RE2JS, width = compiled.programSize()): Mat
   const groups = compiled.groupCount() + 1;
   return (text) => {
     const { length } = text;
-    const readsMax = Math.max(WORK_MAX / width, width <= SMALL_SIZE ? SMALL_PASSES * length : 0);
-    const input = length * length > readsMax ? new MeteredText(text, readsMax) : MatcherInput.utf16(text);
+    let input: MeteredText | ReturnType<typeof MatcherInput.utf16> | undefined;
     return (from, wantsOffsets) => {
+      if (!input) {
+        const cost = wantsOffsets ? width * (1 + groups / GROUPS_PER_INSTRUCTION) : width;
+        const readsMax = Math.max(WORK_MAX / cost, Math.min(PASSES_MAX, WORK_PER_CHARACTER / cost) * length);
+        input = length * length > readsMax ? new MeteredText(text, readsMax) : MatcherInput.utf16(text);
+      }
       const wanted = wantsOffsets ? groups : 0;
       // The prefilter scans the rest of a text for required strings. Doing that after every match in a long text would be quadratic.
       engine.prefilter = input instanceof MeteredText ? null : prefilter;

@@ -43,7 +43,7 @@ export interface Collected {
   readonly warnings: string[];
 }
 
-export const ANY = '[\\x{0}-\\x{10ffff}]';
+export const ANY = '(?s:.)';
 export const NOT_NEWLINE = '[^\\n]';
 export const NEWLINE = 10;
 

@@ -113,6 +113,10 @@ describe('the limits', () => {
     },
   );
 
+  test('leave room for many dots in a pattern that ignores case', () => {
+    expect(compilePattern('.'.repeat(200), { dialect: 'basic', ignoreCase: true }).test('a'.repeat(200))).toBe(true);
+  });
+
   test('stop a search whose text times pattern is too much', () => {
     const pattern = compilePattern(`a*b|${'c{1000}'.repeat(20)}|a`, { dialect: 'extended' });
     expect(failureOf(() => pattern.replace('a'.repeat(5_000), () => ''))).toMatch(/^steps: /);
