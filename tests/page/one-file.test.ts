@@ -37,7 +37,7 @@ async function study(tab: Tab): Promise<void> {
   await textOf('.xterm-rows').toContain('$');
   await textOf('.notices').toBe('');
   await tab.reload();
-  expect(await sh('kubectl get configmap kept -o name')).toBe('configmap/kept\n');
+  expect(await sh('kubectl get configmap -o name | grep -E "/(kept)+$"')).toBe('configmap/kept\n');
   await tab.evaluate(`lab.lessons.open('who-is-who')`);
   await textOf('.lesson-pane').toContain('Wer ist wer');
   expect(await sh('kubectl get nodes')).toContain('worker-2');
