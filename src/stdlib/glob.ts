@@ -58,6 +58,8 @@ class Budget {
 
 class GlobReader {
   private at = 0;
+  /** A bracket was never closed, so no later one is either. */
+  private hasOpenBracket = false;
   private readonly budget = new Budget(STEPS_MAX);
 
   constructor(
@@ -81,7 +83,6 @@ class GlobReader {
     const first = isNegated ? ++this.at : this.at;
     const tests: ((character: string) => boolean)[] = [];
     while (this.at < source.length) {
-      this.budget.spend(10);
       if (source[this.at] === ']' && this.at > first) {
         this.at++;
         return { type: 'one', test: (character) => tests.some((test) => test(character)) !== isNegated };
@@ -99,6 +100,7 @@ class GlobReader {
       tests.push((character) => character >= from && character <= to);
     }
     this.at = open;
+    this.hasOpenBracket = true;
     return undefined;
   }
 
@@ -126,7 +128,7 @@ class GlobReader {
 
   private wildcard(): Part | undefined {
     const character = this.source[this.at];
-    if (character === '[') return this.bracket();
+    if (character === '[' && !this.hasOpenBracket) return this.bracket();
     if (character !== '*' && character !== '?') return undefined;
     this.at++;
     return character === '*' ? { type: 'star' } : { type: 'one', test: () => true };
@@ -212,6 +214,12 @@ class Walk {
 }
 
 function* findAll(parts: readonly Part[], text: string): Generator<readonly [number, number]> {
+  const [only] = parts;
+  if (parts.length === 1 && only?.type === 'text') {
+    const { length } = only.text;
+    for (let at = text.indexOf(only.text); at >= 0; at = text.indexOf(only.text, at + length)) yield [at, at + length];
+    return;
+  }
   const [backward, forward] = [new Walk(text, true), new Walk(text, false)];
   // One backward pass finds every position at which a match starts.
   const starts = backward.advance(parts, backward.onward(0)).map((distance) => text.length - distance);

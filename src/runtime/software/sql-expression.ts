@@ -1,4 +1,5 @@
 /** The words and expressions of SQL, as MySQL and PostgreSQL read them. No subqueries, casts or dates to compute with. */
+import { compileGlob, PatternError } from '#stdlib';
 import { unescaped, type Tokens } from './tokens.ts';
 import { Refusal } from './wire.ts';
 
@@ -63,18 +64,15 @@ export function compare({ isPostgres }: Scope, a: Value, b: Value): number {
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-/** LIKE, in time that no pattern can blow up. */
-export function isLike(text: string, pattern: string): boolean {
-  let ends = [0];
-  for (const sign of pattern.split('')) {
-    const [first] = ends;
-    if (first === undefined) return false;
-    ends =
-      sign === '%'
-        ? Array.from({ length: text.length - first + 1 }, (_, at) => first + at)
-        : ends.filter((at) => at < text.length && (sign === '_' || text[at] === sign)).map((at) => at + 1);
+/** LIKE: `%` is any text, `_` is one character, and a backslash quotes the next one. */
+export function isLike(scope: Scope, text: string, pattern: string): boolean {
+  const glob = pattern.replace(/\\[^]|[%_*?[]/g, (sign) => (sign === '%' ? '*' : sign === '_' ? '?' : `\\${sign.at(-1)!}`));
+  try {
+    return compileGlob(glob).matches(text);
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    return refuse(scope, '3699 (HY000)', `LIKE ${error.message}`, `LIKE ${error.message}`);
   }
-  return ends.includes(text.length);
 }
 
 const rounded = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(15)));
@@ -87,7 +85,7 @@ function operate(scope: Scope, sign: string, a: Value, b: Value): Value {
   if (sign === '||') return `${a}${b}`;
   if (sign.endsWith('like')) {
     const fold = (value: Value): string => (scope.isPostgres && sign !== 'ilike' ? String(value) : String(value).toLowerCase());
-    return isLike(fold(a), fold(b)) !== (sign === 'not like');
+    return isLike(scope, fold(a), fold(b)) !== (sign === 'not like');
   }
   if ('+-*'.includes(sign)) return rounded(sign === '+' ? +a + +b : sign === '-' ? +a - +b : +a * +b);
   const order = compare(scope, a, b);

@@ -149,7 +149,7 @@ function showMysql(session: Session): Outcome {
     return {
       head: [head],
       rows: items
-        .filter(({ name }) => isLike(name, pattern))
+        .filter(({ name }) => isLike(session, name, pattern))
         .map(({ name }) => [name])
         .sort(),
     };

@@ -32,6 +32,7 @@ describe('a glob', () => {
 
   test('never backtracks, and gives up where it would take too long', () => {
     expect(compileGlob(`${'*a'.repeat(30)}b`).matches('a'.repeat(2_000))).toBe(false);
+    expect(compileGlob('['.repeat(50_000)).matches('[')).toBe(false);
     expect(compileGlob('*(*(a))b', 'shell').matches('a'.repeat(200))).toBe(false);
     expect([...compileGlob('a?').findAll('ab'.repeat(100_000))]).toHaveLength(100_000);
     expect(() => compileGlob(`${'!(*'.repeat(20)}a${')'.repeat(20)}`, 'shell').matches('a'.repeat(200))).toThrow(PatternError);
