@@ -75,6 +75,8 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
       Object.assign(api, control, run && { run: releasing(run) }, fetch && { fetch: releasing(fetch) }, {
         signal: (component: string | undefined, signal: Parameters<MachineControl['signal']>[1]) =>
           nudge(booted().control.signal(component, signal)),
+        changeCertificates: (order: management.CertificateOrder) => nudge(booted().control.changeCertificates(order)),
+        awaitCertificateCure: () => nudge(booted().control.awaitCertificateCure()),
       });
       made.attachTime(ports.time);
     },

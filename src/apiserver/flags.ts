@@ -8,6 +8,7 @@ import { authorizationModeErrors } from './authorization/authorizer.ts';
 import { parseEncryption, type EncryptedKinds } from './encryption/configuration.ts';
 import { defaultConfig, type ApiServerConfig, type StaticToken } from './config.ts';
 import { API_SERVER_FLAGS } from './flag-types.ts';
+import type { ServingFiles } from './serving-certificate.ts';
 
 /** What --audit-policy-file and --audit-log-path ask for. */
 export interface AuditSettings {
@@ -21,6 +22,7 @@ export interface AuditSettings {
 export interface ServerSettings {
   readonly config: ApiServerConfig;
   readonly serving: Identity;
+  readonly servingFiles: ServingFiles;
   readonly bindAddress: string | undefined;
   readonly etcd: {
     readonly endpoints: readonly string[];
@@ -189,6 +191,7 @@ export function readSettings(process: Process): ServerSettings {
   return {
     config,
     serving,
+    servingFiles: { certificate: flags.get('tls-cert-file')!, key: flags.get('tls-private-key-file')! },
     bindAddress: flags.get('bind-address'),
     audit: readAudit(process, flags),
     encryption: readEncryption(process, flags),

@@ -12,6 +12,7 @@ import { readSettings, type ServerSettings } from './flags.ts';
 import { withEncryption } from './encryption/encrypted-etcd.ts';
 import { createKubeletConnector, probeComponent } from './kubelet-connector.ts';
 import { createApiServer, type ApiServer } from './server.ts';
+import { followServingCertificate } from './serving-certificate.ts';
 import { etcdConnection } from './store/etcd-connection.ts';
 import { endpointUrls, reachEtcd } from './store/etcd-dial.ts';
 import { withRevisionWatch } from './store/revision-watch.ts';
@@ -140,11 +141,14 @@ export const kubeApiserver: Program = async (process) => {
   const { server, stop } = makeServer(process, settings, log, (isReady) => life.send({ type: isReady ? 'READY' : 'UNREADY' }), fail);
   const clientCas = [...config.clientCas, ...config.requestHeaderCas];
   const isAnyAddress = !settings.bindAddress || settings.bindAddress === '0.0.0.0';
+  const serving = followServingCertificate(process, settings.servingFiles, settings.serving, (problem) => log('error', problem));
   const listener = await listenHttp(
     process.network,
     config.securePort,
     {
-      identity: settings.serving,
+      get identity() {
+        return serving();
+      },
       clientAuth: 'request',
       ...(clientCas.length ? { clientCas } : {}),
       ...(isAnyAddress ? {} : { address: settings.bindAddress! }),

@@ -68,10 +68,10 @@ export const labMethods: Readonly<Record<string, Method<Lab>>> = {
     lab.disk.fault(machine, fault),
   ),
   'faults.list': reads('', (lab) => lab.faults.list()),
-  'faults.begin': changes('string, object', (lab, name: string, place: Parameters<Lab['faults']['begin']>[1]) =>
+  'faults.begin': changes('string, object?', (lab, name: string, place: Parameters<Lab['faults']['begin']>[1]) =>
     lab.faults.begin(name, place),
   ),
-  'faults.end': changes('string, object', (lab, name: string, place: Parameters<Lab['faults']['end']>[1]) => lab.faults.end(name, place)),
+  'faults.end': changes('string, object?', (lab, name: string, place: Parameters<Lab['faults']['end']>[1]) => lab.faults.end(name, place)),
   'lessons.list': reads('', (lab) => lab.lessons.list()),
   'lessons.open': changes('string, number?', (lab, id: string, step?: number) => lab.lessons.open(id, step)),
   'lessons.state': reads('', (lab) => lab.lessons.state()),

@@ -21,6 +21,8 @@ import {
   type NodeConfiguration,
 } from '#kubeadm';
 import { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY } from '#node-tools';
+import { rewriteCertificates } from './certificates/on-machines.ts';
+import type { Signers } from './certificates/reissue.ts';
 import { NODE_NETWORK_KUBECONFIG, NODE_NETWORK_USER } from './node-network-access.ts';
 
 /** Version of everything kubeadm installs. */
@@ -64,6 +66,8 @@ export interface PlannedCluster {
   readonly createdWallMs: number;
   /** The authorities, each derived from the seed when it is asked for. */
   readonly pki: ClusterPki;
+  /** What can reissue the cluster's certificates, given the authorities on its disks. */
+  readonly signersWith: (authorities: readonly management.AuthorityFiles[]) => Signers;
 }
 
 /** Gives each part of what is derived from a seed its own stream of keys. */
@@ -86,6 +90,7 @@ export function plannedCluster(
   const etcdHosts = spec.topology === 'stacked' ? controlPlanes : hosts('etcd');
   const endpointAddress = hosts('load-balancer')[0]?.address ?? controlPlanes[0]!.address;
   const { heartbeatMs, electionMs, quotaBytes } = spec.etcd;
+  const pki = derivedClusterPki((part) => cryptoOf(`authorities/${part}`), createdWallMs);
   return {
     configuration: {
       ...defaultClusterConfiguration,
@@ -111,7 +116,8 @@ export function plannedCluster(
     controlPlanes,
     etcdHosts,
     createdWallMs,
-    pki: derivedClusterPki((part) => cryptoOf(`authorities/${part}`), createdWallMs),
+    pki,
+    signersWith: (authorities) => ({ pki, authorities, cryptoOf }),
   };
 }
 
@@ -244,8 +250,9 @@ function etcdClientFiles(cluster: PlannedCluster, crypto: Crypto): GeneratedFile
   ];
 }
 
-/** Writes what is missing on a machine at its first boot; later boots find it done. Resolves when it is durable. */
-export async function provision({ files, ecdsa }: Machine, boot: management.BootMessage): Promise<PlannedCluster> {
+/** Writes what is missing on a machine at its first boot, and carries out the lab's order for its certificates. Resolves when it is durable. */
+export async function provision(machine: Machine, boot: management.BootMessage): Promise<PlannedCluster> {
+  const { files, ecdsa } = machine;
   const provisioning = boot.provisioning as unknown as Provisioning;
   const cryptoOf = derivedFrom(boot.seed, ecdsa);
   const cluster = plannedCluster(boot.seed, provisioning, cryptoOf);
@@ -260,6 +267,8 @@ export async function provision({ files, ecdsa }: Machine, boot: management.Boot
     writeFiles(files, sshFiles(boot, cluster.createdWallMs, cryptoOf));
     if (boot.role === 'workstation') writeFiles(files, etcdClientFiles(cluster, cryptoOf('etcd-client')));
   }
+  if (boot.certificates)
+    rewriteCertificates(machine, cluster.signersWith(boot.certificates.authorities), boot.certificates.action, boot.wallMs);
   writePlan(files, boot.role, provisioning.machines);
   if (!files.stat(MARKER)) writeFiles(files, [{ path: MARKER, content: 'done\n', mode: 0o644 }]);
   await files.sync();

@@ -3,6 +3,7 @@ import type { management } from '#contracts';
 import type { Machine, Process } from '#host';
 import { sshd, type NodeServices } from '#node-tools';
 import { executableKey, executableText, type Programs } from '#shell';
+import { certificateControl } from './certificates/on-machines.ts';
 import { routeToBalancers, writeInstances } from './cloud-machines.ts';
 import { componentLog } from './component-log.ts';
 import { joinUnit } from './join.ts';
@@ -15,7 +16,16 @@ import type { Workstation } from './workstation.ts';
 /** The part of the management contract that is the same on every host; links, disk faults and time are the host's own. */
 export type MachineControl = Pick<
   management.MachineManagement,
-  'signal' | 'components' | 'counts' | 'inspect' | 'logs' | 'clockSkew' | 'planChanged' | 'pageCache'
+  | 'signal'
+  | 'components'
+  | 'counts'
+  | 'inspect'
+  | 'logs'
+  | 'clockSkew'
+  | 'planChanged'
+  | 'pageCache'
+  | 'changeCertificates'
+  | 'awaitCertificateCure'
 > &
   Partial<Workstation>;
 
@@ -64,7 +74,7 @@ export interface MachineKind {
   units(boot: management.BootMessage, cluster: PlannedCluster): readonly Unit[];
   /** Left out: nobody logs in there. */
   shellPrograms?(node: NodeServices): Programs;
-  offers?(init: Process): Promise<Partial<Workstation>>;
+  offers?(init: Process, cluster: PlannedCluster): Promise<Partial<Workstation>>;
 }
 
 const SSH_RESTART_MS = 1_000;
@@ -108,7 +118,8 @@ export async function startMachineOf(kind: MachineKind, machine: Machine, boot: 
     });
   }
   return {
-    ...(await kind.offers?.(init)),
+    ...(await kind.offers?.(init, cluster)),
+    ...certificateControl({ machine, init, systemd, signersWith: cluster.signersWith }),
     signal(component, signal) {
       if (component !== undefined && systemd.has(component) && (signal === 'START' || signal === 'TERM'))
         return Promise.resolve(signal === 'START' ? systemd.start(component) : systemd.terminate(component));

@@ -2,6 +2,7 @@
 import type { workstation } from '#contracts';
 import { restClient, type RestClient, type RestConfig } from '#client';
 import { header, type Duplex, type HeaderPairs, type Process } from '#host';
+import { isValidAt } from './certificates/reissue.ts';
 
 /** Names the connection that a client outside has made, so that it gets one of its own here and shares the fate of nobody else's. */
 const CONNECTION_HEADER = 'x-connection';
@@ -41,11 +42,26 @@ interface OwnClient {
 
 const authoritiesOf = ({ rootCas = [] }: RestConfig): string => rootCas.map(({ der }) => der.join()).join(' ');
 
-/** No client yet. What `config` says for the first is kept, so that the page still sees when the student changes context. */
+/** No client yet. What `config` says for the first is kept until its certificate expires, so that the page still sees when the student changes context. */
 export function createRequestClients({ files, network, clock }: Process, config: () => RestConfig): RequestClients {
   const clients = new Map<string, OwnClient>();
   let loaded: RestConfig | undefined;
+  const switchTo = (current: RestConfig): void => {
+    loaded = current;
+    for (const { client, stopIdle } of clients.values()) {
+      stopIdle?.();
+      client.close();
+    }
+    clients.clear();
+  };
+  const hasExpired = ({ identity }: RestConfig): boolean => identity?.chain.some((each) => !isValidAt(each, clock.wallMs())) ?? false;
+  const followRenewal = (): void => {
+    if (!loaded || !hasExpired(loaded)) return;
+    const current = config();
+    if (!hasExpired(current)) switchTo(current);
+  };
   const clientFor = (key: string, isBare: boolean): OwnClient => {
+    followRenewal();
     const known = clients.get(key);
     if (known) return known;
     const whole = (loaded ??= config());
@@ -70,13 +86,7 @@ export function createRequestClients({ files, network, clock }: Process, config:
     },
     followNewCluster() {
       const current = config();
-      if (!loaded || authoritiesOf(current) === authoritiesOf(loaded)) return;
-      loaded = current;
-      for (const { client, stopIdle } of clients.values()) {
-        stopIdle?.();
-        client.close();
-      }
-      clients.clear();
+      if (loaded && authoritiesOf(current) !== authoritiesOf(loaded)) switchTo(current);
     },
     take(headers) {
       const isBare = header(headers, 'authorization') !== undefined;

@@ -9,8 +9,10 @@ import { commonTools, ssh, sudo } from '#node-tools';
 import { createShellSession, genericPrograms, runInteractive, shell, type Programs, type ShellSession, curlWith, wgetWith } from '#shell';
 import { errorMessage } from '#stdlib';
 import { provideAddonFiles } from './addon-files.ts';
+import { renewObjectCertificates } from './certificates/in-objects.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
 import { startAddons } from './ordered-addons.ts';
+import type { PlannedCluster } from './provisioning.ts';
 import { provideSamples } from './samples.ts';
 import { awaitClusterReady } from './readiness.ts';
 import { createFetches, createRequestClients } from './workstation-requests.ts';
@@ -206,7 +208,7 @@ function keepHome({ files, clock, telemetry }: Process): void {
 }
 
 /** Makes the workstation over its init process. */
-export async function createWorkstation(init: Process): Promise<Workstation> {
+export async function createWorkstation(init: Process, { signersWith }: PlannedCluster): Promise<Workstation> {
   const { files, network, clock, crypto } = init;
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
   keepHome(init);
@@ -221,6 +223,7 @@ export async function createWorkstation(init: Process): Promise<Workstation> {
     ...createFetches(clients),
     awaitReady: (expected) => awaitClusterReady(init, clients.kept, expected),
     startAddons: (names, expected) => startAddons({ init, client: clients.kept, run: runs.run }, names, expected),
+    renewObjectCertificates: (authorities) => renewObjectCertificates(init, () => clients.kept, signersWith(authorities)),
     async dialCall(address, port, method, request) {
       const rpc = createRpcClient(network, clock, address, port);
       try {

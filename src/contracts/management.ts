@@ -5,6 +5,21 @@
 
 import type { WorkstationManagement } from './workstation.ts';
 
+/** A certificate authority's certificate and private key, as PEM. */
+export interface AuthorityFiles {
+  readonly certificate: string;
+  readonly key: string;
+}
+
+/** `renew` reissues what is due. `expire` begins the fault and `heal` ends it; both also renew whatever else is due. */
+export type CertificateAction = 'renew' | 'expire' | 'heal';
+
+/** What a machine has to do to the cluster's certificates on its disk. It doesn't keep the keys of the authorities. */
+export interface CertificateOrder {
+  readonly action: CertificateAction;
+  readonly authorities: readonly AuthorityFiles[];
+}
+
 /** What a machine is told when it is switched on. */
 export interface BootMessage {
   readonly cluster: string;
@@ -21,6 +36,8 @@ export interface BootMessage {
   readonly storage: 'indexeddb' | 'memory';
   /** What the machine's first boot (cloud-init) must do: role settings, kubeadm configuration … Plain data, read by `cluster/`. */
   readonly provisioning: Readonly<Record<string, unknown>>;
+  /** Carried out before any program starts. */
+  readonly certificates?: CertificateOrder;
   /** Where late data of the built lab can be fetched: asset name → absolute URL. */
   readonly assets: Readonly<Record<string, string>>;
 }
@@ -120,6 +137,10 @@ export interface MachineManagement {
   linkFault(peerAddress: string, fault: LinkFault): Promise<void>;
   diskFault(fault: 'full' | 'slow' | 'read-only' | 'corrupt-tail' | 'none'): Promise<void>;
   clockSkew(skewMs: number): Promise<void>;
+  /** Rewrites the certificates, and restarts the components that have to load them. Resolves when the files are durable. */
+  changeCertificates(order: CertificateOrder): Promise<void>;
+  /** Resolves when no certificate that the fault expires is expired anymore, on the disk or in a running component. Has no deadline. */
+  awaitCertificateCure(): Promise<void>;
   /** Machines were added or taken away: the machine writes anew what it knows of the others (names, the load balancer's backends). Takes a boot message's `provisioning`. */
   planChanged(provisioning: Readonly<Record<string, unknown>>): Promise<void>;
   signal(component: string | undefined, signal: 'KILL' | 'STOP' | 'CONT' | 'TERM' | 'START'): Promise<boolean>;

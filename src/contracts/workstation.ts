@@ -60,6 +60,8 @@ export interface WorkstationManagement {
   awaitReady(expected: ExpectedCluster): Promise<void>;
   /** In a ready cluster: creates those add-ons that it never has, and waits for their pods. One that fails is reported, not thrown. */
   startAddons(names: readonly string[], expected: ExpectedCluster): Promise<AddonReport>;
+  /** Waits for the API server, then renews the certificates in API objects that are due. Resolves to whether any object changed. */
+  renewObjectCertificates(authorities: readonly { readonly certificate: string; readonly key: string }[]): Promise<boolean>;
   /** One unary call to the service behind a port of the cluster, as the workstation, without a certificate. Rejects with its error's text. */
   dialCall(address: string, port: number, method: string, request: unknown): Promise<unknown>;
 }

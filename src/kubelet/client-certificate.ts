@@ -123,7 +123,10 @@ export async function bootstrapCertificate(process: Process, settings: KubeletSe
 const renewalMs = ({ notBeforeMs, notAfterMs }: { notBeforeMs: number; notAfterMs: number }, chance: number): number =>
   Math.round(notBeforeMs + (notAfterMs - notBeforeMs) * (0.7 + 0.2 * chance));
 
-/** Renews the certificate of a kubeconfig that names its files, for as long as the kubelet runs. `take` gets each new one. */
+/**
+ * Renews the node's certificate for as long as the kubelet runs. If the kubeconfig embeds the node's certificate and there is no file of the
+ * kubelet's own, it requests one right away. `take` gets each new one.
+ */
 export async function rotateCertificate(
   process: Process,
   client: RestClient,
@@ -132,15 +135,17 @@ export async function rotateCertificate(
 ): Promise<void> {
   const { files, crypto, clock, random, telemetry } = process;
   const chance = random.fork('certificate rotation');
-  while (files.stat(CURRENT)) {
-    const [certificate] = crypto.certificatesFromPem(files.readText(CURRENT));
-    const dueMs = renewalMs(certificate!, chance.next());
+  let needsFile = client.config.identity?.chain[0]?.subject.commonName === `system:node:${nodeName}`;
+  while (needsFile || files.stat(CURRENT)) {
+    const [certificate] = files.stat(CURRENT) ? crypto.certificatesFromPem(files.readText(CURRENT)) : [];
+    const dueMs = certificate ? renewalMs(certificate, chance.next()) : 0;
     while (clock.wallMs() < dueMs) await clock.sleep(Math.min(dueMs - clock.wallMs(), LONGEST_SLEEP_MS));
     telemetry.log('info', 'Rotating certificates');
     const key = crypto.generateKey();
     try {
       const pem = await requestCertificate(process, client, nodeName, key);
       keepCertificate(process, pem, key);
+      needsFile = false;
       take({ chain: crypto.certificatesFromPem(pem), key });
       telemetry.log('info', 'Certificate rotation detected, shutting down client connections to start using new credentials');
     } catch (error) {

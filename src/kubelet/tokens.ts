@@ -23,10 +23,13 @@ export interface Tokens {
 }
 
 const REFRESH_SHARE = 0.8;
+/** How far the clocks of this machine and the API server may differ before a token counts as not valid yet. */
+const SKEW_MS = 60_000;
 const DEFAULT_SECONDS = 3600;
 
 interface Kept {
   readonly token: string;
+  readonly issuedMs: number;
   readonly refreshAtMs: number;
   readonly expiresMs: number;
 }
@@ -45,14 +48,15 @@ export function createTokens(client: RestClient, clock: Clock): Tokens {
     const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${account}/token`;
     const { status } = await client.json<TokenRequest>({ method: 'POST', path, body });
     const expiresMs = parseTime(status.expirationTimestamp);
-    const now = clock.wallMs();
-    return { token: status.token, expiresMs, refreshAtMs: now + (expiresMs - now) * REFRESH_SHARE };
+    // By the API server's clock, so that a token is replaced once a wrong clock on either side has been corrected.
+    const issuedMs = expiresMs - expirationSeconds * 1_000;
+    return { token: status.token, issuedMs, expiresMs, refreshAtMs: issuedMs + (expiresMs - issuedMs) * REFRESH_SHARE };
   };
   return {
     async get(pod, wish) {
       const key = `${pod.metadata.uid}/${wish.audience ?? ''}/${wish.expirationSeconds ?? DEFAULT_SECONDS}`;
       const known = kept.get(key);
-      if (known && clock.wallMs() < known.refreshAtMs) return known.token;
+      if (known && clock.wallMs() > known.issuedMs - SKEW_MS && clock.wallMs() < known.refreshAtMs) return known.token;
       try {
         const fresh = await request(pod, wish);
         kept.set(key, fresh);

@@ -3,7 +3,9 @@
  * public contract. It decides nothing about Kubernetes; it is the hand on the power switches.
  */
 import { addMachine, removeMachine, type Hands } from './add-and-remove.ts';
+import { createCertificates, freshCertificates, type Certificates } from './certificates.ts';
 import { lessonsFrom, withLessons } from './classroom.ts';
+import { createClockSkews } from './clock-skews.ts';
 import { buildable, planMachines, whySpecInvalid, type PlannedMachine } from './cluster-spec.ts';
 import { createConnections } from './connections.ts';
 import { createEvents, tellWork } from './events.ts';
@@ -44,6 +46,14 @@ class RunningLab implements Lab {
   readonly #state: LabState;
   readonly #power: Power;
   readonly #links: LinksAndDisks;
+  readonly #certificates: Certificates;
+  readonly #onFaults = (): void => this.#events.emit('faults', this.faults.list());
+  // Certificates that are issued by a wrong clock have wrong dates. If that can't be stored, the lab has said so.
+  readonly #skews = createClockSkews(
+    () => this.#power,
+    () => Promise.allSettled([this.#certificates.forgetChecks()]),
+    this.#onFaults,
+  );
 
   constructor(options: LabOptions, stored: StoredLab) {
     const { dataCentre, store, realWallMs } = options;
@@ -63,10 +73,23 @@ class RunningLab implements Lab {
     });
     this.time = this.#time.open;
     this.#state = createLabState(store, stored, this.#events, () => this.#time.markClock());
-    this.#links = createLinksAndDisks(this.#state, this.#events, () => this.#power);
+    this.#links = createLinksAndDisks(this.#state, () => this.#power, this.#onFaults);
+    this.#certificates = createCertificates({
+      options,
+      state: this.#state,
+      events: this.#events,
+      power: () => this.#power,
+      plan: () => this.#plan,
+      nowMs: () => this.#time.nowMs,
+      isAnyClockSkewed: () => this.#skews.faults().length > 0,
+      onFaults: this.#onFaults,
+    });
     this.network = this.#links.network;
     this.disk = this.#links.disk;
-    this.faults = { ...this.#links.faults, ...faultActs(this) };
+    this.faults = {
+      list: () => [...this.#certificates.faults(), ...this.#links.faults.list(), ...this.#skews.faults()],
+      ...faultActs(this),
+    };
     this.#power = createPower({
       options,
       state: this.#state,
@@ -75,6 +98,8 @@ class RunningLab implements Lab {
       stuck: this.#stuck,
       plan: () => this.#plan,
       onBooted: () => this.#links.apply(),
+      onCutOff: (name) => this.#skews.onPowerCut(name),
+      certificates: this.#certificates,
     });
     // Told by whoever boots; until then nobody asks.
     this.#ready.catch(() => undefined);
@@ -126,10 +151,13 @@ class RunningLab implements Lab {
       const sinceWallMs = this.#time.nowMs;
       await this.#power.switchOn(on).finally(() => this.#time.begin());
       demandGeneration();
+      const renewal = this.#certificates.renewObjects();
       this.#demandQuorum(on);
       if (!on.some(({ role }) => role === 'control-plane')) throw new LabError({ what: 'no-control-plane' });
+      if (this.#certificates.areExpiredOn(on)) throw new LabError({ what: 'certificates-expired' });
       const cluster = { nodes: expected, sinceWallMs, hasControlPlane: true };
-      await this.#power.workstation().awaitReady(cluster);
+      const [, restartedWallMs] = await Promise.all([this.#power.workstation().awaitReady(cluster), renewal]);
+      if (restartedWallMs !== undefined) await this.#power.workstation().awaitReady({ ...cluster, sinceWallMs: restartedWallMs });
       // Scripts hand in anything, and it is stored as it came.
       const addons = [this.spec.addons ?? []].flat();
       if (addons.length === 0) return;
@@ -171,7 +199,7 @@ class RunningLab implements Lab {
     replan: (plan, change) => this.#replan(plan, change),
     powerOn: (planned) => this.#power.switchOn([planned]),
     cutOff: (name) => this.#power.cutOff(name),
-    wipe: (name) => this.#options.dataCentre.wipe(this.cluster, [name]),
+    wipe: (name) => this.#options.dataCentre.wipe(this.cluster, [name]).then(() => this.#certificates.forget(name)),
     awaitNode: (name, sinceWallMs) => this.#power.workstation().awaitReady({ nodes: [name], sinceWallMs, hasControlPlane: true }),
     nowMs: () => this.#time.nowMs,
   };
@@ -207,10 +235,9 @@ class RunningLab implements Lab {
     list: () => Promise.resolve(this.#roster.list()),
     add: (machine) => addMachine(this.#hands, machine),
     remove: async (name) => removeMachine(this.#hands, this.#power.planned(name)),
-    skew: async (name, ms) => {
-      if (!Number.isFinite(ms)) throw new RangeError(`a clock is set ahead by a number of milliseconds, not ${ms}`);
-      await this.#power.on(name).clockSkew(ms);
-    },
+    skew: (name, ms) => this.#skews.set(name, ms),
+    expireCertificates: () => this.#certificates.expire(),
+    renewCertificates: () => this.#certificates.heal(),
     powerOff: (name) => this.#power.switchOff(name),
     powerOn: async (name) => {
       const planned = this.#power.planned(name);
@@ -246,10 +273,11 @@ class RunningLab implements Lab {
 
   async save(): Promise<Blob> {
     const copy = async (): Promise<SavedCluster> => {
-      const { spec, createdWallMs, machines, links, disks = {}, removed = [] } = this.#state.stored;
+      const { spec, createdWallMs, machines, links, disks = {}, removed = [], certificates } = this.#state.stored;
       const plan = this.#plan;
       const images = await copyDisks(this.#options, plan, this.#power);
-      return [{ spec, createdWallMs, lastWallMs: Math.ceil(this.#time.nowMs), machines, plan, removed, links, disks }, ...images];
+      const lastWallMs = Math.ceil(this.#time.nowMs);
+      return [{ spec, createdWallMs, lastWallMs, machines, plan, removed, links, disks, ...(certificates && { certificates }) }, ...images];
     };
     return this.#options.file.write(await this.#inTurn(() => this.#time.hold(copy)));
   }
@@ -280,7 +308,7 @@ class RunningLab implements Lab {
 
   #bootAnother(): void {
     this.#events.emit('cluster', this.spec);
-    this.#events.emit('faults', this.faults.list());
+    this.#onFaults();
     this.boot();
   }
 
@@ -315,7 +343,8 @@ class RunningLab implements Lab {
     // Nothing of the old cluster is left that could remember a later time.
     this.#time.setAnew(freshWallMs(this.#options));
     const createdWallMs = Math.ceil(this.#time.nowMs);
-    await this.#state.save({ spec, createdWallMs, links: {}, disks: {}, plan: this.#plan, removed: [], replaces: undefined });
+    const certificates = freshCertificates(createdWallMs);
+    await this.#state.save({ spec, createdWallMs, certificates, links: {}, disks: {}, plan: this.#plan, removed: [], replaces: undefined });
     this.#bootAnother();
   }
 
@@ -343,10 +372,8 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   if (wrong.length > 0) throw new InvalidSpecError(wrong);
   const plan = spec.cloudProvider === 'lab' ? { plan: planMachines(spec) } : {};
   const createdWallMs = Math.ceil(freshWallMs(options));
-  const lab = new RunningLab(
-    options,
-    stored ?? { format: 1, spec, createdWallMs, lastWallMs: createdWallMs, machines: {}, links: {}, ...plan },
-  );
+  const fresh = { spec, createdWallMs, lastWallMs: createdWallMs, certificates: freshCertificates(createdWallMs) };
+  const lab = new RunningLab(options, stored ?? { format: 1, ...fresh, machines: {}, links: {}, ...plan });
   if (options.lessons) return withLessons(lab, () => lab.boot(), options.lessons);
   lab.boot();
   return lab;

@@ -9,6 +9,8 @@ export type LabFact =
   | { readonly what: 'not-stored'; readonly reason: string }
   | { readonly what: 'no-quorum'; readonly present: number; readonly members: number; readonly quorum: number }
   | { readonly what: 'no-control-plane' }
+  | { readonly what: 'certificates-expired' }
+  | { readonly what: 'not-renewed'; readonly reason: string }
   | { readonly what: 'no-addon'; readonly names: string; readonly known: string }
   | { readonly what: 'addon-failed'; readonly reason: string }
   | { readonly what: 'file-foreign' }
@@ -39,6 +41,9 @@ const sentences: Sentences = {
   'not-stored': ({ reason }) => `the state of the data centre could not be stored: ${reason}`,
   'no-quorum': ({ present, members, quorum }) => `no quorum: ${present} of ${members} etcd members are switched on, ${quorum} are needed`,
   'no-control-plane': () => 'no control plane is switched on',
+  'certificates-expired': () =>
+    'Its certificates have expired. Log in to a control plane node with ssh and start with "kubeadm certs check-expiration".',
+  'not-renewed': ({ reason }) => `Some of the cluster's certificates couldn't be updated: ${reason}`,
   'no-addon': ({ names, known }) => `There is no add-on "${names}", so it was left out. There are: ${known}.`,
   'addon-failed': ({ reason }) => `The cluster runs, but an add-on did not come up: ${reason}`,
   'file-foreign': () => 'This file is not a saved cluster. Nothing was changed.',

@@ -44,7 +44,7 @@ export const completeSpec = (spec: Partial<ClusterSpec>, base: ClusterSpec = DEF
 });
 
 /** Wall clock a fresh cluster begins at. */
-export const freshWallMs = ({ realWallMs, headStartMs = 0 }: LabOptions): number => realWallMs() - headStartMs;
+export const freshWallMs = ({ realWallMs, headStartMs = 0 }: LabOptions): number => Math.max(0, realWallMs() - headStartMs);
 
 /** Rejects when a spec cannot be built, with a sentence each. */
 export class InvalidSpecError extends Error {

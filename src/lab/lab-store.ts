@@ -10,6 +10,18 @@ export interface StoredMachine {
   readonly incarnation: number;
 }
 
+/** When the cluster's certificates were last checked, by the lab's wall clock, and where the fault that expires them stands. */
+export interface StoredCertificates {
+  /** When the cluster was created. It counts as a check of everything that has no check of its own. */
+  readonly issuedWallMs?: number;
+  /** By machine. */
+  readonly checkedWallMs: Readonly<Record<string, number>>;
+  /** Of the certificates in API objects. */
+  readonly objectsCheckedWallMs?: number;
+  /** By machine. With `expiring` and `healing`, the machine has yet to rewrite its files. */
+  readonly faults: Readonly<Record<string, 'expiring' | 'expired' | 'healing'>>;
+}
+
 /** Everything that is remembered. Plain data. */
 export interface StoredLab {
   readonly format: 1;
@@ -29,6 +41,8 @@ export interface StoredLab {
   readonly links: Readonly<Record<string, management.LinkFault>>;
   /** Faults of disks by machine; labs stored before there were any have none. */
   readonly disks?: Readonly<Record<string, DiskFault>>;
+  /** Absent in labs that were stored before certificates were renewed. */
+  readonly certificates?: StoredCertificates;
   /** Only in the middle of a load: the machines of the cluster before, whose disks have yet to give way to those of the journal. */
   readonly replaces?: readonly string[] | undefined;
 }

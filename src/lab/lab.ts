@@ -74,10 +74,12 @@ export interface LabConnection {
 /** What may be wrong with a disk. */
 export type DiskFault = 'full' | 'slow' | 'read-only' | 'corrupt-tail';
 
-/** A fault that was put in and not yet healed: of one direction of a link, or of a machine's disk. Switched-off machines are no faults of this kind. */
+/** A fault that was put in and not yet healed: of one direction of a link, or of a machine's disk, clock or certificates. Switched-off machines are no faults of this kind. */
 export type LabFault =
   | { readonly kind: 'link'; readonly from: string; readonly to: string; readonly fault: management.LinkFault }
-  | { readonly kind: 'disk'; readonly machine: string; readonly fault: DiskFault };
+  | { readonly kind: 'disk'; readonly machine: string; readonly fault: DiskFault }
+  | { readonly kind: 'clock'; readonly machine: string; readonly skewMs: number }
+  | { readonly kind: 'certificates'; readonly machine: string };
 
 /** Where a fault is put in: a machine, one of its components, its link to one other machine. */
 export interface FaultPlace {
@@ -107,7 +109,7 @@ export interface LabEvents {
   readonly error: { readonly machine?: string; readonly message: string; readonly fact?: LabFact };
   /** Another cluster began (reset, load), or a lesson has brought its own or given the learner's back. */
   readonly cluster: ClusterSpec;
-  /** All faults of links and disks that there are now. */
+  /** All faults that there are now, as `faults.list` returns them. */
   readonly faults: readonly LabFault[];
   readonly lesson: LessonEvent;
 }
@@ -148,6 +150,10 @@ export interface Lab {
     remove(name: string): Promise<void>;
     /** Sets a machine's wall clock ahead of the others (negative: behind), milliseconds; 0 sets it right. Until its next power-on. */
     skew(name: string, ms: number): Promise<void>;
+    /** Expires the cluster's certificates on every machine. Each machine has the fault until they are renewed there, by hand or by the call below. */
+    expireCertificates(): Promise<void>;
+    /** Renews the cluster's expired certificates on every machine, and restarts the components that use them. */
+    renewCertificates(): Promise<void>;
     powerOff(name: string): Promise<void>;
     powerOn(name: string): Promise<void>;
     /** Cuts the power and boots the machine from its disk, even when it is stuck. On the workstation, running commands reject. */
@@ -176,15 +182,16 @@ export interface Lab {
     fault(machine: string, fault: DiskFault | 'none'): Promise<void>;
   };
   readonly faults: {
-    /** The faults of links and disks that there are now; they outlive a reload. */
+    /** The faults of links, disks, certificates and clocks that there are now. All but those of clocks outlive a reload. */
     list(): readonly LabFault[];
     /**
      * Puts in any fault by its name: `power-off`, `freeze-machine`, `kill`, `stop`, `freeze`, `isolate`, `cut-one-way`, `slow-links`,
-     * `lossy-links`, `slow-disk`, `full-disk`, `read-only-disk`, `damaged-disk`. Rejects for another one with all names.
+     * `lossy-links`, `slow-disk`, `full-disk`, `read-only-disk`, `damaged-disk`, `skew-clock`, and `expire-certificates`, which affects
+     * the whole cluster and needs no place. Rejects for another one with all names.
      */
-    begin(name: string, place: FaultPlace): Promise<void>;
+    begin(name: string, place?: FaultPlace): Promise<void>;
     /** The way out of it. */
-    end(name: string, place: FaultPlace): Promise<void>;
+    end(name: string, place?: FaultPlace): Promise<void>;
   };
   readonly time: {
     /** Lab wall clock, milliseconds since the epoch. */

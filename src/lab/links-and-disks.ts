@@ -1,6 +1,5 @@
 /** The faults of links and disks that are in force: kept over a reload, and put in again when a machine is switched on. */
 import type { management } from '#contracts';
-import type { Events } from './events.ts';
 import type { Lab } from './lab.ts';
 import type { LabState } from './lab-state.ts';
 import type { Power } from './power.ts';
@@ -21,7 +20,7 @@ const linkOf = (from: string, to: string): string => `${from}>${to}`;
 const faulty = (links: Links): Links => Object.fromEntries(Object.entries(links).filter(([, fault]) => Object.keys(fault).length > 0));
 
 /** The faults that `state` tells of. */
-export function createLinksAndDisks(state: LabState, events: Events, power: () => Power): LinksAndDisks {
+export function createLinksAndDisks(state: LabState, power: () => Power, onFaults: () => void): LinksAndDisks {
   const faults: LinksAndDisks['faults'] = {
     list: () => [
       ...Object.entries(state.stored.links).map(([link, fault]) => {
@@ -46,7 +45,7 @@ export function createLinksAndDisks(state: LabState, events: Events, power: () =
     const touched = new Set([...Object.keys(state.stored.links), ...Object.keys(links)]);
     await state.save({ links: faulty(links) });
     await apply(touched);
-    events.emit('faults', faults.list());
+    onFaults();
   };
   const named = (name: string): string => power().planned(name).name;
   return {
@@ -73,7 +72,7 @@ export function createLinksAndDisks(state: LabState, events: Events, power: () =
         const saved = state.save({ disks: fault === 'none' ? others : { ...others, [machine]: fault } });
         await power().running.get(machine)?.diskFault(fault);
         await saved;
-        events.emit('faults', faults.list());
+        onFaults();
       },
     },
   };

@@ -45,6 +45,14 @@ export interface Power {
   provisioning(): Readonly<Record<string, unknown>>;
 }
 
+/** The part that certificates play in a boot. */
+export interface BootCertificates {
+  /** What a machine has to do before it starts its programs; undefined for an ordinary boot. */
+  orderFor(name: string): Promise<management.CertificateOrder> | undefined;
+  /** The machine has booted and has carried out `order`. */
+  onBooted(name: string, machine: RunningMachine, order: management.CertificateOrder | undefined): void;
+}
+
 /** What the switches need of the lab. */
 export interface PowerOptions {
   readonly options: LabOptions;
@@ -55,6 +63,8 @@ export interface PowerOptions {
   readonly plan: () => readonly PlannedMachine[];
   /** Puts the faults of links in force for machines that have just booted. */
   readonly onBooted: () => Promise<void>;
+  readonly onCutOff: (name: string) => void;
+  readonly certificates: BootCertificates;
 }
 
 interface Boot {
@@ -63,7 +73,7 @@ interface Boot {
 }
 
 /** Switches, all of them off. */
-export function createPower({ options, state, time, roster, stuck, plan, onBooted }: PowerOptions): Power {
+export function createPower({ options, state, time, roster, stuck, plan, onBooted, onCutOff, certificates }: PowerOptions): Power {
   const { dataCentre, cluster, storage, assets = {} } = options;
   const running = new Map<string, RunningMachine>();
   const booting = new Map<string, Boot>();
@@ -85,6 +95,9 @@ export function createPower({ options, state, time, roster, stuck, plan, onBoote
       if (!isLife(name, incarnation)) throw new Error(`${name} was switched off while it booted`);
     };
     demandLife();
+    const ordering = certificates.orderFor(name);
+    const order = ordering && (await ordering);
+    demandLife();
     const machine = await dataCentre.powerOn({
       cluster,
       machine: name,
@@ -96,10 +109,13 @@ export function createPower({ options, state, time, roster, stuck, plan, onBoote
       wallMs: time.nowMs,
       storage,
       provisioning: provisioning(),
+      ...(order && { certificates: order }),
       assets,
     });
     demandLife();
-    running.set(name, dataCentre.onSilence ? stuck.guard(name, machine) : machine);
+    const guarded = dataCentre.onSilence ? stuck.guard(name, machine) : machine;
+    running.set(name, guarded);
+    certificates.onBooted(name, guarded, order);
     const disk = state.stored.disks?.[name];
     if (disk) await machine.diskFault(disk);
     demandLife();
@@ -130,6 +146,7 @@ export function createPower({ options, state, time, roster, stuck, plan, onBoote
     dataCentre.powerOff(name);
     running.delete(name);
     booting.delete(name);
+    onCutOff(name);
   };
   const power: Power = {
     running,

@@ -12,7 +12,7 @@ export interface FileFormat {
 }
 
 /** What the data centre knew; `lastWallMs` is the moment of the save. */
-export type SavedState = Required<Omit<StoredLab, 'format' | 'pace' | 'replaces'>>;
+export type SavedState = Required<Omit<StoredLab, 'format' | 'pace' | 'replaces' | 'certificates'>> & Pick<StoredLab, 'certificates'>;
 
 /** The values of a file: the state, then a disk for each machine of its plan. */
 export type SavedCluster = readonly [SavedState, ...management.DiskImage[]];
@@ -90,6 +90,14 @@ const STATE: Readonly<Record<keyof SavedState, Check>> = {
     having({ down: oneOf(true, false, undefined), latencyMs: optional(number), jitterMs: optional(number), loss: optional(number) }),
   ),
   disks: mapOf(machineName, oneOf('full', 'slow', 'read-only', 'corrupt-tail')),
+  certificates: optional(
+    having({
+      issuedWallMs: optional(number),
+      checkedWallMs: mapOf(machineName, number),
+      objectsCheckedWallMs: optional(number),
+      faults: mapOf(machineName, oneOf('expiring', 'expired', 'healing')),
+    }),
+  ),
 };
 
 const disk = having({

@@ -42,6 +42,8 @@ export function createStuckCalls(stuckNames: () => readonly string[]): StuckCall
         // Once sent, these take effect if the machine recovers, so their callers must learn the outcome.
         signal: (component, signal) => (isStuck() ? refuse() : machine.signal(component, signal)),
         clockSkew: (skewMs) => (isStuck() ? refuse() : machine.clockSkew(skewMs)),
+        changeCertificates: (order) => (isStuck() ? refuse() : machine.changeCertificates(order)),
+        awaitCertificateCure: () => machine.awaitCertificateCure(),
         linkFault: (peerAddress, fault) => leave(machine.linkFault(peerAddress, fault)),
         diskFault: (fault) => leave(machine.diskFault(fault)),
         planChanged: (provisioning) => leave(machine.planChanged(provisioning)),

@@ -1,5 +1,7 @@
 /** The ingress add-on from the workstation: routes, TLS, annotations, nginx' own answers, and the admission webhook with its Jobs. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { TEN_YEARS_MS } from '../fixtures/old-clusters/index.ts';
+import { openLater } from './open-later.ts';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
 
 const PUBLISHED = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml';
@@ -142,5 +144,11 @@ describe('the ingress add-on', { timeout: BOOT_LIMIT_MS }, () => {
       'host "web.test" and path "/a" is already defined in ingress default/web',
     );
     expect(await student.sh(`${K} delete pod --all && ${K} get events`)).not.toContain('FailedPreStopHook');
+  });
+
+  it('keeps its webhook when the cluster opens after the generated certificates have expired', async () => {
+    await openLater(student, await student.lab.save(), TEN_YEARS_MS);
+    await student.sh(`${K} rollout status deploy/ingress-nginx-controller && sleep 2`);
+    await expect(student.sh(ingress('later', 'web.test/a*=b:80'))).rejects.toThrow('is already defined in ingress default/web');
   });
 });

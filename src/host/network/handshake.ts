@@ -11,7 +11,11 @@ import { createNewest } from '../crypto/newest.ts';
 const isKeyOf = ({ publicKey }: Certificate, held: Uint8Array): boolean =>
   held.length === publicKey.length && held.every((byte, at) => byte === publicKey[at]);
 
-function whyExpired(leaf: Certificate, wallMs: number): string | undefined {
+/** The time that certificates are checked at; undefined where their dates don't count. */
+type CheckedAt = number | undefined;
+
+function whyExpired(leaf: Certificate, wallMs: CheckedAt): string | undefined {
+  if (wallMs === undefined) return undefined;
   if (wallMs > leaf.notAfterMs)
     return `x509: certificate has expired or is not yet valid: current time ${isoSeconds(wallMs)} is after ${isoSeconds(leaf.notAfterMs)}`;
   if (wallMs < leaf.notBeforeMs)
@@ -24,7 +28,7 @@ function whyUntrusted(
   chain: readonly Certificate[],
   roots: readonly Certificate[],
   usage: 'client auth' | 'server auth',
-  wallMs: number,
+  wallMs: CheckedAt,
   crypto: VerifyCache,
 ): string | undefined {
   const leaf = chain[0];
@@ -39,7 +43,7 @@ function whyUntrusted(
     const root = roots.find(
       (candidate) => candidate.isCa && candidate.subject.commonName === child.issuer.commonName && crypto.signed(candidate, child),
     );
-    if (root) return wallMs > root.notAfterMs ? 'x509: certificate has expired or is not yet valid' : undefined;
+    if (root) return wallMs !== undefined && wallMs > root.notAfterMs ? 'x509: certificate has expired or is not yet valid' : undefined;
     const intermediate = chain.find(
       (candidate) =>
         candidate !== child &&
@@ -116,7 +120,7 @@ export function whyServerRefused(
   answer: ServerHello,
   roots: readonly Certificate[],
   cache: VerifyCache,
-  wallMs: number,
+  wallMs: CheckedAt,
 ): string | undefined {
   const chain = answer.chain.map((der) => cache.parse(der));
   const leaf = chain[0];
@@ -134,7 +138,7 @@ export function checkClient(
   shown: Shown,
   rules: { clientCas: readonly Certificate[]; required: boolean },
   cache: VerifyCache,
-  wallMs: number,
+  wallMs: CheckedAt,
 ): { certificate: Certificate | undefined; problem?: string } | { alert: string } {
   if (shown.chain.length === 0) return rules.required ? { alert: 'remote error: tls: certificate required' } : { certificate: undefined };
   const chain = shown.chain.map((der) => cache.parse(der));

@@ -69,6 +69,8 @@ export interface DialOptions {
   readonly serverName?: string;
   /** TLS without verification of the listener (`--insecure-skip-tls-verify`, `curl -k`). */
   readonly insecureSkipVerify?: boolean;
+  /** Accepts the listener's certificate whatever its dates are, as ssh does with a host key. */
+  readonly ignoresDates?: boolean;
   /** Default 30,000. */
   readonly timeoutMs?: number;
   /**
@@ -89,6 +91,8 @@ export interface ListenOptions {
   readonly clientCas?: readonly Certificate[];
   /** `require`: no connection without a valid client certificate; `request`: verified if given. Default `request`. */
   readonly clientAuth?: 'require' | 'request';
+  /** Accepts a client's certificate whatever its dates are, as sshd does with an authorized key. */
+  readonly ignoresDates?: boolean;
   /** Address to bind to; default all of the namespace. */
   readonly address?: Address;
   /**

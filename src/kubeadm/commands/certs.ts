@@ -67,6 +67,10 @@ function dateText(ms: number): string {
 const residual = (ms: number): string => (ms < 0 ? '<invalid>' : shortHumanDuration(ms));
 const authorityName = (authority: Renewable['authority']): string => authority.replace('/', '-');
 
+/** A CA whose key is kept elsewhere, as etcd's is on a control plane node with external etcd. */
+const isExternal = ({ files }: Process, authority: Renewable['authority']): boolean =>
+  files.stat(`${PKI_DIRECTORY}/${authority}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${authority}.key`);
+
 const readConfigText = (action: string): string =>
   `[${action}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[${action}] Use 'kubeadm init phase upload-config --config your-config-file' to re-upload it.\n\n`;
 
@@ -74,17 +78,18 @@ const readConfigText = (action: string): string =>
 function checkExpiration(process: Process): string {
   const { files, crypto, clock } = process;
   const nowMs = clock.wallMs();
+  const external = (authority: Renewable['authority']): string => (isExternal(process, authority) ? 'yes' : 'no');
   const leaves = RENEWABLE.map((item) => {
     const end = certificateOf(process, item)?.notAfterMs;
     return end === undefined
       ? `!MISSING! ${item.name}`
-      : `${item.name.padEnd(26)} ${dateText(end).padEnd(24)} ${residual(end - nowMs).padEnd(15)} ${authorityName(item.authority).padEnd(23)} no`;
+      : `${item.name.padEnd(26)} ${dateText(end).padEnd(24)} ${residual(end - nowMs).padEnd(15)} ${authorityName(item.authority).padEnd(23)} ${external(item.authority)}`;
   });
   const authorities = AUTHORITIES.map((name) => {
     const path = `${PKI_DIRECTORY}/${name}.crt`;
     if (!files.stat(path)) return `!MISSING! ${authorityName(name)}`;
     const end = crypto.certificatesFromPem(files.readText(path))[0]!.notAfterMs;
-    return `${authorityName(name).padEnd(23)} ${dateText(end).padEnd(24)} ${residual(end - nowMs).padEnd(15)} no`;
+    return `${authorityName(name).padEnd(23)} ${dateText(end).padEnd(24)} ${residual(end - nowMs).padEnd(15)} ${external(name)}`;
   });
   return [
     'CERTIFICATE                EXPIRES                  RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED',
@@ -124,6 +129,7 @@ function renewedFiles({ files, crypto }: Process, item: Renewable, { chain, key 
 function renew(process: Process, item: Renewable, isDryRun: boolean): string {
   const present = certificateOf(process, item);
   if (!present) return `MISSING! ${item.about}\n`;
+  if (isExternal(process, item.authority)) return `Detected external ${item.authority}, ${item.about} can't be renewed\n`;
   if (isDryRun) return `[dryrun] Would renew ${item.about}\n`;
   const { subject, usages, dnsNames, ipAddresses } = present;
   const identity = issue(process.crypto, process.clock.wallMs(), authorityAt(process, item.authority), {

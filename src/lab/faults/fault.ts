@@ -45,11 +45,11 @@ export interface Chance {
 export interface Fault extends FaultAct {
   /** Its name for `lab.faults.begin`. */
   readonly name: string;
-  /** What it befalls: everything on a machine, one component, all links of a machine or the one to `other`, a disk. */
-  readonly of: 'machine' | 'component' | 'links' | 'disk';
+  /** What it befalls: everything on a machine, one component, all links of a machine or the one to `other`, a disk, a clock, every machine. */
+  readonly of: 'machine' | 'component' | 'links' | 'disk' | 'clock' | 'cluster';
   /** What is told where it is done to a single link; absent where it cannot be. */
   readonly onLink?: InEachLanguage<ActWords>;
-  /** What is said of a link or a disk that has it, as `lab.faults.list()` tells it: `+300 ms`, `disk full`. */
+  /** What is said of a link or a machine that has it, as `lab.faults.list()` tells it: `+300 ms`, `disk full`. */
   told?(present: LabFault): InEachLanguage<string> | undefined;
   /** The way out; undefined where the lab finds it by itself. */
   readonly remedy?: FaultAct;

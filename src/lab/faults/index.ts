@@ -1,6 +1,7 @@
 /** Every fault there is, in the order a teacher would tell them. The page offers each with its words, `lab.faults.begin` takes each by its name, the simulation draws from them. */
 import { cutOneWay } from './cut-one-way.ts';
 import { damagedDisk } from './damaged-disk.ts';
+import { expireCertificates } from './expire-certificates.ts';
 import type { FaultPlace, Lab } from '../lab.ts';
 import type { Fault } from './fault.ts';
 import { freezeMachine } from './freeze-machine.ts';
@@ -11,6 +12,7 @@ import { kill } from './kill.ts';
 import { lossyLinks } from './lossy-links.ts';
 import { powerOff } from './power-off.ts';
 import { readOnlyDisk } from './read-only-disk.ts';
+import { skewClock } from './skew-clock.ts';
 import { slowDisk } from './slow-disk.ts';
 import { slowLinks } from './slow-links.ts';
 import { stop } from './stop.ts';
@@ -33,19 +35,25 @@ export const faults: readonly Fault[] = [
   fullDisk,
   readOnlyDisk,
   damagedDisk,
+  skewClock,
+  expireCertificates,
 ];
 
-function faultNamed(name: string, { component }: FaultPlace): Fault {
+/** The place of a fault that affects the whole cluster. */
+const EVERYWHERE: FaultPlace = { machine: '' };
+
+function faultNamed(name: string, place: FaultPlace): Fault {
   const found = faults.find((fault) => fault.name === name);
   if (!found) throw new Error(`there is no fault "${name}"; there are ${faults.map((fault) => fault.name).join(', ')}`);
-  if (found.of === 'component' && component === undefined) throw new Error(`${name} befalls a component: name it beside the machine`);
+  if (found.of !== 'cluster' && place === EVERYWHERE) throw new Error(`${name} needs a place, such as { machine: "worker-1" }`);
+  if (found.of === 'component' && place.component === undefined) throw new Error(`${name} befalls a component: name it beside the machine`);
   return found;
 }
 
 /** `begin` and `end` of `lab.faults`. */
 export const faultActs = (lab: Lab): Pick<Lab['faults'], 'begin' | 'end'> => ({
-  begin: async (name, place) => faultNamed(name, place).act(lab, place),
-  async end(name, place) {
+  begin: async (name, place = EVERYWHERE) => faultNamed(name, place).act(lab, place),
+  async end(name, place = EVERYWHERE) {
     const { remedy } = faultNamed(name, place);
     if (!remedy) throw new Error(`${name} is over at once: there is nothing to end`);
     await remedy.act(lab, place);

@@ -40,6 +40,7 @@ async function connect(process: Process, host: string, port: number, user: strin
       ? { identity: { chain: crypto.certificatesFromPem(files.readText(certificate)), key: crypto.keyFromPem(files.readText(key)) } }
       : {}),
     timeoutMs: CONNECT_TIMEOUT_MS,
+    ignoresDates: true,
   };
   // Tried once by itself, because a failed dial has a text of its own.
   try {

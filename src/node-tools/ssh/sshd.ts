@@ -125,7 +125,7 @@ export const sshd =
       key: crypto.keyFromPem(files.readText(HOST_KEY)),
     };
     const clientCas = crypto.certificatesFromPem(files.readText(USER_CA));
-    await network.listen(SSH_PORT, { identity, clientCas, clientAuth: 'require' }, (connection) =>
+    await network.listen(SSH_PORT, { identity, clientCas, clientAuth: 'require', ignoresDates: true }, (connection) =>
       serveRpc(connection, {
         unary: { [ALIVE]: () => Promise.resolve({}) },
         streaming: {

@@ -133,7 +133,7 @@ const DAYS: readonly string[] = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'
 export const timedatectl: Program = async ({ argv, clock, stdout, stderr }) => {
   const [verb = 'status'] = argv.filter((word) => !word.startsWith('-'));
   if (verb !== 'status') {
-    await stderr.write(`Failed to ${verb}: the time of a machine is that of the lab; its clock can be skewed from the map.\n`);
+    await stderr.write(`Failed to ${verb}: the lab sets this machine's clock. To skew or correct it, open Faults next to the map.\n`);
     return 1;
   }
   const now = new Date(clock.wallMs());

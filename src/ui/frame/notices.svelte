@@ -18,6 +18,8 @@
     lab.phase === 'booting' ? bootWaits([...lab.machines.values()], lab.spec?.topology ?? 'stacked', [...lab.nodes.items.values()]) : [],
   );
 
+  const renew = () => lab.lab?.machines.renewCertificates().catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+
   async function startAnew(): Promise<void> {
     isResetting = true;
     try {
@@ -44,7 +46,9 @@
     <div class="notice bad" role="alert">
       <p><Marked text={words.notReady(lab.problem)} /></p>
       {#if lab.lab && !parameters.readonly && !page.lesson}
-        {#if isAsking}
+        {#if lab.faults.some(({ kind }) => kind === 'certificates')}
+          <button type="button" class="verb" onclick={renew}>{words.renew}</button>
+        {:else if isAsking}
           <p>{words.allDeleted}</p>
           <button type="button" class="verb destructive" disabled={isResetting} onclick={startAnew}>{words.deleteIt}</button>
           <button type="button" class="verb" onclick={() => (isAsking = false)}>{words.keepIt}</button>

@@ -2,7 +2,7 @@
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
 import { mapWords } from '../language/en/map.ts';
 import { ownComponents } from '../words/cluster-summary.ts';
-import { diskFaultOf, diskFaultWords } from '../words/fault-words.ts';
+import { dateFaultWords, diskFaultOf, diskFaultWords } from '../words/fault-words.ts';
 import { lookOf, shortName } from '../words/state-words.ts';
 import { nodeWords, type NodeObject } from '../state/objects.ts';
 
@@ -35,6 +35,8 @@ export function machineTag(
   if (apart.length > 0) return apart.length === 1 ? fault('✕', tags.isolated) : fault('✕', ...tags.apart(apart.length - 1));
   const disk = diskFaultOf(faults, machine.name);
   if (disk) return fault('▲', diskFaultWords(disk));
+  const dates = dateFaultWords(faults, machine.name);
+  if (dates) return fault('▲', dates);
   const ill = isBrief ? ownComponents(machine).find(isIll) : undefined;
   if (ill) return fault(lookOf(ill.state).mark, `${shortName(ill.name)} ${lookOf(ill.state).word}`);
   const words = node ? nodeWords(node) : [];

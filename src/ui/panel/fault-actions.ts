@@ -3,7 +3,9 @@ import type { Lab, LabEvents } from '#lab';
 import type { ToldFault } from '../words/fault-words.ts';
 
 /** Heals one fault as it was told. */
-export async function healTold(lab: Lab, { links, disk }: ToldFault): Promise<void> {
+export async function healTold(lab: Lab, { fact, links, disk }: ToldFault): Promise<void> {
+  if ('expired' in fact) await lab.machines.renewCertificates();
+  if ('skewMs' in fact) await lab.machines.skew(fact.machine, 0);
   for (const { from, to } of links) await lab.network.link(from, to, {});
   if (disk !== undefined) await lab.disk.fault(disk, 'none');
 }

@@ -45,9 +45,11 @@
   <select class="verb" aria-label={words.fault} value={fault.name} onchange={(event) => (name = event.currentTarget.value)}>
     {#each everyFault as each (each.name)}<option value={each.name}>{ofTheMoment(each.words).title}</option>{/each}
   </select>
-  <select class="verb" aria-label={words.machine} value={machine} onchange={(event) => (pickedMachine = event.currentTarget.value)}>
-    {#each names as each (each)}<option>{each}</option>{/each}
-  </select>
+  {#if fault.of !== 'cluster'}
+    <select class="verb" aria-label={words.machine} value={machine} onchange={(event) => (pickedMachine = event.currentTarget.value)}>
+      {#each names as each (each)}<option>{each}</option>{/each}
+    </select>
+  {/if}
   {#if parts.length > 0}
     <select class="verb" aria-label={words.part} value={part} onchange={(event) => (pickedPart = event.currentTarget.value)}>
       {#if fault.of === 'links'}<option value={ALL}>{words.allLinks}</option>{/if}

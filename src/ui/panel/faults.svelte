@@ -54,7 +54,7 @@
     {
       title: words.healAll,
       does: words.healsAll,
-      isPossible: lab.faults.length > 0,
+      isPossible: lab.faults.some(({ kind }) => kind === 'link' || kind === 'disk'),
       act: () => lab.lab && healAll(lab.lab, lab.faults),
     },
   ]}

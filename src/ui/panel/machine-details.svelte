@@ -69,6 +69,7 @@
   <BreakIt verbs={faultVerbs('links', seen)} title={words.machine.links} />
   <LinksOf machine={machine.name} />
   <BreakIt verbs={faultVerbs('disk', seen)} title={words.machine.disk} />
+  <BreakIt verbs={faultVerbs('clock', seen)} title={words.machine.clock} />
   {#if node?.status?.conditions}
     <h3>{words.machine.conditions}</h3>
     <Facts facts={node.status.conditions.map(({ type, status, reason }) => [type, `${status}${reason ? ` · ${reason}` : ''}`] as const)} />

@@ -300,10 +300,11 @@ export class LabView {
     this.#record([{ lane: 'cluster', said: ['ready'] }]);
   }
 
-  /** A boot that found too few machines switched on is made good by switching them on. */
+  /** A boot that found too few machines switched on is made good by switching them on, and one with expired certificates by renewing them. */
   #recover(): void {
     const what = (this.#failure as { fact?: LabFact } | undefined)?.fact?.what;
-    if (what !== 'no-quorum' && what !== 'no-control-plane') return;
+    if (what !== 'no-quorum' && what !== 'no-control-plane' && what !== 'certificates-expired') return;
+    if (this.faults.some(({ kind }) => kind === 'certificates')) return;
     if (!leadershipOf(this.machines) || healthyBackends(this.machines.values()).healthy === 0) return;
     this.notices = this.notices.filter(({ text }) => text !== this.problem);
     void this.#follow(Promise.resolve());

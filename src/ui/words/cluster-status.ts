@@ -3,7 +3,7 @@ import type { LabFault, MachineInfo } from '#lab';
 import { statusWords } from '../language/en/status.ts';
 import { etcdLeader, faultsOf, healthyBackends, readyNodes, stuckNames } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
-import { faultText, toldFaults } from './fault-words.ts';
+import { expiredMachines, faultText, toldFaults } from './fault-words.ts';
 import type { NodeObject } from '../state/objects.ts';
 
 /** ok: all is well; limited: it works, with a fault; bad: it does not; waits: it is not there yet. */
@@ -58,6 +58,8 @@ export function clusterStatus({ phase, machines, faults, nodes, isHeard, isInMem
   });
   const stuck = stuckStatus(all);
   if (stuck) return { ...stuck, faults: wrong };
+  const expired = expiredMachines(faults);
+  if (expired.length > 0) return told('bad', texts.expired, texts.expiredOn(expired));
   if (phase === 'starting' || phase === 'booting') {
     const { healthy, all: servers } = healthyBackends(all);
     const steps = all.length === 0 ? [] : [leader ? texts.hasLeader : texts.electsLeader, texts.serversReady(healthy, servers)];

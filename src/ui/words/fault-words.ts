@@ -1,4 +1,4 @@
-/** The faults of links and disks in words, and which machines cannot reach which because of them. Pure. */
+/** The faults of links, disks, clocks and certificates in words, and which machines cannot reach which because of them. Pure. */
 import type { LabFault } from '#lab';
 import { faults as everyFault } from '#lab/faults';
 import { faultWords } from '../language/en/faults.ts';
@@ -8,11 +8,13 @@ type LinkLabFault = Extract<LabFault, { kind: 'link' }>;
 type LinkFault = LinkLabFault['fault'];
 type DiskLabFault = Extract<LabFault, { kind: 'disk' }>;
 
-/** What is wrong, as a reader counts it: machines cut off from the rest, a link in one direction or both, a disk. */
+/** What is wrong, as a reader counts it: machines cut off from the rest, a link in one direction or both, a disk, a clock, certificates. */
 type FaultFact =
   | { readonly apart: readonly string[] }
   | { readonly from: string; readonly to: string; readonly isBoth: boolean; readonly fault: LinkFault }
-  | { readonly machine: string; readonly fault: DiskLabFault['fault'] };
+  | { readonly machine: string; readonly fault: DiskLabFault['fault'] }
+  | { readonly machine: string; readonly skewMs: number }
+  | { readonly expired: readonly string[] };
 
 /** A fault, or several that are one thing to a reader, and what heals it. */
 export interface ToldFault {
@@ -38,6 +40,8 @@ export const diskFaultWords = (fault: DiskLabFault['fault']): string => wordsOf(
 /** A fault in words: `control-plane-3: disk slow`. */
 export function faultText({ fact }: Pick<ToldFault, 'fact'>): string {
   if ('apart' in fact) return fact.apart.length === 1 ? faultWords().isolated(fact.apart[0]!) : faultWords().apart(fact.apart);
+  if ('expired' in fact) return faultWords().expired(fact.expired);
+  if ('skewMs' in fact) return `${fact.machine}: ${wordsOf({ kind: 'clock', ...fact })}`;
   if ('machine' in fact) return `${fact.machine}: ${diskFaultWords(fact.fault)}`;
   return `${fact.from} ${fact.isBoth ? '↔' : '→'} ${fact.to}: ${linkFaultWords(fact.fault)}`;
 }
@@ -49,6 +53,16 @@ export function linkBetween(faults: readonly LabFault[], a: string, b: string): 
   );
   return found.find(({ fault }) => fault.down)?.fault ?? found[0]?.fault;
 }
+
+/** What is wrong with a machine's certificates or its clock, in words; undefined where nothing is. */
+export function dateFaultWords(faults: readonly LabFault[], machine: string): string | undefined {
+  const found = faults.find((each) => (each.kind === 'certificates' || each.kind === 'clock') && each.machine === machine);
+  return found && wordsOf(found);
+}
+
+/** The machines whose certificates have expired. */
+export const expiredMachines = (faults: readonly LabFault[]): string[] =>
+  faults.flatMap((each) => (each.kind === 'certificates' ? [each.machine] : []));
 
 /** The fault of a machine's disk. */
 export function diskFaultOf(faults: readonly LabFault[], machine: string): DiskLabFault['fault'] | undefined {
@@ -89,12 +103,13 @@ function partitionTold(groups: readonly (readonly string[])[], links: readonly L
   }));
 }
 
-/** The faults as a reader counts them: a partition once, a link once if both directions have the same fault, a disk once. */
+/** The faults as a reader counts them: a partition once, a link once if both directions have the same fault, a disk or clock once, all certificates once. */
 export function toldFaults(machines: readonly string[], faults: readonly LabFault[]): readonly ToldFault[] {
   const links = faults.filter((each) => each.kind === 'link');
   const apart = partitionTold(partitionGroups(machines, faults), links);
   const explained = new Set(apart.flatMap((told) => told.links.map(({ from, to }) => `${from}>${to}`)));
-  const told: ToldFault[] = [...apart];
+  const expired = expiredMachines(faults);
+  const told: ToldFault[] = [...(expired.length > 0 ? [{ key: 'certificates', fact: { expired }, links: [] }] : []), ...apart];
   const seen = new Set<string>();
   for (const { from, to, fault } of links) {
     const key = `${from}>${to}`;
@@ -117,5 +132,7 @@ export function toldFaults(machines: readonly string[], faults: readonly LabFaul
   for (const each of faults)
     if (each.kind === 'disk')
       told.push({ key: `disk/${each.machine}`, fact: { machine: each.machine, fault: each.fault }, links: [], disk: each.machine });
+    else if (each.kind === 'clock')
+      told.push({ key: `clock/${each.machine}`, fact: { machine: each.machine, skewMs: each.skewMs }, links: [] });
   return told;
 }

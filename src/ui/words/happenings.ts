@@ -78,7 +78,8 @@ export function happenings(before: MachineInfo | undefined, after: MachineInfo):
 
 /** What faults came and went between two looks at them. */
 export function faultChanges(before: readonly ToldFault[], after: readonly ToldFault[]): readonly Fact[] {
-  const keyOf = ({ fact }: ToldFault): string => JSON.stringify(fact);
+  // Expired certificates stay one fault while machine after machine is cured.
+  const keyOf = ({ key, fact }: ToldFault): string => ('expired' in fact ? key : JSON.stringify(fact));
   const missingIn = (others: readonly ToldFault[]) => {
     const keys = new Set(others.map(keyOf));
     return (fault: ToldFault): boolean => !keys.has(keyOf(fault));

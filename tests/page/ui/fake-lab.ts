@@ -175,6 +175,8 @@ export function createFakeLab(options: FakeOptions): Lab {
       add: () => Promise.reject(new Error('the pretended lab has no machines to add')),
       remove: () => Promise.reject(new Error('the pretended lab keeps its machines')),
       skew: () => Promise.resolve(),
+      expireCertificates: () => setFaults([{ kind: 'certificates', machine: 'workstation' }]),
+      renewCertificates: () => setFaults(faults.filter(({ kind }) => kind !== 'certificates')),
       powerOff: (name) => change(name, { power: 'off', state: 'off', components: [] }),
       powerOn: (name) =>
         change(name, {

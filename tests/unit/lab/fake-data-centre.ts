@@ -19,6 +19,10 @@ export interface FakeDataCentre extends management.DataCentre {
   readonly wiped: string[][];
   /** What machines were told of links and disks: `worker-1 link 10.0.0.11 {"down":true}`. */
   readonly told: string[];
+  /** Ends the expiry of a machine's certificates, as a learner does by hand. */
+  readonly cures: Map<string, () => void>;
+  /** Whether API objects hold certificates that are due. */
+  hasOldObjects: boolean;
   isHurrying: boolean;
   rate: number;
   labMs: number;
@@ -44,6 +48,8 @@ export function fakeDataCentre(): FakeDataCentre {
     held: new Set(),
     blocked: new Set(),
     report: () => undefined,
+    cures: new Map(),
+    hasOldObjects: false,
     isHurrying: false,
     rate: 1,
     labMs: 0,
@@ -60,6 +66,11 @@ export function fakeDataCentre(): FakeDataCentre {
           linkFault: (peer: string, fault: object) =>
             Promise.resolve(void centre.told.push(`${name} link ${peer} ${JSON.stringify(fault)}`)),
           diskFault: (fault: string) => Promise.resolve(void centre.told.push(`${name} disk ${fault}`)),
+          clockSkew: (ms: number) => Promise.resolve(void centre.told.push(`${name} clock ${ms}`)),
+          changeCertificates: ({ action }: management.CertificateOrder) =>
+            Promise.resolve(void centre.told.push(`${name} certificates ${action}`)),
+          awaitCertificateCure: () => new Promise<void>((cure) => centre.cures.set(name, cure)),
+          renewObjectCertificates: () => Promise.resolve(centre.hasOldObjects),
           signal: () => Promise.resolve(true),
           counts: () => Promise.resolve({}),
           pageCache: () => Promise.resolve({ batches: [], records: [] }),

@@ -185,7 +185,8 @@ export function createDiallers(parts: StackParts): Diallers {
         if (!dialling.has(packet.to)) return;
         if (!packet.hello || !dial.hello) return opened(packet.to, packet.from, machine, dial);
         const roots = dial.options.rootCas;
-        const refusal = roots ? whyServerRefused(dial.hello, packet.hello, roots, verifyCache, wallMs()) : undefined;
+        const nowMs = dial.options.ignoresDates ? undefined : wallMs();
+        const refusal = roots ? whyServerRefused(dial.hello, packet.hello, roots, verifyCache, nowMs) : undefined;
         if (refusal) {
           dialling.delete(packet.to);
           transmit(machine, { t: 'reset', to: packet.from });

@@ -189,9 +189,9 @@ export function createListeners(parts: StackParts): Listeners {
       const { listener, syn } = half;
       listener.life.deliver(() => {
         forget(packet.to);
-        const { clientCas = [], clientAuth } = listener.options;
+        const { clientCas = [], clientAuth, ignoresDates } = listener.options;
         const demands = { clientCas, required: clientAuth === 'require' };
-        const verdict = checkClient(packet.shown, demands, verifyCache, wallMs());
+        const verdict = checkClient(packet.shown, demands, verifyCache, ignoresDates ? undefined : wallMs());
         if ('alert' in verdict) return transmit(machine, { t: 'alert', to: syn.from, message: verdict.alert });
         const session = { certificate: verdict.certificate, problem: verdict.problem };
         // What was wrong with a certificate may be right next time (a clock is set): only a good one is remembered.

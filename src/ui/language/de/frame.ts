@@ -40,6 +40,7 @@ export const frame: Catalogue['frame'] = {
     boots: (first, more) =>
       more === 0 ? `Der Cluster startet. Es fehlt noch: ${first}.` : `Der Cluster startet. Es fehlen noch: ${first} und ${more} weitere.`,
     notReady: (reason) => `**Der Cluster ist nicht bereit.** ${reason}`,
+    renew: 'Zertifikate für mich erneuern',
     startAnew: 'Neuen Cluster starten …',
     allDeleted: 'Alles, was in diesem Cluster gespeichert ist, wird gelöscht.',
     deleteIt: 'Löschen und neu beginnen',

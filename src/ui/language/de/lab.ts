@@ -20,6 +20,9 @@ const sentences: Sentences = {
   'no-quorum': ({ present, members, quorum }) =>
     `Kein Quorum: ${present} von ${members} etcd-Mitgliedern sind eingeschaltet, ${quorum} müssen es sein.`,
   'no-control-plane': () => 'Keine Control Plane ist eingeschaltet.',
+  'certificates-expired': () =>
+    'Seine Zertifikate sind abgelaufen. Melde dich per ssh auf einem Control-Plane-Node an und beginne mit „kubeadm certs check-expiration“.',
+  'not-renewed': ({ reason }) => `Einige Zertifikate des Clusters ließen sich nicht aktualisieren: ${reason}`,
   'no-addon': ({ names, known }) => `Ein Add-on „${names}“ gibt es nicht, es wurde ausgelassen. Es gibt: ${known}.`,
   'addon-failed': ({ reason }) => `Der Cluster läuft, aber ein Add-on ist nicht gestartet: ${reason}`,
   'file-foreign': () => 'Diese Datei ist kein gespeicherter Cluster. Nichts wurde geändert.',

@@ -93,6 +93,7 @@ export const panel: Catalogue['panel'] = {
     kept: 'Was auf ihr gespeichert ist, bleibt.',
     links: 'Ihre Verbindungen',
     disk: 'Ihre Platte',
+    clock: 'Ihre Uhr',
     conditions: 'Conditions ihres Nodes',
     runs: 'Hier läuft',
   },
@@ -123,7 +124,7 @@ export const panel: Catalogue['panel'] = {
   faults: {
     title: 'Störungen',
     about:
-      'Verbindungen und Platten, wie sie gestört wurden, und Maschinen und Komponenten, die nicht arbeiten. Alles davon übersteht ein Neuladen.',
+      'Die Störungen, die du eingebaut hast, und die Maschinen und Komponenten, die nicht arbeiten. Neuladen startet Prozesse neu und stellt Uhren richtig, die anderen Störungen bleiben.',
     none: 'Alles ist in Ordnung.',
     one: (fault) => `Störung: ${fault}`,
     heal: 'Heilen',

@@ -13,6 +13,8 @@ export const status: Catalogue['status'] = {
   worksWith: (faults) => `Läuft, mit ${counted(faults, 'Störung', 'Störungen')}`,
   noQuorum: 'Kein Quorum',
   noLeader: 'Kein etcd-Leader',
+  expired: 'Zertifikate abgelaufen',
+  expiredOn: (machines) => `erneuere sie auf ${machines.join(', ')}`,
   notReady: 'Nicht bereit',
   stuck: {
     word: 'Reagiert nicht',

@@ -3,6 +3,7 @@ import { wordsOf } from '../spoken.svelte.ts';
 
 export const english = {
   isolated: (machine: string) => `${machine} is isolated`,
+  expired: (machines: readonly string[]) => `Certificates have expired on ${machines.join(', ')}`,
   apart: (machines: readonly string[]) => `${machines.join(', ')} are partitioned from the rest`,
 };
 

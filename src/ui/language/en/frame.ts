@@ -40,6 +40,7 @@ export const english = {
     boots: (first: string, more: number) =>
       more === 0 ? `The cluster boots. It waits for ${first}.` : `The cluster boots. It waits for ${first} and ${more} more.`,
     notReady: (reason: string) => `**The cluster is not ready.** ${reason}`,
+    renew: 'Renew the certificates for me',
     startAnew: 'Start a new cluster …',
     allDeleted: 'Everything stored in this cluster is deleted.',
     deleteIt: 'Delete it and start anew',

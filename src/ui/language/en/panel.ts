@@ -94,6 +94,7 @@ export const english = {
     kept: 'What it has stored is kept.',
     links: 'Its links',
     disk: 'Its disk',
+    clock: 'Its clock',
     conditions: 'Conditions of its node',
     runs: 'Runs',
   },
@@ -124,7 +125,8 @@ export const english = {
   },
   faults: {
     title: 'Faults',
-    about: 'Links and disks as they were made, and machines and components that do not serve. All of it outlives a reload.',
+    about:
+      'The faults you injected, and the machines and components that aren’t working. A reload restarts processes and corrects clocks, but keeps the other faults.',
     none: 'Nothing is out of order.',
     one: (fault: string) => `Fault: ${fault}`,
     heal: 'Heal',

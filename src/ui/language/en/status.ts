@@ -13,6 +13,8 @@ export const english = {
   worksWith: (faults: number) => `Works, with ${counted(faults, 'fault', 'faults')}`,
   noQuorum: 'No quorum',
   noLeader: 'No etcd leader',
+  expired: 'Certificates expired',
+  expiredOn: (machines: readonly string[]) => `renew them on ${machines.join(', ')}`,
   notReady: 'Not ready',
   /** A machine's thread has stopped responding. */
   stuck: {

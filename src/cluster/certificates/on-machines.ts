@@ -1,0 +1,148 @@
+/** The cluster's certificates on one machine: renewed after a long break, expired as a fault, and watched until somebody has cured that. */
+import type { management } from '#contracts';
+import type { Certificate, Machine, Process } from '#host';
+import { HANDED_CREDENTIALS, PKI_DIRECTORY } from '#kubeadm';
+import { NODE_NETWORK_KUBECONFIG } from '../node-network-access.ts';
+import type { Systemd } from '../systemd.ts';
+import { certificatesIn, expiredAt, isValidAt, oneYearFrom, reissue, renewal, type Policy, type Signers } from './reissue.ts';
+
+interface CertificateFile {
+  readonly path: string;
+  /** The component that reads the file only when it starts. */
+  readonly reader?: string;
+  /** The fault expires the file only if this one exists too. */
+  readonly needs?: string;
+}
+
+const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
+const KUBELET_CLIENT = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+/** The kubelet signs this one itself. */
+const KUBELET_SERVING = '/var/lib/kubelet/pki/kubelet';
+const STUDENT_KUBECONFIG = '/home/student/.kube/config';
+const ROOT_KUBECONFIG = '/root/.kube/config';
+const ETCD_CA_KEY = `${PKI_DIRECTORY}/etcd/ca.key`;
+
+/** What the fault expires: exactly what `kubeadm certs renew all`, a copy of admin.conf and a new kubelet.conf can replace. */
+const EXPIRABLE: readonly CertificateFile[] = [
+  { path: `${PKI_DIRECTORY}/apiserver.crt` },
+  { path: `${PKI_DIRECTORY}/apiserver-kubelet-client.crt`, reader: 'kube-apiserver' },
+  { path: `${PKI_DIRECTORY}/front-proxy-client.crt`, reader: 'kube-apiserver' },
+  { path: `${PKI_DIRECTORY}/apiserver-etcd-client.crt`, reader: 'kube-apiserver', needs: ETCD_CA_KEY },
+  { path: `${PKI_DIRECTORY}/etcd/server.crt`, reader: 'etcd', needs: ETCD_CA_KEY },
+  { path: `${PKI_DIRECTORY}/etcd/peer.crt`, reader: 'etcd', needs: ETCD_CA_KEY },
+  { path: `${PKI_DIRECTORY}/etcd/healthcheck-client.crt`, needs: ETCD_CA_KEY },
+  { path: '/etc/kubernetes/admin.conf' },
+  { path: '/etc/kubernetes/super-admin.conf' },
+  { path: '/etc/kubernetes/controller-manager.conf', reader: 'kube-controller-manager' },
+  { path: '/etc/kubernetes/scheduler.conf', reader: 'kube-scheduler' },
+  { path: KUBELET_CONF, reader: 'kubelet' },
+  { path: KUBELET_CLIENT, reader: 'kubelet' },
+  { path: STUDENT_KUBECONFIG },
+];
+
+/** Every file that the cluster keeps certificates in. ssh's are missing because ssh ignores their dates. */
+const ALL_PATHS: readonly string[] = [
+  ...EXPIRABLE.map(({ path }) => path),
+  `${PKI_DIRECTORY}/ca.crt`,
+  `${PKI_DIRECTORY}/front-proxy-ca.crt`,
+  `${PKI_DIRECTORY}/etcd/ca.crt`,
+  '/etc/kubernetes/bootstrap-kubelet.conf',
+  `${KUBELET_SERVING}.crt`,
+  `${HANDED_CREDENTIALS}.crt`,
+  NODE_NETWORK_KUBECONFIG,
+  '/etc/haproxy/ca.crt',
+  ROOT_KUBECONFIG,
+];
+
+/** In a personal kubeconfig, every other user is the learner's own. */
+const ADMINS: readonly string[] = ['kubernetes-admin', 'kubernetes-super-admin'];
+/** They keep running when the fault begins, as they do in a real cluster, so that clients see the expired certificate. */
+const SERVERS: readonly string[] = ['kube-apiserver', 'etcd'];
+const CURE_POLL_MS = 1_000;
+
+const belongsToCluster = (path: string, { isCa, subject }: Certificate): boolean =>
+  isCa || ![STUDENT_KUBECONFIG, ROOT_KUBECONFIG].includes(path) || ADMINS.includes(subject.commonName);
+
+const textAt = ({ files }: Machine, path: string): string => (files.stat(path)?.kind === 'file' ? files.readText(path) : '');
+
+const expirableOn = ({ files }: Machine): CertificateFile[] => EXPIRABLE.filter(({ needs }) => needs === undefined || files.stat(needs));
+
+/** Carries out an order on the machine's files, without syncing them. Returns the paths that changed. */
+export function rewriteCertificates(machine: Machine, signers: Signers, action: management.CertificateAction, nowMs: number): string[] {
+  const expirable = expirableOn(machine).map(({ path }) => path);
+  const renew = renewal(nowMs);
+  const policyFor =
+    (path: string): Policy =>
+    (certificate) => {
+      if (!belongsToCluster(path, certificate)) return undefined;
+      if (action === 'renew' || certificate.isCa || !expirable.includes(path)) return renew(certificate);
+      if (action === 'expire') return expiredAt(nowMs);
+      return isValidAt(certificate, nowMs) ? renew(certificate) : oneYearFrom(nowMs);
+    };
+  const kubelet = { certificate: textAt(machine, `${KUBELET_SERVING}.crt`), key: textAt(machine, `${KUBELET_SERVING}.key`) };
+  const allSigners = { ...signers, authorities: [...signers.authorities, kubelet] };
+  return ALL_PATHS.filter((path) => {
+    const before = textAt(machine, path);
+    const after = reissue(allSigners, before, policyFor(path));
+    if (after !== before) machine.files.write(path, after);
+    return after !== before;
+  });
+}
+
+/** What the certificates of a running machine need. */
+export interface RunningMachine {
+  readonly machine: Machine;
+  readonly init: Process;
+  readonly systemd: Systemd;
+  readonly signersWith: (authorities: readonly management.AuthorityFiles[]) => Signers;
+}
+
+/** The part of the management contract that deals with certificates. */
+export function certificateControl({
+  machine,
+  init,
+  systemd,
+  signersWith,
+}: RunningMachine): Pick<management.MachineManagement, 'changeCertificates' | 'awaitCertificateCure'> {
+  /** Processes that loaded their certificates before the fault began. */
+  let unaffected = new Set<number>();
+  /** Processes that loaded an expired certificate. */
+  const affected = new Set<number>();
+  /** The lab's time, whatever skew the machine's clock has. */
+  const nowMs = (): number => machine.facts.bootedWallMs + machine.timers.nowMs;
+  const pidsOf = (components: readonly (string | undefined)[]): number[] =>
+    machine.kernel.processes().flatMap(({ pid, component }) => (component !== undefined && components.includes(component) ? [pid] : []));
+  const isExpired = ({ path }: CertificateFile): boolean =>
+    (path !== KUBELET_CLIENT || textAt(machine, KUBELET_CONF).includes(KUBELET_CLIENT)) &&
+    certificatesIn(init.crypto, textAt(machine, path)).some(
+      (each) => !each.isCa && belongsToCluster(path, each) && !isValidAt(each, nowMs()),
+    );
+  const isCured = (): boolean => {
+    const expired = expirableOn(machine).filter(isExpired);
+    for (const pid of pidsOf(expired.map(({ reader }) => reader))) if (!unaffected.has(pid)) affected.add(pid);
+    for (const pid of affected) if (!machine.kernel.process(pid)) affected.delete(pid);
+    return expired.length === 0 && affected.size === 0;
+  };
+  /** A restarted kubelet has forgotten its back-off, and starts the static pods right away. */
+  const restart = (staticPods: readonly string[]): void => {
+    for (const component of staticPods) machine.signal(component, 'KILL');
+    if (pidsOf(['kubelet']).length > 0) void systemd.restart('kubelet');
+  };
+  return {
+    async changeCertificates({ action, authorities }) {
+      const wasCured = isCured();
+      const changed = rewriteCertificates(machine, signersWith(authorities), action, nowMs());
+      const clients = ['kube-controller-manager', 'kube-scheduler'];
+      if (action === 'expire') {
+        unaffected = new Set(pidsOf(SERVERS));
+        restart(clients);
+      } else if (!wasCured || changed.length > 0) restart([...SERVERS, ...clients]);
+      await machine.files.sync();
+    },
+    async awaitCertificateCure() {
+      while (!isCured()) await init.clock.sleep(CURE_POLL_MS);
+      // Otherwise a reload could bring the expired files back after the fault has ended.
+      await machine.files.sync();
+    },
+  };
+}

@@ -1,0 +1,165 @@
+/**
+ * Decides when machines renew their certificates, and keeps the fault that expires them. An ordinary boot checks nothing: a machine gets an
+ * order only if its last check is a month old or unknown, or if the fault began or was healed while the machine was off.
+ */
+import type { management } from '#contracts';
+import { decodeBase64Text, errorMessage } from '#stdlib';
+import type { PlannedMachine } from './cluster-spec.ts';
+import type { Events } from './events.ts';
+import { toldOf } from './facts.ts';
+import type { LabFault } from './lab.ts';
+import type { LabOptions } from './lab-options.ts';
+import type { LabState } from './lab-state.ts';
+import type { StoredCertificates } from './lab-store.ts';
+import type { BootCertificates, Power, RunningMachine } from './power.ts';
+import { FILES } from './saved-cluster.ts';
+
+/** A third of the time that a certificate has left when a check renews it. */
+const CHECK_EVERY_MS = 30 * 24 * 60 * 60 * 1_000;
+const AUTHORITIES: readonly string[] = ['ca', 'front-proxy-ca', 'etcd/ca'];
+
+/** The certificates of one lab. */
+export interface Certificates extends BootCertificates {
+  faults(): LabFault[];
+  /** Renews the certificates in API objects if that is due. If that changes any, it restarts the nodes and resolves to when it did. */
+  renewObjects(): Promise<number | undefined> | undefined;
+  areExpiredOn(machines: readonly PlannedMachine[]): boolean;
+  expire(): Promise<void>;
+  heal(): Promise<void>;
+  /** Makes every machine check its certificates at its next boot. */
+  forgetChecks(): Promise<void>;
+  /** The machine is gone, and a new one may get its name. */
+  forget(machine: string): Promise<void>;
+}
+
+/** What the certificates need of the lab. */
+export interface CertificatesOptions {
+  readonly options: LabOptions;
+  readonly state: LabState;
+  readonly events: Events;
+  readonly power: () => Power;
+  readonly plan: () => readonly PlannedMachine[];
+  readonly nowMs: () => number;
+  /** While a clock is wrong, certificates with wrong dates can appear at any time, so no check counts. */
+  readonly isAnyClockSkewed: () => boolean;
+  readonly onFaults: () => void;
+}
+
+/** The state of a cluster whose certificates are all new. */
+export const freshCertificates = (wallMs: number): StoredCertificates => ({ issuedWallMs: wallMs, checkedWallMs: {}, faults: {} });
+
+/** The state of a cluster that an earlier version stored. */
+const UNCHECKED: StoredCertificates = { checkedWallMs: {}, faults: {} };
+
+function authoritiesOn({ records }: management.DiskImage): management.AuthorityFiles[] {
+  const textOf = (name: string): string => {
+    const record = records.find(({ set, key }) => set === FILES && key === `/etc/kubernetes/pki/${name}`);
+    const { c: text, b: bytes = '' } = JSON.parse(record?.value ?? '{}') as { c?: string; b?: string };
+    return text ?? decodeBase64Text(bytes);
+  };
+  return AUTHORITIES.map((name) => ({ certificate: textOf(`${name}.crt`), key: textOf(`${name}.key`) })).filter(({ key }) => key !== '');
+}
+
+/** Reads the CAs from the disks of the machines that can hold their keys. Machines that boot together share one reading. */
+function authorityReader({ options: { dataCentre, cluster }, plan }: CertificatesOptions): () => Promise<management.AuthorityFiles[]> {
+  let reading: Promise<management.AuthorityFiles[]> | undefined;
+  const read = async (): Promise<management.AuthorityFiles[]> => {
+    const holders = plan().filter(({ role }) => role !== 'load-balancer' && role !== 'workstation');
+    // A disk that can't be read is reported by its own machine, and must not keep the others from booting.
+    const disks = await Promise.allSettled(holders.map(async ({ name }) => authoritiesOn(await dataCentre.readDisk(cluster, name))));
+    const found = disks.flatMap((disk) => (disk.status === 'fulfilled' ? disk.value : []));
+    return [...new Map(found.map((files) => [files.certificate + files.key, files])).values()];
+  };
+  return () => (reading ??= read().finally(() => (reading = undefined)));
+}
+
+function without<T>(record: Readonly<Record<string, T>>, name: string): Record<string, T> {
+  const { [name]: _gone, ...others } = record;
+  return others;
+}
+
+/** The certificates that the lab's state describes. */
+export function createCertificates(given: CertificatesOptions): Certificates {
+  const { state, events, power, plan, nowMs, isAnyClockSkewed, onFaults } = given;
+  const readAuthorities = authorityReader(given);
+  const stored = (): StoredCertificates => state.stored.certificates ?? UNCHECKED;
+  const save = (change: Partial<StoredCertificates>): Promise<void> => state.save({ certificates: { ...stored(), ...change } });
+  const isDue = (checkedWallMs = stored().issuedWallMs): boolean =>
+    checkedWallMs === undefined || Math.abs(nowMs() - checkedWallMs) > CHECK_EVERY_MS;
+  const pendingAction = (name: string): management.CertificateAction | undefined =>
+    (({ expiring: 'expire', healing: 'heal', expired: undefined }) as const)[stored().faults[name] ?? 'expired'];
+  const isExpiredOn = ({ name }: PlannedMachine): boolean => (stored().faults[name] ?? 'healing') !== 'healing';
+  /** Reports a failure, unless the machine has lost its power: then its next boot tries again. */
+  const report = (name: string, machine: RunningMachine, error: unknown): void => {
+    if (power().running.get(name) === machine) events.emit('error', toldOf({ what: 'not-renewed', reason: errorMessage(error) }));
+  };
+  const inBackground = (name: string, machine: RunningMachine, work: Promise<void>): void =>
+    void work.catch((error: unknown) => report(name, machine, error));
+  const awaitCure = async (name: string, machine: RunningMachine): Promise<void> => {
+    await machine.awaitCertificateCure();
+    if (power().running.get(name) !== machine || stored().faults[name] !== 'expired') return;
+    const saved = save({ faults: without(stored().faults, name) });
+    onFaults();
+    await saved;
+  };
+  /** Records what a machine has done, and has it do what was asked of it in the meantime. */
+  const catchUp = async (name: string, machine: RunningMachine, done?: management.CertificateAction): Promise<void> => {
+    if (power().running.get(name) !== machine) return;
+    if (done) {
+      const { faults, checkedWallMs } = stored();
+      const after = done === 'expire' ? { ...faults, [name]: 'expired' as const } : without(faults, name);
+      await save({
+        faults: done === pendingAction(name) ? after : faults,
+        checkedWallMs: isAnyClockSkewed() ? checkedWallMs : { ...checkedWallMs, [name]: nowMs() },
+      });
+    }
+    const action = pendingAction(name);
+    if (action) {
+      await machine.changeCertificates({ action, authorities: await readAuthorities() });
+      await catchUp(name, machine, action);
+    } else if (stored().faults[name] === 'expired') inBackground(name, machine, awaitCure(name, machine));
+  };
+  const orderAll = async (fault: 'expiring' | 'healing'): Promise<void> => {
+    const names = plan().flatMap(({ name, role }) => (role === 'load-balancer' ? [] : [name]));
+    await save({ faults: Object.fromEntries(names.map((name) => [name, fault])) });
+    onFaults();
+    await Promise.all([...power().running].map(([name, machine]) => catchUp(name, machine)));
+  };
+  const renewObjects = async (): Promise<number | undefined> => {
+    const workstation = power().workstation();
+    const hasChanged = await workstation.renewObjectCertificates(await readAuthorities());
+    if (power().running.get('workstation') !== workstation) return undefined;
+    await save({ objectsCheckedWallMs: nowMs() });
+    if (!hasChanged) return undefined;
+    // Pods read their CA and their Secrets once, and may have started before the renewal.
+    const nodes = plan().filter(({ name, role }) => (role === 'control-plane' || role === 'worker') && power().running.has(name));
+    for (const { name } of nodes) power().cutOff(name);
+    const restartedWallMs = nowMs();
+    await power().switchOn(nodes);
+    return restartedWallMs;
+  };
+  return {
+    faults: () =>
+      plan()
+        .filter(isExpiredOn)
+        .map(({ name }) => ({ kind: 'certificates', machine: name })),
+    areExpiredOn: (machines) => machines.some(isExpiredOn),
+    orderFor(name) {
+      const action = pendingAction(name) ?? (isDue(stored().checkedWallMs[name]) ? 'renew' : undefined);
+      return action && readAuthorities().then((authorities) => ({ action, authorities }));
+    },
+    onBooted: (name, machine, order) => inBackground(name, machine, catchUp(name, machine, order?.action)),
+    renewObjects() {
+      const workstation = power().running.get('workstation');
+      if (!workstation || !isDue(stored().objectsCheckedWallMs)) return undefined;
+      return renewObjects().catch((error: unknown) => {
+        report('workstation', workstation, error);
+        return undefined;
+      });
+    },
+    expire: () => orderAll('expiring'),
+    heal: () => orderAll('healing'),
+    forgetChecks: () => state.save({ certificates: { ...UNCHECKED, faults: stored().faults } }),
+    forget: (name) => save({ faults: without(stored().faults, name), checkedWallMs: without(stored().checkedWallMs, name) }),
+  };
+}

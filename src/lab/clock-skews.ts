@@ -1,0 +1,35 @@
+/** The machines whose clocks are wrong. A skew lasts until the machine loses its power, so it isn't stored. */
+import type { LabFault } from './lab.ts';
+import type { Power } from './power.ts';
+
+/** A `Date` can't hold much more. */
+const SKEW_MAX_MS = 100_000 * 365 * 24 * 60 * 60 * 1_000;
+
+/** The skews of one lab. */
+export interface ClockSkews {
+  faults(): LabFault[];
+  /** As `lab.machines.skew`. */
+  set(machine: string, ms: number): Promise<void>;
+  onPowerCut(machine: string): void;
+}
+
+/** All clocks are right at first. `beforeSkew` is awaited before a clock goes wrong. */
+export function createClockSkews(power: () => Power, beforeSkew: () => Promise<unknown>, onFaults: () => void): ClockSkews {
+  const skews = new Map<string, number>();
+  return {
+    faults: () => [...skews].map(([machine, skewMs]) => ({ kind: 'clock', machine, skewMs })),
+    async set(name, ms) {
+      if (!Number.isFinite(ms)) throw new RangeError(`a clock is set ahead by a number of milliseconds, not ${ms}`);
+      if (Math.abs(ms) > SKEW_MAX_MS) throw new RangeError('a clock can be off by 100,000 years at most');
+      const machine = power().on(name);
+      await Promise.all([machine.clockSkew(ms), ms === 0 ? undefined : beforeSkew()]);
+      if (power().running.get(name) !== machine) return;
+      if (ms === 0) skews.delete(name);
+      else skews.set(name, ms);
+      onFaults();
+    },
+    onPowerCut(name) {
+      if (skews.delete(name)) onFaults();
+    },
+  };
+}

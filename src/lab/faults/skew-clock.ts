@@ -1,0 +1,53 @@
+/** The clock of one machine is so far ahead that every certificate looks expired to it. */
+import type { Fault, FaultSight, InEachLanguage } from './fault.ts';
+import { isOn } from './machine-states.ts';
+
+const DAY_MS = 24 * 60 * 60 * 1_000;
+const SKEW_DAYS = 400;
+
+/** From the largest to the smallest. A unit is used from two of it upward. */
+const UNITS: readonly (InEachLanguage<string> & { readonly ms: number })[] = [
+  { ms: DAY_MS, en: 'days', de: 'Tage' },
+  { ms: 3_600_000, en: 'h', de: 'h' },
+  { ms: 60_000, en: 'min', de: 'min' },
+  { ms: 1_000, en: 's', de: 's' },
+  { ms: 1, en: 'ms', de: 'ms' },
+];
+
+function skewWords(skewMs: number): InEachLanguage<string> {
+  const unit = UNITS.find(({ ms }) => Math.abs(skewMs) >= 2 * ms) ?? UNITS.at(-1)!;
+  const amount = Math.round(Math.abs(skewMs) / unit.ms);
+  return {
+    en: `clock ${amount} ${unit.en} ${skewMs > 0 ? 'ahead' : 'behind'}`,
+    de: `Uhr geht ${amount} ${unit.de} ${skewMs > 0 ? 'vor' : 'nach'}`,
+  };
+}
+
+const isSkewed = ({ machine, faults }: FaultSight): boolean =>
+  faults.some((each) => each.kind === 'clock' && each.machine === machine?.name);
+
+export const skewClock: Fault = {
+  name: 'skew-clock',
+  of: 'clock',
+  words: {
+    en: {
+      title: 'Skew the clock',
+      does: `Sets this machine's clock ${SKEW_DAYS} days ahead until it restarts. It rejects certificates and tokens as expired.`,
+    },
+    de: {
+      title: 'Uhr verstellen',
+      does: `Stellt die Uhr dieser Maschine bis zum nächsten Start ${SKEW_DAYS} Tage vor. Sie lehnt Zertifikate und Tokens als abgelaufen ab.`,
+    },
+  },
+  isPossible: (sight) => isOn(sight) && !isSkewed(sight),
+  act: (lab, { machine }) => lab.machines.skew(machine, SKEW_DAYS * DAY_MS),
+  told: (present) => (present.kind === 'clock' ? skewWords(present.skewMs) : undefined),
+  remedy: {
+    words: {
+      en: { title: 'Correct the clock', does: 'The machine shows the same time as the others again.' },
+      de: { title: 'Uhr richtig stellen', does: 'Die Maschine zeigt wieder dieselbe Zeit wie die anderen.' },
+    },
+    isPossible: isSkewed,
+    act: (lab, { machine }) => lab.machines.skew(machine, 0),
+  },
+};
