@@ -15,7 +15,7 @@ const save: Command = {
     if (endpoints.length !== 1)
       throw new CommandError(`snapshot must be requested to one selected node, not multiple [${endpoints.join(' ')}]`, EXIT.badArgs);
     const target = resolvePath(process.cwd, path);
-    if (process.files.stat(target)?.kind === 'directory') {
+    if (path === '' || process.files.stat(target)?.kind === 'directory') {
       const why = path === '' ? 'no such file or directory' : 'file exists';
       throw new CommandError(`could not rename ${path}.part to ${path} (rename ${path}.part ${path}: ${why})`, EXIT.interrupted);
     }
