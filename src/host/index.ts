@@ -9,7 +9,6 @@ export { exhaustionText } from './machine/exhaustion.ts';
 export * from './storage/nfs-client.ts';
 export * from './storage/nfs-protocol.ts';
 export * from './storage/user-files.ts';
-export * from './machine/flags.ts';
 export * from './machine/with-flags.ts';
 export * from './network/http-messages.ts';
 export * from './network/http.ts';
