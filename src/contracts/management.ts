@@ -158,6 +158,8 @@ export interface MachineManagement {
 export interface MachineTrouble {
   readonly machine: string;
   readonly message: string;
+  /** The browser's quota refused a write. A disk fault never sets this. */
+  readonly isStorageFull?: boolean;
 }
 
 /** What the keeper of time tells. */

@@ -114,7 +114,9 @@ class RunningLab implements Lab {
       for (const raft of this.#roster.take(batch)) this.#events.emit('raft', raft);
       tellWork(this.#events, batch, this.#time.baseMs, this.#plan);
     });
-    dataCentre.onTrouble(({ machine, message }) => this.#events.emit('error', { machine, message }));
+    dataCentre.onTrouble(({ machine, message, isStorageFull }) =>
+      this.#events.emit('error', { machine, ...(isStorageFull ? toldOf({ what: 'storage-full' }) : { message }) }),
+    );
     dataCentre.onDied((name, reason) => {
       this.#power.cutOff(name);
       this.#roster.send(name, 'CRASHED');

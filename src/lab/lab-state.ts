@@ -1,7 +1,7 @@
 /** What the data centre remembers, as it is now: changes count at once, and are stored in the order they came. */
 import { errorMessage } from '#stdlib';
 import type { Events } from './events.ts';
-import { toldOf } from './facts.ts';
+import { toldOf, type LabFact } from './facts.ts';
 import type { LabStore, StoredLab } from './lab-store.ts';
 
 /** What every save says anew of the wall clock. */
@@ -14,6 +14,12 @@ export interface LabState {
   save(change: Partial<StoredLab>): Promise<void>;
   /** Takes another state, which counts only once it is durable. Changes that come meanwhile are the old one's, and go with it. */
   replace(stored: StoredLab): Promise<void>;
+}
+
+/** No fault reaches the lab's own store, so a full disk there is the browser's storage. */
+function whyNotStored(error: unknown): LabFact {
+  const isFull = error instanceof Error && 'code' in error && error.code === 'full';
+  return isFull ? { what: 'storage-full' } : { what: 'not-stored', reason: errorMessage(error) };
 }
 
 /** The state that `stored` tells of. `markClock` is asked at every save. */
@@ -41,7 +47,7 @@ export function createLabState(store: LabStore, stored: StoredLab, events: Event
       const write = (): Promise<void> | undefined => (before === replaced ? store.save(kept) : undefined);
       const saved = saving.then(write, write);
       saving = saved;
-      saved.catch((error: unknown) => events.emit('error', toldOf({ what: 'not-stored', reason: errorMessage(error) })));
+      saved.catch((error: unknown) => events.emit('error', toldOf(whyNotStored(error))));
       return saved;
     },
   };

@@ -24,9 +24,9 @@ async function fetchModules(entries: readonly URL[]): Promise<ReadonlyMap<string
   async function take({ href }: URL): Promise<void> {
     if (texts.has(href)) return;
     texts.set(href, '');
-    const response = await fetch(href);
-    if (!response.ok) throw new Error(`${href}: HTTP ${response.status}`);
-    const text = await response.text();
+    const [answer] = await Promise.allSettled([fetch(href)]);
+    if (answer.status === 'rejected' || !answer.value.ok) throw new Error(`the file ${href} could not be loaded`);
+    const text = await answer.value.text();
     texts.set(href, text);
     await Promise.all((text.match(IMPORTED) ?? []).map((path) => take(new URL(path, href))));
   }

@@ -6,8 +6,10 @@ const DATA_CENTRE = 'data-centre';
 
 /** The store of a cluster in IndexedDB. Rejects where storage is denied. */
 export async function openStore(cluster: string, onLost: (reason: string) => void): Promise<LabStore> {
-  const { openIndexedDbDisk } = await import('#host/browser');
-  const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onLost)).records('lab');
+  const { openIndexedDbDisk, STORAGE_FULL } = await import('#host/browser');
+  // The lab reports a full storage itself, when its save is rejected.
+  const onTrouble = (reason: string): void => void (reason !== STORAGE_FULL && onLost(reason));
+  const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onTrouble)).records('lab');
   return {
     async load() {
       const kept = await records.get('state');

@@ -3,7 +3,8 @@ import type { StartWorker } from './start-worker.ts';
 
 async function download(address: string): Promise<readonly [string, Blob]> {
   const response = await fetch(address, { priority: 'low' });
-  if (!response.ok) throw new Error(`${address}: HTTP ${response.status}`);
+  // Some hosts answer for a missing file with their start page.
+  if (!response.ok || response.headers.get('content-type')?.includes('html')) throw new Error(`${address}: HTTP ${response.status}`);
   return [address, await response.blob()];
 }
 

@@ -9,7 +9,8 @@ import { followCourse } from './frame/follow-course.svelte.ts';
 import { keptChoice } from './frame/kept-choices.ts';
 import { submitByHandInFrame } from './frame/submit-by-hand.ts';
 import { chooseCluster, followShape, type StoredSpec } from './frame/asked-cluster.ts';
-import { linesToRun } from './frame/lines-to-run.ts';
+import { linesToRun, type LinesToRun } from './frame/lines-to-run.ts';
+import { nameMissingFiles } from './frame/missing-files.ts';
 import { beginWithPanels } from './frame/named-panels.ts';
 import { addressWords } from './language/en/address.ts';
 import { labWords } from './language/en/lab.ts';
@@ -27,6 +28,9 @@ export { FIRST_CLUSTER, readParameters, type PageParameters } from './parameters
 
 /** The text of a teacher's own lesson, by its address on this site or as the file that was chosen. Rejects with a sentence. */
 export const ownText = async (id: string): Promise<string> => (await import('./teach/own-lessons.ts')).ownText(id);
+
+/** The error of a disk has this code when the browser's quota is used up. */
+const isStorageFull = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'full';
 
 /** A page on screen. */
 interface MountedPage {
@@ -73,7 +77,7 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
   const started = whenStarted(page, parameters);
   for (const at of asked.notices.keys()) lab.notify(() => asked.notices[at] ?? '');
   messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
-  const ends: (() => void)[] = [];
+  const ends = [nameMissingFiles()];
   submitByHandInFrame();
   target.replaceChildren();
   const views = { lab, page, trace, messages, terminals, parameters, ...(openLab ? { openLab } : {}) };
@@ -87,6 +91,7 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
     },
     attach(attached) {
       ends.push(
+        attached.on('error', ({ fact }) => void (fact?.what === 'storage-full' && (page.storageFull = 'writing'))),
         trace.attach(attached, () => machineOfRole(lab.machines.values(), 'load-balancer')?.name),
         messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
       );
@@ -107,8 +112,13 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
     },
     fail: (error) => lab.fail(error),
     notify: (said) => lab.notify(typeof said === 'string' ? said : () => said(labWords())),
-    storesNothing: (error) => void (page.whyNotStored = reasonOf(error)),
+    storesNothing(error) {
+      if (isStorageFull(error)) page.storageFull = 'opening';
+      else page.whyNotStored = reasonOf(error);
+    },
     runsElsewhere(elsewhere) {
+      // The reader may have worked on the cluster in the other tab.
+      isFresh = false;
       page.start = undefined;
       page.elsewhere = elsewhere;
     },
@@ -126,13 +136,7 @@ async function whenStarted(page: PageView, { start }: PageParameters): Promise<v
 }
 
 /** Speed, pause and lines wait until the cluster of the first boot is ready: a boot that was paused would never end. */
-async function applyWhenReady(
-  lab: Lab,
-  view: LabView,
-  terminals: Terminals,
-  parameters: PageParameters,
-  lines: () => readonly string[],
-): Promise<void> {
+async function applyWhenReady(lab: Lab, view: LabView, terminals: Terminals, parameters: PageParameters, lines: LinesToRun): Promise<void> {
   const isReady = await lab.ready.then(
     () => true,
     () => false,
@@ -145,8 +149,9 @@ async function applyWhenReady(
     if (parameters.paused) await lab.time.setRate(0);
     // Any other lab began at that speed, and may have been given another since.
     else if (parameters.lesson !== undefined && parameters.speed !== lab.time.rate) await lab.time.setRate(parameters.speed);
-    if (parameters.panels.includes('terminal')) terminals.waitingLines = lines();
-    else for (const line of lines()) await lab.run(line);
+    const allowed = await lines();
+    if (parameters.panels.includes('terminal')) terminals.waitingLines = allowed;
+    else for (const line of allowed) await lab.run(line);
   } catch (error) {
     view.notify(() => addressWords().notDone(reasonOf(error)), 'bad');
   }

@@ -12,6 +12,7 @@
 
   const loadStill = () => import('./embed/still.svelte');
   const loadEmbedded = () => import('./embed/embedded-page.svelte');
+  const loadRunQuestion = () => import('./frame/run-question.svelte');
 
   const { views }: { views: Views } = $props();
   // svelte-ignore state_referenced_locally (the views of a page never change)
@@ -31,3 +32,4 @@
 {:else}
   <WholePage />
 {/if}
+{#if page.answerRun}<Late load={loadRunQuestion} />{/if}

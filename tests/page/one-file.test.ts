@@ -1,6 +1,6 @@
 /** What `npm run build:single` makes, alone in a folder and opened from there. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -17,6 +17,11 @@ beforeAll(async () => {
   await promisify(execFile)(process.execPath, ['scripts/build-single.mjs', file], { env: { ...process.env, NODE_ENV: 'production' } });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
+
+test('it is no larger than the docs say', () => {
+  const [, most] = /The file is smaller than (\d+) MiB/.exec(readFileSync('docs/HOSTING.md', 'utf8')) ?? [];
+  expect(statSync(file).size / 1024 ** 2).toBeLessThan(Number(most));
+});
 
 /** What the drivers of both browsers can do. */
 interface Tab {

@@ -2,14 +2,24 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { serveFolder, type FileServer, type ServedFile } from '../../scripts/static-server.mjs';
+import type { BridgeServer } from '../../src/bridge/server.ts';
 
 /** The built lab; another build of it than the one in dist where LAB_DIST names its folder. */
 const built = resolve(process.env['LAB_DIST'] ?? 'dist');
 
-/** Starts the server on a free port; `served` grows by one entry for each file sent. Throws when nothing is built. */
-export async function serveLab(basePath = '/courses/ha/', folder = built): Promise<FileServer & { served: ServedFile[] }> {
+/** Starts the server on a free port; `served` grows by one entry for each file sent. `handle` sees each request first, and gives true if it has answered. Throws when nothing is built. */
+export async function serveLab(
+  basePath = '/courses/ha/',
+  folder = built,
+  handle?: BridgeServer['handle'],
+): Promise<FileServer & { served: ServedFile[] }> {
   if (!existsSync(`${folder}/index.html`)) throw new Error('Nothing is built: run "npm run build" before the page tests.');
   const served: ServedFile[] = [];
-  const server = await serveFolder({ folder, basePath, onServed: (file) => served.push(file) });
+  const server = await serveFolder({
+    folder,
+    basePath,
+    bridge: handle && ({ handle } as BridgeServer),
+    onServed: (file) => served.push(file),
+  });
   return { ...server, served };
 }

@@ -13,15 +13,41 @@ const IMPORTED = /(?<=\b(?:from|import) ?")\.\/[\w.-]+\.js(?=")/g;
 
 const addressOf = (name: string): string => new URL(`../shared/${name}`, location.href).href;
 
+/** The page recognizes this message (src/ui/frame/missing-files.ts). */
+const missing = (address: string): Error => new Error(`the file ${address} could not be loaded`);
+
+/** The text of a script. Some hosts answer for a missing file with their start page. */
+async function download(address: string): Promise<string> {
+  const [answer] = await Promise.allSettled([fetch(address)]);
+  if (answer.status === 'rejected' || !answer.value.ok || answer.value.headers.get('content-type')?.includes('html'))
+    throw missing(address);
+  return answer.value.text();
+}
+
+/** A failed import names the importing module or none at all, so this looks for the file that is missing. */
+async function importEarly(): Promise<void> {
+  const addresses = FILES.early.map(addressOf);
+  try {
+    await Promise.all(addresses.map(importFile));
+  } catch (error) {
+    await Promise.all(addresses.map(download));
+    throw error;
+  }
+}
+
 /** The import of late code. On `port` come the page's copies of the files, by address (src/tab/spare-copies.ts). */
 function lateImport(port: MessagePort): (name: string) => Promise<unknown> {
   const spares = new Promise<ReadonlyMap<string, Blob>>((resolve) => (port.onmessage = ({ data }) => resolve(data)));
   const blobs = new Map<string, string>();
 
   async function textOf(address: string): Promise<string> {
-    const found = (await spares).get(address) ?? (await fetch(address));
-    if (found instanceof Response && !found.ok) throw new Error(`${address}: HTTP ${found.status}`);
-    return found.text();
+    try {
+      return await ((await spares).get(address)?.text() ?? download(address));
+    } catch (error) {
+      // Only the program that needs the file gets the error, and the reader may never see its output.
+      postMessage({ trouble: missing(address).message });
+      throw error;
+    }
   }
 
   /** Where a module is to be imported from: its site, or a blob of its copy where the network or the file is gone by now. */
@@ -49,7 +75,7 @@ async function begin(): Promise<void> {
     event.stopImmediatePropagation();
     waiting.push(new MessageEvent('message', { data: event.data, ports: [...event.ports] }));
   };
-  await Promise.all(FILES.early.map((name) => importFile(addressOf(name))));
+  await importEarly();
   self.onmessage = null;
   for (const event of waiting.splice(0)) dispatchEvent(event);
   postMessage({ lateFiles: FILES.late.map(addressOf) }, [port2]);

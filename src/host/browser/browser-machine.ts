@@ -4,7 +4,8 @@ import { createMachine, type Machine, type MachineOptions } from '../machine/mac
 import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
 import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
-import { openIndexedDbDisk, type BrowserDisk } from './indexeddb-disk.ts';
+import { DiskError } from '../storage/disk.ts';
+import { openIndexedDbDisk, STORAGE_FULL, type BrowserDisk } from './indexeddb-disk.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
 import { createTimeDriver } from './time-driver.ts';
 import { createTurns, type BrowserTurns } from './turns.ts';
@@ -82,6 +83,11 @@ async function openDisk(options: BrowserMachineOptions): Promise<{ disk: Browser
   try {
     return { disk: await openIndexedDbDisk(options.cluster, options.name, options.onTrouble), storage: 'indexeddb' };
   } catch (error) {
+    // The stored disk is intact. An empty one in memory would hide it, and would be saved in its place.
+    if (error instanceof DiskError && error.code === 'full') {
+      options.onTrouble(STORAGE_FULL);
+      throw error;
+    }
     options.onTrouble(`storage is not available, this machine runs from memory: ${errorMessage(error)}`);
     return { disk: openMemoryDisk(options), storage: 'memory' };
   }

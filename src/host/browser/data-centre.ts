@@ -4,7 +4,8 @@
  */
 import * as Comlink from 'comlink';
 import { createDiskRoom } from './disk-room.ts';
-import { createOpenCalls, withCallbacks, withinDeadline, type OpenCalls } from './management-calls.ts';
+import { STORAGE_FULL } from './indexeddb-disk.ts';
+import { createOpenCalls, withCallbacks, withinDeadline, workerFailure, type OpenCalls } from './management-calls.ts';
 import { createSharedClock, type SharedClock } from './shared-clock.ts';
 import { createWatchdog } from './watchdog.ts';
 
@@ -53,6 +54,12 @@ const entryOf: Readonly<Record<string, WorkerEntry>> = {
   workstation: 'workstation',
 };
 
+interface Trouble {
+  readonly machine: string;
+  readonly message: string;
+  readonly isStorageFull?: boolean;
+}
+
 interface Running<Boot extends BootLike, Management> {
   readonly boot: Boot;
   readonly worker: Worker;
@@ -68,7 +75,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
   const running = new Map<string, Running<Boot, Management>>();
   const clock = (options.clock ?? createSharedClock(options.startWorker('clock', 'clock'))).join();
   let onTelemetry: (batch: Batch) => void = () => undefined;
-  let onTrouble: (trouble: { machine: string; message: string }) => void = () => undefined;
+  let onTrouble: (trouble: Trouble) => void = () => undefined;
   let onDied: (name: string, reason: string) => void = () => undefined;
   let onSilence: (name: string, isSilent: boolean) => void = () => undefined;
   const watchdog = createWatchdog({
@@ -107,15 +114,22 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     cut(name, `${name} died: ${reason}`);
     onDied(name, reason);
   };
+  const startMachine = ({ machine, role }: Boot): Worker => {
+    const entry = entryOf[role] ?? 'control-plane-host';
+    const worker = options.startWorker(entry, machine);
+    worker.onerror = (event) => die(machine, worker, workerFailure(event, entry));
+    worker.onmessageerror = () => die(machine, worker, 'the worker sent what cannot be read');
+    // The worker's loader reports late code that is missing.
+    worker.onmessage = ({ data: { trouble } }: MessageEvent<{ trouble?: string }>) => trouble && onTrouble({ machine, message: trouble });
+    return worker;
+  };
   return {
     async powerOn(asked: Boot): Promise<Management> {
       const { machine: name } = asked;
       const askedLabMs = clock.time.status().labMs;
       cut(name);
       const boot: Boot = disks.isInMemory(name) ? { ...asked, storage: 'memory' } : asked;
-      const worker = options.startWorker(entryOf[boot.role] ?? 'control-plane-host', name);
-      worker.onerror = (event) => die(name, worker, event.message || 'the worker could not be started');
-      worker.onmessageerror = () => die(name, worker, 'the worker sent what cannot be read');
+      const worker = startMachine(boot);
       const remote = Comlink.wrap<WorkerMachine<Boot>>(worker);
       const calls = createOpenCalls();
       const machine: Running<Boot, Management> = {
@@ -157,7 +171,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
               Comlink.transfer(ports, [time.port1, telemetry.port2]),
               Comlink.proxy(requestLink),
               Comlink.proxy((port: MessagePort) => disks.openInMemory(name, port)),
-              Comlink.proxy((message: string) => onTrouble({ machine: name, message })),
+              Comlink.proxy((message: string) => onTrouble({ machine: name, message, isStorageFull: message === STORAGE_FULL })),
             ),
           ),
           `${name} boots`,
@@ -176,7 +190,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     powerOff: (name: string): void => void cut(name),
     time: clock.time,
     onTelemetry: (listener: (batch: Batch) => void): void => void (onTelemetry = listener),
-    onTrouble: (listener: (trouble: { machine: string; message: string }) => void): void => void (onTrouble = listener),
+    onTrouble: (listener: (trouble: Trouble) => void): void => void (onTrouble = listener),
     onDied: (listener: (name: string, reason: string) => void): void => void (onDied = listener),
     onSilence: (listener: (name: string, isSilent: boolean) => void): void => void (onSilence = listener),
     readDisk: disks.read,

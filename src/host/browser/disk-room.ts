@@ -2,7 +2,7 @@
 import * as Comlink from 'comlink';
 import type { DiskImage } from '../storage/disk-image.ts';
 import { deleteDisk } from './indexeddb-disk.ts';
-import { createOpenCalls } from './management-calls.ts';
+import { createOpenCalls, workerFailure } from './management-calls.ts';
 import type { MemoryDisks } from './memory-disks.ts';
 
 /** Its worker is started when it is first needed. */
@@ -27,7 +27,7 @@ export function createDiskRoom(storage: 'indexeddb' | 'memory', startWorker: () 
     if (!started) {
       const worker = startWorker();
       // An error without a message is a script that could not be fetched; the next call tries again.
-      worker.onerror = ({ message }) => (message ? calls.fail(new Error(message)) : end('the worker of the disks could not be started'));
+      worker.onerror = (event) => (event.message ? calls.fail(new Error(event.message)) : end(workerFailure(event, 'memory-disks')));
       started = { worker, disks: Comlink.wrap<MemoryDisks>(worker) };
     }
     return started.disks;

@@ -69,6 +69,9 @@ export interface BrowserDisk extends Disk {
   close(): void;
 }
 
+/** What a disk reports when the browser's quota refuses a write. Its programs see only a full disk. */
+export const STORAGE_FULL = "the browser's storage is full";
+
 function toDiskError(error: unknown): DiskError {
   if (error instanceof DiskError) return error;
   const name = error instanceof DOMException ? error.name : '';
@@ -153,10 +156,15 @@ export const writeStoredDisk = (cluster: string, machine: string, image: DiskIma
     });
   });
 
-/** Opens the database of a machine and takes it over from any earlier life. Rejects with DiskError. */
-export async function openIndexedDbDisk(cluster: string, machine: string, onLost: (reason: string) => void): Promise<BrowserDisk> {
+/** Opens the database of a machine and takes it over from any earlier life. Rejects with DiskError. `onTrouble` is told when the database is lost, and STORAGE_FULL. */
+export async function openIndexedDbDisk(cluster: string, machine: string, onTrouble: (reason: string) => void): Promise<BrowserDisk> {
   let fault: BrowserDiskFault = 'none';
-  const database = await openDatabase(cluster, machine, onLost);
+  const database = await openDatabase(cluster, machine, onTrouble);
+  const refusal = (error: unknown): DiskError => {
+    const refused = toDiskError(error);
+    if (refused.code === 'full') onTrouble(STORAGE_FULL);
+    return refused;
+  };
   const fence = await raiseFence(database);
   const nextSequence = new Map<string, Promise<number>>();
   const sequenceOf = (log: string): Promise<number> => {
@@ -203,10 +211,10 @@ export async function openIndexedDbDisk(cluster: string, machine: string, onLost
         };
         transaction.oncomplete = () => resolve();
         transaction.onabort = () =>
-          reject(isFenced ? new DiskError('fenced', 'another life of this machine owns the disk') : toDiskError(transaction.error));
+          reject(isFenced ? new DiskError('fenced', 'another life of this machine owns the disk') : refusal(transaction.error));
         act(transaction.objectStore(name));
       } catch (error) {
-        reject(toDiskError(error));
+        reject(refusal(error));
       }
     });
   };

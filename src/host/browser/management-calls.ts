@@ -12,6 +12,10 @@ export function withinDeadline<T>(promise: Promise<T>, what: string, deadlineMs 
   });
 }
 
+/** Why a worker failed. An error without a message means that its entry script couldn't be downloaded; the build adds a hash to its name. */
+export const workerFailure = ({ message }: { readonly message?: string }, entry: string): string =>
+  message || `the file ${entry}-*.js could not be loaded`;
+
 /** The calls that wait for one worker. Nothing tells them when it is terminated, so whoever cuts it ends them. */
 export interface OpenCalls {
   track<T>(call: Promise<T>): Promise<T>;

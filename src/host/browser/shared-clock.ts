@@ -1,5 +1,6 @@
 /** The page's side of the clock worker. Data centres that join the same clock have one time: a grant waits for the machines of all of them. */
 import * as Comlink from 'comlink';
+import { createOpenCalls, workerFailure } from './management-calls.ts';
 import type { TimeKeeper, TimeStatus } from './time-keeper.ts';
 import { realNowMs } from './time-protocol.ts';
 
@@ -14,9 +15,20 @@ interface Seat {
 /** One keeper of time, for as many data centres as join it. */
 export type SharedClock = ReturnType<typeof createSharedClock>;
 
+/** Gives a function that makes a call reject, rather than wait forever, if the worker's script can't be downloaded. */
+function unlessMissing(worker: Comlink.Endpoint): <T>(call: Promise<T>) => Promise<T> {
+  const calls = createOpenCalls();
+  let failure: Error | undefined;
+  worker.addEventListener('error', (event) => {
+    if (!(event instanceof ErrorEvent && event.message)) calls.fail((failure = new Error(workerFailure({}, 'clock'))));
+  });
+  return (call) => (failure ? Promise.reject(failure) : calls.track(call));
+}
+
 /** The clock in `worker`, which ends when the last data centre has left. */
 export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'terminate'>) {
   const keeper = Comlink.wrap<TimeKeeper & { referenceWork(): number }>(worker);
+  const answerOf = unlessMissing(worker);
   const seats = new Set<Seat>();
   let joined = 0;
   // Until the keeper of time has spoken for the first time nothing is reckoned on: its worker may take seconds to start.
@@ -30,7 +42,7 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
   const statusNow = (): TimeStatus =>
     status.mode === 'free' ? { ...status, labMs: status.labMs + (realNowMs() - status.realMs) * status.rate } : status;
   const tellAfter = async (change: Promise<void>): Promise<void> => {
-    await change;
+    await answerOf(change);
     takeStatus(await keeper.status());
   };
   const tellHurry = (): Promise<void> => tellAfter(keeper.setHurry([...seats].some(({ isHurried }) => isHurried)));
@@ -47,8 +59,8 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
       expect: (name: string): Promise<void> => keeper.expect(prefix + name),
       attach: (name: string, port: MessagePort): Promise<void> => keeper.attach(prefix + name, Comlink.transfer(port, [port])),
       detach: (name: string): Promise<void> => keeper.detach(prefix + name),
-      askLabMs: async (): Promise<number> => (await keeper.status()).labMs,
       referenceWork: async (): Promise<void> => void (await keeper.referenceWork()),
+      askLabMs: async (): Promise<number> => (await answerOf(keeper.status())).labMs,
       time: {
         setRate(rate: number): Promise<void> {
           for (const other of seats) if (other !== seat) other.onRate?.(rate);

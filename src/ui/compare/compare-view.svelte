@@ -10,6 +10,7 @@
   import CostTable from './cost-table.svelte';
   import Shells from './shells.svelte';
   import Twin from './twin.svelte';
+  import FailureText from '../frame/failure-text.svelte';
 
   const { lab, page, parameters } = getViews();
   const comparison = new Comparison(lab);
@@ -32,7 +33,7 @@
     <h2>{comparison.words.title}</h2>
     <span class="soft">{compareWords().lead}</span>
   </header>
-  {#if comparison.failure !== undefined}<p role="alert">{reasonOf(comparison.failure)}</p>{/if}
+  {#if comparison.failure !== undefined}<p role="alert"><FailureText text={reasonOf(comparison.failure)} /></p>{/if}
   <div class="twins">
     <Controls {comparison} />
     <Twin {comparison} at={0} />

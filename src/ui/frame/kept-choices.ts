@@ -22,3 +22,13 @@ export function keepChoice(name: string, choice: string): boolean {
     return false;
   }
 }
+
+/** Forgets a choice. Gives whether it could be. */
+export function forgetChoice(name: string): boolean {
+  try {
+    localStorage.removeItem(keyOf(name));
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -3,6 +3,7 @@
   import type { Component } from 'svelte';
   import { frameWords } from '../language/en/frame.ts';
   import { reasonOf } from '../language/reason-of.ts';
+  import FailureText from './failure-text.svelte';
 
   const { load }: { load: () => Promise<{ default: Component }> } = $props();
   const loading = $derived(load());
@@ -11,7 +12,7 @@
 {#await loading then { default: Part }}
   <Part />
 {:catch error}
-  <p role="alert">{frameWords().notLoaded(reasonOf(error))}</p>
+  <p role="alert"><FailureText text={frameWords().notLoaded(reasonOf(error))} /></p>
 {/await}
 
 <style>

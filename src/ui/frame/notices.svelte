@@ -6,14 +6,24 @@
   import { labWords } from '../language/en/lab.ts';
   import Marked from '../language/marked.svelte';
   import { reasonOf } from '../language/reason-of.ts';
+  import FailureText from './failure-text.svelte';
+  import Late from './late.svelte';
+  import { missingFileIn } from './missing-files.ts';
+
+  const loadStorageFull = () => import('../keep/storage-full.svelte');
 
   const { lab, page, parameters } = getViews();
   const words = $derived(frameWords().notices);
   let isAsking = $state(false);
   let isStorageKnown = $state(false);
   let isResetting = $state(false);
+  const isFileMissing = $derived(missingFileIn(lab.problem) !== undefined);
+  /** The cause may lie with the browser or the host, where deleting the cluster doesn't help. */
+  const isCauseOutside = $derived(page.storageFull === 'writing' || lab.notices.some(({ text }) => missingFileIn(text)));
   // What keeps the cluster from being ready is said once.
-  const notices = $derived(lab.notices.filter(({ text }) => lab.phase !== 'failed' || text !== lab.problem));
+  const notices = $derived(
+    lab.notices.filter(({ text }) => lab.phase !== 'failed' || (text !== lab.problem && !(isFileMissing && missingFileIn(text)))),
+  );
   const waits = $derived(
     lab.phase === 'booting' ? bootWaits([...lab.machines.values()], lab.spec?.topology ?? 'stacked', [...lab.nodes.items.values()]) : [],
   );
@@ -42,10 +52,13 @@
       <p>{words.boots(waits[0] ?? '', Math.max(0, waits.length - 1))}</p>
     {/if}
   </div>
-  {#if lab.phase === 'failed'}
+  {#if page.storageFull && !page.lesson}<Late load={loadStorageFull} />{/if}
+  {#if isFileMissing}
+    <div class="notice bad" role="alert"><p><FailureText text={words.notReady(lab.problem)} /></p></div>
+  {:else if lab.phase === 'failed'}
     <div class="notice bad" role="alert">
       <p><Marked text={words.notReady(lab.problem)} /></p>
-      {#if lab.lab && !parameters.readonly && !page.lesson}
+      {#if lab.lab && !parameters.readonly && !page.lesson && !isCauseOutside}
         {#if lab.faults.some(({ kind }) => kind === 'certificates')}
           <button type="button" class="verb" onclick={renew}>{words.renew}</button>
         {:else if isAsking}
@@ -67,7 +80,7 @@
   {/if}
   {#each notices as notice (notice.id)}
     <div class="notice" class:bad={notice.tone === 'bad'} role="status">
-      <p>{notice.text}</p>
+      <p><FailureText text={notice.text} /></p>
       <button type="button" class="verb" aria-label={words.putAway(notice.text)} onclick={() => lab.dismiss(notice.id)}>✕</button>
     </div>
   {/each}

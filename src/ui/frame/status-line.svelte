@@ -4,6 +4,7 @@
   import { timeWords } from '../language/en/time.ts';
   import { clockText } from '../words/lab-clock.ts';
   import { getViews } from '../context.ts';
+  import { missingFileIn } from './missing-files.ts';
   import { frameWords } from '../language/en/frame.ts';
   import RestartButton from './restart-button.svelte';
 
@@ -12,6 +13,7 @@
   const status = $derived(
     page.compared?.status() ??
       clusterStatus({
+        isFileMissing: missingFileIn(lab.problem) !== undefined,
         phase: lab.phase,
         machines: lab.machines,
         faults: lab.faults,

@@ -4,6 +4,7 @@
   import { reasonOf } from '../language/reason-of.ts';
   import { spokenLanguage } from '../language/spoken.svelte.ts';
   import { readMarkdown } from './markdown-blocks.ts';
+  import FailureText from '../frame/failure-text.svelte';
 
   // The page is loaded as text, from the one place where it is written.
   const pages = import.meta.glob<string>('/docs/DIFFERENCES.md', { query: '?raw', import: 'default' });
@@ -32,7 +33,7 @@
   </div>
 {:catch error}
   <h2>{words.title}</h2>
-  <p class="soft">{words.notLoaded(reasonOf(error))}</p>
+  <p class="soft"><FailureText text={words.notLoaded(reasonOf(error))} /></p>
 {/await}
 
 <style>

@@ -2,12 +2,12 @@
 <script lang="ts">
   import type { Lab } from '#lab';
   import { getViews } from '../context.ts';
-  import { saveFile } from '../frame/save-file.ts';
   import { keepWords } from '../language/en/keep.ts';
   import { clusterAddress } from './cluster-address.ts';
   import Confirm from './confirm.svelte';
   import { Errand } from './errand.svelte.ts';
   import Outcome from './outcome.svelte';
+  import { saveCluster } from './save-cluster.ts';
 
   const { lab }: { lab: Lab } = $props();
   const { page } = getViews();
@@ -16,12 +16,7 @@
   let picker = $state<HTMLInputElement>();
   let chosen = $state.raw<File>();
 
-  async function save(): Promise<() => string> {
-    const name = `${page.lesson?.lesson.id ?? lab.cluster}.tabernetes`;
-    const file = await lab.save();
-    saveFile(name, [file]);
-    return () => words.saved(name, Math.ceil(file.size / 1024));
-  }
+  const save = () => saveCluster(lab, page.lesson?.lesson.id);
 
   function choose({ currentTarget }: { currentTarget: HTMLInputElement }): void {
     chosen = currentTarget.files?.[0];

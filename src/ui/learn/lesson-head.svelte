@@ -6,6 +6,7 @@
   import { getLesson } from './lesson-view.svelte.ts';
   import { openLesson } from './open-lesson.ts';
   import type { PathView } from './path-view.svelte.ts';
+  import FailureText from '../frame/failure-text.svelte';
 
   const { path }: { path: PathView } = $props();
   const views = getViews();
@@ -35,7 +36,7 @@
     {learnWords().notKept(path.problem)}
   </p>{/if}
 {#if view.now.phase === 'failed'}
-  <p class="lesson-note" role="alert">{words.failed(view.now.problem)}</p>
+  <p class="lesson-note" role="alert"><FailureText text={words.failed(view.now.problem)} /></p>
   <button type="button" class="verb lesson-verb main" onclick={() => openLesson(views, id, view.at + 1)}>{words.retry}</button>
 {/if}
 

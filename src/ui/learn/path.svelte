@@ -10,6 +10,7 @@
   import PathFoot from './path-foot.svelte';
   import PathPart from './path-part.svelte';
   import { PathView } from './path-view.svelte.ts';
+  import FailureText from '../frame/failure-text.svelte';
 
   const views = getViews();
   const path = new PathView(views);
@@ -37,7 +38,9 @@
       </div>
     {:else if path.heads.length > 0}<p>✓ {words.allDone}</p>{/if}
   </header>
-  {#if path.failure !== undefined}<p class="lesson-note" role="alert">{frameWords().notLoaded(reasonOf(path.failure))}</p>{/if}
+  {#if path.failure !== undefined}<p class="lesson-note" role="alert">
+      <FailureText text={frameWords().notLoaded(reasonOf(path.failure))} />
+    </p>{/if}
   {#if path.problem && views.page.whyNotStored === undefined}<p class="lesson-note" role="status">
       {learnWords().notKept(path.problem)}
     </p>{/if}

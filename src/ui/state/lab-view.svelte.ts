@@ -7,6 +7,7 @@ import type { ClusterSpec, Lab, LabEvents, LabFact, LabFault, MachineInfo } from
 import { changedParts, differsOnlyInFigures, healthyBackends, readyNodeNames } from '../words/cluster-summary.ts';
 import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../story/failover-story.ts';
 import type { LeaseObject } from '../words/leases.ts';
+import { errorText, isNews } from '../words/lab-errors.ts';
 import { faultChanges, happenings, isMarked, type Fact, type Happening } from '../words/happenings.ts';
 import { followNodes, followPods, followRollouts, type Follower, type WorkloadObject } from '../words/object-changes.ts';
 import { toldFaults } from '../words/fault-words.ts';
@@ -170,12 +171,7 @@ export class LabView {
         this.#show();
         this.machines.delete(fact.machine);
       }),
-      lab.on('error', ({ machine, message, fact }) =>
-        this.notify(() => {
-          const text = fact ? labWords().told(fact, message) : message;
-          return machine ? labWords().machineSays(machine, text) : text;
-        }, 'bad'),
-      ),
+      lab.on('error', (error) => isNews(error, this.notices) && this.notify(() => errorText(error), 'bad')),
       lab.on('cluster', (spec) => this.#begin(lab, spec)),
       startTicker(this.#beat, () => this.#tick(), CLOCK_PERIOD_MS),
     );

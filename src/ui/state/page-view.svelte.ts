@@ -64,6 +64,8 @@ export class PageView {
   isInMemory = $state(false);
   /** The browser's reason, where it lets the page store nothing. */
   whyNotStored = $state<string>();
+  /** The browser's storage had no room: for a write (`writing`), or to open the cluster (`opening`). Undefined once dismissed. */
+  storageFull = $state<'writing' | 'opening'>();
   /** Fetches the clusters of this browser; undefined where the page is given none. */
   storedClusters = $state.raw<() => Promise<StoredClusters>>();
   /** Set while another tab has the cluster; there is no lab here then. */
@@ -92,6 +94,8 @@ export class PageView {
   reachable: readonly string[] | undefined;
   /** Set while a still picture stands in the lab's place: switches the machines on. */
   start = $state.raw<() => void>();
+  /** Set while the reader is asked whether the commands in the address may run. */
+  answerRun = $state.raw<(isAllowed: boolean) => void>();
 
   /** Whether a view or a panel may be opened. */
   reaches(name: string): boolean {

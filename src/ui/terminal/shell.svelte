@@ -10,6 +10,7 @@
   import HelperRow from './helper-row.svelte';
   import { ShellSession } from './terminal-session.svelte.ts';
   import Transcript from './transcript.svelte';
+  import FailureText from '../frame/failure-text.svelte';
 
   interface Props {
     isShown: boolean;
@@ -94,7 +95,7 @@
     <p>{words.loading}</p>
   {:else if session.state === 'ended' || session.state === 'failed'}
     <p role="status">
-      {textOf(session.problem)} <button type="button" onclick={openAgain}>{words.openAgain}</button>
+      <FailureText text={textOf(session.problem)} /> <button type="button" onclick={openAgain}>{words.openAgain}</button>
     </p>
   {:else if terminals.offered !== undefined && !session.isAtPrompt}
     <p role="status">{words.offerWaits}</p>

@@ -27,6 +27,8 @@ export interface StatusSight {
   /** Whether the API server answers, so that what is told of nodes is of now. */
   readonly isHeard: boolean;
   readonly isInMemory: boolean;
+  /** The boot failed because a file of the lab is missing, so nothing is wrong with etcd. */
+  readonly isFileMissing?: boolean;
 }
 
 function nodesText(nodes: readonly NodeObject[], isHeard: boolean): string[] {
@@ -42,7 +44,7 @@ export function stuckStatus(machines: Iterable<MachineInfo>): ClusterStatus | un
 }
 
 /** The line for what is true now. */
-export function clusterStatus({ phase, machines, faults, nodes, isHeard, isInMemory }: StatusSight): ClusterStatus {
+export function clusterStatus({ phase, machines, faults, nodes, isHeard, isInMemory, isFileMissing }: StatusSight): ClusterStatus {
   const texts = statusWords();
   const all = [...machines.values()];
   const wrong = [...toldFaults([...machines.keys()], faults).map(faultText), ...faultsOf(all)];
@@ -70,7 +72,7 @@ export function clusterStatus({ phase, machines, faults, nodes, isHeard, isInMem
       faults: wrong,
     };
   }
-  if (reach.members > 0 && !reach.hasQuorum)
+  if (reach.members > 0 && !reach.hasQuorum && !isFileMissing)
     return told('bad', texts.noQuorum, texts.membersAnswer(reach.together, reach.members), ...wrong.slice(0, 1));
   if (phase === 'failed') return told('bad', texts.notReady, ...wrong.slice(0, 1));
   if (!leader) return told('bad', texts.noLeader, ...wrong.slice(0, 1));

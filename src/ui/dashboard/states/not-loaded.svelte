@@ -2,8 +2,9 @@
 <script lang="ts">
   import { frameWords } from '../../language/en/frame.ts';
   import { reasonOf } from '../../language/reason-of.ts';
+  import FailureText from '../../frame/failure-text.svelte';
 
   const { error }: { error: unknown } = $props();
 </script>
 
-<p role="alert">{frameWords().notLoaded(reasonOf(error))}</p>
+<p role="alert"><FailureText text={frameWords().notLoaded(reasonOf(error))} /></p>

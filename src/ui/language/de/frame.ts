@@ -25,7 +25,10 @@ export const frame: Catalogue['frame'] = {
     close: 'Bereich schließen',
     readOnly: 'Nur zum Ansehen: Hier lässt sich nichts ändern.',
   },
-  notLoaded: (reason) => `Dieser Teil der Seite konnte nicht geladen werden. Lade die Seite neu, sobald es eine Verbindung gibt. ${reason}`,
+  notLoaded: (reason) => `Dieser Teil der Seite konnte nicht geladen werden. ${reason}`,
+  missingFile: (name) =>
+    `Der Browser konnte ${name ? `die Datei \`${name}\`` : 'eine Datei des Labs'} nicht herunterladen. Vielleicht wurde das Lab aktualisiert, oder das Netzwerk ist ausgefallen. Lade die Seite neu; deine gespeicherten Cluster bleiben erhalten.`,
+  reload: 'Neu laden',
   looks: {
     open: 'Aussehen und Sprache',
     theme: 'Hell oder dunkel',

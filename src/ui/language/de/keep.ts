@@ -7,6 +7,23 @@ export const keep: Catalogue['keep'] = {
   paused: 'Die Zeit ist angehalten, darum kann der Cluster nicht antworten. Lass sie laufen und versuche es noch einmal.',
   reading: 'Der Cluster wird gefragt …',
   cancel: 'Abbrechen',
+  run: {
+    title: (count) => `${counted(count, 'Befehl', 'Befehle')} aus diesem Link ausführen?`,
+    why: (cluster) =>
+      `Dein Cluster „${cluster}“ enthält frühere Arbeit, und Befehle können sie ändern oder löschen. Führe sie nur aus, wenn du dem Link vertraust.`,
+    invisible: 'Unsichtbare Zeichen erscheinen als umrahmte Codes. Manche wirken im Terminal als Tasten, etwa als Enter oder Rücktaste.',
+    commands: 'Befehle im Link',
+    decline: 'Nicht ausführen',
+    temporary: 'Temporären Cluster verwenden',
+    accept: 'Auf meinem Cluster ausführen',
+  },
+  storageFull: {
+    writing:
+      '**Der Speicher deines Browsers ist voll,** darum kann der Cluster keine Änderungen speichern. Speichere den Cluster als Datei, gib Speicherplatz auf diesem Gerät frei oder lösche Cluster, die du nicht mehr brauchst, und lade dann die Seite neu.',
+    opening:
+      '**Der Speicher deines Browsers ist voll,** darum ist dies ein temporärer Cluster. Deine gespeicherten Cluster sind unverändert. Gib Speicherplatz auf diesem Gerät frei oder lösche Cluster, die du nicht mehr brauchst, und lade dann die Seite neu.',
+    dismiss: 'Meldung zum Speicher ausblenden',
+  },
   file: {
     title: 'Als Datei',
     holds: 'Die Platten aller Maschinen, mit etcd, Secrets und deinen Dateien. Ein geladener Cluster startet wie nach einem Stromausfall.',

@@ -25,7 +25,10 @@ export const english = {
     close: 'Close the panel',
     readOnly: 'Only to look at: nothing can be changed here.',
   },
-  notLoaded: (reason: string) => `This part of the page could not be loaded. Load the page again once there is a connection. ${reason}`,
+  notLoaded: (reason: string) => `This part of the page could not be loaded. ${reason}`,
+  missingFile: (name: string | undefined) =>
+    `The browser couldn’t download ${name ? `the file \`${name}\`` : 'one of the lab’s files'}. The lab may have been updated, or the network is down. Reload the page; your stored clusters are kept.`,
+  reload: 'Reload',
   looks: {
     open: 'Looks and language',
     theme: 'Light or dark',

@@ -7,6 +7,23 @@ export const english = {
   paused: 'Time is paused, so the cluster cannot answer. Let it run, then try again.',
   reading: 'Asking the cluster…',
   cancel: 'Cancel',
+  run: {
+    title: (count: number) => `Run ${counted(count, 'command', 'commands')} from this link?`,
+    why: (cluster: string) =>
+      `Your cluster “${cluster}” holds earlier work, and commands can change or delete it. Run them only if you trust the link.`,
+    invisible: 'Invisible characters are shown as boxed codes. Some act as keys in the terminal, such as Enter or Backspace.',
+    commands: 'Commands in the link',
+    decline: 'Don’t run',
+    temporary: 'Use a temporary cluster',
+    accept: 'Run on my cluster',
+  },
+  storageFull: {
+    writing:
+      '**Your browser’s storage is full,** so the cluster can’t store changes. Save the cluster to a file, free up space on this device or delete clusters that you no longer need, then reload the page.',
+    opening:
+      '**Your browser’s storage is full,** so this is a temporary cluster. Your stored clusters are unchanged. Free up space on this device or delete clusters that you no longer need, then reload the page.',
+    dismiss: 'Dismiss the storage message',
+  },
   file: {
     title: 'As a file',
     holds: 'The disks of all machines, with etcd, Secrets and your files. A loaded cluster starts as after a power cut.',

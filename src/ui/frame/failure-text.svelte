@@ -1,0 +1,14 @@
+<!-- The text of a failure. If a file of the lab is missing, it names the file and offers the reload that helps. -->
+<script lang="ts">
+  import { frameWords } from '../language/en/frame.ts';
+  import Marked from '../language/marked.svelte';
+  import { missingFileIn } from './missing-files.ts';
+
+  const { text }: { text: string } = $props();
+  const missing = $derived(missingFileIn(text));
+</script>
+
+{#if missing}
+  <Marked text="{missing.introduction} {frameWords().missingFile(missing.name)}" />
+  <button type="button" class="verb" onclick={() => location.reload()}>{frameWords().reload}</button>
+{:else}{text}{/if}

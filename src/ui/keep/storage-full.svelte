@@ -1,0 +1,44 @@
+<!-- Says that the browser's storage is full, and offers the steps that keep the reader's work. -->
+<script lang="ts">
+  import { getViews } from '../context.ts';
+  import { frameWords } from '../language/en/frame.ts';
+  import { keepWords } from '../language/en/keep.ts';
+  import Marked from '../language/marked.svelte';
+  import { Errand } from './errand.svelte.ts';
+  import Outcome from './outcome.svelte';
+  import { saveCluster } from './save-cluster.ts';
+
+  const { lab: view, page } = getViews();
+  const { lab } = $derived(view);
+  const words = $derived(keepWords());
+  const errand = new Errand();
+  const save = () =>
+    errand.run(
+      () => words.file.saving,
+      () => saveCluster(lab!),
+    );
+</script>
+
+<div class="storage-full">
+  <p role="alert"><Marked text={words.storageFull[page.storageFull ?? 'writing']} /></p>
+  {#if lab && page.storageFull === 'writing'}<button type="button" class="verb" onclick={save}>{words.file.save}</button>{/if}
+  <button type="button" class="verb" onclick={() => location.reload()}>{frameWords().reload}</button>
+  <button type="button" class="verb" aria-label={words.storageFull.dismiss} onclick={() => (page.storageFull = undefined)}>✕</button>
+  <Outcome {errand} />
+</div>
+
+<style>
+  .storage-full {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 10px;
+    padding: 6px 16px;
+    border-bottom: 1px solid var(--line);
+    border-left: 3px solid var(--bad);
+    background: var(--panel);
+  }
+  p {
+    flex: 1 1 100%;
+  }
+</style>

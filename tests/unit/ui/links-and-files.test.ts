@@ -1,0 +1,29 @@
+/** How the page shows a link's commands, and how it reads each browser's error for a missing file. */
+import { expect, test } from 'vitest';
+import { missingFileIn } from '../../../src/ui/frame/missing-files.ts';
+import { visibleParts } from '../../../src/ui/frame/visible-text.ts';
+
+test.each([
+  ['echo "grüß  Gott ☸ 🙂"', 'echo "grüß  Gott ☸ 🙂"'],
+  ['a\u001b[2K\tb\u007f\u0085', 'a[U+001B][2K[U+0009]b[U+007F][U+0085]'],
+  ['\u200b\u2066\ufeff\u00ad', '[U+200B][U+2066][U+FEFF][U+00AD]'],
+  ['rm\u00a0a\u2028\u3164\u{e0041}', 'rm[U+00A0]a[U+2028][U+3164][U+E0041]'],
+  [`ls${' '.repeat(900)}; rm a`, 'ls[U+0020×900]; rm a'],
+])('the command %j is shown as %s', (line, shown) => {
+  const parts = visibleParts(line).map(({ text, isCodePoint }) => (isCodePoint ? `[${text}]` : text));
+  expect(parts.join('')).toBe(shown);
+});
+
+test.each([
+  ['Failed to fetch dynamically imported module: https://lab.test/page/help-a.js', 'help-a.js', ''],
+  ['No German. error loading dynamically imported module: https://lab.test/page/de-a.js', 'de-a.js', 'No German.'],
+  ['No view. Importing a module script failed.', undefined, 'No view.'],
+  ['Unable to preload CSS for https://lab.test/assets/help-a.css', 'help-a.css', ''],
+  ['**Not ready.** worker-1 did not boot: Error: the file https://lab.test/node-a.js could not be loaded', 'node-a.js', '**Not ready.**'],
+])('"%s" is about a missing file', (text, name, introduction) => {
+  expect(missingFileIn(text)).toEqual({ name, introduction });
+});
+
+test('other failures are not', () => {
+  expect(missingFileIn('worker-1: out of memory')).toBeUndefined();
+});
