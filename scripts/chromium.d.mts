@@ -7,3 +7,5 @@ export declare function ensureHeadlessShell(say?: (line: string) => void): strin
 export declare function findFirefox(): string | undefined;
 export declare function ensureChromium(say?: (line: string) => void): string | undefined;
 export declare function ensureFirefox(say?: (line: string) => void): string | undefined;
+export declare function findWebKit(): { driver: string; xvfb: string } | undefined;
+export declare function ensureWebKit(say?: (line: string) => void): { driver: string; xvfb: string } | undefined;

@@ -1,5 +1,5 @@
 /**
- * Finds the browsers that tests and the headless lab drive: a Chromium and a Firefox that are already on this machine, or Debian's
+ * Finds the browsers that tests and the headless lab drive: a Chromium, a Firefox and a WebKitGTK that are already on this machine, or Debian's
  * packages of them. Nothing is ever downloaded from a browser vendor.
  */
 import { spawnSync } from 'node:child_process';
@@ -67,6 +67,15 @@ export function findFirefox() {
   return named('FIREFOX_PATH') ?? find(firefoxNames, firefoxPaths);
 }
 
+/** WebKitGTK's WebDriver server (WEBKIT_DRIVER_PATH, then the PATH) and the X server that it needs; undefined where one is missing. */
+export function findWebKit() {
+  const [driver, xvfb] = [findWebKitDriver(), findXvfb()];
+  return driver && xvfb ? { driver, xvfb } : undefined;
+}
+
+const findWebKitDriver = () => named('WEBKIT_DRIVER_PATH') ?? find(['WebKitWebDriver'], []);
+const findXvfb = () => find(['Xvfb'], []);
+
 /** What a person has to do when no Chromium was found. */
 export const chromiumAdvice = [
   'No Chromium was found, so the tests that need a real browser are skipped.',
@@ -105,3 +114,9 @@ export const ensureHeadlessShell = (say = console.log) =>
 
 /** The same for Firefox, in Debian's long-lived edition. */
 export const ensureFirefox = (say = console.log) => ensure(findFirefox, 'Firefox', 'firefox-esr', say);
+
+/** The same for WebKitGTK and its X server. */
+export function ensureWebKit(say = console.log) {
+  if (ensure(findWebKitDriver, 'WebKitWebDriver', 'webkit2gtk-driver', say)) ensure(findXvfb, 'Xvfb', 'xvfb', say);
+  return findWebKit();
+}

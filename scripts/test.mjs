@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkTypes } from './check-types.mjs';
-import { chromiumAdvice, ensureChromium, ensureFirefox, ensureHeadlessShell } from './chromium.mjs';
+import { chromiumAdvice, ensureChromium, ensureFirefox, ensureHeadlessShell, ensureWebKit } from './chromium.mjs';
 import { root } from './paths.mjs';
 import { countTests, sentence, sumAll, sumReport } from './tally.mjs';
 
@@ -106,6 +106,7 @@ function inChromium(project) {
     if (chromium === 'none' && project === 'browser') return skipped(countTestsIn('tests/browser'), chromiumAdvice);
     if (chromium !== 'none' && project === 'page') ensureHeadlessShell();
     if (project === 'page') process.env.FIREFOX_PATH = ensureFirefox() ?? '';
+    if (project === 'page') ensureWebKit();
     return vitest(project);
   };
 }

@@ -1,6 +1,8 @@
 <!-- A pod's page in a frame that runs no script and goes nowhere. It shares the origin only so that its clicks can be heard from here. -->
 <script lang="ts">
   import { browserWords } from '../language/en/browser.ts';
+  import { adoptRefusedStyles } from '../terminal/refused-styles.ts';
+  import { frameSandbox } from './frame-sandbox.ts';
   import { chosenBy, safeHtml } from './safe-html.ts';
 
   const { html, follow }: { html: string; follow: (to: string, body?: string) => void } = $props();
@@ -16,7 +18,9 @@
   function listen({ currentTarget }: Event): void {
     const { contentDocument, contentWindow } = currentTarget as HTMLIFrameElement;
     isDeaf = !contentDocument;
-    if (isDeaf) return;
+    if (!contentDocument) return;
+    // The styles end with the frame.
+    adoptRefusedStyles(contentDocument.documentElement);
     contentWindow?.addEventListener('click', choose);
     contentWindow?.addEventListener('keydown', (event) => {
       if (event.key === 'Enter' && !event.isComposing) choose(event);
@@ -24,7 +28,7 @@
   }
 </script>
 
-<iframe title={browserWords().frame} sandbox="allow-same-origin" srcdoc={safeHtml(html)} onload={listen}></iframe>
+<iframe title={browserWords().frame} sandbox={frameSandbox()} srcdoc={safeHtml(html)} onload={listen}></iframe>
 {#if isDeaf}<p>{browserWords().deaf}</p>{/if}
 
 <style>

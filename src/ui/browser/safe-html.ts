@@ -1,6 +1,6 @@
 /**
  * A pod's HTML, written anew from a list of harmless elements and attributes. No address is left that the real browser would follow: links
- * and forms carry theirs as data. The policy in its head and the frame's sandbox hold even if this list fails.
+ * and forms carry theirs as data. The policy in its head forbids scripts and requests even if this list fails.
  */
 import head from './page-head.html?raw';
 

@@ -1,0 +1,22 @@
+/**
+ * The sandbox for a pod's page. WebKit calls no listener in a frame without `allow-scripts`, not even one that the parent added, so
+ * there the frame gets that permission. The page's own scripts still can't run: safeHtml removes them, and the policy in
+ * page-head.html forbids every script.
+ */
+
+const WITHOUT_SCRIPTS = 'allow-same-origin';
+
+/** The strictest `sandbox` attribute under which this browser reports clicks in a frame. */
+export function frameSandbox(): string {
+  const frame = document.createElement('iframe');
+  frame.setAttribute('sandbox', WITHOUT_SCRIPTS);
+  frame.hidden = true;
+  document.body.append(frame);
+  // A lab that is sandboxed itself can't reach into any frame, and no permission changes that.
+  const content = frame.contentDocument;
+  let callsListeners = false;
+  content?.addEventListener('probe', () => (callsListeners = true));
+  content?.dispatchEvent(new Event('probe'));
+  frame.remove();
+  return content && !callsListeners ? `${WITHOUT_SCRIPTS} allow-scripts` : WITHOUT_SCRIPTS;
+}
