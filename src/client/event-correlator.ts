@@ -66,7 +66,8 @@ export function eventCorrelator(clock: Clock): EventCorrelator {
     correlate(original) {
       const nowMs = clock.monotonicMs();
       const { event, key } = aggregate(original, nowMs);
-      const source = sourceAndObject(event);
+      // As in newer client-go, the type counts too: a warning still gets through after hundreds of SuccessfulCreate events.
+      const source = `${sourceAndObject(event)}\n${event.type}`;
       const bucket = buckets.get(source) ?? tokenBucket(SPAM_PER_SECOND, SPAM_BURST);
       remember(buckets, source, bucket);
       const last = known.get(key);
