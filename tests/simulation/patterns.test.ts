@@ -53,6 +53,11 @@ test('a stored definition with a pattern that Go refuses still validates, and ca
   expect(await outputOf('kubectl label crd widgets.example.com a=b && kubectl delete crd widgets.example.com')).toMatch(/deleted\nexit=0/);
 });
 
+test("a node's pgrep answers a glob with one line", async () => {
+  expect(await outputOf('ssh worker-1 "pgrep \'kube.*t\'"')).toMatch(/^\d+\n/);
+  expect(await outputOf('ssh worker-1 "pgrep \'*let\'"')).toBe('pgrep: regex error: Invalid preceding regular expression\nexit=2\n');
+});
+
 test("Go's tools answer a malformed pattern with one line", async () => {
   const reason = 'error parsing regexp: missing argument to repetition operator: `*`';
   expect(await outputOf('ssh control-plane "crictl ps -q --name \'(?i)^ETCD$\'"')).toMatch(/^\w+\nexit=0/);
