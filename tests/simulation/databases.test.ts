@@ -1,5 +1,6 @@
 /** The small databases and brokers, typed at as the tutorials of Kubernetes do it. */
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { quoteForShell } from '#shell';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
 
 /** A StatefulSet with its headless Service, a claim at `data`, and a probe. */
@@ -195,6 +196,99 @@ describe('small databases', () => {
       [1]
       "
     `);
+  });
+
+  describe('change no more than they were asked to', () => {
+    const TABLE = "create table t (id int primary key, name text); insert into t values (0, 'a_'), (1, 'ab'), (2, 'c')";
+    const sh = (pod: string, line: string): Promise<string> =>
+      inPod(pod, `env MYSQL_PWD=pw PGUSER=postgres PGDATABASE=guarded bash -c ${quoteForShell(line)}`);
+    const mongo = 'mongosh -u u -p pw guarded';
+
+    beforeAll(async () => {
+      await sh('my-0', `mysql -e "create database guarded; use guarded; ${TABLE}"`);
+      await sh('pg-0', `createdb guarded; psql -c "${TABLE}"`);
+      await sh('mongo-0', `${mongo} --eval 'db.t.insertMany([{_id: 0}, {_id: 1, s: "x"}])'`);
+    });
+
+    afterAll(() => sh('my-0', 'mysql -e "drop database guarded"'));
+
+    it.each([
+      ['mysql guarded --dry-run -e "delete from t"', "unrecognized option '--dry-run'"],
+      ['mysql guarded --help -e "delete from t"', 'Usage: mysql'],
+      ['mysql guarded other -e "delete from t"', 'Usage: mysql'],
+      ['mysql guarded --safe-updates -e "delete from t"', 'ERROR 1175'],
+      ['mysql guarded -e "set sql_safe_updates = 1; update t set name = 1 where name > 0"', 'ERROR 1175'],
+      ['mysql guarded -Ne "begin; delete from t; select count(*) from t; rollback"', '0\n'],
+      ['mysql guarded -Ne "set autocommit = 0; delete from t; select 7"', '7\n'],
+      ['mysql guarded -e "start transaction read only; delete from t; commit"', 'ERROR 1792'],
+      ['mysql guarded -Nfe "begin; create trigger x; select 7"', '7\n'],
+      ['mysql guarded -Ne "delete from t where \'id = 1\'; select 7"', '7\n'],
+      ['mysql guarded -Ne "delete from t where id = 8 or name; select 7"', '7\n'],
+      ['mysql guarded -e "delete from t /*!50000 where id = 9 */"', 'does not know'],
+      ['mysql guarded -e "delete from t where id = 1--8; select 7"', '7\n'],
+      ['mysql -e "drop database guarded with care"', 'does not know "with care"'],
+      ['mysql -e "drop user ann, bob"', 'does not know ", bob"'],
+      ['mysql --skip-ssl --connect_timeout 3 --default-character-set=utf8mb4 -Nse "select 7"', '7\n'],
+    ])('%s', async (line, text) => {
+      expect(await sh('my-0', line)).toContain(text);
+      expect(await sh('my-0', 'mysql guarded -Ne "select name from t"')).toBe('a_\nab\nc\n');
+    });
+
+    it.each([
+      ['psql -s -c "delete from t"', "invalid option -- 's'"],
+      ['psql -c "delete from t; where id = 1"', 'does not know'],
+      ['psql -c "begin; delete from t; rollback"', 'BEGIN\nDELETE 3\nROLLBACK\n'],
+      ['psql -c "begin; savepoint s; delete from t; rollback to s; commit"', 'ROLLBACK\nCOMMIT\n'],
+      ['echo "begin; delete from t; select x from t; commit;" | psql', 'ROLLBACK\n'],
+      ['psql -1 -c "delete from t" -c "select x from t"', 'does not exist'],
+      ['psql -v AUTOCOMMIT=off -c "delete from t"', 'DELETE 3'],
+      ['psql -v ON_ERROR_STOP=1 -c "select x from t" -c "delete from t"', 'does not exist'],
+      ['printf "%s\\n" "\\c nope" "drop table t;" | psql', 'database "nope" does not exist'],
+      ['psql -c "delete from t where id"', 'argument of WHERE must be type boolean'],
+      ['psql -c "delete from t where id = \'$UNSET\'"', 'invalid input syntax'],
+      ['psql -c "delete from t where name like \'c\\%\'"', 'DELETE 0'],
+      ['psql -c "truncate t where id = 1"', 'does not know'],
+      ['echo n | dropdb -i guarded', 'Are you sure?'],
+      ['dropdb guarded other', 'too many command-line arguments'],
+      ['dropdb guarded --help', 'Usage:'],
+      ['dropdb ""', 'missing required argument'],
+    ])('%s', async (line, text) => {
+      expect(await sh('pg-0', line)).toContain(text);
+      expect(await sh('pg-0', 'psql -tAc "select name from t"')).toBe('a_\nab\nc\n');
+    });
+
+    it('shows a transaction to others only after its commit', async () => {
+      const count = 'psql -tAc "select count(*) from t"';
+      const script = `{ echo "begin; delete from t where id = 2;"; sleep 1; ${count} >&2; echo "commit;"; } | psql -q; ${count} >&2`;
+      expect(await sh('pg-0', script)).toBe('3\n2\n');
+    });
+
+    it.each([
+      ["--dry-run --eval 'db.t.drop()'", "unrecognized option '--dry-run'"],
+      ["--nodb --eval 'db.t.drop()'", 'No connected database'],
+      ["--eval 'db.t.deleteMany({}).limit(1)'", 'does not know "limit"'],
+      ["--eval 'db.t.deleteMany({}, {justOne: true})'", 'does not know'],
+      ["--eval 'db.t.deleteMany({$and: []})'", 'nonempty array'],
+      ["--eval 'db.t.deleteMany({_id: {$gte: 0, s: 1}})'", 'unknown operator: s'],
+      ['--eval \'db.t.deleteMany({at: {$lt: ISODate("2020-01-01")}})\'', 'deletedCount: 0'],
+      ["--eval 'db.t.updateMany({}, {$inc: {s: 1}})'", 'non-numeric'],
+      ["--eval 'db.adminCommand({dropDatabase: 1})'", 'ok: 1'],
+      ['--eval \'db.dropDatabase("other")\'', 'does not know'],
+      ['--eval \'db.getCollection("").dropDatabase()\'', 'Invalid namespace'],
+    ])('mongosh %s', async (words, text) => {
+      expect(await sh('mongo-0', `${mongo} ${words}`)).toContain(text);
+      expect(await sh('mongo-0', `${mongo} --eval 'db.t.find()'`)).toBe("[ { _id: 0 }, { _id: 1, s: 'x' } ]\n");
+    });
+
+    it('keeps a topic and a znode', async () => {
+      const topics = 'kafka-topics.sh --bootstrap-server localhost:9092';
+      const lines = ['--create --topic t', '--delete --topic t --dry-run', '--delete --topic t --create', '--list', '--delete --topic t'];
+      expect(await inPod('kafka', ...lines.map((line) => `${topics} ${line}`))).toMatch(
+        /unrecognized option[^]*exactly one action[^]*\nt\n$/,
+      );
+      const znode = await inPod('zk-0', 'zkCli.sh create /kept 1', 'zkCli.sh delete /kept 7', 'zkCli.sh set /kept', 'zkCli.sh get /kept');
+      expect(znode).toMatch(/does not know[^]*does not know[^]*\n1\n$/);
+    });
   });
 
   it('the clients hold a dialogue on a terminal, and do not show the password', async () => {

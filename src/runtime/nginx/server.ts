@@ -11,6 +11,7 @@ import {
   type Process,
   type Program,
 } from '#host';
+import { readOptions, UsageError } from '#shell';
 import { errorMessage, PatternError } from '#stdlib';
 import {
   ConfigurationError,
@@ -239,6 +240,18 @@ async function signalMaster(process: Process, word: string): Promise<number> {
   return 0;
 }
 
+/** Checks the whole command line before the signal is sent. */
+async function signalAsAsked(process: Process): Promise<number> {
+  try {
+    const options = readOptions(process.argv, { flags: 'q', values: 'scegp' });
+    if (options.operands.length > 0) throw new UsageError(`invalid option: "${options.operands[0]!}"`);
+    return await signalMaster(process, options.value('s') ?? '');
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return process.stderr.write(`nginx: ${error.message}\n`).then(() => 1);
+  }
+}
+
 const idle: Program = () => new Promise(() => undefined);
 const worker: Program = (process) => process.exec(idle, { name: 'nginx', argv: [], title: 'nginx: worker process' });
 
@@ -269,8 +282,7 @@ const runNginx: Program = async (process) => {
   const version = process.env['NGINX_VERSION'] ?? '1.29.3';
   const { argv } = process;
   if (argv.includes('-v')) return process.stderr.write(`nginx version: nginx/${version}\n`).then(() => 0);
-  const told = argv.indexOf('-s');
-  if (told >= 0) return signalMaster(process, argv[told + 1] ?? '');
+  if (argv.includes('-s') && !argv.includes('-t')) return signalAsAsked(process);
   const load = async (): Promise<Server[]> => serversOf(process, readConfiguration(process.files, CONFIGURATION_PATH));
   let servers: Server[];
   try {

@@ -1,5 +1,6 @@
 /** redis-cli: one command of its arguments, or lines of its input; replies formatted for a terminal, raw for a pipe. */
-import { MemoryExhausted, TEXT_LENGTH_MAX, NetworkError, type Process, type Program } from '#host';
+import { MemoryExhausted, NetworkError, readAll, TEXT_LENGTH_MAX, type Process, type Program } from '#host';
+import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import { errorMessage } from '#stdlib';
 import { connectRedis, type RedisClient } from './client.ts';
 import { inlineWords, isError, type Reply } from './resp.ts';
@@ -8,29 +9,42 @@ interface Options {
   readonly host: string;
   readonly port: number;
   readonly password: string | undefined;
+  readonly database: number;
   readonly isRaw: boolean;
   readonly repeat: number;
   readonly words: readonly string[];
 }
 
-function readOptions(argv: readonly string[], env: Readonly<Record<string, string>>, isTerminal: boolean): Options {
-  const words = [...argv];
-  let [host, port, password, isRaw, repeat] = ['127.0.0.1', 6379, env['REDISCLI_AUTH'], !isTerminal, 1];
-  for (; words[0]?.startsWith('-'); words.shift()) {
-    const flag = words[0];
-    if (flag === '--raw') isRaw = true;
-    else if (flag === '--no-raw') isRaw = false;
-    else if (['-h', '-p', '-a', '-r', '-n', '-u', '--pass', '-i'].includes(flag)) {
-      const value = words[1] ?? '';
-      if (flag === '-h') host = value;
-      else if (flag === '-p') port = Number(value);
-      else if (flag === '-a' || flag === '--pass') password = value;
-      else if (flag === '-r') repeat = Number(value);
-      else if (flag === '-u') [, host = host] = /^redis:\/\/(?:[^@]*@)?([^:/]+)/.exec(value) ?? [];
-      words.shift();
-    }
-  }
-  return { host, port, password, isRaw, repeat, words };
+/** Options about TLS, the protocol's version and the format of replies are accepted and change nothing. */
+const SPEC: OptionSpec = {
+  flags: 'cevx2346',
+  values: 'hpsarnuitdD',
+  long: { pass: 'a', version: 'v' },
+  longFlags: ['raw', 'no-raw', 'help', 'scan', 'pipe', 'no-auth-warning', 'verbose', 'csv', 'json', 'tls', 'insecure'],
+  longValues: ['user', 'pattern', 'count', 'cacert', 'cert', 'key', 'sni'],
+  stopAtOperand: true,
+};
+
+/** Throws UsageError. */
+function readCliOptions({ env, terminal }: Process, given: GivenOptions): Options {
+  const uri = given.value('u');
+  const parts = uri === undefined ? [] : /^(?:redis|valkey)s?:\/\/(?:(?:[^:@]*:)?([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d*))?$/.exec(uri);
+  if (!parts) throw new UsageError('Invalid URI scheme');
+  const [, password, host, port, database] = parts;
+  const number = (letter: string, fallback: string): number => {
+    const text = given.value(letter) ?? fallback;
+    if (!/^-?\d+$/.test(text)) throw new UsageError(`Invalid value for -${letter}: '${text}'`);
+    return Number(text);
+  };
+  return {
+    host: host || (given.value('h') ?? '127.0.0.1'),
+    port: number('p', port ?? '6379'),
+    password: given.value('a') ?? (password || env['REDISCLI_AUTH']),
+    database: number('n', database || '0'),
+    isRaw: (given.last('raw', 'no-raw')?.name ?? (terminal ? 'no-raw' : 'raw')) === 'raw',
+    repeat: number('r', '1'),
+    words: given.has('scan') ? ['KEYS', given.value('pattern') ?? '*'] : given.operands,
+  };
 }
 
 /** A reply as redis-cli prints it on a terminal. */
@@ -98,12 +112,12 @@ async function lines(process: Process, client: RedisClient, { host, port, isRaw 
   return 0;
 }
 
-/** redis-cli [-h HOST] [-p PORT] [-a PASSWORD] [--raw] [COMMAND…]. */
-export const redisCli: Program = async (process) => {
-  const options = readOptions(process.argv, process.env, process.terminal !== undefined);
-  const { host, port, password, words } = options;
-  if (process.argv[0] === '--version' || process.argv[0] === '-v') {
-    await process.stdout.write(`redis-cli ${process.env['REDIS_VERSION'] ?? ''}\n`);
+async function run(process: Process, given: GivenOptions): Promise<number> {
+  const options = readCliOptions(process, given);
+  const { host, port, password, database } = options;
+  if (given.last('v', 'help')) {
+    const usage = given.has('help') ? '\nUsage: redis-cli [OPTIONS] [cmd [arg [arg ...]]]\n' : '';
+    await process.stdout.write(`redis-cli ${process.env['REDIS_VERSION'] ?? ''}\n${usage}`);
     return 0;
   }
   let client: RedisClient;
@@ -118,13 +132,28 @@ export const redisCli: Program = async (process) => {
       const answer = await client.call(['AUTH', password]);
       if (isError(answer)) await process.stderr.write(`AUTH failed: ${answer.error}\n`);
     }
+    const selected = database === 0 ? null : await client.call(['SELECT', String(database)]);
+    if (isError(selected)) return await process.stderr.write(`SELECT ${database} failed: ${selected.error}\n`).then(() => 1);
+    const words = given.has('x') ? [...options.words, await readAll(process.stdin)] : options.words;
     if (!words.length) return await lines(process, client, options);
-    for (let run = 0; run < options.repeat; run++) await command(process, client, words, options.isRaw);
+    for (let round = 0; round < options.repeat; round++) await command(process, client, words, options.isRaw);
     return 0;
   } catch (error) {
     await process.stderr.write(`Error: ${reasonOf(error)}\n`);
     return 1;
   } finally {
     client.close();
+  }
+}
+
+/** redis-cli [-h HOST] [-p PORT] [-a PASSWORD] [-n DATABASE] [-u URI] [-x] [--raw] [--scan --pattern GLOB | COMMAND…]. */
+export const redisCli: Program = async (process) => {
+  try {
+    return await run(process, readOptions(process.argv, SPEC));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const option = /(?:option|argument) (?:-- )?'-?(-?[^']*)'/.exec(error.message)?.[1];
+    await process.stderr.write(`${option ? `Unrecognized option or bad number of args for: '-${option}'` : error.message}\n`);
+    return 1;
   }
 };

@@ -13,8 +13,16 @@ type ValueOf<T extends Value['type']> = Extract<Value, { readonly type: T }>;
 /** A failure whose text is the reply, `ERR …` or `WRONGTYPE …`. */
 export class CommandError extends Error {}
 
-/** The keys of a server. */
+/** How many numbered databases a server has. */
+export const DATABASE_COUNT = 16;
+
+/** One numbered database of a server. */
 export interface Database {
+  readonly index: number;
+  /** The server's database of another number. */
+  select(index: number): Database;
+  /** All of the server's databases that have been used, by number. */
+  all(): Database[];
   /** The value of a key that has not expired. */
   get(key: string): Value | undefined;
   /** The value of a key if it is of that type; undefined: no such key. Throws CommandError (WRONGTYPE). */
@@ -33,6 +41,7 @@ export interface Database {
   clear(): void;
   /** How many keys have expired since the start. */
   readonly expired: number;
+  /** The keys of all databases. */
   dump(): string;
   /** Replaces everything by a dump. Throws an Error where the text is none. */
   load(text: string): void;
@@ -54,6 +63,8 @@ function sizeOf(value: Value): number {
 
 interface DumpedKey {
   readonly key: string;
+  /** The number of its database; missing for 0. */
+  readonly db?: number;
   readonly type: Value['type'];
   readonly value: unknown;
   readonly expiresAtMs?: number;
@@ -73,8 +84,26 @@ function undumped({ type, value }: DumpedKey): Value {
   return type === 'set' ? { type, members: new Set(value as string[]) } : { type, scores: new Map(value as [string, number][]) };
 }
 
-/** An empty database; expired keys go when they are looked at. */
-export function createDatabase(nowMs: () => number): Database {
+function dumpedKeys(database: Database): DumpedKey[] {
+  return database.keys().flatMap((key) => {
+    const [value, expiresAtMs] = [database.get(key), database.expiry(key)];
+    const db = database.index === 0 ? {} : { db: database.index };
+    return value ? [{ key, ...db, type: value.type, value: dumped(value), ...(expiresAtMs === undefined ? {} : { expiresAtMs }) }] : [];
+  });
+}
+
+function load(first: Database, text: string): void {
+  const entries = JSON.parse(text) as DumpedKey[];
+  for (const database of first.all()) database.clear();
+  for (const entry of entries) {
+    const database = first.select(entry.db ?? 0);
+    database.set(entry.key, undumped(entry));
+    database.setExpiry(entry.key, entry.expiresAtMs);
+  }
+}
+
+/** An empty database; expired keys go when they are looked at. `siblings` are the server's other databases. */
+export function createDatabase(nowMs: () => number, index = 0, siblings = new Map<number, Database>()): Database {
   const values = new Map<string, Value>();
   const expiries = new Map<string, number>();
   let expired = 0;
@@ -103,7 +132,10 @@ export function createDatabase(nowMs: () => number): Database {
     values.clear();
     expiries.clear();
   };
-  return {
+  const database: Database = {
+    index,
+    select: (other) => siblings.get(other) ?? createDatabase(nowMs, other, siblings),
+    all: () => [...siblings.values()].sort((a, b) => a.index - b.index),
     get,
     of,
     ensure(key, type) {
@@ -132,25 +164,9 @@ export function createDatabase(nowMs: () => number): Database {
     get expired() {
       return expired;
     },
-    dump: () =>
-      JSON.stringify(
-        keys().map((key): DumpedKey => {
-          const expiresAtMs = expiries.get(key);
-          return {
-            key,
-            type: values.get(key)!.type,
-            value: dumped(values.get(key)!),
-            ...(expiresAtMs === undefined ? {} : { expiresAtMs }),
-          };
-        }),
-      ),
-    load(text) {
-      const entries = JSON.parse(text) as DumpedKey[];
-      clear();
-      for (const entry of entries) {
-        values.set(entry.key, undumped(entry));
-        if (entry.expiresAtMs !== undefined) expiries.set(entry.key, entry.expiresAtMs);
-      }
-    },
+    dump: () => JSON.stringify(database.all().flatMap(dumpedKeys)),
+    load: (text) => load(database, text),
   };
+  siblings.set(index, database);
+  return database;
 }

@@ -51,7 +51,7 @@ export function createPersistence(files: Files, state: () => ServerState, nowMs:
     },
     save,
     written(words) {
-      state().changesSinceSave++;
+      if (words[0] !== 'SELECT') state().changesSinceSave++;
       if (!isAppending()) return;
       const directory = `${setting('dir')}/${setting('appenddirname')}`;
       if (!files.stat(directory)) files.makeDirectory(directory, { recursive: true });

@@ -92,8 +92,11 @@ function replicationOf({ master, replicas }: ServerState): Record<string, string
 /** The sections of INFO; all of them without a name. */
 export function infoText(server: ServerState, wanted: string | undefined, nowMs: number): string {
   const upSeconds = Math.floor((nowMs - server.startedMs) / 1000);
-  const keys = server.db.keys();
-  const expiring = keys.filter((key) => server.db.expiry(key) !== undefined).length;
+  const keyspaces = server.db.all().flatMap((db) => {
+    const keys = db.keys();
+    const expiring = keys.filter((key) => db.expiry(key) !== undefined).length;
+    return keys.length ? [[`db${db.index}`, `keys=${keys.length},expires=${expiring},avg_ttl=0`] as const] : [];
+  });
   const usedBytes = OWN_BYTES + server.db.dump().length;
   const sections: Record<string, string> = {
     server: section('Server', {
@@ -130,7 +133,7 @@ export function infoText(server: ServerState, wanted: string | undefined, nowMs:
       pubsub_patterns: server.patterns.size,
     }),
     replication: section('Replication', replicationOf(server)),
-    keyspace: section('Keyspace', keys.length ? { db0: `keys=${keys.length},expires=${expiring},avg_ttl=0` } : {}),
+    keyspace: section('Keyspace', Object.fromEntries(keyspaces)),
   };
   const name = wanted?.toLowerCase();
   if (name && !['all', 'default', 'everything'].includes(name)) return sections[name] ?? '';

@@ -96,6 +96,7 @@ async function follow(process: Process, server: ServerState, say: Say): Promise<
 async function takeFromMaster(connection: Connection, server: ServerState, process: Process, say: Say): Promise<void> {
   const reader = respReader({ inline: false });
   const nowMs = (): number => process.clock.wallMs();
+  const context = { db: server.db, server: { ...server, master: undefined }, nowMs };
   for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
     reader.push(typeof message === 'string' || message instanceof Uint8Array ? message : '');
     for (let value = reader.next(); value !== undefined; value = reader.next()) {
@@ -105,11 +106,7 @@ async function takeFromMaster(connection: Connection, server: ServerState, proce
         await say('S', '* MASTER <-> REPLICA sync: Finished with success');
       } else if (Array.isArray(value)) {
         // What the master has done is done here too, though clients may not write.
-        execute(
-          { db: server.db, server: { ...server, master: undefined }, nowMs },
-          (value as readonly Reply[]).map(String),
-          () => undefined,
-        );
+        execute(context, (value as readonly Reply[]).map(String), () => undefined);
       } else if (isFailure(value)) throw new Error(`MASTER aborted replication with an error: ${JSON.stringify(value)}`);
     }
     if (server.config.get('replicaof') === '') return connection.close();
@@ -119,8 +116,9 @@ async function takeFromMaster(connection: Connection, server: ServerState, proce
 /** Reads the files, listens, and serves until told to end. */
 async function run(process: Process, server: ServerState, persistence: Persistence, say: Say, ended: Promise<number>): Promise<number> {
   const nowMs = (): number => process.clock.wallMs();
+  const context = { db: server.db, server, nowMs };
   const loaded = persistence.load((words) => {
-    execute({ db: server.db, server, nowMs }, words, () => undefined);
+    execute(context, words, () => undefined);
   });
   const onWrite = (words: readonly string[]): void => {
     persistence.written(words);

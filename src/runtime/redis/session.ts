@@ -29,19 +29,29 @@ const unknownCommand = (name: string, args: readonly string[]): Reply => ({
   error: `ERR unknown command '${name}', with args beginning with: ${args.map((arg) => `'${arg}' `).join('')}`,
 });
 
+/** The error for a command that the table lacks, or that has too few or too many words. */
+function findMistake([name = '', ...args]: readonly string[]): Reply | undefined {
+  const lower = name.toLowerCase();
+  if (!Object.hasOwn(commands, lower)) return unknownCommand(name, args);
+  const { arity } = commands[lower]!;
+  const fits = arity > 0 ? args.length + 1 === arity : args.length + 1 >= -arity;
+  return fits ? undefined : { error: `ERR wrong number of arguments for '${lower}' command` };
+}
+
 /** Runs one command of the table. */
 export function execute(context: CommandContext, words: readonly string[], onWrite: SessionParts['onWrite']): Reply {
+  const mistake = findMistake(words);
+  if (mistake) return mistake;
   const [name = '', ...args] = words;
-  const lower = name.toLowerCase();
-  const command = Object.hasOwn(commands, lower) ? commands[lower] : undefined;
-  if (!command) return unknownCommand(name, args);
-  if (command.arity > 0 ? words.length !== command.arity : words.length < -command.arity)
-    return { error: `ERR wrong number of arguments for '${lower}' command` };
+  const command = commands[name.toLowerCase()]!;
   if (command.isWrite && context.server.master) return { error: "READONLY You can't write against a read only replica." };
   try {
     const reply = command.run(context, args);
     context.server.commandsProcessed++;
-    if (command.isWrite) onWrite(words);
+    if (!command.isWrite) return reply;
+    // The append-only file and the replicas are in database 0 between commands, so that both can begin at any command.
+    const { index } = context.db;
+    for (const logged of index === 0 ? [words] : [['SELECT', String(index)], words, ['SELECT', '0']]) onWrite(logged);
     return reply;
   } catch (error) {
     if (error instanceof CommandError) return { error: error.message };
@@ -99,6 +109,11 @@ function subscriptions(server: ServerState, self: Subscriber) {
   };
 }
 
+function findShutdownMistake(args: readonly string[]): Reply | undefined {
+  if (args.length === 1 && args[0]!.toUpperCase() === 'ABORT') return { error: 'ERR No shutdown in progress.' };
+  return args.every((word) => /^(nosave|save|now|force)$/i.test(word)) ? undefined : { error: 'ERR syntax error' };
+}
+
 /** Makes the session of a client. */
 export function createSession({ context, self, address, onWrite }: SessionParts): Session {
   const { server } = context;
@@ -151,13 +166,15 @@ export function createSession({ context, self, address, onWrite }: SessionParts)
       server.replicas.set(self, address);
       return server.db.dump();
     },
-    shutdown: () => void server.shutDown(),
+    shutdown: (args) => findShutdownMistake(args) ?? void server.shutDown(),
   };
   /** EXEC and DISCARD; every other command waits in the queue. */
   const inTransaction = (name: string, words: readonly string[]): Reply => {
     const queued = queue!;
     if (name === 'exec') {
       queue = undefined;
+      if (queued.some((waiting) => findMistake(waiting) && !Object.hasOwn(own, waiting[0]!.toLowerCase())))
+        return { error: 'EXECABORT Transaction discarded because of previous errors.' };
       return queued.map((waiting) => execute(context, waiting, onWrite));
     }
     if (name === 'discard') {
@@ -166,7 +183,7 @@ export function createSession({ context, self, address, onWrite }: SessionParts)
     }
     if (name === 'multi') return { error: 'ERR MULTI calls can not be nested' };
     queued.push(words);
-    return { simple: 'QUEUED' };
+    return (Object.hasOwn(own, name) ? undefined : findMistake(words)) ?? { simple: 'QUEUED' };
   };
   return {
     run(words) {

@@ -1,6 +1,7 @@
 /** RabbitMQ and Kafka: they greet and answer their tools, and Kafka keeps its topics. They carry no messages and form no cluster. */
 import type { Program } from '#host';
-import { flagsOf, partsOfUri } from './command-line.ts';
+import type { OptionSpec } from '#shell';
+import { optionNames, partsOfUri, readCommandLine } from './command-line.ts';
 import { openStore } from './data-directory.ts';
 import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE, type Edition, type Software } from './software.ts';
 import { named } from './tokens.ts';
@@ -13,8 +14,8 @@ const DISTRIBUTION_PORT = 25672;
 const SETUP_VERB = /^(set_|add_|enable_|import_|wait$|await_)/;
 
 const rabbitTool: Program = async (process) => {
-  const flags = flagsOf(process.argv, 'n node t timeout p');
-  const host = flags.get('n', 'node')?.split('@')[1];
+  const flags = readCommandLine(process, { values: 'ntp', long: { node: 'n', timeout: 't' }, allowUnknown: true });
+  const host = flags.value('n')?.split('@')[1];
   const answer = await clientOf<string, string>(process, 'rabbitmq', host ?? '127.0.0.1', DISTRIBUTION_PORT).once(flags.operands[0] ?? '');
   if (!(answer instanceof Refusal)) return print(process, answer);
   return isAway(answer)
@@ -67,11 +68,21 @@ export const rabbitmq = ({ version = '4.1.4' }: Edition): Software => ({
   },
 });
 
-const TOPIC_FLAGS = 'bootstrap-server zookeeper topic partitions replication-factor config';
+const TOPIC_ACTIONS: readonly string[] = ['list', 'create', 'describe', 'delete'];
+const TOPIC_FLAGS: OptionSpec = {
+  longFlags: [...TOPIC_ACTIONS, ...optionNames('if-exists if-not-exists exclude-internal force')],
+  longValues: optionNames('bootstrap-server zookeeper topic partitions replication-factor replica-assignment config command-config'),
+};
 
 function topicCommand(topics: { name: string; partitions: number }[], argv: readonly string[]): string[] {
-  const flags = flagsOf(argv, TOPIC_FLAGS);
-  const name = flags.get('topic');
+  const flags = readCommandLine(
+    { name: 'kafka-topics', argv },
+    { ...TOPIC_FLAGS, allowUnknown: !argv.some((word) => /^--(create|delete)$/.test(word)) },
+  );
+  if (TOPIC_ACTIONS.filter((action) => flags.has(action)).length > 1)
+    throw new Refusal('usage', 'Command must include exactly one action: --list, --describe, --create, --alter or --delete');
+  if (flags.has('delete') && flags.operands.length > 0) throw unknown(flags.operands.join(' '), 'one topic, after --topic');
+  const name = flags.value('topic');
   const found = named(topics, name);
   const fail = (text: string): never => {
     throw new Refusal('topic', `Error while executing topic command : ${text}`);
@@ -79,8 +90,8 @@ function topicCommand(topics: { name: string; partitions: number }[], argv: read
   if (flags.has('list')) return topics.map((topic) => topic.name).sort();
   if (flags.has('create') && name) {
     if (found) return flags.has('if-not-exists') ? [] : fail(`Topic '${name}' already exists.`);
-    topics.push({ name, partitions: Number(flags.get('partitions')) || 1 });
-    return [`Created topic ${name}.`, ...(Number(flags.get('replication-factor')) > 1 ? ['SIMULATED: only this broker knows it.'] : [])];
+    topics.push({ name, partitions: Number(flags.value('partitions')) || 1 });
+    return [`Created topic ${name}.`, ...(Number(flags.value('replication-factor')) > 1 ? ['SIMULATED: only this broker knows it.'] : [])];
   }
   if (name && !found) return flags.has('if-exists') ? [] : fail(`Topic '${name}' does not exist as expected`);
   if (flags.has('describe'))
@@ -93,7 +104,9 @@ function topicCommand(topics: { name: string; partitions: number }[], argv: read
 }
 
 const kafkaTool: Program = async (process) => {
-  const { host = 'localhost', port = '9092' } = partsOfUri(flagsOf(process.argv, TOPIC_FLAGS).get('bootstrap-server') ?? '');
+  const { host = 'localhost', port = '9092' } = partsOfUri(
+    readCommandLine(process, { ...TOPIC_FLAGS, allowUnknown: true }).value('bootstrap-server') ?? '',
+  );
   const isForTopics = process.name.includes('topics');
   const answer = await clientOf<readonly string[], string[]>(process, 'kafka', host, Number(port)).once(
     isForTopics ? process.argv : ['--list'],

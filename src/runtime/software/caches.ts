@@ -2,10 +2,11 @@
 import type { Connection, Process } from '#host';
 import { redisCli } from '../redis/cli.ts';
 import { redisServer } from '../redis/server.ts';
-import { flagsOf } from './command-line.ts';
+import { readCommandLine } from './command-line.ts';
 import { bitnamiDemand, complain, ENTRY_SCRIPTS, installed, setting, WRITABLE, type Edition, type Software } from './software.ts';
 import { accept, textIn } from './wire.ts';
 
+const MEMCACHED_FLAGS = { values: 'p', long: { port: 'p' }, allowUnknown: true } as const;
 const ITEMS_MAX = 1_000;
 const PENDING_MAX_BYTES = 65_536;
 
@@ -45,7 +46,7 @@ export const memcached = ({ version = '1.6.39' }: Edition): Software => ({
   commands: ['memcached', ...ENTRY_SCRIPTS],
   tools: () => ({}),
   start: (process) =>
-    accept(process, Number(flagsOf(process.argv, 'p port').get('p', 'port')) || 11211, memcachedTalk(process, version)).then(
+    accept(process, Number(readCommandLine(process, MEMCACHED_FLAGS).value('p')) || 11211, memcachedTalk(process, version)).then(
       () => undefined,
     ),
 });

@@ -1,6 +1,6 @@
 /** Cassandra's ring: nodes hear of one another through their seeds, and nodetool shows who answers. It holds no data. */
 import type { Process, Program } from '#host';
-import { flagsOf } from './command-line.ts';
+import { readCommandLine } from './command-line.ts';
 import { openStore } from './data-directory.ts';
 import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE, type Edition, type Software } from './software.ts';
 import { clientOf, isAway, Refusal, serve, unknown } from './wire.ts';
@@ -21,8 +21,8 @@ const ask = (process: Process, verb: string, host = '127.0.0.1', port = JMX_PORT
   clientOf<string, string[]>(process, 'cassandra', host, port).once(verb);
 
 const nodetool: Program = async (process) => {
-  const flags = flagsOf(process.argv, 'h host p port u');
-  const host = flags.get('h', 'host') ?? '127.0.0.1';
+  const flags = readCommandLine(process, { values: 'hpu', long: { host: 'h', port: 'p' }, allowUnknown: true });
+  const host = flags.value('h') ?? '127.0.0.1';
   const answer = await ask(process, flags.operands[0] ?? '', host);
   if (!(answer instanceof Refusal)) return print(process, ...answer);
   return complain(
@@ -34,8 +34,8 @@ const nodetool: Program = async (process) => {
 const readyProbe: Program = async (process) => ((await ask(process, 'version', undefined, CQL_PORT)) instanceof Refusal ? 1 : 0);
 
 const cqlsh: Program = async (process) => {
-  const flags = flagsOf(process.argv, 'e execute u p f k');
-  const statement = flags.get('e', 'execute') ?? 'cqlsh';
+  const flags = readCommandLine(process, { values: 'eupfk', long: { execute: 'e' }, allowUnknown: true });
+  const statement = flags.value('e') ?? 'cqlsh';
   const [, what] = /^desc(?:ribe)? (cluster|keyspaces);?$/.exec(statement.toLowerCase()) ?? [];
   if (!what) throw unknown(statement, 'no CQL but -e "describe cluster" and -e "describe keyspaces"');
   const answer = await ask(process, `describe${what}`, flags.operands[0], CQL_PORT);

@@ -1,30 +1,23 @@
-/** What the clients share: flags, of which the real ones have hundreds that may be passed over, a password, and a dialogue. */
+/** What the clients share: the command line, a password, and a dialogue. */
 import type { Process } from '#host';
-import { linesOf, resolvePath } from '#shell';
+import { linesOf, readOptions, resolvePath, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import { Refusal } from './wire.ts';
 
-/** Flags by name. Those in `valued` take the next word; the letter `attached` has a value only where it is written to it. */
-export function flagsOf(argv: readonly string[], valued: string, attached?: string) {
-  const given: (readonly [string, string])[] = [];
-  const operands: string[] = [];
-  const names = valued.split(' ');
-  const words = [...argv];
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    const [, name, value] = /^--([^=]+)(?:=([^]*))?$/.exec(word) ?? [];
-    if (name) given.push([name, value ?? (names.includes(name) ? (words.shift() ?? '') : '')]);
-    else if (!/^-\w/.test(word)) operands.push(word);
-    else {
-      const [letter, rest] = [word[1]!, word.slice(2)];
-      if (names.includes(letter) || letter === attached) given.push([letter, rest || (letter === attached ? '' : (words.shift() ?? ''))]);
-      else {
-        given.push([letter, '']);
-        if (rest) words.unshift(`-${rest}`);
-      }
-    }
+/** Splits a list of long option names. */
+export const optionNames = (list: string): string[] => list.trim().split(/\s+/);
+
+/** Reads the command line of a client or a server. Throws Refusal for what the spec doesn't allow. */
+export function readCommandLine({ name, argv }: Pick<Process, 'name' | 'argv'>, spec: OptionSpec): GivenOptions {
+  try {
+    return readOptions(argv, spec);
+  } catch (error) {
+    throw error instanceof UsageError ? new Refusal('usage', `${name}: ${error.message}`) : error;
   }
-  const all = (...wanted: string[]): string[] => given.filter(([name]) => wanted.includes(name)).map(([, value]) => value);
-  return { operands, all, get: (...wanted: string[]) => all(...wanted).at(-1), has: (...wanted: string[]) => all(...wanted).length > 0 };
 }
+
+/** The flags of a server, which has hundreds that may be passed over; those in `valued` take a value. */
+export const readServerFlags = (process: Process, ...valued: readonly string[]): GivenOptions =>
+  readCommandLine(process, { longValues: valued, allowUnknown: true });
 
 /** The parts of `scheme://user:password@host:port/database`; all but the host may be missing. */
 export function partsOfUri(uri: string): Record<'user' | 'password' | 'host' | 'port' | 'database', string | undefined> {

@@ -1,6 +1,7 @@
 /** mongosh and mongo. A statement is a chain of calls with literals as arguments; it is read, never run as JavaScript. */
 import type { Process, Program } from '#host';
-import { askPassword, converse, flagsOf, partsOfUri, scriptAt } from './command-line.ts';
+import type { OptionSpec } from '#shell';
+import { askPassword, converse, optionNames, partsOfUri, readCommandLine, scriptAt } from './command-line.ts';
 import { MONGO_KNOWS, projected, sorted, valueAt, type Json } from './mongo-collection.ts';
 import { complain, isoTime, print } from './software.ts';
 import { Tokens, unescaped } from './tokens.ts';
@@ -22,6 +23,24 @@ interface Shell {
   exitCode?: number;
   call(method: string, args?: readonly Json[], database?: string, collection?: string): Promise<Json>;
 }
+
+/** Options about display, TLS and the API's version are accepted and change nothing. */
+const OPTIONS: OptionSpec = {
+  flags: 'h',
+  values: 'upf',
+  long: { username: 'u', password: 'p', file: 'f', help: 'h' },
+  longFlags: optionNames('version nodb'),
+  longValues: optionNames(`host port eval apiVersion authenticationDatabase authenticationMechanism sslCAFile sslPEMKeyFile tlsCAFile
+    tlsCertificateKeyFile tlsCertificateKeyFilePassword tlsDisabledProtocols`),
+  longOptionalValues: optionNames(`apiDeprecationErrors apiStrict disableImplicitSessions ipv6 json norc quiet retryWrites shell ssl
+    sslAllowInvalidCertificates sslAllowInvalidHostnames tls tlsAllowInvalidCertificates tlsAllowInvalidHostnames verbose`),
+};
+
+/** A password option without a value means that the password is asked for. */
+const withEmptyPassword = (argv: readonly string[]): string[] =>
+  argv.flatMap((word, at) =>
+    /^(-p|--password)$/.test(word) && /^(--|$)/.test(argv[at + 1] ?? '') && argv[at + 1] !== '' ? [word, ''] : [word],
+  );
 
 const LINE_WIDTH = 72;
 const words = (): RegExp => /\/\/.*|\/\*[^]*?\*\/|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?|[\w$]+|\|\||===?|\S/g;
@@ -71,6 +90,11 @@ function readChain(tokens: Tokens, shell: Shell): () => Promise<Json> {
   return async () => {
     if (!method || method.name === 'getName') return collection ? `${database}.${collection}` : database;
     if (!method.args) return tokens.fail(0);
+    const isCursor = method.name === 'find';
+    const stray = links.find(
+      ({ name, args }) => args && !['count', 'pretty', 'toArray', ...(isCursor ? ['sort', 'skip', 'limit'] : [])].includes(name),
+    );
+    if (stray) throw unknown(stray.name, MONGO_KNOWS);
     let value = await shell.call(method.name, method.args, database, collection);
     if (method.name === 'auth') shell.login = method.args;
     if (method.name === 'find') {
@@ -81,10 +105,7 @@ function readChain(tokens: Tokens, shell: Shell): () => Promise<Json> {
         .slice(0, Number(limit) || undefined)
         .map((each) => projected(each, method.args?.[1]));
     }
-    for (const { name, args } of links) {
-      if (!args || name === 'count') value = valueAt(value, args ? 'length' : name);
-      else if (!['sort', 'skip', 'limit', 'pretty', 'toArray'].includes(name)) throw unknown(name, MONGO_KNOWS);
-    }
+    for (const { name, args } of links) if (!args || name === 'count') value = valueAt(value, args ? 'length' : name);
     return value;
   };
 }
@@ -108,7 +129,7 @@ function readValue(tokens: Tokens, shell: Shell): () => Promise<Json> {
 
 /** What a statement comes to; undefined: nothing to show. */
 async function evaluate(statement: string, shell: Shell): Promise<Json | undefined> {
-  const [, used] = /^use[ (]+['"]?([\w-]+)/.exec(statement) ?? [];
+  const [, used] = /^use[ (]+['"]?([\w-]+)['") ;]*(?:$|\n|\/\/)/.exec(statement) ?? [];
   if (used) return `switched to db ${(shell.database = used)}`;
   const tokens = new Tokens(statement, words(), MONGO_KNOWS);
   if (!tokens.peek()) return undefined;
@@ -136,18 +157,21 @@ function lengthOfFirst(text: string): number {
 
 /** mongosh [ADDRESS | DATABASE] [--host HOST] [-u USER -p PASSWORD] [--eval STATEMENTS] [FILE.js]. */
 export const mongosh: Program = async (process) => {
-  const flags = flagsOf(process.argv, 'host port u username p password authenticationDatabase eval f file');
+  const flags = readCommandLine({ name: process.name, argv: withEmptyPassword(process.argv) }, OPTIONS);
+  if (flags.has('h')) return print(process, `$ ${process.name} [options] [db address] [file names (ending in .js)]`);
   if (flags.has('version')) return print(process, `${process.env['MONGO_VERSION']}`);
-  const given = flags.operands.find((word) => !word.endsWith('.js')) ?? '';
-  const uri = partsOfUri(/[:/.]/.test(given) ? given : `${flags.get('host') ?? ''}/${given}`);
-  const [host, port] = [uri.host ?? '127.0.0.1', Number(uri.port ?? flags.get('port')) || 27017];
-  const user = flags.get('u', 'username') ?? uri.user;
+  const [given = '', extra] = flags.operands.filter((word) => !word.endsWith('.js'));
+  if (extra !== undefined) throw unknown(extra, 'one address, and files that end in .js');
+  const uri = partsOfUri(/[:/.]/.test(given) ? given : `${flags.value('host') ?? ''}/${given}`);
+  const [host, port] = [uri.host ?? '127.0.0.1', Number(uri.port ?? flags.value('port')) || 27017];
+  const user = flags.value('u') ?? uri.user;
   const client = clientOf<MongoRequest, Json>(process, 'mongo', host, port);
   const shell: Shell = {
     process,
     database: uri.database ?? 'test',
-    login: user ? [user, flags.get('p', 'password') || uri.password || (await askPassword(process, 'Enter password: '))] : [],
+    login: user ? [user, flags.value('p') || uri.password || (await askPassword(process, 'Enter password: '))] : [],
     async call(method, args = [], database, collection) {
+      if (flags.has('nodb')) throw new Refusal('usage', 'MongoshInvalidInputError: [SHAPI-10004] No connected database');
       const answer = await client.call({ login: shell.login, database: database ?? shell.database, collection, method, args });
       if (!(answer instanceof Refusal)) return answer;
       const { kind, message } = answer;
@@ -158,10 +182,10 @@ export const mongosh: Program = async (process) => {
       throw new Refusal(kind, isAway(answer) ? `MongoNetworkError: ${way}` : `MongoServerError: ${message}`);
     },
   };
-  const version = shown(await shell.call('version'));
+  const version = flags.has('nodb') ? '' : shown(await shell.call('version'));
   const scripts = [
-    ...flags.all('eval'),
-    ...[...flags.all('f', 'file'), ...flags.operands.filter((word) => word.endsWith('.js'))].map((name) => scriptAt(process, name)),
+    ...flags.values('eval'),
+    ...[...flags.values('f'), ...flags.operands.filter((word) => word.endsWith('.js'))].map((name) => scriptAt(process, name)),
   ];
   if (!scripts.length && process.terminal)
     await print(

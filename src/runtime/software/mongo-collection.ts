@@ -25,21 +25,29 @@ function compare(a: Json, b: Json): number {
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
+/** Only values of one kind are ordered: a missing field isn't earlier than a date. */
+const kindOf = (value: Json): string =>
+  value === null ? 'null' : Array.isArray(value) ? 'array' : (['$date', '$oid'].find((tag) => tag in fieldsOf(value)) ?? typeof value);
+
 function holds(value: Json, operator: string, wanted: Json): boolean {
   if (operator === '$eq') return [value, ...(Array.isArray(value) ? value : [])].some((each) => compare(each, wanted) === 0);
   if (operator === '$ne') return !holds(value, '$eq', wanted);
   if (operator === '$in' && Array.isArray(wanted)) return wanted.some((each) => holds(value, '$eq', each));
   if (!/^\$[gl]te?$/.test(operator)) throw unknown(operator, '$eq, $ne, $in, $gt, $gte, $lt, $lte, $and and $or');
   const order = compare(value, wanted);
-  return typeof value === typeof wanted && operator.includes(order < 0 ? 'l' : order > 0 ? 'g' : 'e');
+  return kindOf(value) === kindOf(wanted) && operator.includes(order < 0 ? 'l' : order > 0 ? 'g' : 'e');
 }
 
 const matches = (document: Document, filter: Json | undefined): boolean =>
   Object.entries(fieldsOf(filter)).every(([path, wanted]) => {
+    if (Array.isArray(wanted) && ['$or', '$and'].includes(path) && (wanted.length === 0 || wanted.some((each) => each !== fieldsOf(each))))
+      throw new Refusal('server', `${path} must be a nonempty array of objects`);
     if (Array.isArray(wanted) && path === '$or') return wanted.some((each) => matches(document, each));
     if (Array.isArray(wanted) && path === '$and') return wanted.every((each) => matches(document, each));
     if (path.startsWith('$')) throw unknown(path, '$and and $or');
     const tests = Object.entries(fieldsOf(wanted)).filter(([name]) => /^\$(?!oid|date)/.test(name));
+    const stray = tests.length ? Object.keys(fieldsOf(wanted)).find((name) => !name.startsWith('$')) : undefined;
+    if (stray !== undefined) throw new Refusal('server', `unknown operator: ${stray}`);
     const value = valueAt(document, path);
     return tests.length ? tests.every(([operator, operand]) => holds(value, operator, operand)) : holds(value, '$eq', wanted);
   });
@@ -66,8 +74,12 @@ const withValue = (document: Json, [name = '', ...rest]: string[], value: Json):
 function updated(document: Document, change: Json | undefined): Document {
   for (const [operator, fields] of Object.entries(fieldsOf(change))) {
     if (operator !== '$set' && operator !== '$inc') throw unknown(operator, '$set and $inc');
-    for (const [path, value] of Object.entries(fieldsOf(fields)))
-      document = withValue(document, path.split('.'), operator === '$set' ? value : Number(valueAt(document, path)) + Number(value));
+    for (const [path, value] of Object.entries(fieldsOf(fields))) {
+      const before = valueAt(document, path) ?? 0;
+      if (operator === '$inc' && (typeof before !== 'number' || typeof value !== 'number'))
+        throw new Refusal('server', 'Cannot apply $inc to a value of non-numeric type');
+      document = withValue(document, path.split('.'), operator === '$set' ? value : Number(before) + Number(value));
+    }
   }
   return document;
 }
@@ -105,6 +117,9 @@ export function callCollection(
   if (first !== fieldsOf(first)) throw new Refusal('server', `${method} needs a filter; {} matches all`);
   const chosen = new Set(found);
   if (method.startsWith('delete')) {
+    const isHarmless =
+      second === fieldsOf(second) && Object.keys(second).every((name) => ['writeConcern', 'w', 'comment', 'hint'].includes(name));
+    if (second !== undefined && !isHarmless) throw unknown(JSON.stringify(second), 'writeConcern, comment and hint');
     collection.documents = documents.filter((each) => !chosen.has(each));
     return { acknowledged: true, deletedCount: found.length };
   }

@@ -1,6 +1,6 @@
 /** MongoDB as its images start it: one server with users and collections. No replica sets, and a user may do everything. */
 import type { Process } from '#host';
-import { flagsOf } from './command-line.ts';
+import { readServerFlags } from './command-line.ts';
 import { openStore, runInitScripts } from './data-directory.ts';
 import { mongosh, type MongoRequest } from './mongo-client.ts';
 import { callCollection, fieldsOf, MONGO_KNOWS, valueAt, type Document, type Json } from './mongo-collection.ts';
@@ -20,6 +20,7 @@ const tools = () => installed({ 'mongosh mongo': mongosh });
 
 function callDatabase(process: Process, data: Data, { database, collection, method, args }: MongoRequest): Json {
   const within = (name: string) => data.collections.filter((each) => each.name.startsWith(`${name}.`));
+  if (collection === '' || database === '') throw new Refusal('server', `Invalid namespace specified '${database}.${collection ?? ''}'`);
   const [first] = args;
   const short = method === 'createCollection' && typeof first === 'string' ? first : collection;
   if (short) {
@@ -32,6 +33,7 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
         Math.floor(process.clock.wallMs() / 1000).toString(16) +
         Array.from(process.random.bytes(16), (byte) => (byte % 16).toString(16)).join(''),
     });
+    if (method === 'drop' && first !== undefined && first !== fieldsOf(first)) throw unknown(JSON.stringify(first), 'drop without a name');
     if (method !== 'drop') return callCollection(found, method, args, newId);
     data.collections = data.collections.filter((each) => each !== found);
     return true;
@@ -49,6 +51,8 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
       )
       .join('\n');
   }
+  if (method === 'dropDatabase' && first !== undefined && first !== fieldsOf(first) && first !== method)
+    throw unknown(JSON.stringify(first), 'dropDatabase without a name');
   if (method === 'dropDatabase') data.collections = data.collections.filter((each) => !own.includes(each));
   else if (method !== 'createUser') throw unknown(method, MONGO_KNOWS);
   else if (data.users.some(([name]) => name === valueAt(first, 'user')))
@@ -58,11 +62,11 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
 }
 
 async function start(process: Process, { publisher }: Edition, version: string, directory: string): Promise<undefined> {
-  const flags = flagsOf(process.argv, 'port dbpath');
+  const flags = readServerFlags(process, 'port', 'dbpath');
   const bitnami = (name: string): string | undefined => (publisher === 'bitnami' ? setting(process, `MONGODB_${name}`) : undefined);
   const password = bitnami('ROOT_PASSWORD') ?? setting(process, 'MONGO_INITDB_ROOT_PASSWORD');
   const user = bitnami('ROOT_PASSWORD') ? (bitnami('ROOT_USER') ?? 'root') : setting(process, 'MONGO_INITDB_ROOT_USERNAME');
-  const store = await openStore(process, flags.get('dbpath') ?? directory, 'mongo', (): Data => {
+  const store = await openStore(process, flags.value('dbpath') ?? directory, 'mongo', (): Data => {
     if (!user !== !password)
       throw new Refusal(
         'demand',
@@ -94,7 +98,7 @@ async function start(process: Process, { publisher }: Edition, version: string, 
       // The localhost exception: somebody has to make the first user.
       if (isGuarded && !login.length && (data.users.length || from !== '127.0.0.1'))
         throw new Refusal('server', `Command ${method.replace(/One|Many/, '').replace('show', 'list')} requires authentication`);
-      return callDatabase(process, data, { ...request, method });
+      return callDatabase(process, data, { ...request, method, database: request.method === 'adminCommand' ? 'admin' : request.database });
     });
   const hello = (text: string): string =>
     /HTTP\/1/.test(text)
@@ -107,7 +111,7 @@ async function start(process: Process, { publisher }: Edition, version: string, 
     temporary.close();
   }
   isGuarded = flags.has('auth') || password !== undefined;
-  const port = Number(flags.get('port') ?? bitnami('PORT_NUMBER')) || 27017;
+  const port = Number(flags.value('port') ?? bitnami('PORT_NUMBER')) || 27017;
   await serve(process, port, protocol);
   const line = (c: string, id: number, msg: string, attr: Json): string =>
     JSON.stringify({ t: { $date: isoTime(process) }, s: 'I', c, id, ctx: 'initandlisten', msg, attr });

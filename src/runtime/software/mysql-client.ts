@@ -1,6 +1,7 @@
 /** mysql, mysqladmin and MariaDB's healthcheck.sh. The server's socket file holds its port, and leads there over the loopback. */
 import type { Process, Program } from '#host';
-import { askPassword, converse, flagsOf } from './command-line.ts';
+import type { GivenOptions, OptionSpec } from '#shell';
+import { askPassword, converse, optionNames, readCommandLine } from './command-line.ts';
 import { complain, print, textOf } from './software.ts';
 import { lengthOfStatement } from './sql-expression.ts';
 import { gridOf, type SqlRequest } from './sql-server.ts';
@@ -9,18 +10,58 @@ import { clientOf, isAway, Refusal, unknown } from './wire.ts';
 
 export const MYSQL_SOCKET = '/var/run/mysqld/mysqld.sock';
 
-async function logIn(process: Process, hasDatabase: boolean) {
+/** Options about display, TLS and buffers are accepted and change nothing. */
+const OPTIONS: OptionSpec = {
+  flags: 'ABCEGHILNTUVXbcfinqrstvw?',
+  values: 'huPeDS',
+  optionalValues: 'p',
+  long: {
+    batch: 'B',
+    database: 'D',
+    execute: 'e',
+    force: 'f',
+    help: '?',
+    host: 'h',
+    'i-am-a-dummy': 'U',
+    password: 'p',
+    port: 'P',
+    'safe-updates': 'U',
+    silent: 's',
+    'skip-column-names': 'N',
+    socket: 'S',
+    table: 't',
+    user: 'u',
+    version: 'V',
+    vertical: 'E',
+  },
+  longValues: optionNames(`character-sets-dir compression-algorithms connect-timeout default-auth default-character-set defaults-extra-file
+    defaults-file defaults-group-suffix histignore init-command login-path max-allowed-packet max-join-size net-buffer-length plugin-dir
+    prompt protocol select-limit server-public-key-path ssl-ca ssl-capath ssl-cert ssl-cipher ssl-key ssl-mode tee tls-version`),
+  longOptionalValues: optionNames(`abort-source-on-error auto-rehash auto-vertical-output binary-as-hex binary-mode column-names
+    column-type-info comments compress connect-expired-password debug-check debug-info enable-cleartext-plugin get-server-public-key html
+    ignore-spaces line-numbers local-infile named-commands no-auto-rehash no-beep no-defaults pager quick raw reconnect show-warnings
+    sigint-ignore ssl ssl-verify-server-cert unbuffered verbose wait xml`),
+};
+
+/** Reads the options. A name may have underscores, and `--skip-NAME` or `--disable-NAME` turns off what the lab doesn't do anyway. */
+function readMysqlOptions({ name, argv }: Process, allowUnknown: boolean): GivenOptions {
+  const words = argv.map((word) => word.replace(/^--[\w-]+(?==|$)/, (option) => option.replaceAll('_', '-')));
+  const longFlags = OPTIONS.longOptionalValues!.flatMap((option) => [`skip-${option}`, `disable-${option}`]);
+  return readCommandLine({ name, argv: words }, { ...OPTIONS, longFlags, allowUnknown });
+}
+
+async function logIn(process: Process, flags: GivenOptions, hasDatabase: boolean) {
   const { env } = process;
-  const flags = flagsOf(process.argv, 'h host u user P port e execute D database S socket protocol', 'p');
-  const host = flags.get('h', 'host') ?? env['MYSQL_HOST'] ?? 'localhost';
-  const port = Number(flags.get('P', 'port') ?? (host === 'localhost' && textOf(process, MYSQL_SOCKET))) || 3306;
-  const given = flags.get('p', 'password');
+  const host = flags.value('h') ?? env['MYSQL_HOST'] ?? 'localhost';
+  const port = Number(flags.value('P') ?? (host === 'localhost' && textOf(process, MYSQL_SOCKET))) || 3306;
+  const given = flags.value('p');
   if (given && !env['MARIADB_VERSION'])
     await complain(process, `${process.name}: [Warning] Using a password on the command line interface can be insecure.`);
   const session: SqlRequest = {
-    user: flags.get('u', 'user') ?? 'root',
+    user: flags.value('u') ?? 'root',
     password: given === '' ? await askPassword(process, 'Enter password: ') : (given ?? env['MYSQL_PWD'] ?? ''),
-    database: hasDatabase ? (flags.get('D', 'database') ?? flags.operands[0]) : undefined,
+    database: hasDatabase ? (flags.value('D') ?? flags.operands[0]) : undefined,
+    state: { safeUpdates: flags.has('U') },
   };
   const client = clientOf<SqlRequest, Outcome>(process, 'mysql', host, port);
   const wordsOf = ({ kind, message }: Refusal): readonly [code: string, text: string] => {
@@ -31,7 +72,7 @@ async function logIn(process: Process, hasDatabase: boolean) {
     if (host === 'localhost') return ['2002 (HY000)', `Can't connect to local MySQL server through socket '${MYSQL_SOCKET}' (2)`];
     return ['2003 (HY000)', `Can't connect to MySQL server on '${host}:${port}' (${kind === 'refused' ? 111 : 110})`];
   };
-  return { flags, host, session, wordsOf, query: (sql: string) => client.call({ ...session, sql }) };
+  return { host, session, wordsOf, query: (sql: string) => client.call({ ...session, sql }) };
 }
 
 function rowLines(outcome: Outcome, form: 'table' | 'tabs' | 'vertical', hasHead: boolean): string[] {
@@ -58,25 +99,33 @@ function summaryOf({ rows, count = 0, database }: Outcome): string {
 
 /** mysql [-h HOST] [-u USER] [-pPASSWORD] [-e STATEMENTS] [DATABASE]: tables on a terminal, tabs in a pipe. */
 export const mysqlClient: Program = async (process) => {
-  const { flags, session, query, wordsOf } = await logIn(process, true);
+  const flags = readMysqlOptions(process, false);
+  const usage = `Usage: ${process.name} [OPTIONS] [database]`;
+  if (flags.last('?', 'I')) return print(process, usage);
+  if (flags.operands.length > 1) return complain(process, usage);
+  const { session, query, wordsOf } = await logIn(process, flags, true);
   const mariadb = process.env['MARIADB_VERSION'];
-  if (flags.has('V', 'version'))
+  if (flags.has('V'))
     return print(process, `${process.name}  Ver ${mariadb ?? process.env['MYSQL_VERSION']} for Linux on x86_64 (simulated)`);
-  const entry = await query('');
-  if (entry instanceof Refusal) return complain(process, `ERROR ${wordsOf(entry).join(': ')}`);
-  const script = flags.get('e', 'execute');
+  for (const statement of ['', ...flags.values('init-command')]) {
+    const entry = await query(statement);
+    if (entry instanceof Refusal) return complain(process, `ERROR ${wordsOf(entry).join(': ')}`);
+    session.state = entry.state ?? {};
+  }
+  const script = flags.value('e');
   const isInteractive = script === undefined && process.terminal !== undefined;
-  const form = flags.has('t', 'table') || (process.terminal && !flags.has('B', 'batch', 's', 'silent')) ? 'table' : 'tabs';
+  const form = flags.has('t') || (process.terminal && !flags.last('B', 's')) ? 'table' : 'tabs';
   let code = 0;
   const run = async (statement: string, line: number): Promise<boolean> => {
     const outcome = await query(statement.replace(/\\G$/, ''));
     if (outcome instanceof Refusal) {
       code = await complain(process, `ERROR ${wordsOf(outcome).join(isInteractive ? ': ' : ` at line ${line}: `)}`);
-      return isInteractive || flags.has('f', 'force');
+      return isInteractive || flags.has('f');
     }
     session.database = outcome.database ?? session.database;
+    session.state = outcome.state ?? {};
     if (outcome.warning) await complain(process, outcome.warning);
-    const lines = rowLines(outcome, statement.endsWith('\\G') ? 'vertical' : form, !flags.has('N', 'skip-column-names'));
+    const lines = rowLines(outcome, statement.endsWith('\\G') || flags.has('E') ? 'vertical' : form, !flags.has('N'));
     if (isInteractive) lines.push(summaryOf(outcome));
     if (lines.length) await print(process, lines.join('\n'));
     return true;
@@ -96,18 +145,19 @@ export const mysqlClient: Program = async (process) => {
 
 /** mysqladmin ping | status. A server that denies access is alive all the same, so ping ends with 0. */
 export const mysqlAdmin: Program = async (process) => {
-  const { flags, host, query, wordsOf } = await logIn(process, false);
+  // Both verbs only read, so the many options of probes may be passed over.
+  const flags = readMysqlOptions(process, true);
+  const { host, query, wordsOf } = await logIn(process, flags, false);
   const [verb = ''] = flags.operands;
   if (verb !== 'ping' && verb !== 'status') throw unknown(verb, 'ping and status');
   const outcome = await query('show status');
   if (!(outcome instanceof Refusal)) return print(process, verb === 'ping' ? 'mysqld is alive' : `Uptime: ${outcome.rows?.[0]?.[1]}`);
-  if (!flags.has('s', 'silent'))
-    await complain(process, `${process.name}: connect to server at '${host}' failed\nerror: '${wordsOf(outcome)[1]}'`);
+  if (!flags.has('s')) await complain(process, `${process.name}: connect to server at '${host}' failed\nerror: '${wordsOf(outcome)[1]}'`);
   return verb === 'ping' && !isAway(outcome) ? 0 : 1;
 };
 
 /** healthcheck.sh: whatever test is named, it asks whether the server answers. */
 export const healthcheck: Program = async (process) => {
-  const outcome = await (await logIn({ ...process, argv: ['-hlocalhost'] }, false)).query('');
+  const outcome = await (await logIn(process, readMysqlOptions({ ...process, argv: ['-hlocalhost'] }, false), false)).query('');
   return outcome instanceof Refusal && isAway(outcome) ? complain(process, 'healthcheck connect failed') : 0;
 };

@@ -1,6 +1,6 @@
 /** MySQL, MariaDB and Percona as their images start them. No replication. */
 import { FileError, type Process } from '#host';
-import { flagsOf } from './command-line.ts';
+import { readServerFlags } from './command-line.ts';
 import { openStore, runInitScripts } from './data-directory.ts';
 import { healthcheck, MYSQL_SOCKET, mysqlAdmin, mysqlClient } from './mysql-client.ts';
 import {
@@ -59,7 +59,7 @@ function optionOf(process: Process, name: string): string | undefined {
   const names = process.files.stat(directory)?.kind === 'directory' ? process.files.list(directory) : [];
   const text = names.map((file) => textOf(process, `${directory}/${file}`)).join('\n');
   const setting = [...text.matchAll(/^([\w-]+) *= *(\S+)/gm)].find(([, key]) => key!.replaceAll('_', '-') === name);
-  return flagsOf(process.argv, name).get(name) ?? setting?.[2];
+  return readServerFlags(process, name).value(name) ?? setting?.[2];
 }
 
 async function start(process: Process, edition: Edition, version: string, directory: string): Promise<undefined> {

@@ -1,26 +1,71 @@
 /** psql, pg_isready, createdb and dropdb. What the real ones send through the socket goes over the loopback. */
 import type { Process, Program } from '#host';
-import { askPassword, converse, flagsOf, partsOfUri, scriptAt } from './command-line.ts';
+import { createConfirm, type GivenOptions, type OptionSpec } from '#shell';
+import { askPassword, converse, optionNames, partsOfUri, readCommandLine, scriptAt } from './command-line.ts';
 import { complain, print, textOf } from './software.ts';
 import { lengthOfStatement } from './sql-expression.ts';
 import { gridOf, type SqlRequest } from './sql-server.ts';
 import type { Outcome } from './sql-table.ts';
-import { clientOf, isAway, Refusal } from './wire.ts';
+import { clientOf, isAway, Refusal, unknown } from './wire.ts';
 
-const VALUED = 'h host p port U username d dbname c command f file v set F P';
+const CONNECTION = { host: 'h', port: 'p', username: 'U', 'no-password': 'w', password: 'W', version: 'V', help: '?' } as const;
+
+/** Options about display and logs are accepted and change nothing. -s, which would ask before each statement, is refused. */
+const PSQL_OPTIONS: OptionSpec = {
+  flags: '01?AEHSVWXabelnqtwxz',
+  values: 'FLPRTUcdfhopv',
+  long: {
+    ...CONNECTION,
+    command: 'c',
+    dbname: 'd',
+    'field-separator': 'F',
+    file: 'f',
+    list: 'l',
+    'no-align': 'A',
+    quiet: 'q',
+    set: 'v',
+    'single-transaction': '1',
+    'tuples-only': 't',
+    variable: 'v',
+  },
+  longFlags: optionNames(`csv echo-all echo-errors echo-hidden echo-queries expanded field-separator-zero html no-psqlrc no-readline
+    record-separator-zero single-line`),
+  longValues: optionNames('log-file output pset record-separator table-attr'),
+  abbreviations: true,
+};
+
+const DATABASE_TOOL_OPTIONS: Readonly<Record<'create' | 'drop', OptionSpec>> = {
+  create: {
+    flags: '?VWew',
+    values: 'DEOSTUhlp',
+    long: { ...CONNECTION, echo: 'e', owner: 'O' },
+    longValues: optionNames('encoding icu-locale lc-collate lc-ctype locale locale-provider maintenance-db strategy tablespace template'),
+    abbreviations: true,
+  },
+  drop: {
+    flags: '?VWefiw',
+    values: 'Uhp',
+    long: { ...CONNECTION, echo: 'e', force: 'f', interactive: 'i' },
+    longFlags: ['if-exists'],
+    longValues: ['maintenance-db'],
+    abbreviations: true,
+  },
+};
+
+/** After these commands fail, the rest of a script would run in the wrong database, or where it wasn't meant to. */
+const GUARDING_COMMAND = /^\\(c|connect|if|set\s+AUTOCOMMIT)\b/;
 const READY_TIMEOUT_MS = 3_000;
 
-function targetOf(process: Process, valued: string, timeoutMs?: number) {
+function targetOf(process: Process, flags: GivenOptions, timeoutMs?: number) {
   const { env } = process;
-  const flags = flagsOf(process.argv, valued);
-  const given = flags.get('d', 'dbname') ?? flags.operands[0] ?? '';
+  const given = flags.value('d') ?? flags.operands[0] ?? '';
   const uri = partsOfUri(given.includes('://') ? given : given.includes('=') ? '' : `/${given}`);
   const keyword = (name: string): string | undefined => [...given.matchAll(/\b(\w+)=(\S+)/g)].find(([, key]) => key === name)?.[2];
-  const host = uri.host ?? keyword('host') ?? flags.get('h', 'host') ?? env['PGHOST'] ?? '/var/run/postgresql';
-  const port = Number(uri.port ?? keyword('port') ?? flags.get('p', 'port') ?? env['PGPORT']) || 5432;
+  const host = uri.host ?? keyword('host') ?? flags.value('h') ?? env['PGHOST'] ?? '/var/run/postgresql';
+  const port = Number(uri.port ?? keyword('port') ?? flags.value('p') ?? env['PGPORT']) || 5432;
   const accounts = [...textOf(process, '/etc/passwd').matchAll(/^([^:\n]+):x:(\d+):/gm)];
   const login = accounts.find(([, , uid]) => Number(uid) === process.credentials.uid)?.[1] ?? 'postgres';
-  const user = uri.user ?? keyword('user') ?? flags.get('U', 'username') ?? flags.operands[1] ?? env['PGUSER'] ?? login;
+  const user = uri.user ?? keyword('user') ?? flags.value('U') ?? flags.operands[1] ?? env['PGUSER'] ?? login;
   const session: SqlRequest = {
     user,
     password: uri.password ?? keyword('password') ?? env['PGPASSWORD'] ?? '',
@@ -33,7 +78,7 @@ function targetOf(process: Process, valued: string, timeoutMs?: number) {
 /** Why the user is not let in; undefined where they are. */
 async function logIn(process: Process, { flags, host, port, session, query }: ReturnType<typeof targetOf>): Promise<string | undefined> {
   let entry = await query('');
-  if (entry instanceof Refusal && entry.kind === 'password' && !session.password && process.terminal && !flags.has('w', 'no-password')) {
+  if (entry instanceof Refusal && entry.kind === 'password' && !session.password && process.terminal && !flags.has('w')) {
     session.password = await askPassword(process, `Password for user ${session.user}: `);
     entry = await query('');
   }
@@ -58,33 +103,43 @@ function tableOf(outcome: Outcome, isBare: boolean, separator: string | undefine
     : [...title, ` ${head.map((name, at) => centred(name, widths[at]!)).join(' | ')} `, rule, ...body, count, ''];
 }
 
+/** Whether a text holds several statements and leaves transactions to the server. */
+const isImplicitTransaction = (text: string, { state }: SqlRequest): boolean =>
+  state?.transaction === undefined && state?.autocommit !== false && /;\s*\S/.test(text) && !/\b(begin|start transaction)\b/i.test(text);
+
 /** psql [-h HOST] [-U USER] [-d DATABASE] [-tA] [-c STATEMENTS | -f FILE | -l]. */
 export const psql: Program = async (process) => {
-  const target = targetOf(process, VALUED);
-  const { flags, session, query } = target;
-  if (flags.has('V', 'version')) return print(process, `psql (PostgreSQL) ${process.env['PG_VERSION']}`);
-  if (flags.has('l', 'list')) session.database = 'postgres';
+  const flags = readCommandLine(process, PSQL_OPTIONS);
+  if (flags.has('?')) return print(process, 'Usage:', '  psql [OPTION]... [DBNAME [USERNAME]]');
+  const target = targetOf(process, flags);
+  const { session, query } = target;
+  if (flags.has('V')) return print(process, `psql (PostgreSQL) ${process.env['PG_VERSION']}`);
+  if (flags.has('l')) session.database = 'postgres';
   const problem = await logIn(process, target);
   if (problem) return complain(process, `${process.name}: error: ${problem}`, 2);
-  const commands = flags.has('l', 'list') ? ['\\l'] : flags.all('c', 'command');
-  const scripts = [...commands, ...flags.all('f', 'file').map((name) => (name === '-' ? undefined : scriptAt(process, name)))];
-  const failureCode = commands.length ? 1 : flags.all('v', 'set').some((each) => /^ON_ERROR_STOP=(1|on)/.test(each)) ? 3 : 0;
+  const commands = flags.has('l') ? ['\\l'] : flags.values('c');
+  const scripts = [...commands, ...flags.values('f').map((name) => (name === '-' ? undefined : scriptAt(process, name)))];
+  const stopsOnError = flags.values('v').some((each) => /^ON_ERROR_STOP=(1|on|true|yes)/i.test(each));
+  const failureCode = commands.length ? 1 : stopsOnError ? 3 : 0;
+  session.state = { autocommit: !flags.values('v').some((each) => /^AUTOCOMMIT=(0|off|false|no)/i.test(each)) };
   let code = 0;
+  let hasFailed = false;
   const run = async (statement: string): Promise<boolean> => {
     const outcome = await query(statement);
     if (outcome instanceof Refusal) {
       code = await (isAway(outcome)
         ? complain(process, 'server closed the connection unexpectedly', 2)
         : complain(process, `ERROR:  ${outcome.message}`, failureCode));
-      return code === 0;
+      if (code === 0 && (scripts.length > 0 || !process.terminal) && GUARDING_COMMAND.test(statement)) code = 2;
+      hasFailed = code !== 0;
+      return !hasFailed;
     }
+    session.state = outcome.state ?? {};
     session.database = outcome.database ?? session.database;
     if (outcome.warning) await complain(process, outcome.warning);
     const said = outcome.database ? `You are now connected to database "${outcome.database}" as user "${session.user}".` : outcome.tag;
-    const lines = outcome.rows
-      ? tableOf(outcome, flags.has('t', 'tuples-only'), flags.has('A', 'no-align') ? (flags.get('F') ?? '|') : undefined)
-      : [];
-    if (said && !flags.has('q', 'quiet')) lines.push(said);
+    const lines = outcome.rows ? tableOf(outcome, flags.has('t'), flags.has('A') ? (flags.value('F') ?? '|') : undefined) : [];
+    if (said && !flags.has('q')) lines.push(said);
     if (lines.length) await print(process, lines.join('\n'));
     return true;
   };
@@ -96,25 +151,51 @@ export const psql: Program = async (process) => {
       'SIMULATED: it knows a small part of SQL, and \\l \\c \\d \\dt \\du \\q.',
       '',
     );
-  for (const script of scripts.length ? scripts : [undefined])
+  const control = async (statement: string): Promise<void> => {
+    const outcome = await query(statement);
+    if (outcome instanceof Refusal) code = await complain(process, `ERROR:  ${outcome.message}`, code || 1);
+    else session.state = outcome.state ?? {};
+  };
+  if (flags.has('1')) await control('begin');
+  for (const [at, script] of (scripts.length ? scripts : [undefined]).entries()) {
+    // The statements of one -c are one transaction.
+    const isImplicit = at < commands.length && isImplicitTransaction(script!, session);
+    hasFailed = false;
+    if (isImplicit) await control('begin');
     await converse(process, { prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, true) }, script);
+    if (isImplicit) await control(hasFailed ? 'rollback' : 'commit');
+    if (hasFailed && (stopsOnError || code === 2)) break;
+  }
+  if (flags.has('1')) await control(code === 0 ? 'commit' : 'rollback');
   return code;
 };
 
 /** createdb and dropdb. */
 export const databaseTool =
-  (verb: string): Program =>
-  (process) => {
-    const [name] = flagsOf(process.argv, `${VALUED} O E`).operands;
+  (verb: 'create' | 'drop'): Program =>
+  async (process) => {
+    const flags = readCommandLine(process, DATABASE_TOOL_OPTIONS[verb]);
+    if (flags.has('?')) return print(process, 'Usage:', `  ${process.name} [OPTION]... DBNAME`);
+    if (flags.has('V')) return print(process, `${process.name} (PostgreSQL) ${process.env['PG_VERSION']}`);
+    // The second operand of createdb is a comment.
+    const [name, extra] = [flags.operands[0], flags.operands[verb === 'create' ? 2 : 1]];
     if (!name) return complain(process, `${process.name}: error: missing required argument database name`);
-    return psql({ ...process, argv: [...process.argv, '-qdpostgres', '-c', `${verb} database "${name}"`] });
+    if (extra !== undefined) return complain(process, `${process.name}: error: too many command-line arguments (first is "${extra}")`);
+    if (name.includes('"')) throw unknown(name, 'names without double quotes');
+    if (flags.has('i') && !(await createConfirm(process)(`Database "${name}" will be permanently removed.\nAre you sure? (y/n) `)))
+      return 0;
+    const connection = ['h', 'p', 'U'].flatMap((letter) => flags.values(letter).flatMap((value) => [`-${letter}`, value]));
+    const statement = `${verb} database ${flags.has('if-exists') ? 'if exists ' : ''}"${name}"`;
+    return psql({ ...process, argv: [...connection, ...(flags.has('w') ? ['-w'] : []), '-qdpostgres', '-c', statement] });
   };
 
 /** pg_isready: 0 where a server answers, be it with a refusal; else 2. */
 export const pgIsReady: Program = async (process) => {
-  const { flags, host, port, query } = targetOf(process, `${VALUED} t timeout`, READY_TIMEOUT_MS);
+  const long = { ...CONNECTION, dbname: 'd', quiet: 'q', timeout: 't' };
+  const flags = readCommandLine(process, { values: 'Udhpt', long, allowUnknown: true });
+  const { host, port, query } = targetOf(process, flags, READY_TIMEOUT_MS);
   const entry = await query('');
   const isSilent = entry instanceof Refusal && isAway(entry);
-  if (!flags.has('q', 'quiet')) await print(process, `${host}:${port} - ${isSilent ? 'no response' : 'accepting connections'}`);
+  if (!flags.has('q')) await print(process, `${host}:${port} - ${isSilent ? 'no response' : 'accepting connections'}`);
   return isSilent ? 2 : 0;
 };

@@ -22,7 +22,7 @@ export interface Scope {
 export const sqlWords = (isPostgres: boolean): RegExp =>
   isPostgres
     ? /--.*|\/\*[^]*?\*\/|\$\$[^]*?\$\$|'(?:[^']|'')*'|"[^"]*"|\d+\.\d+|[\p{L}\w]+|[<>!]=|<>|\|\||\S/gu
-    : /--.*|#.*|\/\*[^]*?\*\/|'(?:[^'\\]|''|\\[^])*'|"(?:[^"\\]|\\[^])*"|`[^`]*`|\d+\.\d+|(?:@@)?[\p{L}\w]+|[<>!]=|<>|\\G|\S/gu;
+    : /--(?!\S).*|#.*|\/\*[^]*?\*\/|'(?:[^'\\]|''|\\[^])*'|"(?:[^"\\]|\\[^])*"|`[^`]*`|\d+\.\d+|(?:@@)?[\p{L}\w]+|[<>!]=|<>|\\G|\S/gu;
 
 /** The length of a text up to the end of its first statement; 0 while that is open. */
 export function lengthOfStatement(text: string, isPostgres: boolean): number {
@@ -45,7 +45,8 @@ export function readName({ tokens, isPostgres }: Scope): string {
   const word = tokens.next();
   if (!/^["'`]/.test(word)) return isPostgres ? word.toLowerCase() : word;
   const text = word.slice(1, -1).replaceAll("''", "'");
-  return isPostgres ? text : unescaped(text);
+  // MySQL keeps the backslash of \% and \_, for LIKE.
+  return isPostgres ? text : unescaped(text.replace(/\\[^]/g, (pair) => ('%_'.includes(pair[1]!) ? `\\${pair}` : pair)));
 }
 
 /** The position of the column that is named next. */
@@ -56,10 +57,28 @@ export function readColumn(scope: Scope): number {
   return at < 0 ? refuse(scope, '1054 (42S22)', `Unknown column '${name}' in 'field list'`, `column "${name}" does not exist`) : at;
 }
 
+/** Whether a value counts as true. MySQL reads a text as a number; PostgreSQL wants a boolean after `clause`. */
+export function isTrue({ isPostgres }: Pick<Scope, 'isPostgres'>, value: Value, clause: string): boolean {
+  if (value === null || typeof value === 'boolean') return value === true;
+  if (!isPostgres) return Boolean(parseFloat(String(value)));
+  if (typeof value === 'string' && /^(t|true|y|yes|on|1|f|false|n|no|off|0)$/i.test(value)) return /^(t|y|on|1)/i.test(value);
+  throw new Refusal('type', `argument of ${clause} must be type boolean, not type ${typeof value === 'number' ? 'integer' : 'text'}`);
+}
+
+/** A value as a number. PostgreSQL refuses a text that is none; MySQL takes its leading digits. */
+function numberOf({ isPostgres }: Scope, value: Value, other: Value): number {
+  if (typeof value !== 'string') return Number(value);
+  if (!isPostgres) return parseFloat(value) || 0;
+  if (typeof other === 'boolean') return Number(isTrue({ isPostgres }, value, '='));
+  if (value.trim() === '' || Number.isNaN(Number(value))) throw new Refusal('type', `invalid input syntax for type integer: "${value}"`);
+  return Number(value);
+}
+
 /** The order of two values. MySQL ignores case and puts NULL first, PostgreSQL does neither. */
-export function compare({ isPostgres }: Scope, a: Value, b: Value): number {
+export function compare(scope: Scope, a: Value, b: Value): number {
+  const { isPostgres } = scope;
   if (a === null || b === null) return (Number(a === null) - Number(b === null)) * (isPostgres ? 1 : -1);
-  if (typeof a !== 'string' || typeof b !== 'string') return Number(a) - Number(b);
+  if (typeof a !== 'string' || typeof b !== 'string') return numberOf(scope, a, b) - numberOf(scope, b, a);
   const [x, y] = isPostgres ? [a, b] : [a.toLowerCase(), b.toLowerCase()];
   return x < y ? -1 : x > y ? 1 : 0;
 }
@@ -78,8 +97,8 @@ export function isLike(scope: Scope, text: string, pattern: string): boolean {
 const rounded = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(15)));
 
 function operate(scope: Scope, sign: string, a: Value, b: Value): Value {
-  if (sign === 'or' && (a || b)) return true;
-  if (sign === 'and' && [a, b].some((value) => value !== null && !value)) return false;
+  if (sign === 'or' && [a, b].some((value) => isTrue(scope, value, 'OR'))) return true;
+  if (sign === 'and' && [a, b].some((value) => value !== null && !isTrue(scope, value, 'AND'))) return false;
   if (a === null || b === null) return null;
   if (sign === 'or' || sign === 'and') return sign === 'and';
   if (sign === '||') return `${a}${b}`;

@@ -1,9 +1,10 @@
-/** The server of MySQL and PostgreSQL: users, databases, and the way from a statement to its table. Each statement commits by itself. */
+/** The server of MySQL and PostgreSQL: users, databases, and the way from a statement to its table. */
 import type { Process } from '#host';
 import type { Store } from './data-directory.ts';
 import { plainTime } from './software.ts';
 import { isLike, readName, refuse, sqlWords, type Row, type Scope, type Value } from './sql-expression.ts';
-import { insert, readDefinition, remove, select, update, type Outcome, type Table } from './sql-table.ts';
+import { Sessions } from './sql-session.ts';
+import { insert, readDefinition, remove, select, update, type Outcome, type SessionState, type Table } from './sql-table.ts';
 import { named, Tokens } from './tokens.ts';
 import { Refusal, unknown } from './wire.ts';
 
@@ -20,6 +21,7 @@ export interface SqlRequest {
   user: string;
   password: string;
   database: string | undefined;
+  state?: SessionState;
   readonly sql?: string;
 }
 
@@ -27,6 +29,7 @@ interface Session extends Scope {
   readonly data: SqlData;
   readonly user: SqlData['users'][number];
   readonly database: string | undefined;
+  readonly state: SessionState;
 }
 
 const KNOWN =
@@ -80,7 +83,10 @@ function changeDatabase(session: Session, verb: string, isLenient: boolean): voi
   if (verb === 'drop') {
     if (!isLenient) databaseOf(session, name);
     data.databases = data.databases.filter((each) => each !== found);
-  } else if (!found)
+    if (session.isPostgres) tokens.take('with ( force )', '( force )');
+    return;
+  }
+  if (!found)
     data.databases.push({
       name,
       owner: tokens.take('owner =', 'with owner =', 'owner', 'with owner') ? readName(session) : user.name,
@@ -136,6 +142,9 @@ function changeUser(session: Session, verb: string, isLenient: boolean): void {
   const user: Session['user'] = found ?? { name, password: '', grants: [] };
   data.users = [...data.users.filter((each) => each !== user), ...(verb === 'drop' ? [] : [user])];
   if (granted) user.grants.push(granted);
+  // Users have no hosts here: only the usual ones may be named where that would drop a user.
+  if (verb === 'drop')
+    return void (tokens.take('@') && tokens.need("'%'", '"%"', "'localhost'", '"localhost"', 'localhost', '`%`', '`localhost`'));
   while (tokens.peek()) {
     if (tokens.take('by', 'password')) user.password = readName(session);
     else if (tokens.next().toLowerCase() === 'superuser') user.grants.push('*');
@@ -212,16 +221,38 @@ function showPostgres(session: Session): Outcome {
     : { warning: 'Did not find any relations.' };
 }
 
+/** The table of an UPDATE or DELETE. In MySQL's safe update mode, the WHERE clause has to name a key column. */
+function readChangedTable(session: Session): Table {
+  const table = readTable(session);
+  if (!session.state.safeUpdates) return table;
+  const keyNames = table.keys.flatMap(({ columns }) => columns.map((at) => table.columns[at]!.name.toLowerCase()));
+  let isInWhere = false;
+  for (let ahead = 0; session.tokens.peek(ahead); ahead++) {
+    const word = session.tokens.peek(ahead).toLowerCase().replaceAll('`', '');
+    if (isInWhere && keyNames.includes(word)) return table;
+    isInWhere ||= word === 'where';
+  }
+  throw new Refusal(
+    '1175 (HY000)',
+    'You are using safe update mode and you tried to update a table without a WHERE that uses a KEY column.',
+  );
+}
+
+function truncate(session: Session): Outcome {
+  readTable(session).rows = [];
+  return { tag: 'TRUNCATE TABLE', count: 0 };
+}
+
 function execute(session: Session): Outcome {
   const { tokens, isPostgres } = session;
   if (!tokens.peek()) return {};
   if (tokens.take('select')) return select(session, () => readTable(session, true));
   if (tokens.take('insert into')) return insert(session, readTable(session));
-  if (tokens.take('update')) return update(session, readTable(session));
-  if (tokens.take('delete from')) return remove(session, readTable(session));
-  if (tokens.take('truncate table', 'truncate')) return { ...remove(session, readTable(session)), tag: 'TRUNCATE TABLE', count: 0 };
-  if (tokens.take('commit', 'flush privileges')) return { tag: 'COMMIT' };
-  const idle = tokens.take('begin', 'start transaction', 'set', 'lock', 'unlock', 'create index', 'create extension')?.toUpperCase();
+  if (tokens.take('update')) return update(session, readChangedTable(session));
+  if (tokens.take('delete from')) return remove(session, readChangedTable(session));
+  if (tokens.take('truncate table', 'truncate')) return truncate(session);
+  if (tokens.take('flush privileges')) return { tag: 'COMMIT' };
+  const idle = tokens.take('set', 'lock', 'unlock', 'create index', 'create extension')?.toUpperCase();
   if (idle) {
     tokens.skipRest();
     return { tag: idle, warning: `SIMULATED: ${idle} has no effect in the lab.` };
@@ -244,8 +275,10 @@ function execute(session: Session): Outcome {
 /** How a server answers requests: it lets the user in, then runs the statement. PostgreSQL trusts its own pod, as the image sets it up. */
 export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: boolean, ownFacts: Readonly<Record<string, Value>>) {
   const startedMs = process.clock.monotonicMs();
-  return ({ user: name, password, database, sql = '' }: SqlRequest, from: string): Promise<Outcome> =>
-    store.transact((data) => {
+  const sessions = new Sessions(store, process.random, isPostgres);
+  const workOf =
+    ({ user: name, password, database, state = {} }: SqlRequest, sql: string, from: string) =>
+    (data: SqlData): Outcome => {
       const host = from === '127.0.0.1' ? 'localhost' : from;
       const isTrusted = isPostgres && (host === 'localhost' || data.isTrusting);
       const user = named(data.users, name);
@@ -270,11 +303,22 @@ export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: 
         }),
       );
       const tokens = new Tokens(sql, sqlWords(isPostgres), KNOWN);
-      const session: Session = { tokens, isPostgres, facts, data, user, database, columns: [], isAggregate: false };
+      const session: Session = { tokens, isPostgres, facts, data, user, database, state, columns: [], isAggregate: false };
       if (database && !sql) databaseOf(session);
       const outcome = execute(session);
       return tokens.peek() ? tokens.fail() : outcome;
-    });
+    };
+  return async (request: SqlRequest, from: string): Promise<Outcome> => {
+    const { sql = '', state = {} } = request;
+    const tokens = new Tokens(sql, sqlWords(isPostgres), KNOWN);
+    // MySQL runs what stands in such a comment, and it may be the WHERE clause.
+    const executable =
+      isPostgres || !/^(delete|update)$/i.test(tokens.peek())
+        ? undefined
+        : sql.match(sqlWords(false))?.find((word) => /^\/\*M?!/.test(word));
+    if (executable) throw unknown(executable, KNOWN);
+    return sessions.run(tokens, state, workOf(request, sql, from), workOf({ ...request, database: undefined }, '', from));
+  };
 }
 
 /** The cells of a result as text, the widths of its columns, and the cells padded to them: numbers to the right. */

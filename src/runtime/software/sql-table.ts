@@ -1,6 +1,7 @@
 /** One table of SQL: its definition, INSERT, SELECT, UPDATE and DELETE. Foreign keys and checks are taken with a warning. */
 import {
   compare,
+  isTrue,
   readColumn,
   readExpression,
   readName,
@@ -31,6 +32,17 @@ export interface Table {
   rows: Row[];
 }
 
+/** What the client of a session sends back with its next statement. */
+export interface SessionState {
+  /** The number of its open transaction. */
+  transaction?: number;
+  /** False: every statement opens a transaction. */
+  autocommit?: boolean;
+  /** MySQL's safe update mode. */
+  safeUpdates?: boolean;
+  readOnly?: boolean;
+}
+
 /** What a statement gave. `tag` is PostgreSQL's word for it; `database` is the one in use from now on. */
 export interface Outcome {
   readonly tag?: string;
@@ -42,6 +54,7 @@ export interface Outcome {
   readonly title?: string;
   readonly warning?: string;
   readonly database?: string;
+  readonly state?: SessionState;
 }
 
 /** Passes a word, or a whole parenthesis. */
@@ -181,7 +194,7 @@ export function insert(scope: Scope, table: Table): Outcome {
 
 function where(scope: Scope, rows: readonly Row[]): Row[] {
   const holds: Expression = scope.tokens.take('where') ? readExpression(scope) : () => true;
-  return rows.filter((row) => holds(row, []));
+  return rows.filter((row) => isTrue(scope, holds(row, []), 'WHERE'));
 }
 
 /** UPDATE, after the table's name. */

@@ -4,7 +4,7 @@
  */
 import { FileError, type Process, type Program } from '#host';
 import { untilTold } from '../http-server.ts';
-import { converse, flagsOf, partsOfUri } from './command-line.ts';
+import { converse, partsOfUri, readServerFlags } from './command-line.ts';
 import { openStore } from './data-directory.ts';
 import {
   complain,
@@ -40,6 +40,9 @@ function command(tree: Tree, words: readonly string[]): string[] {
   const [verb = '', path = '', data = ''] = words;
   if (!['create', 'get', 'set', 'ls', 'delete'].includes(verb) || path.startsWith('-'))
     throw unknown(words.join(' '), 'create, get, set, ls and delete, without flags');
+  // A further word would be a version that the change depends on.
+  if (words.length > (verb === 'delete' ? 2 : verb === 'set' ? 3 : Infinity) || (verb === 'set' && words.length < 3))
+    throw unknown(words.join(' '), 'set PATH DATA and delete PATH');
   if (!path.startsWith('/')) throw new Refusal('path', 'Path must start with / character');
   const parentOf = (each: string): string => each.slice(0, each.lastIndexOf('/')) || '/';
   const exists = (each: string): boolean => each === '/' || typeof tree[each]?.data === 'string';
@@ -61,19 +64,19 @@ function command(tree: Tree, words: readonly string[]): string[] {
 
 /** The ensemble, from ZOO_SERVERS or, as start-zookeeper does it, from --servers and the pod's own name. */
 function configurationOf(process: Process, usual: string) {
-  const flags = flagsOf(process.argv, '');
+  const flags = readServerFlags(process);
   const [, set, ordinal = '0'] = /^(.*)-(\d+)$/.exec(process.hostname) ?? [];
   const domain = textOf(process, '/etc/hosts')
     .split(/\s+/)
     .find((name) => name.startsWith(`${process.hostname}.`))
     ?.slice(process.hostname.length);
-  const count = set && domain ? Math.min(Number(flags.get('servers') ?? process.env['ZK_REPLICAS']) || 0, 255) : 0;
+  const count = set && domain ? Math.min(Number(flags.value('servers') ?? process.env['ZK_REPLICAS']) || 0, 255) : 0;
   const listed = setting(process, 'ZOO_SERVERS', 'ZOOKEEPER_SERVERS')?.match(/[\w.-]+(?=:\d+:\d+)/g);
   return {
     servers: listed ? [...listed] : Array.from({ length: count }, (_, at) => `${set}-${at}${domain}`),
     id: Number(setting(process, 'ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID')) || (count || listed ? Number(ordinal) + 1 : 1),
-    port: Number(flags.get('client_port') ?? setting(process, 'ZOOKEEPER_CLIENT_PORT', 'ZOO_PORT_NUMBER')) || CLIENT_PORT,
-    directory: flags.get('data_dir') ?? setting(process, 'ZOO_DATA_DIR') ?? usual,
+    port: Number(flags.value('client_port') ?? setting(process, 'ZOOKEEPER_CLIENT_PORT', 'ZOO_PORT_NUMBER')) || CLIENT_PORT,
+    directory: flags.value('data_dir') ?? setting(process, 'ZOO_DATA_DIR') ?? usual,
   };
 }
 

@@ -142,6 +142,9 @@ const ACCEPTED_OPTIONS = [
   'verbose',
   'errtrace',
   'functrace',
+  'histexpand',
+  'ignoreeof',
+  'notify',
 ];
 
 async function refuseOption(shell: RunningShell, name: string | undefined, given: string): Promise<number> {

@@ -30,6 +30,12 @@ describe('RESP', () => {
 });
 
 describe('a database', () => {
+  it('loads a dump without database numbers into database 0', () => {
+    const db = createDatabase(() => 0);
+    db.load('[{"key":"a","type":"string","value":"1"}]');
+    expect([db.keys(), db.select(1).keys()]).toEqual([['a'], []]);
+  });
+
   it('forgets a key at its expiry and is the same after a dump', () => {
     let now = 1000;
     const db = createDatabase(() => now);
@@ -137,6 +143,29 @@ describe('the redis image', () => {
     expect(heard).toBe('1\npsubscribe\nnew*\n1\npmessage\nnew*\nnews\nhello\n');
   });
 
+  it('changes nothing for a word that it does not understand, or for another database', async () => {
+    const { sh } = await runRedis(await createBench(), 'redis');
+    await sh('redis-cli SET a 1; redis-cli SADD s m; redis-cli RPUSH l x y');
+    for (const [line, answer] of [
+      ['redis-cli -n 1 FLUSHDB', 'OK'],
+      ['redis-cli -u redis://127.0.0.1:6379/2 DEL a', '0'],
+      ['redis-cli -n 99 FLUSHDB', 'SELECT 99 failed: ERR DB index is out of range'],
+      ['redis-cli -n "" FLUSHDB', "Invalid value for -n: ''"],
+      ['redis-cli --dry-run FLUSHALL', "Unrecognized option or bad number of args for: '--dry-run'"],
+      ['redis-cli --help FLUSHALL', 'Usage: redis-cli'],
+      ['redis-cli FLUSHALL a', 'ERR syntax error'],
+      ['redis-cli EXPIRE a 0 NX BOGUS', 'ERR Unsupported option BOGUS'],
+      ['redis-cli SHUTDOWN ABORT', 'ERR No shutdown in progress.'],
+      ['redis-cli SPOP s 0', '\n'],
+      ['redis-cli LPOP l -1', 'must be positive'],
+      ['printf "MULTI\\nDEL a\\nBOGUS\\nEXEC\\n" | redis-cli', 'EXECABORT'],
+      ['redis-cli --scan --pattern "a*"', 'a\n'],
+    ] as const) {
+      expect(await sh(line), line).toContain(answer);
+      expect(await sh('redis-cli GET a; redis-cli SCARD s; redis-cli LLEN l'), line).toBe('1\n1\n2\n');
+    }
+  });
+
   it('keeps its data over a restart, by dump and by append-only file', async () => {
     const bench = await createBench();
     for (const [name, args] of [
@@ -147,9 +176,10 @@ describe('the redis image', () => {
       const mounts = [{ containerPath: '/data', hostPath: `/data-${name}`, readOnly: false }];
       const first = await runRedis(bench, `${name}-1`, args, mounts);
       expect(await first.sh('redis-cli RPUSH jobs a b; redis-cli SET gone x; redis-cli DEL gone')).toBe('2\nOK\n1\n');
+      await first.sh('redis-cli -n 3 SET other y');
       await bench.call('Runtime/StopContainer', { containerId: first.containerId, timeoutSeconds: name === 'dump' ? 10 : 0 });
       const second = await runRedis(bench, `${name}-2`, args, mounts);
-      expect(await second.sh('redis-cli LRANGE jobs 0 -1; redis-cli DBSIZE')).toBe('a\nb\n1\n');
+      expect(await second.sh('redis-cli LRANGE jobs 0 -1; redis-cli DBSIZE; redis-cli -n 3 GET other')).toBe('a\nb\n1\ny\n');
     }
   });
 
@@ -159,7 +189,8 @@ describe('the redis image', () => {
     expect(await master.sh('redis-cli GET a; redis-cli -a secret SET a 1')).toBe('NOAUTH Authentication required.\n\nOK\n');
     const replica = await runRedis(bench, 'replica', ['--replicaof', master.ip, '6379', '--masterauth', 'secret']);
     await bench.simulation.run(100);
-    await master.sh('redis-cli -a secret INCR a');
+    await master.sh('redis-cli -a secret -n 1 SET a 7; redis-cli -a secret INCR a');
+    expect(await replica.sh('redis-cli -n 1 GET a')).toBe('7\n');
     expect(await replica.sh('redis-cli GET a; redis-cli SET a 5; redis-cli INFO replication | head -5')).toBe(
       `2\nREADONLY You can't write against a read only replica.\n\n# Replication\nrole:slave\nmaster_host:${master.ip}\nmaster_port:6379\nmaster_link_status:up\n`,
     );

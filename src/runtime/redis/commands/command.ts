@@ -5,7 +5,8 @@ import type { ServerState } from '../server-state.ts';
 
 /** What a command works on. */
 export interface CommandContext {
-  readonly db: Database;
+  /** The selected database. */
+  db: Database;
   readonly server: ServerState;
   readonly nowMs: () => number;
 }

@@ -1,7 +1,7 @@
 /** Commands on keys of any type. */
 import { compileGlob, PatternError, type Glob } from '#stdlib';
-import { CommandError } from '../database.ts';
-import { OK } from '../resp.ts';
+import { CommandError, type Database } from '../database.ts';
+import { OK, type Reply } from '../resp.ts';
 import { integer, read, syntaxError, write, type CommandContext, type CommandTable } from './command.ts';
 
 /** A glob of KEYS, SCAN and PSUBSCRIBE. */
@@ -18,17 +18,17 @@ export function globMatcher(source: string): (text: string) => boolean {
 
 const count = (keys: readonly string[], test: (key: string) => boolean): number => keys.filter(test).length;
 
-function expireAt({ db, nowMs }: CommandContext, key: string, atMs: number, condition: string | undefined): number {
-  if (!db.get(key)) return 0;
+function expireAt({ db, nowMs }: CommandContext, key: string, atMs: number, conditions: readonly string[]): number {
   const before = db.expiry(key);
-  const allowed =
-    {
-      NX: before === undefined,
-      XX: before !== undefined,
-      GT: before !== undefined && atMs > before,
-      LT: before === undefined || atMs < before,
-    }[condition?.toUpperCase() ?? ''] ?? condition === undefined;
-  if (!allowed) return 0;
+  const holds = new Map([
+    ['NX', before === undefined],
+    ['XX', before !== undefined],
+    ['GT', before !== undefined && atMs > before],
+    ['LT', before === undefined || atMs < before],
+  ]);
+  const unknown = conditions.find((condition) => !holds.has(condition.toUpperCase()));
+  if (unknown !== undefined) throw new CommandError(`ERR Unsupported option ${unknown}`);
+  if (!db.get(key) || !conditions.every((condition) => holds.get(condition.toUpperCase()))) return 0;
   if (atMs <= nowMs()) db.remove(key);
   else db.setExpiry(key, atMs);
   return 1;
@@ -62,6 +62,12 @@ function scan({ db }: CommandContext, options: readonly string[]) {
   return ['0', keys];
 }
 
+function flush(databases: readonly Database[], words: readonly string[]): Reply {
+  if (words.length > 1 || words.some((word) => !/^a?sync$/i.test(word))) throw syntaxError();
+  for (const database of databases) database.clear();
+  return OK;
+}
+
 /** Keys. */
 export const keyCommands: CommandTable = {
   del: write(-2, ({ db }, keys) => count(keys, (key) => db.remove(key))),
@@ -73,14 +79,8 @@ export const keyCommands: CommandTable = {
   scan: read(-2, (context, [, ...options]) => scan(context, options)),
   dbsize: read(1, ({ db }) => db.keys().length),
   randomkey: read(1, ({ db }) => db.keys()[0] ?? null),
-  flushall: write(-1, ({ db }) => {
-    db.clear();
-    return OK;
-  }),
-  flushdb: write(-1, ({ db }) => {
-    db.clear();
-    return OK;
-  }),
+  flushall: write(-1, ({ db }, words) => flush(db.all(), words)),
+  flushdb: write(-1, ({ db }, words) => flush([db], words)),
   rename: write(3, (context, [from, to]) => {
     rename(context, from!, to!);
     return OK;
@@ -90,10 +90,12 @@ export const keyCommands: CommandTable = {
     rename(context, from!, to!);
     return 1;
   }),
-  expire: write(-3, (context, [key, seconds, condition]) => expireAt(context, key!, context.nowMs() + integer(seconds) * 1000, condition)),
-  pexpire: write(-3, (context, [key, ms, condition]) => expireAt(context, key!, context.nowMs() + integer(ms), condition)),
-  expireat: write(-3, (context, [key, seconds, condition]) => expireAt(context, key!, integer(seconds) * 1000, condition)),
-  pexpireat: write(-3, (context, [key, ms, condition]) => expireAt(context, key!, integer(ms), condition)),
+  expire: write(-3, (context, [key, seconds, ...conditions]) =>
+    expireAt(context, key!, context.nowMs() + integer(seconds) * 1000, conditions),
+  ),
+  pexpire: write(-3, (context, [key, ms, ...conditions]) => expireAt(context, key!, context.nowMs() + integer(ms), conditions)),
+  expireat: write(-3, (context, [key, seconds, ...conditions]) => expireAt(context, key!, integer(seconds) * 1000, conditions)),
+  pexpireat: write(-3, (context, [key, ms, ...conditions]) => expireAt(context, key!, integer(ms), conditions)),
   ttl: read(2, (context, [key]) => timeToLive(context, key!, 1000)),
   pttl: read(2, (context, [key]) => timeToLive(context, key!, 1)),
   persist: write(2, ({ db }, [key]) => {

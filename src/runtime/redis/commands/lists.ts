@@ -27,7 +27,9 @@ function take({ db }: CommandContext, key: string, side: Side, howMany: number):
 }
 
 const pop = (side: Side): Command =>
-  write(-2, (context, [key, howMany]): Reply => {
+  write(-2, (context, [key, howMany, extra]): Reply => {
+    if (extra !== undefined) throw new CommandError(`ERR wrong number of arguments for '${side[0]!}pop' command`);
+    if (howMany !== undefined && integer(howMany) < 0) throw new CommandError('ERR value is out of range, must be positive');
     if (howMany === undefined) return take(context, key!, side, 1)[0] ?? null;
     return context.db.get(key!) ? take(context, key!, side, integer(howMany)) : null;
   });

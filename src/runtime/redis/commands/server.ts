@@ -1,8 +1,8 @@
 /** Commands on the server itself. */
-import { CommandError } from '../database.ts';
+import { CommandError, DATABASE_COUNT } from '../database.ts';
 import { OK } from '../resp.ts';
 import { infoText, type ServerState } from '../server-state.ts';
-import { read, syntaxError, type CommandContext, type CommandTable } from './command.ts';
+import { integer, read, syntaxError, type CommandContext, type CommandTable } from './command.ts';
 import { globMatcher } from './keys.ts';
 
 function config({ server }: CommandContext, [verb, ...words]: readonly string[]) {
@@ -14,8 +14,8 @@ function config({ server }: CommandContext, [verb, ...words]: readonly string[])
       for (let at = 0; at < words.length; at += 2) {
         const name = words[at]!.toLowerCase();
         if (!server.config.has(name)) throw new CommandError(`ERR Unknown option or number of arguments for CONFIG SET - '${words[at]}'`);
-        server.config.set(name, words[at + 1]!);
       }
+      for (let at = 0; at < words.length; at += 2) server.config.set(words[at]!.toLowerCase(), words[at + 1]!);
       return OK;
     case 'RESETSTAT':
       server.commandsProcessed = 0;
@@ -72,9 +72,10 @@ export const serverCommands: CommandTable = {
   time: read(1, ({ nowMs }) => [String(Math.floor(nowMs() / 1000)), String((nowMs() % 1000) * 1000)]),
   lastsave: read(1, ({ server }) => Math.floor(server.lastSaveMs / 1000)),
   role: read(1, ({ server }) => role(server)),
-  select: read(2, (_context, [index]) => {
-    if (index !== '0')
-      throw new CommandError(/^\d+$/.test(index!) ? 'ERR DB index is out of range' : 'ERR value is not an integer or out of range');
+  select: read(2, (context, [text]) => {
+    const index = integer(text);
+    if (index < 0 || index >= DATABASE_COUNT) throw new CommandError('ERR DB index is out of range');
+    context.db = context.db.select(index);
     return OK;
   }),
   save: read(1, ({ server }) => {
@@ -90,7 +91,7 @@ export const serverCommands: CommandTable = {
     return { simple: 'Background append only file rewriting started' };
   }),
   replicaof: read(3, ({ server }, [host, port]) => {
-    if (host!.toUpperCase() === 'NO') server.config.set('replicaof', '');
+    if (host!.toUpperCase() === 'NO' && port!.toUpperCase() === 'ONE') server.config.set('replicaof', '');
     else if (/^\d+$/.test(port!)) server.config.set('replicaof', `${host} ${port}`);
     else throw syntaxError();
     server.followMaster();

@@ -1,7 +1,18 @@
 /** Set and sorted-set commands of Redis. */
 import { CommandError } from '../database.ts';
 import type { Reply } from '../resp.ts';
-import { float, formatFloat, read, sliceOf, syntaxError, write, type Command, type CommandContext, type CommandTable } from './command.ts';
+import {
+  float,
+  formatFloat,
+  integer,
+  read,
+  sliceOf,
+  syntaxError,
+  write,
+  type Command,
+  type CommandContext,
+  type CommandTable,
+} from './command.ts';
 
 const membersOf = ({ db }: CommandContext, key: string): ReadonlySet<string> => db.of(key, 'set')?.members ?? new Set<string>();
 
@@ -32,13 +43,15 @@ const setCommandsOnly: CommandTable = {
   sismember: read(3, (context, [key, text]) => Number(membersOf(context, key!).has(text!))),
   smismember: read(-3, (context, [key, ...texts]) => texts.map((text) => Number(membersOf(context, key!).has(text)))),
   scard: read(2, (context, [key]) => membersOf(context, key!).size),
-  spop: write(-2, ({ db }, [key]) => {
+  spop: write(-2, ({ db }, [key, howMany, extra]) => {
+    if (extra !== undefined) throw new CommandError('ERR syntax error');
+    const count = integer(howMany ?? '1');
+    if (count < 0) throw new CommandError('ERR value is out of range, must be positive');
     const members = db.of(key!, 'set')?.members;
-    const [first] = members ?? [];
-    if (first === undefined) return null;
-    members!.delete(first);
+    const taken = [...(members ?? [])].slice(0, count);
+    for (const member of taken) members!.delete(member);
     db.removeIfEmpty(key!);
-    return first;
+    return howMany === undefined ? (taken[0] ?? null) : taken;
   }),
   srandmember: read(-2, (context, [key]) => [...membersOf(context, key!)][0] ?? null),
   sinter: read(-2, (context, keys) => together(context, keys, (member, others) => others.every((other) => other.has(member)))),

@@ -49,7 +49,8 @@ const SETTINGS: Readonly<Record<string, string>> = {
 };
 
 /** Reads apt's options; a setting of `-o` counts as its option. Throws UsageError with a whole line in apt's words. */
-function readAptOptions(argv: readonly string[]): GivenOptions {
+function readAptOptions(given: readonly string[]): GivenOptions {
+  const argv = given.map((word) => word.replace(/^-q=(\d)$/, (_, level: string) => (level < '2' ? '-q' : '-qq')));
   try {
     const implied = readOptions(argv, SPEC)
       .values('o')
