@@ -82,6 +82,18 @@ describe('the tools of a node', () => {
     expect(await student.sh(onNode(STATE))).toBe(before);
   });
 
+  it('sends no signal to nginx after a word that it does not understand', async () => {
+    await student.sh('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
+    expect(await outputOf('kubectl exec web -- nginx -s stop --dry-run')).toContain("nginx: unrecognized option '--dry-run'");
+    expect(await outputOf('kubectl exec web -- nginx -t -s stop')).toContain('test is successful');
+    expect(await student.sh('sleep 5; kubectl get pod web --no-headers')).toMatch(/1\/1 +Running +0 /);
+  });
+
+  it('takes an empty file name for no file, not for the working directory', async () => {
+    await student.sh('kubectl --kubeconfig c config set-cluster c --server=https://c --certificate-authority=""');
+    expect(await student.sh('cat c')).not.toContain('certificate-authority');
+  });
+
   it('leaves a stopped unit stopped at try-restart', async () => {
     expect(await outputOf(onNode('systemctl stop kubelet; systemctl try-restart kubelet; systemctl is-active kubelet'))).toBe('inactive\n');
   });

@@ -3,7 +3,7 @@ import { print } from 'unbash/printer';
 import type { ShellFunction } from '../state.ts';
 import { runNamed } from '../simple-command.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
-import { refuse } from './builtin.ts';
+import { refuse, refuseUnknownOption } from './builtin.ts';
 
 async function alias(args: readonly string[], shell: RunningShell): Promise<number> {
   const { aliases } = shell.state;
@@ -22,6 +22,8 @@ async function alias(args: readonly string[], shell: RunningShell): Promise<numb
 }
 
 async function unalias(args: readonly string[], shell: RunningShell): Promise<number> {
+  const refusal = refuseUnknownOption(shell, 'unalias', args, 'a');
+  if (refusal) return refusal;
   if (args[0] === '-a') shell.state.aliases.clear();
   let status = 0;
   for (const name of args.filter((arg) => arg !== '-a')) {
@@ -123,6 +125,8 @@ async function command(args: readonly string[], shell: RunningShell): Promise<nu
 
 async function history(args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
+  const refusal = refuseUnknownOption(shell, 'history', args, 'c');
+  if (refusal) return refusal;
   if (args[0] === '-c') {
     state.history.length = 0;
     return 0;

@@ -96,6 +96,8 @@ const declaring = (mode: DeclareMode): Builtin => ({ name: mode.name, run: (args
 
 async function unset(args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
+  const refusal = refuseUnknownOption(shell, 'unset', args, 'fnv');
+  if (refusal) return refusal;
   const functionsOnly = args[0] === '-f';
   for (const name of args.filter((arg) => !arg.startsWith('-'))) {
     const element = /^(\w+)\[(.+)\]$/.exec(name);
@@ -103,7 +105,7 @@ async function unset(args: readonly string[], shell: RunningShell): Promise<numb
     if (element && value instanceof Map) value.delete(state.variables.get(element[1]!)?.isAssociative ? element[2]! : Number(element[2]));
     else if (!functionsOnly && state.variables.get(name)?.readonly)
       return refuse(shell, 'unset', `${name}: cannot unset: readonly variable`);
-    else if (functionsOnly || !state.variables.delete(name)) state.functions.delete(name);
+    else if (functionsOnly || (!state.variables.delete(name) && args[0] !== '-v')) state.functions.delete(name);
   }
   return 0;
 }

@@ -45,6 +45,7 @@ function fileFields(invocation: Invocation, flag: string, entry: EntryName): Ent
   if (!flags.given(flag)) return {};
   const { files, cwd } = session.process;
   const path = flags.text(flag);
+  if (path === '' && !flags.on('embed-certs')) return { [flag]: undefined };
   const absolute = resolvePath(cwd, path);
   if (!flags.on('embed-certs'))
     return { [flag]: relativePath(directoryName(fileToChange(session.process, flags, entry)), absolute), [`${flag}-data`]: undefined };
