@@ -89,6 +89,11 @@ describe('the tools of a node', () => {
     expect(await student.sh('sleep 5; kubectl get pod web --no-headers')).toMatch(/1\/1 +Running +0 /);
   });
 
+  it('leaves the output of curl -f alone when the server answers with an error', async () => {
+    const output = await outputOf('kubectl exec web -- sh -c "echo kept > a; curl -fsS -o a localhost/missing; cat a"');
+    expect(output).toMatch(/404[^]*kept|kept[^]*404/);
+  });
+
   it('takes an empty file name for no file, not for the working directory', async () => {
     await student.sh('kubectl --kubeconfig c config set-cluster c --server=https://c --certificate-authority=""');
     expect(await student.sh('cat c')).not.toContain('certificate-authority');

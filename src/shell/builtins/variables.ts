@@ -6,7 +6,7 @@ import { readerOf } from '../io.ts';
 import { quoteForShell } from '../parameter.ts';
 import { makeLocal, setVariable, variableText, type ShellOptions, type Variable } from '../state.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
-import { isName, refuse } from './builtin.ts';
+import { isName, refuse, refuseUnknownOption } from './builtin.ts';
 
 function declaration(name: string, variable: Variable): string {
   const letters =

@@ -86,6 +86,8 @@ describe('programs that write files', () => {
     ['wget -q -O "" http://site/x', 'No such file or directory'],
     ['sysctl -w /../../home/student/a=2', 'cannot stat'],
     ['sysctl -w kernel.x=1 bogus', '"bogus" must be of the form name=value'],
+    ['chroot "" rm /home/student/a', 'No such file or directory'],
+    ['chroot --userspec=5:5 / rm /home/student/a', 'Permission denied'],
     ['vi --bogus a', "unrecognized option '--bogus'"],
     ['vi ""', 'usage: vi FILE'],
   ])('%s is refused', async (line, error) => {

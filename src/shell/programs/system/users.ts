@@ -1,5 +1,5 @@
 /** Users as programs show and change them: id, whoami, groups, logname, chown, chgrp, su, chroot, getent. */
-import { FileError, isCapable, lookUp, rootedAt, type Files, type Program } from '#host';
+import { FileError, isCapable, lookUp, rootedAt, type Credentials, type Files, type Program } from '#host';
 import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import { runProgram } from '../../launch.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
@@ -135,6 +135,18 @@ export const su = (programs: Programs): Program =>
     });
   });
 
+/** The user and group of `--userspec USER[:GROUP]`, by the accounts below the new root. Throws UsageError. */
+function credentialsOf(tool: Tool, root: string, spec: string): Credentials {
+  const process = { ...tool, files: rootedAt(tool.files, root) };
+  const [user = '', group] = spec.split(':');
+  const uid = user === '' ? tool.credentials.uid : numberOf(process, '/etc/passwd', user, 'invalid user');
+  const ownGroup = Number(entryOf(process.files, '/etc/passwd', user)?.[3] ?? tool.credentials.gid);
+  const gid = group ? numberOf(process, '/etc/group', group, 'invalid group') : ownGroup;
+  if (uid === tool.credentials.uid) return { ...tool.credentials, gid: isCapable(tool.credentials, 'SETGID') ? gid : tool.credentials.gid };
+  if (!isCapable(tool.credentials, 'SETUID')) throw new UsageError('failed to set user-ID: Operation not permitted');
+  return { uid, gid, groups: [gid] };
+}
+
 /** chroot DIRECTORY [COMMAND]: the command sees the directory as its root. */
 export const chroot = (programs: Programs): Program =>
   applet(
@@ -157,6 +169,7 @@ export const chroot = (programs: Programs): Program =>
       return runProgram(process, there, command, {
         cwd: options.has('skip') ? process.cwd : '/',
         files: rootedAt(process.files, path),
+        ...(options.has('userspec') ? { credentials: credentialsOf(process, path, options.value('userspec')!) } : {}),
       });
     },
     125,
