@@ -6,8 +6,7 @@ import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
 export type LabFact =
   | { readonly what: 'even-members'; readonly members: number; readonly losses: number; readonly quorum: number }
   | { readonly what: 'taken-away'; readonly machine: string; readonly role: MachineRole }
-  | { readonly what: 'not-stored'; readonly reason: string }
-  | { readonly what: 'storage-full' }
+  | { readonly what: 'not-stored'; readonly reason: string; readonly isStorageFull?: boolean }
   | { readonly what: 'no-quorum'; readonly present: number; readonly members: number; readonly quorum: number }
   | { readonly what: 'no-control-plane' }
   | { readonly what: 'certificates-expired' }
@@ -39,8 +38,7 @@ const sentences: Sentences = {
   'even-members': ({ members, losses, quorum }) =>
     `${members} etcd members survive the loss of ${losses}, no more than ${members - 1} do: the quorum of ${members} is ${quorum}. Odd numbers are the better buy.`,
   'taken-away': ({ machine, role }) => `${machine} was taken away.${LEFT_BEHIND[role] ?? ''}`,
-  'not-stored': ({ reason }) => `the state of the data centre could not be stored: ${reason}`,
-  'storage-full': () => "The browser's storage is full. Save the cluster to a file, free up space, then reload the page.",
+  'not-stored': ({ reason, isStorageFull }) => isStorageFull ? "The browser's storage is full. Save the cluster to a file, free up space, then reload the page." : `the state of the data centre could not be stored: ${reason}`,
   'no-quorum': ({ present, members, quorum }) => `no quorum: ${present} of ${members} etcd members are switched on, ${quorum} are needed`,
   'no-control-plane': () => 'no control plane is switched on',
   'certificates-expired': () =>

@@ -18,8 +18,8 @@ export interface LabState {
 
 /** No fault reaches the lab's own store, so a full disk there is the browser's storage. */
 function whyNotStored(error: unknown): LabFact {
-  const isFull = error instanceof Error && 'code' in error && error.code === 'full';
-  return isFull ? { what: 'storage-full' } : { what: 'not-stored', reason: errorMessage(error) };
+  const isStorageFull = error instanceof Error && 'code' in error && error.code === 'full';
+  return { what: 'not-stored', reason: errorMessage(error), ...(isStorageFull && { isStorageFull }) };
 }
 
 /** The state that `stored` tells of. `markClock` is asked at every save. */

@@ -5,6 +5,7 @@ import type { OpenAside, Views } from './context.ts';
 import type { Course } from '#lessons';
 import Page from './page.svelte';
 import { memberMachines } from './words/etcd-reach.ts';
+import { meansFullStorage } from './words/lab-errors.ts';
 import { followCourse } from './frame/follow-course.svelte.ts';
 import { keptChoice } from './frame/kept-choices.ts';
 import { submitByHandInFrame } from './frame/submit-by-hand.ts';
@@ -91,7 +92,7 @@ export function mountPage(target: HTMLElement, asked: PageParameters, openLab?: 
     },
     attach(attached) {
       ends.push(
-        attached.on('error', ({ fact }) => void (fact?.what === 'storage-full' && (page.storageFull = 'writing'))),
+        attached.on('error', ({ fact }) => void (meansFullStorage(fact) && (page.storageFull = 'writing'))),
         trace.attach(attached, () => machineOfRole(lab.machines.values(), 'load-balancer')?.name),
         messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
       );

@@ -3,9 +3,12 @@ import type { LabEvents } from '#lab';
 import { missingFileIn } from '../frame/missing-files.ts';
 import { labWords } from '../language/en/lab.ts';
 
+/** Returns whether an error was caused by the browser's storage being full. */
+export const meansFullStorage = (fact: LabEvents['error']['fact']): boolean => fact?.what === 'not-stored' && fact.isStorageFull === true;
+
 /** Every machine reports these two: a full storage, which has a message of its own, and a missing file, of which one notice is enough. */
 export function isNews({ message, fact }: LabEvents['error'], notices: readonly { readonly text: string }[]): boolean {
-  return fact?.what !== 'storage-full' && !(missingFileIn(message) && notices.some(({ text }) => missingFileIn(text)));
+  return !meansFullStorage(fact) && !(missingFileIn(message) && notices.some(({ text }) => missingFileIn(text)));
 }
 
 /** In the language of the moment. */
