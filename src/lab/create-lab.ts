@@ -115,7 +115,10 @@ class RunningLab implements Lab {
       tellWork(this.#events, batch, this.#time.baseMs, this.#plan);
     });
     dataCentre.onTrouble(({ machine, message, isStorageFull }) =>
-      this.#events.emit('error', { machine, ...(isStorageFull ? toldOf({ what: 'not-stored', reason: message, isStorageFull }) : { message }) }),
+      this.#events.emit('error', {
+        machine,
+        ...(isStorageFull ? toldOf({ what: 'not-stored', reason: message, isStorageFull }) : { message }),
+      }),
     );
     dataCentre.onDied((name, reason) => {
       this.#power.cutOff(name);

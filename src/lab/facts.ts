@@ -38,7 +38,10 @@ const sentences: Sentences = {
   'even-members': ({ members, losses, quorum }) =>
     `${members} etcd members survive the loss of ${losses}, no more than ${members - 1} do: the quorum of ${members} is ${quorum}. Odd numbers are the better buy.`,
   'taken-away': ({ machine, role }) => `${machine} was taken away.${LEFT_BEHIND[role] ?? ''}`,
-  'not-stored': ({ reason, isStorageFull }) => isStorageFull ? "The browser's storage is full. Save the cluster to a file, free up space, then reload the page." : `the state of the data centre could not be stored: ${reason}`,
+  'not-stored': ({ reason, isStorageFull }) =>
+    isStorageFull
+      ? "The browser's storage is full. Save the cluster to a file, free up space, then reload the page."
+      : `the state of the data centre could not be stored: ${reason}`,
   'no-quorum': ({ present, members, quorum }) => `no quorum: ${present} of ${members} etcd members are switched on, ${quorum} are needed`,
   'no-control-plane': () => 'no control plane is switched on',
   'certificates-expired': () =>

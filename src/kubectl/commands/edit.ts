@@ -17,6 +17,7 @@ import { groupResource, pathOf, printedName } from '../discovery.ts';
 import { EDIT_HEADER, editUntilSaved, type Attempt } from '../editor.ts';
 import { CommandError, SilentExit } from '../errors.ts';
 import { parseDocuments } from '../documents.ts';
+import { withLastApplied } from '../last-applied.ts';
 import { PATCH_TYPES } from '../patches.ts';
 import { toJson } from '../printers/json.ts';
 import { fetchInfos, readTargets, throwCollected, type Info } from '../targets.ts';
@@ -51,7 +52,10 @@ async function save(invocation: Invocation, info: Info, before: KubeObject, afte
   if (after.metadata?.name !== before.metadata.name || after.kind !== before.kind || after.apiVersion !== before.apiVersion)
     throw new CommandError('At least one of apiVersion, kind and name was changed');
   const kind = kindOf(after.apiVersion, after.kind);
-  const [old, next] = [before as unknown as JsonObject, after as unknown as JsonObject];
+  const [old, next] = [
+    before as unknown as JsonObject,
+    (flags.on('save-config') ? withLastApplied(after) : after) as unknown as JsonObject,
+  ];
   const patch = kind ? createTwoWayMergePatch(old, next, fieldSchemaOf(kind)) : createThreeWayMergePatch(old, next, old);
   if (Object.keys(patch as object).length === 0) {
     await session.out(`${printedName(info.resource, info.name)} skipped\n`);

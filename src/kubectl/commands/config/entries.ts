@@ -1,7 +1,7 @@
 /** kubectl config set-cluster, set-credentials, rename-context, set, unset and the deletions: entries of a kubeconfig file changed. */
 import type { Kubeconfig } from '#client';
 import { directoryName, resolvePath } from '#shell';
-import { encodeBase64, errorMessage, parseGoBool } from '#stdlib';
+import { checkBase64, encodeBase64, errorMessage, parseGoBool } from '#stdlib';
 import { defineFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
@@ -165,10 +165,12 @@ function fieldValue({ flags }: Invocation, field: string, value: string): unknow
     throw new CommandError(errorMessage(error));
   }
   if (!field.endsWith('-data')) return value;
-  if (flags.on('set-raw-bytes')) return btoa(value);
-  const badAt = value.search(/[^A-Za-z0-9+/=\r\n]/);
-  if (badAt >= 0) throw new CommandError(`error decoding input value: illegal base64 data at input byte ${badAt}`);
-  return value;
+  if (flags.on('set-raw-bytes')) return encodeBase64(value);
+  try {
+    return checkBase64(value);
+  } catch (error) {
+    throw new CommandError(`error decoding input value: ${errorMessage(error)}`);
+  }
 }
 
 async function setProperty(invocation: Invocation): Promise<void> {

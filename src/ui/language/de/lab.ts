@@ -16,7 +16,10 @@ const sentences: Sentences = {
   'even-members': ({ members, losses, quorum }) =>
     `${members} etcd-Mitglieder verkraften ${losses === 1 ? 'einen Ausfall' : `${losses} Ausfälle`}, nicht mehr als ${members - 1}: Das Quorum von ${members} ist ${quorum}. Ungerade Zahlen lohnen sich mehr.`,
   'taken-away': ({ machine, role }) => `${machine} wurde abgebaut.${leftBehind[role]}`,
-  'not-stored': ({ reason, isStorageFull }) => isStorageFull ? 'Der Speicher des Browsers ist voll. Speichere den Cluster als Datei, gib Speicherplatz frei und lade die Seite neu.' : `Der Zustand des Rechenzentrums ließ sich nicht speichern: ${reason}`,
+  'not-stored': ({ reason, isStorageFull }) =>
+    isStorageFull
+      ? 'Der Speicher des Browsers ist voll. Speichere den Cluster als Datei, gib Speicherplatz frei und lade die Seite neu.'
+      : `Der Zustand des Rechenzentrums ließ sich nicht speichern: ${reason}`,
   'no-quorum': ({ present, members, quorum }) =>
     `Kein Quorum: ${present} von ${members} etcd-Mitgliedern sind eingeschaltet, ${quorum} müssen es sein.`,
   'no-control-plane': () => 'Keine Control Plane ist eingeschaltet.',
