@@ -29,6 +29,9 @@ interface StoredNode {
 /** What stands at a path now. Without a node it is gone, with all below it. */
 export type Change = readonly [path: string, node?: StoredNode];
 
+/** JSON takes six characters for a control character, and a JavaScript string holds only about 500 million. */
+const growsTooLongAsJson = (text: string): boolean => text.length > 32 * 1024 ** 2 && /(?![\t\n\r])\p{Cc}/u.test(text);
+
 /** `before`: the text that is stored of it. */
 export function storedOf(node: Node, before?: string): StoredNode {
   const stored: StoredNode = { m: node.mode, t: node.modifiedMs };
@@ -36,7 +39,7 @@ export function storedOf(node: Node, before?: string): StoredNode {
   if (node.gid) stored.g = node.gid;
   if (node.kind === 'directory') stored.d = 1;
   else if (node.kind === 'symlink') stored.l = node.target;
-  else if (typeof node.content !== 'string') stored.b = encodeBase64(node.content);
+  else if (typeof node.content !== 'string' || growsTooLongAsJson(node.content)) stored.b = encodeBase64(node.content);
   else if (before && node.content.slice(0, before.length) === before) stored.a = node.content.slice(before.length);
   else stored.c = node.content;
   return stored;

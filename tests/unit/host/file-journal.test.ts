@@ -90,3 +90,11 @@ it('holds what was synced after any changes, restarts and failed writes', async 
     if (random.below(20) === 0) durable = next;
   }
 });
+
+it('stores a text of control characters whose JSON would be too long for a string', async () => {
+  const { boot } = diskWith();
+  const { files } = await boot();
+  files.write('/big', '\u0001'.repeat(100 * 1024 ** 2));
+  await files.sync();
+  expect((await boot()).files.stat('/big')?.sizeBytes).toBe(100 * 1024 ** 2);
+});
