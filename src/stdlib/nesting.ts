@@ -4,4 +4,4 @@
  * Maps and lists in YAML and JSON may be nested this deep. Go allows 10,000 levels because its stacks grow; a worker's stack doesn't, and
  * much of the code that handles objects is recursive. The deepest public CRDs have fewer than 50 levels.
  */
-export const NESTING_MAX = 500;
+export const NESTING_MAX = 200;

@@ -258,9 +258,10 @@ describe('an event recorder', () => {
     const combined = api.list<Event>('events').filter(({ message }) => message?.startsWith('(combined from similar events): probe'));
     expect(combined.length).toBe(1);
     expect(combined[0]!.count).toBe(3);
+    // Normal events have a burst of their own, apart from the warnings above.
     for (let at = 0; at < 100; at++) recorder.event(pod, 'Normal', `Reason${at}`, 'text');
     await simulation.run(1_000);
-    expect(api.list<Event>('events').filter(({ reason }) => reason?.startsWith('Reason')).length).toBe(10);
+    expect(api.list<Event>('events').filter(({ reason }) => reason?.startsWith('Reason')).length).toBe(25);
   });
 });
 

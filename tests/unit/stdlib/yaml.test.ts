@@ -32,7 +32,7 @@ describe('the reader', () => {
     ['flow lists', `x: ${'['.repeat(20_000)}`, /exceeded max depth/],
     ['block lists', '- '.repeat(20_000), /exceeded max depth/],
     ['pairs in lists', `${'[a: '.repeat(NESTING_MAX - 1)}1${']'.repeat(NESTING_MAX - 1)}`, /exceeded max depth/],
-    ['aliases that nest', `- &a ${'['.repeat(300)}${']'.repeat(300)}\n- ${'['.repeat(300)}*a${']'.repeat(300)}`, /exceeded max depth/],
+    ['aliases that nest', `- &a ${'['.repeat(150)}${']'.repeat(150)}\n- ${'['.repeat(150)}*a${']'.repeat(150)}`, /exceeded max depth/],
     ['copies of a long text', `a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(1_000)}]`, /excessive aliasing/],
     ['a huge document', `[${'1,'.repeat(600_000)}]`, /limit of 1000000 tokens/],
   ])('limits %s', (_name, text, message) => {
