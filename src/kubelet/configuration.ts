@@ -93,10 +93,13 @@ function checkValues(file: ConfigurationFile): void {
     );
 }
 
+/** Each round of a kubelet's loop calls the API server, so a shorter period would use up the browser's CPU. */
+const PERIOD_MIN_MS = 100;
+
 /** A duration field; zero means the default, as for the real kubelet. */
 function durationMs(value: unknown, fallbackMs: number): number {
   const ms = typeof value === 'string' ? parseDuration(value) : typeof value === 'number' ? value / 1e6 : 0;
-  return ms > 0 ? ms : fallbackMs;
+  return ms > 0 ? Math.max(ms, PERIOD_MIN_MS) : fallbackMs;
 }
 
 const textOf = (value: unknown, fallback: string): string => (typeof value === 'string' && value !== '' ? value : fallback);

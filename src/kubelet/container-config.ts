@@ -15,7 +15,7 @@ import {
   LABEL_POD_NAMESPACE,
   LABEL_POD_UID,
 } from './cri-client.ts';
-import { ContainerConfigError, expand, makeEnvironment } from './environment.ts';
+import { ContainerConfigError, createExpander, makeEnvironment } from './environment.ts';
 import type { NodeFacts } from './field-values.ts';
 import { ANNOTATION_SIMULATED } from './images.ts';
 import { standInHintsOf } from './stand-in-hints.ts';
@@ -132,7 +132,7 @@ function subPathOf(files: Files, volumePath: string, subPath: string, copyTo: st
 /** The path within its volume that a mount asks for. Throws ContainerConfigError for one that leads out of it. */
 function subPathWithin({ subPath, subPathExpr }: VolumeMount, env: Readonly<Record<string, string>>): string | undefined {
   const missing = new Set<string>();
-  const path = subPathExpr ? expand(subPathExpr, env, (name) => missing.add(name)) : subPath;
+  const path = subPathExpr ? createExpander()(subPathExpr, env, (name) => missing.add(name)) : subPath;
   if (missing.size > 0) throw new ContainerConfigError(`missing value for ${[...missing].sort().join(', ')}`);
   if (path?.startsWith('/')) throw new ContainerConfigError(`error SubPath \`${path}\` must not be an absolute path`);
   if (path?.split('/').includes('..')) throw new ContainerConfigError(`unable to provision SubPath \`${path}\`: must not contain '..'`);
@@ -215,6 +215,7 @@ export async function containerConfigOf(
   if (problem) throw new ContainerConfigError(problem);
   const target = (container as { readonly targetContainerName?: string }).targetContainerName;
   const targetId = target ? newest(await context.cri.pod(uid), target)?.id : undefined;
+  const expand = createExpander();
   return {
     metadata: { name: container.name, attempt },
     image,

@@ -8,13 +8,24 @@ import { fieldValue, resourceValue, type NodeFacts } from './field-values.ts';
 /** A container whose configuration cannot be made; `reason` is CreateContainerConfigError. */
 export class ContainerConfigError extends Error {}
 
-/** Expands $(NAME) references; $$ is a dollar, an unknown reference stays as it is. `onMissing` hears of names without a value. */
-export function expand(text: string, values: Readonly<Record<string, string>>, onMissing?: (name: string) => void): string {
-  return text.replace(/\$(\$|\(([^()]*)\))/g, (whole, kind: string, name: string | undefined) => {
-    if (kind === '$') return '$';
-    if (name !== undefined && !(Object.hasOwn(values, name) && values[name])) onMissing?.(name);
-    return name !== undefined && Object.hasOwn(values, name) ? values[name]! : whole;
-  });
+/** Variables that refer to each other can double in size with every line. */
+const EXPANDED_MAX = 16 * 1024 ** 2;
+
+/** Expands $(NAME) references. $$ is a dollar sign, and an unknown reference stays as it is. */
+export type Expand = (text: string, values: Readonly<Record<string, string>>, onMissing?: (name: string) => void) => string;
+
+/** Returns an `Expand` whose calls share one limit. It throws ContainerConfigError beyond that limit. */
+export function createExpander(): Expand {
+  let expanded = 0;
+  return (text, values, onMissing) =>
+    text.replace(/\$(\$|\(([^()]*)\))/g, (whole, kind: string, name: string | undefined) => {
+      if (kind === '$' || name === undefined) return '$';
+      const value = Object.hasOwn(values, name) ? values[name] : undefined;
+      if (!value) onMissing?.(name);
+      expanded += value?.length ?? 0;
+      if (expanded > EXPANDED_MAX) throw new ContainerConfigError("variable references expand to more than the lab's limit of 16 MiB");
+      return value ?? whole;
+    });
 }
 
 const MASTER_SERVICES: readonly string[] = ['kubernetes'];
@@ -105,11 +116,11 @@ export async function makeEnvironment(
     const secret = from.secretRef && (await sources.secret(from.secretRef.name ?? '', from.secretRef.optional));
     for (const [key, value] of Object.entries({ ...configMap, ...secret })) result[`${from.prefix ?? ''}${key}`] = value;
   }
-  const own: Record<string, string> = {};
+  const expand = createExpander();
   for (const variable of container.env ?? []) {
     const { valueFrom } = variable;
     if (!valueFrom) {
-      own[variable.name] = result[variable.name] = expand(variable.value ?? '', { ...result, ...own });
+      result[variable.name] = expand(variable.value ?? '', result);
       continue;
     }
     const keyRef = valueFrom.configMapKeyRef ?? valueFrom.secretKeyRef;
@@ -130,7 +141,6 @@ export async function makeEnvironment(
         throw new ContainerConfigError(`couldn't find key ${keyRef.key} in ${kind} ${namespace}/${name}`);
       if (value !== undefined) result[variable.name] = value;
     }
-    if (result[variable.name] !== undefined) own[variable.name] = result[variable.name]!;
   }
   // What the pod says comes first, the services' variables after it.
   const stated = Object.entries(result).filter(([name, value]) => ofServices[name] !== value);

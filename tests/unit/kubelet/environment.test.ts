@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Container, Pod, Service } from '../../../src/api/index.ts';
 import { notFound } from '../../../src/apimachinery/index.ts';
 import type { ApiReader } from '../../../src/kubelet/context.ts';
-import { ContainerConfigError, expand, makeEnvironment, serviceVariables } from '../../../src/kubelet/environment.ts';
+import { ContainerConfigError, createExpander, makeEnvironment, serviceVariables } from '../../../src/kubelet/environment.ts';
 
 const facts = {
   nodeName: 'worker-1',
@@ -39,7 +39,14 @@ describe('expansion of $(VAR)', () => {
     ['$A', '$A'],
     ['100$', '100$'],
   ])('%s is %s', (text, expected) => {
-    expect(expand(text, { A: 'x' })).toBe(expected);
+    expect(createExpander()(text, { A: 'x' })).toBe(expected);
+  });
+
+  it('refuses variables that double until they would fill the memory', async () => {
+    const env = Array.from({ length: 40 }, (_, at) => ({ name: `A${at}`, value: `x$(A${at - 1})$(A${at - 1})` }));
+    const container = { name: 'main', env };
+    const pod = { metadata: { name: 'p' }, spec: { containers: [container] } };
+    await expect(makeEnvironment(pod as never, container, undefined, facts)).rejects.toThrow("more than the lab's limit of 16 MiB");
   });
 });
 
