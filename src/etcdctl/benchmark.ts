@@ -53,6 +53,15 @@ const positive = (flags: Flags, name: string): number => {
   return value;
 };
 
+/** Sizes and counts are allocated before the first request, so the lab bounds them. */
+const FLAG_LIMITS = { clients: 10_000, conns: 1_000, 'key-size': 2 * 1024 ** 2, 'val-size': 2 * 1024 ** 2 } as const;
+
+function checkLimits(load: Load, flags: Flags): void {
+  for (const [name, limit] of Object.entries(FLAG_LIMITS))
+    if ([...SHARED_FLAGS, ...load.flags].some((flag) => flag.name === name) && flags.number(name) > limit)
+      throw new CommandError(`--${name} exceeds the lab's limit of ${limit}`);
+}
+
 const put: Load = {
   name: 'put',
   usage: 'put',
@@ -164,6 +173,7 @@ async function leaders(clients: Clients, endpoints: readonly string[]): Promise<
 }
 
 async function run(process: Process, load: Load, flags: Flags): Promise<number> {
+  checkLimits(load, flags);
   const next = load.requests(flags, process.random.fork('benchmark'));
   const endpoints = flags.list('endpoints');
   const limits = { dialTimeoutMs: flags.durationMs('dial-timeout') || DIAL_MS, timeoutMs: REQUEST_MS };

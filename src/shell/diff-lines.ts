@@ -17,21 +17,25 @@ function withoutEnds(a: readonly string[], b: readonly string[]): { head: number
   return { head, tail };
 }
 
+/** Returns whether a round reaches its entry `at` by adding a line instead of removing one. */
+const goesDown = (before: Int32Array, at: number, depth: number): boolean => at === 0 || (at !== depth && before[at - 1]! < before[at]!);
+
 /** The furthest points of each round, until both ends are reached; undefined when that takes too many rounds. */
-function rounds(a: readonly string[], b: readonly string[]): Map<number, number>[] | undefined {
-  const trace: Map<number, number>[] = [];
-  let furthest = new Map<number, number>([[1, 0]]);
+function rounds(a: readonly string[], b: readonly string[]): Int32Array[] | undefined {
+  const trace: Int32Array[] = [];
+  let before = new Int32Array(1);
   for (let depth = 0; depth <= Math.min(a.length + b.length, MAX_EDITS); depth++) {
-    trace.push(furthest);
-    const next = new Map(furthest);
-    for (let k = -depth; k <= depth; k += 2) {
-      const isDown = k === -depth || (k !== depth && (next.get(k - 1) ?? -1) < (next.get(k + 1) ?? -1));
-      let x = isDown ? next.get(k + 1)! : next.get(k - 1)! + 1;
+    trace.push(before);
+    // Entry `at` of a round belongs to the diagonal `2 * at - depth`.
+    const furthest = new Int32Array(depth + 1);
+    for (let at = 0; at <= depth; at++) {
+      const k = 2 * at - depth;
+      let x = goesDown(before, at, depth) ? before[at]! : before[at - 1]! + 1;
       while (x < a.length && x - k < b.length && a[x] === b[x - k]) x++;
-      next.set(k, x);
+      furthest[at] = x;
       if (x >= a.length && x - k >= b.length) return trace;
     }
-    furthest = next;
+    before = furthest;
   }
   return undefined;
 }
@@ -46,9 +50,10 @@ function shortestScript(a: readonly string[], b: readonly string[]): Edit[] {
   for (let depth = trace.length - 1; depth >= 0; depth--) {
     const furthest = trace[depth]!;
     const k = x - y;
-    const isDown = k === -depth || (k !== depth && (furthest.get(k - 1) ?? -1) < (furthest.get(k + 1) ?? -1));
+    const at = (k + depth) / 2;
+    const isDown = goesDown(furthest, at, depth);
     const fromK = isDown ? k + 1 : k - 1;
-    const fromX = furthest.get(fromK) ?? 0;
+    const fromX = furthest[isDown ? at : at - 1]!;
     const fromY = fromX - fromK;
     while (x > fromX && y > fromY && x > 0 && y > 0) {
       edits.push({ kind: 'same', line: a[--x]! });
@@ -85,19 +90,23 @@ export interface Hunk {
 export function hunksOf(edits: readonly Edit[], context: number): Hunk[] {
   const changed = edits.flatMap(({ kind }, at) => (kind === 'same' ? [] : [at]));
   const hunks: Hunk[] = [];
+  const count = (list: readonly Edit[], not: Edit['kind']): number => list.filter(({ kind }) => kind !== not).length;
+  const before = { edits: 0, fromLines: 0, toLines: 0 };
   for (let first = 0; first < changed.length;) {
     let last = first;
     while (last + 1 < changed.length && changed[last + 1]! - changed[last]! <= 2 * context + 1) last++;
     const start = Math.max(0, changed[first]! - context);
     const part = edits.slice(start, changed[last]! + context + 1);
-    const before = edits.slice(0, start);
-    const count = (list: readonly Edit[], not: Edit['kind']): number => list.filter(({ kind }) => kind !== not).length;
+    const skipped = edits.slice(before.edits, start);
+    before.edits = start;
+    before.fromLines += count(skipped, 'added');
+    before.toLines += count(skipped, 'removed');
     const fromCount = count(part, 'added');
     const toCount = count(part, 'removed');
     hunks.push({
-      fromLine: count(before, 'added') + (fromCount > 0 ? 1 : 0),
+      fromLine: before.fromLines + (fromCount > 0 ? 1 : 0),
       fromCount,
-      toLine: count(before, 'removed') + (toCount > 0 ? 1 : 0),
+      toLine: before.toLines + (toCount > 0 ? 1 : 0),
       toCount,
       edits: part,
     });

@@ -51,6 +51,8 @@ export interface ChildOptions {
   readonly stdout?: ByteWriter;
   readonly credentials?: Credentials;
   readonly files?: Files;
+  /** The parent runs one child after another, so a signal ends the parent itself instead of being passed on to this child. */
+  readonly isOneOfMany?: boolean;
 }
 
 const kept = (writer: ByteWriter): ByteWriter => ({ write: (chunk) => writer.write(chunk), close: () => undefined });
@@ -70,7 +72,7 @@ export function spawnChild(process: Process, launch: Launch & { program: Program
     ...(options.credentials ? { credentials: options.credentials } : {}),
     ...(options.files ? { files: options.files } : {}),
   });
-  for (const signal of ['TERM', 'INT', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));
+  if (!options.isOneOfMany) for (const signal of ['TERM', 'INT', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));
   return child;
 }
 

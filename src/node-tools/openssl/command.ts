@@ -2,6 +2,9 @@
 import { FileError, readAll, type Process } from '#host';
 import { resolvePath } from '#shell';
 
+/** A certificate can't hold a year after 9999. */
+const DAYS_MAX = 2_900_000;
+
 /** Ends openssl with a text on standard error. */
 export class OpensslError extends Error {}
 
@@ -31,6 +34,7 @@ export function readOptions(
       const value = words[++at];
       if (value === undefined) throw new OpensslError(`${command}: Option -${name} needs a value\n${command}: Use -help for summary.`);
       if (name === 'days' && !/^[-+]?\d+$/.test(value)) throw new OpensslError(`${command}: Can't parse "${value}" as a number`);
+      if (name === 'days' && Math.abs(Number(value)) > DAYS_MAX) throw new OpensslError(`${command}: Value "${value}" is out of range`);
       given.set(name, [...(given.get(name) ?? []), value]);
     } else if (switches.includes(name)) given.set(name, []);
     else throw new OpensslError(`${command}: Unknown option or cipher: ${name}\n${command}: Use -help for summary.`);

@@ -9,11 +9,14 @@ import { verify, x509 } from './x509.ts';
 
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
+const RANDOM_BYTES_MAX = 4 * 1024 ** 2;
+
 /** rand -hex|-base64 BYTES. */
 async function rand(process: Process, words: readonly string[]): Promise<number> {
   const options = readOptions('rand', words, ['out'], ['hex', 'base64'], 1);
   const [count = '32'] = options.operands;
   if (!/^\d+$/.test(count)) throw new OpensslError(`rand: Can't parse "${count}" as a number`);
+  if (Number(count) > RANDOM_BYTES_MAX) throw new OpensslError(`rand: the lab generates at most ${RANDOM_BYTES_MAX} bytes`);
   const bytes = process.random.bytes(Number(count));
   await writeOutput(process, options.value('out'), options.has('hex') ? `${hex(bytes)}\n` : `${encodeBase64(bytes)}\n`);
   return 0;

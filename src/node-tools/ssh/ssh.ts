@@ -135,6 +135,10 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
   const host = settingOf(options, 'hostname') ?? alias;
   const user = named ?? options.value('l') ?? settingOf(options, 'user') ?? 'root';
   if (options.has('N') && words.length > 0) throw new SshError("ssh: -N runs no command, and the lab's ssh forwards no ports");
+  // A configuration file can send the command to another host than the one that is named.
+  if (!['none', '/dev/null'].includes(options.value('F') ?? 'none')) throw new SshError("ssh: the lab's ssh reads no configuration file");
+  if (options.has('L')) await process.stderr.write("Warning: the lab's ssh forwards no ports, so -L has no effect.\n");
+  if (options.has('J')) await process.stderr.write("Warning: the lab's ssh connects directly, so -J has no effect.\n");
   const home = process.env['HOME'] ?? '/root';
   const client = await connect(process, host, Number(options.value('p') ?? settingOf(options, 'port') ?? SSH_PORT), user, home);
   try {

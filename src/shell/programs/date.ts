@@ -54,23 +54,27 @@ function formatDate(ms: number, format: string): string {
 
 const UNITS: Readonly<Record<string, number>> = { second: 1, sec: 1, minute: 60, min: 60, hour: 3600, day: 86_400, week: 604_800 };
 
-/** The moment a text of `date -d` or `touch -d` means. Throws UsageError. */
-export function readDate(text: string, nowMs: number): number {
+function parseDate(text: string, nowMs: number): number {
   if (/^@-?\d+(\.\d+)?$/.test(text)) return Number(text.slice(1)) * 1000;
   if (text === 'now' || text === '') return nowMs;
   if (text === 'tomorrow') return nowMs + 86_400_000;
   if (text === 'yesterday') return nowMs - 86_400_000;
   const relative = /^([-+]?\d+)\s*(second|sec|minute|min|hour|day|week)s?(\s+ago)?$/.exec(text);
   if (relative) return nowMs + Number(relative[1]) * UNITS[relative[2]!]! * 1000 * (relative[3] ? -1 : 1);
-  const parsed = Date.parse(
+  return Date.parse(
     /^\d{4}-\d\d-\d\d \d\d:\d\d(:\d\d)?$/.test(text)
       ? `${text.replace(' ', 'T')}Z`
       : /[Zz]|[-+]\d\d:?\d\d$|GMT|UTC/.test(text)
         ? text
         : `${text} UTC`,
   );
-  if (Number.isNaN(parsed)) throw new UsageError(`invalid date '${text}'`);
-  return parsed;
+}
+
+/** Returns the time that a text of `date -d` or `touch -d` means. Throws UsageError, also for a time that a Date can't hold. */
+export function readDate(text: string, nowMs: number): number {
+  const ms = parseDate(text, nowMs);
+  if (Number.isNaN(new Date(ms).getTime())) throw new UsageError(`invalid date '${text}'`);
+  return ms;
 }
 
 /** date */

@@ -148,7 +148,7 @@ const xargs = (programs: Programs): Program =>
         if (options.has('t')) await process.stderr.write(`${words.join(' ')}\n`);
         const launch = await launchOf(process, programs, words);
         if (!launch) return 127;
-        const { code, signal } = await spawnChild(process, launch, { stdin: undefined }).exit;
+        const { code, signal } = await spawnChild(process, launch, { stdin: undefined, isOneOfMany: true }).exit;
         if (signal) return 125;
         if (code === 255) return 124;
         if (code !== 0) status = 123;
@@ -211,6 +211,10 @@ const timeout = (programs: Programs): Program =>
     125,
   );
 
+const WATCH_SECONDS_MIN = 0.1;
+/** watch shows one screen, so it keeps no more of a command's output than this. */
+const WATCH_SCREEN_MAX = 1024 ** 2;
+
 /** watch: -n, -t, -d; runs a shell line again and again. */
 const watch = (programs: Programs): Program =>
   applet(
@@ -222,21 +226,23 @@ const watch = (programs: Programs): Program =>
       longOptionalValues: ['differences'],
     },
     async (process, options) => {
-      const seconds = Number(options.value('n') ?? 2);
+      const seconds = Math.max(WATCH_SECONDS_MIN, Number(options.value('n') ?? 2));
+      if (Number.isNaN(seconds)) throw new UsageError(`failed to parse argument: '${options.value('n')!}'`);
       const line = options.operands.join(' ');
       if (line === '') throw new MisuseError('');
       for (;;) {
         let text = '';
         const decoder = new TextDecoder();
         const collect = {
-          write: (chunk: Uint8Array | string): Promise<void> =>
-            Promise.resolve(void (text += typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }))),
+          write: (chunk: Uint8Array | string): Promise<void> => {
+            if (text.length < WATCH_SCREEN_MAX) text += typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true });
+            return Promise.resolve();
+          },
           close: () => undefined,
         };
         const launch = await launchOf(process, programs, ['sh', '-c', line]);
         if (!launch) return 127;
-        const { signal } = await spawnChild({ ...process, stderr: collect }, launch, { stdin: undefined, stdout: collect }).exit;
-        if (signal === 'INT') return 130;
+        await spawnChild({ ...process, stderr: collect }, launch, { stdin: undefined, stdout: collect, isOneOfMany: true }).exit;
         const time = new Date(process.clock.wallMs()).toUTCString().replace(/^(\w+), (\d+) (\w+) (\d+) (.*) GMT$/, '$1 $3 $2 $5 $4');
         const title = options.has('t') ? '' : `Every ${seconds.toFixed(1)}s: ${line}    ${process.hostname}: ${time}\n\n`;
         const shown = text

@@ -145,7 +145,7 @@ class ExpressionReader {
       const isInPlace = name === '-execdir';
       const shown = isInPlace ? `./${baseName(path)}` : path;
       const argv = words.map((word) => word.split('{}').join(shown));
-      return (await runProgram(process, programs, argv, isInPlace ? { cwd: directoryName(absolute) } : {})) === 0;
+      return (await runProgram(process, programs, argv, { ...(isInPlace && { cwd: directoryName(absolute) }), isOneOfMany: true })) === 0;
     };
   }
 
@@ -333,7 +333,7 @@ export const find =
       }
       for (const [command, names] of search.gathered) {
         const argv = command.flatMap((word) => (word === '{}' ? names : [word]));
-        if ((await runProgram(process, programs, argv)) !== 0) search.status = 1;
+        if ((await runProgram(process, programs, argv, { isOneOfMany: true })) !== 0) search.status = 1;
       }
     } catch (error) {
       await report(search, error instanceof UsageError ? error.message : failureText(error));

@@ -7,9 +7,10 @@ import { cut, tr } from './cut-tr.ts';
 import { base64, cksum, md5sum, sha1sum, sha256sum, sha512sum } from './digests.ts';
 import { hexdump, od, strings, xxd } from './dump.ts';
 import { head, tail } from './head-tail.ts';
-import { expand, fold, nl, paste, rev, shuf, split, tac, tee, unexpand } from './lines.ts';
+import { expand, fold, nl, paste, rev, split, tac, tee, unexpand } from './lines.ts';
 import { factor, seq } from './numbers.ts';
 import { sed } from './sed.ts';
+import { shuf } from './shuf.ts';
 import { sort, uniq } from './sort.ts';
 
 /** Name → program, in the order one learns them. */

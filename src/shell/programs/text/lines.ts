@@ -1,4 +1,4 @@
-/** Programs that arrange lines: tac, rev, nl, fold, expand, unexpand, paste, shuf, tee. */
+/** Programs that arrange lines: tac, rev, nl, fold, expand, unexpand, paste, tee. */
 import { applet, cannotOpen, forEachInput, MisuseError, UsageError, wholeNumber, type Tool } from '../../applet.ts';
 import { demandItems, heldInput, lineBlocks, linesOf, readText } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
@@ -119,36 +119,6 @@ export const paste = applet({ flags: 'sz', values: 'd', long: { serial: 's', del
     await process.stdout.write(`${join(row.map((part) => part ?? ''))}\n`);
   }
 });
-
-/** shuf: lines, -e words or -i a range in random order; -n. */
-export const shuf = applet(
-  { flags: 'erz', values: 'nio', long: { echo: 'e', 'head-count': 'n', 'input-range': 'i', repeat: 'r', output: 'o' } },
-  async (process, options) => {
-    let items: string[] = [];
-    let status = 0;
-    if (options.has('i')) {
-      const [, from, to] = /^(\d+)-(\d+)$/.exec(options.value('i')!) ?? [];
-      if (from === undefined) throw new UsageError(`invalid input range: '${options.value('i')!}'`);
-      for (let value = Number(from); value <= Number(to); value++) items.push(String(value));
-    } else if (options.has('e')) items = [...options.operands];
-    else
-      status = await forEachInput(process, options.operands.slice(0, 1), async ({ reader }) => {
-        for await (const line of linesOf(heldInput(reader))) items.push(line);
-      });
-    const count = options.has('n') ? wholeNumber(options.value('n')!, 'invalid line count') : items.length;
-    for (let at = items.length - 1; at > 0; at--) {
-      const other = process.random.below(at + 1);
-      [items[at], items[other]] = [items[other]!, items[at]!];
-    }
-    await process.stdout.write(
-      items
-        .slice(0, count)
-        .map((item) => `${item}\n`)
-        .join(''),
-    );
-    return status;
-  },
-);
 
 /** tee: -a. */
 export const tee = applet({ flags: 'aip', long: { append: 'a', 'ignore-interrupts': 'i' } }, async (process, options) => {

@@ -1,6 +1,6 @@
 /** sort and uniq. Texts are compared by their bytes, as in the C locale. */
 import { applet, forEachInput, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { heldInput, linesOf } from '../../input.ts';
+import { linesOf, readRecords } from '../../input.ts';
 import { openForWriting } from '../../io.ts';
 import { resolvePath } from '../../paths.ts';
 
@@ -96,13 +96,13 @@ function compareKeys(a: string, b: string, letters: string): number {
 }
 
 /** Reads all lines of all operands. */
-async function allLines(process: Tool, operands: readonly string[]): Promise<{ lines: string[]; status: number }> {
-  const lines: string[] = [];
+async function allLines(process: Tool, options: GivenOptions): Promise<{ lines: string[]; status: number }> {
+  let lines: string[] = [];
   const status = await forEachInput(
     process,
-    operands,
+    options.operands,
     async ({ reader }) => {
-      for await (const line of linesOf(heldInput(reader))) lines.push(line);
+      lines = lines.concat(await readRecords(reader, options.has('z')));
     },
     2,
     (operand, isBusybox) => (isBusybox ? operand : `cannot read: ${operand}`),
@@ -144,9 +144,10 @@ const SORT_LONG = {
   key: 'k',
   'field-separator': 't',
   output: 'o',
+  'zero-terminated': 'z',
 } as const;
 
-/** sort: -k, -t, -n, -g, -h, -V, -M, -r, -f, -b, -d, -R, -u, -s, -c, -C, -m, -o. */
+/** sort: -k, -t, -n, -g, -h, -V, -M, -r, -f, -b, -d, -R, -u, -s, -c, -C, -m, -o, -z. */
 export const sort = applet(
   { flags: `${ORDERINGS}uscCmz`, values: 'ktoST', long: SORT_LONG, longOptionalValues: ['check'] },
   async (process, options) => {
@@ -155,7 +156,7 @@ export const sort = applet(
       throw new UsageError(`multi-character tab '${separator}'`, 2);
     if (new Set(options.values('o')).size > 1) throw new UsageError('multiple output files specified', 2);
     const order = orderOf(options);
-    const { lines, status } = await allLines(process, options.operands);
+    const { lines, status } = await allLines(process, options);
     // The output is often one of the inputs: it stays as it is unless all of them could be read.
     if (status !== 0 && options.has('o')) return status;
     if (options.has('c') || options.has('C')) {
@@ -173,7 +174,7 @@ export const sort = applet(
       lines.sort((a, b) => places.get(a)! - places.get(b)!);
     } else lines.sort(order.whole);
     const kept = options.has('u') ? lines.filter((line, at) => at === 0 || order.byKeys(lines[at - 1]!, line) !== 0) : lines;
-    const text = kept.map((line) => `${line}\n`).join('');
+    const text = kept.map((line) => line + (options.has('z') ? '\0' : '\n')).join('');
     const output = options.value('o');
     await (output === undefined ? process.stdout : openForWriting(process.files, resolvePath(process.cwd, output), false)).write(text);
     return status;
@@ -184,7 +185,7 @@ export const sort = applet(
 /** uniq: -c, -d, -D, -u, -i, -f, -s, -w. */
 export const uniq = applet(
   {
-    flags: 'cdDuiz',
+    flags: 'cdDui',
     values: 'fsw',
     long: { count: 'c', repeated: 'd', unique: 'u', 'ignore-case': 'i', 'skip-fields': 'f', 'skip-chars': 's', 'check-chars': 'w' },
   },
