@@ -148,7 +148,7 @@ describe.skipIf(!browserPath)('the dashboard', () => {
     await expect.poll(() => field.inputValue()).toContain('replicas: 3');
     await change('replicas: 3', 'replicas: many');
     await yaml.getByRole('button', { name: 'Check' }).click();
-    await yaml.getByText(/cannot unmarshal string into Go struct field/).waitFor();
+    await yaml.getByText(/^Deployment in version "v1" .* cannot unmarshal string into Go struct field/).waitFor();
     await change('replicas: many', 'replicas: 2');
     await yaml.getByRole('button', { name: 'Check' }).click();
     await yaml.getByText('+   replicas: 2').waitFor();

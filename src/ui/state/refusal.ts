@@ -11,10 +11,16 @@ export class Refusal extends Error {
   }
 }
 
+/** The API server sends a Status in the format that the request asked for. */
+async function messageIn(text: string, contentType: string): Promise<string | undefined> {
+  if (contentType.includes('json')) return (JSON.parse(text) as { message?: string }).message;
+  if (!contentType.includes('yaml')) return text.trim();
+  const { readYaml } = await import('#stdlib/yaml');
+  return (readYaml(text) as { message?: string } | null)?.message;
+}
+
 /** Reads the refusal out of a response that is not ok. */
 export async function refusalOf(response: Response): Promise<Refusal> {
-  const text = await response.text();
-  const isStatus = response.headers.get('content-type')?.includes('json') ?? false;
-  const message = isStatus ? (JSON.parse(text) as { message?: string }).message : text.trim();
+  const message = await messageIn(await response.text(), response.headers.get('content-type') ?? '');
   return new Refusal(message || `${response.status} ${response.statusText}`.trim(), response.status);
 }
