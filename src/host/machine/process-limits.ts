@@ -15,6 +15,14 @@ const MACHINE_PROCESSES_MAX = 2_048;
 /** Starting processes takes time. Otherwise scripts that start each other would never let the lab's clock move. */
 const STARTS = { burst: 2_048, perSecond: 500 } as const;
 
+/** An ordinary script runs a few processes at a time, close to the session's first one. Its shell paces it, so its starts aren't counted. */
+const ORDINARY = { processes: 16, generations: 16 } as const;
+
+interface Session {
+  processes: number;
+  readonly starts: RateLimit;
+}
+
 /** A process that may run. */
 export interface Admission {
   /** How long it waits before its program starts. */
@@ -31,19 +39,22 @@ export interface ProcessLimits {
 
 /** Limits for a machine with this process table. */
 export function createProcessLimits(table: { readonly size: number }): ProcessLimits {
-  const sessions = new Map<number, { processes: number; readonly starts: RateLimit }>();
+  const members = new Map<number, { readonly session: Session; readonly generation: number }>();
   return {
     admit(pid, parentPid, nowMs) {
-      const session = sessions.get(parentPid) ?? { processes: 0, starts: createRateLimit(STARTS.burst, STARTS.perSecond) };
+      const parent = members.get(parentPid);
+      const generation = (parent?.generation ?? 0) + 1;
+      const session = parent?.session ?? { processes: 0, starts: createRateLimit(STARTS.burst, STARTS.perSecond) };
       const allowed = table.size >= CROWDED_PROCESSES ? CROWDED_SESSION_PROCESSES_MAX : SESSION_PROCESSES_MAX;
       if (session.processes >= allowed || (parentPid > 1 && table.size >= MACHINE_PROCESSES_MAX)) throw new ProcessLimitError();
       session.processes++;
-      sessions.set(pid, session);
+      members.set(pid, { session, generation });
+      const isOrdinary = session.processes <= ORDINARY.processes && generation <= ORDINARY.generations;
       return {
-        delayMs: session.starts(1, nowMs),
+        delayMs: isOrdinary ? 0 : session.starts(1, nowMs),
         leave() {
           session.processes--;
-          sessions.delete(pid);
+          members.delete(pid);
         },
       };
     },
