@@ -1,6 +1,6 @@
 /** HTTP requests that the workstation sends for others: for the page over one kept connection, for clients outside over one of each client's own. */
 import type { workstation } from '#contracts';
-import { restClient, type RestClient, type RestConfig } from '#client';
+import { loadKubeconfig, parseKubeconfig, restClient, type RestClient, type RestConfig } from '#client';
 import { header, type Duplex, type HeaderPairs, type Process } from '#host';
 import { isValidAt } from './certificates/reissue.ts';
 
@@ -38,6 +38,14 @@ interface OwnClient {
   readonly client: RestClient;
   requests: number;
   stopIdle?: () => void;
+}
+
+/** The admin's context in a kubeconfig, or else the current one. A cluster must open even if it was left in a restricted user's context. */
+export function adminConfig({ files, crypto }: Process, path: string): RestConfig {
+  const { contexts, 'current-context': current } = files.stat(path) ? parseKubeconfig(files.readText(path), path) : {};
+  const names = (contexts ?? []).filter(({ context }) => context?.user === 'kubernetes-admin').map(({ name }) => name);
+  const context = names.find((name) => name === current) ?? names[0];
+  return loadKubeconfig(files, path, crypto, context === undefined ? {} : { context });
 }
 
 const authoritiesOf = ({ rootCas = [] }: RestConfig): string => rootCas.map(({ der }) => der.join()).join(' ');

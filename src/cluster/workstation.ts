@@ -1,6 +1,5 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
 import type { workstation } from '#contracts';
-import { loadKubeconfig, type RestConfig } from '#client';
 import { createPipe, createRpcClient, type ByteWriter, type Process, type Stop, type Terminal } from '#host';
 import { benchmark, etcdctl } from '#etcdctl';
 import { kubeadm } from '#kubeadm';
@@ -15,7 +14,7 @@ import { startAddons } from './ordered-addons.ts';
 import type { PlannedCluster } from './provisioning.ts';
 import { provideSamples } from './samples.ts';
 import { awaitClusterReady } from './readiness.ts';
-import { createFetches, createRequestClients } from './workstation-requests.ts';
+import { adminConfig, createFetches, createRequestClients } from './workstation-requests.ts';
 
 /** What the workstation offers the lab. */
 export type Workstation = workstation.WorkstationManagement;
@@ -209,13 +208,12 @@ function keepHome({ files, clock, telemetry }: Process): void {
 
 /** Makes the workstation over its init process. */
 export async function createWorkstation(init: Process, { signersWith }: PlannedCluster): Promise<Workstation> {
-  const { files, network, clock, crypto } = init;
+  const { files, network, clock } = init;
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
   keepHome(init);
   provideSamples(files, HOME);
   provideAddonFiles(files, HOME);
-  const config = (): RestConfig => loadKubeconfig(files, `${HOME}/.kube/config`, crypto);
-  const clients = createRequestClients(init, config);
+  const clients = createRequestClients(init, () => adminConfig(init, `${HOME}/.kube/config`));
   const runs = createRuns(init);
   return {
     ...runs,

@@ -77,7 +77,7 @@ describe('a cluster that bad3f7c saved', { timeout: 2 * BOOT_LIMIT_MS }, () => {
 });
 
 it(
-  'a cluster that was set up again with kubeadm gets its own CA renewed, and the learner keeps what they made or broke',
+  'a cluster that was set up again with kubeadm gets its own CA and its users renewed, and the learner keeps what they made or broke',
   async () => {
     const student = await bootedCluster('own-ca', { controlPlanes: 1, workers: 1 });
     const { lab, sh } = student;
@@ -86,22 +86,30 @@ it(
     await sh('ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config');
     await sh('ssh worker-1 "$(ssh control-plane kubeadm token create --print-join-command)"', 120_000);
     await sh('ssh control-plane kubeadm kubeconfig user --client-name jane > jane.conf');
-    await sh(
-      `kubectl config set users.jane.client-certificate-data $(awk '/client-certificate-data/ {print $2}' jane.conf) --set-raw-bytes=false`,
-    );
+    await sh(`for part in certificate key; do awk "/client-$part-data/ {print \\$2}" jane.conf | base64 -d > jane.$part; done`);
+    for (const [user, isEmbedded] of [
+      ['jane', true],
+      ['jane-by-file', false],
+    ])
+      await sh(
+        `kubectl config set-credentials ${user} --client-certificate jane.certificate --client-key jane.key --embed-certs=${isEmbedded}`,
+      );
+    await sh('kubectl config set-context jane --cluster kubernetes --user jane && kubectl config use-context jane');
     const reissue = 'openssl req -new -key front-proxy-client.key -subj /CN=front-proxy-client | openssl x509 -req -days 0';
     await sh(
       `ssh control-plane 'cd /etc/kubernetes/pki; ${reissue} -CA front-proxy-ca.crt -CAkey front-proxy-ca.key -out front-proxy-client.crt'`,
     );
     await sh(`ssh control-plane 'sed -i 3d /etc/kubernetes/pki/etcd/healthcheck-client.crt'`);
-    const own = `cat jane.conf; grep -A2 'name: jane' ~/.kube/config; ssh control-plane 'cd /etc/kubernetes/pki; cat front-proxy-client.crt etcd/healthcheck-client.crt'`;
+    const own = `cat jane.conf; ssh control-plane 'cd /etc/kubernetes/pki; cat front-proxy-client.crt etcd/healthcheck-client.crt'`;
     const before = await sh(own);
     await lab.time.setRate(0);
     await lab.load(await movedOn(await lab.save(), TEN_YEARS_MS));
     await student.simulation.run(60_000);
-    const renewed = await sh('kubectl get lease -n kube-node-lease worker-1 -o jsonpath={.spec.renewTime}');
+    const renewed = await sh('kubectl --user kubernetes-admin get lease -n kube-node-lease worker-1 -o jsonpath={.spec.renewTime}');
     expect(lab.time.now - Date.parse(renewed)).toBeLessThan(20_000);
     expect(await sh(own)).toBe(before);
+    for (const user of ['jane', 'jane-by-file']) expect(await sh(`kubectl --user ${user} auth whoami`)).toMatch(/Username +jane\n/);
+    expect((await lab.fetch('/api/v1/nodes')).status).toBe(200);
   },
   2 * BOOT_LIMIT_MS,
 );

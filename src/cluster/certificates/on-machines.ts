@@ -1,6 +1,6 @@
 /** The cluster's certificates on one machine: renewed after a long break, expired as a fault, and watched until somebody has cured that. */
 import type { management } from '#contracts';
-import type { Certificate, Machine, Process } from '#host';
+import { cleanPath, type Certificate, type Machine, type Process } from '#host';
 import { HANDED_CREDENTIALS, PKI_DIRECTORY } from '#kubeadm';
 import { NODE_NETWORK_KUBECONFIG } from '../node-network-access.ts';
 import type { Systemd } from '../systemd.ts';
@@ -20,6 +20,7 @@ const KUBELET_CLIENT = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 const KUBELET_SERVING = '/var/lib/kubelet/pki/kubelet';
 const STUDENT_KUBECONFIG = '/home/student/.kube/config';
 const ROOT_KUBECONFIG = '/root/.kube/config';
+const PERSONAL_KUBECONFIGS: readonly string[] = [STUDENT_KUBECONFIG, ROOT_KUBECONFIG];
 const ETCD_CA_KEY = `${PKI_DIRECTORY}/etcd/ca.key`;
 
 /** What the fault expires: exactly what `kubeadm certs renew all`, a copy of admin.conf and a new kubelet.conf can replace. */
@@ -54,16 +55,24 @@ const ALL_PATHS: readonly string[] = [
   ROOT_KUBECONFIG,
 ];
 
-/** In a personal kubeconfig, every other user is the learner's own. */
+/** In a personal kubeconfig, every other user is the learner's own. The fault leaves those alone, but they are renewed like the rest. */
 const ADMINS: readonly string[] = ['kubernetes-admin', 'kubernetes-super-admin'];
 /** They keep running when the fault begins, as they do in a real cluster, so that clients see the expired certificate. */
 const SERVERS: readonly string[] = ['kube-apiserver', 'etcd'];
 const CURE_POLL_MS = 1_000;
 
 const belongsToCluster = (path: string, { isCa, subject }: Certificate): boolean =>
-  isCa || ![STUDENT_KUBECONFIG, ROOT_KUBECONFIG].includes(path) || ADMINS.includes(subject.commonName);
+  isCa || !PERSONAL_KUBECONFIGS.includes(path) || ADMINS.includes(subject.commonName);
 
 const textAt = ({ files }: Machine, path: string): string => (files.stat(path)?.kind === 'file' ? files.readText(path) : '');
+
+/** The certificate files that the personal kubeconfigs name, such as that of a user from an RBAC exercise. */
+const referencedPaths = (machine: Machine): string[] =>
+  PERSONAL_KUBECONFIGS.flatMap((kubeconfig) =>
+    Array.from(textAt(machine, kubeconfig).matchAll(/\b(?:client-certificate|certificate-authority): +["']?([^\s"']+)/g), ([, path = '']) =>
+      cleanPath(path.startsWith('/') ? path : `${kubeconfig}/../${path}`),
+    ),
+  );
 
 const expirableOn = ({ files }: Machine): CertificateFile[] => EXPIRABLE.filter(({ needs }) => needs === undefined || files.stat(needs));
 
@@ -74,14 +83,14 @@ export function rewriteCertificates(machine: Machine, signers: Signers, action: 
   const policyFor =
     (path: string): Policy =>
     (certificate) => {
-      if (!belongsToCluster(path, certificate)) return undefined;
-      if (action === 'renew' || certificate.isCa || !expirable.includes(path)) return renew(certificate);
+      if (action === 'renew' || certificate.isCa || !expirable.includes(path) || !belongsToCluster(path, certificate))
+        return renew(certificate);
       if (action === 'expire') return expiredAt(nowMs);
       return isValidAt(certificate, nowMs) ? renew(certificate) : oneYearFrom(nowMs);
     };
   const kubelet = { certificate: textAt(machine, `${KUBELET_SERVING}.crt`), key: textAt(machine, `${KUBELET_SERVING}.key`) };
   const allSigners = { ...signers, authorities: [...signers.authorities, kubelet] };
-  return ALL_PATHS.filter((path) => {
+  return [...new Set([...ALL_PATHS, ...referencedPaths(machine)])].filter((path) => {
     const before = textAt(machine, path);
     const after = reissue(allSigners, before, policyFor(path));
     if (after !== before) machine.files.write(path, after);
