@@ -65,9 +65,13 @@ function authorityReader({ options: { dataCentre, cluster }, plan }: Certificate
   let reading: Promise<management.AuthorityFiles[]> | undefined;
   const read = async (): Promise<management.AuthorityFiles[]> => {
     const holders = plan().filter(({ role }) => role !== 'load-balancer' && role !== 'workstation');
-    // A disk that can't be read is reported by its own machine, and must not keep the others from booting.
-    const disks = await Promise.allSettled(holders.map(async ({ name }) => authoritiesOn(await dataCentre.readDisk(cluster, name))));
-    const found = disks.flatMap((disk) => (disk.status === 'fulfilled' ? disk.value : []));
+    const found: management.AuthorityFiles[] = [];
+    // The disks are read one at a time, because a few full ones together would exhaust the page's memory.
+    for (const { name } of holders) {
+      // A disk that can't be read is reported by its own machine, and must not keep the others from booting.
+      const [disk] = await Promise.allSettled([dataCentre.readDisk(cluster, name).then(authoritiesOn)]);
+      if (disk.status === 'fulfilled') found.push(...disk.value);
+    }
     return [...new Map(found.map((files) => [files.certificate + files.key, files])).values()];
   };
   return () => (reading ??= read().finally(() => (reading = undefined)));

@@ -3,22 +3,16 @@
  * checksum. A room of its own, because it stands on the platform's Blob and streams.
  */
 import { LabError } from './facts.ts';
-import type { FileFormat } from './saved-cluster.ts';
+import { demandSize, type FileFormat } from './saved-cluster.ts';
 
 /** Raised with every change that an earlier lab could not read, of what is on the disks too. */
 const FORMAT = 1;
 const FIRST_LINE = /^tabernetes cluster (\d{1,6})\n/;
 const FIRST_LINE_BYTES_MAX = 32;
-/** Unpacked. A small file may unpack to more than a tab can hold. */
-const MEBIBYTES_MAX = 256;
 /** More than a lab has machines. */
 const LINES_MAX = 64;
 /** gzip unpacks to a thousand times as much at the most, so no piece can leap far over the bound. */
 const PIECE_BYTES = 64 * 1024;
-
-function demandSize(bytes: number): void {
-  if (bytes > MEBIBYTES_MAX * 1024 ** 2) throw new LabError({ what: 'file-too-large', mebibytes: MEBIBYTES_MAX });
-}
 
 /** In pieces, between which the page's thread is free. */
 function piecesOf(blob: Blob): ReadableStream<BufferSource> {

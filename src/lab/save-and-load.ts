@@ -9,7 +9,7 @@ import { LabError } from './facts.ts';
 import type { LabOptions } from './lab-options.ts';
 import type { StoredLab } from './lab-store.ts';
 import type { Power } from './power.ts';
-import { FILES, type SavedCluster, type SavedState } from './saved-cluster.ts';
+import { demandSize, FILES, type SavedCluster, type SavedState } from './saved-cluster.ts';
 
 /** Disks under names that no machine can have: all that arrives, and as much again, which proves that there is room to unpack it. */
 const JOURNAL = '.journal';
@@ -23,17 +23,20 @@ export async function copyDisks(
 ): Promise<management.DiskImage[]> {
   // A busy machine may not have heard yet that time stands still.
   await Promise.all([...running.values()].map((machine) => machine.counts()));
-  return Promise.all(
-    plan.map(async ({ name }) => {
-      const cache = await running.get(name)?.pageCache();
-      const disk = await dataCentre.readDisk(cluster, name);
-      if (!cache) return disk;
-      return {
-        batches: [...disk.batches, ...cache.batches],
-        records: [...disk.records.filter(({ set }) => set !== FILES), ...cache.records],
-      };
-    }),
-  );
+  const images: management.DiskImage[] = [];
+  let length = 0;
+  const count = (records: management.DiskImage['records']): void =>
+    demandSize((length += records.reduce((sum, { value }) => sum + value.length, 0)));
+  // A few full disks together would exhaust the page's memory, so they are copied one at a time and counted on the way.
+  for (const { name } of plan) {
+    const cache = await running.get(name)?.pageCache();
+    if (cache) count(cache.records);
+    const disk = await dataCentre.readDisk(cluster, name);
+    const stored = cache ? disk.records.filter(({ set }) => set !== FILES) : disk.records;
+    count(stored);
+    images.push({ batches: [...disk.batches, ...(cache?.batches ?? [])], records: [...stored, ...(cache?.records ?? [])] });
+  }
+  return images;
 }
 
 /** The state of a lab in which `saved` takes the place of `old`. Lives go on counting, so that none is taken for an earlier one. */

@@ -151,3 +151,11 @@ export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster 
     );
   return [state, ...images];
 }
+
+/** The most that a saved cluster holds, unpacked. A small file can unpack to more than a tab can hold. */
+const MEBIBYTES_MAX = 256;
+
+/** Throws a LabError if a saved cluster of this size is too large. */
+export function demandSize(bytes: number): void {
+  if (bytes > MEBIBYTES_MAX * 1024 ** 2) throw new LabError({ what: 'file-too-large', mebibytes: MEBIBYTES_MAX });
+}
