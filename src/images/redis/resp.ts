@@ -1,4 +1,5 @@
 /** RESP2, the protocol of Redis: replies and commands as text with lengths in bytes, read as they come in pieces. Values are UTF-8 text here, not any bytes. */
+import { concatBytes } from '#stdlib';
 
 /** `+OK` and the like. */
 export interface SimpleReply {
@@ -95,10 +96,7 @@ export function respReader(options: { readonly inline: boolean }): RespReader {
   return {
     push(chunk) {
       const bytes = typeof chunk === 'string' ? encoder().encode(chunk) : chunk;
-      const joined = new Uint8Array(buffer.length + bytes.length);
-      joined.set(buffer);
-      joined.set(bytes, buffer.length);
-      buffer = joined;
+      buffer = concatBytes([buffer, bytes]);
     },
     next() {
       if (buffer.length === 0) return undefined;

@@ -41,11 +41,16 @@ interface ContainerContext extends ContainerInput {
 }
 
 const INITIAL_BACK_OFF_MS = 10_000;
-const MAX_BACK_OFF_MS = 300_000;
+/** No back-off is longer than this. */
+export const MAX_BACK_OFF_MS = 300_000;
 /** A back-off starts over after this long without a failure. */
 const BACK_OFF_RESET_MS = 600_000;
 
 const doubled = (delayMs: number): number => Math.min(delayMs * 2 || INITIAL_BACK_OFF_MS, MAX_BACK_OFF_MS);
+
+/** Lists the delays that a back-off goes through, from the first to the longest. */
+export const backOffStepsMs = (delayMs = INITIAL_BACK_OFF_MS): number[] =>
+  delayMs === MAX_BACK_OFF_MS ? [delayMs] : [delayMs, ...backOffStepsMs(doubled(delayMs))];
 
 /** Returns how long the container waits if a pull fails at `atMs`. */
 export const nextPullDelayMs = ({ failedPull }: ContainerContext, atMs: number): number =>

@@ -159,7 +159,7 @@ class Bridge implements BridgeServer {
     const credential = credentialOf(request.headers);
     const others = pairsOf(request).filter(([name]) => name !== 'authorization' && name !== 'sec-websocket-protocol');
     const protocols = requestedProtocols(request.headers);
-    const { headers } = this.#users.headersFor([
+    const headers = this.#users.headersFor([
       ...others,
       ...(credential === undefined ? [] : [['authorization', credential] as const]),
       ...(protocols === '' ? [] : [['sec-websocket-protocol', protocols] as const]),

@@ -20,12 +20,8 @@ const groupsOf: Readonly<Record<string, readonly string[]>> = { [ADMIN]: ['kubea
 export interface BridgeUsers {
   /** The token of a user: the same each time. */
   tokenFor(user: BridgeUser): string;
-  /** The headers a request goes on with; undefined: it asks for another identity and its user is not the administrator. */
-  headersFor(headers: readonly HeaderPair[]): {
-    readonly user: BridgeUser;
-    readonly headers: readonly HeaderPair[];
-    readonly asks?: string;
-  };
+  /** Returns the headers to forward. A token of this bridge is replaced by the impersonation of its user. */
+  headersFor(headers: readonly HeaderPair[]): readonly HeaderPair[];
 }
 
 /** The user that a kubeconfig is asked for. */
@@ -54,18 +50,11 @@ export function createUsers(): BridgeUsers {
       const authorization = headers.find(([name]) => name === 'authorization')?.[1];
       const token = /^Bearer (.+)$/i.exec(authorization ?? '')?.[1];
       const known = token === undefined ? undefined : users.get(token);
-      const admin = userOf(null, null);
-      if (!known) return { user: admin, headers };
+      if (!known) return headers;
       const rest = headers.filter(([name]) => name !== 'authorization');
-      if (isBridgeItself(known)) return { user: known, headers: rest };
-      const asked = rest.find(([name]) => name === 'impersonate-user')?.[1];
+      if (isBridgeItself(known)) return rest;
       const groups = known.groups.map((group): HeaderPair => ['impersonate-group', group]);
-      const clean = rest.filter(([name]) => !name.startsWith('impersonate-'));
-      return {
-        user: known,
-        headers: [...clean, ['impersonate-user', known.name], ...groups],
-        ...(asked === undefined ? {} : { asks: asked }),
-      };
+      return [...rest.filter(([name]) => !name.startsWith('impersonate-')), ['impersonate-user', known.name], ...groups];
     },
   };
 }

@@ -5,6 +5,7 @@
 import type { Container, Pod } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { RpcError, type Span } from '#host';
+import { MAX_BACK_OFF_MS } from '#lifecycle';
 import type { Rejection } from './eviction/thresholds.ts';
 import { removeContainerLog } from './container-logs.ts';
 import { createContainerStarter } from './container-start.ts';
@@ -46,8 +47,6 @@ const MOUNT_RETRY_MAX_MS = 122_000;
 const SANDBOX_RETRY_MS = 10_000;
 /** A start is retried after this long if its failure has no back-off of its own. */
 const START_RETRY_MS = 10_000;
-/** The end of a back-off triggers the next sync, so this only bounds the wait. An earlier resync would repeat the BackOff event. */
-const BACK_OFF_RESYNC_MS = 300_000;
 /** Dead instances of a container that are kept for its last state and `logs --previous`. */
 const DEAD_CONTAINERS_KEPT = 1;
 
@@ -124,7 +123,8 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       const waiting = await startContainer({ pod, container, lifecycle, sandboxId, runtime, facts: options.facts(runtime), failedPulls });
       if (!waiting) return void record.waiting.delete(container.name);
       record.waiting.set(container.name, waiting);
-      retryMs = earlier(retryMs, lifecycle.isBackingOff ? BACK_OFF_RESYNC_MS : START_RETRY_MS);
+      // The end of a back-off triggers the next sync. An earlier resync would repeat the BackOff event.
+      retryMs = earlier(retryMs, lifecycle.isBackingOff ? MAX_BACK_OFF_MS : START_RETRY_MS);
       options.report(record, await cri.pod(pod.metadata.uid!));
     };
     // A report can send the pod back to `pending.sandbox`, so the steps are checked before each start.

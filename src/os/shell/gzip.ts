@@ -1,8 +1,9 @@
 /** Reads and writes gzip files with fflate, within the shell's memory limit and with gzip's error messages. */
 import { FlateErrorCode, Gunzip, gzipSync, type FlateError, type GzipOptions } from 'fflate';
 import { MemoryExhausted } from '#host';
+import { concatBytes } from '#stdlib';
 import { GzipError, isGzip } from './gzip-format.ts';
-import { concatBytes, INPUT_MAX_BYTES } from './input.ts';
+import { INPUT_MAX_BYTES } from './input.ts';
 
 /** One byte can unpack to about a thousand, so the size limit is checked after each small slice. */
 const SLICE_BYTES = 4_096;

@@ -1,5 +1,6 @@
 /** Reading for programs that need a whole input or a whole line at once: bounded, as an endless source (/dev/zero, yes) has no end to wait for. */
 import { FILE_SPACE_BYTES, INPUT_LENGTH_MAX, MemoryExhausted, readAll, TEXT_LENGTH_MAX, type ByteReader } from '#host';
+import { concatBytes } from '#stdlib';
 import { unpaced } from './pace.ts';
 
 /** The most a program holds of one input: any file fits. */
@@ -20,16 +21,6 @@ export async function readBytes(given: ByteReader, bytesMax: number = INPUT_MAX_
   }
   if (chunks.length === 1) return chunks[0]!;
   return concatBytes(chunks);
-}
-
-export function concatBytes(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const all = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    all.set(chunk, at);
-    at += chunk.length;
-  }
-  return all;
 }
 
 /** The input of a program that keeps all its lines. It throws MemoryExhausted when they are too many or too long. */

@@ -35,7 +35,7 @@ const unitText = (unit: Unit): string =>
     '',
   ].join('\n');
 
-/** Installs the unit's files at the first boot, or anew when they come in another version; tells whether the unit is enabled. */
+/** Installs the unit's files at the first boot, and again when their version changes. Returns whether the unit is enabled. */
 function install(files: Files, unit: Unit): boolean {
   const [file, wanted] = [`${VENDOR_UNITS}/${unit.name}.service`, `${WANTED}/${unit.name}.service`];
   const isFirst = !files.stat(file);

@@ -6,7 +6,7 @@ import type { Secret } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { Crypto, Files, Process } from '#host';
-import { decodeBase64, encodeBase64 } from '#stdlib';
+import { concatBytes, decodeBase64, encodeBase64 } from '#stdlib';
 import { writeFiles } from './apply.ts';
 import { createOrUpdate } from './create-objects.ts';
 import { bootstrapTokenSecret, secretReaders } from './bootstrap-objects.ts';
@@ -42,13 +42,11 @@ function keyBytes(text: string): Uint8Array {
   return bytes;
 }
 
-const joined = (...parts: readonly Uint8Array[]): Uint8Array => Uint8Array.from(parts.flatMap((part) => [...part]));
-
 /** The bytes XORed with a stream that key and nonce determine; the same again undoes it. */
 function streamed(crypto: Crypto, key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array): Uint8Array {
   const result = new Uint8Array(bytes.length);
   for (let block = 0; block * BLOCK_BYTES < bytes.length; block++) {
-    const pad = crypto.hmacSha256(key, joined(nonce, Uint8Array.of(block >> 8, block & 255)));
+    const pad = crypto.hmacSha256(key, concatBytes([nonce, Uint8Array.of(block >> 8, block & 255)]));
     for (let at = block * BLOCK_BYTES; at < Math.min(bytes.length, (block + 1) * BLOCK_BYTES); at++)
       result[at] = bytes[at]! ^ pad[at % BLOCK_BYTES]!;
   }
@@ -58,7 +56,7 @@ function streamed(crypto: Crypto, key: Uint8Array, nonce: Uint8Array, bytes: Uin
 function seal(process: Process, key: Uint8Array, text: string): string {
   const nonce = process.random.bytes(NONCE_BYTES);
   const hidden = streamed(process.crypto, key, nonce, new TextEncoder().encode(text));
-  const tag = process.crypto.hmacSha256(key, joined(nonce, hidden));
+  const tag = process.crypto.hmacSha256(key, concatBytes([nonce, hidden]));
   return encodeBase64(Uint8Array.from([...nonce, ...tag, ...hidden]));
 }
 
@@ -69,7 +67,7 @@ function unseal(crypto: Crypto, key: Uint8Array, sealed: string): string {
     bytes.subarray(NONCE_BYTES, NONCE_BYTES + BLOCK_BYTES),
     bytes.subarray(NONCE_BYTES + BLOCK_BYTES),
   ];
-  if (String(crypto.hmacSha256(key, joined(nonce, hidden))) !== String(tag))
+  if (String(crypto.hmacSha256(key, concatBytes([nonce, hidden]))) !== String(tag))
     throw new CommandError('error downloading certs: error decoding secret data with provided key: cipher: message authentication failed');
   return new TextDecoder().decode(streamed(crypto, key, nonce, hidden));
 }

@@ -1,11 +1,11 @@
 <!-- The delay that a state is waiting for, in lab time. -->
 <script lang="ts">
   import type { Lifecycle } from '#lab';
+  import { backOffStepsMs } from '#lifecycle';
   import { chartTexts } from '../language/en/state-chart.ts';
   import { delayText } from './texts.ts';
 
-  /** The kubelet's back-offs for restarts and for pulls follow these steps. */
-  const BACK_OFFS_MS = [10_000, 20_000, 40_000, 80_000, 160_000, 300_000];
+  const BACK_OFFS_MS = backOffStepsMs();
 
   const { lifecycle, delay }: { lifecycle: Lifecycle; delay: NonNullable<Lifecycle['delay']> } = $props();
   const texts = $derived(chartTexts().countdown);

@@ -2,6 +2,7 @@
  * HTTP/1.1 as the bytes of a real wire (RFC 9112): for a port's clients that type it (nc, telnet) and for forwarded ports.
  * Between programs of the lab HTTP travels in frames instead (`http.ts`). Left out: upgrades, trailers.
  */
+import { concatBytes } from '#stdlib';
 import type { BodyChunk, HeaderPairs, HttpAnswer, HttpHandler, HttpRequestHead, IncomingRequest } from './http-messages.ts';
 import { HTTP_REASONS } from './http-reasons.ts';
 import { NetworkError, type Connection } from './network.ts';
@@ -31,10 +32,7 @@ export function byteInput(read: ReadBytes): ByteInput {
   const more = async (): Promise<boolean> => {
     const chunk = await read();
     if (!chunk) return false;
-    const joined = new Uint8Array(rest.length + chunk.length);
-    joined.set(rest);
-    joined.set(chunk, rest.length);
-    rest = joined;
+    rest = concatBytes([rest, chunk]);
     return true;
   };
   const line = async (): Promise<string | undefined> => {

@@ -1,8 +1,9 @@
 /** tar: archives in the ustar format (POSIX.1-1988), with long names as GNU and pax write them: c, x, t with f, v, C, m, O, z. */
 import { readerOf, type ByteReader, type Files, type Process } from '#host';
+import { concatBytes } from '#stdlib';
 import { applet, UsageError, type GivenOptions, type Tool } from '../applet.ts';
 import { GzipError, isGzip } from '../gzip-format.ts';
-import { concatBytes, readBytes } from '../input.ts';
+import { readBytes } from '../input.ts';
 import { directoryName, joinPath, resolvePath } from '../paths.ts';
 import { loadGzip } from './files/compression.ts';
 
