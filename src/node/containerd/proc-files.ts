@@ -1,5 +1,5 @@
 /** /proc of a container, as far as people read it: what is mounted, the kernel parameters of its pod, the first process. */
-import { networkMountAt, type Credentials, type Kernel, type Mount } from '#host';
+import { networkMountAt, type Credentials, type Files, type Kernel, type Mount } from '#host';
 import { capabilityMask } from './capabilities.ts';
 import { textMount } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
@@ -56,31 +56,35 @@ const machineTexts = (kernel: Kernel): Texts => ({
   '/loadavg': '0.00 0.00 0.00 1/64 1\n',
 });
 
-/** As on Linux, these tell of the whole machine. Its work is spread evenly over its processors, and counted in hundredths of a second. */
-function usageTexts({ usage, facts }: Kernel): Texts {
-  const { userSeconds, systemSeconds, idleSeconds, memoryBytes } = usage.read();
+/** As on Linux, this covers the whole machine. Its work is spread evenly over its processors, and counted in hundredths of a second. */
+function statText({ usage, facts }: Kernel): string {
+  const { userSeconds, systemSeconds, idleSeconds } = usage.read();
   const times = (name: string, shares: number): string =>
     `cpu${name} ${[userSeconds, 0, systemSeconds, idleSeconds].map((seconds) => Math.floor((seconds * 100) / shares)).join(' ')} 0 0 0 0 0 0\n`;
   const each = Array.from({ length: facts.cpus }, (_, at) => times(String(at), facts.cpus));
-  const free = Math.max(0, facts.memoryBytes - memoryBytes);
-  return {
-    '/stat': `${times(' ', 1)}${each.join('')}btime ${Math.floor(facts.bootedWallMs / 1000)}\n`,
-    '/meminfo': Object.entries({ MemTotal: facts.memoryBytes, MemFree: free, MemAvailable: free, Buffers: 0, Cached: 0 })
-      .map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`)
-      .join(''),
-  };
+  return `${times(' ', 1)}${each.join('')}btime ${Math.floor(facts.bootedWallMs / 1000)}\n`;
 }
 
-/** The same mount, with what the machine uses and the sizes of volumes at each look. */
-const withUsage = (kernel: Kernel, request: CreateTaskRequest, mount: Mount): Mount => ({
-  path: mount.path,
-  source: mount.source,
-  get files() {
-    for (const [path, text] of Object.entries({ ...usageTexts(kernel), '/mounts': mountsText(kernel, request) }))
-      mount.files.write(path, text, { mode: 0o444 });
-    return mount.files;
-  },
-});
+function meminfoText({ usage, facts }: Kernel): string {
+  const free = Math.max(0, facts.memoryBytes - usage.read().memoryBytes);
+  return Object.entries({ MemTotal: facts.memoryBytes, MemFree: free, MemAvailable: free, Buffers: 0, Cached: 0 })
+    .map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`)
+    .join('');
+}
+
+/** Mounts a file whose text is generated on each access. */
+function liveFile(kernel: Kernel, name: string, text: () => string): Mount {
+  let files: Files | undefined;
+  return {
+    path: `/proc/${name}`,
+    source: `/${name}`,
+    get files() {
+      files ??= kernel.createTmpfs();
+      files.write(`/${name}`, text(), { mode: 0o444 });
+      return files;
+    },
+  };
+}
 
 function firstProcessTexts(request: CreateTaskRequest, { uid, gid, groups }: Credentials, held: readonly string[]): Texts {
   const mask = capabilityMask(held);
@@ -97,11 +101,10 @@ function firstProcessTexts(request: CreateTaskRequest, { uid, gid, groups }: Cre
 
 /** The mounts that make up /proc; `held` are the capabilities that the container may have. */
 export const procMounts = (kernel: Kernel, request: CreateTaskRequest, credentials: Credentials, held: readonly string[]): Mount[] => [
-  withUsage(
-    kernel,
-    request,
-    textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel)),
-  ),
+  textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel)),
+  liveFile(kernel, 'stat', () => statText(kernel)),
+  liveFile(kernel, 'meminfo', () => meminfoText(kernel)),
+  liveFile(kernel, 'mounts', () => mountsText(kernel, request)),
   textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
   textMount(kernel, '/proc/1', '/', 0o444, () => firstProcessTexts(request, credentials, held)),
 ];

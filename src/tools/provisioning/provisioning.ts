@@ -3,7 +3,7 @@
  * every machine derives the same certificate authorities without a word to the others; the authorities' keys stay on control planes.
  */
 import type { management } from '#contracts';
-import { createCrypto, createEcdsa, seededRandom, type Crypto, type Files, type Machine } from '#host';
+import { createCrypto, seededRandom, type Crypto, type Files, type Machine } from '#host';
 import {
   createAuthority,
   defaultClusterConfiguration,
@@ -74,9 +74,9 @@ export interface PlannedCluster {
 type CryptoOf = (part: string) => Crypto;
 
 const derivedFrom =
-  (seed: string, ecdsa = createEcdsa()): CryptoOf =>
+  (seed: string): CryptoOf =>
   (part) =>
-    createCrypto(seededRandom(`${seed}/${part}`), ecdsa);
+    createCrypto(seededRandom(`${seed}/${part}`));
 
 /** What the seed and the plan make of a cluster. */
 export function plannedCluster(
@@ -252,9 +252,9 @@ function etcdClientFiles(cluster: PlannedCluster, crypto: Crypto): GeneratedFile
 
 /** Writes what is missing on a machine at its first boot, and carries out the lab's order for its certificates. Resolves when it is durable. */
 export async function provision(machine: Machine, boot: management.BootMessage): Promise<PlannedCluster> {
-  const { files, ecdsa } = machine;
+  const { files } = machine;
   const provisioning = boot.provisioning as unknown as Provisioning;
-  const cryptoOf = derivedFrom(boot.seed, ecdsa);
+  const cryptoOf = derivedFrom(boot.seed);
   const cluster = plannedCluster(boot.seed, provisioning, cryptoOf);
   const own = provisioning.machines.find(({ name }) => name === boot.machine);
   if (!files.stat(MARKER)) {

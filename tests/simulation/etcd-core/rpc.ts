@@ -11,6 +11,10 @@ const REFUSED_MS = 1;
 /** How long it takes to notice that a stream broke. */
 const BREAK_MS = 300;
 
+// Capturing a stack trace for each failed call would take a twentieth of the simulation's time.
+const TIMED_OUT = new RpcError('DeadlineExceeded', 'context deadline exceeded');
+const REFUSED = new RpcError('Unavailable', 'connection refused');
+
 export type Port = 'client' | 'peer';
 
 /** Whether a call that failed cannot have done anything. */
@@ -51,15 +55,14 @@ export function callMember<Response>(
       isOver = true;
       act();
     };
-    world.after(timeoutMs, () => end(() => reject(new RpcError('DeadlineExceeded', 'context deadline exceeded'))));
+    world.after(timeoutMs, () => end(() => reject(TIMED_OUT)));
     const answer = (life: Life, act: () => void): void => {
       if (!life.isOver) world.send(to, from, () => end(act), false);
     };
     const arrive = (): void => {
       const life = cluster.lifeAt(to);
       const service = life?.[port];
-      if (!life || !service)
-        return void world.after(REFUSED_MS, () => end(() => reject(new RpcError('Unavailable', 'connection refused'))));
+      if (!life || !service) return void world.after(REFUSED_MS, () => end(() => reject(REFUSED)));
       life.run(() => {
         const run = service.unary[method] ?? onceOf(service, method);
         run(request as never, CALL).then(

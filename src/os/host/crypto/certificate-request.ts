@@ -1,7 +1,6 @@
 /** Certificate signing requests (PKCS #10, RFC 2986): made, and read if the key they name has signed them. */
 import type { CertificateRequest, CertificateRequestTemplate, PrivateKey } from './crypto.ts';
 import { der, derBits, derInteger, derOid, oidText, readDer, TAG } from './der.ts';
-import type { Ecdsa } from './ecdsa.ts';
 import { isRsa } from './rsa.ts';
 import { isSignatureOf, signatureAlgorithm, signatureOver } from './signatures.ts';
 import { derName, derPublicKey, derSubjectAltName, publicKeyOf, readExtensions, readName } from './x509.ts';
@@ -9,21 +8,21 @@ import { derName, derPublicKey, derSubjectAltName, publicKeyOf, readExtensions, 
 const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
 
 /** A request for a certificate over the key's public half, signed by the key. */
-export function makeCertificateRequest(ecdsa: Ecdsa, template: CertificateRequestTemplate, key: PrivateKey): Uint8Array {
+export function makeCertificateRequest(template: CertificateRequestTemplate, key: PrivateKey): Uint8Array {
   const names = derSubjectAltName(template);
   const attributes = names ? der(0xa0, der(TAG.sequence, derOid(EXTENSION_REQUEST), der(TAG.set, der(TAG.sequence, names)))) : der(0xa0);
   const info = der(TAG.sequence, derInteger(Uint8Array.of(0)), derName(template.subject), derPublicKey(key.publicKey), attributes);
-  return der(TAG.sequence, info, signatureAlgorithm(key.secret), derBits(signatureOver(ecdsa, info, key.secret)));
+  return der(TAG.sequence, info, signatureAlgorithm(key.secret), derBits(signatureOver(info, key.secret)));
 }
 
 /** Reads a request. Throws an Error where it is malformed, its key is neither on P-256 nor RSA, or another key has signed it. */
-export function parseCertificateRequest(ecdsa: Ecdsa, bytes: Uint8Array): CertificateRequest {
+export function parseCertificateRequest(bytes: Uint8Array): CertificateRequest {
   const [outer] = readDer(bytes);
   const [info, , signature] = outer?.tag === TAG.sequence ? readDer(outer.content) : [];
   const [, subject, spki, attributes] = info ? readDer(info.content) : [];
   if (!info || !signature || !subject || !spki) throw new Error('asn1: structure error: malformed certificate request');
   const publicKey = publicKeyOf(spki.whole);
-  if (!isSignatureOf(ecdsa, signature.content.slice(1), info.whole, publicKey))
+  if (!isSignatureOf(signature.content.slice(1), info.whole, publicKey))
     throw new Error(isRsa(publicKey) ? 'crypto/rsa: verification error' : 'x509: ECDSA verification failure');
   const wanted = (attributes ? readDer(attributes.content) : []).map((attribute) => readDer(attribute.content));
   const extensions = wanted.find(([oid]) => oidText(oid!.content) === EXTENSION_REQUEST)?.[1];

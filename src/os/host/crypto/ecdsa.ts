@@ -2,10 +2,10 @@
  * ECDSA over P-256 with SHA-256 (FIPS 186-5), signing with the nonce of RFC 6979, so that a signature follows from key and message alone.
  * The work is done by @noble/curves; what is made beforehand is sized for machines that sign and check a few dozen times.
  */
-import { ecdsa, weierstrass } from '@noble/curves/abstract/weierstrass.js';
+import { ecdsa as ecdsaOver, weierstrass } from '@noble/curves/abstract/weierstrass.js';
 import { p256 as curve } from '@noble/curves/nist.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { createNewest } from './newest.ts';
+import { createNewest, type Newest } from './newest.ts';
 
 /** Bytes that a secret key is drawn from: so many more than its own that reducing them favours no key noticeably. */
 export const SECRET_SEED_BYTES = 48;
@@ -15,14 +15,6 @@ const WINDOW_BITS = 4;
 const SIGNATURE_BYTES = 64;
 const PUBLIC_KEY_BYTES = 65;
 const options = { prehash: false, lowS: false } as const;
-
-/** Signing and checking. Hashes are 32 bytes, signatures r‖s in 64, public keys uncompressed points in 65. */
-export interface Ecdsa {
-  secretFrom(seed: Uint8Array): Uint8Array;
-  publicKeyOf(secret: Uint8Array): Uint8Array;
-  sign(hash: Uint8Array, secret: Uint8Array): Uint8Array;
-  verify(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean;
-}
 
 /** The curve's field. Sums of reduced numbers need no division, and they are two thirds of all steps. */
 function field(): typeof curve.Point.Fp {
@@ -42,7 +34,7 @@ function field(): typeof curve.Point.Fp {
  * anyway, and blinding makes each multiplication a quarter longer.
  */
 function unblinded() {
-  const p256 = ecdsa(weierstrass(curve.Point.CURVE(), { Fp: field(), randomBytes: () => new Uint8Array() }), sha256);
+  const p256 = ecdsaOver(weierstrass(curve.Point.CURVE(), { Fp: field(), randomBytes: () => new Uint8Array() }), sha256);
   p256.Point.BASE.precompute(WINDOW_BITS, true);
   return p256;
 }
@@ -50,36 +42,38 @@ const p256 = unblinded();
 
 const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => String.fromCharCode(...part)).join('|');
 
-/**
- * ECDSA; the multiples of the base point are made at the first use. Who signed something itself need not reckon to know that the signature
- * is good: both ends of most connections of a control plane are on one machine.
- */
-export function createEcdsa(): Ecdsa {
-  /** Secret → public key, as text. */
-  const publicKeys = createNewest<Uint8Array>();
-  /** Hash and signature → the secret that made it. */
-  const signed = createNewest<Uint8Array>();
-  const publicKeyOf = (secret: Uint8Array): Uint8Array => {
-    const name = textOf(secret);
-    const known = publicKeys.get(name) ?? p256.getPublicKey(secret, false);
-    publicKeys.set(name, known);
-    return known.slice();
-  };
-  const isOwn = (signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean => {
-    const secret = signed.get(textOf(hash, signature));
-    return secret !== undefined && textOf(publicKeyOf(secret)) === textOf(publicKey);
-  };
-  return {
-    secretFrom: (seed) => p256.utils.randomSecretKey(seed),
-    publicKeyOf,
-    sign(hash, secret) {
-      const signature = p256.sign(hash, secret, options);
-      signed.set(textOf(hash, signature), secret.slice());
-      return signature;
-    },
-    verify: (signature, hash, publicKey) =>
-      signature.length === SIGNATURE_BYTES &&
-      publicKey.length === PUBLIC_KEY_BYTES &&
-      (isOwn(signature, hash, publicKey) || p256.verify(signature, hash, publicKey, options)),
-  };
+// These caches hold results of pure functions, so all machines and labs in a thread can share them.
+/** Public keys by secret. */
+const publicKeys = createNewest<Uint8Array>();
+/** Signatures by hash and secret. */
+const signatures = createNewest<Uint8Array>();
+/** Secrets by hash and signature. A signature that was made in this thread needs no verification. */
+const signers = createNewest<Uint8Array>();
+
+function cached(cache: Newest<Uint8Array>, key: string, compute: () => Uint8Array): Uint8Array {
+  const value = cache.get(key) ?? compute();
+  cache.set(key, value);
+  return value.slice();
 }
+
+const publicKeyOf = (secret: Uint8Array): Uint8Array => cached(publicKeys, textOf(secret), () => p256.getPublicKey(secret, false));
+
+function wasSignedHere(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
+  const secret = signers.get(textOf(hash, signature));
+  return secret !== undefined && textOf(publicKeyOf(secret)) === textOf(publicKey);
+}
+
+/** Hashes have 32 bytes, signatures are r‖s in 64 bytes, and public keys are uncompressed points in 65 bytes. */
+export const ecdsa = {
+  secretFrom: (seed: Uint8Array): Uint8Array => p256.utils.randomSecretKey(seed),
+  publicKeyOf,
+  sign(hash: Uint8Array, secret: Uint8Array): Uint8Array {
+    const signature = cached(signatures, textOf(hash, secret), () => p256.sign(hash, secret, options));
+    signers.set(textOf(hash, signature), secret.slice());
+    return signature;
+  },
+  verify: (signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean =>
+    signature.length === SIGNATURE_BYTES &&
+    publicKey.length === PUBLIC_KEY_BYTES &&
+    (wasSignedHere(signature, hash, publicKey) || p256.verify(signature, hash, publicKey, options)),
+};

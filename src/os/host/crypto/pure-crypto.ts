@@ -5,7 +5,7 @@ import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { decodeBase64, encodeBase64 } from '#stdlib';
 import type { Certificate, Crypto, PrivateKey } from './crypto.ts';
 import { der, derBits, derInteger, derOid, readDer, TAG } from './der.ts';
-import { createEcdsa, SECRET_SEED_BYTES, type Ecdsa } from './ecdsa.ts';
+import { ecdsa, SECRET_SEED_BYTES } from './ecdsa.ts';
 import type { Random } from '../machine/random.ts';
 import { generateRsa, isRsa, rsaPublicKeyOf, signRsa, verifyRsa } from './rsa.ts';
 import { derNull } from './signatures.ts';
@@ -24,7 +24,7 @@ const SERIAL_BYTES = 8;
 const DIGESTS = { md5, sha1, sha512 };
 
 /** A public half that is not given is reckoned when somebody asks for it. */
-function keyOf(ecdsa: Ecdsa, secret: Uint8Array, publicKey?: Uint8Array): PrivateKey {
+function keyOf(secret: Uint8Array, publicKey?: Uint8Array): PrivateKey {
   return {
     secret,
     get publicKey() {
@@ -51,15 +51,11 @@ function halvesFromPem(pem: string): readonly [secret?: Uint8Array, publicKey?: 
 
 const RSA_ENCRYPTION = '1.2.840.113549.1.1.1';
 
-/** Cryptography over `random`. Those that share an `ecdsa` share what it reckons with beforehand. */
-export function createCrypto(random: Random, ecdsa: Ecdsa = createEcdsa()): Crypto {
+/** Creates cryptography that draws its keys and serial numbers from `random`. */
+export function createCrypto(random: Random): Crypto {
   return {
-    generateKey: () => keyOf(ecdsa, ecdsa.secretFrom(random.bytes(SECRET_SEED_BYTES))),
-    generateRsaKey: (bits) =>
-      keyOf(
-        ecdsa,
-        generateRsa(bits, (length) => random.bytes(length)),
-      ),
+    generateKey: () => keyOf(ecdsa.secretFrom(random.bytes(SECRET_SEED_BYTES))),
+    generateRsaKey: (bits) => keyOf(generateRsa(bits, (length) => random.bytes(length))),
     sign: (key, message) => (isRsa(key.secret) ? signRsa(sha256(message), key.secret) : ecdsa.sign(sha256(message), key.secret)),
     verify: (publicKey, signature, message) =>
       isRsa(publicKey) ? verifyRsa(signature, sha256(message), publicKey) : ecdsa.verify(signature, sha256(message), publicKey),
@@ -67,14 +63,14 @@ export function createCrypto(random: Random, ecdsa: Ecdsa = createEcdsa()): Cryp
     digest: (algorithm, message) => DIGESTS[algorithm](message),
     hmacSha256: (key, message) => hmac(sha256, key, message),
     issueCertificate: (template, publicKey, issuerKey, issuer) =>
-      issueCertificate(ecdsa, template, publicKey, issuerKey, issuer, random.bytes(SERIAL_BYTES)),
-    isSignedBy: (certificate, issuer) => isSignedBy(ecdsa, certificate, issuer),
+      issueCertificate(template, publicKey, issuerKey, issuer, random.bytes(SERIAL_BYTES)),
+    isSignedBy: (certificate, issuer) => isSignedBy(certificate, issuer),
     parseCertificate,
-    certificateRequestToPem: (template, key) => toPem('CERTIFICATE REQUEST', makeCertificateRequest(ecdsa, template, key)),
+    certificateRequestToPem: (template, key) => toPem('CERTIFICATE REQUEST', makeCertificateRequest(template, key)),
     certificateRequestFromPem(pem) {
       const block = fromPem(pem, 'CERTIFICATE REQUEST')[0] ?? fromPem(pem, 'NEW CERTIFICATE REQUEST')[0];
       if (!block) throw new Error('PEM block type must be CERTIFICATE REQUEST');
-      return parseCertificateRequest(ecdsa, block);
+      return parseCertificateRequest(block);
     },
     certificatesToPem: (certificates) => certificates.map((certificate) => toPem('CERTIFICATE', certificate.der)).join(''),
     certificatesFromPem: (pem): Certificate[] => fromPem(pem, 'CERTIFICATE').map(parseCertificate),
@@ -102,7 +98,7 @@ export function createCrypto(random: Random, ecdsa: Ecdsa = createEcdsa()): Cryp
     keyFromPem(pem) {
       const [secret, publicKey] = halvesFromPem(pem);
       if (!secret) throw new Error('tls: failed to find any PEM data in key input');
-      return keyOf(ecdsa, secret, publicKey);
+      return keyOf(secret, publicKey);
     },
     publicKeyToPem: (publicKey) => toPem('PUBLIC KEY', derPublicKey(publicKey)),
     publicKeyFromPem(pem) {

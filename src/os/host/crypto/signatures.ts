@@ -1,7 +1,7 @@
 /** Signatures of certificates and requests, whichever kind of key makes them: ECDSA on P-256, or RSA. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { der, derInteger, derOid, readDer, TAG } from './der.ts';
-import type { Ecdsa } from './ecdsa.ts';
+import { ecdsa } from './ecdsa.ts';
 import { isRsa, signRsa, verifyRsa } from './rsa.ts';
 
 const ECDSA_SHA256 = '1.2.840.10045.4.3.2';
@@ -29,11 +29,11 @@ function rawSignature(encoded: Uint8Array): Uint8Array {
 }
 
 /** The signature over a message as a certificate carries it. */
-export const signatureOver = (ecdsa: Ecdsa, message: Uint8Array, secret: Uint8Array): Uint8Array =>
+export const signatureOver = (message: Uint8Array, secret: Uint8Array): Uint8Array =>
   isRsa(secret) ? signRsa(sha256(message), secret) : derSignature(ecdsa.sign(sha256(message), secret));
 
 /** Whether a signature from a certificate is that of a public key over a message. */
-export const isSignatureOf = (ecdsa: Ecdsa, signature: Uint8Array, message: Uint8Array, publicKey: Uint8Array): boolean =>
+export const isSignatureOf = (signature: Uint8Array, message: Uint8Array, publicKey: Uint8Array): boolean =>
   isRsa(publicKey)
     ? verifyRsa(signature, sha256(message), publicKey)
     : signature[0] === TAG.sequence && ecdsa.verify(rawSignature(signature), sha256(message), publicKey);

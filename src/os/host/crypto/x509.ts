@@ -1,7 +1,6 @@
 /** X.509 version 3 certificates with P-256 and RSA keys (RFC 5280, RFC 5480): made, read, and checked for who signed them. */
 import type { Certificate, CertificateTemplate, DistinguishedName, PrivateKey } from './crypto.ts';
 import { der, derBits, derInteger, derOid, derText, derTime, oidText, readDer, TAG, timeMs, type DerValue } from './der.ts';
-import type { Ecdsa } from './ecdsa.ts';
 import { isRsa } from './rsa.ts';
 import { derNull, isSignatureOf, signatureAlgorithm, signatureOver } from './signatures.ts';
 
@@ -88,7 +87,6 @@ function extensions(template: CertificateTemplate): Uint8Array {
 
 /** A certificate over `publicKey`, signed by `issuerKey` in the name of `issuer` (undefined: the subject itself). */
 export function issueCertificate(
-  ecdsa: Ecdsa,
   template: CertificateTemplate,
   publicKey: Uint8Array,
   issuerKey: PrivateKey,
@@ -106,7 +104,7 @@ export function issueCertificate(
     derPublicKey(publicKey),
     extensions(template),
   );
-  const signature = signatureOver(ecdsa, tbs, issuerKey.secret);
+  const signature = signatureOver(tbs, issuerKey.secret);
   return parseCertificate(der(TAG.sequence, tbs, signatureAlgorithm(issuerKey.secret), derBits(signature)));
 }
 
@@ -173,7 +171,7 @@ export function parseCertificate(bytes: Uint8Array): Certificate {
 }
 
 /** Whether `issuer`'s key made the signature on `certificate`. */
-export function isSignedBy(ecdsa: Ecdsa, certificate: Certificate, issuer: Certificate): boolean {
+export function isSignedBy(certificate: Certificate, issuer: Certificate): boolean {
   const [tbs, , signature] = readDer(readDer(certificate.der)[0]!.content);
-  return isSignatureOf(ecdsa, signature!.content.slice(1), tbs!.whole, issuer.publicKey);
+  return isSignatureOf(signature!.content.slice(1), tbs!.whole, issuer.publicKey);
 }

@@ -23,7 +23,6 @@ import { createProcessLimits } from './process-limits.ts';
 import { createSpaceLedger, type SpaceLedger } from '../storage/file-space.ts';
 import { createPidNamespaces } from './pid-namespaces.ts';
 import { createProcess, type RunningProcess } from './running-process.ts';
-import { createEcdsa, type Ecdsa } from '../crypto/ecdsa.ts';
 import { createCrypto } from '../crypto/pure-crypto.ts';
 import { randomUid, seededRandom, type Random } from './random.ts';
 import { createRunQueue, type RunQueue } from './run-queue.ts';
@@ -64,8 +63,6 @@ export interface Machine {
   readonly timers: TimerHeap;
   readonly files: Files;
   readonly kernel: Kernel;
-  /** Remembers what was signed here, which then needs no checking. */
-  readonly ecdsa: Ecdsa;
   /** Loads what the disk holds; nothing may be spawned before. */
   load(): Promise<void>;
   /** All its files as they are now, and the batches that wait to be written back. */
@@ -194,8 +191,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const queue = createRunQueue(body, (error) => recorder.fault(error), body.idleWatch);
   const wallMs = (): number => options.wallMs + timers.nowMs + skewMs;
   const random = seededRandom(`${options.seed}/${options.name}/${options.incarnation}`);
-  const ecdsa = createEcdsa();
-  const crypto = createCrypto(random.fork('crypto'), ecdsa);
+  const crypto = createCrypto(random.fork('crypto'));
   const underWay = createUnderWay(() => queue.checkIdle());
   const load = loadingOnce(body.load ?? ((importer) => underWay.count(importer())));
   const disk = diskOf(body, queue, timers, underWay);
@@ -258,7 +254,6 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     timers,
     files: durable.files,
     kernel,
-    ecdsa,
     card,
     load: () => durable.load(),
     pageCache: () => ({ batches: disk.unwritten(), records: durable.asRecords() }),

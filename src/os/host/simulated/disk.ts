@@ -5,19 +5,15 @@
 import { DiskError, type Disk, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import { imageOf, type DiskImage } from '../storage/disk-image.ts';
 import { withoutJournal } from '../storage/stored-files.ts';
-import { hashText, type Random } from '../machine/random.ts';
+import type { Random } from '../machine/random.ts';
 import type { TraceHash } from './plain-clone.ts';
 
 /** What a simulated disk may suffer. */
 export type SimulatedDiskFault = 'none' | 'full' | 'slow' | 'read-only' | 'failing' | 'corrupt-tail';
 
-interface StoredBatch extends LogBatch {
-  checksum: number;
-}
-
 /** What is durable, by log and record set. */
 interface Platter {
-  readonly logs: Map<string, StoredBatch[]>;
+  readonly logs: Map<string, LogBatch[]>;
   readonly records: Map<string, Map<string, string>>;
 }
 
@@ -42,13 +38,10 @@ export interface SimulatedDisk {
 /** How long a strict transaction takes, lab milliseconds. */
 const WRITE_MS = { least: 0.4, spread: 1.2, slow: 400 } as const;
 
-const checksumOf = (batch: LogBatch): number =>
-  batch.entries.reduce((sum, entry) => hashText(entry, sum), hashText(batch.meta, batch.firstIndex >>> 0));
-
 function fill({ logs, records }: Platter, image: DiskImage): void {
   for (const { log, ...batch } of image.batches) {
     if (!logs.has(log)) logs.set(log, []);
-    logs.get(log)!.push({ ...batch, checksum: checksumOf(batch) });
+    logs.get(log)!.push(batch);
   }
   for (const { set, key, value } of image.records) records.set(set, (records.get(set) ?? new Map<string, string>()).set(key, value));
 }
@@ -96,7 +89,7 @@ export function createSimulatedDisk(
       return write(() => {
         const batches = platter.logs.get(logName) ?? [];
         platter.logs.set(logName, batches);
-        batches.push({ ...batch, checksum: checksumOf(batch) });
+        batches.push(batch);
       });
     },
     compactTo: (index) =>
@@ -109,10 +102,8 @@ export function createSimulatedDisk(
     read: () =>
       read(() => {
         const batches = platter.logs.get(logName) ?? [];
-        if (fault === 'corrupt-tail' && batches.length > 0) batches.at(-1)!.checksum ^= 1;
-        for (const batch of batches)
-          if (batch.checksum !== checksumOf(batch))
-            throw new DiskError('corrupt', `checksum mismatch in ${logName} at ${batch.firstIndex}`);
+        const last = batches.at(-1);
+        if (fault === 'corrupt-tail' && last) throw new DiskError('corrupt', `checksum mismatch in ${logName} at ${last.firstIndex}`);
         return batches.map(({ firstIndex, entries, meta }) => ({ firstIndex, entries, meta }));
       }),
   });

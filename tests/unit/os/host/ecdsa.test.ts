@@ -1,13 +1,12 @@
 /** ECDSA over P-256: the published vectors of RFC 6979, and what is refused. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { describe, expect, it } from 'vitest';
-import { createEcdsa, SECRET_SEED_BYTES } from '../../../../src/os/host/crypto/ecdsa.ts';
+import { ecdsa, SECRET_SEED_BYTES } from '../../../../src/os/host/crypto/ecdsa.ts';
 
 const ORDER = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
 const bytes = (hex: string): Uint8Array => Uint8Array.from(hex.match(/../g)!, (pair) => parseInt(pair, 16));
 const hex = (of: Uint8Array): string => Array.from(of, (byte) => byte.toString(16).padStart(2, '0')).join('');
 const text = (of: string): Uint8Array => sha256(new TextEncoder().encode(of));
-const ecdsa = createEcdsa();
 
 describe('signatures', () => {
   // RFC 6979, A.2.5.
@@ -31,14 +30,13 @@ describe('signatures', () => {
     const signature = ecdsa.sign(hash, secret);
     const part = (value: bigint): string => value.toString(16).padStart(64, '0');
     const [r, s] = [hex(signature.subarray(0, 32)), hex(signature.subarray(32))];
-    // By who made it, and by who only sees it.
-    for (const checker of [ecdsa, createEcdsa()]) expect(checker.verify(signature, hash, publicKey)).toBe(true);
-    // Go makes no difference between s and its opposite.
+    expect(ecdsa.verify(signature, hash, publicKey)).toBe(true);
+    // Go accepts the opposite of s too. That signature isn't cached, so it is really verified.
     expect(ecdsa.verify(bytes(r + part(ORDER - BigInt(`0x${s}`))), hash, publicKey)).toBe(true);
     expect(ecdsa.verify(signature, text('another'), publicKey)).toBe(false);
     expect(ecdsa.verify(signature, hash, ecdsa.publicKeyOf(text('another key')))).toBe(false);
     for (const bad of [part(0n) + s, r + part(0n), part(ORDER) + s, r + part(ORDER), r, r + s + '00'])
-      for (const checker of [ecdsa, createEcdsa()]) expect(checker.verify(bytes(bad), hash, publicKey), bad).toBe(false);
+      expect(ecdsa.verify(bytes(bad), hash, publicKey), bad).toBe(false);
     const off = publicKey.slice();
     off[64]! ^= 1;
     for (const key of [off, publicKey.subarray(1), new Uint8Array(65).fill(4)])
