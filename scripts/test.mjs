@@ -8,7 +8,7 @@
  */
 import { spawn } from 'node:child_process';
 import { createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { constants, getPriority, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { changedFiles } from './changed-files.mjs';
@@ -30,9 +30,10 @@ const failed = { passed: 0, failed: 1, skipped: 0 };
 const skipped = (count, output) => ({ passed: 0, failed: 0, skipped: count, output });
 
 /** Runs a program of Node to its end; resolves to its exit code and all it printed. A step that never ends is stopped and fails. */
-function run(args, env = {}) {
+function run(args, env = {}, priority = undefined) {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, [roomForGarbage, ...args], { cwd: root, env: { ...process.env, NO_COLOR: '1', ...env } });
+    if (priority !== undefined && getPriority() < priority) setPriority(child.pid, priority);
     let output = '';
     const collect = (chunk) => {
       output += chunk;
@@ -59,7 +60,9 @@ async function asOneTest(args, env) {
 async function vitest(project, files = []) {
   const file = join(reports, `${project}-${files.length}.json`);
   const args = ['run', '--project', project, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...files];
-  const { code, output } = await run([bin('vitest/vitest.mjs'), ...args]);
+  // A cluster in a browser uses the CPU for as long as its test lasts, so browsers go first and simulations fill the gaps.
+  const priority = project === 'simulation' && files.length === 0 ? constants.priority.PRIORITY_BELOW_NORMAL : undefined;
+  const { code, output } = await run([bin('vitest/vitest.mjs'), ...args], {}, priority);
   const report = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
   return { ...sumReport(report, code), output };
 }

@@ -4,7 +4,7 @@ import { runEtcdCore } from './etcd-core/etcd-simulation.ts';
 import { addMarks, MARKS, noMarks } from './etcd-core/marks.ts';
 
 const SEEDS = 2_000;
-const SEEDS_PER_TEST = 250;
+const SEEDS_PER_TEST = 100;
 /** Real time that they may take on a busy machine. */
 const LIMIT_MS = 300_000;
 
