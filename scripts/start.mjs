@@ -4,12 +4,20 @@
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { needsBuild, needsInstall } from './freshness.mjs';
 import { root } from './paths.mjs';
 import { serveFolder } from './static-server.mjs';
 
 const floor = [20, 19];
-const wantedPort = Number(process.env.PORT ?? 5173);
+const { port: portOption, ...otherOptions } = parseArgs({ options: { port: { type: 'string' } }, strict: false }).values;
+for (const name of Object.keys(otherOptions)) console.warn(`npm start has no option --${name}. Its only option is --port.`);
+const portText = String(portOption ?? process.env.PORT ?? 5173);
+const wantedPort = Number(portText);
+if (!Number.isInteger(wantedPort) || wantedPort < 0 || wantedPort > 65535) {
+  console.error(`"${portText}" isn't a port number.`);
+  process.exit(2);
+}
 
 function requireNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
