@@ -144,6 +144,25 @@ test('another machine is fine if the checks accept it, and a second one is not',
   expect(await after(1_500)).toMatchObject({ kind: 'machine', machine: 'control-plane', etcd: { running: 0, members: 1 } });
 });
 
+test("the learner's own choice is one too many once the lesson has taken down its machine too", async () => {
+  const { lab, settle, session, after } = await open(3);
+  await settle(lab.machines.powerOff('worker-2'));
+  expect(await after(6_000)).toBeUndefined();
+  await settle(session().play([{ do: 'fault', name: 'power-off', machine: ['worker-1'] }]));
+  expect(await after(1_500)).toMatchObject({ kind: 'machine', machine: 'worker-2', fix: { do: 'power-on' } });
+});
+
+test("a name that the lesson's own command generates isn't a wrong name", async () => {
+  const { typed } = await open(
+    1,
+    LESSON.replace(
+      '- kubectl create deployment hello',
+      '- kubectl create deployment load-$RANDOM --image=nginx; kubectl create deployment hello',
+    ),
+  );
+  expect(await typed('kubectl create deployment load-17 --image=nginx:1.27')).toBeUndefined();
+});
+
 test('a reset plays the earlier steps again if one of them started a background job', async () => {
   const job = '- while sleep 1; do echo >> ticks; done &\n- kubectl create deployment hello';
   const { lab, settle, advance } = await open(2, LESSON.replace('- kubectl create deployment hello', job));

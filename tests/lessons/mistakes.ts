@@ -12,6 +12,7 @@ import { visit, type Visit } from './visit.ts';
 /** Lab time in which the coach must notice a mistake, and after which the learner interrupts a command. */
 const NOTICE_MS = 6_000;
 const PATIENCE_MS = 40_000;
+const SOLVED_MS = 20 * 60_000;
 const FULL_TIMEOUT_MS = 30 * 60_000;
 
 const sessionOf = ({ course }: Visit): LessonSession => course().present!.session;
@@ -57,18 +58,36 @@ const MISTAKES: Readonly<Record<string, (learner: Visit, lesson: Lesson, at: num
 
 const hasPassed = ({ state }: LessonSession, at: number): boolean => state.step > at || state.yourTurn === 'passed';
 
+/** Plays the open step's solution until it has passed, or until `isOver`. */
+async function solve(learner: Visit, where: string, isOver = (): boolean => false): Promise<void> {
+  let hasEnded = false;
+  const solving = Promise.allSettled([sessionOf(learner).solve()]).finally(() => (hasEnded = true));
+  for (let ms = 0; !hasEnded && !isOver(); ms += 100) {
+    if (ms > SOLVED_MS) throw new Error(`${where}, but the solution doesn't end`);
+    await learner.advance(100);
+  }
+  if (isOver()) return;
+  const [result] = await learner.settle(solving);
+  if (result.status === 'rejected') throw new Error(where, { cause: result.reason });
+}
+
 async function recover(learner: Visit, lesson: Lesson, at: number, mistake: string): Promise<void> {
   const { lab, settle, advance } = learner;
   const where = `${mistake} in step ${at + 1}`;
   await MISTAKES[mistake]!(learner, lesson, at);
   const hasSpoken = (): boolean => (sessionOf(learner).state.advice?.kind ?? 'idle') !== 'idle';
-  for (let ms = 0; !hasSpoken() && ms < NOTICE_MS; ms += 500) await advance(500);
+  for (let ms = 0; !hasSpoken() && ms < NOTICE_MS; ms += 500) {
+    // The coach's card does this in the page, because a cluster without a control plane reports nothing.
+    sessionOf(learner).coach.wake();
+    await advance(500);
+  }
+  // Another machine can be a valid choice. It becomes a mistake only when the step's button takes down one more.
   if (!hasSpoken() && !hasPassed(sessionOf(learner), at))
-    await expect(settle(sessionOf(learner).solve()), `${where}: the coach is silent, so the step must still pass`).resolves.toBeUndefined();
+    await solve(learner, `${where}: the coach is silent, so the step must still pass`, hasSpoken);
   await settle(lab.lessons.resetStep(at + 1));
   const { state } = sessionOf(learner);
   expect([state.step, state.advice, state.isDisturbed], `${where}: after the reset`).toEqual([at, undefined, false]);
-  await expect(settle(sessionOf(learner).solve()), `${where}: the solution after the reset`).resolves.toBeUndefined();
+  await solve(learner, `${where}: the solution after the reset`);
   expect(hasPassed(sessionOf(learner), at), where).toBe(true);
 }
 

@@ -60,7 +60,8 @@ function strayOf(request: SeenRequest, { step, lines, naming, known, needed, cre
     const isNeeded = needed.has(name) || resource === 'nodes' || (namespace === 'kube-system' && resource !== 'pods');
     return isNeeded && !lines.some((line) => deletes(line, request)) ? { step, request } : undefined;
   }
-  if (known.has(name)) return undefined;
+  // The shell completes a name such as `write-$RANDOM`.
+  if (known.has(name) || [...known].some((word) => word.endsWith('-') && name.startsWith(word))) return undefined;
   const [wanted] = naming
     .flatMap((line) => namesCreatedBy(line, resource))
     .filter((each) => needed.has(each) && !created.has(`${resource}/${each}`))

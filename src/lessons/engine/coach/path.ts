@@ -24,6 +24,8 @@ export interface PathMark {
   readonly baseline: readonly Outage[];
   /** The machines that the lesson itself has taken down or brought back in this step, or that a check has accepted. */
   readonly accepted: readonly string[];
+  /** Those of `accepted` that the learner has chosen. */
+  readonly chosen: readonly string[];
   readonly strays: readonly StrayObject[];
   readonly created: ReadonlySet<string>;
 }
@@ -38,6 +40,7 @@ const START: PathMark = {
   names: [],
   baseline: [],
   accepted: [],
+  chosen: [],
   strays: [],
   created: new Set(),
 };
@@ -91,6 +94,7 @@ export class Path {
       names: this.#machines.map(({ name }) => name),
       baseline: outagesOf(this.#machines, this.lab.faults.list()).filter(({ key }) => !carried.includes(key)),
       accepted: [],
+      chosen: [],
       strays: isFresh ? [] : this.mark.strays.filter(({ request, wanted }) => needed.has(wanted ?? request.name)),
       created: this.mark.created,
     };
@@ -123,16 +127,22 @@ export class Path {
     };
   }
 
-  /** The lesson's own action takes a machine down or brings it back. */
-  accept(...machines: string[]): void {
-    this.mark = { ...this.mark, accepted: [...this.mark.accepted, ...machines] };
+  /** The lesson's own action takes a machine down or brings it back. That can make the learner's own choice one too many. */
+  accept(machine: string): void {
+    const { accepted, chosen, intent } = this.mark;
+    const kept = accepted.filter((each) => each !== machine);
+    const isTooMany = intent.down.includes(machine) && kept.length >= intent.downMax;
+    this.mark = { ...this.mark, accepted: [...kept.filter((each) => !isTooMany || !chosen.includes(each)), machine] };
   }
 
   /** A check has passed, so a machine that has just gone down was a valid choice, unless it's one too many. */
   noteProgress(): void {
     const down = this.#unplanned().filter(isDown);
     const isRecent = ({ key }: Outage): boolean => this.lab.time.now - (this.#downSince.get(key) ?? Infinity) <= GRACE_MS;
-    if (down.length + this.mark.accepted.length <= this.mark.intent.downMax) this.accept(...down.filter(isRecent).map(({ key }) => key));
+    const { accepted, chosen, intent } = this.mark;
+    if (down.length + accepted.length > intent.downMax) return;
+    const valid = down.filter(isRecent).map(({ key }) => key);
+    this.mark = { ...this.mark, accepted: [...accepted, ...valid], chosen: [...chosen, ...valid] };
   }
 
   #strayOutages(isOver = false): Outage[] {
