@@ -4,7 +4,7 @@
  *
  * --only a,b   only these steps (their names are below)
  * --quick      the steps of `npm run test:quick`
- * --full       every mistake in every step of every lesson, instead of a sample
+ * --full       every mistake and trick in every step of every lesson, instead of a sample
  * --all        also the long simulation and the benchmarks
  */
 import { spawn } from 'node:child_process';

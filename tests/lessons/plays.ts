@@ -87,6 +87,8 @@ export async function testLesson(id: string): Promise<void> {
         if (lesson.yourTurn?.solutions[way]) await solveYourTurn(learner, way);
       }));
   }
+  // Each trick needs a cluster of its own, so `npm test` plays only those of the core lessons.
+  if (!lesson.core && !process.env['TABERNETES_FULL']) return;
   allSteps(lesson).forEach((step, at) => {
     step.tricks.forEach((trick, index) => {
       it(`"${step.title}" does not take trick ${index + 1}`, () =>
