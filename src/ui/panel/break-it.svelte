@@ -25,4 +25,24 @@
     margin: 2px 0 8px;
     font-size: 13px;
   }
+  /* The dock is low, so the buttons are beside the title. */
+  @container dock (min-width: 640px) {
+    section {
+      display: grid;
+      grid-template-columns: auto minmax(0, 1fr);
+      align-items: baseline;
+      column-gap: 10px;
+      margin: 4px 0;
+      padding: 8px 0 0;
+      border-width: 1px 0 0;
+      border-radius: 0;
+    }
+    section > :global(p) {
+      grid-column: 1 / -1;
+      order: 1;
+    }
+    p {
+      margin-top: -4px;
+    }
+  }
 </style>

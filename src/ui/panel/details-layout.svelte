@@ -25,11 +25,13 @@
   }
 </script>
 
-<h2>{name} <span>{@render place?.()}</span></h2>
-{#if sentence}<p class="lead">{sentence}</p>{/if}
-<button type="button" class="verb" onclick={goToVerbs}>{panelTexts().breakIt} ↓</button>
-{#if why}<p class="why"><b>{reasonTexts().why}</b> <Marked text={why} /></p>{/if}
-{@render children()}
+<div class="details">
+  <h2>{name} <span>{@render place?.()}</span></h2>
+  {#if sentence}<p class="lead">{sentence}</p>{/if}
+  <button type="button" class="verb" onclick={goToVerbs}>{panelTexts().breakIt} ↓</button>
+  {#if why}<p class="why"><b>{reasonTexts().why}</b> <Marked text={why} /></p>{/if}
+  {@render children()}
+</div>
 
 <style>
   h2 {
@@ -58,6 +60,51 @@
     top: 8px;
     right: var(--s4);
     display: block;
+  }
+  /* A wide dock has two columns: the facts are beside everything else, and the buttons are beside the name. */
+  @container dock (min-width: 640px) {
+    .details {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) auto auto auto;
+      align-items: start;
+      margin-top: -4px;
+    }
+    .details > :global(*) {
+      grid-column: 1 / 4;
+    }
+    .details > h2 {
+      grid-area: 1 / 1;
+      align-self: center;
+    }
+    .details > :global([data-does='look-inside']) {
+      grid-area: 1 / 2;
+      margin: 0;
+    }
+    :global(aside.docked) .details > button.verb {
+      position: static;
+      grid-area: 1 / 3;
+      margin-left: 6px;
+    }
+    /* The faults are already in view. */
+    :global(aside.docked) .details > button.verb:has(:global(+ [data-breaks], + * + [data-breaks], + p + button + [data-breaks])) {
+      display: none;
+    }
+    .details > :global(dl:first-of-type) {
+      grid-area: 1 / 4 / span 99;
+      row-gap: 2px;
+      width: 40cqw;
+      margin-left: var(--s5);
+    }
+    .details > :global(button) {
+      justify-self: start;
+    }
+    .lead,
+    .why {
+      margin: 2px 0 4px;
+    }
+    .lead {
+      font-size: inherit;
+    }
   }
   /* A phone's sheet shows little more than the first sentence. */
   @container page (max-width: 599.98px) {

@@ -54,6 +54,7 @@
     flex: 1;
     border: 0;
     color: var(--ink);
+    container: dock / inline-size;
   }
   .tabs {
     flex: none;

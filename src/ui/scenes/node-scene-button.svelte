@@ -8,7 +8,7 @@
 </script>
 
 {#if page.reaches('map')}
-  <button type="button" class="verb" onclick={() => page.showScene({ show: 'node', node, ...(pod && { pod }) })}
+  <button type="button" class="verb" data-does="look-inside" onclick={() => page.showScene({ show: 'node', node, ...(pod && { pod }) })}
     >{clusterSceneTexts().lookInside}</button
   >
 {/if}
