@@ -21,6 +21,8 @@
   const insides = new MemberInsides();
   const best = $derived(bestFirst(insides.members)[0]);
   const second = $derived(Math.floor(lab.nowMs / 1_000));
+  /** With only one member there are no logs to compare, so the keys come first. */
+  const areKeysFirst = $derived(memberMachines(lab.machines).length === 1);
   const isStarting = $derived(lab.phase === 'starting' || lab.phase === 'booting');
 
   // It follows each report of a member, also while time stands still, and the lab's clock, by which leases run out.
@@ -38,10 +40,11 @@
   {#if parameters.readonly}<LookOnly />{/if}
   {#if isStarting}<Starting />{/if}
   {#if insides.failure}<p class="bad">{etcdTexts().members.notAsked(reasonOf(insides.failure))}</p>{/if}
+  {#if lab.lab && !isStarting && areKeysFirst}<div class="first"><KeySpace /></div>{/if}
   {#if lab.lab && (best || !isStarting)}<Members insides={insides.members} indexes={insides.indexes} />{/if}
   {#if lab.lab && !isStarting}
     <div class="parts">
-      <div class="wide"><KeySpace /></div>
+      {#if !areKeysFirst}<div class="wide"><KeySpace /></div>{/if}
       {#if best}
         <WhoTalks insides={insides.members} />
         <div class="pair"><Watchers insides={insides.members} /><Leases member={best} /></div>
@@ -67,6 +70,9 @@
   }
   .parts {
     margin-top: var(--s4);
+  }
+  .first {
+    margin-block: var(--s3) var(--s4);
   }
   .wide {
     grid-column: 1 / -1;

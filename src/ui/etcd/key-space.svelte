@@ -99,7 +99,7 @@
   }
   @container etcd (min-width: 700px) {
     .both {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 2.1fr);
+      grid-template-columns: minmax(290px, 1fr) minmax(0, 2.1fr);
     }
   }
 </style>
