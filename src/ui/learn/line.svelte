@@ -34,7 +34,9 @@
     {:else if part.kind === 'image'}<img src={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
-    {:else if part.kind === 'see' && !isPlain && !paper}<SeeLink target={part.target}>{@render line(part.parts)}</SeeLink>
+    {:else if part.kind === 'see' && !isPlain && !paper}<SeeLink target={part.target} isOneWord={!plain(part.parts).includes(' ')}
+        >{@render line(part.parts)}</SeeLink
+      >
     {:else if part.kind === 'link' && !isPlain}<a class="link" href={part.address} target="_blank" rel="noreferrer"
         >{@render line(part.parts)}</a
       >
