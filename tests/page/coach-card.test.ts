@@ -1,0 +1,48 @@
+/** The coach's card, after a learner has typed a wrong name. */
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { seriousViolations } from './axe.ts';
+import { browserPath } from './chromium.ts';
+import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
+import { LessonPage } from './lesson-page.ts';
+
+describe.skipIf(!browserPath)('the coach’s card', () => {
+  let open: LabPage;
+  let lesson: LessonPage;
+
+  beforeAll(async () => {
+    open = await openLab(null, { viewport: { width: 1280, height: 720 } });
+    open.page.setDefaultTimeout(PATIENCE_MS);
+    await open.page.route(`${open.url}view-lesson.md`, (route) => route.fulfill({ body: readFileSync('tests/page/view-lesson.md') }));
+    await open.open('?lesson=view-lesson.md');
+    lesson = new LessonPage(open.page);
+    await lesson.atStep(1);
+    await lesson.predict('works');
+  });
+  afterAll(() => open?.close());
+
+  test.each([
+    ['light', 'frist', 'Delete frist'],
+    ['dark', 'firts', 'Reset this step'],
+  ] as const)('in the %s theme, points out the name %s, and “%s” removes the object', async (colorScheme, typo, button) => {
+    const card = lesson.part('[data-coach=misnamed]');
+    await open.page.emulateMedia({ colorScheme });
+    await open.page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+    await lesson.type(`kubectl create configmap ${typo}`);
+    await card.getByText(`The name is ${typo}, not first`).waitFor();
+    expect(await open.page.locator('.xterm:focus-within').count()).toBe(1);
+    expect(await open.page.locator('.verb.main:visible').allInnerTexts()).toEqual([`Delete ${typo}`]);
+    expect(await seriousViolations(open.page)).toEqual([]);
+    await card.getByRole('button', { name: button }).click();
+    await card.waitFor({ state: 'detached' });
+    await expect.poll(async () => (await open.run('kubectl get configmaps -o name')).stdout).toBe('configmap/kube-root-ca.crt\n');
+  });
+
+  test('lets the step pass afterward', async () => {
+    await lesson.atStep(1);
+    await lesson.predict('works');
+    await lesson.run(lesson.commands.last());
+    await lesson.passed();
+    expect(open.errors).toEqual([]);
+  });
+});
