@@ -141,6 +141,7 @@ describe.skipIf(!browserPath)('the lesson view', () => {
     await kubelet.press('Enter');
     const [scene, panel] = [(await part('.stage').boundingBox())!, (await part('.terminal aside').boundingBox())!];
     expect(panel.y).toBeGreaterThanOrEqual(scene.y + scene.height);
+    await expect.poll(() => isInView(part('aside dd').first())).toBe(true);
     expect(await seriousViolations(open.page)).toEqual([]);
     await press('F6');
     await press('F6');
@@ -178,7 +179,8 @@ describe.skipIf(!browserPath)('the lesson view', () => {
     expect(await open.sh('kubectl get configmaps')).toContain('prepared');
     await lesson.button('skip').click();
     await textOf(part('.lesson-summary')).toMatch(/Three things to remember.*First point.*ConfigMap.*Workloads.*ConfigMaps/);
-    expect(await part('.scene-stage').count()).toBe(0);
+    expect(await part('.stage').count()).toBe(0);
+    await textOf(lesson.part('.scene-stage.small')).toContain('worker-1');
     await lesson.part('[data-solution] summary').click();
     await textOf(lesson.part('[data-solution] pre')).toBe('kubectl create configmap own');
     await lesson.type('kubectl create configmap own');

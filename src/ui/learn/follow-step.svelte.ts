@@ -4,6 +4,9 @@ import { on } from 'svelte/events';
 import type { Views } from '../context.ts';
 import type { LessonView } from './lesson-view.svelte.ts';
 
+/** In an embedded lab, the terminal is below the lesson, so it makes room for the summary. */
+const SUMMARY_TERMINAL_PX = 88;
+
 /** Shows the step's scene. Returns false if one of its values isn't known yet. */
 function showScene({ page, parameters }: Views, view: LessonView): boolean {
   const scene = view.step?.scene;
@@ -78,7 +81,10 @@ export function followStep(views: Views, view: LessonView): void {
   });
   $effect(() => {
     if (hasSummary) page.isLessonShown = true;
-    untrack(() => terminals.shrink());
+    untrack(() => {
+      if (!parameters.embed) terminals.shrink();
+      else if (hasSummary) terminals.resize(Math.min(terminals.heightPx ?? Infinity, SUMMARY_TERMINAL_PX), Infinity);
+    });
   });
   $effect(() => void (page.isOnPassedStep = view.isPassed));
   followReplay(views, view);

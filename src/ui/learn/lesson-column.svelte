@@ -58,7 +58,7 @@
 <svelte:document onpointerover={point} onfocusin={point} />
 
 {#snippet scene()}
-  {#if page.isOneColumn && !view.hasSummary}<SmallScene />{/if}
+  {#if page.isOneColumn || (view.hasSummary && !hasRecap)}<SmallScene />{/if}
 {/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the panel's button) -->

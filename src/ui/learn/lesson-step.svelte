@@ -18,7 +18,7 @@
   /** An output that is longer than this scrolls by itself. */
   const GROWING_LINES = 14;
 
-  /** `scene` is the small scene of the one-column layout. It comes before the first command or the step's button. */
+  /** `scene` is the small scene. It comes before the first command or the step's button, and at the summary after the checks. */
   const { step, scene }: { step: Step; scene: Snippet } = $props();
   const { parameters } = getViews();
   const view = getLesson();
@@ -46,7 +46,7 @@
   function keepInView(): void {
     const find = (selector: string): Element | null | undefined => root?.querySelector(selector);
     const latest = find(`[data-command="${view.runs.latest}"]`);
-    const result = view.tasksLeft.length === 0 ? find('[data-result]') : undefined;
+    const result = view.tasksLeft.length === 0 ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
     if (now.advice && now.advice.kind !== 'idle') reveal(find('[data-coach]'));
     else
       reveal(
@@ -69,7 +69,7 @@
 
 {#snippet blocks(from: number, to: number, hasScene: boolean)}
   <Blocks blocks={text.slice(from, hasScene ? sceneAt : to)} {at} />
-  {#if hasScene}{@render scene()}<Blocks blocks={text.slice(sceneAt, to)} {at} />{/if}
+  {#if hasScene}{#if !view.hasSummary}{@render scene()}{/if}<Blocks blocks={text.slice(sceneAt, to)} {at} />{/if}
 {/snippet}
 
 <div bind:this={root}>
@@ -79,6 +79,7 @@
   {#if step.act && !parameters.readonly}<ActButton says={step.act.says} />{/if}
   <Blocks blocks={text.slice(before.act)} {at} />
   {#if view.isAtEnd}<YourTurn {step} />{:else if step.checks.length > 0 && showsChecks}<Checks {step} />{/if}
+  {#if view.hasSummary}{@render scene()}{/if}
   {#if view.isOpen}<CoachCard />{/if}
   {#if view.isPassed || view.hasSummary}<StepResult {step} />{/if}
   {#each view.isAtEnd && view.isPassed ? [] : step.hints as hint, index (index)}

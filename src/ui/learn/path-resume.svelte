@@ -16,7 +16,7 @@
   const lesson = $derived(next && seed !== undefined ? views.page.course?.lesson(next.id, seed) : undefined);
 </script>
 
-{#snippet summary(question: string, minutes: number)}{question} <span class="soft">· {homeTexts().path.minutes(minutes)}</span>{/snippet}
+{#snippet summary(question: string, minutes: number)}{question} <span class="soft time">{homeTexts().path.minutes(minutes)}</span>{/snippet}
 
 <div class="home-card resume">
   {#if next}
@@ -31,7 +31,7 @@
           {@const at = progress?.passed.length ?? 0}
           {#if whole?.steps[at]}
             {texts.step(at + 1, whole.steps.length, whole.steps[at].title)}
-            <span class="soft">· {texts.left(Math.ceil(next.minutes * (1 - at / whole.steps.length)))}</span>
+            <span class="soft time">{texts.left(Math.ceil(next.minutes * (1 - at / whole.steps.length)))}</span>
           {:else}{@render summary(next.question, next.minutes)}{/if}
         {/await}
       </p>
@@ -66,6 +66,12 @@
   .step {
     font-size: var(--text-read);
   }
+  .time {
+    white-space: nowrap;
+  }
+  .time::before {
+    content: '· ';
+  }
   @container page (max-width: 799.98px) {
     .resume > :global(svg) {
       display: none;
@@ -77,6 +83,12 @@
     }
     h2 {
       font-size: var(--text-title);
+    }
+    .time {
+      display: block;
+    }
+    .time::before {
+      content: none;
     }
     button {
       width: 100%;

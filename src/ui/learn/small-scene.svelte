@@ -1,4 +1,4 @@
-<!-- The step's scene inside the lesson's column, where there's no room beside it, and the way to the full-size view. -->
+<!-- The step's scene inside the lesson's column, when there's no room beside it or the summary has taken its place. -->
 <script lang="ts">
   import { getViews } from '../context.ts';
   import { learnTexts } from '../language/en/learn.ts';
@@ -19,7 +19,8 @@
 </script>
 
 {#if isDrawn}<div class="scene" bind:this={scene}><ThenOrNow><SceneStage isSmall /></ThenOrNow></div>{/if}
-{#if view}<button type="button" class="link" data-does="view" onclick={() => page.go(view)}>{texts.open[view]}</button>{/if}
+{#if view && page.isOneColumn}<button type="button" class="link" data-does="view" onclick={() => page.go(view)}>{texts.open[view]}</button
+  >{/if}
 
 <style>
   .scene {

@@ -14,7 +14,7 @@
 
 <p class="soft">{texts.lead}</p>
 {#if view.now.yourTurn === 'preparing'}<p class="lesson-note calm" role="status">{texts.preparing}</p>{/if}
-<div class:passed={view.isPassed}>
+<div class:passed={view.isPassed} data-your-turn>
   {#if view.isPassed}<h4>✓ {texts.passed(view.now.yourTurnResult?.hints ?? 0)}</h4>{/if}
   <Checks {step} />
 </div>

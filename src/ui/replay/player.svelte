@@ -69,7 +69,8 @@
     --dock: 0px !important;
     --side: 0px !important;
   }
-  /* An embedded lab keeps its time bar, so that its height stays the same. Next is still the only blue button. */
+  /* The lesson stays, and so does an embedded lab's time bar, to keep its height. Next is still the only blue button. */
+  :global(#page:has(.replay .verb.main) :is(.lesson-column, .lesson-back) .verb.main),
   :global(#page .embedded:has(.replay) .time .verb.main) {
     border-color: var(--line-control);
     background: none;
