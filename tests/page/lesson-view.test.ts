@@ -189,6 +189,13 @@ describe.skipIf(!browserPath)('the lesson view', () => {
     expect(await seriousViolations(open.page)).toEqual([]);
   });
 
+  test('on a phone, has the summary in the lesson’s column, one click away', async () => {
+    await open.page.setViewportSize({ width: 360, height: 740 });
+    await lesson.button('summary').click();
+    await expect.poll(() => isInView(lesson.part('.lesson-summary li').last())).toBe(true);
+    await open.page.setViewportSize({ width: 1280, height: 720 });
+  });
+
   test('shows an author the file’s warnings, and prints the frame and Your turn', async () => {
     await lesson.choose('For teachers');
     await textOf(lesson.part('[data-warning]')).toContain('no-such-thing');

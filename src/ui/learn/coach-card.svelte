@@ -119,6 +119,10 @@
     min-height: 36px;
     white-space: normal;
   }
+  :global(#page .touch) .verb {
+    flex: auto;
+    min-height: 44px;
+  }
   .verb:not(.main) {
     background: var(--panel);
   }

@@ -89,7 +89,7 @@
         {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
         {#if view.hasSummary}
           <PredictionList />
-          {#if hasRecap}<div class="lesson-summary"><LessonRecap {lesson} /></div>{/if}
+          {#if hasRecap}<div class="lesson-summary" tabindex="-1"><LessonRecap {lesson} /></div>{/if}
         {/if}
       </div>
     {/key}

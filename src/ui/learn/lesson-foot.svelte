@@ -5,6 +5,7 @@
   import { getLesson } from './lesson-view.svelte.ts';
   import NextLesson from './next-lesson.svelte';
   import type { PathView } from './path-view.svelte.ts';
+  import { reveal } from './step-focus.ts';
 
   const { path, hasNextLesson }: { path: PathView; hasNextLesson: boolean } = $props();
   const { parameters } = getViews();
@@ -37,6 +38,12 @@
     currentTarget.closest('.lesson-column')?.querySelector<HTMLElement>('.lesson-title')?.focus();
     view.hasSkippedYourTurn = true;
   }
+
+  function showSummary({ currentTarget }: { currentTarget: HTMLElement }): void {
+    const summary = currentTarget.closest('.lesson-column')?.querySelector<HTMLElement>('.lesson-summary');
+    summary?.focus({ preventScroll: true });
+    reveal(summary);
+  }
 </script>
 
 <div class="foot">
@@ -51,6 +58,8 @@
       aria-disabled={!view.isPrepared}
       onclick={() => view.isPrepared && view.resetStep()}>{texts.reset}</button
     >
+  {:else if view.hasSummary && hasNextLesson && view.lesson.remember.length > 0}
+    <button type="button" class="verb quiet summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</button>
   {/if}
   <span class="left soft" data-left>{left}</span>
   {#if view.hasSummary}
@@ -88,6 +97,10 @@
     color: var(--ink-soft);
     line-height: 1.1;
     white-space: normal;
+  }
+  .foot .summary {
+    color: var(--accent);
+    text-decoration: underline;
   }
   .left {
     flex: 1;

@@ -119,7 +119,7 @@ export const learn: Catalogue['learn'] = {
   },
   end: {
     title: 'Lektion abgeschlossen',
-    summary: 'Zusammenfassung',
+    summary: 'Fazit',
     predictions: (right, count) => `Deine Vermutungen: ${right} von ${count} richtig`,
     remember: (count) => (count === 3 ? 'Drei Dinge zum Merken' : 'Zum Merken'),
     terms: 'So heißt das in der Prüfung',
