@@ -88,6 +88,36 @@ describe('the client port of etcd', () => {
     await student.settle(watching, 10_000, 'etcdctl ends');
   });
 
+  describe('with curl on a control plane node', () => {
+    const pki = '/etc/kubernetes/pki/etcd';
+    const curl = (words: string): ReturnType<Student['run']> =>
+      student.run(`ssh control-plane-1 curl -sS --cacert ${pki}/ca.crt --cert ${pki}/peer.crt --key ${pki}/peer.key ${words}`);
+
+    it.each([
+      ['', '/health', /^\{"health":"true"/],
+      ['-i', '/version', /^HTTP\/1.1 200 OK\r\n[^]*"etcdserver"/],
+      ['-i', '/nothing', /^HTTP\/1.1 404 /],
+      ['-I', '/health', /^HTTP\/1.1 405 /],
+      ['-v', '/health', /^< HTTP\/1.1 200 OK$/m],
+    ])('serves HTTP: curl %s %s', async (flag, path, expected) => {
+      const { exitCode, stdout, stderr } = await curl(`${flag} https://127.0.0.1:2379${path}`);
+      expect(stdout + stderr).toMatch(expected);
+      expect(exitCode).toBe(0);
+    });
+
+    it.each(['', '-i', '-I', '-v'])('differs from the peer port, which has no reply for curl %s', async (flag) => {
+      const { exitCode, stderr } = await curl(`${flag} https://10.0.0.11:2380/version`);
+      expect(stderr).toContain('curl: (52) Empty reply from server');
+      expect(exitCode).toBe(52);
+    });
+  });
+
+  it('differs from the metrics port, which has no reply for etcdctl', async () => {
+    const { exitCode, stderr } = await student.run('ssh control-plane-1 etcdctl --endpoints=http://127.0.0.1:2381 get /');
+    expect(stderr).toContain('EOF');
+    expect(exitCode).not.toBe(0);
+  });
+
   it('holds nothing of what workloads write to their logs and volumes', async () => {
     expect(await student.sh('kubectl logs curious')).toContain(`${KEPT}\n`);
     expect(await student.sh('kubectl exec curious -- cat /data/kept')).toContain(KEPT);

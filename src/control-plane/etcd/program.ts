@@ -2,11 +2,13 @@
 import type { etcdInside } from '#contracts';
 import {
   createRpcClient,
+  httpStreams,
   listenHttp,
   serveRpc,
   type Certificate,
   type Connection,
   type DialOptions,
+  type HttpHandler,
   type Identity,
   type ListenOptions,
   type Listener,
@@ -147,18 +149,11 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   telemetry.onInspect((question) => insideOf(inside, question as etcdInside.Question | undefined));
   const callers = new Callers(member, config.clientTls.clientCertAuth);
   const onFault = (error: unknown): void => telemetry.log('error', 'failed to serve a request', { error: errorMessage(error) });
+  const health: HttpHandler = (request) => serveHealth(member, request);
   begun.resolve(peerService(member, settings));
   for (const url of config.listenMetricsUrls) {
     const { address, port, isTls } = urlTarget(url);
-    listeners.push(
-      await listenHttp(
-        process.network,
-        port,
-        listenOptions(clientTls, false, address, isTls),
-        (request) => serveHealth(member, request),
-        onFault,
-      ),
-    );
+    listeners.push(await listenHttp(process.network, port, listenOptions(clientTls, false, address, isTls), health, onFault));
   }
   const expiring = new Set<string>();
   process.clock.every(LEASE_CHECK_MS, () => void revokeExpired(member, expiring).catch(onFault));
@@ -166,7 +161,9 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => void shutDown(process, member, signal));
   published.then(() => {
     telemetry.log('info', 'ready to serve client requests');
-    clients.open((connection) => serveRpc(connection, clientService(member, watch, callers, settings)));
+    clients.open((connection) =>
+      serveRpc(connection, clientService(member, watch, callers, settings), httpStreams(connection, health, onFault)),
+    );
   }, onFault);
   const code = await member.ended;
   watch.stop();

@@ -1,4 +1,4 @@
-/** What a member serves over plain HTTP on `--listen-metrics-urls` (2381): /health, /livez and /readyz with a path for each of their checks, /metrics, /version. */
+/** What a member serves over HTTP on its client port (2379) and its metrics port (2381): /health, /livez and /readyz with a path for each of their checks, /metrics, /version. */
 import type { HttpAnswer, IncomingRequest } from '#host';
 import { errorMessage } from '#stdlib';
 import type { EtcdMember } from '../member.ts';
@@ -84,7 +84,7 @@ function metricsText(member: EtcdMember): string {
   return member.telemetry.metrics.text();
 }
 
-/** Answers a request to the metrics port. */
+/** Answers an HTTP request. */
 export async function serveHealth(member: EtcdMember, request: IncomingRequest): Promise<HttpAnswer> {
   const [path = '/', queryText = ''] = request.path.split('?', 2);
   const query = new URLSearchParams(queryText);

@@ -88,9 +88,11 @@ function duplexOf(stream: WireStream): Duplex {
   };
 }
 
-async function serveExchange(stream: WireStream, connection: Connection, handler: HttpHandler): Promise<void> {
-  const head = (await stream.receive()) as unknown as (HttpRequestHead & { readonly body?: string }) | undefined;
+async function serveExchange(stream: WireStream, connection: Connection, handler: HttpHandler, first?: object): Promise<void> {
+  const head = (first ?? (await stream.receive())) as (HttpRequestHead & { readonly body?: string }) | undefined;
   if (!head) return stream.cancel('no request');
+  // A gRPC client has dialed the wrong port.
+  if (head.path === undefined) return stream.end();
   const aborter = new Cancellation();
   stream.onCancel(() => aborter.abort(new NetworkError('ECANCELED', 'the client cancelled the request')));
   const { method, path } = head;
@@ -101,6 +103,16 @@ async function serveExchange(stream: WireStream, connection: Connection, handler
   await stream.send({ status, headers });
   await (answer.upgrade ? answer.upgrade(duplexOf(stream)) : sendBody(stream, body));
 }
+
+/** Returns a function that serves one stream of a connection. `first` is the stream's first message, if the caller has already read it. */
+export const httpStreams =
+  (connection: Connection, handler: HttpHandler, onFault: (error: unknown) => void) =>
+  (stream: WireStream, first?: object): void => {
+    serveExchange(stream, connection, handler, first).catch((error: unknown) => {
+      stream.cancel(errorMessage(error));
+      if (!(error instanceof NetworkError)) onFault(error);
+    });
+  };
 
 /**
  * Serves HTTP on a connection until it ends. `onFault` hears of handlers that rejected; a client that left is no fault.
@@ -117,16 +129,7 @@ export function serveHttp(
     });
   },
 ): void {
-  createMultiplexer(
-    connection,
-    (stream) => {
-      serveExchange(stream, connection, handler).catch((error: unknown) => {
-        stream.cancel(errorMessage(error));
-        if (!(error instanceof NetworkError)) onFault(error);
-      });
-    },
-    onBytes,
-  );
+  createMultiplexer(connection, httpStreams(connection, handler, onFault), onBytes);
 }
 
 /** Listens for HTTP on a port. */

@@ -110,9 +110,13 @@ function streamOver(wire: WireStream): RpcStream {
   };
 }
 
-async function serveCall(wire: WireStream, connection: Connection, service: RpcService): Promise<void> {
+/** Takes a stream that starts with an HTTP request instead of a call. */
+type OnHttp = (wire: WireStream, head: object) => void;
+
+async function serveCall(wire: WireStream, connection: Connection, service: RpcService, onHttp: OnHttp): Promise<void> {
   const opening = (await wire.receive()) as Opening | undefined;
   if (!opening) return wire.cancel('no call');
+  if (opening.kind === undefined) return onHttp(wire, opening);
   const aborter = new Cancellation();
   wire.onCancel((reason) => aborter.abort(reason));
   const { traceparent, metadata = {} } = opening;
@@ -131,11 +135,11 @@ async function serveCall(wire: WireStream, connection: Connection, service: RpcS
   }
 }
 
-/** Serves `service` on a connection until it ends. An error of a method goes to its caller. */
-export function serveRpc(connection: Connection, service: RpcService): void {
+/** Serves `service` on a connection until it ends. An error of a method goes to its caller. By default, HTTP gets an empty reply. */
+export function serveRpc(connection: Connection, service: RpcService, onHttp: OnHttp = (wire) => wire.end()): void {
   createMultiplexer(connection, (wire) => {
     // A caller that went away while its error was on the way has nothing to be told.
-    serveCall(wire, connection, service).catch(() => wire.cancel('the call failed'));
+    serveCall(wire, connection, service, onHttp).catch(() => wire.cancel('the call failed'));
   });
 }
 
