@@ -99,6 +99,17 @@ describe.skipIf(!browserPath)('the lesson view', () => {
     await textOf(part('.verb.main')).toBe('▶ Run');
   });
 
+  test('tells the coach of a command that fails in a login, but not of the exit code that the login passes on', async () => {
+    const advice = lesson.part('[data-coach=failed]');
+    await lesson.type('ssh worker-1');
+    await textOf(part('.xterm-rows')).toMatch(/worker-1:\S*[$#]$/);
+    await lesson.type('crictll ps');
+    await textOf(advice).toContain('The shell has no command named crictll.');
+    await lesson.type('exit');
+    await textOf(part('.xterm-rows')).toMatch(/Connection to worker-1 closed\. \S+\$$/);
+    await textOf(advice).toBe('');
+  });
+
   test('tells the coach of a failed command, and counts a command that is typed by hand', async () => {
     await lesson.type('kubectl create configmapp first');
     await lesson.part('[data-coach]').waitFor();

@@ -1,6 +1,6 @@
 /**
  * Shell integration: invisible OSC 133 sequences that tell a terminal where prompts and commands begin and end. `A`, `C` and `D` mean
- * what they do in other terminals. The command line after `C` and the property `typed` are the lab's own additions.
+ * what they do in other terminals. The command line after `C`, the property `typed`, and `c` and `d` are the lab's own additions.
  */
 
 /** What an interactive shell writes at each of these moments. */
@@ -20,4 +20,12 @@ export const COMMAND_MARKS: CommandMarks = {
   edited: (hasText) => osc(`P;typed=${Number(hasText)}`),
   start: (line) => osc(`C;${JSON.stringify(line)}`),
   end: (exitCode) => osc(`D;${exitCode}`),
+};
+
+/** The marks of a shell that a command has opened, as `ssh worker-1` does. They differ, because that command is still running. */
+export const LOGIN_MARKS: CommandMarks = {
+  prompt: '',
+  edited: () => '',
+  start: (line) => osc(`c;${JSON.stringify(line)}`),
+  end: (exitCode) => osc(`d;${exitCode}`),
 };

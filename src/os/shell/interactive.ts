@@ -64,7 +64,7 @@ async function readCommand(
   tty: Tty,
   marks: CommandMarks | undefined,
 ): Promise<{ text: string } | 'interrupt' | 'end'> {
-  if (marks) await tty.output.write(marks.prompt);
+  if (marks?.prompt) await tty.output.write(marks.prompt);
   const first = await editor.read(promptText(session.state, session.process));
   if (first.kind !== 'line') return first.kind;
   const expanded = expandHistory(first.text, session.state.history);

@@ -2,6 +2,7 @@
 import { readAll, type Process, type Program } from '#host';
 import type { Dialect } from './dialect.ts';
 import { demandLength } from './input.ts';
+import { LOGIN_MARKS } from './command-marks.ts';
 import { runInteractive } from './interactive.ts';
 import { keptOpen, openForReading, shareReader, standardDescriptors, type SharedReader } from './io.ts';
 import { failureText } from './messages.ts';
@@ -142,7 +143,8 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
     return runScript(session, text);
   }
   if (process.terminal || invocation.interactive) {
-    return runInteractive(session, { input: process.stdin, output: process.stdout, terminal: process.terminal }, options.completer);
+    const marks = process.terminal?.wantsMarks ? LOGIN_MARKS : undefined;
+    return runInteractive(session, { input: process.stdin, output: process.stdout, terminal: process.terminal, marks }, options.completer);
   }
   state.mode = 'script';
   return runStream(session);

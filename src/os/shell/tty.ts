@@ -69,6 +69,7 @@ class LineDiscipline implements Tty {
         return terminal?.rows ?? DEFAULT_ROWS;
       },
       onResize: (listener) => terminal?.onResize(listener),
+      wantsMarks: terminal?.wantsMarks ?? false,
       setRaw: (isRaw) => void (this.isRaw = isRaw),
       get input() {
         return keyboard();

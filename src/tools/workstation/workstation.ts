@@ -157,6 +157,7 @@ function createTerminals(
           return current.rows;
         },
         onResize: (listener) => void listeners.push(listener),
+        wantsMarks: hasMarks === true,
       };
       const { process, end } = await startHolder(init, id, terminal);
       const session = createShellSession(process, { programs: programs() });

@@ -1,6 +1,6 @@
 /**
- * Follows the commands of one shell by the marks in its output (src/os/shell/command-marks.ts). A shell behind ssh or kubectl exec
- * writes no marks, so its prompts are recognized by bracketed paste, and its commands have no exit code.
+ * Follows the commands of one shell by the marks in its output (src/os/shell/command-marks.ts). The prompts of a shell that it has
+ * opened are recognized by bracketed paste. A shell behind ssh marks its commands, but one behind kubectl exec doesn't.
  */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
 import type { Batched, FrameBatch } from '../state/frame-batch.ts';
@@ -30,7 +30,7 @@ export class ShellCommand {
   /** What it has written, with escape sequences. */
   written = $state('');
   isRunning = $state(true);
-  /** It's missing if the command ran in a login, never started, or was ended with its shell. */
+  /** It's missing if the command ran behind kubectl exec, never started, or was ended with its shell. */
   exitCode = $state<number>();
   /** It has opened another shell, as `ssh worker-1` does. */
   hasLoggedIn = $state(false);
@@ -44,6 +44,11 @@ export class ShellCommand {
 
   get output(): string {
     return plainText(this.written);
+  }
+
+  /** A login and its `exit` only pass on the exit code of the command before them. */
+  get passesOnExitCode(): boolean {
+    return this.hasLoggedIn || /^\s*(?:exit|logout)\s*$/.test(this.line);
   }
 }
 
@@ -112,6 +117,18 @@ export class CommandTracker {
     } else if (kind === 'P' && this.#isFirstLine && !this.#expected) this.status = value === 'typed=0' ? 'ready' : 'typed';
     else if (kind === 'C') this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
     else if (kind === 'D') this.#finish(Number(value));
+    else if (kind === 'c' && this.#outer && this.current === this.#outer) this.#start(new ShellCommand(lineOf(value)));
+    else if (kind === 'd' && this.#outer && !this.#expected) this.#returnToLogin(Number(value));
+  }
+
+  /** Ends the command that's running in a login, if there is one. */
+  #returnToLogin(exitCode?: number): void {
+    this.#publish();
+    if (this.current && this.current !== this.#outer) {
+      this.current.exitCode = exitCode;
+      this.#end(this.current);
+    }
+    this.current = this.#outer;
   }
 
   #onMode(mode: string): void {
@@ -122,9 +139,7 @@ export class CommandTracker {
       if (this.#expected) this.#start(this.#expected);
       this.status = 'running';
     } else if (mode === '2004h' && this.#outer && !this.#expected) {
-      this.#publish();
-      if (this.current !== this.#outer) this.#end(this.current);
-      this.current = this.#outer;
+      this.#returnToLogin();
       this.#outer.hasLoggedIn = true;
       this.status = 'login';
     }

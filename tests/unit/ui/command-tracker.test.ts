@@ -20,7 +20,7 @@ async function openShell(hasMarks: boolean): Promise<(keys: string) => Promise<s
     for (const character of text) tracker.read(character);
     return Promise.resolve();
   };
-  const terminal = { columns: 20, rows: 24, onResize: () => undefined };
+  const terminal = { columns: 20, rows: 24, onResize: () => undefined, wantsMarks: hasMarks };
   void runInteractive(bench.session, {
     input: keyboard.reader,
     output: { write, close: () => undefined },
@@ -87,15 +87,29 @@ describe('the command tracker', () => {
     await type('echo inside\r');
     await type('exit 3\r');
     expect(ended).toEqual([
-      ['echo inside', 'inside', undefined],
+      ['echo inside', 'inside', 0],
+      ['exit 3', '', 3],
       ['bash', '', 3],
     ]);
     expect(tracker.status).toBe('ready');
   });
 
+  test('reports the commands that are typed into another shell, however deep', async () => {
+    const type = await openShell(true);
+    for (const line of ['bash', 'nope', 'bash', 'false', 'exit', 'echo back']) await type(`${line}\r`);
+    expect(ended).toEqual([
+      ['nope', 'bash: nope: command not found', 127],
+      ['bash', '', undefined],
+      ['false', '', 1],
+      ['exit', '', 1],
+      ['echo back', 'back', 0],
+    ]);
+    expect(tracker.status).toBe('login');
+  });
+
   test('sees no marks in a shell that wasn’t asked for them', async () => {
     const type = await openShell(false);
-    expect(await type('echo plain\r')).not.toContain('\x1b]');
+    expect(await type('bash\r').then(() => type('echo plain\r'))).not.toContain('\x1b]');
   });
 
   test.each([

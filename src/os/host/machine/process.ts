@@ -52,6 +52,8 @@ export interface Terminal {
   setRaw?(isRaw: boolean): void;
   /** Where keys come from when standard input is something else (/dev/tty); absent where the keyboard is not to be had. */
   readonly input?: ByteReader;
+  /** It has asked shells to mark where their commands begin and end. */
+  readonly wantsMarks?: boolean;
 }
 
 /** What a child gets. What is left out is inherited from the parent (files, network, env, cwd) or empty (standard streams). */

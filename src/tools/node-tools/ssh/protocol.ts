@@ -25,7 +25,7 @@ export interface OpenRequest {
   readonly login?: string;
   /** The command line, as one text; none: a login shell. */
   readonly command?: string;
-  readonly terminal?: { readonly columns: number; readonly rows: number };
+  readonly terminal?: { readonly columns: number; readonly rows: number; readonly wantsMarks?: boolean };
   readonly env: Readonly<Record<string, string>>;
 }
 /** From the client, after the first message. */

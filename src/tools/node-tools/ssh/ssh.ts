@@ -147,11 +147,12 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
     // After a resume, the shell logs in again and finds its remote shell as it was.
     const isLogin = wantsTerminal && command === undefined && process.checkpoint.key !== '';
     if (isLogin) process.checkpoint.keep(RESUME_COMMAND, () => [process.name, ...process.argv]);
+    const marks = process.terminal?.wantsMarks ? { wantsMarks: true } : {};
     const request: OpenRequest = {
       ...(isLogin ? { login: `${process.hostname}/${process.checkpoint.key}` } : {}),
       user,
       ...(command === undefined ? {} : { command }),
-      ...(wantsTerminal ? { terminal: { columns: process.terminal!.columns, rows: process.terminal!.rows } } : {}),
+      ...(wantsTerminal ? { terminal: { columns: process.terminal!.columns, rows: process.terminal!.rows, ...marks } } : {}),
       env: { TERM: process.env['TERM'] ?? 'dumb' },
     };
     return await session(process, client, request, host, !options.has('n'));

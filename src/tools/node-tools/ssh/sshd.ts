@@ -40,7 +40,7 @@ function loginEnvironment(files: Process['files'], terminalName: string | undefi
   };
 }
 
-function remoteTerminal(size: { columns: number; rows: number }): {
+function remoteTerminal({ wantsMarks = false, ...size }: NonNullable<OpenRequest['terminal']>): {
   terminal: Terminal;
   resize(next: { columns: number; rows: number }): void;
 } {
@@ -55,6 +55,7 @@ function remoteTerminal(size: { columns: number; rows: number }): {
         return current.rows;
       },
       onResize: (listener) => void listeners.push(listener),
+      wantsMarks,
     },
     resize(next) {
       current = next;
