@@ -1,6 +1,7 @@
 /** What the lab tells as data, beside its English sentence: so that a page can say it in another language. */
 import type { workstation } from '#contracts';
 import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
+import { quorumOf } from './topology.ts';
 
 /** Something the lab tells, by `what`; names and numbers as they were then. `reason` is in the words of whoever failed. */
 export type LabFact =
@@ -96,7 +97,7 @@ export class LabError extends Error {
 export function remarksOn(spec: ClusterSpec): LabFact[] {
   const members = spec.topology === 'external' ? spec.etcdMembers : spec.controlPlanes;
   if (members % 2 === 1) return [];
-  return [{ what: 'even-members', members, losses: Math.floor((members - 1) / 2), quorum: Math.floor(members / 2) + 1 }];
+  return [{ what: 'even-members', members, losses: Math.floor((members - 1) / 2), quorum: quorumOf(members) }];
 }
 
 /** What there is to say of the add-ons that were asked for. */

@@ -5,7 +5,7 @@ export { resultsText } from './engine/course/results.ts';
 export { tryExpression } from './engine/course/try-expression.ts';
 export { lessonHeads, lessonOf } from './content/library.ts';
 export { commandsIn, markedLines } from './engine/file/commands.ts';
-export { stepAt } from './engine/file/lesson.ts';
+export { readsGuess, stepAt } from './engine/file/lesson.ts';
 export { readLesson } from './engine/file/read-lesson.ts';
 export { LessonSession } from './engine/session.ts';
 export type { Lesson } from './engine/file/lesson.ts';

@@ -1,7 +1,7 @@
 /** The open step of a session: the learner's answer and the step's checks. */
 import type { Lab } from '#lab';
 import { CheckRun, type CheckState } from './check-run.ts';
-import type { Step } from './file/lesson.ts';
+import { readsGuess, type Step } from './file/lesson.ts';
 import { whyNoAnswer, type Answer } from './outcomes.ts';
 import type { Values } from './values.ts';
 
@@ -29,7 +29,7 @@ export class StepRun {
     const why = this.step?.guess ? whyNoAnswer(this.step.guess, answer) : 'this step asks nothing';
     if (why !== undefined) throw new Error(why);
     // A check that a wrong answer has spoiled gets another chance with the next answer.
-    const hasRefused = ({ state, check }: CheckRun): boolean => state.isSpoiled && /\bguess\b/.test(check.never?.text ?? '');
+    const hasRefused = ({ state, check }: CheckRun): boolean => state.isSpoiled && readsGuess(check.never);
     if (this.checks.some(hasRefused) && String(answer) !== String(this.answer)) this.tries++;
     this.answer = answer;
     this.restartChecks(hasRefused);

@@ -1,6 +1,6 @@
 <!-- The step's checks, which pass by themselves. A failed one offers to check again. -->
 <script lang="ts">
-  import type { Step } from '#lessons';
+  import { readsGuess, type Step } from '#lessons';
   import { getViews } from '../context.ts';
   import { learnTexts } from '../language/en/learn.ts';
   import { getLesson } from './lesson-view.svelte.ts';
@@ -16,9 +16,7 @@
     view.isOpen ? view.now.checks.map(({ passed, isSpoiled }) => (passed ? 'passed' : isSpoiled ? 'spoiled' : 'open')) : [],
   );
   /** A check that failed because of a wrong answer needs only another answer. */
-  const isByAnswer = $derived(
-    step.checks.every(({ never }, index) => standings[index] !== 'spoiled' || /\bguess\b/.test(never?.text ?? '')),
-  );
+  const isByAnswer = $derived(step.checks.every(({ never }, index) => standings[index] !== 'spoiled' || readsGuess(never)));
   const standingOf = (index: number): keyof typeof MARKS => (view.isPassed ? 'passed' : (standings[index] ?? 'open'));
   const again = (): Promise<void> => view.attempt(() => view.session.again());
 </script>

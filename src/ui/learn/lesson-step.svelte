@@ -1,7 +1,7 @@
 <!-- One step, in the order of its file: text, prediction, commands and button. Then its checks, the coach, and its result or its hints. -->
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import type { Step } from '#lessons';
+  import { readsGuess, type Step } from '#lessons';
   import { getViews } from '../context.ts';
   import { learnTexts } from '../language/en/learn.ts';
   import ActButton from './act-button.svelte';
@@ -32,11 +32,7 @@
     // A sentence that ends in a colon stays with the command that it introduces.
     return first > 1 && last?.kind === 'text' && String(last.text.at(-1)).endsWith(':') ? first - 1 : first;
   });
-  const isJudged = $derived(
-    step.checks.some(
-      ({ when, never }, index) => [when, never].some((each) => /\bguess\b/.test(each?.text ?? '')) && !now.checks[index]?.passed,
-    ),
-  );
+  const isJudged = $derived(step.checks.some(({ when, never }, index) => [when, never].some(readsGuess) && !now.checks[index]?.passed));
   /** The checks could give away the answer to the prediction. */
   const showsChecks = $derived(
     !view.needsGuess || isJudged || parameters.readonly || now.checks.some(({ passed, isSpoiled }) => passed || isSpoiled),

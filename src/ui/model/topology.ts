@@ -1,5 +1,5 @@
 /** What a topology costs and survives: machines, quorum arithmetic, and what each loss takes away, in sentences. Pure; nothing of it is measured. */
-import type { ClusterSpec } from '#lab';
+import { quorumOf, type ClusterSpec } from '#lab';
 import { topologyTexts } from '../language/en/topology.ts';
 
 /** What etcd's members can do without. Quorum is more than half of all members, also of those that are off. */
@@ -24,7 +24,7 @@ export const memberCount = ({ topology, controlPlanes, etcdMembers }: Shape): nu
 
 /** Quorum of a number of members. */
 export function quorumFacts(members: number): QuorumFacts {
-  const quorum = Math.floor(members / 2) + 1;
+  const quorum = quorumOf(members);
   return { members, quorum, mayLose: members - quorum };
 }
 

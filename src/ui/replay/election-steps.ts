@@ -1,4 +1,5 @@
 /** Describes each Raft message of an election, and keeps track of the members' roles and votes from one message to the next. */
+import { quorumOf } from '#lab';
 import { replayTexts } from '../language/en/replay.ts';
 import type { Span } from '../trace/followed-request.ts';
 import { count, text } from '../trace/span-fields.ts';
@@ -123,7 +124,7 @@ export class ElectionNarrator {
     if (this.#election.delivered.has(reply.spanId)) members.add(senderOf(reply));
     this.#agreed.set(key, members);
     const voters = count(reply, 'election.voters');
-    const quorum = Math.floor(voters / 2) + 1;
+    const quorum = quorumOf(voters);
     return { agreed: members.size, voters, hasQuorum: members.size >= quorum, isDeciding: before < quorum && members.size >= quorum };
   }
 }

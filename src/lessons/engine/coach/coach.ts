@@ -4,7 +4,7 @@
  */
 import type { Lab } from '#lab';
 import type { CheckState } from '../check-run.ts';
-import { stepAt, type Lesson, type Play, type Step } from '../file/lesson.ts';
+import { readsGuess, stepAt, type Lesson, type Play, type Step } from '../file/lesson.ts';
 import type { SessionOptions } from '../session-state.ts';
 import type { Values } from '../values.ts';
 import type { Advice, FinishedCommand, Fix } from './advice.ts';
@@ -199,11 +199,13 @@ export class Coach {
   }
 
   #idle(step: Step, situation: Situation): Advice | undefined {
+    if (situation.isActing) this.noteActivity();
+    const isIdle = this.#realNowMs() - this.#activeMs >= IDLE_MS;
+    const said = this.advice?.kind === 'idle' ? this.advice.fix : undefined;
+    if (situation.isActing || (!isIdle && !said)) return undefined;
     const fix = this.#nextThing(step, situation);
     // Reaching for the card is activity too, and must not make it disappear.
-    const wasSaid = this.advice?.kind === 'idle' && JSON.stringify(this.advice.fix) === JSON.stringify(fix);
-    if (situation.isActing) this.noteActivity();
-    if (!fix || situation.isActing || (!wasSaid && this.#realNowMs() - this.#activeMs < IDLE_MS)) return undefined;
+    if (!fix || (!isIdle && JSON.stringify(said) !== JSON.stringify(fix))) return undefined;
     return { kind: 'idle', check: situation.checks.find(({ passed }) => !passed)?.id ?? '', fix };
   }
 
@@ -219,7 +221,7 @@ export class Coach {
       this.#known = { ...this.#known, isDisturbed: true };
     // Another answer repairs a check that a wrong answer has spoiled.
     const spoiled = step.checks
-      .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !/\bguess\b/.test(never?.text ?? ''))
+      .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !readsGuess(never))
       .map(({ id }): Advice => ({ kind: 'spoiled', check: id, fix: { do: 'reset', step: at } }));
     const all = this.#held !== undefined ? [] : [...departures, ...spoiled, this.#failure, this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));

@@ -11,7 +11,8 @@ import type { Lesson, LessonHead } from '../file/lesson.ts';
 import { readLesson } from '../file/read-lesson.ts';
 import { lessonHeads, lessonOf } from '../../content/library.ts';
 import { lessonAfter } from './next-lesson.ts';
-import { Progress, type ProgressStore } from './progress.ts';
+import type { ProgressStore } from './progress-store.ts';
+import { Progress } from './progress.ts';
 import { QuizResults } from './quiz-results.ts';
 import { Standby, type Attempt, type StandbyOptions, type StartedLesson } from './standby.ts';
 

@@ -1,6 +1,6 @@
 /** How far the learner has come in each lesson, kept on this device. Other tabs write there too, so each change begins by reading. */
-import { errorMessage } from '#stdlib';
 import type { PassedStep, YourTurnResult } from '../session-state.ts';
+import { isRecord, problemOf, type ProgressStore } from './progress-store.ts';
 
 /** The newest attempt at a lesson. */
 export interface LessonProgress {
@@ -16,15 +16,8 @@ export interface LessonProgress {
   readonly atMs: number;
 }
 
-/** Where progress is kept as one text. Both may throw. */
-export interface ProgressStore {
-  read(): string | null;
-  write(text: string): void;
-}
-
 const FORMAT = 1;
 
-const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 const isStep = (step: unknown): boolean =>
   isRecord(step) && Array.isArray(step.outcomes) && step.outcomes.every(isRecord) && Array.isArray(step.checks) && isRecord(step.shown);
 const isProgress = (kept: unknown): kept is LessonProgress =>
@@ -39,7 +32,7 @@ export class Progress {
 
   constructor(store: ProgressStore) {
     this.#store = store;
-    this.#attempt(() => this.#read());
+    this.problem = problemOf(() => this.#read());
   }
 
   /** By the ids of the lessons that were begun. */
@@ -50,7 +43,7 @@ export class Progress {
   /** What cannot be read is not written over: it may be a later version's. */
   keep(id: string, progress: LessonProgress): void {
     this.#lessons.set(id, progress);
-    this.#attempt(() => {
+    this.problem = problemOf(() => {
       this.#read();
       this.#lessons.set(id, progress);
       this.#write();
@@ -60,7 +53,7 @@ export class Progress {
   /** Forgets every lesson, and whatever could not be read. */
   forget(): void {
     this.#lessons.clear();
-    this.#attempt(() => this.#write());
+    this.problem = problemOf(() => this.#write());
   }
 
   #write(): void {
@@ -72,19 +65,10 @@ export class Progress {
     if (text === null) return;
     const kept: unknown = JSON.parse(text);
     if (!isRecord(kept) || kept.format !== FORMAT || !isRecord(kept.lessons))
-      throw new Error(`what is stored is no progress of format ${FORMAT}`);
+      throw new Error(`the saved progress doesn't have format ${FORMAT}`);
     for (const [id, progress] of Object.entries(kept.lessons)) {
-      if (!isProgress(progress)) throw new Error(`what is stored of the lesson "${id}" is damaged`);
+      if (!isProgress(progress)) throw new Error(`the saved progress of the lesson "${id}" is damaged`);
       if (progress.atMs > (this.#lessons.get(id)?.atMs ?? -1)) this.#lessons.set(id, progress);
-    }
-  }
-
-  #attempt(work: () => void): void {
-    try {
-      work();
-      this.problem = '';
-    } catch (error) {
-      this.problem = errorMessage(error);
     }
   }
 }

@@ -2,8 +2,7 @@
  * The learner's quiz results: the first answer to each question and the best result of each quiz. They have their own store, so the
  * format of the lesson progress doesn't depend on them. Other tabs write there too, so each change starts by reading.
  */
-import { errorMessage } from '#stdlib';
-import type { ProgressStore } from './progress.ts';
+import { isRecord, problemOf, type ProgressStore } from './progress-store.ts';
 
 /** An answer to one question. */
 export interface QuizAnswer {
@@ -27,12 +26,11 @@ export interface QuizResult {
 
 const FORMAT = 1;
 
-const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
-const isAnswer = (value: unknown): boolean => isObject(value) && typeof value.choice === 'string' && typeof value.isRight === 'boolean';
-const isScore = (value: unknown): boolean => isObject(value) && [value.right, value.questions].every(Number.isInteger);
+const isAnswer = (value: unknown): boolean => isRecord(value) && typeof value.choice === 'string' && typeof value.isRight === 'boolean';
+const isScore = (value: unknown): boolean => isRecord(value) && [value.right, value.questions].every(Number.isInteger);
 const isResult = (value: unknown): value is QuizResult =>
-  isObject(value) &&
-  isObject(value.first) &&
+  isRecord(value) &&
+  isRecord(value.first) &&
   Object.values(value.first).every(isAnswer) &&
   (value.best === undefined || isScore(value.best));
 
@@ -55,7 +53,7 @@ export class QuizResults {
   constructor(store: ProgressStore | undefined, onChange: () => void) {
     this.#store = store;
     this.#onChange = onChange;
-    this.#withStore(() => this.#load());
+    this.problem = problemOf(() => this.#load());
   }
 
   /** By the IDs of the quizzes that were started. */
@@ -66,16 +64,16 @@ export class QuizResults {
   /** Saves whatever is a first answer or a better score. Stored data that can't be read isn't overwritten. */
   add(quiz: string, result: QuizResult): void {
     const merge = (): void => void this.#results.set(quiz, merged(this.#results.get(quiz), result));
-    this.#withStore(() => this.#load());
+    this.problem = problemOf(() => this.#load());
     merge();
-    if (this.problem === '') this.#withStore(() => this.#save());
+    if (this.problem === '') this.problem = problemOf(() => this.#save());
     this.#onChange();
   }
 
   /** Deletes every result, including data that couldn't be read. */
   clear(): void {
     this.#results = new Map();
-    this.#withStore(() => this.#save());
+    this.problem = problemOf(() => this.#save());
   }
 
   #save(): void {
@@ -86,20 +84,11 @@ export class QuizResults {
     const text = this.#store?.read() ?? null;
     if (text === null) return;
     const stored: unknown = JSON.parse(text);
-    if (!isObject(stored) || stored.format !== FORMAT || !isObject(stored.quizzes))
+    if (!isRecord(stored) || stored.format !== FORMAT || !isRecord(stored.quizzes))
       throw new Error(`the saved quiz results don't have format ${FORMAT}`);
     for (const [quiz, result] of Object.entries(stored.quizzes)) {
       if (!isResult(result)) throw new Error(`the saved result of the quiz "${quiz}" is damaged`);
       this.#results.set(quiz, merged(result, this.#results.get(quiz) ?? result));
-    }
-  }
-
-  #withStore(work: () => void): void {
-    try {
-      work();
-      this.problem = '';
-    } catch (error) {
-      this.problem = errorMessage(error);
     }
   }
 }

@@ -221,3 +221,6 @@ export interface Lesson extends LessonHead, Frame {
 export const allSteps = ({ steps, yourTurn }: Lesson): readonly Step[] => (yourTurn ? [...steps, yourTurn] : steps);
 
 export const stepAt = (lesson: Lesson, index: number): Step | undefined => allSteps(lesson)[index];
+
+/** Whether one of a check's conditions depends on the learner's answer. */
+export const readsGuess = (condition: CelProgram | undefined): boolean => /\bguess\b/.test(condition?.text ?? '');
