@@ -53,7 +53,7 @@ describe.skipIf(!browserPath)('the browser panel', () => {
     await sign('by Ingress');
     expect(await seriousViolations(tab.page)).toEqual([]);
     await click('Follow this request');
-    await tab.page.getByRole('listitem').getByText('Called by ingress-nginx-controller').first().waitFor();
+    await tab.page.getByRole('listitem').getByText('ingress-nginx-controller calls').first().waitFor();
     await says('for a hostPort');
     await tab.page.goBack();
     await says('doesn’t trust');

@@ -83,7 +83,7 @@ describe.skipIf(!browserPath)('comparing two shapes', () => {
     expect(await region('Left').innerText()).toContain('4 pods running');
     expect(await opened.page.getByRole('banner').innerText()).toContain('Stacked: no quorum · External: working');
     expect(await seriousViolations(opened.page)).toEqual([]);
-    await button('Power all on').click();
+    await button('Power on all').click();
     await resume().click();
     await region('Left').getByText('kubectl works.').waitFor();
   });

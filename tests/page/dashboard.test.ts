@@ -220,7 +220,7 @@ describe.skipIf(!browserPath)('the dashboard', () => {
       Object.assign(lab, { fetch: (path: string, init?: RequestInit) => (paths.push(path), fetch(path, init)) });
       return paths;
     });
-    await page.getByLabel('Since').selectOption('last minute');
+    await page.getByLabel('Since').selectOption('1 minute ago');
     await expect.poll(() => asked.evaluate((paths) => paths.join())).toContain('container=prepare&sinceSeconds=60');
     await open('#dashboard/logs/default');
     await log.getByText('second').waitFor();

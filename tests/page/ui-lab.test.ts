@@ -91,7 +91,7 @@ describe.skipIf(!browserPath)('the page over a real cluster', () => {
     await page.getByRole('button', { name: 'Back to the cluster' }).click();
     const told = page.getByRole('log', { name: 'Failover timeline' });
     await told.getByText(/^\S+ s control-plane-\d, the etcd leader in term \d+, has lost power\..* between 1 and 2\ss/).waitFor();
-    await told.getByText(/is elected leader for term \d+, \d+\.\d\ss after the failure\. 2 of 3 members are a quorum/).waitFor();
+    await told.getByText(/is elected leader for term \d+, \d+\.\d\ss after the failure\. 2 of 3 members form a quorum/).waitFor();
     await told.getByText('The load balancer sends requests to 2 of 3 API servers').waitFor();
     expect(await pods()).toBe(before);
     await page

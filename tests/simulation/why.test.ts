@@ -79,10 +79,10 @@ describe('“Why?”', () => {
     ['hook', /`postStart` hook failed/],
     ['evicted', /evicted this pod/],
     ['cpu', /this pod\. The pod requests more `cpu` than is available on 1 node\. [^.]+\.$/],
-    ['selector', /`nodeSelector` or node affinity rules out 1 node/],
+    ['selector', /`nodeSelector` or node affinity excludes 1 node/],
     ['host-port', /`hostPort` is already in use/],
-    ['affinity', /Pod affinity rules out/],
-    ['anti-affinity', /Pod anti-affinity rules out/],
+    ['affinity', /A pod affinity rule excludes/],
+    ['anti-affinity', /A pod anti-affinity rule excludes/],
     ['spread', /topology spread constraint/],
     ['gated', /schedulingGates/],
     ['no-scheduler', /The scheduler `missing` hasn’t handled/],
@@ -156,7 +156,7 @@ describe('“Why?”', () => {
     await advance(5_000);
     expect(await why('nodes', 'worker-1')).toMatch(/^The pod network isn’t working/);
     expect(await why('pods', 'bound')).toMatch(/^The pod network isn’t working/);
-    expect(await why('pods', 'late')).toMatch(/1 node with a health problem/);
+    expect(await why('pods', 'late')).toMatch(/1 unhealthy node/);
     await student.powerOff('worker-1');
     await advance(65_000);
     expect(await why('nodes', 'worker-1')).toMatch(/^The kubelet has stopped reporting/);

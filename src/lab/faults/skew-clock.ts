@@ -32,7 +32,7 @@ export const skewClock: Fault = {
   texts: {
     en: {
       title: 'Skew the clock',
-      does: `Sets this machine's clock ${SKEW_DAYS} days ahead until it restarts. It rejects certificates and tokens as expired.`,
+      does: `Sets this machine's clock ${SKEW_DAYS} days ahead until it restarts. The machine then rejects certificates and tokens as expired.`,
     },
     de: {
       title: 'Uhr verstellen',
@@ -44,7 +44,7 @@ export const skewClock: Fault = {
   describe: (present) => (present.kind === 'clock' ? describeSkew(present.skewMs) : undefined),
   remedy: {
     texts: {
-      en: { title: 'Correct the clock', does: 'The machine shows the same time as the others again.' },
+      en: { title: 'Correct the clock', does: 'Synchronizes the clock with the other machines.' },
       de: { title: 'Uhr richtig stellen', does: 'Die Maschine zeigt wieder dieselbe Zeit wie die anderen.' },
     },
     isPossible: isSkewed,

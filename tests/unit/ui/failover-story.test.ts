@@ -82,7 +82,7 @@ describe('the story of a lost leader', () => {
       ['backends', 1_100],
       ['led/5', 1_300],
     ]);
-    expect(textsOf(story).at(-1)).toContain('c is elected leader for term 5, 1.3\u00a0s after the failure. 2 of 3 members are a quorum');
+    expect(textsOf(story).at(-1)).toContain('c is elected leader for term 5, 1.3\u00a0s after the failure. 2 of 3 members form a quorum');
     expect(textsOf(story)[0]).toContain('their election timeout, between 0.25 and 0.5\u00a0s');
   });
 
@@ -120,7 +120,7 @@ describe('the story of a lost leader', () => {
       [100, { ...before, b: { off: true } }],
       [200, { ...lost, b: { off: true } }],
     ]);
-    expect(textsOf(story)[0]).toContain('Only 1 of 3 members can take part, and a quorum is 2');
+    expect(textsOf(story)[0]).toContain('Only 1 of 3 members are available, and quorum is 2');
   });
 
   test('tells that the quorum is lost when another member goes after the election, and that it is back', () => {
@@ -133,12 +133,12 @@ describe('the story of a lost leader', () => {
     ] as const;
     const without = watch(looks.slice(0, 4));
     expect(without).toMatchObject({ phase: 'waiting', hasQuorum: false, lost: { machine: 'a' } });
-    expect(textsOf(without).at(-1)).toContain('etcd has lost quorum. Only 1 of 3 members can take part');
+    expect(textsOf(without).at(-1)).toContain('etcd has lost quorum. Only 1 of 3 members are available');
     const again = watch(looks);
     expect(again).toMatchObject({ phase: 'led', hasQuorum: true });
     expect(textsOf(again).slice(-2)).toEqual([
-      "2 of 3 members can take part again. That's a quorum, so they can elect a leader.",
-      'c is elected leader for term 7, 19.0\u00a0s after the failure. 2 of 3 members are a quorum, so writes resume and no committed write is lost.',
+      "2 of 3 members are available again. That's a quorum, so they can elect a leader.",
+      'c is elected leader for term 7, 19.0\u00a0s after the failure. 2 of 3 members form a quorum, so writes resume and no committed write is lost.',
     ]);
   });
 
@@ -148,7 +148,7 @@ describe('the story of a lost leader', () => {
       [1_000, lost],
       [3_000, { ...led, b: { off: true } }],
     ]);
-    expect(textsOf(story).join(' ')).not.toMatch(/are a quorum|kubectl keeps working/);
+    expect(textsOf(story).join(' ')).not.toMatch(/form a quorum|kubectl keeps working/);
     expect(story).toMatchObject({ phase: 'waiting', hasQuorum: false });
   });
 

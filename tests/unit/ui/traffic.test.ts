@@ -92,7 +92,7 @@ test('a curl is followed through its calls, and neither background calls nor a l
     expect.stringContaining('The cloud load balancer for shop/front sends the connection to 10.0.0.41.'),
     'ipvs on worker-1: The rule that kube-proxy wrote for shop/front sends the connection to front-0.',
     'front-0 on worker-1: Receives the request.',
-    'cart-0 on worker-1: Called by front as carts:7070. Response: 200 OK',
+    'cart-0 on worker-1: front calls carts:7070. Response: 200 OK',
     'db-0 on worker-1: ✕ The call from cart to 10.244.1.3:7070 fails: timeout (blocked by NetworkPolicy shop/deny)',
   ]);
 });

@@ -20,7 +20,7 @@ test('a pod’s problem comes before its owner', () => {
     metadata: { name: 'it', ownerReferences: [{ kind: 'ReplicaSet', name: 'web-1' }] },
   });
   expect(texts(pod, [])).toEqual([
-    'The scheduler can’t find a node for this pod. The maximum number of pods is reached on 3 nodes. Delete pods, or add a node.',
+    'The scheduler can’t find a node for this pod. The pod limit has been reached on 3 nodes. Delete pods, or add a node.',
     'It’s owned by ReplicaSet web-1.',
   ]);
 });

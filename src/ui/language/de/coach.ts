@@ -36,7 +36,7 @@ export const coach: Catalogue['coach'] = {
     text: (object, wanted) => `Du hast \`${object}\` erstellt, aber diese Lektion erwartet den Namen \`${wanted}\`.`,
     again: 'Lösche das Objekt und erstelle es dann mit dem richtigen Namen.',
   },
-  spoiled: { title: 'Eine Prüfung kann nicht mehr bestehen', text: 'Es ist etwas passiert, das dieser Schritt vermeiden sollte:' },
+  spoiled: { title: 'Eine Prüfung kann nicht mehr bestehen', text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:' },
   failed: {
     title: 'Der Befehl ist fehlgeschlagen',
     reasons: {
@@ -50,7 +50,7 @@ export const coach: Catalogue['coach'] = {
       silent: () => 'Er hat mit einem Fehler geendet und nichts ausgegeben. Bei `grep` heißt das, dass keine Zeile gepasst hat.',
       other: () => 'Der Grund steht meist in den letzten Zeilen der Ausgabe.',
     },
-    similar: 'Er ähnelt diesem Befehl aus dem Schritt:',
+    similar: 'Meintest du diesen Befehl?',
     earlier: 'Dieser Befehl kommt zuerst und ist noch nicht gelaufen:',
     next: 'Der Schritt geht mit diesem Befehl weiter:',
   },

@@ -79,7 +79,7 @@ export const dashboardObjects: Catalogue['dashboardObjects'] = {
     allPods: 'alle Pods',
     container: 'Container',
     since: 'Seit',
-    sinces: { all: 'von Anfang an', minute: 'letzte Minute', tenMinutes: 'letzte 10 Minuten', hour: 'letzte Stunde' },
+    sinces: { all: 'Beginn', minute: '1 Minute', tenMinutes: '10 Minuten', hour: '1 Stunde' },
     previous: 'vorheriger Container',
     find: 'In den Logs suchen',
     stop: 'Nicht mehr folgen',

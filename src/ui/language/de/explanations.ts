@@ -7,7 +7,7 @@ export const explanations: Catalogue['explanations'] = {
   components: {
     'kube-apiserver':
       'Stellt die Kubernetes-API für kubectl, die Controller, den Scheduler und die Kubelets bereit. Als einzige Komponente spricht er mit etcd.',
-    'kube-scheduler': 'Wählt für jeden neuen Pod einen Node und speichert die Wahl im Pod. Selbst startet er nichts.',
+    'kube-scheduler': 'Wählt für jeden neuen Pod einen Node und speichert die Wahl in dessen Spec. Selbst startet er nichts.',
     'cloud-controller-manager':
       'Führt die Controller aus, die die Cloud-API aufrufen. Sie erstellen Load Balancer und Routen, geben neuen Nodes Labels und löschen Nodes, deren Maschinen nicht mehr existieren.',
     'lab-cloud': 'Der simulierte Cloud-Provider, der nicht zu Kubernetes gehört. Er verwaltet Maschinen, Routen und Load Balancer.',

@@ -66,7 +66,7 @@ export const german: Readonly<Record<keyof typeof english, Definition>> = {
   'node': [['Node'], 'Eine physische oder virtuelle Maschine im Cluster. Auf ihr laufen ein Kubelet, eine Container-Runtime und meist kube-proxy.'],
   'node-port': [['NodePort', 'Node-Port'], 'Ein Service-Typ, der zusätzlich auf jedem Node denselben Port öffnet, standardmäßig zwischen 30000 und 32767.'],
   'object': [['API-Objekt', 'Objekt', 'Objekte', 'API-Objekte'], 'Ein Eintrag in der Kubernetes-API, etwa ein Pod oder ein Service. Er hat ein Kind, einen Namen und meist Spec und Status.'],
-  'owner-reference': [['Owner-Referenz', 'Owner Reference'], 'Ein Feld, das nennt, zu welchem Objekt ein anderes gehört. Wird der Owner gelöscht, verschwinden standardmäßig auch die abhängigen Objekte.'],
+  'owner-reference': [['Owner-Referenz', 'Owner Reference'], 'Ein Feld, das den Owner eines Objekts nennt. Wird der Owner gelöscht, verschwinden standardmäßig auch die abhängigen Objekte.'],
   'pod': [['Pod'], 'Ein oder mehrere Container, die zusammen auf einem Node laufen und Netzwerk und Volumes teilen. Er ist die kleinste Einheit, die du ausrollen kannst.'],
   'quorum': [['Quorum'], 'Mehr als die Hälfte aller etcd-Member: zwei von drei oder drei von fünf. Ohne Quorum kann etcd weder schreiben noch einen Leader wählen.'],
   'raft': [['Raft'], 'Der Konsensalgorithmus von etcd. Ein gewählter Leader repliziert ein Log der Schreibvorgänge an seine Follower.'],

@@ -40,7 +40,7 @@ export const german: Translated<typeof english> = {
       state: [
         'Soll-Zustand und Ist-Zustand',
         'Kubernetes ist **deklarativ**: Du beschreibst das Ergebnis, oft in einem YAML-Manifest, und der Cluster ermittelt die Schritte. Die `spec` eines Objekts enthält deinen **Soll-Zustand** (desired state). Sein `status` enthält den **Ist-Zustand** (current state), wie ihn die Komponenten zuletzt gemeldet haben.',
-        'Wenn `kubectl` also `created` ausgibt, muss noch nichts laufen. Dein Soll-Zustand ist gespeichert, und die Komponenten arbeiten darauf hin. Auf dieselbe Weise beheben sie später Ausfälle. Das heißt **Self-Healing**.',
+        'Wenn `kubectl` also `created` ausgibt, läuft deine Anwendung vielleicht noch nicht. Dein Soll-Zustand ist gespeichert, und die Komponenten arbeiten darauf hin. Auf dieselbe Weise beheben sie später Ausfälle. Das heißt **Self-Healing**.',
       ],
     },
   },
@@ -88,7 +88,7 @@ export const german: Translated<typeof english> = {
               'Erstellt für jede Version des Pod-Templates ein ReplicaSet und skaliert die ReplicaSets bei einem Rolling Update.',
             ],
             ['ReplicaSet-Controller', 'Erstellt oder löscht Pods, bis ihre Anzahl `replicas` entspricht.'],
-            ['Node-Controller', 'Bemerkt, wenn sich ein Node nicht mehr meldet, und markiert ihn.'],
+            ['Node-Controller', 'Bemerkt, wenn sich ein Node nicht mehr meldet, und markiert ihn als unerreichbar.'],
             ['EndpointSlice-Controller', 'Listet die Pods hinter jedem Service auf.'],
           ],
         },

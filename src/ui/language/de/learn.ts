@@ -54,7 +54,7 @@ export const learn: Catalogue['learn'] = {
     noOutput: 'Der Befehl hat nichts ausgegeben.',
     stopped: 'Du hast den Befehl gestoppt.',
     failed: (exitCode) => `Der Befehl ist mit Exit-Code ${exitCode} fehlgeschlagen.`,
-    loggedIn: 'Du bist angemeldet. Die nächsten Befehle laufen dort, bis du exit eingibst.',
+    loggedIn: 'Du bist angemeldet. Befehle laufen auf dieser Maschine, bis du „exit“ eingibst.',
     inTerminal: 'Das Programm ist im Terminal geöffnet.',
     waits: {
       queued: 'Wartet auf den vorigen Befehl.',
@@ -66,7 +66,7 @@ export const learn: Catalogue['learn'] = {
       shell: 'Wartet, bis das Terminal eine Shell geöffnet hat.',
       busy: 'Wartet, bis ein anderer Befehl fertig ist.',
       editor: 'Wartet, bis du den Editor oder Pager im Terminal beendest.',
-      login: 'Wartet, weil das Terminal woanders angemeldet ist. Mit exit kommst du zurück auf deine Workstation.',
+      login: 'Wartet, weil das Terminal woanders angemeldet ist. Mit „exit“ kommst du zurück auf deine Workstation.',
       typed: 'Wartet, weil im Terminal noch angefangener Text steht. Wenn du ihn löschst, holt Strg+Y ihn zurück.',
     },
     fixes: {

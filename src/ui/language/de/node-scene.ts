@@ -66,7 +66,7 @@ export const nodeScene: Catalogue['nodeScene'] = {
   },
   probes: {
     kinds: { startup: 'Startup-Probe', readiness: 'Readiness-Probe', liveness: 'Liveness-Probe' },
-    results: { passing: 'erfolgreich', pending: 'noch kein Ergebnis', idle: 'ruht bis zum Start', unattended: 'braucht das Kubelet' },
+    results: { passing: 'erfolgreich', pending: 'noch kein Ergebnis', idle: 'braucht den Container', unattended: 'braucht das Kubelet' },
     failing: (failures) => `${failures}-mal fehlgeschlagen`,
   },
   volumes: {

@@ -114,7 +114,7 @@ export const stateChart: Catalogue['stateChart'] = {
         'erneuert Lease',
         'Diese Instanz hält die Lease und erledigt die Arbeit. Jede Erneuerung setzt ihre Frist zurück.',
       ],
-      lost: ['Verloren', 'Prozess endet', 'Diese Instanz ist nicht mehr Leader. Ihr nächster Prozess beginnt im Standby.'],
+      lost: ['Verloren', 'Prozess endet', 'Diese Instanz ist nicht mehr Leader. Sie beendet sich und startet im Standby neu.'],
     },
     'etcd-member': {
       recovering: ['Lädt', 'liest sein Log', 'Das Member liest seinen Snapshot und sein Write-Ahead-Log von der Festplatte.'],

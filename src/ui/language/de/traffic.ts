@@ -24,7 +24,7 @@ export const traffic: Catalogue['traffic'] = {
     refused: (policies) => `⊘ Das Paket erreicht den Pod nicht. Es wird von NetworkPolicy ${policies} blockiert.`,
     taken: 'Nimmt die Anfrage an.',
     untold: 'Diese Anfrage hat keinen Service und keinen Pod erreicht, der seinen Traffic meldet.',
-    called: (caller, asked, answer) => `Von ${caller} als ${asked} aufgerufen. Antwort: ${answer}`,
+    called: (caller, asked, answer) => `${caller} ruft ${asked} auf. Antwort: ${answer}`,
     failed: (caller, asked, answer) => `✕ Der Aufruf von ${caller} an ${asked} scheitert: ${answer}`,
   },
 };

@@ -11,7 +11,7 @@ const statuses: Readonly<Record<number, string>> = {
 /** By curl's exit code. */
 const failures: Readonly<Record<number, string>> = {
   6: 'The workstation can’t resolve this host name.',
-  7: 'The connection failed. Check the port, and that a pod is ready.',
+  7: 'The connection failed. Check the port, and make sure that a pod is ready.',
   28: 'The request timed out. A machine may be off, or a NetworkPolicy may be dropping the packets.',
   35: 'This port doesn’t use TLS.',
   52: 'The server closed the connection. It may not be an HTTP server.',

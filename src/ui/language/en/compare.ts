@@ -30,7 +30,7 @@ export const english = {
     only: (side: string) => `${side} only`,
     zone: (zone: string) => `all of ${zone}`,
     zoneSpares: 'except load balancer and workstation',
-    allOn: 'Power all on',
+    allOn: 'Power on all',
     ask: 'Run kubectl in both',
     end: 'End comparison',
   },

@@ -80,7 +80,7 @@ export const english = {
     allPods: 'all pods',
     container: 'Container',
     since: 'Since',
-    sinces: { all: 'the beginning', minute: 'last minute', tenMinutes: 'last 10 minutes', hour: 'last hour' },
+    sinces: { all: 'the beginning', minute: '1 minute ago', tenMinutes: '10 minutes ago', hour: '1 hour ago' },
     previous: 'previous container',
     find: 'Search logs',
     stop: 'Stop following',

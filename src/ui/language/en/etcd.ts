@@ -8,7 +8,7 @@ export const english = {
     title: 'Members',
     reach: (together: number, members: number, quorum: number) =>
       `${together} of ${counted(members, 'member', 'members')} ${together === 1 ? 'is responding' : 'can reach each other'}. Quorum is ${quorum}.`,
-    mayGo: (count: number) => (count === 0 ? 'One more failure loses quorum.' : `etcd can lose ${count} more.`),
+    mayGo: (count: number) => (count === 0 ? 'If one more fails, etcd loses quorum.' : `etcd can lose ${count} more.`),
     noQuorum: 'All writes fail.',
     reaches: (count: number, members: number) => `reaches ${count} of ${members}`,
     role: 'Role',

@@ -7,7 +7,7 @@ export const english = {
   components: {
     'kube-apiserver':
       'Serves the Kubernetes API to kubectl, the controllers, the scheduler and the kubelets. It’s the only component that talks to etcd.',
-    'kube-scheduler': 'Chooses a node for each new pod and saves that choice in the pod. It doesn’t start anything itself.',
+    'kube-scheduler': 'Chooses a node for each new pod and saves that choice in the pod’s spec. It doesn’t start anything itself.',
     'cloud-controller-manager':
       'Runs the controllers that call the cloud API. They create load balancers and routes, label new nodes, and delete nodes whose machines are gone.',
     'lab-cloud': 'The simulated cloud provider, which isn’t part of Kubernetes. It manages machines, routes and load balancers.',

@@ -22,7 +22,7 @@ export const english = {
     notExecutable: (name: string) =>
       `The container \`${name}\` couldn’t execute its command (exit code 126). Check the path and the file’s permissions.`,
     notFound: (name: string) =>
-      `The container \`${name}\` couldn’t find its command. Check \`command\` and \`args\` for typos, and that the image contains the command.`,
+      `The container \`${name}\` couldn’t find its command. Check \`command\` and \`args\` for typos, and make sure that the image contains the command.`,
     killed: (name: string) =>
       `The container \`${name}\` was killed by SIGKILL (exit code 137). Check the events to see whether the kubelet stopped it.`,
     terminated: (name: string) =>
@@ -53,7 +53,7 @@ export const english = {
     root: (name: string) =>
       `The container \`${name}\` would run as root, which \`runAsNonRoot\` forbids. Set \`runAsUser\`, or use an image with a non-root user.`,
     hostPath: 'A `hostPath` volume doesn’t exist on the node, or has the wrong type. Check its `path` and `type`.',
-    mount: 'The kubelet can’t mount a volume. Check the pod’s claims, and that their storage driver is running.',
+    mount: 'The kubelet can’t mount a volume. Check the pod’s claims, and make sure that their storage driver is running.',
     other: (name: string, reason: string) => `The kubelet can’t start the container \`${name}\` (${reason}). The events have the details.`,
   },
   pod: {
@@ -77,22 +77,23 @@ export const english = {
     noNodes: 'The cluster has no nodes. Join a worker node.',
     resource: (count: number, resource: string) =>
       `The pod requests more \`${resource}\` than is available on ${nodes(count)}. Lower its requests, free up capacity, or add a node.`,
-    tooManyPods: (count: number) => `The maximum number of pods is reached on ${nodes(count)}. Delete pods, or add a node.`,
+    tooManyPods: (count: number) => `The pod limit has been reached on ${nodes(count)}. Delete pods, or add a node.`,
     selector: (count: number) =>
-      `The pod’s \`nodeSelector\` or node affinity rules out ${nodes(count)}. Compare it with \`kubectl get nodes --show-labels\`.`,
+      `The pod’s \`nodeSelector\` or node affinity excludes ${nodes(count)}. Compare it with \`kubectl get nodes --show-labels\`.`,
     taint: (count: number, key: string) =>
       `The pod doesn’t tolerate the taint \`${key}\` on ${nodes(count)}. Add a toleration, or remove the taint.`,
     controlPlane: 'Control plane nodes are tainted to keep ordinary pods off them. Add a worker node, or add a toleration.',
-    unhealthy: (count: number) => `The pod can’t use ${nodes(count)} with a health problem. Check \`kubectl describe nodes\`.`,
+    unhealthy: (count: number) =>
+      `The pod can’t use ${count} unhealthy ${count === 1 ? 'node' : 'nodes'}. Check \`kubectl describe nodes\`.`,
     cordoned: (count: number) =>
-      `The pod can’t use ${count} cordoned ${count === 1 ? 'node' : 'nodes'}. Run \`kubectl uncordon\` to allow it.`,
+      `The pod can’t use ${count} cordoned ${count === 1 ? 'node' : 'nodes'}. Run \`kubectl uncordon\` to allow new pods there.`,
     hostPort: (count: number) =>
       `The pod’s \`hostPort\` is already in use on ${nodes(count)}. Choose another port, or use a Service instead.`,
-    affinity: (count: number) => `Pod affinity rules out ${nodes(count)}. Check that the pods that it selects exist and are scheduled.`,
+    affinity: (count: number) => `A pod affinity rule excludes ${nodes(count)}. Check that the matching pods exist and are scheduled.`,
     antiAffinity: (count: number) =>
-      `Pod anti-affinity rules out ${nodes(count)}. Add a node, or make the rule preferred instead of required.`,
+      `A pod anti-affinity rule excludes ${nodes(count)}. Add a node, or make the rule preferred instead of required.`,
     spread: (count: number) =>
-      `A topology spread constraint rules out ${nodes(count)}. Check its \`maxSkew\`, and that the nodes have its \`topologyKey\` label.`,
+      `A topology spread constraint excludes ${nodes(count)}. Check its \`maxSkew\`, and make sure that the nodes have its \`topologyKey\` label.`,
     volumeNode: (count: number) => `The pod’s volume isn’t accessible from ${nodes(count)}. Check the PersistentVolume’s node affinity.`,
     unbound: 'One of its claims isn’t bound to a volume. Run `kubectl describe pvc` to see why.',
     claimGone: (name: string) => `The claim \`${name}\` is being deleted or has lost its volume. Recreate it.`,

@@ -29,7 +29,7 @@ export const english = {
   },
   notLoaded: (reason: string) => `Couldn’t load this part of the page. ${reason}`,
   missingFile: (name: string | undefined) =>
-    `The browser couldn’t download ${name ? `the file \`${name}\`` : 'one of the lab’s files'}. The lab may have been updated, or the network is down. Reload the page; your stored clusters are kept.`,
+    `The browser couldn’t download ${name ? `the file \`${name}\`` : 'one of the lab’s files'}. The lab may have been updated, or the network may be down. Reload the page; your stored clusters are kept.`,
   reload: 'Reload',
   looks: {
     open: 'Appearance and language',

@@ -38,7 +38,7 @@ export const english = {
       state: [
         'Desired state and current state',
         'Kubernetes is **declarative**: you describe the result, often in a YAML manifest, and the cluster works out the steps. An object’s `spec` holds your **desired state**. Its `status` holds the **current state**, as the components last reported it.',
-        'So when `kubectl` prints `created`, nothing has to be running yet. Your desired state is saved, and the components keep working toward it. The same process repairs failures later, which is called **self-healing**.',
+        'So when `kubectl` prints `created`, your application may not be running yet. Your desired state is saved, and the components keep working toward it. The same process repairs failures later, which is called **self-healing**.',
       ],
     },
   },
@@ -47,7 +47,7 @@ export const english = {
     sections: {
       'api-server': [
         'API server',
-        'The API server (`kube-apiserver`) receives every request, from users and from other components. It reads the current state from etcd, executes the request, and saves the result in etcd. A write passes five stages:',
+        'The API server (`kube-apiserver`) receives every request, from users and from other components. It reads the current state from etcd, executes the request, and saves the result in etcd. A write goes through five stages:',
         {
           steps: [
             '**Authentication** works out who you are, from a certificate or a token.',
@@ -85,7 +85,7 @@ export const english = {
               'Creates a ReplicaSet for each version of the pod template, and scales the ReplicaSets during a rolling update.',
             ],
             ['ReplicaSet controller', 'Creates or deletes pods until their number matches `replicas`.'],
-            ['Node controller', 'Notices when a node stops reporting, and marks it.'],
+            ['Node controller', 'Notices when a node stops reporting, and marks it as unreachable.'],
             ['EndpointSlice controller', 'Lists the pods behind each Service.'],
           ],
         },

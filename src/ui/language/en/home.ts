@@ -52,7 +52,7 @@ export const english = {
     },
     compare: {
       title: 'Compare',
-      lead: 'Run two clusters side by side, give both the same failure, and see which one survives.',
+      lead: 'Run two clusters side by side, inject the same fault into both, and see which one survives.',
       open: 'Compare two clusters',
     },
   },

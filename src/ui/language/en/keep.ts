@@ -10,7 +10,7 @@ export const english = {
   run: {
     title: (count: number) => `Run ${counted(count, 'command', 'commands')} from this link?`,
     why: (cluster: string) =>
-      `Your cluster “${cluster}” holds earlier work, and commands can change or delete it. Run them only if you trust the link.`,
+      `Your cluster “${cluster}” contains your earlier work, and these commands could change or delete it. Run them only if you trust the link.`,
     invisible: 'Invisible characters are shown as boxed codes. Some act as keys in the terminal, such as Enter or Backspace.',
     commands: 'Commands in the link',
     decline: 'Don’t run',

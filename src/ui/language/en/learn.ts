@@ -38,7 +38,7 @@ export const english = {
     notDone: (reason: string) => `That didn’t work: ${reason}`,
     hint: 'Hint:',
     checks: { label: 'Checks', passed: 'Passed:', open: 'To do:', spoiled: 'Failed:' },
-    spoiled: 'Something happened that this step has to avoid. Reset the step, or undo the change and check again.',
+    spoiled: 'Something happened that this step doesn’t allow. Reset the step, or undo the change and check again.',
     refused: 'Not quite. Look at the cluster again, and then try another answer.',
     again: 'Check again',
     replay: { election: 'Replay the election', request: 'Replay the request' },
@@ -53,7 +53,7 @@ export const english = {
     noOutput: 'The command printed nothing.',
     stopped: 'You stopped the command.',
     failed: (exitCode: number) => `The command failed with exit code ${exitCode}.`,
-    loggedIn: 'You’re logged in. The next commands run there, until you enter exit.',
+    loggedIn: 'You’re logged in. Commands run on that machine until you type “exit”.',
     inTerminal: 'The program is open in the terminal.',
     waits: {
       queued: 'Waiting for the previous command.',
@@ -65,7 +65,7 @@ export const english = {
       shell: 'Waiting for the terminal to open a shell.',
       busy: 'Waiting for another command to finish.',
       editor: 'Waiting for you to quit the editor or pager in the terminal.',
-      login: 'Waiting, because the terminal is logged in somewhere else. Enter exit there to return to your workstation.',
+      login: 'Waiting, because the terminal is logged in somewhere else. Type “exit” there to return to your workstation.',
       typed: 'Waiting, because there’s unfinished text in the terminal. If you clear it, Ctrl+Y brings it back.',
     },
     fixes: {

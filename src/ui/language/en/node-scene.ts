@@ -66,7 +66,7 @@ export const english = {
   },
   probes: {
     kinds: { startup: 'Startup probe', readiness: 'Readiness probe', liveness: 'Liveness probe' },
-    results: { passing: 'passing', pending: 'no result yet', idle: 'idle until it runs', unattended: 'needs the kubelet' },
+    results: { passing: 'passing', pending: 'no result yet', idle: 'needs the container', unattended: 'needs the kubelet' },
     failing: (failures: number) => `failed ${failures === 1 ? 'once' : `${failures} times`}`,
   },
   volumes: {

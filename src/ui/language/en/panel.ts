@@ -108,7 +108,7 @@ export const english = {
   simulated: {
     title: 'Simulated.',
     checked: (image: string): string =>
-      `A stand-in runs in place of ${image}. It follows the real image's ports, commands and user, but it doesn't run the real software.`,
+      `A stand-in runs in place of ${image}. It has the real image's ports, commands and user, but it doesn't run the real software.`,
     unchecked: (image: string): string =>
       `The lab doesn't know ${image}, so a stand-in runs in its place. Its ports and command weren't checked, and the real image might fail.`,
   },
@@ -132,7 +132,7 @@ export const english = {
   faults: {
     title: 'Faults',
     about:
-      'Faults that you injected, and anything that isn’t working. A reload restarts processes and corrects clocks. Other faults survive it.',
+      'Faults that you injected, and anything that isn’t working. Reloading the page restarts processes and corrects clocks, but doesn’t repair other faults.',
     none: 'There are no active faults.',
     one: (fault: string) => `Fault: ${fault}`,
     heal: 'Repair',

@@ -137,7 +137,7 @@ export const english = {
     why: 'Stacked etcd runs on the control plane nodes, so both fail together. The other two members have all the data and are still a quorum.',
   },
   'external-hosts': {
-    ask: 'With kubeadm, how many hosts does a highly available control plane with external etcd need, including etcd?',
+    ask: 'You use kubeadm to set up a highly available control plane with external etcd. How many hosts do you need, including the etcd hosts?',
     choices: { two: 'At least two', three: 'At least three', six: 'At least six', nine: 'At least nine' },
     why: 'The kubeadm docs call for three control plane nodes and three etcd hosts. That’s twice as many as the stacked topology, but a failed host affects only one of the two groups.',
   },

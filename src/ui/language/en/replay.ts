@@ -64,11 +64,11 @@ export const english = {
     speed: 'Replay speed',
     perMessage: (each: number) => `${each} s per message`,
     waiting: {
-      election: 'Recording the leader election. The replay opens when it ends.',
+      election: 'Recording the leader election. The replay opens when the election ends.',
       request: 'Recording the request. The replay opens once the cluster has acted on it.',
     },
     example: (command: string) => `Recording an example: \`${command}\``,
-    resumeTime: 'Time is paused, so resume it to continue.',
+    resumeTime: 'Time is paused. Resume it to continue.',
     none: {
       election:
         'No leader election has been recorded yet. In a cluster with three or more etcd members, power off the leader to start one.',
@@ -242,7 +242,7 @@ export const english = {
       words(
         `${method} request`,
         `${program} sends an HTTP request`,
-        `The command becomes a REST call: \`${method} ${path}\`.${others > 0 ? ` The replay leaves out its ${counted(others, 'other request', 'other requests')}.` : ''}`,
+        `The command becomes a REST call: \`${method} ${path}\`.${others > 0 ? ` The replay leaves out the command's ${counted(others, 'other request', 'other requests')}.` : ''}`,
       ),
     balance: { label: 'Forward', title: 'The load balancer picks an API server' },
     aggregate: { label: 'Proxy the request', title: 'Another server provides this API' },

@@ -5,7 +5,7 @@ import { counted } from '../counted.ts';
 export const english = {
   label: 'Service scene',
   loading: 'Waiting for the API server to list the Services.',
-  outdated: "The API server isn't responding. The Service, its endpoints and its pods are shown as they last were.",
+  outdated: "The API server isn't responding. This is the last known state of the Service, its endpoints and its pods.",
   choose: { service: 'Service', node: 'Node', address: 'Address' },
   legend: { traffic: 'traffic', broken: 'broken path', readyPod: 'ready pod' },
   headlines: {

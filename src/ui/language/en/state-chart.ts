@@ -21,7 +21,7 @@ export const english = {
     last: 'last transition',
     possible: 'possible next',
     next: 'after the delay',
-    marked: 'This state can also be reached from others.',
+    marked: 'This state can also be reached from other states.',
   },
   lastTransitions: 'Last transitions',
   noTransitions: 'There are no transitions yet.',
@@ -102,7 +102,7 @@ export const english = {
       standby: [
         'Standby',
         'checks the Lease',
-        'This instance does no work. It checks the Lease regularly, and tries to take it once it expires.',
+        'This instance is idle. It checks the Lease regularly, and tries to take it once it expires.',
       ],
       acquiring: [
         'Acquiring',
@@ -110,7 +110,7 @@ export const english = {
         'The Lease is free, so this instance is trying to write its name into it. Only one candidate can succeed.',
       ],
       leading: ['Leading', 'renews the Lease', 'This instance holds the Lease and does the work. Each renewal resets its deadline.'],
-      lost: ['Lost', 'process exits', 'This instance has lost its leadership. Its next process starts as a standby.'],
+      lost: ['Lost', 'process exits', 'This instance has lost its leadership. It exits, and then restarts as a standby.'],
     },
     'etcd-member': {
       recovering: ['Recovering', 'reads its log', 'The member is reading its snapshot and its write-ahead log from disk.'],
@@ -217,7 +217,7 @@ export const english = {
     FREEZE: 'frozen',
     THAW: 'thawed',
     UNRESPONSIVE: 'stopped responding',
-    RESPONSIVE: 'responds again',
+    RESPONSIVE: 'responding again',
     START: 'start requested',
     STARTED: 'started',
     READY: 'became ready',

@@ -3,7 +3,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 const seconds = (ms: number): string => (Math.max(0, ms) / 1_000).toFixed(1);
 const tooFew = (together: number, members: number, quorum: number): string =>
-  `Only ${together} of ${members} members can take part, and a quorum is ${quorum}. etcd can't elect a leader or accept writes until enough members return.`;
+  `Only ${together} of ${members} members are available, and quorum is ${quorum}. etcd can't elect a leader or accept writes until enough members return.`;
 
 /** By how the leader was lost. */
 const lost = {
@@ -31,10 +31,10 @@ export const english = {
     tooFew,
     quorumLost: (together: number, members: number, quorum: number) => `etcd has lost quorum. ${tooFew(together, members, quorum)}`,
     quorumBack: (together: number, members: number) =>
-      `${together} of ${members} members can take part again. That's a quorum, so they can elect a leader.`,
-    asks: (machine: string) => `The election timeout expires on ${machine}, and it requests the other members' votes.`,
+      `${together} of ${members} members are available again. That's a quorum, so they can elect a leader.`,
+    asks: (machine: string) => `The election timeout expires on ${machine}, so it requests the other members' votes.`,
     elected: (machine: string, term: number, afterMs: number, together: number, members: number) =>
-      `${machine} is elected leader for term ${term}, ${seconds(afterMs)}\u00a0s after the failure. ${together} of ${members} members are a quorum, so writes resume and no committed write is lost.`,
+      `${machine} is elected leader for term ${term}, ${seconds(afterMs)}\u00a0s after the failure. ${together} of ${members} members form a quorum, so writes resume and no committed write is lost.`,
     backends: (healthy: number, all: number) =>
       `The load balancer sends requests to ${healthy} of ${all} API servers, so kubectl keeps working.`,
     leaseTaken: (component: string, machine: string) =>

@@ -25,7 +25,7 @@ export const english = {
     refused: (policies: string): string => `⊘ The packet doesn’t reach the pod. It’s blocked by NetworkPolicy ${policies}.`,
     taken: 'Receives the request.',
     untold: 'This request didn’t reach a Service or a pod that reports its traffic.',
-    called: (caller: string, asked: string, answer: string): string => `Called by ${caller} as ${asked}. Response: ${answer}`,
+    called: (caller: string, asked: string, answer: string): string => `${caller} calls ${asked}. Response: ${answer}`,
     failed: (caller: string, asked: string, answer: string): string => `✕ The call from ${caller} to ${asked} fails: ${answer}`,
   },
 };

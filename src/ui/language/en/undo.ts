@@ -30,7 +30,7 @@ export const english = {
     title: 'History',
     steps: 'Before each change',
     empty: 'Your commands, faults and dashboard actions appear here when they change something.',
-    limits: 'The oldest steps are dropped when memory is short, and a reload clears them all.',
+    limits: 'The oldest steps are dropped when memory runs low, and a reload clears them all.',
   },
   named: {
     title: 'Named snapshots',
