@@ -1,5 +1,5 @@
 /** What a topology costs and survives: machines, quorum arithmetic, and what each loss takes away, in sentences. Pure; nothing of it is measured. */
-import { quorumOf, type ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#lab';
 import { topologyTexts } from '../language/en/topology.ts';
 
 /** What etcd's members can do without. Quorum is more than half of all members, also of those that are off. */
@@ -22,9 +22,9 @@ type Shape = Pick<ClusterSpec, 'topology' | 'controlPlanes' | 'etcdMembers' | 'w
 export const memberCount = ({ topology, controlPlanes, etcdMembers }: Shape): number =>
   topology === 'stacked' ? controlPlanes : etcdMembers;
 
-/** Quorum of a number of members. */
+/** Quorum of a number of members. The first paint needs it, and importing `quorumOf` would load the whole lab before that. */
 export function quorumFacts(members: number): QuorumFacts {
-  const quorum = quorumOf(members);
+  const quorum = Math.floor(members / 2) + 1;
   return { members, quorum, mayLose: members - quorum };
 }
 
