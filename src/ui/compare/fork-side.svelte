@@ -22,6 +22,7 @@
       machines: view.machines,
       faults: view.faults,
       nodes: view.nodes.all,
+      pods: view.pods.all,
       isApiReachable: view.nodes.state !== 'broken',
       isInMemory: false,
     }),

@@ -19,6 +19,7 @@
         machines: lab.machines,
         faults: lab.faults,
         nodes: [...lab.nodes.items.values()],
+        pods: lab.pods.all,
         isApiReachable: lab.nodes.state !== 'broken',
         isInMemory: page.isInMemory,
       }),

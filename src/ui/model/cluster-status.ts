@@ -1,10 +1,10 @@
 /** The cluster in one line: its state in a word, then what is wrong, then the nodes, then who leads. Cut from the end where there is no room. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
 import { statusTexts } from '../language/en/status.ts';
-import { etcdLeader, faultsOf, healthyBackends, offText, readyNodes, stuckNames } from './cluster-summary.ts';
+import { dnsPods, etcdLeader, faultsOf, healthyBackends, offText, readyNodes, stuckNames } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
 import { expiredMachines, faultText, groupFaults } from './fault-groups.ts';
-import type { NodeObject } from '../state/objects.ts';
+import type { NodeObject, PodObject } from '../state/objects.ts';
 
 /** ok: all is well; limited: it works, with a fault; bad: it does not; waits: it is not there yet. */
 export type StatusLight = 'ok' | 'limited' | 'bad' | 'waits';
@@ -24,6 +24,8 @@ export interface StatusInput {
   readonly machines: ReadonlyMap<string, MachineInfo>;
   readonly faults: readonly LabFault[];
   readonly nodes: readonly NodeObject[];
+  /** This is empty until the pods have been listed. */
+  readonly pods: readonly PodObject[];
   /** Whether the API server answers, so that what is told of nodes is of now. */
   readonly isApiReachable: boolean;
   readonly isInMemory: boolean;
@@ -44,13 +46,29 @@ export function stuckStatus(machines: Iterable<MachineInfo>): ClusterStatus | un
 }
 
 /** The line for what is true now. */
-export function clusterStatus({ phase, machines, faults, nodes, isApiReachable, isInMemory, isFileMissing }: StatusInput): ClusterStatus {
+export function clusterStatus({
+  phase,
+  machines,
+  faults,
+  nodes,
+  pods,
+  isApiReachable,
+  isInMemory,
+  isFileMissing,
+}: StatusInput): ClusterStatus {
   const texts = statusTexts();
   const all = [...machines.values()];
   const injected = groupFaults([...machines.keys()], faults).map(faultText);
-  const wrong = [...injected, ...faultsOf(all)];
+  const wrong = [...injected, ...faultsOf(all, pods)];
   // The line names every machine that is off, and the first of the other faults.
-  const named = [offText(all), injected[0] ?? faultsOf(all.filter(({ state }) => state !== 'off'))[0]].filter((text) => text !== undefined);
+  const named = [
+    offText(all),
+    injected[0] ??
+      faultsOf(
+        all.filter(({ state }) => state !== 'off'),
+        pods,
+      )[0],
+  ].filter((text) => text !== undefined);
   const leader = etcdLeader(all);
   const reach = etcdReach(machines, faults);
   const kept = isInMemory ? [texts.notKept] : [];
@@ -81,5 +99,8 @@ export function clusterStatus({ phase, machines, faults, nodes, isApiReachable, 
   if (!leader) return statusOf('bad', texts.noLeader, ...named);
   if (wrong.length > 0) return statusOf('limited', texts.worksWith(wrong.length), ...named);
   const { ready, all: registered } = readyNodes(nodes);
-  return ready < registered ? statusOf('limited', texts.degraded) : statusOf('ok', texts.works);
+  if (ready < registered) return statusOf('limited', texts.degraded);
+  return pods.length > 0 && dnsPods(pods).length === 0
+    ? statusOf('limited', texts.withoutDns, texts.noDnsPods)
+    : statusOf('ok', texts.works);
 }

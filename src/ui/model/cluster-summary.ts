@@ -1,6 +1,6 @@
 /** The cluster in a few sentences, made from what machines and nodes say. Pure. */
 import type { ClusterSpec, ComponentInfo, MachineInfo, MachineRole } from '#lab';
-import { conditionHolds, type NodeObject } from '../state/objects.ts';
+import { conditionHolds, tileName, type NodeObject, type PodObject } from '../state/objects.ts';
 import { statusTexts } from '../language/en/status.ts';
 import { topologyTexts } from '../language/en/topology.ts';
 import { stateStyle } from './state-styles.ts';
@@ -107,12 +107,21 @@ export interface IllPart {
   readonly component?: ComponentInfo;
 }
 
+/** The CoreDNS pods that aren't being deleted. */
+export const dnsPods = (pods: readonly PodObject[]): PodObject[] =>
+  pods.filter((pod) => pod.metadata.namespace === 'kube-system' && tileName(pod) === 'coredns' && !pod.metadata.deletionTimestamp);
+
 /** What is out of order: machines off, down, frozen or stuck, components frozen or failed. A machine that is off stands for all that ran on it. */
-export function illParts(machines: Iterable<MachineInfo>): IllPart[] {
+export function illParts(machines: Iterable<MachineInfo>, pods: readonly PodObject[]): IllPart[] {
+  const dnsNodes = dnsPods(pods).map(({ spec }) => spec.nodeName);
   return [...machines].flatMap((machine): IllPart[] => {
     if (['off', 'down', 'frozen', 'stuck'].includes(machine.state)) return [{ machine }];
+    // CoreDNS can run on any node. It exits when its pod is scaled down or moves, and that's no fault of this node.
+    const hasLeft = ({ name, state }: ComponentInfo): boolean =>
+      name === 'coredns' && state === 'exited' && !dnsNodes.includes(machine.name);
     return machine.components
       .filter(({ state }) => ['failed', 'frozen'].includes(stateStyle(state).tone))
+      .filter((component) => !hasLeft(component))
       .map((component) => ({ machine, component }));
   });
 }
@@ -130,7 +139,7 @@ export function offText(machines: readonly MachineInfo[]): string | undefined {
 }
 
 /** All that is out of order in words. */
-export const faultsOf = (machines: Iterable<MachineInfo>): string[] => illParts(machines).map(illText);
+export const faultsOf = (machines: Iterable<MachineInfo>, pods: readonly PodObject[]): string[] => illParts(machines, pods).map(illText);
 
 /** What a booting cluster still waits for, in the order in which things come up. */
 export function bootWaits(machines: readonly MachineInfo[], topology: ClusterSpec['topology'], nodes: readonly NodeObject[]): string[] {

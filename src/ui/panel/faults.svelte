@@ -15,7 +15,7 @@
   const words = $derived(panelTexts().faults);
   const names = $derived([...lab.machines.keys()]);
   const injected = $derived(groupFaults(names, lab.faults));
-  const ill = $derived(illParts(lab.machines.values()));
+  const ill = $derived(illParts(lab.machines.values(), lab.pods.all));
   /** What ends the fault of a machine or a component that is possible now. */
   const waysOut = ({ machine, component }: IllPart): Verb[] =>
     faultVerbs(component ? 'component' : 'machine', { lab: lab.lab, machine, machines: names, faults: lab.faults }, component?.name).filter(

@@ -11,7 +11,7 @@
   const open = $derived(isDocked && !page.isPanelOpen ? undefined : page.panel);
   /** The dock is short of room, and the page's header opens the Cluster panel too. */
   const panels = $derived(PANELS.filter(({ name }) => page.reaches(name) && !(isDocked && name === 'cluster' && open !== name)));
-  const faults = $derived(groupFaults([...lab.machines.keys()], lab.faults).length + faultsOf(lab.machines.values()).length);
+  const faults = $derived(groupFaults([...lab.machines.keys()], lab.faults).length + faultsOf(lab.machines.values(), lab.pods.all).length);
 </script>
 
 {#each panels as { name, title } (name)}

@@ -28,13 +28,13 @@ function illSentence(part: IllPart): string {
 }
 
 /** The first thing that is wrong with the machines, starting with what stops the whole API. */
-function machineTrouble({ machines, faults }: ClusterFacts): string | undefined {
+function machineTrouble({ machines, faults, pods }: ClusterFacts): string | undefined {
   const { headline } = clusterSceneTexts();
   const all = [...machines.values()];
   const stopped = all.flatMap((machine) =>
     machine.components.filter(({ state }) => state === 'stopped').map((component) => ({ machine, component })),
   );
-  const ill = [...illParts(all), ...stopped];
+  const ill = [...illParts(all, pods), ...stopped];
   if (!etcdLeader(all) || !etcdReach(machines, faults).hasQuorum) return headline.noLeader;
   if (ill.some(({ machine }) => machine.roles.includes('load-balancer') && machine.power === 'off')) return headline.noBalancer;
   if (healthyBackends(all).healthy === 0) return headline.noApi;

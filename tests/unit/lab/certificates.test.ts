@@ -71,6 +71,7 @@ describe('the faults', () => {
       machines: new Map(),
       faults: lab.faults.list(),
       nodes: [],
+      pods: [],
       isApiReachable: false,
       isInMemory: false,
     } as const;

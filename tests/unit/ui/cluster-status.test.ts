@@ -28,6 +28,7 @@ const told = (machines: readonly MachineInfo[], more: Partial<StatusInput> = {})
     machines: new Map(machines.map((machine) => [machine.name, machine])),
     faults: [],
     nodes: [node('cp-1'), node('cp-2')],
+    pods: [],
     isApiReachable: true,
     isInMemory: false,
     ...more,
@@ -35,8 +36,24 @@ const told = (machines: readonly MachineInfo[], more: Partial<StatusInput> = {})
   return [light, label, ...parts].join(' · ');
 };
 const slow: LabFault = { kind: 'disk', machine: 'cp-3', fault: 'slow' };
+const systemPod = (owner: string, nodeName: string) => ({
+  metadata: { name: `${owner}-abcde`, namespace: 'kube-system', ownerReferences: [{ kind: 'ReplicaSet', name: `${owner}-7f9c6d5b8` }] },
+  spec: { nodeName, containers: [] },
+});
+const dnsExited = [plane(1, { components: [...plane(1).components, { name: 'coredns', state: 'exited' }] })];
 
 test.each([
+  [
+    'CoreDNS is scaled to zero',
+    told(dnsExited, { pods: [systemPod('other', 'cp-1')] }),
+    'limited · No DNS · CoreDNS has no pods · 2 of 2 nodes Ready · etcd leader: cp-1',
+  ],
+  ['CoreDNS has moved', told(dnsExited, { pods: [systemPod('coredns', 'cp-2')] }), 'ok · Healthy · 2 of 2 nodes Ready · etcd leader: cp-1'],
+  [
+    'CoreDNS has crashed',
+    told(dnsExited, { pods: [systemPod('coredns', 'cp-1')] }),
+    'limited · Running with 1 fault · coredns on cp-1: exited · 2 of 2 nodes Ready · etcd leader: cp-1',
+  ],
   ['all is well', told([plane(1), plane(2), plane(3)]), 'ok · Healthy · 2 of 2 nodes Ready · etcd leader: cp-1'],
   [
     'a node is NotReady without a fault',

@@ -78,7 +78,7 @@ describe('the cluster in a sentence', () => {
 
   test('names every fault once: a machine that is off stands for all that ran on it', () => {
     const off = machine('w', 'worker', [{ name: 'kubelet', state: 'failed' }], { power: 'off', state: 'off' });
-    expect(faultsOf([machine('a', 'control-plane', [{ name: 'etcd', state: 'frozen' }, running('kubelet')]), off])).toEqual([
+    expect(faultsOf([machine('a', 'control-plane', [{ name: 'etcd', state: 'frozen' }, running('kubelet')]), off], [])).toEqual([
       'etcd on a: frozen',
       'w is off',
     ]);

@@ -12,6 +12,8 @@ export const status: Catalogue['status'] = {
   works: 'Läuft',
   degraded: 'Eingeschränkt',
   worksWith: (faults) => `Läuft mit ${counted(faults, 'Störung', 'Störungen')}`,
+  withoutDns: 'Kein DNS',
+  noDnsPods: 'CoreDNS hat keine Pods',
   noQuorum: 'Kein Quorum',
   noLeader: 'Kein etcd-Leader',
   expired: 'Zertifikate abgelaufen',

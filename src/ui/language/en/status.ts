@@ -12,6 +12,8 @@ export const english = {
   works: 'Healthy',
   degraded: 'Degraded',
   worksWith: (faults: number) => `Running with ${counted(faults, 'fault', 'faults')}`,
+  withoutDns: 'No DNS',
+  noDnsPods: 'CoreDNS has no pods',
   noQuorum: 'No quorum',
   noLeader: 'No etcd leader',
   expired: 'Certificates expired',
