@@ -49,20 +49,25 @@ describe.skipIf(!browserPath)('the scenes', () => {
     expect(await seriousViolations(page)).toEqual([]);
   });
 
-  test("opens the Node scene from a node's details, and a container's state chart by keyboard", async () => {
+  test("opens the Node scene from a node's details, with the failing container's state chart, as one tab stop", async () => {
     await tab.sh(`kubectl run crash --image=busybox --overrides='{"spec":{"nodeName":"worker-1"}}' -- false`);
     await page.locator('article[data-machine="worker-1"] .title').click();
     await page.getByRole('button', { name: 'Look inside' }).click();
     await headline().toBe('The container crash is failing: CrashLoopBackOff');
-    await page.getByLabel('Node to show').press('Tab');
-    expect(await focused()).toContain('kubelet');
-    for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
     await page.getByRole('heading', { name: 'crash · container in the pod crash' }).waitFor();
     await page.getByRole('timer').getByText('Next restart').waitFor();
     await page.getByText('Exited → Back-off').first().waitFor();
     expect(await seriousViolations(page)).toEqual([]);
-    await page.keyboard.press('Tab');
+    await page.keyboard.press('ArrowDown');
+    expect(await focused()).toContain('kubelet');
+    for (const key of ['Tab', 'Shift+Tab', 'Shift+Tab']) await page.keyboard.press(key);
     expect(await page.locator('.node-scene :focus').count()).toBe(0);
+    await page.locator('aside .shut').click();
+    await page.locator('.node-scene').getByText('Exited → Back-off').first().waitFor();
+    expect(await page.locator('.node-scene :is(button, select, summary, [tabindex]):not([tabindex="-1"])').count()).toBe(1);
+    expect(await seriousViolations(page)).toEqual([]);
+    await page.locator('[data-container="crash"]').press('Enter');
+    await page.locator('aside').getByRole('timer').waitFor();
   });
 
   test('chooses another node and pod, and shows a frozen kubelet', async () => {

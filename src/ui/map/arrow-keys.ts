@@ -6,6 +6,9 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [0, -1],
   ArrowDown: [0, 1],
 };
+/** The arrow keys also move to and from a select. Space opens its list. */
+const THINGS = 'button, select';
+type Thing = HTMLButtonElement | HTMLSelectElement;
 /** How much more a step aside weighs than a step ahead. */
 const ASIDE_WEIGHT = 2.5;
 /** Left and right keep to their row for as long as it goes on. */
@@ -20,15 +23,16 @@ const gap = (from: number, fromSize: number, to: number, toSize: number): number
 /** For `keydown` of the map's surface. */
 export function moveByArrow(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
   // The browser goes on from there, and so out of the map.
-  if (event.key === 'Tab' && event.shiftKey) event.currentTarget.querySelector('button')?.focus();
+  if (event.key === 'Tab' && event.shiftKey) event.currentTarget.querySelector<Thing>(THINGS)?.focus();
   const direction = DIRECTIONS[event.key];
   const from = event.target;
-  if (!direction || !(from instanceof HTMLButtonElement) || event.ctrlKey || event.altKey || event.metaKey) return;
+  if (!direction || !(from instanceof Element) || !from.matches(THINGS) || event.ctrlKey || event.altKey || event.metaKey) return;
+  if (from instanceof HTMLSelectElement) event.preventDefault();
   const here = from.getBoundingClientRect();
   const [stepX, stepY] = direction;
-  let nearest: HTMLButtonElement | undefined;
+  let nearest: Thing | undefined;
   let least = Infinity;
-  for (const button of event.currentTarget.querySelectorAll('button')) {
+  for (const button of event.currentTarget.querySelectorAll<Thing>(THINGS)) {
     if (button === from || button.disabled) continue;
     const there = button.getBoundingClientRect();
     const ahead = between(here.x, here.width, there.x, there.width) * stepX + between(here.y, here.height, there.y, there.height) * stepY;

@@ -3,11 +3,11 @@
   import NotLoaded from '../map/not-loaded.svelte';
   import type { Subject } from '../state-chart/subject.ts';
 
-  const { subject }: { subject: Subject } = $props();
+  const { subject, hasControls = true }: { subject: Subject; hasControls?: boolean } = $props();
 </script>
 
 {#await import('../state-chart/lifecycles.svelte') then { default: Lifecycles }}
-  <Lifecycles {subject} />
+  <Lifecycles {subject} {hasControls} />
 {:catch error}
   <NotLoaded {error} />
 {/await}

@@ -62,7 +62,8 @@
   }
   /* The player takes the place of the scene, and of everything that needs a running cluster. */
   .replay ~ :global(.scene-stage),
-  :global(#page .page:has(.replay) :is(main > .time, main > .terminal, main > aside, .invitation.brief)) {
+  :global(#page .page:has(.replay) :is(main > .time, main > .terminal, main > aside, .invitation.brief, .welcome.brief)),
+  :global(#page .embedded:has(.replay) .embedded-work > aside) {
     display: none !important;
   }
   :global(#page .page:has(.replay)) {

@@ -17,7 +17,8 @@
   const DIAGRAM_PX = 420;
   const WIDE_PX = 680;
 
-  const { lifecycle, widthPx }: { lifecycle: Lifecycle; widthPx: number } = $props();
+  /** In a scene, which is one tab stop, the chart has no controls. */
+  const { lifecycle, widthPx, hasControls }: { lifecycle: Lifecycle; widthPx: number; hasControls: boolean } = $props();
   const texts = $derived(chartTexts());
   const isWide = $derived(widthPx >= WIDE_PX);
   const kind = $derived(lifecycle.kind);
@@ -48,21 +49,23 @@
         {/each}
       </ol>
     {/if}
-    {#if kind === 'container' && lifecycle.state === 'back-off'}<PreviousLogs container={lifecycle.name} />{/if}
+    {#if hasControls && kind === 'container' && lifecycle.state === 'back-off'}<PreviousLogs container={lifecycle.name} />{/if}
   </div>
 </div>
-<details>
-  <summary>{texts.allStates}</summary>
-  <dl>
-    {#each [...graph.parents, ...graph.states] as name (name)}
-      <dt aria-current={name === lifecycle.state}>{label(name)}</dt>
-      <dd class="soft">{graph.parents.includes(name) ? texts.fromChildren : stateText(kind, name)[2]}</dd>
-      {#each graph.edges.filter(({ from }) => from === name) as { to, events } (to)}
-        <dd>→ {label(to)} <span class="soft">({events.map(eventText).join('; ')})</span></dd>
+{#if hasControls}
+  <details>
+    <summary>{texts.allStates}</summary>
+    <dl>
+      {#each [...graph.parents, ...graph.states] as name (name)}
+        <dt aria-current={name === lifecycle.state}>{label(name)}</dt>
+        <dd class="soft">{graph.parents.includes(name) ? texts.fromChildren : stateText(kind, name)[2]}</dd>
+        {#each graph.edges.filter(({ from }) => from === name) as { to, events } (to)}
+          <dd>→ {label(to)} <span class="soft">({events.map(eventText).join('; ')})</span></dd>
+        {/each}
       {/each}
-    {/each}
-  </dl>
-</details>
+    </dl>
+  </details>
+{/if}
 
 <style>
   .chart {

@@ -23,7 +23,7 @@
     {texts.doubles}
     {#each BACK_OFFS_MS as ms, index (ms)}
       {@const isLast = index === BACK_OFFS_MS.length - 1}
-      {@const text = delayText(ms)}
+      {@const text = delayText(ms).replaceAll(' ', '\u00a0')}
       <svelte:element this={ms === step ? 'b' : 'span'}>{isLast ? texts.atMost(text) : `${text}, `}</svelte:element>
     {/each}
   </p>

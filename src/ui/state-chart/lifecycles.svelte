@@ -9,7 +9,7 @@
   import Chart from './chart.svelte';
   import { caveatOf, containerName, isFailing, lifecyclesOf, machineOf, type Subject } from './subject.ts';
 
-  const { subject }: { subject: Subject } = $props();
+  const { subject, hasControls }: { subject: Subject; hasControls: boolean } = $props();
   const { lab } = getViews();
   const feed = new MachineFeed(({ machines }, name) => machines.lifecycles(name));
   const idOf = ({ kind, name }: Lifecycle): string => `${kind}/${name}`;
@@ -56,7 +56,7 @@
         {/each}
       </div>
     {/if}
-    {#if shown && widthPx > 0}<Chart lifecycle={shown} {widthPx} />{/if}
+    {#if shown && widthPx > 0}<Chart lifecycle={shown} {widthPx} {hasControls} />{/if}
   {/if}
 </section>
 

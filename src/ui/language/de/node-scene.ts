@@ -59,7 +59,7 @@ export const nodeScene: Catalogue['nodeScene'] = {
     roles: { init: 'Init-Container', sidecar: 'Sidecar' },
     exitCode: (code) => `Exit-Code ${code}`,
     restarts: (count) => counted(count, 'Neustart', 'Neustarts'),
-    retry: (seconds) => `nächster Versuch in ${seconds} s`,
+    retry: (seconds) => `nächster Versuch in ${seconds}\u00a0s`,
     hint: 'Zustandsdiagramm anzeigen',
     inPod: (pod) => `Container im Pod ${pod}`,
     podDetails: 'Details des Pods anzeigen',

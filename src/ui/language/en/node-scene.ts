@@ -59,7 +59,7 @@ export const english = {
     roles: { init: 'init container', sidecar: 'sidecar' },
     exitCode: (code: number) => `exit code ${code}`,
     restarts: (count: number) => counted(count, 'restart', 'restarts'),
-    retry: (seconds: number) => `retry in ${seconds} s`,
+    retry: (seconds: number) => `retry in ${seconds}\u00a0s`,
     hint: 'Show its state chart',
     inPod: (pod: string) => `container in the pod ${pod}`,
     podDetails: "Show the pod's details",

@@ -17,7 +17,7 @@
   {@const selection = { kind: 'component', machine: machine.name, component } as const}
   <button
     type="button"
-    tabindex={component === 'kubelet' ? 0 : -1}
+    tabindex="-1"
     class="box agent"
     class:trouble={style.tone !== 'serving' && style.tone !== 'waiting'}
     class:hatched={style.tone === 'frozen'}

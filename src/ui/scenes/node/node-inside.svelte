@@ -13,6 +13,7 @@
   import SceneHeadline from '../scene-headline.svelte';
   import AgentChain from './agent-chain.svelte';
   import { choosePod } from './choices.ts';
+  import ContainerChart from './container-chart.svelte';
   import NodeHead from './node-head.svelte';
   import { nodeHeadline } from './node-headline.ts';
   import { nodePods } from './node-pods.ts';
@@ -57,14 +58,15 @@
 
 <SceneHeadline now={nodeHeadline(machine, pods, pod) ?? texts.inside(node)} neutral={texts.inside(node)} />
 <section class="node-scene" class:low={isSmall || heightPx < LOW_PX} aria-label={texts.inside(node)} data-pane bind:clientHeight={heightPx}>
-  <div class="node-card" class:hatched={machine.state !== 'running' && machine.state !== 'booting'}>
-    <NodeHead {machine} {machines} />
-    <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
-    <div class="drawing" bind:this={frame} onkeydown={takeKey}>
+  <div class="node-room">
+    <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the controls in it) -->
+    <div class="node-card" class:hatched={machine.state !== 'running' && machine.state !== 'booting'} bind:this={frame} onkeydown={takeKey}>
+      <NodeHead {machine} {machines} />
       <AgentChain {machine} runtime={reading?.runtime} />
       {#if pod && notice === undefined}<PodSandbox {machine} {pod} />{:else}<p class="notice">{notice}</p>{/if}
       {#if pods.length > 0}<PodChoices {node} {pods} shown={pod} />{/if}
     </div>
   </div>
+  {#if pod && notice === undefined && !isSmall}{#key pod.key}<ContainerChart {node} {pod} scene={frame} />{/key}{/if}
   {#if frame}<MenuHost surface={frame} />{/if}
 </section>

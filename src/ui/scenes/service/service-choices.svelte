@@ -29,6 +29,7 @@
   </select>
   <select
     class="verb"
+    tabindex="-1"
     aria-label={texts.choose.node}
     value={facts.node}
     onchange={({ currentTarget }) => page.showScene({ ...page.scene, node: currentTarget.value })}
@@ -38,6 +39,7 @@
   {#if facts.entry && entries.length > 1}
     <select
       class="verb"
+      tabindex="-1"
       aria-label={texts.choose.address}
       value={entryId(facts.entry)}
       onchange={({ currentTarget }) => chooseEntry(currentTarget.value)}

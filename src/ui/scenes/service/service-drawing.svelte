@@ -3,7 +3,6 @@
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../context.ts';
   import { serviceSceneTexts } from '../../language/en/service-scene.ts';
-  import { moveByArrow } from '../../map/arrow-keys.ts';
   import { componentOf } from '../../model/cluster-summary.ts';
   import { stateStyle } from '../../model/state-styles.ts';
   import EndpointList from './endpoint-list.svelte';
@@ -14,6 +13,8 @@
   /** The height of everything but the rows, and of one row in the rules and in the EndpointSlice together. */
   const FIXED_PX = 275;
   const ROW_PX = 58;
+  /** Below this height, as in an embedded lab, the path of an update is drawn shorter. */
+  const LOW_PX = 400;
   const ROWS = { min: 4, max: 10, stacked: 6 };
 
   interface Props {
@@ -35,8 +36,13 @@
   const hasOnlyLocalPods = $derived(found.paths.every(({ pod, status }) => status === 'deleted' || pod?.spec.nodeName === machine.name));
 </script>
 
-<!-- svelte-ignore a11y_no_static_element_interactions (the keys come from the buttons inside) -->
-<div class="drawing" class:wide={isWide} class:from-outside={isFromOutside} class:local-pods={hasOnlyLocalPods} onkeydown={moveByArrow}>
+<div
+  class="drawing"
+  class:wide={isWide}
+  class:low={heightPx < LOW_PX}
+  class:from-outside={isFromOutside}
+  class:local-pods={hasOnlyLocalPods}
+>
   {#if isWide}
     <div class="band plane">
       <b>{texts.controlPlane}</b>{#if found.missingCount > 0}<p class="soft">{texts.planeIsAhead}</p>{/if}
@@ -54,6 +60,7 @@
   {/if}
   <button
     type="button"
+    tabindex={isSmall ? 0 : -1}
     class="box proxy"
     class:fault={isProxyDown}
     class:hatched={isProxyDown}

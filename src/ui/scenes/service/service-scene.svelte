@@ -5,6 +5,7 @@
   import { serviceSceneTexts } from '../../language/en/service-scene.ts';
   import { timeTexts } from '../../language/en/time.ts';
   import { reasonOf } from '../../language/reason-of.ts';
+  import { moveByArrow } from '../../map/arrow-keys.ts';
   import { byCountedName } from '../../map/machine-rows.ts';
   import { keyOf } from '../../state/objects.ts';
   import { nameOf } from '../../traffic/directory.ts';
@@ -54,11 +55,13 @@
 </script>
 
 <SceneHeadline now={isLoaded ? serviceHeadline(facts, found) : neutral} {neutral} />
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the controls inside) -->
 <section
   class="service-scene"
   class:small={isSmall}
   aria-label={texts.label}
   data-pane
+  onkeydown={moveByArrow}
   bind:clientWidth={px.width}
   bind:clientHeight={px.height}
 >
