@@ -13,7 +13,7 @@ const SIZES = [
   [3840, 2160],
 ] as const;
 
-/** In the page: how far the map scrolls, and the things that arrow keys do not lead to from its first. */
+/** In the page: how far the map scrolls each way, and the things that arrow keys do not lead to from its first. */
 async function flawsOf(frame: HTMLElement) {
   for (let drawn = 0; drawn < 3; drawn++) await new Promise(requestAnimationFrame);
   const things = [...frame.querySelectorAll<HTMLElement>('button:enabled')];
@@ -23,12 +23,13 @@ async function flawsOf(frame: HTMLElement) {
       if (!thing.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true })))
         reached.add(document.activeElement as HTMLElement);
   return {
-    scrollsPx: Math.max(frame.scrollHeight - frame.clientHeight, frame.scrollWidth - frame.clientWidth),
+    downPx: frame.scrollHeight - frame.clientHeight,
+    sidewaysPx: frame.scrollWidth - frame.clientWidth,
     unreached: things.filter((thing) => !reached.has(thing)).map((thing) => thing.ariaLabel ?? thing.textContent),
   };
 }
 
-describe.skipIf(!browserPath)('the whole cluster fits, and arrow keys reach all of it', () => {
+describe.skipIf(!browserPath)('a small cluster fits, a large one scrolls down, and arrow keys reach all of it', () => {
   let served: Awaited<ReturnType<typeof servePretence>>;
   let profile: Profile;
   let context: BrowserContext;
@@ -46,19 +47,32 @@ describe.skipIf(!browserPath)('the whole cluster fits, and arrow keys reach all 
   });
 
   test.each([
-    '?lang=de&fake-off=worker-2',
-    '?topology=external&embed',
-    '?controlPlanes=5&workers=5',
-    '?topology=external&controlPlanes=5&etcdMembers=5&workers=24',
-    '?workers=55&fake-pods=2000&fake-off=worker-17',
-  ])('%s', async (query) => {
+    ['?lang=de&fake-off=worker-2', 6, { downPx: 0 }],
+    ['?topology=external&embed', 6, { downPx: 0 }],
+    ['?controlPlanes=5&workers=5', 10, {}],
+    ['?topology=external&controlPlanes=5&etcdMembers=5&workers=24', 29, {}],
+  ])('%s', async (query, nodes, fit) => {
     await page.goto(served.url + query);
     await page.locator('[data-link]').first().waitFor({ state: 'attached' });
     for (const [width, height] of SIZES) {
       await page.setViewportSize({ width, height });
       await expect
         .poll(() => page.locator('.map .frame').evaluate(flawsOf), { message: `${width}×${height}` })
-        .toEqual({ scrollsPx: 0, unreached: [] });
+        .toMatchObject({ ...fit, sidewaysPx: 0, unreached: [] });
+      expect(await page.locator('.agents [data-component="kube-proxy"]').count()).toBe(nodes);
     }
+  });
+
+  test('names the pods of the largest cluster, and draws only those near the view', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto(`${served.url}?workers=55&fake-pods=2000&fake-off=worker-17`);
+    const last = page.locator('article[data-machine="worker-55"]');
+    await page.locator('[data-pod^="default/"]').first().waitFor();
+    expect(await page.locator('.agents button').count()).toBe(3 * 58);
+    expect(await last.locator('[data-pod]').count()).toBe(0);
+    await last.scrollIntoViewIfNeeded();
+    await expect.poll(() => last.locator('[data-pod^="default/"]').count()).toBeGreaterThan(30);
+    expect(await page.locator('.pod.square, .pods .count').count()).toBe(0);
+    expect(await page.locator('[data-pod]').count()).toBeLessThan(700);
   });
 });

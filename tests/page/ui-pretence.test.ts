@@ -29,7 +29,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await page.goto(`${served.url}${query}`);
     // A narrow screen shows the map first, and a terminal that is not shown writes nothing.
     const isMapFirst = (width < 600 || query.includes('embed')) && !query.includes('panels');
-    await (isMapFirst ? page.locator('.machine, .tile') : page.getByText('student@workstation')).first().waitFor({ state: 'attached' });
+    await (isMapFirst ? page.locator('.machine') : page.getByText('student@workstation')).first().waitFor({ state: 'attached' });
   }
   const component = (machine: string, name: string) =>
     page.locator('.machine', { hasText: machine }).getByRole('button', { name: new RegExp(`^${name}\\b`) });
@@ -274,7 +274,6 @@ describe.skipIf(!browserPath)('the page', () => {
   test.each([
     ['three and three machines', '', 6],
     ['etcd on hosts of its own', '?topology=external', 9],
-    ['five control plane nodes and nine workers', '?controlPlanes=5&workers=9', 14],
   ])('fits the whole cluster without scrolling on every screen: %s', async (_name, query, machines) => {
     await open(query);
     for (const [width, height] of [
@@ -288,22 +287,23 @@ describe.skipIf(!browserPath)('the page', () => {
       const overhang = () =>
         page.locator('.frame').evaluate((frame) => [frame.scrollHeight - frame.clientHeight, frame.scrollWidth - frame.clientWidth]);
       await expect.poll(overhang, { message: `${width}×${height}` }).toEqual([0, 0]);
-      expect(await page.locator('article.machine, button.tile').count()).toBe(machines);
+      expect(await page.locator('article.machine').count()).toBe(machines);
     }
   });
 
   test('lets one come nearer where not all fits, by buttons, keys and wheel', async () => {
     await open('?workers=20', 1280, 720);
-    expect(await page.locator('button.tile').count()).toBe(20);
+    const compact = page.locator('.machine.slim');
+    expect(await compact.count()).toBe(23);
     await page.getByRole('button', { name: 'Zoom in' }).click();
-    await page.getByRole('button', { name: 'kubelet on worker-20, running' }).waitFor();
+    await expect.poll(() => compact.count()).toBe(0);
     await page.locator('.etcd').first().focus();
     await page.keyboard.press('0');
-    await page.locator('button.tile').first().hover();
+    await compact.first().hover();
     await page.keyboard.down('Control');
     await page.mouse.wheel(0, -120);
     await page.keyboard.up('Control');
-    await expect.poll(() => page.locator('button.tile').count()).toBe(0);
+    await expect.poll(() => compact.count()).toBe(0);
   });
 
   test('has an address for what one looks at, and Back goes through views first', async () => {

@@ -4,7 +4,7 @@ import { PANELS } from '../panel/index.ts';
 import { keyOf } from '../state/objects.ts';
 import { STAGES, type Selection } from '../state/page-view.svelte.ts';
 
-/** A thing on the map. A tile is a machine with all its components. */
+/** A thing on the map. */
 export interface MapTarget {
   readonly isMachine: boolean;
   readonly machine: string;

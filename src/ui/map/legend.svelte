@@ -13,14 +13,14 @@
   interface Props {
     zoom: Zoom;
     pending: readonly PodObject[];
-    hasTiles: boolean;
+    canZoom: boolean;
     layout: MapLayout;
     /** Only the messages are shown. */
     isSmall: boolean;
     /** Reports whether the line holds more than the legend. */
     onFilled: (isFilled: boolean) => void;
   }
-  const { zoom, pending, hasTiles, layout, isSmall, onFilled }: Props = $props();
+  const { zoom, pending, canZoom, layout, isSmall, onFilled }: Props = $props();
   const px = $state({ start: 0, end: 0 });
   const isFilled = $derived(px.start + px.end > 0);
   $effect(() => onFilled(isFilled));
@@ -49,7 +49,7 @@
   {#if layout.legend && !lab.traffic?.isGraphShown}<LegendKeys hasLog={layout.log} />{/if}
   <div class="end" bind:clientWidth={px.end}>
     {#if !isSmall}
-      {#if (hasTiles || zoom.isNear) && !lab.traffic?.isGraphShown}
+      {#if (canZoom || zoom.isNear) && !lab.traffic?.isGraphShown}
         <div class="zoom" role="group" aria-label={texts.zoom.label}>
           <button
             type="button"

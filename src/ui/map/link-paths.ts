@@ -111,7 +111,7 @@ export function linkPaths(input: LinkInput): LinkPath[] {
   // Down the middle of the gap between two machines.
   const [first, second] = cards.values();
   const asidePx = first && second ? Math.round((second.x - right(first)) / 2) : 0;
-  // Between tiles on several lines there is no way for them.
+  // If the members' row wraps, there's no room for these links.
   if (new Set(boxesOf(boxes, input.members).map(({ y }) => y)).size > 1) return lines;
   input.members.forEach((name, at) => {
     input.members.slice(at + 1).forEach((other, between) => {

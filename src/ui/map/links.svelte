@@ -46,7 +46,7 @@
       marginPx,
       isUp: (name) => up.has(name),
       faultOf,
-    }).filter(({ kind, fault }) => kind !== 'raft' || layout.raft || fault !== ''),
+    }),
   );
   /** Of a machine that is cut off its own head says so. */
   const told = $derived(paths.filter(({ a, b, fault, isCut }) => fault !== '' && !(isCut && groupOf(a).length + groupOf(b).length > 0)));

@@ -12,7 +12,7 @@
   import NodeAgents from './node-agents.svelte';
   import NotLoaded from './not-loaded.svelte';
   import Note from './note.svelte';
-  import type { PodGroup } from './pod-fit.ts';
+  import { linesNeeded, type PodGroup } from './pod-fit.ts';
   import SteeringParts from './steering-parts.svelte';
 
   interface Props {
@@ -24,9 +24,13 @@
     layout: MapLayout;
     rowLayout: RowLayout;
     hasNotes: boolean;
+    /** The row wraps, so the card takes only the lines that its own pods need. */
+    wraps: boolean;
   }
-  const { machine, boxes, groups, apart, layout, rowLayout, hasNotes }: Props = $props();
-  const { widthPx: width, podLines } = $derived(rowLayout);
+  const { machine, boxes, groups, apart, layout, rowLayout, hasNotes, wraps }: Props = $props();
+  const width = $derived(rowLayout.widthPx);
+  const linePx = $derived(podLinePx(rowLayout));
+  const podLines = $derived(Math.min(rowLayout.podLines, wraps ? Math.max(1, linesNeeded(groups, linePx, layout)) : Infinity));
   const isSlim = $derived(rowLayout.form === 'slim');
   const isNarrow = $derived(width < WIDE_CARD_PX);
   const { lab } = getViews();
@@ -62,7 +66,7 @@
       <div class="part">
         <Note isShown={hasNotes} text={isWorker ? texts.notes.yourPods : texts.notes.pods} />
         {#await import('./pod-lines.svelte') then { default: PodLines }}
-          <PodLines {groups} machine={machine.name} lines={podLines} linePx={podLinePx(rowLayout)} isStale={!isReporting} />
+          <PodLines {groups} machine={machine.name} lines={podLines} {linePx} isStale={!isReporting} />
         {:catch error}<NotLoaded {error} />{/await}
       </div>
     {/if}

@@ -82,7 +82,7 @@
         </div>
         {#each rows as row, at (row.role)}
           <div class={at === 0 ? 'fan' : 'bus'}></div>
-          <Row {row} {boxes} {pods} {groups} {groupOf} {layout} rowLayout={layout.rows[at]!} isNear={zoom.isNear} />
+          <Row {row} {boxes} {groups} {groupOf} {layout} rowLayout={layout.rows[at]!} />
         {:else}
           <p class="empty">{mapTexts().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
         {/each}
@@ -97,7 +97,7 @@
       {pending}
       {isSmall}
       {layout}
-      hasTiles={fitting.rows.some(({ form }) => form === 'tile')}
+      canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
       onFilled={(isFilled) => (hasFoot = isFilled)}
     />
   {:catch error}<NotLoaded {error} />{/await}

@@ -90,10 +90,18 @@ function flow(forms: ReadonlyMap<PodGroup, Form>, linePx: number): PodRun[][] {
   return lines;
 }
 
-/** How many lines a machine's pods take at this detail. */
-export function linesNeeded(groups: readonly PodGroup[], linePx: number, { systemPods, podNames }: Detail): number {
-  const shown = groups.filter(({ isSystem }) => systemPods || !isSystem);
-  return flow(new Map(shown.map((group) => [group, podNames ? 'names' : 'squares'])), linePx).length;
+/** The layout asks the same question at each of its steps, and again whenever a machine changes. */
+const knownLines = new WeakMap<readonly PodGroup[], Map<string, number>>();
+
+/** How many lines a machine's pods take by name. */
+export function linesNeeded(groups: readonly PodGroup[], linePx: number, { systemPods }: Pick<Detail, 'systemPods'>): number {
+  const known = knownLines.get(groups) ?? new Map<string, number>();
+  const question = `${linePx} ${systemPods}`;
+  if (!known.has(question)) {
+    const shown = groups.filter(({ isSystem }) => systemPods || !isSystem);
+    knownLines.set(groups, known.set(question, flow(new Map(shown.map((group) => [group, 'names'])), linePx).length));
+  }
+  return known.get(question)!;
 }
 
 /** Draws the widest group in its next narrower form. Returns false if none has one. */

@@ -18,7 +18,18 @@
   const { groups, machine, lines, linePx, isStale }: Props = $props();
   const { lab, page } = getViews();
   const texts = $derived(mapTexts().pods);
-  const fitted = $derived(fitPods(groups, linePx, lines));
+  /** With more pods than this in the cluster, only the cards in or near the view draw theirs. */
+  const MANY_PODS = 300;
+  let isNearView = $state(false);
+  const isDrawn = $derived(isNearView || lab.pods.items.size <= MANY_PODS);
+  const fitted = $derived(fitPods(isDrawn ? groups : [], linePx, lines));
+
+  function watchView(element: HTMLElement): () => void {
+    const options = { root: element.closest('.frame'), rootMargin: '200px' };
+    const observer = new IntersectionObserver((entries) => (isNearView = entries.at(-1)!.isIntersecting), options);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
 </script>
 
 {#snippet count(pods: readonly PodObject[])}
@@ -29,7 +40,7 @@
   >
 {/snippet}
 
-<div class="pods" class:heard={lab.pods.state === 'broken'} style:--lines={lines}>
+<div class="pods" class:heard={lab.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
   {#each fitted.lines as runs, at (at)}
     <div class="line">
       {#each runs as run (run.group.key)}

@@ -22,7 +22,7 @@
   const { machine, boxes, layout, width, hasNotes, isHeadFree }: Props = $props();
   const { isSlim, hasLongNames } = $derived(layout);
   /** In a narrower card the name reaches the middle. */
-  const PASSABLE_PX = 224;
+  const PASSABLE_PX = 244;
   const { lab } = getViews();
   const names = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked'));
   const notes = $derived(mapTexts().notes);

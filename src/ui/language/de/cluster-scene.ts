@@ -50,8 +50,8 @@ export const clusterScene: Catalogue['clusterScene'] = {
     further: 'Verkleinern',
     nearer: 'Vergrößern',
     fit: 'Einpassen',
-    isNear: 'Alle Komponenten werden angezeigt',
-    isWhole: 'Der ganze Cluster wird angezeigt',
+    isNear: 'Die Maschinen werden groß angezeigt',
+    isWhole: 'Die Maschinen werden kompakt angezeigt',
   },
   closedPanels: 'Geschlossene Bereiche',
 };

@@ -20,7 +20,6 @@ export const map: Catalogue['map'] = {
     pods: 'Pods nach Owner',
     yourPods: 'Deine Pods',
   },
-  machine: { podsReady: (ready, all) => `${ready} von ${all} Pods` },
   tags: {
     silent: ': nicht erreichbar',
     isolated: 'isoliert',

@@ -50,8 +50,8 @@ export const english = {
     further: 'Zoom out',
     nearer: 'Zoom in',
     fit: 'Fit',
-    isNear: 'Showing all components',
-    isWhole: 'Showing the whole cluster',
+    isNear: 'Showing large cards',
+    isWhole: 'Showing compact cards',
   },
   closedPanels: 'Closed panels',
 };

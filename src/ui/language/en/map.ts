@@ -21,7 +21,6 @@ export const english = {
     pods: 'Pods, by owner',
     yourPods: 'Your pods',
   },
-  machine: { podsReady: (ready: number, all: number): string => `${ready} of ${all} pods` },
   tags: {
     silent: ': unreachable',
     isolated: 'isolated',
