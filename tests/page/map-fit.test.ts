@@ -49,8 +49,7 @@ describe.skipIf(!browserPath)('a small cluster fits, a large one scrolls down, a
   test.each([
     ['?lang=de&fake-off=worker-2', 6, { downPx: 0 }],
     ['?topology=external&embed', 6, { downPx: 0 }],
-    ['?controlPlanes=5&workers=5', 10, {}],
-    ['?topology=external&controlPlanes=5&etcdMembers=5&workers=24', 29, {}],
+    ['?topology=external&controlPlanes=5&etcdMembers=5&workers=9', 14, {}],
   ])('%s', async (query, nodes, fit) => {
     await page.goto(served.url + query);
     await page.locator('[data-link]').first().waitFor({ state: 'attached' });

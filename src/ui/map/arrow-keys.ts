@@ -7,7 +7,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 /** The arrow keys also move to and from a select. Space opens its list. */
-const THINGS = 'button, select';
+const THINGS = 'button,select';
 type Thing = HTMLButtonElement | HTMLSelectElement;
 /** How much more a step aside weighs than a step ahead. */
 const ASIDE_WEIGHT = 2.5;

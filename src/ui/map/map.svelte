@@ -15,6 +15,7 @@
   import MenuHost from './menu-host.svelte';
   import NotLoaded from './not-loaded.svelte';
   import { placePods } from './placed-pods.svelte.ts';
+  import { createLineCounter } from './pod-fit.ts';
   import { rowNeeds } from './row-needs.ts';
   import Row from './row.svelte';
   import { createTextWidth } from './text-width.ts';
@@ -43,7 +44,8 @@
   const groupOf = (name: string): readonly string[] => apart.slice(1).find((group) => group.includes(name)) ?? [];
   const tagOf = (machine: MachineInfo): MachineTag =>
     machineTag(machine, lab.nodes.items.get(machine.name), lab.faults, groupOf(machine.name), true);
-  const needs = $derived(rowNeeds(rows, lab.spec?.topology, groups, tagOf));
+  const countLines = $derived(createLineCounter(groups));
+  const needs = $derived(rowNeeds(rows, lab.spec?.topology, countLines, tagOf));
   const longNamePx = $derived(textWidth(mapTexts().parts.controllerManager));
   const size = $derived({ width: widthPx, height: heightPx, hasFoot });
   const fitting = $derived.by(steady(() => (isSmall ? smallLayout(widthPx, needs) : layoutFor(size, needs, longNamePx))));

@@ -90,18 +90,23 @@ function flow(forms: ReadonlyMap<PodGroup, Form>, linePx: number): PodRun[][] {
   return lines;
 }
 
-/** The layout asks the same question at each of its steps, and again whenever a machine changes. */
-const knownLines = new WeakMap<readonly PodGroup[], Map<string, number>>();
-
 /** How many lines a machine's pods take by name. */
-export function linesNeeded(groups: readonly PodGroup[], linePx: number, { systemPods }: Pick<Detail, 'systemPods'>): number {
-  const known = knownLines.get(groups) ?? new Map<string, number>();
-  const question = `${linePx} ${systemPods}`;
-  if (!known.has(question)) {
-    const shown = groups.filter(({ isSystem }) => systemPods || !isSystem);
-    knownLines.set(groups, known.set(question, flow(new Map(shown.map((group) => [group, 'names'])), linePx).length));
-  }
-  return known.get(question)!;
+export function linesNeeded(groups: readonly PodGroup[], linePx: number, { systemPods }: Detail): number {
+  const shown = groups.filter(({ isSystem }) => systemPods || !isSystem);
+  return flow(new Map(shown.map((group) => [group, 'names'])), linePx).length;
+}
+
+/** Counts the lines of a node's pods. */
+export type LineCounter = (node: string, linePx: number, detail: Detail) => number;
+
+/** The counter remembers its answers, because the layout asks at each of its steps, and again whenever a machine changes. */
+export function createLineCounter(groups: ReadonlyMap<string, readonly PodGroup[]>): LineCounter {
+  const known = new Map<string, number>();
+  return (node, linePx, detail) => {
+    const question = `${node} ${linePx} ${detail.systemPods}`;
+    if (!known.has(question)) known.set(question, linesNeeded(groups.get(node) ?? [], linePx, detail));
+    return known.get(question)!;
+  };
 }
 
 /** Draws the widest group in its next narrower form. Returns false if none has one. */

@@ -3,13 +3,13 @@ import type { ClusterSpec, MachineInfo } from '#lab';
 import type { RowNeeds } from './layout.ts';
 import type { MachineRow } from './machine-rows.ts';
 import { isUrgent, type MachineTag } from './machine-tag.ts';
-import { linesNeeded, type PodGroup } from './pod-fit.ts';
+import type { LineCounter } from './pod-fit.ts';
 
-/** The needs of each row. `groups` are the pods by node. */
+/** The needs of each row. */
 export function rowNeeds(
   rows: readonly MachineRow[],
   topology: ClusterSpec['topology'] | undefined,
-  groups: ReadonlyMap<string, readonly PodGroup[]>,
+  countLines: LineCounter,
   tagOf: (machine: MachineInfo) => MachineTag,
 ): RowNeeds[] {
   return rows.map(({ role, machines }) => ({
@@ -18,6 +18,6 @@ export function rowNeeds(
     ...(role === 'control-plane' && machines[0]?.isInCloud && { hasCloud: true }),
     hasEtcd: role === 'etcd' || (role === 'control-plane' && topology !== 'external'),
     hasFault: machines.some((machine) => isUrgent(tagOf(machine))),
-    podLines: (linePx, detail) => Math.max(...machines.map(({ name }) => linesNeeded(groups.get(name) ?? [], linePx, detail))),
+    podLines: (linePx, detail) => Math.max(...machines.map(({ name }) => countLines(name, linePx, detail))),
   }));
 }
