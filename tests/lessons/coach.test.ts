@@ -163,6 +163,15 @@ test("a name that the lesson's own command generates isn't a wrong name", async 
   expect(await typed('kubectl create deployment load-17 --image=nginx:1.27')).toBeUndefined();
 });
 
+test('deleting what the setup of "Your turn" has recreated is a mistake', async () => {
+  const setup = '  - kubectl delete configmap green --ignore-not-found\n  - kubectl create configmap green\n  - request: POST';
+  const { lab, settle, session, typed, after } = await open(3, LESSON.replace('  - request: POST', setup));
+  await settle(session().solve());
+  await settle(lab.lessons.yourTurn());
+  expect(await after(1_500)).toBeUndefined();
+  expect(await typed('kubectl delete configmap green')).toMatchObject({ kind: 'deleted', name: 'green' });
+});
+
 test('a reset plays the earlier steps again if one of them started a background job', async () => {
   const job = '- while sleep 1; do echo >> ticks; done &\n- kubectl create deployment hello';
   const { lab, settle, advance } = await open(2, LESSON.replace('- kubectl create deployment hello', job));

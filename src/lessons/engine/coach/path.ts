@@ -88,7 +88,8 @@ export class Path {
     this.mark = {
       step: index,
       intent: { ...intent, components: [...intent.components, ...earlier] },
-      lines: recent.flatMap((each) => linesOf(each, this.textOf)),
+      // What the setup of "Your turn" deletes isn't for the learner to delete.
+      lines: recent.flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf)),
       naming: recent.flatMap((each) => linesOf({ ...each, solutions: each.solutions.slice(0, 1) }, this.textOf)),
       needed: new Set([...needed].filter((word) => index < this.lesson.steps.length || tokensOf(checkTexts(step)).has(word))),
       names: this.#machines.map(({ name }) => name),
