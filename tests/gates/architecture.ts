@@ -38,13 +38,14 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   crictl: ['shell', 'host', 'contracts'],
   'node-tools': ['systemd', 'shell', 'client', 'host', 'contracts'],
   kubectl: ['shell', ...clientModules],
+  helm: ['kubectl', 'shell', ...clientModules],
   etcdctl: ['shell', 'host', 'contracts', 'etcd/client'],
   provisioning: ['kubeadm', 'node-tools', 'systemd', 'shell', ...clientModules, 'contracts'],
   workstation: ['provisioning', 'kubectl', 'shell', ...clientModules, 'contracts'],
   cluster: [
     ...['etcd', 'apiserver', 'controllers', 'scheduler', 'kubelet', 'containerd', 'containerd/oci', 'kube-proxy', 'cni'],
     ...['coredns', 'addons', 'images', 'systemd'],
-    ...['shell', 'kubeadm', 'crictl', 'node-tools', 'kubectl', 'etcdctl', 'provisioning', 'workstation'],
+    ...['shell', 'kubeadm', 'crictl', 'node-tools', 'kubectl', 'helm', 'etcdctl', 'provisioning', 'workstation'],
     ...['client', 'host', 'contracts', 'lifecycle'],
   ],
   lab: ['contracts', 'lab/faults', 'lifecycle'],
@@ -70,7 +71,7 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   node: ['kubelet', 'containerd', 'kube-proxy', 'cni'],
   addons: ['coredns'],
   kubernetes: ['api', 'apimachinery', 'client', 'contracts', 'lifecycle'],
-  tools: ['kubectl', 'kubeadm', 'etcdctl', 'crictl', 'node-tools', 'provisioning', 'workstation'],
+  tools: ['kubectl', 'helm', 'kubeadm', 'etcdctl', 'crictl', 'node-tools', 'provisioning', 'workstation'],
   os: ['host', 'shell', 'systemd'],
 };
 

@@ -1,10 +1,13 @@
 /** Lists the programs that the workstation's shell finds by name. */
 import { benchmark, etcdctl } from '#etcdctl';
+import { lazyProgram } from '#host';
 import { completeKubectl, examplePage, kubectl } from '#kubectl';
 import { commonTools, ssh, sudo } from '#node-tools';
 import { curlWith, genericPrograms, shell, wgetWith, type Programs } from '#shell';
 import { lazyTool } from '../lazy/programs.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
+
+const loadHelm = () => import('../lazy/helm.ts');
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
 export function workstationPrograms(): Programs {
@@ -20,6 +23,10 @@ export function workstationPrograms(): Programs {
   programs.set(
     'kubeadm',
     lazyTool(({ kubeadm }) => kubeadm),
+  );
+  programs.set(
+    'helm',
+    lazyProgram(loadHelm, ({ helm }) => helm),
   );
   programs.set('ssh', ssh);
   programs.set('etcdutl', etcdSnapshotTool);

@@ -2,3 +2,10 @@
 export { completeKubectl } from './complete/completer.ts';
 export { examplePage } from './documentation/pages.ts';
 export { kubectl } from './kubectl.ts';
+
+// Helm shares the rest.
+export { defineFlag, globalFlags } from './common-flags.ts';
+export { isPrintableError } from './errors.ts';
+export { checkSupport, type FlagSpec } from './flags.ts';
+export { suggestions } from './help.ts';
+export { openSession, type Session } from './session.ts';

@@ -106,7 +106,7 @@ export async function refusalOf(response: HttpResponse, request?: Pick<RawReques
 }
 
 /** Opens a session, which is a span of its own: what it sends can be followed through the cluster. Throws an Error with client-go's text where the configuration cannot be used. */
-export function openSession(process: Process, flags: Flags, program?: Program): Session {
+export function openSession(process: Process, flags: Flags, program?: Program, userAgent = clientVersion.userAgent): Session {
   let made: { config: RestConfig; client: RestClient } | undefined;
   const connect = (): { config: RestConfig; client: RestClient } => {
     if (made) return made;
@@ -123,10 +123,10 @@ export function openSession(process: Process, flags: Flags, program?: Program): 
       hasServer ? overrides : { ...overrides, server: 'http://localhost:8080' },
     );
     const { network, clock, files } = process;
-    const client = restClient({ network, clock, files, config, userAgent: clientVersion.userAgent });
+    const client = restClient({ network, clock, files, config, userAgent });
     made = {
       config,
-      client: loggingClient(process, client, flags.number('v'), path, clientVersion.userAgent),
+      client: loggingClient(process, client, flags.number('v'), path, userAgent),
     };
     return made;
   };

@@ -1,0 +1,51 @@
+/** What a Helm command is, and what it is given to work with. */
+import type { Process } from '#host';
+import type { FlagSpec, Session } from '#kubectl';
+import type { Flags } from '#stdlib';
+import type { Settings } from './settings.ts';
+
+/** `defineFlag(name, type, help, { short, initial, bare, hidden, unsupported, ineffective })` declares a flag, as it does for kubectl. */
+export { defineFlag, type FlagSpec } from '#kubectl';
+
+/** A failure that Helm prints as `Error: message`, with exit code 1. */
+export class HelmError extends Error {}
+
+/** What Tab offers for an argument. */
+export type Completes = 'releases' | 'charts' | 'repositories' | 'files' | 'none';
+
+/** A running command. */
+export interface Invocation {
+  readonly process: Process;
+  readonly flags: Flags;
+  readonly args: readonly string[];
+  /** The command's full name, such as `helm repo add`. */
+  readonly path: string;
+  /** The global flags, merged with the HELM_* environment variables. */
+  readonly settings: Settings;
+  /** The namespace from -n, HELM_NAMESPACE or the kubeconfig's context. It is `default` without any of them. */
+  readonly namespace: string;
+  /** The connection to the cluster. It opens on first use, and closes when the command ends. */
+  readonly session: Session;
+  out(text: string): Promise<void>;
+  err(text: string): Promise<void>;
+}
+
+/** A command, or a group of commands. */
+export interface HelmCommand {
+  readonly name: string;
+  readonly aliases?: readonly string[];
+  /** One line for the list of commands, in lowercase and without a period. */
+  readonly short: string;
+  /** The text of `--help`. The default is `short`. */
+  readonly long?: string;
+  /** What follows the command's name in the usage line, such as `RELEASE_NAME [REVISION]`. */
+  readonly usage?: string;
+  /** How many arguments the command takes. Any other number is refused with Helm's message. The default is any number. */
+  readonly argCount?: readonly [min: number, max: number];
+  readonly flags?: readonly FlagSpec[];
+  readonly commands?: readonly HelmCommand[];
+  /** What Tab offers for each argument. The last entry also counts for further arguments. The default is `none`. */
+  readonly completes?: readonly Completes[];
+  /** Returns the exit code, or nothing for 0. A group has no `run` and prints its help. */
+  run?(invocation: Invocation): Promise<number | void>;
+}

@@ -1,0 +1,62 @@
+/** The `helm` program, which follows Helm 3.19. It finds the command, reads its flags, runs it, and prints help and errors. */
+import { BrokenPipeError, FileError, type Process, type Program } from '#host';
+import { checkSupport, isPrintableError, suggestions } from '#kubectl';
+import { errorMessage, FlagError, parseFlags } from '#stdlib';
+import { YamlError } from '#stdlib/yaml';
+import { HelmError } from './command.ts';
+import { rootCommand } from './commands/index.ts';
+import { findCommand, flagsOf, type Found } from './find-command.ts';
+import { helpText, usageLine } from './help.ts';
+import { withInvocation } from './invocation.ts';
+
+/** The lab time that Helm takes to start, so that it doesn't see the cluster at the very moment when the previous command changed it. */
+const START_MS = 25;
+
+function checkArgCount({ command, path }: Found, count: number): void {
+  const [min, max] = command.argCount ?? [0, Infinity];
+  if (count >= min && count <= max) return;
+  const counted = (number: number): string => `${number} argument${number === 1 ? '' : 's'}`;
+  let rule = count < min ? `requires at least ${counted(min)}` : `accepts at most ${counted(max)}`;
+  if (min === max) rule = max === 0 ? 'accepts no arguments' : `requires ${counted(min)}`;
+  throw new HelmError(`"${path}" ${rule}\n\nUsage:  ${usageLine(command, path)}`);
+}
+
+function unknownCommand({ command, path }: Found, word: string): HelmError {
+  const near = suggestions(word, command.commands?.map(({ name }) => name) ?? []);
+  const hint = near.length > 0 ? `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join('')}` : '';
+  return new HelmError(`unknown command "${word}" for "${path}"${hint}\nRun '${path} --help' for usage.`);
+}
+
+async function run(process: Process, found: Found): Promise<number> {
+  const { command, path, rest } = found;
+  const specs = flagsOf(command);
+  const flags = parseFlags(rest, specs, { keepsUnknown: command.commands !== undefined && rest.some((word) => !word.startsWith('-')) });
+  const [word] = flags.args;
+  if (!command.run && word !== undefined) throw unknownCommand(found, word);
+  if (!command.run || flags.on('help')) {
+    parseFlags(rest, specs);
+    await process.stdout.write(helpText(command, path));
+    return 0;
+  }
+  checkArgCount(found, flags.args.length);
+  const warnings = checkSupport(flags, specs);
+  if (warnings) await process.stderr.write(warnings);
+  return withInvocation(process, path, flags, (invocation) => command.run!(invocation));
+}
+
+/** Any other error is a defect of the lab, which must not look like the user's mistake. */
+const isExpected = (error: unknown): boolean =>
+  [HelmError, FlagError, FileError, YamlError].some((kind) => error instanceof kind) || isPrintableError(error);
+
+/** The program. */
+export const helm: Program = async (process) => {
+  const argv = process.argv[0] === 'help' ? [...process.argv.slice(1), '--help'] : process.argv;
+  try {
+    await process.clock.sleep(START_MS);
+    return await run(process, findCommand(rootCommand, argv));
+  } catch (error) {
+    if (error instanceof BrokenPipeError || !isExpected(error)) throw error;
+    await process.stderr.write(`Error: ${errorMessage(error)}\n`);
+    return 1;
+  }
+};

@@ -1,0 +1,12 @@
+/** The version of Helm that the lab follows. */
+
+/** What `helm version` prints and templates see as `.Capabilities.HelmVersion`. */
+export const HELM_VERSION = {
+  Version: 'v3.19.0',
+  GitCommit: '3d8990f0836691f0229297773f3524598f46bda6',
+  GitTreeState: 'clean',
+  GoVersion: 'go1.24.7',
+} as const;
+
+/** The User-Agent header of Helm's requests. */
+export const USER_AGENT = `Helm/${HELM_VERSION.Version.slice(1)}`;
