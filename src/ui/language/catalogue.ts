@@ -4,6 +4,7 @@ import type { english as address } from './en/address.ts';
 import type { english as browser } from './en/browser.ts';
 import type { english as coach } from './en/coach.ts';
 import type { english as compare } from './en/compare.ts';
+import type { english as editor } from './en/editor.ts';
 import type { english as embed } from './en/embed.ts';
 import type { english as explanations } from './en/explanations.ts';
 import type { english as etcd } from './en/etcd.ts';
@@ -51,6 +52,7 @@ export interface Catalogue {
   readonly browser: typeof browser;
   readonly coach: typeof coach;
   readonly compare: typeof compare;
+  readonly editor: typeof editor;
   readonly embed: typeof embed;
   readonly explanations: typeof explanations;
   readonly etcd: typeof etcd;

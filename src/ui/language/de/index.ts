@@ -5,6 +5,7 @@ import { address } from './address.ts';
 import { browser } from './browser.ts';
 import { coach } from './coach.ts';
 import { compare } from './compare.ts';
+import { editor } from './editor.ts';
 import { embed } from './embed.ts';
 import { explanations } from './explanations.ts';
 import { etcd } from './etcd.ts';
@@ -51,6 +52,7 @@ export const de: Catalogue = {
   browser,
   coach,
   compare,
+  editor,
   embed,
   explanations,
   etcd,

@@ -1,0 +1,18 @@
+/** Compares two texts line by line. */
+import { structuredPatch } from 'diff';
+
+/** With more changed lines than this, finding them would block the page, so the whole text counts as replaced. */
+const EDITS_MAX = 400;
+
+/** Returns the lines of a unified diff, which start with `+`, `-` or a space. A line with " …" stands for unchanged lines between hunks. */
+export function diffLines(before: string, after: string, contextLines: number): readonly string[] {
+  const [old = '', fresh = ''] = [before, after].map((text) => (text === '' || text.endsWith('\n') ? text : `${text}\n`));
+  const patch = structuredPatch('', '', old, fresh, '', '', { context: contextLines, maxEditLength: EDITS_MAX });
+  const marked = (text: string, sign: string): string[] =>
+    text
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => sign + line);
+  if (!patch) return [...marked(old, '-'), ...marked(fresh, '+')];
+  return patch.hunks.flatMap(({ lines }, at) => (at === 0 ? lines : [' …', ...lines]));
+}

@@ -1,0 +1,13 @@
+/** What an editor reports to the status line around it. */
+
+export type EditorLanguage = 'yaml' | 'json' | 'shell' | 'text';
+
+/** Lines and columns count from 1, and the texts are in the page's language. */
+export interface EditorStatus {
+  /** The errors, in the order of their lines. */
+  readonly problems: readonly { readonly line: number; readonly message: string }[];
+  readonly line: number;
+  readonly column: number;
+  /** A whole label, such as "Schema: apps/v1 Deployment" or the reason why there is no schema. It's empty if there is nothing to say. */
+  readonly schema: string;
+}
