@@ -134,6 +134,7 @@ export async function withLessons(own: Lab, cluster: OwnCluster, { load, first }
   const lasting: Partial<Lab> = {
     cluster: own.cluster,
     storage: own.storage,
+    files: following(() => front.files),
     machines: following(() => front.machines),
     network: following(() => front.network),
     disk: following(() => front.disk),

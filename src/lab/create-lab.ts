@@ -14,6 +14,7 @@ import { Clusters } from './clusters.ts';
 import { createConnections } from './connections.ts';
 import { subscribeToReports } from './data-centre-reports.ts';
 import { createEvents } from './events.ts';
+import { createFiles } from './files.ts';
 import type { Lab } from './lab.ts';
 import type { MachineEnvironment } from './lab-machine.ts';
 import { completeSpec, freshWallMs, InvalidSpecError, type LabOptions } from './lab-options.ts';
@@ -217,6 +218,7 @@ class RunningLab implements Lab {
   readonly run: Lab['run'] = (line, options) => this.#terminals.run(line, options);
   readonly terminal: Lab['terminal'] = (...args) => this.#terminals.open(...args);
   readonly connect: Lab['connect'] = createConnections(() => this.#power.workstation());
+  readonly files: Lab['files'] = createFiles(() => this.#power.workstation());
   readonly on: Lab['on'] = (type, listener) => this.#events.on(type, listener);
   readonly dial: Lab['dial'] = (machine, port) => {
     const { address } = this.#power.machine(machine).planned;

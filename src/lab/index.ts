@@ -5,6 +5,7 @@ export { DEFAULT_SPEC, MAX_MACHINES, planMachines, whySpecInvalid, type ClusterS
 export type { Classroom, LessonOptions } from './classroom.ts';
 export type { Lessons } from './lessons.ts';
 export type { LabFact } from './facts.ts';
+export { UPLOAD_LIMITS, type FileData, type FileEntry, type FilesError, type LabFiles, type UploadEntry } from './files.ts';
 export { memoryStore, type LabStore, type StoredLab } from './lab-store.ts';
 export type {
   ComponentInfo,

@@ -2,6 +2,7 @@
 import type { management } from '#contracts';
 import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
 import type { LabFact } from './facts.ts';
+import type { LabFiles } from './files.ts';
 import type { LessonEvent, Lessons } from './lessons.ts';
 import type { TopologyFacts } from './topology.ts';
 import type { DiskFault, SnapshotInfo } from './lab-store.ts';
@@ -153,6 +154,8 @@ export interface Lab {
     onExit: (exitCode: number) => void,
     options?: { readonly marks?: boolean },
   ): Promise<TerminalSession>;
+  /** The files on the workstation. */
+  readonly files: LabFiles;
   /** What the cluster's shape costs and survives, as it is now, added and removed machines counted. */
   readonly topology: TopologyFacts;
   readonly machines: {

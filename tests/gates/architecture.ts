@@ -127,7 +127,11 @@ export const packages: readonly PackageRule[] = [
   { name: '@codemirror/lang-yaml', modules: ['ui'], why: 'the grammar for highlighting YAML' },
   { name: '@lezer/highlight', modules: ['ui'], why: 'the names of highlighted tokens' },
   { name: 'diff', modules: ['ui'], why: 'what an edit changes, line by line; loaded with the editor' },
-  { name: 'fflate', modules: ['ui', 'shell'], why: 'gzip and tar, and progress that has to fit into the 4,096 characters of SCORM 1.2' },
+  {
+    name: 'fflate',
+    modules: ['ui', 'shell', 'workstation'],
+    why: 'gzip, tar and zip, and progress that has to fit into the 4,096 characters of SCORM 1.2',
+  },
   { name: 'minisearch', modules: ['ui'], why: "the handbook's search; loaded with the handbook" },
   { name: 're2js', modules: ['stdlib/regexp'], why: 'regular expressions in linear time; loaded on first use' },
   { name: 'unbash', modules: ['shell', 'lessons'], why: "the grammar of the shell's language" },

@@ -9,7 +9,10 @@ import { bootMachine, type MachineControl } from './boot-machine.ts';
 /** Provisions and starts the workstation. */
 export const startWorkstation = (machine: Machine, boot: management.BootMessage): Promise<MachineControl> =>
   bootMachine(
-    { units: () => [], offers: (init, cluster) => createWorkstation(init, cluster, { programs: workstationPrograms, addonManifests }) },
+    {
+      units: () => [],
+      offers: (init, cluster) => createWorkstation(machine, init, cluster, { programs: workstationPrograms, addonManifests }),
+    },
     machine,
     boot,
   );

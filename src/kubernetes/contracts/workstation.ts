@@ -1,4 +1,7 @@
 /** The wire between page and workstation: shell lines, terminals, and HTTP requests sent from there. Types only; crosses comlink, callbacks by proxy. */
+import type { FileOperations, FileResponse } from './workstation-files.ts';
+
+export type * from './workstation-files.ts';
 
 /** How one line ended. */
 export interface RunResult {
@@ -65,6 +68,8 @@ export interface WorkstationManagement {
   startAddons(names: readonly string[], expected: ExpectedCluster): Promise<AddonReport>;
   /** Waits for the API server, then renews the certificates in API objects that are due. Resolves to whether any object changed. */
   renewObjectCertificates(authorities: readonly { readonly certificate: string; readonly key: string }[]): Promise<boolean>;
+  /** Runs an operation of `lab.files`. */
+  fileOperation(name: keyof FileOperations, args: readonly unknown[]): Promise<FileResponse>;
   /** One unary call to the service behind a port of the cluster, as the workstation, without a certificate. Rejects with its error's text. */
   dialCall(address: string, port: number, method: string, request: unknown): Promise<unknown>;
 }

@@ -1,5 +1,5 @@
 /** The methods of the lab that can be called from outside, by the bridge or by a page around the lab: those whose arguments and results are plain data. */
-import type { Lab } from '#lab';
+import type { FileData, Lab } from '#lab';
 
 /** A method that is called by its name, on a `Target`. */
 export interface Method<Target> {
@@ -40,6 +40,13 @@ export const labMethods: Readonly<Record<string, Method<Lab>>> = {
   ready: reads('', (lab) => lab.ready),
   run: changes('string, object?', runLine),
   reset: changes('object?', (lab, spec?: Parameters<Lab['reset']>[0]) => lab.reset(spec)),
+  'files.readText': reads('string', (lab, path: string) => lab.files.readText(path)),
+  'files.list': reads('string?', (lab, path?: string) => lab.files.list(path)),
+  'files.stat': reads('string', (lab, path: string) => lab.files.stat(path)),
+  'files.write': changes('string, string|object|Blob', (lab, path: string, data: FileData) => lab.files.write(path, data)),
+  'files.remove': changes('string', (lab, path: string) => lab.files.remove(path)),
+  'files.rename': changes('string, string', (lab, from: string, to: string) => lab.files.rename(from, to)),
+  'files.makeDirectory': changes('string', (lab, path: string) => lab.files.makeDirectory(path)),
   'machines.list': reads('', (lab) => lab.machines.list()),
   'machines.add': changes('object', (lab, machine: Parameters<Lab['machines']['add']>[0]) => lab.machines.add(machine)),
   'machines.remove': changes('string', (lab, name: string) => lab.machines.remove(name)),

@@ -55,6 +55,7 @@ export const methods: Readonly<Record<string, Method<Frame>>> = {
   step: ofLab('time.step'),
   setSpeed: ofLab('time.setRate'),
   inject: ofLab('faults.begin'),
+  'files.read': harmless('string', async ({ page }, path: string) => (await page.lab()).files.read(path)),
   save,
   getState: save,
   setState: changes('Blob', async ({ page }, state: Blob) => (await page.lab()).load(state)),

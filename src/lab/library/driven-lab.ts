@@ -5,7 +5,7 @@ import type { Lab } from '#lab';
 type Drive = <T>(promise: Promise<T>, what: string) => Promise<T>;
 
 /** The parts of a lab that hold methods. `time` is left out: its steps move the simulation, and may be longer than any limit. */
-const PARTS: readonly PropertyKey[] = ['machines', 'network', 'disk', 'faults', 'snapshots'] satisfies (keyof Lab)[];
+const PARTS: readonly PropertyKey[] = ['files', 'machines', 'network', 'disk', 'faults', 'snapshots'] satisfies (keyof Lab)[];
 
 /** A body comes later than its head, and that of a watch never ends: time passes while somebody reads. */
 function drivenResponse(response: Response, drive: Drive, what: string): Response {

@@ -2,9 +2,13 @@
 export type {
   ClusterSpec,
   ComponentInfo,
+  FileData,
+  FileEntry,
+  FilesError,
   Lab,
   LabEvents,
   LabFault,
+  LabFiles,
   Lifecycle,
   LifecycleTransition,
   MachineInfo,
@@ -12,4 +16,5 @@ export type {
   RunOutput,
   SnapshotInfo,
   TerminalSession,
+  UploadEntry,
 } from '#lab';

@@ -1,11 +1,12 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
 import type { workstation } from '#contracts';
-import { createPipe, createRpcClient, type ByteWriter, type Process, type Stop, type Terminal } from '#host';
+import { createPipe, createRpcClient, type ByteWriter, type Machine, type Process, type Stop, type Terminal } from '#host';
 import { completeKubectl } from '#kubectl';
 import { renewObjectCertificates, type PlannedCluster } from '#provisioning';
 import { COMMAND_MARKS, createShellSession, runInteractive, type Programs, type ShellSession, keepShellState } from '#shell';
 import { errorMessage } from '#stdlib';
 import { provideAddonFiles } from './addon-files.ts';
+import { serveFiles } from './files/operations.ts';
 import { startAddons } from './ordered-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
 import { adminConfig, createFetches, createRequestClients } from './requests.ts';
@@ -215,6 +216,7 @@ function keepHome({ files, clock, telemetry }: Process): void {
 
 /** Makes the workstation over its init process. */
 export async function createWorkstation(
+  machine: Machine,
   init: Process,
   { signersWith }: PlannedCluster,
   { programs, addonManifests }: WorkstationSoftware,
@@ -235,6 +237,7 @@ export async function createWorkstation(
     ...runs,
     ...createTerminals(init, programs),
     ...createFetches(clients),
+    fileOperation: serveFiles(machine, init, HOME),
     awaitReady: (expected) => awaitClusterReady(init, clients.kept, expected),
     awaitAnswer: (withinMs) => awaitAnswer(init, () => clients.kept, withinMs),
     startAddons: (names, expected) => startAddons({ init, client: clients.kept, run: runs.run, addonManifests }, names, expected),

@@ -73,6 +73,8 @@ export interface Machine {
   readonly kernel: Kernel;
   /** Loads what the disk holds; nothing may be spawned before. */
   load(): Promise<void>;
+  /** Like `process.load`, for work that belongs to no process. */
+  readonly loadModule: Process['load'];
   /** All its files as they are now, and the batches that wait to be written back. */
   pageCache(): DiskImage;
   /** While a machine is held, it runs nothing and sends nothing, whatever its clock does. */
@@ -320,6 +322,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
       setHeld(true);
       for (const { scope } of table.processes.values()) scope.end();
     },
+    loadModule: parts.load,
     pageCache: () => ({ batches: writeBack.unwritten(), records: durable.asRecords() }),
     spawn: (program, spawnOptions) => spawnAs(0, program, { files: durable.files, namespace: 'host', ...spawnOptions }),
     signal(component, signal) {

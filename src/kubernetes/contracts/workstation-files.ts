@@ -1,0 +1,55 @@
+/** The requests behind `lab.files`. A refusal crosses threads as data, because an Error would lose its code. */
+
+/** A file, directory or symbolic link. */
+export interface FileEntry {
+  readonly name: string;
+  readonly type: 'file' | 'directory' | 'symlink';
+  /** In bytes. It's 0 for a directory. */
+  readonly size: number;
+  /** On the workstation's clock. */
+  readonly modifiedMs: number;
+}
+
+/** Why a request changed nothing. */
+export interface FileRefusal {
+  /** A POSIX code such as `ENOENT`, or one of the lab's own: `EFBIG`, `TOO_MANY`, `OUTSIDE`, `LINK`, `DUPLICATE` or `ZIP_…`. */
+  readonly code: string;
+  readonly path: string;
+  readonly message: string;
+  /** For an upload that ends with `EEXIST`: all the files that it would replace. */
+  readonly paths?: readonly string[];
+}
+
+/** One thing to upload. Without `data`, it's a directory. */
+export interface UploadEntry<Data = Uint8Array> {
+  /** Relative to the upload's directory. */
+  readonly path: string;
+  readonly data?: Data | undefined;
+  /** The data is a zip archive, whose contents are written beside `path` instead. */
+  readonly unzip?: boolean | undefined;
+}
+
+/** The most that one upload may hold, both before and after unpacking. */
+export interface UploadLimits {
+  readonly bytes: number;
+  readonly entries: number;
+}
+
+/** What an upload does with files that exist. */
+export type Existing = 'refuse' | 'replace' | 'skip';
+
+/** Each operation takes a path first. */
+export interface FileOperations {
+  read(path: string): Promise<Uint8Array<ArrayBuffer>>;
+  list(path: string): Promise<FileEntry[]>;
+  stat(path: string): Promise<FileEntry | undefined>;
+  zip(path: string): Promise<Uint8Array<ArrayBuffer>>;
+  write(path: string, data: Uint8Array): Promise<void>;
+  makeDirectory(path: string): Promise<void>;
+  remove(path: string): Promise<void>;
+  rename(from: string, to: string): Promise<void>;
+  upload(directory: string, entries: readonly UploadEntry[], existing: Existing, limits: UploadLimits): Promise<string[]>;
+}
+
+/** The outcome of an operation. */
+export type FileResponse = { readonly result: unknown } | { readonly refusal: FileRefusal };

@@ -1,0 +1,65 @@
+/** Changes to files that either all reach the disk or are all taken back. */
+import { FileError, parentOf, type Files } from '#host';
+
+/** What was deleted waits here until the disk has confirmed it. /run is in memory only. */
+const TRASH = '/run/deleted-file';
+
+/** The changes that a transaction can make. Each creates missing parent directories. */
+export interface Transaction {
+  makeDirectory(path: string): void;
+  write(path: string, data: Uint8Array, mode?: number): void;
+  rename(from: string, to: string): void;
+  /** A transaction can remove one path. */
+  remove(path: string): void;
+}
+
+/** Runs `change` on `limited`, which enforces the quota, and syncs. If either fails, it restores the files in `files` and rethrows. */
+export async function transact<Result>(files: Files, limited: Files, change: (transaction: Transaction) => Result): Promise<Result> {
+  const undo: (() => void)[] = [];
+  const emptyTrash = (): void => {
+    if (files.stat(TRASH, { follow: false })) files.remove(TRASH, { recursive: true });
+  };
+  const makeDirectory = (path: string): void => {
+    const kind = files.stat(path)?.kind;
+    if (kind === 'directory') return;
+    if (files.stat(path, { follow: false })) throw new FileError('ENOTDIR', path);
+    makeDirectory(parentOf(path));
+    limited.makeDirectory(path);
+    undo.push(() => files.remove(path, { recursive: true }));
+  };
+  const move = (from: string, to: string): void => {
+    files.rename(from, to);
+    undo.push(() => files.rename(to, from));
+  };
+  const write = (path: string, data: Uint8Array, mode?: number): void => {
+    makeDirectory(parentOf(path));
+    const before = files.stat(path);
+    if (!before && files.stat(path, { follow: false })) throw new FileError('ENOENT', path);
+    const content = before && files.readBytes(path);
+    limited.write(path, data, mode === undefined ? {} : { mode });
+    undo.push(() => {
+      if (!before || !content) return files.remove(path);
+      files.write(path, content, { mode: before.mode });
+      files.changeTime(path, before.modifiedMs);
+    });
+  };
+  try {
+    emptyTrash();
+    const result = change({
+      makeDirectory,
+      write,
+      rename(from, to) {
+        makeDirectory(parentOf(to));
+        move(from, to);
+      },
+      remove: (path) => move(path, TRASH),
+    });
+    await files.sync();
+    return result;
+  } catch (error) {
+    for (const step of undo.reverse()) step();
+    throw error;
+  } finally {
+    emptyTrash();
+  }
+}

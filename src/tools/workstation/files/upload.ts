@@ -1,0 +1,58 @@
+/** Checks an upload as a whole, and then writes it. */
+import type { workstation } from '#contracts';
+import { cleanPath, FileError, parentOf, type Files } from '#host';
+import { ExistingFilesError, UploadError } from './refusals.ts';
+import type { Transaction } from './transaction.ts';
+
+/** A file or, without `data`, a directory. Its path is relative and not yet checked. */
+export interface Item {
+  readonly path: string;
+  readonly data?: Uint8Array | undefined;
+  readonly mode?: number | undefined;
+}
+
+/** Returns the path without `.` and needless slashes. Throws if it could lead out of the directory that it's relative to. */
+export function containedPath(path: string): string {
+  if (path.startsWith('/') || path.split('/').includes('..')) throw new UploadError('OUTSIDE', path);
+  if (path.includes('\0')) throw new FileError('EINVAL', path);
+  return cleanPath(path).slice(1);
+}
+
+/** Throws if something other than a directory is on the way from `directory` to `path`, or if `path` is a link. */
+function checkWay(files: Files, directory: string, path: string, name: string): void {
+  for (let at = path; at.length > directory.length; at = parentOf(at)) {
+    const kind = files.stat(at, { follow: false })?.kind;
+    if (kind === 'symlink') throw new UploadError('LINK', name);
+    if (kind === 'file' && at !== path) throw new FileError('ENOTDIR', at);
+  }
+}
+
+/** Writes the items below `directory`, and returns the relative paths of the files that it wrote. */
+export function writeUpload(
+  files: Files,
+  transaction: Transaction,
+  directory: string,
+  items: readonly Item[],
+  existing: workstation.Existing,
+): string[] {
+  const seen = new Set<string>();
+  const planned = items.map((item) => {
+    const name = containedPath(item.path);
+    const path = cleanPath(`${directory}/${name}`);
+    checkWay(files, directory, path, name);
+    const kind = files.stat(path)?.kind;
+    if (!item.data && kind === 'file') throw new FileError('ENOTDIR', path);
+    if (item.data && (kind === 'directory' || name === '')) throw new FileError('EISDIR', path);
+    if (item.data && seen.has(name)) throw new UploadError('DUPLICATE', name);
+    if (item.data) seen.add(name);
+    return { ...item, name, path, isReplacing: kind === 'file' };
+  });
+  const replaced = planned.filter(({ isReplacing }) => isReplacing).map(({ path }) => path);
+  if (replaced.length > 0 && existing === 'refuse') throw new ExistingFilesError(replaced);
+  const written = planned.filter(({ isReplacing }) => !isReplacing || existing === 'replace');
+  for (const { path, data, mode } of written) {
+    if (data) transaction.write(path, data, mode);
+    else transaction.makeDirectory(path);
+  }
+  return written.filter(({ data }) => data).map(({ name }) => name);
+}

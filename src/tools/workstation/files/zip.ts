@@ -1,0 +1,176 @@
+/**
+ * Reads and writes zip archives (PKWARE's APPNOTE). It loads on first use. The reader is our own, because fflate's doesn't verify checksums,
+ * notice encryption or limit what an entry unpacks to.
+ */
+import { Inflate, Zip, ZipDeflate } from 'fflate';
+import type { workstation } from '#contracts';
+import { cleanPath, type Files } from '#host';
+import { concatBytes } from '#stdlib';
+import { UploadError } from './refusals.ts';
+import type { Item } from './upload.ts';
+
+const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50, locator64: 0x07064b50 } as const;
+const EXTRA = { zip64: 0x0001, unicodePath: 0x7075 } as const;
+const METHOD = { stored: 0, deflate: 8 } as const;
+const UNIX = { host: 3, typeMask: 0o170000, link: 0o120000, file: 0o100000, directory: 0o040000 } as const;
+const END_BYTES = 22;
+const COMMENT_BYTES_MAX = 0xffff;
+/** A field with this value is in the Zip64 extra field. */
+const IN_ZIP64 = 0xffffffff;
+/** Deflate expands data about 1,000 times at most, so a slice this large can't exhaust the memory. */
+const SLICE_BYTES = 16 * 1024;
+/** A zip's dates are from 1980 to 2099. These are a day inside that range, for any time zone. */
+const DATES_MS = { first: 315_619_200_000, last: 4_102_272_000_000 } as const;
+/** Names that aren't UTF-8 use IBM's code page 437. This is its upper half. */
+const CP437 =
+  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
+/** The Finder adds these. kubectl would take `._web.yaml` for a manifest. */
+const MACOS_METADATA = /^__MACOSX\/|(?:^|\/)\.DS_Store$/;
+
+const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? 0xedb88320 ^ (crc >>> 1) : crc >>> 1;
+  return crc;
+});
+
+function crc32(bytes: Uint8Array): number {
+  let crc = -1;
+  for (let at = 0; at < bytes.length; at++) crc = CRC_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8);
+  return ~crc >>> 0;
+}
+
+/** A record of the central directory. */
+interface Header {
+  readonly path: string;
+  readonly isEncrypted: boolean;
+  readonly method: number;
+  readonly crc: number;
+  readonly packedBytes: number;
+  readonly sizeBytes: number;
+  readonly offset: number;
+  /** 0 unless the archive was made on Unix. */
+  readonly mode: number;
+}
+
+const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+
+function extraField(extra: Uint8Array, id: number): Uint8Array | undefined {
+  const view = viewOf(extra);
+  for (let at = 0; at + 4 <= extra.length; at += 4 + view.getUint16(at + 2, true))
+    if (view.getUint16(at, true) === id) return extra.subarray(at + 4, at + 4 + view.getUint16(at + 2, true));
+  return undefined;
+}
+
+/** macOS writes UTF-8 without setting the flag for it, and Windows PowerShell writes backslashes. */
+function pathOf(name: Uint8Array, extra: Uint8Array): string {
+  const text = new TextDecoder().decode(extraField(extra, EXTRA.unicodePath)?.subarray(5) ?? name);
+  const decoded = text.includes('\ufffd') ? Array.from(name, (byte) => CP437[byte - 128] ?? String.fromCharCode(byte)).join('') : text;
+  return decoded.replaceAll('\\', '/');
+}
+
+/** Yields the central directory. Throws a RangeError if it's damaged. */
+function* headersOf(archive: Uint8Array): Generator<Header> {
+  const view = viewOf(archive);
+  const [short, long] = [(at: number): number => view.getUint16(at, true), (at: number): number => view.getUint32(at, true)];
+  let end = archive.length - END_BYTES;
+  while (long(end) !== SIGNATURE.end) if (--end < archive.length - END_BYTES - COMMENT_BYTES_MAX) throw new RangeError('no end record');
+  const end64 = end >= 20 && long(end - 20) === SIGNATURE.locator64 ? long(end - 12) : undefined;
+  let at = long(end64 === undefined ? end + 16 : end64 + 48);
+  for (let left = end64 === undefined ? short(end + 10) : long(end64 + 32); left > 0; left--) {
+    if (long(at) !== SIGNATURE.central) throw new RangeError('no central header');
+    const extraAt = at + 46 + short(at + 28);
+    const extra = archive.subarray(extraAt, extraAt + short(at + 30));
+    const wide = viewOf(extraField(extra, EXTRA.zip64) ?? new Uint8Array());
+    let wideCount = 0;
+    const field = (offset: number): number =>
+      long(at + offset) === IN_ZIP64 ? Number(wide.getBigUint64(8 * wideCount++, true)) : long(at + offset);
+    yield {
+      path: pathOf(archive.subarray(at + 46, extraAt), extra),
+      isEncrypted: (short(at + 8) & 1) === 1,
+      method: short(at + 10),
+      crc: long(at + 16),
+      sizeBytes: field(24),
+      packedBytes: field(20),
+      offset: field(42),
+      mode: archive[at + 5] === UNIX.host ? short(at + 40) : 0,
+    };
+    at = extraAt + extra.length + short(at + 32);
+  }
+}
+
+/** Throws a RangeError as soon as the output is longer than `sizeBytes`. */
+function inflate(packed: Uint8Array, sizeBytes: number): Uint8Array {
+  const data = new Uint8Array(sizeBytes);
+  let length = 0;
+  const stream = new Inflate((chunk) => {
+    data.set(chunk, length);
+    length += chunk.length;
+  });
+  try {
+    for (let at = 0; at < packed.length; at += SLICE_BYTES)
+      stream.push(packed.subarray(at, at + SLICE_BYTES), at + SLICE_BYTES >= packed.length);
+  } catch (cause) {
+    throw new RangeError('invalid Deflate data', { cause });
+  }
+  return data.subarray(0, length);
+}
+
+function contentOf(archive: Uint8Array, { offset, method, packedBytes, sizeBytes, crc }: Header): Uint8Array {
+  const view = viewOf(archive);
+  if (view.getUint32(offset, true) !== SIGNATURE.local) throw new RangeError('no local header');
+  const start = offset + 30 + view.getUint16(offset + 26, true) + view.getUint16(offset + 28, true);
+  const packed = archive.subarray(start, start + packedBytes);
+  const data = method === METHOD.stored ? packed.slice() : inflate(packed, sizeBytes);
+  if (data.length !== sizeBytes || crc32(data) !== crc) throw new RangeError('wrong checksum');
+  return data;
+}
+
+/** Returns an archive's files and directories. `room` is what's left of `limits`, and it's checked before anything is unpacked. */
+export function unzip(name: string, archive: Uint8Array, room: workstation.UploadLimits, limits: workstation.UploadLimits): Item[] {
+  try {
+    const headers: Header[] = [];
+    const total = { sizeBytes: 0, packedBytes: 0 };
+    for (const header of headersOf(archive)) {
+      if (MACOS_METADATA.test(header.path)) continue;
+      if (header.isEncrypted) throw new UploadError('ZIP_ENCRYPTED', name);
+      if (header.method !== METHOD.stored && header.method !== METHOD.deflate) throw new UploadError('ZIP_METHOD', name);
+      if (/^[a-z]:\//i.test(header.path)) throw new UploadError('OUTSIDE', header.path);
+      if ((header.mode & UNIX.typeMask) === UNIX.link) throw new UploadError('LINK', header.path);
+      if (headers.push(header) > room.entries) throw new UploadError('TOO_MANY', name, `the lab takes ${limits.entries} at a time`);
+      if ((total.sizeBytes += header.sizeBytes) > room.bytes)
+        throw new UploadError('EFBIG', name, `the lab takes ${limits.bytes / 1024 ** 2} MiB at a time`);
+      if ((total.packedBytes += header.packedBytes) > archive.length) throw new RangeError('overlapping entries');
+    }
+    return headers.map((header) =>
+      header.path.endsWith('/')
+        ? { path: header.path }
+        : { path: header.path, data: contentOf(archive, header), mode: header.mode & 0o100 ? 0o755 : undefined },
+    );
+  } catch (error) {
+    throw error instanceof RangeError ? new UploadError('ZIP_DAMAGED', name) : error;
+  }
+}
+
+/** Packs a directory under its own name. A link to a file is stored as that file, and any other link as a link. */
+export function zip(files: Files, directory: string): Uint8Array<ArrayBuffer> {
+  const chunks: Uint8Array[] = [];
+  const archive = new Zip((error, chunk) => {
+    if (error) throw error;
+    chunks.push(chunk);
+  });
+  const paths = [directory];
+  for (const path of paths) {
+    const own = files.stat(path, { follow: path === directory })!;
+    const { kind, mode, modifiedMs } = own.kind === 'symlink' && files.stat(path)?.kind === 'file' ? files.stat(path)! : own;
+    if (kind === 'directory') for (const name of files.list(path)) paths.push(cleanPath(`${path}/${name}`));
+    if (path === '/') continue;
+    const entry = new ZipDeflate(path.slice(directory.lastIndexOf('/') + 1) + (kind === 'directory' ? '/' : ''));
+    entry.os = UNIX.host;
+    entry.attrs = (UNIX[kind === 'symlink' ? 'link' : kind] | mode) << 16;
+    entry.mtime = Math.min(Math.max(modifiedMs, DATES_MS.first), DATES_MS.last);
+    archive.add(entry);
+    entry.push(kind === 'file' ? files.readBytes(path) : new TextEncoder().encode(kind === 'symlink' ? files.readLink(path) : ''), true);
+  }
+  archive.end();
+  return concatBytes(chunks);
+}
