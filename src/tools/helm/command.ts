@@ -1,7 +1,8 @@
 /** What a Helm command is, and what it is given to work with. */
-import type { Process } from '#host';
-import type { FlagSpec, Session } from '#kubectl';
-import type { Flags } from '#stdlib';
+import { FileError, type Process } from '#host';
+import { isPrintableError, type FlagSpec, type Session } from '#kubectl';
+import { FlagError, type Flags } from '#stdlib';
+import { YamlError } from '#stdlib/yaml';
 import type { Settings } from './settings.ts';
 
 /** `defineFlag(name, type, help, { short, initial, bare, hidden, unsupported, ineffective })` declares a flag, as it does for kubectl. */
@@ -9,6 +10,10 @@ export { defineFlag, type FlagSpec } from '#kubectl';
 
 /** A failure that Helm prints as `Error: message`, with exit code 1. */
 export class HelmError extends Error {}
+
+/** Any other error is a defect of the lab, which must not look like the user's mistake. */
+export const isExpected = (error: unknown): boolean =>
+  [HelmError, FlagError, FileError, YamlError].some((kind) => error instanceof kind) || isPrintableError(error);
 
 /** What Tab offers for an argument. */
 export type Completes = 'releases' | 'charts' | 'repositories' | 'files' | 'none';

@@ -1,9 +1,8 @@
 /** The `helm` program, which follows Helm 3.19. It finds the command, reads its flags, runs it, and prints help and errors. */
-import { BrokenPipeError, FileError, type Process, type Program } from '#host';
-import { checkSupport, isPrintableError, suggestions } from '#kubectl';
-import { errorMessage, FlagError, parseFlags } from '#stdlib';
-import { YamlError } from '#stdlib/yaml';
-import { HelmError } from './command.ts';
+import { BrokenPipeError, type Process, type Program } from '#host';
+import { checkSupport, suggestions } from '#kubectl';
+import { errorMessage, parseFlags } from '#stdlib';
+import { HelmError, isExpected } from './command.ts';
 import { rootCommand } from './commands/index.ts';
 import { findCommand, flagsOf, type Found } from './find-command.ts';
 import { helpText, usageLine } from './help.ts';
@@ -43,10 +42,6 @@ async function run(process: Process, found: Found): Promise<number> {
   if (warnings) await process.stderr.write(warnings);
   return withInvocation(process, path, flags, (invocation) => command.run!(invocation));
 }
-
-/** Any other error is a defect of the lab, which must not look like the user's mistake. */
-const isExpected = (error: unknown): boolean =>
-  [HelmError, FlagError, FileError, YamlError].some((kind) => error instanceof kind) || isPrintableError(error);
 
 /** The program. */
 export const helm: Program = async (process) => {

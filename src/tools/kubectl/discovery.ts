@@ -30,6 +30,8 @@ export interface Discovery {
   cachedResources(): Promise<readonly ApiResource[]>;
   /** `group/version` texts as served. */
   groupVersions(): Promise<readonly string[]>;
+  /** Makes the next lookup ask the server again, for a program that has changed what it serves. */
+  invalidate(): void;
   /** Throws CommandError where the server of a group does not answer. */
   requireComplete(): Promise<void>;
   /** The resource a command-line word means: plural, singular, short name or kind, with `.group` or `.version.group`. Throws CommandError. */
@@ -200,6 +202,9 @@ export function createDiscovery(sessionOf: () => DiscoverySession): Discovery {
     resources: async () => (isFresh ? known! : await fresh()).resources,
     cachedResources: async () => (await load()).resources,
     groupVersions: async () => (isFresh ? known! : await fresh()).groupVersions,
+    invalidate() {
+      isFresh = false;
+    },
     async requireComplete() {
       const causes = (isFresh ? known! : await fresh()).stale.map((each) => `${each}: stale GroupVersion discovery: ${each}`);
       if (causes.length > 0) throw new CommandError(`unable to retrieve the complete list of server APIs: ${causes.join(', ')}`);

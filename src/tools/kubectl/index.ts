@@ -5,7 +5,12 @@ export { kubectl } from './kubectl.ts';
 
 // Helm shares the rest.
 export { defineFlag, globalFlags } from './common-flags.ts';
+export { apiVersionOfResource, pathOf, type ApiResource } from './discovery.ts';
 export { isPrintableError } from './errors.ts';
 export { checkSupport, type FlagSpec } from './flags.ts';
 export { suggestions } from './help.ts';
+export { PATCH_TYPES } from './patches.ts';
+export { toJson } from './printers/json.ts';
+export { TablePrinter } from './printers/table.ts';
 export { openSession, type Session } from './session.ts';
+export { waitFor } from './waiting.ts';

@@ -1,0 +1,50 @@
+/** How Helm puts errors together: a context in front of a cause, and a list of several. */
+import { errorMessage } from '#stdlib';
+import { HelmError, isExpected } from '../command.ts';
+
+/** Returns the message of an error that a user can cause. Any other error is a defect of the lab, and is thrown again. */
+export function messageOf(error: unknown): string {
+  if (isExpected(error)) return errorMessage(error);
+  throw error;
+}
+
+/** The error `context: cause`. */
+export const wrapError = (context: string, cause: unknown): HelmError => new HelmError(`${context}: ${messageOf(cause)}`, { cause });
+
+/** Runs a task, and puts `context` in front of its error. */
+export async function withContext<T>(context: string, task: () => Promise<T>): Promise<T> {
+  try {
+    return await task();
+  } catch (error) {
+    throw wrapError(context, error);
+  }
+}
+
+/** Several errors in the layout of hashicorp/go-multierror. */
+export class MultiError extends HelmError {
+  constructor(readonly errors: readonly unknown[]) {
+    const lines = errors.map((error) => `\t* ${messageOf(error)}\n`);
+    super(`${errors.length} ${errors.length === 1 ? 'error' : 'errors'} occurred:\n${lines.join('')}\n`);
+  }
+}
+
+/** Runs a task for every item, even after one has failed. Throws MultiError. */
+export async function performAll<Item, Result>(items: readonly Item[], task: (item: Item) => Promise<Result>): Promise<Result[]> {
+  const results: Result[] = [];
+  const errors: unknown[] = [];
+  for (const item of items) {
+    try {
+      results.push(await task(item));
+    } catch (error) {
+      errors.push(error);
+    }
+  }
+  if (errors.length > 0) throw new MultiError(errors);
+  return results;
+}
+
+/** Several messages in the layout of Kubernetes' aggregate errors. */
+export function aggregate(messages: readonly string[]): string {
+  const distinct = [...new Set(messages)];
+  return distinct.length === 1 ? distinct[0]! : `[${distinct.join(', ')}]`;
+}
