@@ -31,6 +31,7 @@ import { awaitingPrepared } from './snapshots/prepared.ts';
 import { createStuckCalls } from './stuck-calls.ts';
 import { createTerminals } from './terminals.ts';
 import { survives, type TopologyFacts } from './topology.ts';
+import { answerWorkstation } from './workstation-requests.ts';
 
 class RunningLab implements Lab {
   readonly version: string;
@@ -47,6 +48,7 @@ class RunningLab implements Lab {
   readonly #terminals = createTerminals(
     () => this.#power.workstation(),
     () => this.#power.running.get('workstation'),
+    (request) => answerWorkstation(this, this.#events, request),
   );
   readonly #time: LabTime;
   readonly #state: LabState;

@@ -128,6 +128,8 @@ export interface LabEvents {
   readonly snapshots: readonly SnapshotInfo[];
   /** A snapshot is being restored. The `cluster` event follows at once, and open terminals continue. */
   readonly restore: SnapshotInfo;
+  /** `minikube dashboard` or `minikube service` asks the page to open a view. */
+  readonly show: { readonly view: 'dashboard' | 'browser'; readonly url?: string };
 }
 
 /** A lab: one cluster, its machines, its time. */

@@ -41,8 +41,24 @@ const sessionOf = (terminal: OpenTerminal, forget: () => void): TerminalSession 
   },
 });
 
+/** Wraps `current` so that it connects each boot of the workstation to the lab once. */
+function connecting(current: () => workstation.WorkstationManagement, askLab: workstation.AskLab): typeof current {
+  const connected = new WeakSet<object>();
+  return () => {
+    const machine = current();
+    if (!connected.has(machine)) unanswered(machine.connectLab(askLab));
+    connected.add(machine);
+    return machine;
+  };
+}
+
 /** Makes `run` and `terminal` over the workstation that is on at the time of the call. `running` returns it without throwing. */
-export function createTerminals(current: () => workstation.WorkstationManagement, running: () => unknown): Terminals {
+export function createTerminals(
+  currentMachine: () => workstation.WorkstationManagement,
+  running: () => unknown,
+  askLab: workstation.AskLab,
+): Terminals {
+  const current = connecting(currentMachine, askLab);
   let nextId = 1;
   // Terminals have numbers of their own, so that a page's first terminal is the same one after a reload.
   let nextTerminal = 1;

@@ -95,6 +95,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
     attach(attached) {
       ends.push(
         attached.on('error', ({ fact }) => void (meansFullStorage(fact) && (page.storageFull = 'writing'))),
+        attached.on('show', ({ view, url = '' }) => (view === 'browser' ? page.browse(url) : page.go(view))),
         trace.attach(attached, () => machineOfRole(lab.machines.values(), 'load-balancer')?.name),
         messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
       );

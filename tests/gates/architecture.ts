@@ -38,6 +38,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   crictl: ['shell', 'host', 'contracts'],
   'node-tools': ['systemd', 'shell', 'client', 'host', 'contracts'],
   kubectl: ['shell', ...clientModules],
+  minikube: ['shell', 'host', 'contracts'],
   helm: ['kubectl', 'shell', ...clientModules],
   etcdctl: ['shell', 'host', 'contracts', 'etcd/client'],
   provisioning: ['kubeadm', 'node-tools', 'systemd', 'shell', ...clientModules, 'contracts'],
@@ -45,7 +46,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   cluster: [
     ...['etcd', 'apiserver', 'controllers', 'scheduler', 'kubelet', 'containerd', 'containerd/oci', 'kube-proxy', 'cni'],
     ...['coredns', 'addons', 'images', 'systemd'],
-    ...['shell', 'kubeadm', 'crictl', 'node-tools', 'kubectl', 'helm', 'etcdctl', 'provisioning', 'workstation'],
+    ...['shell', 'kubeadm', 'crictl', 'node-tools', 'kubectl', 'helm', 'minikube', 'etcdctl', 'provisioning', 'workstation'],
     ...['client', 'host', 'contracts', 'lifecycle'],
   ],
   lab: ['contracts', 'lab/faults', 'lifecycle'],
@@ -71,7 +72,7 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   node: ['kubelet', 'containerd', 'kube-proxy', 'cni'],
   addons: ['coredns'],
   kubernetes: ['api', 'apimachinery', 'client', 'contracts', 'lifecycle'],
-  tools: ['kubectl', 'helm', 'kubeadm', 'etcdctl', 'crictl', 'node-tools', 'provisioning', 'workstation'],
+  tools: ['kubectl', 'helm', 'minikube', 'kubeadm', 'etcdctl', 'crictl', 'node-tools', 'provisioning', 'workstation'],
   os: ['host', 'shell', 'systemd'],
 };
 

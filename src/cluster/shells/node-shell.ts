@@ -9,6 +9,7 @@ import { kubeletFlags } from '#kubelet';
 import { nodeTools, packaged, ssh, sudo } from '#node-tools';
 import { genericPrograms, shell, type Programs } from '#shell';
 import type { NodeServices } from '#systemd';
+import { nodeHint } from './missing-commands.ts';
 
 const KUBELET: ComponentManual = {
   name: 'kubelet',
@@ -32,7 +33,7 @@ const traced =
 
 /** The programs of a machine's shell; `more` are those that only its role has. */
 export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Program> = new Map()): Programs {
-  const programs = genericPrograms();
+  const programs = Object.assign(genericPrograms(), { hintFor: nodeHint });
   for (const [name, program] of [...nodeTools(node), ...more]) programs.set(name, program);
   programs.set('kubelet', withHelp(programs.get('kubelet')!, KUBELET));
   programs.set('crictl', crictl);

@@ -1,17 +1,21 @@
 /** Lists the programs that the workstation's shell finds by name. */
+import { addonManifests } from '#addons';
+import type { workstation } from '#contracts';
 import { benchmark, etcdctl } from '#etcdctl';
 import { lazyProgram } from '#host';
-import { completeKubectl, examplePage, kubectl } from '#kubectl';
+import { completeKubectl, examplePage, kubectl, kustomize } from '#kubectl';
 import { commonTools, ssh, sudo } from '#node-tools';
 import { curlWith, genericPrograms, shell, wgetWith, type Programs } from '#shell';
 import { lazyTool } from '../lazy/programs.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
+import { workstationHint } from './missing-commands.ts';
 
+const loadMinikube = () => import('../lazy/minikube.ts');
 const loadHelm = () => import('../lazy/helm.ts');
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
-export function workstationPrograms(): Programs {
-  const programs = genericPrograms();
+export function workstationPrograms(askLab: workstation.AskLab): Programs {
+  const programs = Object.assign(genericPrograms(), { hintFor: workstationHint });
   for (const [name, program] of commonTools()) programs.set(name, program);
   programs.set('kubectl', kubectl);
   programs.set('curl', curlWith(examplePage));
@@ -27,6 +31,11 @@ export function workstationPrograms(): Programs {
   programs.set(
     'helm',
     lazyProgram(loadHelm, ({ helm }) => helm),
+  );
+  programs.set('kustomize', kustomize);
+  programs.set(
+    'minikube',
+    lazyProgram(loadMinikube, ({ minikubeWith }) => minikubeWith({ programs, askLab, addons: Object.keys(addonManifests) })),
   );
   programs.set('ssh', ssh);
   programs.set('etcdutl', etcdSnapshotTool);

@@ -14,8 +14,30 @@ export interface FetchHead {
   readonly headers: readonly (readonly [string, string])[];
 }
 
+/** What a program on the workstation may ask of the lab. */
+export type LabRequest =
+  | { readonly do: 'list' | 'reset' }
+  | { readonly do: 'add'; readonly role: 'control-plane' | 'worker' }
+  | { readonly do: 'power-on' | 'power-off' | 'thaw' | 'remove'; readonly machine: string }
+  | { readonly do: 'show'; readonly view: 'dashboard' | 'browser'; readonly url?: string };
+
+/** A machine in the lab's answer. */
+export interface LabMachine {
+  readonly name: string;
+  readonly role: string;
+  readonly state: string;
+  readonly address: string;
+  /** The state of each component, by its name. */
+  readonly components: Readonly<Record<string, string>>;
+}
+
+/** Resolves to the machines that were listed or added. */
+export type AskLab = (request: LabRequest) => Promise<readonly LabMachine[]>;
+
 /** What the workstation does for the page. */
 export interface WorkstationManagement {
+  /** Tells the workstation where its programs' requests go. The lab calls it before the first shell of each boot. */
+  connectLab(askLab: AskLab): Promise<void>;
   /** Runs a line in the session's shell (created when first named). Resolves when it has ended; output comes before, in order, awaited. */
   run(
     id: string,

@@ -8,6 +8,8 @@ export interface Programs extends ReadonlyMap<string, Program> {
   readonly ofFile?: (text: string) => Program | undefined;
   /** What runs in place of a command that is not there, as bash's command_not_found_handle does. */
   readonly unknownCommand?: Program;
+  /** A line that a terminal adds when a command isn't found. */
+  readonly hintFor?: (name: string) => string | undefined;
 }
 
 /** Where a name is looked for. */

@@ -181,6 +181,9 @@ export async function runNamed(
   const reason = launch?.reason;
   const plain = reason === undefined || launch?.code === 127 ? 'not found' : reason === 'Is a directory' ? 'Permission denied' : reason;
   await shell.complain({ bash: `${name}: ${reason ?? 'command not found'}`, dash: `${name}: ${plain}` });
+  const { programs, terminal = shell.host.process.terminal } = shell.host;
+  const hint = terminal && !launch ? programs.hintFor?.(name) : undefined;
+  if (hint !== undefined) await writerOf(shell.io, 2).write(`${hint}\n`);
   return launch?.code ?? 127;
 }
 

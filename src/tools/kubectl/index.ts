@@ -2,6 +2,7 @@
 export { completeKubectl } from './complete/completer.ts';
 export { examplePage } from './documentation/pages.ts';
 export { kubectl } from './kubectl.ts';
+export { kustomize } from './kustomize-alias.ts';
 
 // Helm shares the rest.
 export { defineFlag, globalFlags } from './common-flags.ts';

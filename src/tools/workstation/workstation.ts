@@ -18,7 +18,7 @@ export type Workstation = workstation.WorkstationManagement;
 /** The software that the cluster installs on the workstation. */
 export interface WorkstationSoftware {
   /** Returns the programs for a new shell session. */
-  readonly programs: () => Programs;
+  readonly programs: (askLab: workstation.AskLab) => Programs;
   /** The text of each file in ~/addons, by the add-on's name. */
   readonly addonManifests: Readonly<Record<string, string>>;
 }
@@ -219,7 +219,7 @@ export async function createWorkstation(
   machine: Machine,
   init: Process,
   { signersWith }: PlannedCluster,
-  { programs, addonManifests }: WorkstationSoftware,
+  { programs: programsWith, addonManifests }: WorkstationSoftware,
 ): Promise<Workstation> {
   const { files, network, clock } = init;
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
@@ -232,8 +232,14 @@ export async function createWorkstation(
   const clients = createRequestClients({ ...init, network: { ...network, noteChange: init.kernel!.noteChange } }, () =>
     adminConfig(init, `${HOME}/.kube/config`),
   );
+  let askLab: workstation.AskLab = () => Promise.reject(new Error('the workstation is not connected to the lab'));
+  const programs = (): Programs => programsWith((request) => askLab(request));
   const runs = createRuns(init, programs);
   return {
+    connectLab(connected) {
+      askLab = connected;
+      return Promise.resolve();
+    },
     ...runs,
     ...createTerminals(init, programs),
     ...createFetches(clients),

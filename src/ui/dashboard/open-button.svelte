@@ -11,13 +11,8 @@
     shown.resource.kind === 'Service' ? serviceAddresses : shown.resource.kind === 'Ingress' ? ingressAddresses : undefined,
   );
   const address = $derived(addressesOf?.(shown.object as Reachable)[0]);
-
-  function open(): void {
-    page.browsing = address ?? '';
-    page.go('map');
-    page.open('browser');
-  }
 </script>
 
-{#if address && page.reaches('browser')}<button type="button" class="verb" title={address} onclick={open}>{browserTexts().open}</button
+{#if address && page.reaches('browser')}<button type="button" class="verb" title={address} onclick={() => page.browse(address)}
+    >{browserTexts().open}</button
   >{/if}

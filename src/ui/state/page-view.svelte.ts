@@ -191,6 +191,13 @@ export class PageView {
     this.isTerminalShown = false;
   }
 
+  /** Opens an address in the browser panel, beside the map that shows its traffic. */
+  browse(address: string): void {
+    this.browsing = address;
+    this.go('map');
+    this.open('browser');
+  }
+
   /** Closes the panel; what is selected stays so. */
   shut(): void {
     this.isPanelOpen = false;

@@ -90,6 +90,7 @@ export function fakeDataCentre(): FakeDataCentre {
           awaitAnswer: () => Promise.resolve(true),
           planChanged: () => Promise.resolve(),
           awaitReady: () => Promise.resolve(),
+          connectLab: () => Promise.resolve(),
           run: (_id: string, _line: string, _options: object, onOutput: (fd: 1 | 2, text: string) => Promise<void>) =>
             onOutput(1, 'kubeadm join').then(() => ({ exitCode: 0 })),
         };

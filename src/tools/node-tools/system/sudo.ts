@@ -86,7 +86,10 @@ async function run(process: Process, programs: Programs): Promise<number> {
   const program = programs.get(name);
   const isScript = program === undefined && command.includes('/') && process.files.stat(resolvePath(process.cwd, command)) !== undefined;
   const found = program ?? (isScript ? programs.get('sh') : undefined);
-  if (!found) throw new UsageError(`${command}: command not found`);
+  if (!found) {
+    const hint = process.terminal && programs.hintFor?.(command);
+    throw new UsageError(`${command}: command not found${hint ? `\n${hint}` : ''}`);
+  }
   // -l only shows that the command is allowed.
   if (options.has('l')) return process.stdout.write(`${words.join(' ')}\n`).then(() => 0);
   const { stdin, stdout, stderr, terminal } = process;

@@ -1,0 +1,2 @@
+/** Lazy code: the workstation loads minikube when it's first typed. */
+export { minikubeWith } from '#minikube';

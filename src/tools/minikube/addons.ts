@@ -1,0 +1,78 @@
+/** minikube addons, which applies and deletes the manifests in ~/addons. */
+import { boxedTable, MinikubeError, wantsJson, type Command, type Invocation } from './command.ts';
+import { asAdmin, confirm, kubectl, tryKubectl } from './tools.ts';
+
+/** minikube's names for the lab's add-ons. */
+const ALIASES: ReadonlyMap<string, string> = new Map([
+  ['efk', 'logging'],
+  ['csi-hostpath-driver', 'storage'],
+  ['volumesnapshots', 'storage'],
+]);
+/** Every cluster has the StorageClass `standard` and its provisioner. */
+const BUILT_IN: readonly string[] = ['default-storageclass', 'storage-provisioner'];
+
+const manifestOf = ({ process }: Invocation, addon: string): string => `${process.env['HOME'] ?? '/root'}/addons/${addon}.yaml`;
+
+/** Returns the lab's name for an add-on, or throws. */
+export function resolveAddon({ addons }: Invocation, name: string): string {
+  const addon = ALIASES.get(name) ?? name;
+  if (addons.includes(addon) || BUILT_IN.includes(addon)) return addon;
+  throw new MinikubeError(`${name} is not an add-on of this lab. It has ${[...addons].sort().join(', ')}.`, 10);
+}
+
+export async function enableAddon(invocation: Invocation, name: string): Promise<void> {
+  const addon = resolveAddon(invocation, name);
+  if (!BUILT_IN.includes(addon)) {
+    await invocation.say(`* Running kubectl apply -f ~/addons/${addon}.yaml ...`);
+    const admin = await asAdmin(invocation);
+    const applied = await kubectl(
+      invocation,
+      admin,
+      'apply',
+      '-f',
+      manifestOf(invocation, addon),
+      '-o',
+      'jsonpath={range .items[*]}{.kind} {.metadata.namespace} {.metadata.name}{"\\n"}{end}',
+    );
+    // minikube waits for the ingress too, because courses use it in their next command.
+    if (addon === 'ingress')
+      for (const [, namespace, deployment] of applied.matchAll(/^Deployment (\S+) (\S+)$/gm))
+        await kubectl(invocation, admin, 'rollout', 'status', `deployment/${deployment}`, `--namespace=${namespace}`, '--timeout=2m');
+  }
+  await invocation.say(`* The '${name}' addon is enabled`);
+}
+
+async function disable(invocation: Invocation): Promise<void> {
+  const name = invocation.args[0]!;
+  const addon = resolveAddon(invocation, name);
+  if (BUILT_IN.includes(addon))
+    throw new MinikubeError(`${name} is built into the lab. Delete the StorageClass "standard" to do without it.`);
+  if (addon === 'storage') await confirm(invocation, 'This deletes the data in all volumes of the StorageClass "shared".');
+  await invocation.say(`* Running kubectl delete -f ~/addons/${addon}.yaml ...`);
+  await kubectl(invocation, await asAdmin(invocation), 'delete', '--ignore-not-found', '-f', manifestOf(invocation, addon));
+  await invocation.say(`* The '${name}' addon is disabled`);
+}
+
+async function list(invocation: Invocation): Promise<void> {
+  const { profile, say } = invocation;
+  const isJson = wantsJson(invocation, 'list');
+  const admin = await asAdmin(invocation);
+  const hasClass = (await kubectl(invocation, admin, 'get', 'storageclass', 'standard', '--ignore-not-found')) !== '';
+  const statuses: [string, string][] = [];
+  for (const addon of [...invocation.addons, ...BUILT_IN].sort()) {
+    const isEnabled = BUILT_IN.includes(addon)
+      ? hasClass
+      : (await tryKubectl(invocation, admin, 'get', '-o', 'name', '-f', manifestOf(invocation, addon))).code === 0;
+    statuses.push([addon, isEnabled ? 'enabled' : 'disabled']);
+  }
+  if (isJson) return say(JSON.stringify(Object.fromEntries(statuses.map(([name, Status]) => [name, { Profile: profile, Status }]))));
+  await say(boxedTable([['ADDON NAME', 'PROFILE', 'STATUS'], ...statuses.map(([name, status]) => [name, profile, status])]));
+}
+
+const ONE_ADDON = { usage: 'ADDON', argCount: [1, 1] } as const;
+
+export const addonCommands: readonly Command[] = [
+  { name: 'addons list', short: "List the lab's add-ons", flags: { string: 'output,o' }, run: list },
+  { name: 'addons enable', short: 'Install an add-on', ...ONE_ADDON, run: (invocation) => enableAddon(invocation, invocation.args[0]!) },
+  { name: 'addons disable', short: 'Remove an add-on', ...ONE_ADDON, run: disable },
+];

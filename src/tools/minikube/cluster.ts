@@ -1,0 +1,153 @@
+/** minikube start, status, stop and delete. */
+import { enableAddon, resolveAddon } from './addons.ts';
+import { MinikubeError, wantsJson, type Command, type Invocation } from './command.ts';
+import { addNode, findNode, listMachines, listNodes, setPower, type LabNode } from './nodes.ts';
+import { DEFAULT_PROFILE, removeProfile, writeContext } from './profiles.ts';
+import { asAdmin, confirm, kubectl, readKubeconfig, tryKubectl } from './tools.ts';
+
+const HA_NODES = 3;
+const WAIT_MS = 2 * 60_000;
+const POLL_MS = 1_000;
+
+const NO_MACHINE = 'the nodes are simulated';
+/** The flags that courses pass and that change nothing here, with the reason. */
+const INEFFECTIVE: Readonly<Record<string, string>> = {
+  driver: NO_MACHINE,
+  'vm-driver': NO_MACHINE,
+  cpus: NO_MACHINE,
+  memory: NO_MACHINE,
+  'disk-size': NO_MACHINE,
+  force: 'minikube checks nothing that it could override',
+  'container-runtime': 'every node runs containerd',
+  cni: 'the cluster has its own network plugin, which supports NetworkPolicies',
+  'network-plugin': 'the cluster has its own network plugin',
+  'kubernetes-version': 'the cluster keeps its version until you upgrade it with kubeadm',
+  wait: 'minikube always waits for the API server and the nodes',
+};
+
+/** A node that has just booted is still Ready from before, so this also waits for its kubelet. */
+async function awaitCluster(invocation: Invocation): Promise<void> {
+  const { clock } = invocation.process;
+  const admin = await asAdmin(invocation);
+  for (const endMs = clock.monotonicMs() + WAIT_MS; ; await clock.sleep(POLL_MS)) {
+    const { code, stderr } = await tryKubectl(
+      invocation,
+      admin,
+      'wait',
+      'nodes',
+      '--all',
+      '--for=condition=Ready',
+      '--timeout=3s',
+      '--request-timeout=5s',
+    );
+    if (code === 0) return;
+    if (clock.monotonicMs() > endMs) throw new MinikubeError(`The cluster isn't ready after 2 minutes: ${stderr.trim()}`, 80);
+  }
+}
+
+async function growCluster(invocation: Invocation): Promise<void> {
+  const { flags, note } = invocation;
+  const nodes = await listNodes(invocation);
+  const controlPlaneCount = nodes.filter(({ role }) => role === 'control-plane').length;
+  const missing = flags.on('ha') ? Math.max(0, HA_NODES - controlPlaneCount) : 0;
+  for (let count = 0; count < missing; count++) await addNode(invocation, 'control-plane');
+  if (!flags.given('nodes')) return;
+  const total = nodes.length + missing;
+  if (total > flags.number('nodes')) await note(`! The cluster keeps its ${total} nodes. To remove one, run "minikube node delete".`);
+  for (let count = total; count < flags.number('nodes'); count++) await addNode(invocation, 'worker');
+}
+
+async function start(invocation: Invocation): Promise<void> {
+  const { flags, profile, say, note } = invocation;
+  if (!/^[a-zA-Z0-9][a-zA-Z0-9-]+$/.test(profile))
+    throw new MinikubeError(
+      `Profile name '${profile}' is not valid. Only letters, digits and dashes are permitted. Minimum 2 characters, starting with a letter or digit.`,
+      14,
+    );
+  for (const addon of flags.list('addons')) resolveAddon(invocation, addon);
+  await say("* This isn't the real minikube. The lab already has a cluster, and this command connects you to it.");
+  for (const name of flags.names) if (INEFFECTIVE[name]) await note(`! --${name} has no effect, because ${INEFFECTIVE[name]}.`);
+  if (profile !== DEFAULT_PROFILE) await note(`! The lab has one cluster, so the profile "${profile}" is another name for it.`);
+  await Promise.all((await listMachines(invocation)).map((machine) => setPower(invocation, machine, true)));
+  await say('* Verifying Kubernetes components ...');
+  await awaitCluster(invocation);
+  await growCluster(invocation);
+  for (const addon of flags.list('addons')) await enableAddon(invocation, addon);
+  await writeContext(invocation);
+  await say(`* The nodes are ${(await listNodes(invocation)).map(({ name }) => name).join(', ')}.`);
+  if (flags.on('keep-context')) return say(`* To connect to this cluster, use: --context=${profile}`);
+  await kubectl(invocation, 'config', 'use-context', profile);
+  await say(
+    `* Done! kubectl is now configured to use "${profile}" cluster and "${flags.get('namespace') ?? 'default'}" namespace by default`,
+  );
+}
+
+function statusOf({ name, role, state, components }: LabNode, kubeconfig: string): Record<string, string | boolean> {
+  const isOff = state === 'off' || state === 'down';
+  const component = (wanted: string): string => {
+    const own = components[wanted] ?? '';
+    return state === 'frozen' || own === 'frozen' ? 'Paused' : !isOff && own.startsWith('running') ? 'Running' : 'Stopped';
+  };
+  const Worker = role === 'worker';
+  return {
+    Name: name,
+    Host: isOff ? 'Stopped' : state === 'booting' ? 'Starting' : 'Running',
+    Kubelet: component('kubelet'),
+    APIServer: Worker ? 'Irrelevant' : component('kube-apiserver'),
+    Kubeconfig: Worker ? 'Irrelevant' : kubeconfig,
+    Worker,
+  };
+}
+
+/** As in minikube, the exit code has one bit each for the host, the components and the kubeconfig. */
+async function status(invocation: Invocation): Promise<number> {
+  const { flags, say } = invocation;
+  const isJson = wantsJson(invocation, 'text');
+  const nodes = await listNodes(invocation);
+  const config = await readKubeconfig(invocation);
+  const kubeconfig = config.contexts?.some(({ name }) => name === config['current-context']) ? 'Configured' : 'Misconfigured';
+  const all = (flags.given('node') ? [findNode(invocation, nodes, flags.text('node'))] : nodes).map((node) => statusOf(node, kubeconfig));
+  if (isJson) await say(JSON.stringify(all.length === 1 ? all[0] : all));
+  else
+    for (const { Name, Host, Kubelet, APIServer, Kubeconfig, Worker } of all) {
+      const rest = Worker ? '' : `apiserver: ${APIServer}\nkubeconfig: ${Kubeconfig}\n`;
+      await say(`${Name}\ntype: ${Worker ? 'Worker' : 'Control Plane'}\nhost: ${Host}\nkubelet: ${Kubelet}\n${rest}`);
+    }
+  const fails = (...fields: string[]): number =>
+    Number(all.some((node) => fields.some((field) => !['Running', 'Configured', 'Irrelevant'].includes(String(node[field])))));
+  return fails('Host') + 2 * fails('Kubelet', 'APIServer') + 4 * fails('Kubeconfig');
+}
+
+async function stop(invocation: Invocation): Promise<void> {
+  const nodes = await listNodes(invocation);
+  for (const node of nodes.toReversed()) await setPower(invocation, node, false);
+  await invocation.say(`* ${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'} stopped. To continue, run "minikube start".`);
+}
+
+async function remove(invocation: Invocation): Promise<void> {
+  const { flags, profile, say, askLab } = invocation;
+  if (profile !== DEFAULT_PROFILE && !flags.on('all')) {
+    await removeProfile(invocation);
+    return say(`* Removed the profile "${profile}". The lab's cluster keeps running.`);
+  }
+  await confirm(invocation, "This deletes the lab's cluster and the files in your home directory, and starts a new cluster.");
+  await say('* Deleting the cluster ...');
+  await askLab({ do: 'reset' });
+}
+
+export const clusterCommands: readonly Command[] = [
+  {
+    name: 'start',
+    short: "Power on the lab's cluster, and switch to the context minikube",
+    flags: {
+      int: 'nodes,n',
+      list: 'addons wait',
+      bool: 'ha keep-context force',
+      string: 'namespace driver,d vm-driver cpus memory,m disk-size container-runtime,c cni network-plugin kubernetes-version',
+    },
+    run: start,
+  },
+  { name: 'status', short: 'Print the state of each node', flags: { string: 'node,n output,o' }, run: status },
+  { name: 'stop', short: 'Power off all nodes', flags: { bool: 'all' }, run: stop },
+  { name: 'delete', short: 'Replace the cluster with a new one, after asking', flags: { bool: 'all purge' }, run: remove },
+];

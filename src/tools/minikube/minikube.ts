@@ -1,0 +1,104 @@
+/** The program: finds the command, reads its flags, and prints help and errors. */
+import { BrokenPipeError, type Process, type Program } from '#host';
+import { declareFlags, errorMessage, FlagError, formatTable, parseFlags } from '#stdlib';
+import { addonCommands } from './addons.ts';
+import { clusterCommands } from './cluster.ts';
+import { MinikubeError, type Command, type Surroundings } from './command.ts';
+import { nodeCommands } from './nodes.ts';
+import { currentProfile, profileCommands, requireProfile } from './profiles.ts';
+import { serviceCommands } from './services.ts';
+
+const ABOUT = "This isn't the real minikube. It maps the commands that courses use onto the lab's cluster.";
+const GLOBAL_FLAGS = declareFlags({ string: 'profile,p', bool: 'help,h' });
+const USAGE_EXIT_CODE = 14;
+
+const COMMANDS: readonly Command[] = [
+  ...clusterCommands,
+  ...nodeCommands,
+  ...serviceCommands,
+  ...addonCommands,
+  ...profileCommands,
+  {
+    name: 'kubectl',
+    short: 'Run kubectl',
+    usage: '-- ARGUMENTS',
+    argCount: [0, Infinity],
+    run: ({ process, programs, args }) => process.exec(programs.get('kubectl')!, { name: 'kubectl', argv: args }),
+  },
+  { name: 'version', short: 'Say what this program is', run: ({ say }) => say(`minikube version: none\n${ABOUT}`) },
+];
+
+const OWN_IMAGES = 'The lab builds no images. A ConfigMap can define one: see the examples in ~/images.';
+/** The real minikube's other commands, with what to do instead. */
+const ELSEWHERE: ReadonlyMap<string, string> = new Map([
+  ...['image', 'cache', 'docker-env', 'podman-env'].map((name) => [name, OWN_IMAGES] as const),
+  ...['pause', 'unpause'].map((name) => [name, "Pause and resume the cluster in the page's time bar."] as const),
+  ...['cp', 'mount'].map((name) => [name, 'Copy files to a node with scp.'] as const),
+  ...['ssh-key', 'ssh-host'].map((name) => [name, 'ssh already knows every node: try "minikube ssh".'] as const),
+  ...['config', 'update-check', 'completion', 'license', 'options'].map((name) => [name, "You don't need it here."] as const),
+  [
+    'tunnel',
+    'Use "minikube service", because a LoadBalancer Service also has a node port. It gets an external IP address only in a cluster with a cloud provider.',
+  ],
+  ['logs', 'Use "kubectl logs", or "minikube ssh -- journalctl -u kubelet".'],
+]);
+
+function listOf(commands: readonly Command[]): string {
+  const rows = commands.map(({ name, short }) => [`  ${name}`, short]);
+  const table = formatTable(rows, { minWidth: 0, padding: 3 }).trimEnd();
+  return `${ABOUT}\n\nCommands:\n${table}\n\nUse "minikube COMMAND --help" for a command's flags.\n`;
+}
+
+function helpOf({ name, short, usage, flags = {} }: Command): string {
+  const lines = [...declareFlags(flags), ...GLOBAL_FLAGS].map(
+    (flag) => `  ${flag.short ? `-${flag.short},` : '   '} --${flag.name}${flag.type === 'bool' ? '' : ` ${flag.type}`}\n`,
+  );
+  return `${short}.\n\nFlags:\n${lines.join('')}\nUsage:\n  minikube ${name} [flags]${usage ? ` ${usage}` : ''}\n`;
+}
+
+/** Moves the global flags before a command behind its words, so that `minikube -p dev node list` works. */
+function splitCommandLine(argv: readonly string[]): { words: readonly string[]; globals: readonly string[] } {
+  const { args } = parseFlags(argv, GLOBAL_FLAGS, { isInterspersed: false });
+  const globals = argv.slice(0, argv.length - args.length);
+  return args[0] === 'help' ? { words: args.slice(1), globals: [...globals, '--help'] } : { words: args, globals };
+}
+
+async function run(process: Process, surroundings: Surroundings): Promise<number> {
+  const { words, globals } = splitCommandLine(process.argv);
+  const [first = ''] = words;
+  const command = COMMANDS.find(({ name }) => name === `${first} ${words[1]}`) ?? COMMANDS.find(({ name }) => name === first);
+  if (!command) {
+    const group = COMMANDS.filter(({ name }) => first === '' || name.startsWith(`${first} `));
+    if (ELSEWHERE.has(first)) throw new MinikubeError(`The lab's minikube has no command "${first}". ${ELSEWHERE.get(first)}`);
+    if (group.length === 0 || /^[^-]/.test(words[1] ?? ''))
+      throw new FlagError(`unknown command "${words[group.length === 0 ? 0 : 1]}" for "minikube${group.length === 0 ? '' : ` ${first}`}"`);
+    return process.stdout.write(listOf(group)).then(() => 0);
+  }
+  const rest = [...globals, ...words.slice(command.name.split(' ').length)];
+  const flags = parseFlags(rest, [...GLOBAL_FLAGS, ...declareFlags(command.flags ?? {})]);
+  if (flags.on('help')) return process.stdout.write(helpOf(command)).then(() => 0);
+  const [min, max] = command.argCount ?? [0, 0];
+  if (flags.args.length < min || flags.args.length > max)
+    throw new MinikubeError(`Usage: minikube ${command.name} [flags] ${command.usage ?? ''}`.trimEnd(), USAGE_EXIT_CODE);
+  const profile = flags.get('profile') ?? currentProfile(process);
+  if (command.name !== 'start') requireProfile(process, profile);
+  const say = (text: string): Promise<void> => process.stdout.write(`${text}\n`);
+  const note = (text: string): Promise<void> => process.stderr.write(`${text}\n`);
+  return (await command.run({ ...surroundings, process, flags, args: flags.args, profile, say, note })) ?? 0;
+}
+
+export const minikubeWith =
+  (surroundings: Surroundings): Program =>
+  async (process) => {
+    try {
+      return await run(process, surroundings);
+    } catch (error) {
+      if (error instanceof BrokenPipeError) throw error;
+      if (error instanceof FlagError) {
+        await process.stderr.write(`Error: ${error.message}\nThe lab's minikube is a small stand-in. Run 'minikube --help' for usage.\n`);
+        return USAGE_EXIT_CODE;
+      }
+      await process.stderr.write(`X ${errorMessage(error)}\n`);
+      return error instanceof MinikubeError ? error.exitCode : 1;
+    }
+  };

@@ -1,0 +1,62 @@
+/** Runs the workstation's own programs for minikube, and asks the learner. */
+import { createPipe, emptyReader, readAll } from '#host';
+import { linesOf } from '#shell';
+import { MinikubeError, type Invocation } from './command.ts';
+
+/** The user that kubeadm creates. minikube acts as this user, whatever the current context is. */
+const ADMIN = 'kubernetes-admin';
+
+export interface Finished {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export async function tryKubectl({ process, programs }: Invocation, ...argv: string[]): Promise<Finished> {
+  const [out, err] = [createPipe(), createPipe()];
+  const { env, cwd } = process;
+  const streams = { stdin: emptyReader, stdout: out.writer, stderr: err.writer };
+  const child = process.spawn(programs.get('kubectl')!, { name: 'kubectl', argv, env, cwd, ...streams });
+  const exit = child.exit.finally(() => [out, err].forEach(({ writer }) => writer.close()));
+  const [stdout, stderr, { code }] = await Promise.all([readAll(out.reader), readAll(err.reader), exit]);
+  return { code, stdout, stderr };
+}
+
+/** Returns kubectl's output, or throws its error. */
+export async function kubectl(invocation: Invocation, ...argv: string[]): Promise<string> {
+  const { code, stdout, stderr } = await tryKubectl(invocation, ...argv);
+  if (code !== 0) throw new MinikubeError(stderr.trim());
+  return stdout;
+}
+
+export interface Kubeconfig {
+  readonly 'current-context': string;
+  readonly contexts: readonly { name: string; context: { cluster: string; user: string } }[] | null;
+  readonly clusters: readonly { name: string; cluster: Readonly<Record<string, string>> }[] | null;
+  readonly users: readonly { name: string; user: Readonly<Record<string, string>> }[] | null;
+}
+
+export const readKubeconfig = async (invocation: Invocation): Promise<Kubeconfig> =>
+  JSON.parse(await kubectl(invocation, 'config', 'view', '--raw', '-o', 'json')) as Kubeconfig;
+
+/** The administrator's context, or else the profile's. */
+export function adminContextOf({ contexts }: Kubeconfig, profile: string): NonNullable<Kubeconfig['contexts']>[number] {
+  const found = contexts?.find(({ context }) => context.user === ADMIN) ?? contexts?.find(({ name }) => name === profile);
+  if (!found)
+    throw new MinikubeError(
+      `Your kubeconfig has no context for the user ${ADMIN}. Copy /etc/kubernetes/admin.conf from a control plane node.`,
+    );
+  return found;
+}
+
+/** The flag that makes kubectl act as the administrator. */
+export const asAdmin = async (invocation: Invocation): Promise<string> =>
+  `--context=${adminContextOf(await readKubeconfig(invocation), invocation.profile).name}`;
+
+/** Throws unless a person at a terminal answers yes. A pasted command that happens to begin with y isn't an answer. */
+export async function confirm({ process }: Invocation, warning: string): Promise<void> {
+  if (!process.terminal) throw new MinikubeError(`${warning}\nNothing was deleted, because minikube can ask only in a terminal.`);
+  await process.stderr.write(`${warning}\nDo you want to continue? [y/N] `);
+  const answer = await linesOf(process.stdin).next();
+  if (answer.done || !/^y(?:es)?$/i.test(answer.value.trim())) throw new MinikubeError('Nothing was deleted.');
+}
