@@ -14,7 +14,7 @@ export function currentProfile(process: Process): string {
 }
 
 /** The default profile exists from the start, because the cluster does. */
-export function listProfiles(process: Process): string[] {
+function listProfiles(process: Process): string[] {
   const folder = `${folderOf(process)}/profiles`;
   return [...new Set([DEFAULT_PROFILE, ...(process.files.stat(folder)?.kind === 'directory' ? process.files.list(folder) : [])])].sort();
 }
