@@ -47,7 +47,7 @@ const errorOf = (refusal: workstation.FileRefusal): FilesError => Object.assign(
 /** Returns a copy, because a simulated workstation shares the caller's memory. A Blob isn't read unless it fits into `roomBytes`. */
 async function bytesOf(path: string, data: FileData, roomBytes: number): Promise<Uint8Array> {
   const source = typeof data === 'string' ? new TextEncoder().encode(data) : data;
-  const isBlob = source instanceof Blob;
+  const isBlob = typeof source === 'object' && source !== null && 'arrayBuffer' in source;
   const size = isBlob ? source.size : source?.byteLength;
   if (size === undefined) throw new TypeError(`${path}: the data must be a string, a Uint8Array, an ArrayBuffer or a Blob`);
   if (size > roomBytes)

@@ -4,6 +4,7 @@
   import './styles/display-modes.css';
   import { setViews, type Views } from './context.ts';
   import { followSearchKey } from './dashboard/search-key.ts';
+  import DropListener from './files/drop-listener.svelte';
   import Lazy from './frame/lazy.svelte';
   import { followAppearance } from './frame/appearance.ts';
   import { keepHistory } from './frame/page-history.svelte.ts';
@@ -32,4 +33,5 @@
 {:else}
   <WholePage />
 {/if}
+<DropListener />
 {#if page.answerRun}<Lazy load={loadRunQuestion} />{/if}

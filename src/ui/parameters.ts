@@ -8,7 +8,7 @@ import { addressTexts } from './language/en/address.ts';
 import { LANGUAGES, type Language } from './language/languages.ts';
 
 /** Panels that an address may name. */
-const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser'] as const;
+const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
 /** One of them. */
 export type NamedPanel = (typeof PANELS)[number];
 

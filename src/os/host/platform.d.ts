@@ -74,4 +74,5 @@ interface Response {
 /** The same for `lab.save` and `lab.load`. */
 interface Blob {
   readonly size: number;
+  arrayBuffer(): Promise<ArrayBuffer>;
 }

@@ -5,6 +5,7 @@ export const LAZY_VIEWS = {
   learn: () => import('../learn/path.svelte'),
   dashboard: () => import('../dashboard/dashboard.svelte'),
   etcd: () => import('../etcd/etcd-view.svelte'),
+  files: () => import('../files/files-view.svelte'),
   compare: () => import('../compare/compare-view.svelte'),
   handbook: () => import('../handbook/handbook.svelte'),
   help: () => import('../help/help.svelte'),

@@ -6,7 +6,8 @@ import type { PageView } from '../state/page-view.svelte.ts';
 export const BESIDE: Readonly<Partial<Record<NamedPanel, string>>> = { faults: 'faults', api: 'requests', browser: 'browser' };
 
 /** Whether it fills the stage. */
-export const isView = (panel: NamedPanel): panel is 'map' | 'dashboard' | 'etcd' => ['map', 'dashboard', 'etcd'].includes(panel);
+export const isView = (panel: NamedPanel): panel is 'map' | 'dashboard' | 'etcd' | 'files' =>
+  ['map', 'dashboard', 'etcd', 'files'].includes(panel);
 
 /** Opens the first of the panels, and keeps a confined page to them. */
 export function beginWithPanels(page: PageView, { panels, embed, isConfined }: PageParameters): void {

@@ -15,6 +15,7 @@ const VIEWS: readonly ViewLink[] = [
   { stage: 'map', icon: 'M9 4L3 6.5v13.5l6-2.5 6 2.5 6-2.5V4l-6 2.5zM9 4v13.5M15 6.5V20' },
   { stage: 'dashboard', icon: 'M4 4h7v9H4zM13 4h7v5h-7zM13 11h7v9h-7zM4 15h7v5H4z' },
   { stage: 'etcd', icon: 'M5 6c0-3 14-3 14 0v12c0 3-14 3-14 0zM5 6c0 3 14 3 14 0M5 12c0 3 14 3 14 0' },
+  { stage: 'files', icon: 'M6 3h8l5 5v13H6zM14 3v5h5M9 13h7M9 17h7' },
 ];
 
 /** What one needs to know to work here. */

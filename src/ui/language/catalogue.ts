@@ -13,6 +13,7 @@ import type { english as faults } from './en/faults.ts';
 import type { english as dashboard } from './en/dashboard.ts';
 import type { english as dashboardActions } from './en/dashboard-actions.ts';
 import type { english as dashboardObjects } from './en/dashboard-objects.ts';
+import type { english as files } from './en/files.ts';
 import type { english as frame } from './en/frame.ts';
 import type { english as happenings } from './en/happenings.ts';
 import type { english as help } from './en/help.ts';
@@ -61,6 +62,7 @@ export interface Catalogue {
   readonly dashboard: typeof dashboard;
   readonly dashboardActions: typeof dashboardActions;
   readonly dashboardObjects: typeof dashboardObjects;
+  readonly files: typeof files;
   readonly frame: typeof frame;
   readonly happenings: typeof happenings;
   readonly help: typeof help;

@@ -24,7 +24,7 @@ export interface DashboardRoute {
 }
 
 /** What fills the stage. */
-export const STAGES = ['learn', 'map', 'dashboard', 'etcd', 'compare', 'help', 'handbook'] as const;
+export const STAGES = ['learn', 'map', 'dashboard', 'etcd', 'files', 'compare', 'help', 'handbook'] as const;
 /** One of them. */
 export type Stage = (typeof STAGES)[number];
 
@@ -87,6 +87,10 @@ export class PageView {
   isSearching = $state(false);
   /** The key that the view of etcd shows. */
   etcdKey = $state<string | undefined>();
+  /** Where the Files view has room for only one, it shows the editor and not the tree. */
+  isEditorShown = $state(false);
+  /** The outcome of the last action on files, and the row that the tree should show. */
+  filesStatus = $state.raw<{ readonly text: () => string; readonly isBad?: boolean; readonly path?: string | undefined }>();
   /** The address that the browser panel shows. */
   browsing = $state('');
   theme = $state<Theme>('auto');

@@ -8,7 +8,7 @@ describe('the address', () => {
     expect(readParameters('')).toEqual({
       spec: {},
       paused: false,
-      panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser'],
+      panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'],
       isConfined: false,
       start: 'auto',
       theme: 'auto',
@@ -68,7 +68,7 @@ describe('the address', () => {
     ['paused=perhaps', { paused: false }],
     ['run=%%%', { run: [] }],
     [`run=${Buffer.from([0xff, 0xfe]).toString('base64url')}`, { run: [] }],
-    ['panels=basement', { panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser'] }],
+    ['panels=basement', { panels: ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] }],
     ['panels=etcd,attic,map,etcd', { panels: ['etcd', 'map'] }],
     ['panels=faults,attic', { panels: ['faults', 'map'] }],
     ['start=never', { start: 'auto' }],

@@ -3,7 +3,16 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const frame: Catalogue['frame'] = {
   title: 'Tabernetes, ein Kubernetes-Cluster in diesem Tab',
-  views: { learn: 'Lernen', map: 'Karte', dashboard: 'Dashboard', etcd: 'etcd', help: 'Hilfe', terminal: 'Terminal', label: 'Ansichten' },
+  views: {
+    learn: 'Lernen',
+    map: 'Karte',
+    dashboard: 'Dashboard',
+    etcd: 'etcd',
+    files: 'Dateien',
+    help: 'Hilfe',
+    terminal: 'Terminal',
+    label: 'Ansichten',
+  },
   head: {
     cluster: 'Cluster:',
     ofLesson: (title) => `Lektion „${title}“`,

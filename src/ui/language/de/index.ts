@@ -14,6 +14,7 @@ import { faults } from './faults.ts';
 import { dashboard } from './dashboard.ts';
 import { dashboardActions } from './dashboard-actions.ts';
 import { dashboardObjects } from './dashboard-objects.ts';
+import { files } from './files.ts';
 import { frame } from './frame.ts';
 import { happenings } from './happenings.ts';
 import { help } from './help.ts';
@@ -61,6 +62,7 @@ export const de: Catalogue = {
   dashboard,
   dashboardActions,
   dashboardObjects,
+  files,
   frame,
   happenings,
   help,

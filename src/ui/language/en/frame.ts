@@ -3,7 +3,16 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   title: 'Tabernetes, a Kubernetes cluster in this tab',
-  views: { learn: 'Learn', map: 'Map', dashboard: 'Dashboard', etcd: 'etcd', help: 'Help', terminal: 'Terminal', label: 'Views' },
+  views: {
+    learn: 'Learn',
+    map: 'Map',
+    dashboard: 'Dashboard',
+    etcd: 'etcd',
+    files: 'Files',
+    help: 'Help',
+    terminal: 'Terminal',
+    label: 'Views',
+  },
   head: {
     cluster: 'Cluster:',
     ofLesson: (title: string) => `lesson “${title}”`,

@@ -1,0 +1,117 @@
+/**
+ * The folders that the Files view has open. It lists them again when the lab reports a change on the workstation, so it never polls.
+ * Paths start with `~`.
+ */
+import type { FileEntry, Lab } from '#lab';
+import { isRefusal } from './messages.ts';
+
+export const HOME = '~';
+/** A folder shows this many entries at first, and this many more on request. */
+const PAGE_ROWS = 200;
+
+/** A line of the tree. */
+export interface Row extends Pick<FileEntry, 'name' | 'size'> {
+  readonly path: string;
+  readonly depth: number;
+  readonly isFolder: boolean;
+  readonly isLink: boolean;
+  readonly isOpen: boolean;
+  /** For a folder's last row: how many entries follow that aren't shown. */
+  readonly moreCount: number;
+}
+
+export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
+
+const collator = new Intl.Collator('en', { numeric: true });
+/** Folders come first, and hidden names last. */
+const rankOf = ({ name, type }: FileEntry): number => (name.startsWith('.') ? 2 : 0) + (type === 'directory' ? 0 : 1);
+
+export class FileTree {
+  /** It's undefined until the first listing. */
+  rows = $state.raw<readonly Row[]>();
+  error = $state.raw<unknown>();
+  /** The row that the Tab key stops at. */
+  current = $state('');
+  /** The row whose actions are shown. */
+  actionsAt = $state('');
+  /** How many entries each open folder shows. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- only `rows` is drawn
+  readonly #open = new Map([[HOME, PAGE_ROWS]]);
+  readonly #lab: Lab;
+  #listing: Promise<void> = Promise.resolve();
+  #isQueued = false;
+
+  constructor(lab: Lab) {
+    this.#lab = lab;
+  }
+
+  /** Follows the workstation until the returned function is called. */
+  follow(): () => void {
+    const stops = [
+      this.#lab.on('change', ({ machine }) => machine === 'workstation' && void this.refresh()),
+      this.#lab.on('machine', ({ name }) => name === 'workstation' && void this.refresh()),
+      this.#lab.on('cluster', () => void this.refresh()),
+    ];
+    void this.refresh();
+    return () => stops.forEach((stop) => stop());
+  }
+
+  /** Resolves when the rows are up to date. Calls during a listing share the next one. */
+  refresh(): Promise<void> {
+    if (!this.#isQueued) this.#listing = this.#listing.then(() => this.#list());
+    this.#isQueued = true;
+    return this.#listing;
+  }
+
+  toggle(folder: string): Promise<void> {
+    if (!this.#open.delete(folder)) this.#open.set(folder, PAGE_ROWS);
+    return this.refresh();
+  }
+
+  showMore(folder: string): Promise<void> {
+    this.#open.set(folder, (this.#open.get(folder) ?? 0) + PAGE_ROWS);
+    return this.refresh();
+  }
+
+  /** Opens the folders above a path, and makes it the current row. */
+  async reveal(path: string): Promise<void> {
+    for (let folder = folderOf(path); folder.includes('/'); folder = folderOf(folder))
+      if (!this.#open.has(folder)) this.#open.set(folder, PAGE_ROWS);
+    await this.refresh();
+    this.current = path;
+  }
+
+  async #list(): Promise<void> {
+    this.#isQueued = false;
+    try {
+      const rows = await this.#rowsOf(HOME, 0);
+      if (JSON.stringify(rows) !== JSON.stringify(this.rows)) this.rows = rows;
+      this.error = undefined;
+    } catch (error) {
+      [this.rows, this.error] = [undefined, error];
+    }
+  }
+
+  async #rowsOf(folder: string, depth: number): Promise<Row[]> {
+    const entries = await this.#lab.files.list(folder).catch((error: unknown) => {
+      // The folder went after its parent was listed, and that change brings another listing.
+      if (depth > 0 && isRefusal(error)) return [];
+      throw error;
+    });
+    const shown = entries
+      .sort((one, other) => rankOf(one) - rankOf(other) || collator.compare(one.name, other.name))
+      .slice(0, this.#open.get(folder));
+    const branches = shown.map(async ({ name, type, size }, at) => {
+      const path = `${folder}/${name}`;
+      const isLink = type === 'symlink';
+      // A link that can't be followed is shown as a file, and opening it says why.
+      const [target] = isLink ? await Promise.allSettled([this.#lab.files.stat(path)]) : [];
+      const isFolder = (target?.status === 'fulfilled' ? target.value?.type : type) === 'directory';
+      const isOpen = isFolder && this.#open.has(path);
+      const moreCount = at === shown.length - 1 ? entries.length - shown.length : 0;
+      const row: Row = { path, name, size, depth, isFolder, isLink, isOpen, moreCount };
+      return isOpen ? [row, ...(await this.#rowsOf(path, depth + 1))] : [row];
+    });
+    return (await Promise.all(branches)).flat();
+  }
+}

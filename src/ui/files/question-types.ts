@@ -1,0 +1,10 @@
+/** What a dialog about files shows. */
+
+export interface Question {
+  readonly title: string;
+  readonly lines?: readonly string[];
+  /** The buttons after Cancel. */
+  readonly answers: readonly { readonly id: string; readonly label: string; readonly isDestructive?: boolean }[];
+  /** Asks for a name. If `submit` rejects, the dialog stays open and shows why. */
+  readonly field?: { readonly value: string; submit(value: string): Promise<void> };
+}
