@@ -9,6 +9,8 @@ export { linesOf, readBytes } from './input.ts';
 export { COMMAND_MARKS } from './command-marks.ts';
 export { runInteractive } from './interactive.ts';
 export { unifiedDiff } from './diff-lines.ts';
+export { loadGzip } from './programs/files/compression.ts';
+export { GzipError } from './gzip-format.ts';
 export { isBeyondLab, NO_INTERNET } from './outside.ts';
 export { quoteForShell } from './parameter.ts';
 export { baseName, directoryName, joinPath, resolvePath } from './paths.ts';

@@ -83,7 +83,7 @@ class Blocks {
       this.#rest = concatBytes([this.#rest, chunk]);
     }
     const taken = this.#rest.slice(0, size);
-    this.#rest = this.#rest.slice(size);
+    this.#rest = this.#rest.subarray(size);
     return taken;
   }
 }

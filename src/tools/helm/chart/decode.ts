@@ -1,0 +1,94 @@
+/** Reads YAML into Go's types as sigs.k8s.io/yaml does: field names ignore case, scalars become strings, and the errors are encoding/json's. */
+import { readYaml, YamlError } from '#stdlib/yaml';
+import { HelmError } from '../command.ts';
+import { isTable, withFloats } from '../values/tables.ts';
+import type { Values } from './chart.ts';
+
+/** A Go type. An anonymous struct has its definition as its name. */
+export type GoType =
+  | 'string'
+  | 'bool'
+  | 'interface {}'
+  | { readonly name: string; readonly items: GoType }
+  | { readonly name: string; readonly entries: GoType }
+  | { readonly name: string; readonly fields: Readonly<Record<string, GoType>> };
+
+export const STRING_LIST: GoType = { name: '[]string', items: 'string' };
+export const STRING_MAP: GoType = { name: 'map[string]string', entries: 'string' };
+
+/** The innermost struct and the fields that lead to a value. */
+interface Place {
+  readonly struct: string;
+  readonly path: readonly string[];
+}
+
+function mismatch(value: unknown, type: GoType, { struct, path }: Place): HelmError {
+  const kinds: Readonly<Record<string, string>> = { boolean: 'bool', bigint: 'number' };
+  const found = Array.isArray(value) ? 'array' : (kinds[typeof value] ?? typeof value);
+  const target = path.length > 0 ? `struct field ${struct}.${path.join('.')}` : 'value';
+  const name = typeof type === 'string' ? type : type.name;
+  return new HelmError(`error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${found} into Go ${target} of type ${name}`);
+}
+
+function decodeFields(table: Values, name: string, fields: Readonly<Record<string, GoType>>, { path }: Place): Values {
+  const struct = name.startsWith('struct') ? '' : name.slice(name.indexOf('.') + 1);
+  const keys = Object.keys(table).sort();
+  const decoded: Values = {};
+  for (const [field, type] of Object.entries(fields)) {
+    const key = keys.findLast((each) => each.toLowerCase() === field.toLowerCase());
+    const value = key === undefined ? null : decode(table[key], type, { struct, path: [...path, field] });
+    if (value !== null) decoded[field] = value;
+  }
+  return decoded;
+}
+
+function decode(value: unknown, type: GoType, place: Place): unknown {
+  if (type === 'interface {}') return withFloats(value);
+  if (value === null) return type === 'string' ? '' : null;
+  if (type === 'string') {
+    if (typeof value !== 'object') return String(value as string);
+  } else if (type === 'bool') {
+    if (typeof value === 'boolean') return value;
+  } else if ('items' in type) {
+    if (Array.isArray(value)) return value.map((item) => decode(item, type.items, place));
+  } else if (isTable(value)) {
+    if ('fields' in type) return decodeFields(value, type.name, type.fields, place);
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, decode(item, type.entries, place)]));
+  }
+  throw mismatch(value, type, place);
+}
+
+/** Reads the first document of a text into a struct or a map. An empty document gives null. Throws HelmError. */
+export function decodeYaml(content: string | Uint8Array, type: GoType): Values | null {
+  let value: unknown;
+  try {
+    value = readYaml(typeof content === 'string' ? content : decodeText(content));
+  } catch (error) {
+    if (!(error instanceof YamlError)) throw error;
+    throw new HelmError(`error converting YAML to JSON: ${error.message}`);
+  }
+  return decode(value, type, { struct: '', path: [] }) as Values | null;
+}
+
+/** Go's YAML reader recognizes UTF-16 by its byte order mark. PowerShell's `>` writes such files. */
+function decodeText(bytes: Uint8Array): string {
+  const mark = ((bytes[0] ?? 0) << 8) | (bytes[1] ?? 0);
+  return new TextDecoder(mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8').decode(bytes);
+}
+
+/** Reads a values file. `name` is the Go type that an error mentions. Throws HelmError. */
+export const decodeValues = (content: Uint8Array, name = 'map[string]interface {}'): Values =>
+  decodeYaml(content, { name, entries: 'interface {}' }) ?? {};
+
+/** Runs `work`, and puts `context` in front of the message of a HelmError, as Go's `errors.Wrap` does. */
+export function wrapErrors<Result>(context: string, work: () => Result): Result {
+  try {
+    return work();
+  } catch (error) {
+    throw wrapError(context, error);
+  }
+}
+
+/** Puts `context` in front of the message of a HelmError. Any other error stays as it is. */
+export const wrapError = (context: string, error: unknown): unknown =>
+  error instanceof HelmError ? new HelmError(`${context}: ${error.message}`) : error;

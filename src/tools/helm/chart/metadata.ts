@@ -1,0 +1,122 @@
+/** Reads and validates Chart.yaml and Chart.lock, as Helm's `pkg/chart` does. */
+import { quoteGo } from '#stdlib';
+import { HelmError } from '../command.ts';
+import { parseVersion } from '../engine/semver.ts';
+import { isTable } from '../values/tables.ts';
+import type { ChartLock, ChartMetadata, Dependency, Values } from './chart.ts';
+import { decodeYaml, STRING_LIST, STRING_MAP, type GoType } from './decode.ts';
+
+const DEPENDENCIES: GoType = {
+  name: '[]*chart.Dependency',
+  items: {
+    name: 'chart.Dependency',
+    fields: {
+      name: 'string',
+      version: 'string',
+      repository: 'string',
+      condition: 'string',
+      tags: STRING_LIST,
+      enabled: 'bool',
+      'import-values': { name: '[]interface {}', items: 'interface {}' },
+      alias: 'string',
+    },
+  },
+};
+
+const METADATA: GoType = {
+  name: 'chart.Metadata',
+  fields: {
+    name: 'string',
+    home: 'string',
+    sources: STRING_LIST,
+    version: 'string',
+    description: 'string',
+    keywords: STRING_LIST,
+    maintainers: {
+      name: '[]*chart.Maintainer',
+      items: { name: 'chart.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } },
+    },
+    icon: 'string',
+    apiVersion: 'string',
+    condition: 'string',
+    tags: 'string',
+    appVersion: 'string',
+    deprecated: 'bool',
+    annotations: STRING_MAP,
+    kubeVersion: 'string',
+    dependencies: DEPENDENCIES,
+    type: 'string',
+  },
+};
+
+const LOCK: GoType = { name: 'chart.Lock', fields: { generated: 'string', digest: 'string', dependencies: DEPENDENCIES } };
+
+/** Chart.yaml before it is validated. */
+export type UncheckedMetadata = Partial<Omit<ChartMetadata, 'maintainers' | 'dependencies'>> & {
+  readonly maintainers?: readonly (NonNullable<ChartMetadata['maintainers']>[number] | null)[];
+  readonly dependencies?: readonly (Partial<Dependency> | null)[];
+};
+
+const isEmpty = (value: unknown): boolean => !value || (typeof value === 'object' && Object.keys(value).length === 0);
+
+/** Leaves out empty fields, as Go's `omitempty` does. */
+const omitEmpty = <Fields extends object>(fields: Fields): Fields =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value))) as Fields;
+
+/** Reads Chart.yaml or requirements.yaml. Throws HelmError. */
+export const decodeMetadata = (content: Uint8Array): UncheckedMetadata => omitEmpty(decodeYaml(content, METADATA) ?? {});
+
+const completeDependency = (dependency: Partial<Dependency>): Dependency => ({ name: '', repository: '', ...omitEmpty(dependency) });
+
+/** Reads Chart.lock or requirements.lock. An empty file gives undefined. Throws HelmError. */
+export function decodeLock(content: Uint8Array): ChartLock | undefined {
+  const lock = decodeYaml(content, LOCK) as Partial<ChartLock> | null;
+  if (!lock) return undefined;
+  const dependencies = (lock.dependencies ?? []).filter(isTable).map(completeDependency);
+  return { generated: lock.generated || '0001-01-01T00:00:00Z', digest: lock.digest ?? '', dependencies };
+}
+
+/** Turns white space into blanks and drops what can't be printed, so that metadata can't send escape sequences to a terminal. */
+function sanitize(value: unknown): unknown {
+  if (typeof value === 'string') return value.replace(/\p{White_Space}/gu, ' ').replace(/\p{C}/gu, '');
+  if (Array.isArray(value)) return value.map(sanitize);
+  return isTable(value) ? sanitizeFields(value) : value;
+}
+
+const UNSANITIZED = new Set(['annotations', 'import-values', 'alias', 'type']);
+
+const sanitizeFields = (fields: Values): Values =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, UNSANITIZED.has(name) ? value : sanitize(value)]));
+
+const invalid = (message: string): HelmError => new HelmError(`validation: ${message}`);
+
+function checkDependencies(entries: readonly (Partial<Dependency> | null)[]): Dependency[] {
+  const names = new Set<string>();
+  return entries.map((entry) => {
+    if (!entry) throw invalid('dependencies must not contain empty or null nodes');
+    const dependency = completeDependency(entry);
+    const { name, alias } = dependency;
+    if (alias && !/^[\w-]+$/.test(alias)) throw invalid(`dependency ${quoteGo(name)} has disallowed characters in the alias`);
+    if (names.has(alias ?? name)) throw invalid(`more than one dependency with name or alias ${quoteGo(alias ?? name)}`);
+    names.add(alias ?? name);
+    return dependency;
+  });
+}
+
+/** Returns the metadata in its clean form. Throws HelmError if Helm would refuse it. */
+export function checkMetadata(unchecked: UncheckedMetadata): ChartMetadata {
+  const metadata = sanitizeFields(unchecked) as UncheckedMetadata;
+  const { apiVersion, name, version, type } = metadata;
+  if (!apiVersion) throw invalid('chart.metadata.apiVersion is required');
+  if (!name) throw invalid('chart.metadata.name is required');
+  // Helm 3.19 still accepts `.` and `..`, with which a command that unpacks the chart would write outside its directory.
+  if (name.includes('/') || name === '.' || name === '..') throw invalid(`chart.metadata.name ${quoteGo(name)} is invalid`);
+  if (!version) throw invalid('chart.metadata.version is required');
+  if (!parseVersion(version)) throw invalid(`chart.metadata.version ${quoteGo(version)} is invalid`);
+  if (type && type !== 'application' && type !== 'library') throw invalid('chart.metadata.type must be application or library');
+  const maintainers = (metadata.maintainers ?? []).map((maintainer) => {
+    if (!maintainer) throw invalid('maintainers must not contain empty or null nodes');
+    return omitEmpty(maintainer);
+  });
+  return omitEmpty({ ...metadata, apiVersion, name, version, maintainers, dependencies: checkDependencies(metadata.dependencies ?? []) });
+}

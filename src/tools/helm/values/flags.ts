@@ -1,0 +1,67 @@
+/** The flags that supply values: `-f` and the `--set` family, as in Helm's `pkg/cli/values`. */
+import type { Process } from '#host';
+import { NO_INTERNET, readBytes } from '#shell';
+import { declareFlags, type Flags } from '#stdlib';
+import type { Values } from '../chart/chart.ts';
+import { decodeValues, wrapError, wrapErrors } from '../chart/decode.ts';
+import { readLocalFile } from '../chart/file-errors.ts';
+import { HelmError } from '../command.ts';
+import { applyAssignments, typedValue, type ValueSyntax } from './set-syntax.ts';
+import { getKey, isTable, setKey } from './tables.ts';
+
+export const VALUE_FLAGS = declareFlags({ list: 'values,f', array: 'set set-string set-file set-json set-literal' });
+
+async function readSource(process: Process, path: string): Promise<Uint8Array> {
+  if (path.trim() === '-') return readBytes(process.stdin);
+  if (/^(?:https?|oci):\/\//.test(path)) throw new HelmError(`Get "${path}": ${NO_INTERNET}`);
+  return readLocalFile(process, path);
+}
+
+/** Lays `overrides` over `base`. Unlike in coalescing, null is an ordinary value. */
+function mergeInto(base: Values, overrides: Values): void {
+  for (const [key, value] of Object.entries(overrides)) {
+    const existing = getKey(base, key);
+    if (isTable(existing) && isTable(value)) mergeInto(existing, value);
+    else setKey(base, key, value);
+  }
+}
+
+/** The parser can't wait for a file, so a first pass only collects the paths. */
+async function applyFileAssignments(process: Process, values: Values, text: string): Promise<void> {
+  const contents = new Map<string, string>();
+  applyAssignments({}, text, (path) => void contents.set(path, ''));
+  for (const path of contents.keys())
+    contents.set(path, new TextDecoder('utf-8', { ignoreBOM: true }).decode(await readSource(process, path)));
+  applyAssignments(values, text, (path) => contents.get(path));
+}
+
+/** Returns the values on the command line. The kinds of flags apply in a fixed order, whatever order they were typed in. Throws HelmError. */
+export async function userValues(process: Process, flags: Flags): Promise<Values> {
+  const values: Values = {};
+  const apply = (flag: string, syntax: ValueSyntax): void => {
+    for (const text of flags.list(flag)) wrapErrors(`failed parsing --${flag} data`, () => applyAssignments(values, text, syntax));
+  };
+  for (const path of flags.list('values')) {
+    const content = await readSource(process, path);
+    mergeInto(
+      values,
+      wrapErrors(`failed to parse ${path}`, () => decodeValues(content)),
+    );
+  }
+  for (const text of flags.list('set-json')) {
+    try {
+      applyAssignments(values, text, 'json');
+    } catch (error) {
+      throw error instanceof HelmError ? new HelmError(`failed parsing --set-json data ${text}`) : error;
+    }
+  }
+  apply('set', typedValue);
+  apply('set-string', (text) => text);
+  try {
+    for (const text of flags.list('set-file')) await applyFileAssignments(process, values, text);
+  } catch (error) {
+    throw wrapError('failed parsing --set-file data', error);
+  }
+  apply('set-literal', 'literal');
+  return values;
+}
