@@ -1,2 +1,2 @@
 /** Lazy code: Helm, which only the workstation has. */
-export { helm } from '#helm';
+export { helm, labRepositoryPage } from '#helm';

@@ -3,7 +3,7 @@ import { addonManifests } from '#addons';
 import type { management } from '#contracts';
 import type { Machine } from '#host';
 import { createWorkstation } from '#workstation';
-import { workstationPrograms } from '../shells/workstation-shell.ts';
+import { workstationCompleter, workstationPrograms } from '../shells/workstation-shell.ts';
 import { bootMachine, type MachineControl } from './boot-machine.ts';
 
 /** Provisions and starts the workstation. */
@@ -11,7 +11,8 @@ export const startWorkstation = (machine: Machine, boot: management.BootMessage)
   bootMachine(
     {
       units: () => [],
-      offers: (init, cluster) => createWorkstation(machine, init, cluster, { programs: workstationPrograms, addonManifests }),
+      offers: (init, cluster) =>
+        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, addonManifests }),
     },
     machine,
     boot,

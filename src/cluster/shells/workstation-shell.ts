@@ -5,21 +5,26 @@ import { benchmark, etcdctl } from '#etcdctl';
 import { lazyProgram } from '#host';
 import { completeKubectl, examplePage, kubectl, kustomize } from '#kubectl';
 import { commonTools, ssh, sudo } from '#node-tools';
-import { curlWith, genericPrograms, shell, wgetWith, type Programs } from '#shell';
+import { curlWith, genericPrograms, shell, wgetWith, type Completer, type Outside, type Programs } from '#shell';
 import { lazyTool } from '../lazy/programs.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
+import { chartRepositoryPage, completeHelm, helm } from './helm-tools.ts';
 import { workstationHint } from './missing-commands.ts';
 
 const loadMinikube = () => import('../lazy/minikube.ts');
-const loadHelm = () => import('../lazy/helm.ts');
+
+const heldPage: Outside = async (process, url) => (await chartRepositoryPage(process, url)) ?? examplePage(process, url);
+
+/** Tab completion for the workstation's programs. */
+export const workstationCompleter: Completer = (request) => (request.words[0] === 'helm' ? completeHelm : completeKubectl)(request);
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
 export function workstationPrograms(askLab: workstation.AskLab): Programs {
   const programs = Object.assign(genericPrograms(), { hintFor: workstationHint });
   for (const [name, program] of commonTools()) programs.set(name, program);
   programs.set('kubectl', kubectl);
-  programs.set('curl', curlWith(examplePage));
-  programs.set('wget', wgetWith(examplePage));
+  programs.set('curl', curlWith(heldPage));
+  programs.set('wget', wgetWith(heldPage));
   programs.set('k', kubectl);
   programs.set('etcdctl', etcdctl(programs));
   programs.set('benchmark', benchmark);
@@ -28,10 +33,7 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
     'kubeadm',
     lazyTool(({ kubeadm }) => kubeadm),
   );
-  programs.set(
-    'helm',
-    lazyProgram(loadHelm, ({ helm }) => helm),
-  );
+  programs.set('helm', helm);
   programs.set('kustomize', kustomize);
   programs.set(
     'minikube',
@@ -40,6 +42,6 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
   programs.set('ssh', ssh);
   programs.set('etcdutl', etcdSnapshotTool);
   programs.set('sudo', sudo(programs));
-  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: completeKubectl }));
+  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: workstationCompleter }));
   return programs;
 }

@@ -2,8 +2,11 @@
 import type { HttpResponse, Process } from '#host';
 import { isDottedQuad } from '#stdlib';
 
-/** The text at an address; undefined where nothing is held for it, and the network is asked. */
-export type Outside = (process: Process, url: URL) => Promise<string | undefined>;
+/** A text, or any other response. */
+export type Page = string | { readonly status: number; readonly contentType: string; readonly bytes: Uint8Array };
+
+/** The page at an address; undefined where nothing is held for it, and the network is asked. */
+export type Outside = (process: Process, url: URL) => Promise<Page | undefined>;
 
 /** Nothing is held. */
 export const nothingOutside: Outside = () => Promise.resolve(undefined);
@@ -22,15 +25,16 @@ export const isBeyondLab = (host: string): boolean => (isDottedQuad(host) ? !PRI
 export const withCause = (complaint: string, host: string): string => (isBeyondLab(host) ? `${complaint}\n(${NO_INTERNET})` : complaint);
 
 /** A page as an HTTP answer. */
-export function pageResponse(text: string): HttpResponse {
-  const bytes = new TextEncoder().encode(text);
+export function pageResponse(page: Page): HttpResponse {
+  const { status, contentType, bytes } =
+    typeof page === 'string' ? { status: 200, contentType: 'text/plain; charset=utf-8', bytes: new TextEncoder().encode(page) } : page;
   return {
-    status: 200,
+    status,
     headers: [
-      ['content-type', 'text/plain; charset=utf-8'],
+      ['content-type', contentType],
       ['content-length', String(bytes.length)],
     ],
-    text: () => Promise.resolve(text),
+    text: () => Promise.resolve(new TextDecoder().decode(bytes)),
     async *chunks() {
       yield await Promise.resolve(bytes);
     },

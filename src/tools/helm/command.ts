@@ -51,6 +51,8 @@ export interface HelmCommand {
   readonly commands?: readonly HelmCommand[];
   /** What Tab offers for each argument. The last entry also counts for further arguments. The default is `none`. */
   readonly completes?: readonly Completes[];
+  /** For a command that the lab doesn't have: the error to print, whatever the arguments are. */
+  refusal?(): HelmError;
   /** Returns the exit code, or nothing for 0. A group has no `run` and prints its help. */
   run?(invocation: Invocation): Promise<number | void>;
 }

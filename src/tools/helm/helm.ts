@@ -4,6 +4,7 @@ import { checkSupport, suggestions } from '#kubectl';
 import { errorMessage, parseFlags } from '#stdlib';
 import { HelmError, isExpected } from './command.ts';
 import { rootCommand } from './commands/index.ts';
+import { complete } from './complete.ts';
 import { findCommand, flagsOf, type Found } from './find-command.ts';
 import { helpText, usageLine } from './help.ts';
 import { withInvocation } from './invocation.ts';
@@ -28,6 +29,7 @@ function unknownCommand({ command, path }: Found, word: string): HelmError {
 
 async function run(process: Process, found: Found): Promise<number> {
   const { command, path, rest } = found;
+  if (command.refusal) throw command.refusal();
   const specs = flagsOf(command);
   const flags = parseFlags(rest, specs, { keepsUnknown: command.commands !== undefined && rest.some((word) => !word.startsWith('-')) });
   const [word] = flags.args;
@@ -47,6 +49,7 @@ async function run(process: Process, found: Found): Promise<number> {
 export const helm: Program = async (process) => {
   const argv = process.argv[0] === 'help' ? [...process.argv.slice(1), '--help'] : process.argv;
   try {
+    if (argv[0]?.startsWith('__complete')) return await complete(process, argv.slice(1));
     await process.clock.sleep(START_MS);
     return await run(process, findCommand(rootCommand, argv));
   } catch (error) {

@@ -28,6 +28,9 @@ export function printOutput(invocation: Invocation, data: unknown, table: () => 
   const format = outputFormat(invocation);
   if (format === 'table') return invocation.out(table());
   if (format === 'yaml') return invocation.out(writeYaml(data));
-  // Go's encoder escapes the characters that are special in HTML.
-  return invocation.out(`${JSON.stringify(data).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`)}\n`);
+  return invocation.out(`${goJson(data)}\n`);
 }
+
+/** Compact JSON as Go's encoder writes it, which escapes the characters that are special in HTML. */
+export const goJson = (data: unknown): string =>
+  JSON.stringify(data).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);

@@ -1,6 +1,7 @@
 /** This module is kubectl with its Tab completion. */
-export { completeKubectl } from './complete/completer.ts';
-export { examplePage } from './documentation/pages.ts';
+export { cobraCompleter, completeKubectl } from './complete/completer.ts';
+export { bashCompletionScript } from './complete/script.ts';
+export { CHART_REPOSITORY_URL, examplePage } from './documentation/pages.ts';
 export { kubectl } from './kubectl.ts';
 export { kustomize } from './kustomize-alias.ts';
 

@@ -1,9 +1,16 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
 import type { workstation } from '#contracts';
 import { createPipe, createRpcClient, type ByteWriter, type Machine, type Process, type Stop, type Terminal } from '#host';
-import { completeKubectl } from '#kubectl';
 import { renewObjectCertificates, type PlannedCluster } from '#provisioning';
-import { COMMAND_MARKS, createShellSession, runInteractive, type Programs, type ShellSession, keepShellState } from '#shell';
+import {
+  COMMAND_MARKS,
+  createShellSession,
+  runInteractive,
+  type Completer,
+  type Programs,
+  type ShellSession,
+  keepShellState,
+} from '#shell';
 import { errorMessage } from '#stdlib';
 import { provideAddonFiles } from './addon-files.ts';
 import { serveFiles } from './files/operations.ts';
@@ -19,6 +26,8 @@ export type Workstation = workstation.WorkstationManagement;
 export interface WorkstationSoftware {
   /** Returns the programs for a new shell session. */
   readonly programs: (askLab: workstation.AskLab) => Programs;
+  /** Completes the arguments of these programs. */
+  readonly completer: Completer;
   /** The text of each file in ~/addons, by the add-on's name. */
   readonly addonManifests: Readonly<Record<string, string>>;
 }
@@ -143,6 +152,7 @@ interface OpenTerminal {
 function createTerminals(
   init: Process,
   programs: () => Programs,
+  completer: Completer,
 ): Pick<Workstation, 'openTerminal' | 'terminalInput' | 'terminalResize' | 'closeTerminal'> {
   const open = new Map<string, OpenTerminal>();
   return {
@@ -173,7 +183,7 @@ function createTerminals(
         close: () => keyboard.writer.close(),
       });
       const marks = hasMarks ? COMMAND_MARKS : undefined;
-      void runInteractive(session, { input: keyboard.reader, output, terminal, marks }, completeKubectl).then((code) => {
+      void runInteractive(session, { input: keyboard.reader, output, terminal, marks }, completer).then((code) => {
         open.delete(id);
         end(code);
         onExit(code);
@@ -219,7 +229,7 @@ export async function createWorkstation(
   machine: Machine,
   init: Process,
   { signersWith }: PlannedCluster,
-  { programs: programsWith, addonManifests }: WorkstationSoftware,
+  { programs: programsWith, completer, addonManifests }: WorkstationSoftware,
 ): Promise<Workstation> {
   const { files, network, clock } = init;
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
@@ -241,7 +251,7 @@ export async function createWorkstation(
       return Promise.resolve();
     },
     ...runs,
-    ...createTerminals(init, programs),
+    ...createTerminals(init, programs, completer),
     ...createFetches(clients),
     fileOperation: serveFiles(machine, init, HOME),
     awaitReady: (expected) => awaitClusterReady(init, clients.kept, expected),

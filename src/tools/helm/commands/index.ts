@@ -1,18 +1,50 @@
 /** The registry of Helm's commands. */
 import type { HelmCommand } from '../command.ts';
+import { ADD_LAB_REPOSITORY } from '../repo/lab-repository.ts';
+import { completion } from './completion.ts';
+import { create } from './create.ts';
+import { dependency } from './dependency.ts';
 import { env } from './env.ts';
+import { packageCommand } from './package.ts';
+import { pull } from './pull.ts';
+import { repo } from './repo.ts';
+import { search } from './search.ts';
+import { show } from './show.ts';
+import { unavailableCommands } from './unavailable.ts';
+import { version } from './version.ts';
 
 const commands: readonly HelmCommand[] = [
   // Charts
+  create,
+  show,
+  dependency,
+  packageCommand,
   // Releases
   // Repositories
+  repo,
+  search,
+  pull,
   // Helm itself
   env,
+  version,
+  completion,
+  ...unavailableCommands,
 ];
 
 /** `helm` itself, as the group of all commands. */
 export const rootCommand: HelmCommand = {
   name: 'helm',
   short: 'Helm is the package manager for Kubernetes.',
+  long: `Helm is the package manager for Kubernetes. A chart is a package of manifest
+templates, and a release is a chart that has been installed under a name.
+
+To install a chart from the lab's repository:
+
+  ${ADD_LAB_REPOSITORY}
+  helm search repo lab
+  helm install web lab/hello
+
+To start your own chart, run "helm create NAME". The lab has no Internet access,
+so upload any other chart: use the Files view, or drop it on the page.`,
   commands,
 };

@@ -1,7 +1,7 @@
 /** kubectl options, completion and plugin: what kubectl tells of itself and to shells. */
 import { defineFlag, globalFlags } from '../common-flags.ts';
 import type { Command } from '../command.ts';
-import { BASH_SCRIPT } from '../complete/script.ts';
+import { bashCompletionScript } from '../complete/script.ts';
 import { CommandError, UsageError } from '../errors.ts';
 import { flagHelp } from '../help.ts';
 
@@ -35,7 +35,7 @@ export const completion: Command = {
     if (more.length > 0) throw new UsageError('Too many arguments. Expected only the shell type.', path);
     if (!SHELLS.includes(name)) throw new UsageError(`Unsupported shell type ${JSON.stringify(name)}.`, path);
     if (name !== 'bash') throw new CommandError(`there is no ${name} in this lab: kubectl completion bash is for its shell`);
-    await session.out(BASH_SCRIPT);
+    await session.out(bashCompletionScript('kubectl'));
   },
 };
 

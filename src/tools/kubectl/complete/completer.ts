@@ -1,21 +1,26 @@
 /** kubectl's words for the Tab key of the lab's shell, which completes them without anything to be sourced. */
-import { createPipe, readAll } from '#host';
+import { createPipe, readAll, type Program } from '#host';
 import type { Completer } from '#shell';
 import { kubectl } from '../kubectl.ts';
 
 const NO_SPACE = 2;
 const NO_FILES = 4;
 
-/** Completes words of a `kubectl` (or aliased) command; other commands are none of its business. */
-export const completeKubectl: Completer = async ({ words, process, env, cwd }) => {
-  if (words[0] !== 'kubectl') return undefined;
-  const pipe = createPipe();
-  const argv = ['__completeNoDesc', ...words.slice(1)];
-  const child = process.spawn(kubectl, { name: 'kubectl', argv, env, cwd, stdout: pipe.writer });
-  const [text] = await Promise.all([readAll(pipe.reader), child.exit.then(() => pipe.writer.close())]);
-  const lines = text.split('\n').filter((line) => line !== '');
-  const directive = Number(lines.pop()?.slice(1) ?? 0);
-  if ((directive & (NO_SPACE | NO_FILES)) === 0) return undefined;
-  const value = /^(--?[\w-]+=)/.exec(words.at(-1) ?? '')?.[1] ?? '';
-  return lines.map((line) => value + line);
-};
+/** Completes the words of one program, which speaks cobra's completion protocol. */
+export const cobraCompleter =
+  (name: string, program: Program): Completer =>
+  async ({ words, process, env, cwd }) => {
+    if (words[0] !== name) return undefined;
+    const pipe = createPipe();
+    const argv = ['__completeNoDesc', ...words.slice(1)];
+    const child = process.spawn(program, { name, argv, env, cwd, stdout: pipe.writer });
+    const [text] = await Promise.all([readAll(pipe.reader), child.exit.then(() => pipe.writer.close())]);
+    const lines = text.split('\n').filter((line) => line !== '');
+    const directive = Number(lines.pop()?.slice(1) ?? 0);
+    if ((directive & (NO_SPACE | NO_FILES)) === 0) return undefined;
+    const value = /^(--?[\w-]+=)/.exec(words.at(-1) ?? '')?.[1] ?? '';
+    return lines.map((line) => value + line);
+  };
+
+/** Completes the words of a `kubectl` command, also behind an alias. */
+export const completeKubectl: Completer = cobraCompleter('kubectl', kubectl);

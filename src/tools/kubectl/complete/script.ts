@@ -1,9 +1,11 @@
-/** What `kubectl completion bash` prints: a function for bash's programmable completion that asks kubectl itself. */
+/** What `kubectl completion bash` and `helm completion bash` print: a function for bash's programmable completion that asks the program. */
 
-/** The script; to be sourced. */
-export const BASH_SCRIPT = `# bash completion for kubectl                              -*- shell-script -*-
+/** The script to source. */
+export const bashCompletionScript = (
+  name: string,
+): string => `# bash completion for ${name}                              -*- shell-script -*-
 
-__start_kubectl()
+__start_${name}()
 {
     local cur="\${COMP_WORDS[COMP_CWORD]}" flag="" line=""
     if [[ "$cur" == -*=* ]]; then flag="\${cur%%=*}="; fi
@@ -15,8 +17,8 @@ __start_kubectl()
             :*) ;;
             *) COMPREPLY+=("$flag$line") ;;
         esac
-    done < <(kubectl __completeNoDesc "\${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+    done < <(${name} __completeNoDesc "\${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
 }
 
-complete -o default -F __start_kubectl kubectl
+complete -o default -F __start_${name} ${name}
 `;

@@ -4,6 +4,9 @@
  */
 import type { Process } from '#host';
 
+/** The lab also holds a Helm chart repository. Its URL is here so that curl can recognize it without loading Helm. */
+export const CHART_REPOSITORY_URL = 'https://charts.tabernetes.example';
+
 /** Where the documentation keeps its examples, and flannel its manifest. */
 const ADDRESSES: readonly RegExp[] = [
   /^https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/(?:[a-z-]+\/)?examples\/(.+)$/,

@@ -1,0 +1,3 @@
+# The fields of the CronTab.
+schedule: "0 3 * * *"
+command: backup
