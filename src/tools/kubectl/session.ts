@@ -106,7 +106,7 @@ export async function refusalOf(response: HttpResponse, request?: Pick<RawReques
 }
 
 /** Opens a session, which is a span of its own: what it sends can be followed through the cluster. Throws an Error with client-go's text where the configuration cannot be used. */
-export function openSession(process: Process, flags: Flags, program?: Program, userAgent = clientVersion.userAgent): Session {
+export function openSession(process: Process, flags: Flags, program?: Program, userAgent: string = clientVersion.userAgent): Session {
   let made: { config: RestConfig; client: RestClient } | undefined;
   const connect = (): { config: RestConfig; client: RestClient } => {
     if (made) return made;

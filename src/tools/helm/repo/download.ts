@@ -44,13 +44,20 @@ export class NoInternetError extends HelmError {
 /** As many as Go's client follows. */
 const REDIRECTS_MAX = 10;
 
+function parseUrl(text: string, base?: URL): URL {
+  try {
+    return new URL(text, base);
+  } catch (error) {
+    throw new HelmError(`invalid chart URL format: ${text}`, { cause: error });
+  }
+}
+
 /** Parses the URL of a repository or a chart. Throws HelmError unless it can be reached from the lab with HTTP. */
 export function reachableUrl(text: string): URL {
   const scheme = /^([a-z][a-z\d+.-]*):/i.exec(text)?.[1]?.toLowerCase() ?? '';
   if (scheme === 'oci') throw new NoInternetError(text);
   if (scheme !== 'http' && scheme !== 'https') throw new HelmError(`could not find protocol handler for: ${scheme}`);
-  if (!URL.canParse(text)) throw new HelmError(`invalid chart URL format: ${text}`);
-  const url = new URL(text);
+  const url = parseUrl(text);
   if (isBeyondLab(url.hostname)) throw new NoInternetError(text);
   return url;
 }
@@ -59,8 +66,7 @@ export function reachableUrl(text: string): URL {
 export function resolveUrl(repository: string, reference: string): string {
   const base = reachableUrl(repository);
   base.pathname = base.pathname.replace(/\/*$/, '/');
-  if (URL.canParse(reference) || !URL.canParse(reference, base.href)) return reference;
-  return Object.assign(new URL(reference, base), { search: base.search }).href;
+  return reference.includes('://') ? reference : Object.assign(parseUrl(reference, base), { search: base.search }).href;
 }
 
 function tlsOptions(process: Process, url: URL, { caFile, certFile, keyFile, insecure_skip_tls_verify }: Access): Partial<HttpTarget> {
@@ -77,7 +83,9 @@ function tlsOptions(process: Process, url: URL, { caFile, certFile, keyFile, ins
 /** Credentials go only to the repository's own server, unless --pass-credentials says otherwise. */
 function authorization(url: URL, { url: repository, username, password, pass_credentials_all }: Access): [string, string][] {
   const isTrusted = pass_credentials_all || new URL(repository).origin === url.origin;
-  const own = url.username && `${decodeURIComponent(url.username)}:${decodeURIComponent(url.password)}`;
+  // URLSearchParams undoes the URL's escapes and, unlike decodeURIComponent, accepts a stray percent sign.
+  const own =
+    url.username && new URLSearchParams(`login=${url.username}:${url.password}`.replace(/[+&]/g, encodeURIComponent)).get('login');
   const login = isTrusted && username && password ? `${username}:${password}` : own;
   return login ? [['authorization', `Basic ${encodeBase64(new TextEncoder().encode(login))}`]] : [];
 }
@@ -86,15 +94,14 @@ function authorization(url: URL, { url: repository, username, password, pass_cre
 async function readResponse(url: URL, response: HttpResponse): Promise<Uint8Array | URL> {
   const { status, headers } = response;
   const location = header(headers, 'location');
-  if (status >= 300 && status < 400 && location)
-    return reachableUrl(URL.canParse(location, url.href) ? new URL(location, url).href : location);
+  if (status >= 300 && status < 400 && location) return reachableUrl(parseUrl(location, url).href);
   if (status !== 200) throw new HelmError(`failed to fetch ${url.href} : ${status} ${HTTP_REASONS[status] ?? ''}`);
   const chunks: Uint8Array[] = [];
   let length = 0;
   for await (const chunk of response.chunks()) {
     length += chunk.length;
-    if (length > INPUT_LENGTH_MAX) throw new HelmError(`${url.href} is larger than the lab's limit of ${INPUT_LENGTH_MAX} bytes`);
-    chunks.push(chunk);
+    if (length > INPUT_LENGTH_MAX) throw new HelmError(`${url.href} is larger than the lab's limit of ${INPUT_LENGTH_MAX / 1024 ** 2} MiB`);
+    chunks.push(typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
   }
   return concatBytes(chunks);
 }
