@@ -1,5 +1,5 @@
 /** This module is the lab's public API: `createLab`, its types, and the cluster topologies. */
-export type { etcdInside, nodeInside } from '#contracts';
+export type { etcdInside, nodeInside, page as pageRequests } from '#contracts';
 export { catchUpClock, createLab } from './create-lab.ts';
 export { DEFAULT_SPEC, MAX_MACHINES, planMachines, whySpecInvalid, type ClusterSpec, type MachineRole } from './cluster-spec.ts';
 export type { Classroom, LessonOptions } from './classroom.ts';

@@ -1,5 +1,5 @@
 /** The public contract of the lab: what a course page, a script, a test and a curious student can rely on. Types only. */
-import type { management } from '#contracts';
+import type { management, page } from '#contracts';
 import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
 import type { LabFact } from './facts.ts';
 import type { LabFiles } from './files.ts';
@@ -149,12 +149,15 @@ export interface Lab {
    * Resolves with the answer's head; `onMessage` gets messages, or the body of an answer that is not 101, and is awaited before the next.
    */
   connect(path: string, options: ConnectOptions): Promise<LabConnection>;
-  /** Opens an interactive shell. With `marks`, its output has OSC 133 sequences where prompts and commands begin and end. */
+  /**
+   * Opens an interactive shell. With `marks`, its output has OSC 133 sequences where prompts and commands begin and end. The page passes
+   * `onRequest` to serve `edit` and `download`, which fail without it.
+   */
   terminal(
     size: { columns: number; rows: number },
     onOutput: (data: string) => Promise<void>,
     onExit: (exitCode: number) => void,
-    options?: { readonly marks?: boolean },
+    options?: { readonly marks?: boolean; readonly onRequest?: page.RequestHandler },
   ): Promise<TerminalSession>;
   /** The files on the workstation. */
   readonly files: LabFiles;

@@ -1,5 +1,5 @@
 /** Shell lines and terminals on the workstation, as the lab offers them. */
-import type { workstation } from '#contracts';
+import type { page, workstation } from '#contracts';
 import type { Lab, RunOutput, TerminalSession } from './lab.ts';
 
 /** For words to a shell that expects no answer: they are lost with a workstation that loses its power, as `machine` events tell. */
@@ -23,6 +23,7 @@ interface OpenTerminal {
   readonly onOutput: (data: string) => Promise<void>;
   readonly onExit: (exitCode: number) => void;
   readonly hasMarks: boolean;
+  readonly onRequest: page.RequestHandler | undefined;
   machine: workstation.WorkstationManagement;
   /** It's set while the terminal is detached. */
   typed?: string[] | undefined;
@@ -73,6 +74,7 @@ export function createTerminals(
         terminal.onExit(exitCode);
       },
       terminal.hasMarks,
+      terminal.onRequest,
     );
   const reconnect = async (terminal: OpenTerminal): Promise<void> => {
     terminal.machine = current();
@@ -113,8 +115,8 @@ export function createTerminals(
         options.signal?.removeEventListener('abort', interrupt);
       }
     },
-    async open(size, onOutput, onExit, { marks: hasMarks = false } = {}): Promise<TerminalSession> {
-      const terminal: OpenTerminal = { id: `terminal-${nextTerminal++}`, size, onOutput, onExit, hasMarks, machine: current() };
+    async open(size, onOutput, onExit, { marks: hasMarks = false, onRequest } = {}): Promise<TerminalSession> {
+      const terminal: OpenTerminal = { id: `terminal-${nextTerminal++}`, size, onOutput, onExit, hasMarks, onRequest, machine: current() };
       await connect(terminal);
       terminals.add(terminal);
       return sessionOf(terminal, () => terminals.delete(terminal));

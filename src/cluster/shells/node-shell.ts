@@ -7,7 +7,7 @@ import { kubeadmWith } from '#kubeadm';
 import { kubectl } from '#kubectl';
 import { kubeletFlags } from '#kubelet';
 import { nodeTools, packaged, ssh, sudo } from '#node-tools';
-import { genericPrograms, shell, type Programs } from '#shell';
+import { download, genericPrograms, shell, waitingEdit, type Programs } from '#shell';
 import type { NodeServices } from '#systemd';
 import { nodeHint } from './missing-commands.ts';
 
@@ -19,7 +19,9 @@ const KUBELET: ComponentManual = {
 
 /** The tools with which an administrator examines a machine. */
 const EXAMINING =
-  'systemctl journalctl crictl kubeadm openssl iptables iptables-save ipvsadm nft ps ss df ls cat less head tail grep vi'.split(' ');
+  'systemctl journalctl crictl kubeadm openssl iptables iptables-save ipvsadm nft ps ss df ls cat less head tail grep vi nano edit'.split(
+    ' ',
+  );
 const TOLD_LETTERS_MAX = 200;
 
 /** Tells the trace that a tool runs. At its start, for one that follows a log ends only by a signal. */
@@ -37,6 +39,8 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   for (const [name, program] of [...nodeTools(node), ...more]) programs.set(name, program);
   programs.set('kubelet', withHelp(programs.get('kubelet')!, KUBELET));
   programs.set('crictl', crictl);
+  programs.set('edit', waitingEdit);
+  programs.set('download', download);
   programs.set('etcdctl', etcdctl(programs));
   programs.set('benchmark', benchmark);
   programs.set('kubeadm', packaged('kubeadm', kubeadmWith(node.services)));

@@ -6,3 +6,4 @@ export type * as raftPeer from './raft-peer.ts';
 export type * as cri from './cri.ts';
 export type * as management from './management.ts';
 export type * as workstation from './workstation.ts';
+export type * as page from './page.ts';

@@ -1,4 +1,5 @@
 /** The wire between page and workstation: shell lines, terminals, and HTTP requests sent from there. Types only; crosses comlink, callbacks by proxy. */
+import type { RequestHandler } from './page.ts';
 import type { FileOperations, FileResponse } from './workstation-files.ts';
 
 export type * from './workstation-files.ts';
@@ -54,6 +55,7 @@ export interface WorkstationManagement {
     onOutput: (data: string) => Promise<void>,
     onExit: (exitCode: number) => void,
     hasMarks?: boolean,
+    onRequest?: RequestHandler,
   ): Promise<void>;
   terminalInput(id: string, data: string): Promise<void>;
   terminalResize(id: string, size: { readonly columns: number; readonly rows: number }): Promise<void>;

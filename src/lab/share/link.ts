@@ -12,10 +12,10 @@ export const LINK_LENGTH_MAX = 8_000;
 const SHARED = '/tmp/shared';
 const PUT_FILES = `cp -rp ${SHARED}/. ~`;
 
-const EDITS = /^(vim?|nano)\s/;
+const EDITS = /^(vim?|nano|edit)\s/;
 /** Lines that wait for keys or never end; all after them would wait, too. */
 const WAITS = [
-  /(^|[|;&]\s*)(sudo )?(vim?|nano|less|more|top|watch|exit|logout|while (true|:))(\s|;|$)/,
+  /(^|[|;&]\s*)(sudo )?(vim?|nano|edit|download|less|more|top|watch|exit|logout|while (true|:))(\s|;|$)/,
   /^(ssh \S+|sudo -[is]|(ba)?sh|cat|cat\s*>+\s*\S+|ping \S+)\s*$/,
   /\b(k|kubectl|etcdctl)\s(.*\s)?(edit|attach|proxy|port-forward|watch|-it|-ti|--tty|-w|--watch\S*)(\s|$)(?!.*&\s*$)/,
   /\b(logs|tail|journalctl)\s(.*\s)?(-f|--follow)\b/,

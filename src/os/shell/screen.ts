@@ -1,6 +1,9 @@
 /** A full-screen program's hold on its terminal: keys one by one, an alternate screen, rows drawn as a whole; given back at the end. */
 import type { Process } from '#host';
 
+/** A row of plain text, or of spans. */
+export type Row = string | readonly { readonly text: string; readonly isInverse?: boolean }[];
+
 /** Keys and a screen. */
 export interface Screen {
   readonly columns: number;
@@ -8,8 +11,10 @@ export interface Screen {
   readonly rows: number;
   /** Next key: a character, or the name of a special key (`escape`, `enter`, `up`, `ctrl-d` …); undefined when the terminal is gone. */
   key(): Promise<string | undefined>;
+  /** Calls `draw` and returns the next key. It draws again after a resize, and not at all while the keys of a paste are waiting. */
+  drawAndRead(draw: () => Promise<void>): Promise<string | undefined>;
   /** Draws all rows and puts the cursor (0-based). */
-  draw(lines: readonly string[], cursor: { readonly row: number; readonly column: number }): Promise<void>;
+  draw(lines: readonly Row[], cursor: { readonly row: number; readonly column: number }): Promise<void>;
 }
 
 const SEQUENCES: Readonly<Record<string, string>> = {
@@ -29,6 +34,7 @@ const SEQUENCES: Readonly<Record<string, string>> = {
   '[5~': 'page-up',
   '[6~': 'page-down',
 };
+const SEQUENCE_LENGTH_MAX = 8;
 const NAMED: Readonly<Record<string, string>> = { '\r': 'enter', '\n': 'enter', '\t': '\t', '\x7f': 'backspace', '\b': 'backspace' };
 
 /** The keys of a piece of terminal input. */
@@ -45,13 +51,26 @@ function keysOf(text: string): string[] {
         keys.push(...[...paste[1]!].map((one) => NAMED[one] ?? one));
         continue;
       }
-      const sequence = Object.keys(SEQUENCES).find((one) => text.startsWith(one, at));
-      keys.push(sequence ? SEQUENCES[sequence]! : 'escape');
+      const sequence = /^(?:\[[\d;]*[A-Z~]|O[A-D])/.exec(text.slice(at, at + SEQUENCE_LENGTH_MAX))?.[0];
+      // A key with a modifier counts as the plain key. An unknown key types nothing.
+      const key = sequence ? SEQUENCES[sequence.replace(/^\[1;\d+(?=[A-Z])|;\d+/, (match) => (match[0] === '[' ? '[' : ''))] : 'escape';
+      if (key) keys.push(key);
       at += sequence?.length ?? 0;
     } else if (NAMED[char]) keys.push(NAMED[char]);
-    else keys.push(char < ' ' ? `ctrl-${String.fromCharCode(char.charCodeAt(0) + 96)}` : char);
+    else keys.push(char < ' ' ? `ctrl-${String.fromCharCode(char.charCodeAt(0) + 64).toLowerCase()}` : char);
   }
   return keys;
+}
+
+/** Returns what draws a row. Erasing after a full row would erase its last character. */
+function rowText(row: Row, columns: number): string {
+  let room = columns;
+  const spans = (typeof row === 'string' ? [{ text: row }] : row).map(({ text, isInverse }: Exclude<Row, string>[number]) => {
+    const shown = text.slice(0, room);
+    room -= shown.length;
+    return isInverse && shown ? `\x1b[7m${shown}\x1b[m` : shown;
+  });
+  return `${spans.join('')}${room > 0 ? '\x1b[K' : ''}`;
 }
 
 /** Runs a full-screen program and gives the terminal back whatever happens. Undefined where there is no terminal to take. */
@@ -61,6 +80,9 @@ export async function withScreen<T>(process: Process, use: (screen: Screen) => P
   const keyboard = terminal.input ?? process.stdin;
   const decoder = new TextDecoder();
   const waiting: string[] = [];
+  let redraw: (() => Promise<void>) | undefined;
+  // If the terminal is gone, the program finds out when it reads the next key.
+  terminal.onResize(() => void redraw?.().catch(() => undefined));
   const screen: Screen = {
     get columns() {
       return terminal.columns;
@@ -76,8 +98,13 @@ export async function withScreen<T>(process: Process, use: (screen: Screen) => P
       }
       return waiting.shift();
     },
+    async drawAndRead(draw) {
+      redraw = draw;
+      if (waiting.length === 0) await draw();
+      return screen.key();
+    },
     async draw(lines, cursor) {
-      const rows = lines.slice(0, terminal.rows).map((line, at) => `\x1b[${at + 1};1H${line.slice(0, terminal.columns)}\x1b[K`);
+      const rows = lines.slice(0, terminal.rows).map((line, at) => `\x1b[${at + 1};1H${rowText(line, terminal.columns)}`);
       await process.stdout.write(`\x1b[?25l${rows.join('')}\x1b[J\x1b[${cursor.row + 1};${cursor.column + 1}H\x1b[?25h`);
     },
   };
@@ -86,6 +113,7 @@ export async function withScreen<T>(process: Process, use: (screen: Screen) => P
   try {
     return await use(screen);
   } finally {
+    redraw = undefined;
     await process.stdout.write('\x1b[?1049l');
     terminal.setRaw(false);
   }

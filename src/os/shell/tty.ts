@@ -70,6 +70,7 @@ class LineDiscipline implements Tty {
       },
       onResize: (listener) => terminal?.onResize(listener),
       wantsMarks: terminal?.wantsMarks ?? false,
+      requestPage: terminal?.requestPage,
       setRaw: (isRaw) => void (this.isRaw = isRaw),
       get input() {
         return keyboard();

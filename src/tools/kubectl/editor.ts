@@ -1,5 +1,5 @@
 /** The editor of kubectl edit: KUBE_EDITOR, EDITOR or vi, run by a shell on a file below /tmp. */
-import { genericPrograms, quoteForShell, shell } from '#shell';
+import { genericPrograms, quoteForShell, shell, waitingEdit } from '#shell';
 import { CommandError } from './errors.ts';
 import type { Session } from './session.ts';
 
@@ -19,7 +19,7 @@ export function temporaryFile(session: Session, prefix: string, suffix: string):
 async function runEditor(session: Session, path: string): Promise<void> {
   const { process } = session;
   const command = process.env.KUBE_EDITOR || process.env.EDITOR || 'vi';
-  const programs = genericPrograms();
+  const programs = genericPrograms().set('edit', waitingEdit);
   if (session.program) programs.set('kubectl', session.program);
   const sh = shell({ programs });
   for (const name of ['sh', 'bash']) programs.set(name, sh);

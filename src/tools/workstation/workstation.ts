@@ -156,7 +156,7 @@ function createTerminals(
 ): Pick<Workstation, 'openTerminal' | 'terminalInput' | 'terminalResize' | 'closeTerminal'> {
   const open = new Map<string, OpenTerminal>();
   return {
-    async openTerminal(id, size, onOutput, onExit, hasMarks) {
+    async openTerminal(id, size, onOutput, onExit, hasMarks, onRequest) {
       const keyboard = createPipe();
       const listeners: (() => void)[] = [];
       const current = { ...size };
@@ -169,6 +169,7 @@ function createTerminals(
         },
         onResize: (listener) => void listeners.push(listener),
         wantsMarks: hasMarks === true,
+        requestPage: onRequest,
       };
       const { process, end } = await startHolder(init, id, terminal);
       const session = createShellSession(process, { programs: programs() });

@@ -1,7 +1,217 @@
-/** The files that are open in the editor's tabs. */
+/** The editor's tabs. They outlive the components that show them, so changing the view loses nothing. */
+import { untrack } from 'svelte';
+import type { Lab } from '#lab';
 import type { Views } from '../context.ts';
+import { workspaceTexts } from '../language/en/workspace.ts';
+import { reasonOf } from '../language/reason-of.ts';
+import { HOME, Tab, type FileSource } from './tab.svelte.ts';
 
-/** Opens a file of the workstation in a tab, or shows the tab that it already has. */
+const TABS_MAX = 20;
+const FILE_MEBIBYTES_MAX = 2;
+
+/** Takes a path as `lab.files` does. */
+function absolutePath(path: string): string {
+  const parts: string[] = [];
+  for (const part of (path.startsWith('/') ? path : `${HOME}/${path.replace(/^~(?=\/|$)/, '')}`).split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `/${parts.join('/')}`;
+}
+
+/** The tabs of one page. */
+export class OpenFiles {
+  #all = $state.raw<readonly Tab[]>([]);
+  #chosen = $state.raw<Tab>();
+  /** The tab whose editor takes the keyboard as soon as it's on the screen. */
+  focused = $state.raw<Tab>();
+  /** The workspace's element, while it's mounted. */
+  element: HTMLElement | undefined;
+  /** The tabs of the user's own cluster are out of sight during a lesson. */
+  readonly tabs = $derived(this.#all.filter(({ lesson, source }) => !source || lesson === this.#lesson));
+  readonly active = $derived(this.tabs.find((tab) => tab === this.#chosen) ?? this.tabs.at(-1));
+  readonly #views: Views;
+
+  constructor(views: Views) {
+    this.#views = views;
+    const { lab, page } = views;
+    $effect.root(() => {
+      $effect(() => (lab.lab && this.#all.length > 0 ? this.#follow(lab.lab) : undefined));
+      $effect(() => {
+        const current = this.#lesson;
+        untrack(() => this.#all.filter(({ lesson }) => lesson && lesson !== current).forEach((tab) => this.detach(tab)));
+      });
+      $effect(() => void (page.editorTabs = this.tabs.length));
+      $effect(() => {
+        if (!this.#all.some(({ isDirty }) => isDirty)) return;
+        const confirmLeaving = (event: Event): void => event.preventDefault();
+        addEventListener('beforeunload', confirmLeaving);
+        return () => removeEventListener('beforeunload', confirmLeaving);
+      });
+    });
+  }
+
+  get #lesson(): object | undefined {
+    return this.#views.page.lesson?.session;
+  }
+
+  get #files(): Lab['files'] {
+    const { lab } = this.#views.lab;
+    if (!lab) throw new Error(workspaceTexts().noCluster);
+    return lab.files;
+  }
+
+  /** Opens a file of the workstation, which doesn't have to exist yet. Rejects with a sentence for the user. */
+  async open(given: string): Promise<void> {
+    const path = absolutePath(given);
+    const bytes = await this.#read(path);
+    const tab = this.tabs.find((each) => each.path === path && each.machine === undefined) ?? new Tab(path, undefined);
+    const { undo } = this.#views.lab;
+    const label = (): string => workspaceTexts().saveStep(tab.name);
+    this.attach(tab, bytes, {
+      read: () => this.#read(tab.path),
+      write: (data) => undo.run(label, () => this.#files.write(tab.path, data)),
+    });
+  }
+
+  /** Shows a new tab, or one whose file has been opened again. */
+  attach(tab: Tab, bytes: Uint8Array | undefined, source: FileSource): void {
+    if (!this.#all.includes(tab)) {
+      if (this.tabs.length >= TABS_MAX) this.#makeRoom();
+      this.#all = [...this.#all, tab];
+    }
+    [tab.source, tab.lesson] = [source, this.#lesson];
+    tab.update(bytes);
+    this.show(tab, true);
+  }
+
+  show(tab: Tab, takesFocus: boolean): void {
+    this.#chosen = tab;
+    if (takesFocus) this.focused = tab;
+  }
+
+  /** Puts the editor above the terminal, unless it's already in view. */
+  reveal(): void {
+    const { page, terminals } = this.#views;
+    if (!this.element?.offsetHeight) page.showEditor();
+    terminals.makeRoom();
+  }
+
+  /** Closes a tab, or asks first if it has unsaved changes. */
+  close(tab: Tab): void {
+    if (!tab.isDirty) return this.discard(tab);
+    tab.isClosing = true;
+    this.show(tab, false);
+  }
+
+  async saveAndClose(tab: Tab): Promise<void> {
+    tab.isClosing = false;
+    const hasNothingToSave = !tab.isDirty && tab.exists;
+    if (hasNothingToSave || (await tab.save())) this.close(tab);
+  }
+
+  /** Closes a tab without asking. */
+  discard(tab: Tab): void {
+    const { page, terminals } = this.#views;
+    const { tabs, active } = this;
+    tab.source?.release?.();
+    this.#all = this.#all.filter((each) => each !== tab);
+    if (tab !== active) return;
+    this.#chosen = tabs[tabs.indexOf(tab) - 1] ?? this.tabs[0];
+    if (tab.machine === undefined && this.#chosen) return this.show(this.#chosen, true);
+    if (tab.machine === undefined && !page.isEditorShown) return this.element?.focus();
+    // The user came from the terminal, and continues there.
+    const wasInView = Boolean(this.element?.offsetHeight);
+    if (!this.#chosen) page.isEditorShown = false;
+    if (!wasInView) return;
+    page.isTerminalShown = page.widthPx < 600;
+    terminals.focus();
+  }
+
+  /** The tab's file is out of reach. The tab stays if it has unsaved changes, and a waiting program fails with `error`. */
+  detach(tab: Tab, error = 'the editor was closed'): void {
+    tab.source?.release?.(error);
+    [tab.source, tab.lesson] = [undefined, undefined];
+    if (!tab.isDirty) this.discard(tab);
+  }
+
+  /** Writes a detached tab's text to a new file in the home directory, and opens that file in its place. */
+  saveCopy(tab: Tab): Promise<void> {
+    return tab.task.run(async () => {
+      const taken = new Set((await this.#files.list()).map(({ name }) => name));
+      let name = tab.name;
+      for (let copy = 2; taken.has(name); copy++) name = tab.name.replace(/(?<=.)(?=\.[^.]*$)|$/, `-${copy}`);
+      await this.#views.lab.undo.run(
+        () => workspaceTexts().saveStep(name),
+        () => this.#files.write(name, tab.bytes),
+      );
+      await this.open(name);
+      this.discard(tab);
+    });
+  }
+
+  /** A file or folder has been moved, and its tabs follow it. */
+  followRename(from: string, to: string): void {
+    const [old, fresh] = [absolutePath(from), absolutePath(to)];
+    for (const tab of this.tabs)
+      if (tab.machine === undefined && `${tab.path}/`.startsWith(`${old}/`)) tab.path = fresh + tab.path.slice(old.length);
+    this.refresh();
+  }
+
+  /** Looks for changes that were made outside the editor. It does nothing while the workspace isn't mounted. */
+  refresh(): void {
+    if (!this.element) return;
+    for (const tab of this.tabs) {
+      const { source, path, task } = tab;
+      if (task.isBusy) continue;
+      source?.read().then(
+        (bytes) => this.tabs.includes(tab) && tab.path === path && !task.isBusy && tab.update(bytes),
+        // The workstation may be off, and the tab keeps what it has. Saving reads the file again and shows the error.
+        () => undefined,
+      );
+    }
+  }
+
+  async #read(path: string): Promise<Uint8Array | undefined> {
+    const entry = await this.#files.stat(path);
+    if (entry?.type === 'directory') throw new Error(workspaceTexts().isFolder(entry.name));
+    if (entry && entry.size > FILE_MEBIBYTES_MAX * 1024 ** 2) throw new Error(workspaceTexts().tooLarge(entry.name, FILE_MEBIBYTES_MAX));
+    return entry && this.#files.read(path);
+  }
+
+  #makeRoom(): void {
+    const oldest = this.tabs.find((tab) => !tab.isDirty && tab.machine === undefined);
+    if (!oldest) throw new Error(workspaceTexts().tooManyTabs(TABS_MAX));
+    this.#all = this.#all.filter((tab) => tab !== oldest);
+  }
+
+  #follow(lab: Lab): () => void {
+    const subscriptions = [
+      lab.on('change', () => this.refresh()),
+      lab.on('cluster', () => void Promise.allSettled([Promise.resolve().then(() => lab.ready)]).then(() => this.refresh())),
+      lab.on('machine', ({ name, state }) => {
+        if (this.#views.lab.isRestoring || !['off', 'down', 'booting'].includes(state)) return;
+        for (const tab of this.tabs.filter(({ machine, source }) => machine === name && source)) {
+          this.#views.lab.notify(() => workspaceTexts().machineOff(name, tab.name));
+          this.detach(tab);
+        }
+      }),
+    ];
+    return () => subscriptions.forEach((unsubscribe) => unsubscribe());
+  }
+}
+
+const byPage = new WeakMap<Views['page'], OpenFiles>();
+
+export function openFilesOf(views: Views): OpenFiles {
+  const files = byPage.get(views.page) ?? new OpenFiles(views);
+  byPage.set(views.page, files);
+  return files;
+}
+
+/** Opens a file of the workstation in a tab, or shows the tab that it already has. A failure becomes a notice. */
 export function openFile(views: Views, path: string): Promise<void> {
-  return Promise.resolve(views.page.go(views.page.stage, path));
+  return openFilesOf(views)
+    .open(path)
+    .catch((error: unknown) => views.lab.notify(reasonOf(error), 'bad'));
 }

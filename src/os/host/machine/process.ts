@@ -2,6 +2,7 @@
  * What a program is and what it may touch. A process is everything a component or a container has of its machine;
  * SIGKILL takes all of it back at once (see `life.ts`), so nothing a program holds can outlive it.
  */
+import type { page } from '#contracts';
 import type { ComponentListener } from './component-events.ts';
 import type { Clock } from './clock.ts';
 import type { Crypto } from '../crypto/crypto.ts';
@@ -54,6 +55,8 @@ export interface Terminal {
   readonly input?: ByteReader;
   /** It has asked shells to mark where their commands begin and end. */
   readonly wantsMarks?: boolean;
+  /** Sends a request to the page that shows this terminal. It's undefined without a page, and in a container. */
+  readonly requestPage?: page.RequestHandler | undefined;
 }
 
 /** What a child gets. What is left out is inherited from the parent (files, network, env, cwd) or empty (standard streams). */

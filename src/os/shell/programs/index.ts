@@ -10,6 +10,7 @@ import { find } from './files/find.ts';
 import { egrep, grep } from './grep.ts';
 import { jq } from './jq.ts';
 import { less } from './less.ts';
+import { nano } from '../nano/nano.ts';
 import type { Programs } from '../program.ts';
 import { netPrograms } from './net/index.ts';
 import { runningPrograms } from './running.ts';
@@ -32,7 +33,7 @@ import {
   yes,
 } from './small.ts';
 import { tar } from './tar.ts';
-import { vi, nano } from './vi.ts';
+import { vi } from './vi.ts';
 import { textPrograms } from './text/index.ts';
 
 /**

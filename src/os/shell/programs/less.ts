@@ -96,8 +96,7 @@ async function page(process: Process, text: string): Promise<boolean> {
   const done = await withScreen(process, async (screen) => {
     const view: View = { lines, regexps: await regexpsFor(process), top: 0, search: '', message: '' };
     for (;;) {
-      await draw(view, screen);
-      const key = await screen.key();
+      const key = await screen.drawAndRead(() => draw(view, screen));
       view.message = '';
       if (key === undefined || key === 'q' || key === 'Q' || key === 'ctrl-c') return true;
       const step = movement(key, view, screen);

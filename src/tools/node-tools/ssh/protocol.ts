@@ -1,4 +1,5 @@
 /** What ssh and sshd say to each other after their certificates: one streaming call per session. Not SSH's own protocol, whose encryption the lab has no use for. */
+import type { page } from '#contracts';
 
 /** Where sshd listens. */
 export const SSH_PORT = 22;
@@ -25,11 +26,18 @@ export interface OpenRequest {
   readonly login?: string;
   /** The command line, as one text; none: a login shell. */
   readonly command?: string;
-  readonly terminal?: { readonly columns: number; readonly rows: number; readonly wantsMarks?: boolean };
+  readonly terminal?: { readonly columns: number; readonly rows: number; readonly wantsMarks?: boolean; readonly hasPage?: boolean };
   readonly env: Readonly<Record<string, string>>;
 }
 /** From the client, after the first message. */
 export type FromClient =
-  { readonly stdin: Uint8Array } | { readonly stdinEnd: true } | { readonly resize: { readonly columns: number; readonly rows: number } };
+  | { readonly stdin: Uint8Array }
+  | { readonly stdinEnd: true }
+  | { readonly resize: { readonly columns: number; readonly rows: number } }
+  | { readonly id: number; readonly reply: page.Reply };
 /** From the server. */
-export type FromServer = { readonly stdout: Uint8Array } | { readonly stderr: Uint8Array } | { readonly exitCode: number };
+export type FromServer =
+  | { readonly stdout: Uint8Array }
+  | { readonly stderr: Uint8Array }
+  | { readonly exitCode: number }
+  | { readonly id: number; readonly request: page.Request };

@@ -63,6 +63,21 @@ function forwardInput(process: Process, stream: RpcStream<FromServer, OpenReques
   pump().catch(() => undefined);
 }
 
+/** Passes a request of `edit` or `download` on to the page, and its reply back. */
+function forwardRequest(
+  process: Process,
+  stream: RpcStream<FromServer, OpenRequest | FromClient>,
+  { id, request }: Extract<FromServer, { request: unknown }>,
+): void {
+  const forward = async (): Promise<void> => {
+    const reply = (await process.terminal?.requestPage?.(request)) ?? { error: 'this terminal has no page' };
+    await process.yield();
+    await stream.send({ id, reply });
+  };
+  // The session can end before the user closes the editor, and `session` reports that.
+  forward().catch(() => undefined);
+}
+
 async function session(process: Process, client: RpcClient, request: OpenRequest, host: string, withInput: boolean): Promise<number> {
   const { clock, terminal } = process;
   const stream = await client.stream<FromServer, OpenRequest | FromClient>(OPEN, { timeoutMs: CONNECT_TIMEOUT_MS });
@@ -87,6 +102,7 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
     for (let message = await stream.receive(); message; message = await stream.receive()) {
       if ('stdout' in message) await process.stdout.write(message.stdout);
       else if ('stderr' in message) await process.stderr.write(message.stderr);
+      else if ('request' in message) forwardRequest(process, stream, message);
       else {
         if (isRaw) terminal?.setRaw?.(false);
         if (isRaw) await process.stderr.write(`Connection to ${host} closed.\n`);
@@ -147,12 +163,15 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
     // After a resume, the shell logs in again and finds its remote shell as it was.
     const isLogin = wantsTerminal && command === undefined && process.checkpoint.key !== '';
     if (isLogin) process.checkpoint.keep(RESUME_COMMAND, () => [process.name, ...process.argv]);
-    const marks = process.terminal?.wantsMarks ? { wantsMarks: true } : {};
+    const abilities = {
+      ...(process.terminal?.wantsMarks && { wantsMarks: true }),
+      ...(process.terminal?.requestPage && { hasPage: true }),
+    };
     const request: OpenRequest = {
       ...(isLogin ? { login: `${process.hostname}/${process.checkpoint.key}` } : {}),
       user,
       ...(command === undefined ? {} : { command }),
-      ...(wantsTerminal ? { terminal: { columns: process.terminal!.columns, rows: process.terminal!.rows, ...marks } } : {}),
+      ...(wantsTerminal ? { terminal: { columns: process.terminal!.columns, rows: process.terminal!.rows, ...abilities } } : {}),
       env: { TERM: process.env['TERM'] ?? 'dumb' },
     };
     return await session(process, client, request, host, !options.has('n'));

@@ -1,4 +1,5 @@
 /** sshd: a shell as root for whoever shows a certificate of the users' authority, with its streams and its terminal carried over one call. */
+import type { page } from '#contracts';
 import {
   createPipe,
   RpcError,
@@ -40,10 +41,22 @@ function loginEnvironment(files: Process['files'], terminalName: string | undefi
   };
 }
 
-function remoteTerminal({ wantsMarks = false, ...size }: NonNullable<OpenRequest['terminal']>): {
+function remoteTerminal(
+  { wantsMarks = false, hasPage = false, ...size }: NonNullable<OpenRequest['terminal']>,
+  send: (message: FromServer) => Promise<void>,
+): {
   terminal: Terminal;
   resize(next: { columns: number; rows: number }): void;
+  onReply(id: number, reply: page.Reply): void;
 } {
+  const pending = new Map<number, (reply: page.Reply) => void>();
+  let nextId = 1;
+  const requestPage: page.RequestHandler = (request) =>
+    new Promise((resolve) => {
+      const id = nextId++;
+      pending.set(id, resolve);
+      send({ id, request }).catch(() => resolve({ error: 'the ssh connection is closed' }));
+    });
   const listeners: (() => void)[] = [];
   let current = size;
   return {
@@ -56,6 +69,11 @@ function remoteTerminal({ wantsMarks = false, ...size }: NonNullable<OpenRequest
       },
       onResize: (listener) => void listeners.push(listener),
       wantsMarks,
+      requestPage: hasPage ? requestPage : undefined,
+    },
+    onReply(id, reply) {
+      pending.get(id)?.(reply);
+      pending.delete(id);
     },
     resize(next) {
       current = next;
@@ -74,7 +92,7 @@ async function serveSession(
   if (!opening) return;
   if (opening.user !== 'root') throw new RpcError('PermissionDenied', 'Permission denied (publickey).');
   const input = createPipe();
-  const remote = opening.terminal ? remoteTerminal(opening.terminal) : undefined;
+  const remote = opening.terminal ? remoteTerminal(opening.terminal, (message) => stream.send(message)) : undefined;
   const encoder = new TextEncoder();
   const writer = (name: 'stdout' | 'stderr'): ByteWriter => ({
     write: (chunk) =>
@@ -105,6 +123,7 @@ async function serveSession(
       if ('stdin' in message) await input.writer.write(message.stdin);
       else if ('stdinEnd' in message) input.writer.close();
       else if ('resize' in message) remote?.resize(message.resize);
+      else if ('reply' in message) remote?.onReply(message.id, message.reply);
     }
     input.writer.close();
   };

@@ -1,6 +1,6 @@
 /** systemctl: status, start, stop, restart, cat, edit, show and the other verbs for the units this machine runs. */
 import type { Process, Program } from '#host';
-import { genericPrograms, shell, UsageError, type GivenOptions } from '#shell';
+import { genericPrograms, shell, UsageError, type GivenOptions, waitingEdit } from '#shell';
 import type { NodeServices, UnitStatus } from '#systemd';
 import { readSystemctlOptions } from './options.ts';
 import { listText, propertiesOf, statusText, unitFilesText } from './unit-text.ts';
@@ -26,7 +26,7 @@ async function edited(
     files.makeDirectory(path.slice(0, path.lastIndexOf('/')), { recursive: true });
     files.write(path, template, { mode: 0o644 });
   }
-  const child = spawn(shell({ programs: genericPrograms() }), {
+  const child = spawn(shell({ programs: genericPrograms().set('edit', waitingEdit) }), {
     name: 'sh',
     argv: ['-c', `${env['SYSTEMD_EDITOR'] ?? env['EDITOR'] ?? 'vi'} ${path}`],
     env,

@@ -1,0 +1,43 @@
+/**
+ * What `edit` and `download` ask of the page that shows their terminal. Requests travel beside the terminal's output and never in it, so
+ * printing a file or a log can't make one. ssh forwards them; kubectl exec doesn't, so a container can't make one either.
+ */
+
+/** A file or a folder in a download. A folder's path ends in `/`. */
+export interface DownloadEntry {
+  readonly path: string;
+  readonly data: Uint8Array;
+}
+
+/** The state of a file that a program reads and writes for the editor, with its own user's permissions. */
+export interface EditedFile {
+  /** It's the same in every request of one program. */
+  readonly id: string;
+  readonly machine: string;
+  readonly path: string;
+  /** It's undefined if the file doesn't exist. */
+  readonly content: Uint8Array | undefined;
+}
+
+/**
+ * - `open` shows a file of the workstation in a tab.
+ * - `edit` is answered when the user saves or closes the tab. After a save, the program repeats it to confirm, or to report `saveError`.
+ * - `changed` reports that another program has changed the file that is being edited.
+ */
+export type Request =
+  | { readonly kind: 'open'; readonly path: string }
+  | { readonly kind: 'edit'; readonly file: EditedFile; readonly saveError?: string }
+  | { readonly kind: 'changed'; readonly file: EditedFile }
+  | { readonly kind: 'download'; readonly name: string; readonly data: Uint8Array }
+  | { readonly kind: 'download-folder'; readonly name: string; readonly entries: readonly DownloadEntry[] };
+
+/** An empty reply means that the page is done. */
+export interface Reply {
+  /** Why the page didn't do it. The program prints this and fails. */
+  readonly error?: string;
+  /** The user has saved this content. */
+  readonly save?: Uint8Array;
+}
+
+/** Sends a request to the page. It never rejects. */
+export type RequestHandler = (request: Request) => Promise<Reply>;

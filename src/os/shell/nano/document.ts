@@ -1,0 +1,103 @@
+/** The text that nano edits, and the edits that need no prompt. As in nano, the text always ends with an empty line. */
+import { Buffer } from '../vi/buffer.ts';
+
+const BYTE_ORDER_MARK = '\uFEFF';
+
+/** A position in the text. */
+export interface Place {
+  readonly row: number;
+  readonly column: number;
+}
+
+/** A file's text. It keeps the file's byte order mark and its DOS line ends. */
+export class Document extends Buffer {
+  readonly isDos: boolean;
+  readonly #mark: string;
+  #cutLines: readonly string[] = [];
+
+  constructor(content: string) {
+    const mark = content.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
+    const isDos = content.includes('\r\n') && !/(?<!\r)\n/.test(content);
+    const text = content.slice(mark.length);
+    super(`${isDos ? text.replaceAll('\r\n', '\n') : text}\n`);
+    [this.isDos, this.#mark] = [isDos, mark];
+    this.settle();
+  }
+
+  get content(): string {
+    return this.#mark + this.lines.join(this.isDos ? '\r\n' : '\n');
+  }
+
+  get lineCount(): number {
+    return this.lines.length - 1;
+  }
+
+  /** Restores the empty last line, and keeps the cursor on a character. */
+  settle(): void {
+    if (this.lines.at(-1) !== '') this.lines = [...this.lines, ''];
+    this.clamp(true);
+    if (this.#isInsideCharacter(this.column)) this.column--;
+  }
+
+  /** Returns the place one character away from the cursor, across line ends. */
+  neighbor(step: 1 | -1): Place {
+    const { row, lines } = this;
+    const column = this.column + step;
+    if (column < 0) return row === 0 ? { row, column: 0 } : { row: row - 1, column: lines[row - 1]!.length };
+    if (column > this.line.length) return row === this.lineCount ? { row, column: this.column } : { row: row + 1, column: 0 };
+    return { row, column: this.#isInsideCharacter(column) ? column + step : column };
+  }
+
+  moveTo({ row, column }: Place): void {
+    [this.row, this.column] = [row, column];
+  }
+
+  deleteCharacter(step: 1 | -1): void {
+    const here = { row: this.row, column: this.column };
+    const other = this.neighbor(step);
+    if (other.row === here.row && other.column === here.column) return;
+    this.remember();
+    if (step === 1) this.cut(here, other);
+    else this.cut(other, here);
+  }
+
+  /** Lines that are cut or copied one after another are pasted together. */
+  takeLine(removes: boolean, appends: boolean): void {
+    if (this.row === this.lineCount) return;
+    this.#cutLines = [...(appends ? this.#cutLines : []), this.line];
+    if (removes) {
+      this.remember();
+      this.splice(this.row, 1);
+    } else this.row++;
+    this.column = 0;
+  }
+
+  /** Returns false if nothing has been cut. */
+  paste(): boolean {
+    if (this.#cutLines.length === 0) return false;
+    this.remember();
+    this.insert(`${this.#cutLines.join('\n')}\n`);
+    return true;
+  }
+
+  /** Returns every match, ignoring case, in the order in which a search from the cursor finds them. */
+  matches(text: string, includesCursor: boolean): Place[] {
+    const wanted = text.toLowerCase();
+    const all = this.lines.flatMap((line, row) => {
+      const places: Place[] = [];
+      for (let column = 0; column + text.length <= line.length; column++) {
+        if (line.slice(column, column + text.length).toLowerCase() !== wanted) continue;
+        places.push({ row, column });
+        column += text.length - 1;
+      }
+      return places;
+    });
+    const from = this.column + (includesCursor ? 0 : 1);
+    const isAhead = ({ row, column }: Place): boolean => row > this.row || (row === this.row && column >= from);
+    return [...all.filter(isAhead), ...all.filter((place) => !isAhead(place))];
+  }
+
+  #isInsideCharacter(column: number): boolean {
+    return (this.line.codePointAt(column - 1) ?? 0) > 0xffff;
+  }
+}

@@ -1,0 +1,65 @@
+/** Converts between a file's bytes and the editor's text, whose lines end in "\n". Saving keeps the encoding and the line ends. */
+
+type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+
+const BYTE_ORDER_MARKS: readonly (readonly [Encoding, readonly number[]])[] = [
+  ['utf-8', [0xef, 0xbb, 0xbf]],
+  ['utf-16le', [0xff, 0xfe]],
+  ['utf-16be', [0xfe, 0xff]],
+];
+
+/** A file as the editor sees it. */
+export interface TextFile {
+  /** Only `text` can be saved. An `unknown-encoding` file shows replacement characters, and a `binary` one shows nothing. */
+  readonly kind: 'text' | 'unknown-encoding' | 'binary';
+  readonly text: string;
+  readonly encoding: Encoding;
+  readonly hasByteOrderMark: boolean;
+  /** The end of each line but the last. */
+  readonly lineEnds: readonly string[];
+}
+
+export function decodeFile(bytes: Uint8Array): TextFile {
+  const [encoding, mark] = BYTE_ORDER_MARKS.find(([, each]) => each.every((byte, at) => bytes[at] === byte)) ?? ['utf-8', []];
+  const content = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes.subarray(mark.length));
+  const format = { encoding, hasByteOrderMark: mark.length > 0 };
+  if (content.includes('\0')) return { ...format, kind: 'binary', text: '', lineEnds: [] };
+  const kind = isSameContent(bytesOf(content, format), bytes) ? 'text' : 'unknown-encoding';
+  return { ...format, kind, text: content.replaceAll('\r\n', '\n'), lineEnds: content.match(/\r?\n/g) ?? [] };
+}
+
+function bytesOf(content: string, { encoding, hasByteOrderMark }: Pick<TextFile, 'encoding' | 'hasByteOrderMark'>): Uint8Array {
+  const marked = hasByteOrderMark ? `\uFEFF${content}` : content;
+  if (encoding === 'utf-8') return new TextEncoder().encode(marked);
+  const view = new DataView(new ArrayBuffer(2 * marked.length));
+  for (let at = 0; at < marked.length; at++) view.setUint16(2 * at, marked.charCodeAt(at), encoding === 'utf-16le');
+  return new Uint8Array(view.buffer);
+}
+
+const usualLineEnd = ({ lineEnds }: TextFile): string => (2 * lineEnds.filter((end) => end === '\r\n').length > lineEnds.length ? '\r\n' : '\n');
+
+/** Encodes `text` like `original`. A line that is still there keeps its own end, and a new one gets the file's usual end. */
+export function encodeFile(text: string, original: TextFile): Uint8Array {
+  const usual = usualLineEnd(original);
+  const before = original.text.split('\n');
+  // Each list is in reverse order, so that `pop` returns the end of a line's first unused occurrence.
+  const endsByLine = new Map<string, string[]>();
+  for (let row = original.lineEnds.length - 1; row >= 0; row--) {
+    const ends = endsByLine.get(before[row]!) ?? [];
+    ends.push(original.lineEnds[row]!);
+    endsByLine.set(before[row]!, ends);
+  }
+  const lines = text.split('\n');
+  const last = lines.pop()!;
+  return bytesOf(lines.map((line) => line + (endsByLine.get(line)?.pop() ?? usual)).join('') + last, original);
+}
+
+/** Names what differs from plain UTF-8 with Unix line ends, as in "UTF-16 LE · CRLF". */
+export function formatName(file: TextFile): string {
+  const encoding = { 'utf-8': file.hasByteOrderMark ? 'UTF-8 BOM' : '', 'utf-16le': 'UTF-16 LE', 'utf-16be': 'UTF-16 BE' }[file.encoding];
+  return [encoding, usualLineEnd(file) === '\r\n' ? 'CRLF' : ''].filter(Boolean).join(' · ');
+}
+
+/** Undefined stands for a missing file. */
+export const isSameContent = (a: Uint8Array | undefined, b: Uint8Array | undefined): boolean =>
+  a && b ? a.length === b.length && a.every((byte, at) => byte === b[at]) : a === b;
