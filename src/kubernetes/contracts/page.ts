@@ -3,12 +3,6 @@
  * printing a file or a log can't make one. ssh forwards them; kubectl exec doesn't, so a container can't make one either.
  */
 
-/** A file or a folder in a download. A folder's path ends in `/`. */
-export interface DownloadEntry {
-  readonly path: string;
-  readonly data: Uint8Array;
-}
-
 /** The state of a file that a program reads and writes for the editor, with its own user's permissions. */
 export interface EditedFile {
   /** It's the same in every request of one program. */
@@ -28,8 +22,7 @@ export type Request =
   | { readonly kind: 'open'; readonly path: string }
   | { readonly kind: 'edit'; readonly file: EditedFile; readonly saveError?: string }
   | { readonly kind: 'changed'; readonly file: EditedFile }
-  | { readonly kind: 'download'; readonly name: string; readonly data: Uint8Array }
-  | { readonly kind: 'download-folder'; readonly name: string; readonly entries: readonly DownloadEntry[] };
+  | { readonly kind: 'download'; readonly name: string; readonly data: Uint8Array };
 
 /** An empty reply means that the page is done. */
 export interface Reply {

@@ -18,7 +18,7 @@ export { executableKey, executableText, type Programs } from './program.ts';
 export { oldNslookup } from './programs/net/busybox-nslookup.ts';
 export { curlWith } from './programs/net/curl.ts';
 export { wgetWith } from './programs/net/wget.ts';
-export { download, edit, waitingEdit } from './programs/page.ts';
+export { download, edit, importZipWriter, waitingEdit } from './programs/page.ts';
 export { genericPrograms } from './programs/index.ts';
 export { archiveOf, entriesOf, treeOf } from './programs/tar.ts';
 export { substituteVariables } from './programs/text/envsubst.ts';

@@ -6,8 +6,9 @@
   const CONTEXT_LINES = 3;
   const LINES_PER_PAGE = 1000;
 
-  const { before, after }: { before: string; after: string } = $props();
-  const lines = $derived(diffLines(before, after, CONTEXT_LINES));
+  /** `patch` is a finished diff, in the form that `diffLines` returns. */
+  const props: { before: string; after: string } | { patch: readonly string[] } = $props();
+  const lines = $derived('patch' in props ? props.patch : diffLines(props.before, props.after, CONTEXT_LINES));
   const count = (sign: string): number => lines.filter((line) => line.startsWith(sign)).length;
   let shownCount = $state(LINES_PER_PAGE);
 </script>

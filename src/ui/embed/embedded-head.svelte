@@ -16,7 +16,7 @@
   const tabs = $derived(
     parameters.panels.flatMap((name) => {
       const panel = PANELS.find((each) => each.name === BESIDE[name]);
-      const open = page.isPanelOpen && page.panel !== 'selected' ? page.panel : page.stage;
+      const open = page.isPanelOpen && page.panel !== 'selected' ? page.panel : page.isEditorInFront ? '' : page.stage;
       if (panel) return [{ name, title: inActiveLanguage(panel.title), isOpen: open === panel.name, go: () => page.open(panel.name) }];
       return isView(name) ? [{ name, title: frameTexts().views[name], isOpen: open === name, go: () => page.go(name) }] : [];
     }),

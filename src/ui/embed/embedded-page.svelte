@@ -3,7 +3,7 @@
   import './embedded.css';
   import { getViews } from '../context.ts';
   import ElsewherePane from '../frame/elsewhere.svelte';
-  import { LAZY_VIEWS } from '../frame/lazy-views.ts';
+  import { LAZY_VIEWS, loadWorkspace } from '../frame/lazy-views.ts';
   import Lazy from '../frame/lazy.svelte';
   import { BESIDE, isView } from '../frame/named-panels.ts';
   import Notices from '../frame/notices.svelte';
@@ -24,10 +24,10 @@
 
   const { lab, page, terminals, parameters } = getViews();
   const { panels } = parameters;
-  const hasView = panels.some(isView);
+  const hasView = $derived(panels.some(isView) || page.isEditorInFront);
   const hasTerminal = panels.includes('terminal');
   const firstBeside = panels.map((name) => BESIDE[name]).find(Boolean);
-  const hasWork = hasView || firstBeside !== undefined;
+  const hasWork = $derived(hasView || firstBeside !== undefined);
   const session = $derived(page.lesson?.session);
   const isLearning = $derived(session !== undefined || (parameters.lesson !== undefined && !lab.lab));
   const hasLesson = $derived(isLearning && panels.includes('lesson'));
@@ -44,7 +44,8 @@
   const workPx = $derived.by(() => {
     if (!hasWork) return 0;
     if (isLessonInFront) return page.isPanelOpen ? WANTED_PX.panelBelow : 0;
-    const mapPx = hasView && page.stage === 'map' ? mapHeightPx(lab.spec ?? parameters.spec, px.workWidth) : WANTED_PX.view;
+    const mapPx =
+      hasView && page.current !== 'files' && page.stage === 'map' ? mapHeightPx(lab.spec ?? parameters.spec, px.workWidth) : WANTED_PX.view;
     if (!page.isPanelOpen || !hasView) return mapPx;
     return isPanelBelow ? mapPx + WANTED_PX.panelBelow : Math.max(mapPx, WANTED_PX.panel);
   });
@@ -96,7 +97,9 @@
           <div class="embedded-work" bind:clientWidth={px.workWidth}>
             {#if showsView}
               <div class="stage">
-                {#if page.stage === 'map'}
+                {#if page.isEditorInFront}
+                  <Lazy load={loadWorkspace} />
+                {:else if page.stage === 'map'}
                   <PastSentence />
                   <ThenOrNow><SceneStage /></ThenOrNow>
                 {:else}

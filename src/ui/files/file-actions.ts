@@ -2,7 +2,7 @@
 import type { Lab } from '#lab';
 import type { Views } from '../context.ts';
 import { filesTexts } from '../language/en/files.ts';
-import { openFile } from '../workspace/open-files.svelte.ts';
+import { openFile, openFilesOf } from '../workspace/open-files.svelte.ts';
 import { downloadPath } from './download.ts';
 import { folderOf, type FileTree, type Row } from './file-tree.svelte.ts';
 import { refusalText, shownName } from './messages.ts';
@@ -61,6 +61,7 @@ export class FileActions {
       if (to !== path) await this.views.lab.undo.run(title, () => this.lab.files.rename(path, to));
     });
     if (renamed === undefined || renamed === path) return;
+    openFilesOf(this.views).followRename(path, renamed);
     this.views.page.filesStatus = { text: () => filesTexts().renamed(shownName(renamed)), path: renamed };
   }
 

@@ -1,5 +1,8 @@
 /** The views beside the map, each fetched when it is first opened. */
 
+/** The editor alone, in the stage's place. */
+export const loadWorkspace = () => import('../workspace/workspace.svelte');
+
 /** By the name of their stage. */
 export const LAZY_VIEWS = {
   learn: () => import('../learn/path.svelte'),

@@ -8,7 +8,7 @@
   import Lazy from './lazy.svelte';
   import SceneStage from '../scenes/scene-stage.svelte';
   import Notices from './notices.svelte';
-  import { LAZY_VIEWS } from './lazy-views.ts';
+  import { LAZY_VIEWS, loadWorkspace } from './lazy-views.ts';
   import { isView } from './named-panels.ts';
   import PaneTabs from './pane-tabs.svelte';
   import Panel from '../panel/panel.svelte';
@@ -23,7 +23,7 @@
   const loadLesson = () => import('../learn/lesson-pane.svelte');
 
   const { lab, page, terminals, parameters } = getViews();
-  const hasLab = $derived(parameters.panels.some(isView));
+  const hasLab = $derived(parameters.panels.some(isView) || page.isEditorInFront);
   const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
   /** Each has a cluster of its own, so views begin anew with it. */
   const session = $derived(page.lesson?.session);
@@ -47,8 +47,9 @@
 
 <div
   class="page"
-  class:whole={page.stage !== 'map'}
-  class:on-path={page.stage === 'learn' || (page.stage === 'handbook' && !hasLesson)}
+  class:whole={page.stage !== 'map' || page.isEditorInFront}
+  class:on-path={!page.isEditorInFront && (page.stage === 'learn' || (page.stage === 'handbook' && !hasLesson))}
+  class:editing={page.isEditorInFront}
   class:learning={isLearning}
   class:docked={isDocked}
   class:lesson-shown={page.isLessonShown}
@@ -72,7 +73,9 @@
       {#if hasLesson}{#key session}<Lazy load={loadLesson} />{/key}{/if}
       <div class="stage">
         <Notices />
-        {#if page.stage !== 'map'}
+        {#if page.isEditorInFront}
+          <Lazy load={loadWorkspace} />
+        {:else if page.stage !== 'map'}
           {#key session}{#key page.stage}<Lazy load={LAZY_VIEWS[page.stage]} />{/key}{/key}
         {:else if hasLab && !isLessonInFront}
           <PastSentence />

@@ -44,6 +44,7 @@ import type { english as traffic } from './en/traffic.ts';
 import type { english as reasons } from './en/reasons.ts';
 import type { english as undo } from './en/undo.ts';
 import type { english as without } from './en/without.ts';
+import type { english as workspace } from './en/workspace.ts';
 import type { english as work } from './en/work.ts';
 
 /** Each region's texts. A missing one does not pass the type checker. */
@@ -94,4 +95,5 @@ export interface Catalogue {
   readonly undo: typeof undo;
   readonly without: typeof without;
   readonly work: typeof work;
+  readonly workspace: typeof workspace;
 }

@@ -89,6 +89,9 @@ export class PageView {
   etcdKey = $state<string | undefined>();
   /** Where the Files view has room for only one, it shows the editor and not the tree. */
   isEditorShown = $state(false);
+  /** After `edit` in the terminal, the editor takes the stage's place until its last tab closes or the user chooses a view. */
+  isEditorInFront = $state(false);
+  editorTabs = $state(0);
   /** The outcome of the last action on files, and the row that the tree should show. */
   filesStatus = $state.raw<{ readonly text: () => string; readonly isBad?: boolean; readonly path?: string | undefined }>();
   /** The address that the browser panel shows. */
@@ -159,6 +162,7 @@ export class PageView {
 
   /** The view that rail and tabs mark. */
   get current(): Stage {
+    if (this.isEditorInFront) return 'files';
     return (this.isLessonShown && this.lesson) || this.stage === 'handbook' ? 'learn' : this.stage;
   }
 
@@ -202,6 +206,13 @@ export class PageView {
     this.open('browser');
   }
 
+  /** Brings the editor into view. */
+  showEditor(): void {
+    if (this.stage === 'files') this.isEditorShown = true;
+    else this.isEditorInFront = true;
+    this.isLessonShown = this.isTerminalShown = false;
+  }
+
   /** Closes the panel; what is selected stays so. */
   shut(): void {
     this.isPanelOpen = false;
@@ -216,6 +227,7 @@ export class PageView {
     }
     this.stage = stage;
     this.topic = topic;
+    this.isEditorInFront = false;
     this.isLessonShown = false;
     this.isTerminalShown = false;
     this.isPanelOpen = undefined;
@@ -233,7 +245,7 @@ export class PageView {
   /** Shows a recording in the scene's place. The cluster is paused while the player is on the page. */
   openReplay(choice: ReplayChoice): void {
     this.showScene(this.scene);
-    this.isTerminalShown = false;
+    this.isTerminalShown = this.isEditorInFront = false;
     this.replay = choice;
   }
 

@@ -38,6 +38,9 @@
     {#if isDock}<PanelTabs isDocked />{/if}
   </div>
   <div class="ways">
+    {#if page.editorTabs > 0 && !page.isEditorInFront && page.stage !== 'files'}
+      <button type="button" onclick={() => page.showEditor()}>{texts.editor}</button>
+    {/if}
     {#if !showsPanel}
       <button type="button" disabled={terminals.tabs.length >= TERMINALS_MAX} onclick={() => terminals.add()}>+ {texts.add}</button>
       <button type="button" aria-pressed={terminals.isTranscript} onclick={() => (terminals.isTranscript = !terminals.isTranscript)}

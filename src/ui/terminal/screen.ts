@@ -142,6 +142,10 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     resize.request();
   };
   document.addEventListener(APPEARANCE_CHANGED, follow);
+  const isFullScreen = (): boolean => terminal.buffer.active.type === 'alternate';
+  // Ctrl+W searches in nano, but it also closes the browser's tab, and a page can't intercept it.
+  const confirmLeaving = (event: Event): void => void (isFullScreen() && event.preventDefault());
+  addEventListener('beforeunload', confirmLeaving);
   fitNow();
   return {
     showEnd(then) {
@@ -157,7 +161,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     write: (data) =>
       new Promise((resolve) =>
         terminal.write(data, () => {
-          if (terminal.buffer.active.baseY > 0) listener.onFull();
+          if (terminal.buffer.active.baseY > 0 || isFullScreen()) listener.onFull();
           resolve();
         }),
       ),
@@ -171,6 +175,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
       visibility.close();
       resize.cancel();
       document.removeEventListener(APPEARANCE_CHANGED, follow);
+      removeEventListener('beforeunload', confirmLeaving);
       dropStyles();
       terminal.dispose();
     },

@@ -24,8 +24,11 @@
     onFocus?: () => void;
   }
   const { isShown, isFirst, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
-  const { lab, terminals, parameters } = getViews();
-  const session = new ShellSession(lab.undo);
+  const views = getViews();
+  const { lab, terminals, parameters } = views;
+  const session = new ShellSession(lab.undo, async (request, command) =>
+    (await import('../workspace/terminal-requests.ts')).serveRequest(views, request, command),
+  );
   const texts = $derived(terminalTexts());
   let shell = $state<HTMLElement>();
   const station = $derived(machineOfRole(lab.machines.values(), 'workstation'));

@@ -1,5 +1,5 @@
 /** One shell of the workstation on one screen: opened when both are there, ended with its machine, opened again on request. */
-import type { Lab, TerminalSession as LabTerminal } from '#lab';
+import type { Lab, pageRequests, TerminalSession as LabTerminal } from '#lab';
 import { terminalTexts } from '../language/en/terminal.ts';
 import { reasonOf } from '../language/reason-of.ts';
 import type { Translatable } from '../language/text-of.ts';
@@ -12,6 +12,9 @@ import type { Screen } from './screen.ts';
 
 /** Letters that wait for a tab's first shell, as many as a Linux terminal holds. */
 const TYPED_AHEAD_MAX = 4_096;
+
+/** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
+type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
 
 /** A tab's shell. */
 export class ShellSession {
@@ -28,6 +31,8 @@ export class ShellSession {
   /** Every key passes through it, so that a snapshot can come before each command. */
   #commands: TypedCommands | undefined;
   readonly #undo: LazyUndo;
+  readonly #serve: RequestServer;
+  #command = new AbortController();
   #isClosed = false;
   #isRead = false;
   #typedAhead = '';
@@ -37,7 +42,8 @@ export class ShellSession {
     if (this.#isRead && this.#screen) this.lines = this.#screen.transcript();
   });
 
-  constructor(undo: LazyUndo) {
+  constructor(undo: LazyUndo, serve: RequestServer) {
+    this.#serve = serve;
     this.#undo = undo;
   }
 
@@ -56,7 +62,10 @@ export class ShellSession {
       this.tracker = new CommandTracker(listener, createFrameBatch);
       const commands = (this.#commands = new TypedCommands(this.#undo, (keys) => this.#terminal?.write(keys)));
       const screen = openScreen(element, {
-        onPrompt: () => commands.onPrompt(),
+        onPrompt: () => {
+          this.#endCommand();
+          commands.onPrompt();
+        },
         onLine: (line, isContinuation) => commands.onLine(line, isContinuation),
         onInput: (data) => this.type(data),
         onResize: (columns, rows) => this.#terminal?.resize(columns, rows),
@@ -90,6 +99,7 @@ export class ShellSession {
     try {
       const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalTexts().ended(exitCode), opening), {
         marks: true,
+        onRequest: (request) => this.#serve(request, this.#command.signal).catch((error: unknown) => ({ error: reasonOf(error) })),
       });
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
       this.#terminal = terminal;
@@ -106,6 +116,7 @@ export class ShellSession {
     if (opening !== this.#opening || this.state !== 'open') return;
     this.#opening++;
     this.#terminal = undefined;
+    this.#endCommand();
     this.#commands?.interrupt();
     this.tracker?.reset();
     this.state = 'ended';
@@ -114,6 +125,7 @@ export class ShellSession {
 
   /** A restore has ended whatever ran here. The lab reconnects the shell by itself. */
   noteRestore(note: string): void {
+    this.#endCommand();
     this.#commands?.interrupt();
     this.#screen?.interrupt(note);
   }
@@ -163,10 +175,16 @@ export class ShellSession {
   close(): void {
     this.#isClosed = true;
     this.#batch.cancel();
+    this.#endCommand();
     this.tracker?.reset();
     this.#commands?.interrupt();
     this.#terminal?.close();
     this.#screen?.close();
+  }
+
+  #endCommand(): void {
+    this.#command.abort();
+    this.#command = new AbortController();
   }
 
   #fail(error: unknown): void {

@@ -12,7 +12,11 @@
   const isWaiting = $derived(phase === 'checking' || phase === 'applying');
   const isError = $derived(phase === 'refused' || phase === 'failed');
   /** A dry run doesn't create the namespace or the CRD that a later object in the same file needs. */
-  const mayWorkAnyway = $derived(phase === 'refused' && /^kind: (Namespace|CustomResourceDefinition)\b|^resources:/m.test(review.text) && /not found|no matches for kind/.test(output));
+  const mayWorkAnyway = $derived(
+    phase === 'refused' &&
+      /^kind: (Namespace|CustomResourceDefinition)\b|^resources:/m.test(review.text) &&
+      /not found|no matches for kind/.test(output),
+  );
   const heading = $derived(phase === 'ready' ? texts.ready(diffs.length) : texts[phase]);
   let element: HTMLElement;
 
@@ -22,7 +26,14 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape closes it from any of its buttons) -->
-<div class="review" class:has-diff={phase === 'ready' && diffs.length > 0} role="group" aria-label={texts.label} bind:this={element} onkeydown={({ key }) => key === 'Escape' && onClose()}>
+<div
+  class="review"
+  class:has-diff={phase === 'ready' && diffs.length > 0}
+  role="group"
+  aria-label={texts.label}
+  bind:this={element}
+  onkeydown={({ key }) => key === 'Escape' && onClose()}
+>
   <div class="head">
     <p role="status" class:bad={isError}>
       <strong>{heading}</strong>
@@ -31,7 +42,9 @@
     {#if phase === 'ready' || phase === 'applying'}
       <button type="button" class="verb main" onclick={() => review.apply()}>{texts.confirm}</button>
     {/if}
-    <button type="button" class="verb" onclick={onClose}>{phase === 'ready' || phase === 'checking' ? workspaceTexts().cancel : texts.close}</button>
+    <button type="button" class="verb" onclick={onClose}
+      >{phase === 'ready' || phase === 'checking' ? workspaceTexts().cancel : texts.close}</button
+    >
     {#if mayWorkAnyway}<button type="button" class="verb" onclick={() => review.apply()}>{texts.anyway}</button>{/if}
   </div>
   {#if output || (phase === 'ready' && diffs.length > 0)}

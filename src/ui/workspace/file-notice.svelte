@@ -51,7 +51,9 @@
 {:else if tab.conflict}
   <div class="notice-line warn">
     <p role="alert">{texts.conflict.message(tab.name)}</p>
-    <button type="button" class="verb" aria-expanded={isComparing} onclick={() => (isComparing = !isComparing)}>{texts.conflict.compare}</button>
+    <button type="button" class="verb" aria-expanded={isComparing} onclick={() => (isComparing = !isComparing)}
+      >{texts.conflict.compare}</button
+    >
     {@render button(texts.conflict.overwrite, () => tab.save(true))}
     {@render button(texts.conflict.reload, () => tab.reload(), 'destructive')}
     {#if isComparing}<div class="comparison"><DiffView before={tab.conflict.text} after={tab.text} /></div>{/if}

@@ -22,7 +22,9 @@
   const isReadOnly = $derived(parameters.readonly || tab.file.kind !== 'text');
   /** The braces of a Helm template aren't valid YAML. */
   const isTemplate = $derived(tab.path.includes('/templates/') && tab.text.includes('{{'));
-  const saveState = $derived(tab.task.isBusy ? 'saving' : isReadOnly ? 'readOnly' : tab.isDirty ? 'unsaved' : tab.exists ? 'saved' : 'missing');
+  const saveState = $derived(
+    tab.task.isBusy ? 'saving' : isReadOnly ? 'readOnly' : tab.isDirty ? 'unsaved' : tab.exists ? 'saved' : 'missing',
+  );
   const fetch: Lab['fetch'] = (input, init) => lab.lab!.fetch(input, init);
 
   /** Saves the file, and shows what applying it would change. */

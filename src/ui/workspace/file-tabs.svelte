@@ -13,7 +13,10 @@
   {#each files.tabs as tab (tab)}
     {@const isActive = tab === files.active}
     {@const hasNamesake = files.tabs.some((other) => other !== tab && other.name === tab.name)}
-    <span class:active={isActive} {@attach (element) => void (isActive && element.parentElement?.scrollTo({ left: element.offsetLeft - 40 }))}>
+    <span
+      class:active={isActive}
+      {@attach (element) => void (isActive && element.parentElement?.scrollTo({ left: element.offsetLeft - 40 }))}
+    >
       <button type="button" aria-pressed={isActive} title={tab.location} onclick={() => files.show(tab, true)}>
         {hasNamesake ? tab.location : tab.name}
         {#if tab.isDirty}<span aria-hidden="true">●</span><span class="visually-hidden">({texts.saveState.unsaved})</span>{/if}

@@ -33,7 +33,15 @@
 <div class="new-file">
   <label>
     {texts.newFile.name}
-    <input bind:value={name} placeholder="web.yaml" autocapitalize="off" autocomplete="off" spellcheck="false" {onkeydown} {@attach (input) => input.focus()} />
+    <input
+      bind:value={name}
+      placeholder="web.yaml"
+      autocapitalize="off"
+      autocomplete="off"
+      spellcheck="false"
+      {onkeydown}
+      {@attach (input) => input.focus()}
+    />
   </label>
   <button type="button" class="verb main" onclick={create}>{texts.newFile.create}</button>
   <button type="button" class="verb" onclick={cancel}>{texts.cancel}</button>

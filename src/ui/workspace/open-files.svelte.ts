@@ -3,7 +3,6 @@ import { untrack } from 'svelte';
 import type { Lab } from '#lab';
 import type { Views } from '../context.ts';
 import { workspaceTexts } from '../language/en/workspace.ts';
-import { reasonOf } from '../language/reason-of.ts';
 import { HOME, Tab, type FileSource } from './tab.svelte.ts';
 
 const TABS_MAX = 20;
@@ -90,10 +89,10 @@ export class OpenFiles {
     if (takesFocus) this.focused = tab;
   }
 
-  /** Puts the editor above the terminal, unless it's already in view. */
+  /** Puts the editor above the terminal. */
   reveal(): void {
     const { page, terminals } = this.#views;
-    if (!this.element?.offsetHeight) page.showEditor();
+    page.showEditor();
     terminals.makeRoom();
   }
 
@@ -119,10 +118,10 @@ export class OpenFiles {
     if (tab !== active) return;
     this.#chosen = tabs[tabs.indexOf(tab) - 1] ?? this.tabs[0];
     if (tab.machine === undefined && this.#chosen) return this.show(this.#chosen, true);
-    if (tab.machine === undefined && !page.isEditorShown) return this.element?.focus();
+    if (tab.machine === undefined && !page.isEditorInFront) return this.element?.focus();
     // The user came from the terminal, and continues there.
     const wasInView = Boolean(this.element?.offsetHeight);
-    if (!this.#chosen) page.isEditorShown = false;
+    if (!this.#chosen) page.isEditorInFront = false;
     if (!wasInView) return;
     page.isTerminalShown = page.widthPx < 600;
     terminals.focus();
@@ -209,9 +208,5 @@ export function openFilesOf(views: Views): OpenFiles {
   return files;
 }
 
-/** Opens a file of the workstation in a tab, or shows the tab that it already has. A failure becomes a notice. */
-export function openFile(views: Views, path: string): Promise<void> {
-  return openFilesOf(views)
-    .open(path)
-    .catch((error: unknown) => views.lab.notify(reasonOf(error), 'bad'));
-}
+/** Opens a file of the workstation in a tab, or shows the tab that it already has. Rejects with a sentence for the user. */
+export const openFile = (views: Views, path: string): Promise<void> => openFilesOf(views).open(path);

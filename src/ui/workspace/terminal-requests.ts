@@ -27,7 +27,8 @@ function startEdit(views: Views, { machine, path, content }: pageRequests.Edited
 
 /** A link can type commands, so a download that doesn't follow a key press or a click needs the user's consent. */
 function download(name: string, data: Uint8Array): pageRequests.Reply {
-  if (!navigator.userActivation?.isActive && !confirm(workspaceTexts().confirmDownload(name))) return { error: 'the download was canceled' };
+  if (!navigator.userActivation?.isActive && !confirm(workspaceTexts().confirmDownload(name)))
+    return { error: 'the download was canceled' };
   saveFile(name, [new Uint8Array(data)]);
   return {};
 }

@@ -36,7 +36,8 @@ function bytesOf(content: string, { encoding, hasByteOrderMark }: Pick<TextFile,
   return new Uint8Array(view.buffer);
 }
 
-const usualLineEnd = ({ lineEnds }: TextFile): string => (2 * lineEnds.filter((end) => end === '\r\n').length > lineEnds.length ? '\r\n' : '\n');
+const usualLineEnd = ({ lineEnds }: TextFile): string =>
+  2 * lineEnds.filter((end) => end === '\r\n').length > lineEnds.length ? '\r\n' : '\n';
 
 /** Encodes `text` like `original`. A line that is still there keeps its own end, and a new one gets the file's usual end. */
 export function encodeFile(text: string, original: TextFile): Uint8Array {

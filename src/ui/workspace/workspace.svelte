@@ -49,8 +49,8 @@
           <button type="button" class="verb" onclick={() => panes.get(tab)?.startReview()}>{texts.apply}</button>
         {/if}
       {/if}
-      {#if page.isEditorShown}
-        <button type="button" class="verb" onclick={() => (page.isEditorShown = false)}>{texts.hide}</button>
+      {#if page.isEditorInFront}
+        <button type="button" class="verb" onclick={() => (page.isEditorInFront = false)}>{texts.hide}</button>
       {/if}
     </div>
   </div>

@@ -3,7 +3,7 @@ import type { page } from '#contracts';
 import { FileError, type Process, type Program } from '#host';
 import { applet, MisuseError, UsageError } from '../applet.ts';
 import { failureText } from '../messages.ts';
-import { baseName, directoryName, joinPath, resolvePath } from '../paths.ts';
+import { baseName, directoryName, resolvePath } from '../paths.ts';
 
 const MEBIBYTE = 1024 ** 2;
 const EDIT_MEBIBYTES_MAX = 2;
@@ -115,28 +115,16 @@ export const edit = editProgram(false);
 /** `edit` on a node, and as the editor of another program. */
 export const waitingEdit = editProgram(true);
 
-/** A link to a file counts as that file. Other links are left out, because they can form a loop. */
-function* entriesBelow(process: Process, path: string, name: string): Generator<page.DownloadEntry> {
-  const { files } = process;
-  yield { path: `${name}/`, data: new Uint8Array(0) };
-  for (const child of files.list(path)) {
-    const childPath = joinPath(path, child);
-    if (files.stat(childPath, { follow: false })?.kind === 'directory') yield* entriesBelow(process, childPath, `${name}/${child}`);
-    else if (files.stat(childPath)?.kind === 'file') yield { path: `${name}/${child}`, data: files.readBytes(childPath) };
-  }
-}
+/** Loads the code that packs a directory. */
+export const importZipWriter = (): Promise<typeof import('../zip-writer.ts')> => import('../zip-writer.ts');
 
-function downloadRequest(process: Process, path: string): page.Request {
+async function downloadRequest(process: Process, path: string): Promise<page.Request> {
+  const { files } = process;
+  const isDirectory = files.stat(path)?.kind === 'directory';
+  const data = isDirectory ? (await process.load(importZipWriter)).zip(files, path) : files.readBytes(path);
+  if (data.length > DOWNLOAD_MEBIBYTES_MAX * MEBIBYTE) throw new UsageError(`a download can have up to ${DOWNLOAD_MEBIBYTES_MAX} MiB`);
   const name = path === '/' ? process.hostname : baseName(path);
-  const isFolder = process.files.stat(path)?.kind === 'directory';
-  const entries: page.DownloadEntry[] = [];
-  let bytes = 0;
-  for (const entry of isFolder ? entriesBelow(process, path, name) : [{ path: name, data: process.files.readBytes(path) }]) {
-    bytes += entry.data.length;
-    if (bytes > DOWNLOAD_MEBIBYTES_MAX * MEBIBYTE) throw new UsageError(`a download can have up to ${DOWNLOAD_MEBIBYTES_MAX} MiB`);
-    entries.push(entry);
-  }
-  return isFolder ? { kind: 'download-folder', name, entries } : { kind: 'download', name, data: entries[0]!.data };
+  return { kind: 'download', name: isDirectory ? `${name}.zip` : name, data };
 }
 
 /** download FILE... */
@@ -144,5 +132,5 @@ export const download = applet({ flags: 'h', long: { help: 'h' } }, async (proce
   if (options.has('h')) return process.stdout.write(DOWNLOAD_HELP).then(() => 0);
   if (options.operands.length === 0) throw new MisuseError('missing file operand');
   const request = connectToPage(process, 'Use lab.files.read in a script.');
-  return forEachPath(process, options.operands, (path) => request(downloadRequest(process, path)));
+  return forEachPath(process, options.operands, async (path) => request(await downloadRequest(process, path)));
 });

@@ -4,6 +4,7 @@
  */
 import type { workstation } from '#contracts';
 import { cleanPath, FileError, isWithin, withSpaceLimit, type FileStat, type Machine, type Process } from '#host';
+import { importZipWriter } from '#shell';
 import { refusalOf, UploadError } from './refusals.ts';
 import { transact, type Transaction } from './transaction.ts';
 import { containedPath, writeUpload, type Item } from './upload.ts';
@@ -63,7 +64,7 @@ function createOperations(machine: Machine, { fileSpace }: Process, home: string
       return Promise.resolve(stat && entryOf(resolve(path), stat));
     },
     async zip(given) {
-      const { zip } = await machine.loadModule(importZip);
+      const { zip } = await machine.loadModule(importZipWriter);
       const path = resolve(given);
       if (!files.stat(path)) throw new FileError('ENOENT', path);
       return zip(files, path);

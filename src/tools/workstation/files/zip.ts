@@ -1,10 +1,9 @@
 /**
- * Reads and writes zip archives (PKWARE's APPNOTE). It loads on first use. The reader is our own, because fflate's doesn't verify checksums,
+ * Reads zip archives (PKWARE's APPNOTE). It loads on first use. The reader is our own, because fflate's doesn't verify checksums,
  * notice encryption or limit what an entry unpacks to.
  */
-import { Inflate, Zip, ZipDeflate } from 'fflate';
+import { Inflate } from 'fflate';
 import type { workstation } from '#contracts';
-import { cleanPath, type Files } from '#host';
 import { concatBytes } from '#stdlib';
 import { UploadError } from './refusals.ts';
 import type { Item } from './upload.ts';
@@ -12,15 +11,13 @@ import type { Item } from './upload.ts';
 const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50, locator64: 0x07064b50 } as const;
 const EXTRA = { zip64: 0x0001, unicodePath: 0x7075 } as const;
 const METHOD = { stored: 0, deflate: 8 } as const;
-const UNIX = { host: 3, typeMask: 0o170000, link: 0o120000, file: 0o100000, directory: 0o040000 } as const;
+const UNIX = { host: 3, typeMask: 0o170000, link: 0o120000 } as const;
 const END_BYTES = 22;
 const COMMENT_BYTES_MAX = 0xffff;
 /** A field with this value is in the Zip64 extra field. */
 const IN_ZIP64 = 0xffffffff;
 /** Deflate expands data about 1,000 times at most, so a slice this large can't exhaust the memory. */
 const SLICE_BYTES = 16 * 1024;
-/** A zip's dates are from 1980 to 2099. These are a day inside that range, for any time zone. */
-const DATES_MS = { first: 315_619_200_000, last: 4_102_272_000_000 } as const;
 /** Names that aren't UTF-8 use IBM's code page 437. This is its upper half. */
 const CP437 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
@@ -149,28 +146,4 @@ export function unzip(name: string, archive: Uint8Array, room: workstation.Uploa
   } catch (error) {
     throw error instanceof RangeError ? new UploadError('ZIP_DAMAGED', name) : error;
   }
-}
-
-/** Packs a directory under its own name. A link to a file is stored as that file, and any other link as a link. */
-export function zip(files: Files, directory: string): Uint8Array<ArrayBuffer> {
-  const chunks: Uint8Array[] = [];
-  const archive = new Zip((error, chunk) => {
-    if (error) throw error;
-    chunks.push(chunk);
-  });
-  const paths = [directory];
-  for (const path of paths) {
-    const own = files.stat(path, { follow: path === directory })!;
-    const { kind, mode, modifiedMs } = own.kind === 'symlink' && files.stat(path)?.kind === 'file' ? files.stat(path)! : own;
-    if (kind === 'directory') for (const name of files.list(path)) paths.push(cleanPath(`${path}/${name}`));
-    if (path === '/') continue;
-    const entry = new ZipDeflate(path.slice(directory.lastIndexOf('/') + 1) + (kind === 'directory' ? '/' : ''));
-    entry.os = UNIX.host;
-    entry.attrs = (UNIX[kind === 'symlink' ? 'link' : kind] | mode) << 16;
-    entry.mtime = Math.min(Math.max(modifiedMs, DATES_MS.first), DATES_MS.last);
-    archive.add(entry);
-    entry.push(kind === 'file' ? files.readBytes(path) : new TextEncoder().encode(kind === 'symlink' ? files.readLink(path) : ''), true);
-  }
-  archive.end();
-  return concatBytes(chunks);
 }

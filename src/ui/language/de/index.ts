@@ -46,6 +46,7 @@ import { reasons } from './reasons.ts';
 import { undo } from './undo.ts';
 import { without } from './without.ts';
 import { work } from './work.ts';
+import { workspace } from './workspace.ts';
 
 export const de: Catalogue = {
   addons,
@@ -94,4 +95,5 @@ export const de: Catalogue = {
   undo,
   without,
   work,
+  workspace,
 };

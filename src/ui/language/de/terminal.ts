@@ -11,6 +11,7 @@ export const terminal: Catalogue['terminal'] = {
   taller: 'Höher',
   open: 'Terminal öffnen',
   show: 'Zeigen',
+  editor: 'Editor einblenden',
   hide: 'Ausblenden',
   paused: 'Die Zeit ist angehalten. Die Shell antwortet, sobald du fortsetzt.',
   resume: 'Fortsetzen',

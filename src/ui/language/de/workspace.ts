@@ -15,7 +15,13 @@ export const workspace: Catalogue['workspace'] = {
   cancel: 'Abbrechen',
   closeTab: (name) => `${name} schließen`,
   saveStep: (name) => `${name} speichern`,
-  saveState: { saved: 'gespeichert', unsaved: 'nicht gespeichert', saving: 'wird gespeichert …', missing: 'noch nicht erstellt', readOnly: 'schreibgeschützt' },
+  saveState: {
+    saved: 'gespeichert',
+    unsaved: 'nicht gespeichert',
+    saving: 'wird gespeichert …',
+    missing: 'noch nicht erstellt',
+    readOnly: 'schreibgeschützt',
+  },
   newFile: { button: 'Neue Datei', name: 'Dateiname', create: 'Erstellen', needsName: 'Gib zuerst einen Dateinamen ein.' },
   waiting: 'Das Terminal wartet, bis du diesen Tab schließt.',
   closing: { question: (name) => `Änderungen an ${name} speichern?`, discard: 'Nicht speichern' },
@@ -31,7 +37,8 @@ export const workspace: Catalogue['workspace'] = {
     saveCopy: 'Kopie in ~ speichern',
   },
   deleted: (name) => `${name} wurde gelöscht oder verschoben. Beim Speichern wird die Datei neu erstellt.`,
-  unknownEncoding: 'Diese Datei ist hier schreibgeschützt, weil sie kein gültiges UTF-8 oder UTF-16 ist. Speichern würde ihre Sonderzeichen beschädigen.',
+  unknownEncoding:
+    'Diese Datei ist hier schreibgeschützt, weil sie kein gültiges UTF-8 oder UTF-16 ist. Speichern würde ihre Sonderzeichen beschädigen.',
   binary: (name) => `${name} ist eine Binärdatei. Der Editor kann sie nicht anzeigen.`,
   notSaved: (name, reason) => `${name} konnte nicht gespeichert werden: ${reason}`,
   noResponse: 'Die Maschine antwortet nicht.',
@@ -55,7 +62,8 @@ export const workspace: Catalogue['workspace'] = {
     changed: (object) => `${object} aktualisieren`,
     confirm: 'Anwenden',
     anyway: 'Trotzdem anwenden',
-    dryRunLimit: 'Ein Dry Run erstellt weder Namespaces noch CRDs. Deshalb schlägt er für Objekte fehl, die eines davon aus derselben Datei brauchen.',
+    dryRunLimit:
+      'Ein Dry Run erstellt weder Namespaces noch CRDs. Deshalb schlägt er für Objekte fehl, die eines davon aus derselben Datei brauchen.',
     close: 'Schließen',
   },
 };

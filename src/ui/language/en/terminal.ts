@@ -11,6 +11,7 @@ export const english = {
   taller: 'Taller',
   open: 'Open the terminal',
   show: 'Show',
+  editor: 'Show editor',
   hide: 'Hide',
   paused: 'Time is paused. The shell responds when you resume.',
   resume: 'Resume',

@@ -46,7 +46,8 @@ export const english = {
     label: 'Apply to the cluster',
     details: 'Details',
     checking: 'Checking with the API server…',
-    ready: (count: number) => (count === 0 ? 'The cluster already matches this file.' : `This changes ${counted(count, 'object', 'objects')}.`),
+    ready: (count: number) =>
+      count === 0 ? 'The cluster already matches this file.' : `This changes ${counted(count, 'object', 'objects')}.`,
     refused: 'The dry run failed. Nothing was applied.',
     applying: 'Applying…',
     applied: 'Applied.',

@@ -1,0 +1,32 @@
+/** Writes zip archives for downloads. It loads on first use. */
+import { Zip, ZipDeflate } from 'fflate';
+import { cleanPath, type Files } from '#host';
+import { concatBytes } from '#stdlib';
+
+const UNIX = { host: 3, link: 0o120000, file: 0o100000, directory: 0o040000 } as const;
+/** A zip's dates are from 1980 to 2099. These are a day inside that range, for any time zone. */
+const DATES_MS = { first: 315_619_200_000, last: 4_102_272_000_000 } as const;
+
+/** Packs a directory under its own name. A link to a file is stored as that file, and any other link as a link. */
+export function zip(files: Files, directory: string): Uint8Array<ArrayBuffer> {
+  const chunks: Uint8Array[] = [];
+  const archive = new Zip((error, chunk) => {
+    if (error) throw error;
+    chunks.push(chunk);
+  });
+  const paths = [directory];
+  for (const path of paths) {
+    const own = files.stat(path, { follow: path === directory })!;
+    const { kind, mode, modifiedMs } = own.kind === 'symlink' && files.stat(path)?.kind === 'file' ? files.stat(path)! : own;
+    if (kind === 'directory') for (const name of files.list(path)) paths.push(cleanPath(`${path}/${name}`));
+    if (path === '/') continue;
+    const entry = new ZipDeflate(path.slice(directory.lastIndexOf('/') + 1) + (kind === 'directory' ? '/' : ''));
+    entry.os = UNIX.host;
+    entry.attrs = (UNIX[kind === 'symlink' ? 'link' : kind] | mode) << 16;
+    entry.mtime = Math.min(Math.max(modifiedMs, DATES_MS.first), DATES_MS.last);
+    archive.add(entry);
+    entry.push(kind === 'file' ? files.readBytes(path) : new TextEncoder().encode(kind === 'symlink' ? files.readLink(path) : ''), true);
+  }
+  archive.end();
+  return concatBytes(chunks);
+}
