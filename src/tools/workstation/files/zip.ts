@@ -4,7 +4,6 @@
  */
 import { Inflate } from 'fflate';
 import type { workstation } from '#contracts';
-import { concatBytes } from '#stdlib';
 import { UploadError } from './refusals.ts';
 import type { Item } from './upload.ts';
 
