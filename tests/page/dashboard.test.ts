@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ACTIONS } from '../../src/ui/dashboard/actions/index.ts';
 import { seriousViolations } from './axe.ts';
 import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
+import { editorText } from './editor-text.ts';
 import { serveLab } from './serve.ts';
 
 const ACCOUNT = `
@@ -142,31 +143,36 @@ describe.skipIf(!browserPath)('the dashboard', () => {
   });
 
   test('edits YAML: checks, shows what would change, stores, and tells a conflict in the server’s words', async () => {
-    const yaml = region('YAML');
-    await yaml.getByRole('button', { name: 'Edit' }).click();
-    const field = yaml.getByLabel('YAML');
-    const change = async (from: string, to: string) => field.fill((await field.inputValue()).replace(from, to));
-    await expect.poll(() => field.inputValue()).toContain('replicas: 3');
+    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Edit' }).click();
+    const field = page.getByRole('textbox', { name: 'YAML' });
+    const change = async (from: string, to: string): Promise<void> => {
+      const text = (await editorText(field)).replace(from, to);
+      await field.press('ControlOrMeta+a');
+      await page.keyboard.insertText(text);
+    };
+    await expect.poll(() => editorText(field)).toContain('replicas: 3');
+    expect((await page.locator('[data-editor]').boundingBox())!.width).toBeGreaterThan(page.viewportSize()!.width * 0.7);
     await change('replicas: 3', 'replicas: many');
-    await yaml.getByRole('button', { name: 'Check' }).click();
-    await yaml.getByText(/^Deployment in version "v1" .* cannot unmarshal string into Go struct field/).waitFor();
+    await button('Apply…').click();
+    await page.getByText(/^Deployment in version "v1" .* cannot unmarshal string into Go struct field/).waitFor();
     await change('replicas: many', 'replicas: 2');
-    await yaml.getByRole('button', { name: 'Check' }).click();
-    await yaml.getByText('+   replicas: 2').waitFor();
-    expect(await yaml.locator('pre').textContent()).not.toContain('managedFields');
+    await button('Apply…').click();
+    await page.getByText('+   replicas: 2').waitFor();
+    expect(await page.getByRole('group', { name: 'Changes' }).textContent()).not.toContain('managedFields');
+    expect(await seriousViolations(page)).toEqual([]);
     await kubectl('annotate deployment web somebody=else');
-    await yaml.getByRole('button', { name: 'Replace' }).click();
-    await yaml.getByText(/the object has been modified; please apply your changes to the latest version and try again/).waitFor();
-    await yaml.getByText('409 Conflict').waitFor();
-    await yaml.getByRole('button', { name: 'Discard' }).click();
+    await button('Apply').click();
+    await page.getByText(/the object has been modified; please apply your changes to the latest version and try again/).waitFor();
+    await page.getByText('409 Conflict').waitFor();
+    await button('Discard').click();
     const version = () => kubectl('get deployment web -o jsonpath={.metadata.resourceVersion}');
     await kubectl('rollout status deployment/web');
-    await expect.poll(async () => (await field.inputValue()).includes(`resourceVersion: "${await version()}"`)).toBe(true);
+    await expect.poll(async () => (await editorText(field)).includes(`resourceVersion: "${await version()}"`)).toBe(true);
     await change('somebody: else', 'somebody: me');
-    await button('Check').click();
-    await button('Replace').click();
-    await yaml.getByText('Saved.').waitFor();
-    await yaml.getByText('PUT /apis/apps/v1/namespaces/default/deployments/web').waitFor();
+    await button('Apply…').click();
+    await button('Apply').click();
+    await page.getByText('Saved.', { exact: true }).waitFor();
+    await page.getByText('PUT /apis/apps/v1/namespaces/default/deployments/web').waitFor();
     expect(await kubectl('get deployment web -o yaml')).toContain('somebody: me');
   });
 

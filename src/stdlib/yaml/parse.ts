@@ -33,17 +33,29 @@ function* syntaxTokens(text: string, lines: LineCounter): Generator<CST.Token> {
   yield* parser.end();
 }
 
-/** Parses the first document of a text whose lines end in `\n`. Returns undefined if there is none, and throws a YamlError. */
-export function parseFirstDocument(text: string): ParsedYaml | undefined {
+/** Parses the first document and leaves its syntax errors in it. Throws a YamlError for a text that it can't parse at all. */
+export function composeFirstDocument(text: string): ParsedYaml | undefined {
   if (CONTROL.test(text)) throw new YamlError('yaml: control characters are not allowed');
   if (/^%YAML (?!1\.1\b)/m.test(text)) throw new YamlError('yaml: found incompatible YAML document');
   const lines = new LineCounter();
   // The failsafe schema leaves every scalar as text, so that values.ts can resolve it by Go's rules.
   const [document] = new Composer({ version: '1.1', schema: 'failsafe', uniqueKeys: false }).compose(syntaxTokens(text, lines));
-  const errors = (document?.errors ?? [])
+  return document && { document, lines };
+}
+
+/** Returns the error that Go's parser would report for the text. */
+export function syntaxErrorOf({ document, lines }: ParsedYaml, text: string): YamlError | undefined {
+  const errors = document.errors
     .slice(0, ERRORS_READ)
     .map(({ code, message, pos }) => ({ code, message, start: lines.linePos(pos[0]), end: lines.linePos(pos[1]) }));
   const problem = describeSyntaxError(errors, text);
-  if (problem !== undefined) throw new YamlError(problem);
-  return document && { document, lines };
+  return problem === undefined ? undefined : new YamlError(problem);
+}
+
+/** Parses the first document of a text whose lines end in `\n`. Returns undefined if there is none, and throws a YamlError. */
+export function parseFirstDocument(text: string): ParsedYaml | undefined {
+  const parsed = composeFirstDocument(text);
+  const error = parsed && syntaxErrorOf(parsed, text);
+  if (error) throw error;
+  return parsed;
 }

@@ -58,7 +58,8 @@ function binaryValue(text: string): string {
   }
 }
 
-function scalarValue(node: Scalar): unknown {
+/** Throws a YamlError for what JSON cannot hold. */
+export function scalarValue(node: Scalar): unknown {
   const text = String(node.value ?? '');
   const isPlain = node.type === undefined || node.type === Scalar.PLAIN;
   switch (node.tag) {

@@ -32,6 +32,7 @@
   let isMaking = $state(false);
   let widthPx = $state(0);
   let field = $state<HTMLElement>();
+  let createButton = $state<HTMLElement>();
   let menu = $state.raw<{ row: TableRow; button: HTMLElement }>();
   const chosen = $state<Record<string, boolean>>({});
   const selected = new SvelteSet<string>();
@@ -53,7 +54,7 @@
   /** `/` goes to the filter, while the keyboard is in the dashboard and writes nothing. */
   function takeKey(event: KeyboardEvent): void {
     const focused = document.activeElement;
-    if (event.key !== '/' || !focused?.closest('.dashboard') || focused === field || focused instanceof HTMLTextAreaElement) return;
+    if (event.key !== '/' || !focused?.closest('.dashboard') || focused === field || focused.matches('[data-editor]')) return;
     event.preventDefault();
     field?.focus();
   }
@@ -76,22 +77,26 @@
     <label><input type="checkbox" bind:checked={isWide} /> {dashboardTexts().list.wide}</label>
     <ColumnChoice columns={all} onChoose={(name, isShown) => (chosen[name] = isShown)} />
     {#if !parameters.readonly}
-      <button type="button" class="verb" disabled={refusals().some(Boolean)} aria-pressed={isMaking} onclick={() => (isMaking = !isMaking)}
-        >{dashboardTexts().list.create}</button
+      <button
+        type="button"
+        class="verb"
+        disabled={refusals().some(Boolean)}
+        aria-pressed={isMaking}
+        bind:this={createButton}
+        onclick={() => (isMaking = !isMaking)}>{dashboardTexts().list.create}</button
       >
     {/if}
     <code>kubectl get {resource.plural}{flag}{isWide ? ' -o wide' : ''}</code>
     <Refusals refusals={refusals()} />
   </div>
-  {#if isMaking}
-    {#await import('./create-object.svelte') then { default: CreateObject }}
-      <CreateObject {resource} namespace={namespace || 'default'} onDone={() => (isMaking = false)} />
-    {:catch error}<NotLoaded {error} />{/await}
-  {/if}
   {#if list.problem !== '' && lab.phase !== 'booting'}
     <Broken {list} />
   {/if}
-  {#if list.items.size > 0}
+  {#if isMaking}
+    {#await import('./create-object.svelte') then { default: CreateObject }}
+      <CreateObject {resource} namespace={namespace || 'default'} onDone={() => ((isMaking = false), createButton?.focus())} />
+    {:catch error}<NotLoaded {error} />{/await}
+  {:else if list.items.size > 0}
     <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => (menu = { row, button })} />
   {:else if list.state === 'watching'}
     <Empty {resource} {namespace} />
@@ -100,7 +105,7 @@
   {:else if list.problem === ''}
     <p role="status">{dashboardTexts().asking}</p>
   {/if}
-  <ListFoot {resource} {rows} {selected} {menu} onClose={() => (menu = undefined)} />
+  {#if !isMaking}<ListFoot {resource} {rows} {selected} {menu} onClose={() => (menu = undefined)} />{/if}
 </div>
 
 <style>

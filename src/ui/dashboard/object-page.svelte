@@ -1,6 +1,7 @@
 <!-- The page of one object: what it is and how it does, what can be done to it, and what belongs to it. -->
 <script lang="ts">
   import './object-page.css';
+  import { tick } from 'svelte';
   import { getViews } from '../context.ts';
   import { dashboardTexts } from '../language/en/dashboard.ts';
   import { objectTexts } from '../language/en/dashboard-objects.ts';
@@ -8,7 +9,7 @@
   import { kindSentence } from '../model/explanations.ts';
   import { WatchedList } from '../state/watched-list.svelte.ts';
   import ActionBar from './actions/action-bar.svelte';
-  import { getDashboard, type AnyObject } from './context.ts';
+  import { getDashboard, type AnyObject, type ShownObject } from './context.ts';
   import { partsFor } from './details/index.ts';
   import { severalOf, watchPath, type Resource } from './resources.ts';
   import OpenButton from './open-button.svelte';
@@ -26,12 +27,20 @@
   const found = $derived(new WatchedList<AnyObject>(path, lab));
   const object = $derived([...found.items.values()][0]);
   const shown = $derived(object && { resource, namespace, name, object });
-  const state = $derived(shown && stateSentence(shown));
+  const sentence = $derived(shown && stateSentence(shown));
+  let editing = $state.raw<{ readonly opened: ShownObject; readonly button: HTMLElement }>();
+
+  async function closeEditor(): Promise<void> {
+    const button = editing?.button;
+    editing = undefined;
+    await tick();
+    button?.focus();
+  }
 
   follow(() => found);
 </script>
 
-<article class="object" aria-label="{resource.kind} {name}">
+<article class="object" class:editing aria-label="{resource.kind} {name}">
   <p class="soft">
     <button type="button" class="link" onclick={() => page.showKind(resource.plural)}>{severalOf(resource.kind)}</button>
     {#if resource.isNamespaced}{objectTexts().in}
@@ -39,13 +48,19 @@
   </p>
   <header>
     <h2>{name}</h2>
-    {#if state}<span class={state.tone}><Marked text={state.text} /></span>{/if}
-    {#if state?.rollout}<RolloutBar rollout={state.rollout} />{/if}
-    {#if shown}<OpenButton {shown} /><ActionBar {shown} />{/if}
-    <TaskResult {task} idleLine={shown && inspectCommand(shown)} />
+    {#if sentence}<span class={sentence.tone}><Marked text={sentence.text} /></span>{/if}
+    {#if sentence?.rollout}<RolloutBar rollout={sentence.rollout} />{/if}
+    <div style:display={editing ? 'none' : 'contents'}>
+      {#if shown}<OpenButton {shown} /><ActionBar {shown} onEdit={(button) => (editing = { opened: shown, button })} />{/if}
+      <TaskResult {task} idleLine={shown && inspectCommand(shown)} />
+    </div>
   </header>
   {#if found.problem !== ''}<Broken list={found} />{/if}
-  {#if !shown}
+  {#if editing}
+    {#await import('./edit-object.svelte') then { default: EditObject }}
+      <EditObject opened={editing.opened} {shown} onClose={closeEditor} />
+    {:catch error}<NotLoaded {error} />{/await}
+  {:else if !shown}
     {#if found.problem === ''}
       <p role="status" class="soft">{found.state === 'watching' ? objectTexts().gone : dashboardTexts().asking}</p>
     {/if}
@@ -73,6 +88,11 @@
     overflow: auto;
     padding: var(--s3) var(--s5) var(--s5);
     container: object / inline-size;
+  }
+  .editing {
+    display: flex;
+    flex-direction: column;
+    padding-bottom: var(--s3);
   }
   header {
     display: flex;

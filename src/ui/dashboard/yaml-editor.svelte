@@ -1,116 +1,111 @@
-<!-- YAML that can be changed: the API server checks it first, what would change is shown, and only then it is sent. -->
+<!-- Edits or creates an object. The API server first checks it in a dry run, and nothing is saved until the user has seen the diff. -->
 <script lang="ts">
-  import { diffLines } from 'diff';
-  import { runApiTask } from './api-task.ts';
+  import { tick } from 'svelte';
+  import CodeEditor from '../editor/code-editor.svelte';
+  import DiffView from '../editor/diff-view.svelte';
+  import StatusLine from '../editor/status-line.svelte';
+  import type { EditorStatus } from '../editor/status.ts';
   import { dashboardTexts } from '../language/en/dashboard.ts';
   import { getDashboard } from './context.ts';
-  import { Refusal } from '../state/refusal.ts';
-  import TaskResult from './task-result.svelte';
-  import { Task } from '../state/task.svelte.ts';
-  import { withoutManagedFields } from './yaml-text.ts';
+  import { ObjectDraft, type DraftTarget } from './object-draft.svelte.ts';
 
-  interface Props {
-    text: string;
-    /** Of the object, or of the list it is to be made in. */
-    path: string;
-    isNew?: boolean;
-    /** The same in kubectl. */
-    line: string;
-    onDone?: (answer: string, task: Task) => void;
+  interface Props extends DraftTarget {
+    /** `answer` is the saved object's YAML, or undefined if the user canceled. */
+    onClose: (answer?: string) => void;
   }
-  const { text, path, isNew = false, line, onDone }: Props = $props();
-  const { api } = getDashboard();
-  let draft = $state<string>();
-  let checked = $state<string>();
-  const task = new Task();
-  const isBusy = $derived(task.isBusy);
-  /** What was there when the draft was checked. */
-  let before = $state('');
-  const isConflict = $derived(!isNew && task.error instanceof Refusal && task.error.code === 409);
-  const changes = $derived(checked === undefined ? [] : diffLines(before, checked).filter(({ added, removed }) => added || removed));
+  const { onClose, ...target }: Props = $props();
+  const { api, task: pageTask } = getDashboard();
+  const draft = new ObjectDraft(api, () => target);
+  const texts = $derived(dashboardTexts().yaml);
+  let editor = $state<CodeEditor>();
+  let mainButton = $state<HTMLElement>();
+  let status = $state.raw<EditorStatus>();
 
-  async function send(isTry: boolean): Promise<void> {
-    checked = undefined;
-    before = isNew ? '' : text;
-    const type = 'application/yaml';
-    await runApiTask(task, api, line, async (client) => {
-      const answer = await client.send({
-        method: isNew ? 'POST' : 'PUT',
-        path: `${path}?fieldValidation=Strict${isTry ? '&dryRun=All' : ''}`,
-        body: draft ?? text,
-        type,
-        accept: type,
-      });
-      checked = isTry ? withoutManagedFields(answer) : undefined;
-      if (isTry) return '';
-      draft = undefined;
-      onDone?.(answer, task);
-      return dashboardTexts().yaml.stored;
-    });
+  async function check(): Promise<void> {
+    await draft.check();
+    if (draft.preview) mainButton?.focus();
   }
+
+  async function save(): Promise<void> {
+    const answer = await draft.save();
+    if (answer === undefined) return;
+    onClose(answer);
+    // Going to a new object's page clears the page's task.
+    await tick();
+    pageTask.reset(draft.task.command, draft.task.requests);
+    pageTask.message = () => dashboardTexts().yaml.stored;
+  }
+
+  async function backToEditor(): Promise<void> {
+    draft.preview = undefined;
+    await tick();
+    editor?.focus();
+  }
+
+  $effect(() => editor?.focus());
 </script>
 
-<textarea
-  spellcheck="false"
-  aria-label={dashboardTexts().yaml.label}
-  value={draft ?? text}
-  oninput={(event) => {
-    draft = event.currentTarget.value;
-    checked = undefined;
-  }}></textarea>
-<div class="tools">
-  <button type="button" class="verb" disabled={isBusy || (draft === undefined && !isNew)} onclick={() => send(true)}
-    >{dashboardTexts().yaml.check}</button
-  >
-  <button type="button" class="verb main" disabled={isBusy || checked === undefined} onclick={() => send(false)}
-    >{isNew ? dashboardTexts().yaml.create : dashboardTexts().yaml.replace}</button
-  >
-  {#if draft !== undefined}<button type="button" class="verb" onclick={() => ((draft = undefined), (checked = undefined), task.reset())}
-      >{dashboardTexts().yaml.discard}</button
-    >{/if}
+<div class="yaml-editor">
+  <div class="tools">
+    <button type="button" class="verb main" aria-disabled={draft.task.isBusy} bind:this={mainButton} onclick={draft.preview ? save : check}>
+      {#if target.isNew}{draft.preview ? texts.create : texts.check}{:else}{draft.preview ? texts.apply : texts.review}{/if}
+    </button>
+    {#if draft.preview}
+      <button type="button" class="verb" onclick={backToEditor}>{texts.back}</button>
+    {:else if draft.isChanged}
+      <button type="button" class="verb" onclick={() => (draft.discard(), editor?.focus())}>{texts.discard}</button>
+    {/if}
+    <button type="button" class="verb" onclick={() => onClose()}>{texts.cancel}</button>
+    <span class="soft" role="status">{draft.task.isBusy ? dashboardTexts().asking : draft.preview ? texts.accepted : ''}</span>
+  </div>
+  {#if draft.task.error}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
+    <p role="alert" tabindex="0">{draft.task.errorText}{draft.isConflict ? `\n${texts.conflict}` : ''}</p>
+  {/if}
+  {#if draft.preview}<DiffView before={draft.preview.before} after={draft.preview.after} />{/if}
+  <div class="frame" hidden={draft.preview !== undefined}>
+    <CodeEditor
+      bind:this={editor}
+      bind:text={draft.text}
+      label={texts.label}
+      language="yaml"
+      fetch={api.fetch}
+      onSave={check}
+      onStatus={(next) => (status = next)}
+    />
+    <StatusLine {status} onShowProblem={() => editor?.showNextProblem()} />
+  </div>
 </div>
-{#if checked !== undefined}
-  <p class="soft">{changes.length === 0 ? dashboardTexts().yaml.noChange : dashboardTexts().yaml.changes}</p>
-  <pre>{#each changes as { value, added }, at (at)}<span class={added ? 'added' : 'removed'}
-        >{value.replace(/^(?=.)/gm, added ? '+ ' : '− ')}</span
-      >{/each}</pre>
-{/if}
-{#if isConflict}<p>{dashboardTexts().yaml.conflict}</p>{/if}
-<TaskResult {task} />
 
 <style>
-  textarea {
-    width: 100%;
-    height: min(340px, 40vh);
-    padding: 8px 10px;
+  .yaml-editor,
+  .frame:not([hidden]) {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .yaml-editor {
+    gap: var(--s2);
+  }
+  .frame:not([hidden]) {
+    flex-basis: 0;
+    min-height: 160px;
     border: 1px solid var(--line);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
-    color: var(--ink);
-    font: 12px / 1.5 var(--mono);
-    white-space: pre;
-    resize: vertical;
   }
   .tools {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 6px;
-    margin: 6px 0;
-  }
-  pre {
-    max-height: 240px;
-    overflow: auto;
-    margin: 4px 0;
-    font: 12px / 1.5 var(--mono);
-  }
-  .added {
-    color: var(--ok);
-  }
-  .removed {
-    color: var(--bad);
   }
   p {
+    flex: none;
+    max-height: 6em;
+    overflow: auto;
+    padding-left: var(--s2);
+    border-left: 3px solid var(--bad);
+    white-space: pre-line;
     overflow-wrap: anywhere;
   }
 </style>

@@ -70,7 +70,7 @@
     min-height: 0;
   }
   .code-editor {
-    container: editor / inline-size;
+    container-type: inline-size;
   }
   p {
     padding: var(--s3) var(--s4);

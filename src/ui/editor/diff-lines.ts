@@ -1,5 +1,5 @@
 /** Compares two texts line by line. */
-import { structuredPatch } from 'diff';
+import { diffLines as changedRuns, structuredPatch } from 'diff';
 
 /** With more changed lines than this, finding them would block the page, so the whole text counts as replaced. */
 const EDITS_MAX = 400;
@@ -15,4 +15,16 @@ export function diffLines(before: string, after: string, contextLines: number): 
       .map((line) => sign + line);
   if (!patch) return [...marked(old, '-'), ...marked(fresh, '+')];
   return patch.hunks.flatMap(({ lines }, at) => (at === 0 ? lines : [' …', ...lines]));
+}
+
+/** Returns the replacements that turn one text into the other. An editor that applies only these keeps its cursor and scroll position. */
+export function lineChanges(before: string, after: string): { from: number; to: number; insert: string }[] {
+  const runs = changedRuns(before, after, { maxEditLength: EDITS_MAX });
+  if (!runs) return [{ from: 0, to: before.length, insert: after }];
+  let offset = 0;
+  return runs.flatMap(({ value, added, removed }) => {
+    const from = offset;
+    if (!added) offset += value.length;
+    return added || removed ? { from, to: offset, insert: added ? value : '' } : [];
+  });
 }

@@ -1,20 +1,25 @@
 /** One CodeMirror editor. It lives in a shadow root, where CodeMirror uses constructed style sheets, which `style-src 'self'` allows. */
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { search, searchKeymap } from '@codemirror/search';
-import { Compartment, EditorState, type ChangeSpec, type Extension } from '@codemirror/state';
+import { Compartment, EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers, type ViewUpdate } from '@codemirror/view';
 import type { Lab } from '#lab';
 import type { EditorTexts } from '../language/en/editor.ts';
+import { formatMessage } from '../language/message-ref.ts';
+import type { CheckedDocument } from './check/file.ts';
+import { Checking, type CheckSettings } from './checking.ts';
+import { schemaCompletion } from './completion.ts';
+import { lineChanges } from './diff-lines.ts';
 import { languageSupport } from './languages.ts';
-import type { EditorLanguage, EditorStatus } from './status.ts';
-import { editorTheme } from './theme.ts';
+import { createMarks, type Mark } from './marks.ts';
+import type { EditorStatus } from './status.ts';
+import { adoptStyles, tokenClasses } from './theme.ts';
+
+const MARKS_MAX = 200;
 
 /** What can change while an editor is open. */
-export interface EditorSettings {
-  readonly label: string;
-  readonly language: EditorLanguage;
+export interface EditorSettings extends CheckSettings {
   readonly isReadOnly: boolean;
-  readonly hasApi: boolean;
   readonly texts: EditorTexts;
 }
 
@@ -26,26 +31,24 @@ export interface EditorHost {
   onStatus(status: EditorStatus): void;
 }
 
-/** Replaces only the part that differs, so that the cursor and the scroll position stay. */
-function smallestChange(before: string, after: string): ChangeSpec {
-  const shorter = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
-  while (start < shorter && before[start] === after[start]) start++;
-  while (end < shorter - start && before[before.length - 1 - end] === after[after.length - 1 - end]) end++;
-  return { from: start, to: before.length - end, insert: after.slice(start, after.length - end) };
-}
-
 export class Editor {
   readonly #view: EditorView;
   readonly #host: EditorHost;
   readonly #configurable = new Compartment();
   readonly #keysHint = Object.assign(document.createElement('p'), { id: 'keys', hidden: true });
+  readonly #marks = createMarks();
+  readonly #checking: Checking;
+  #documents: readonly CheckedDocument[] = [];
+  /** The messages of the last check, so that only new ones are announced. */
+  #announced: ReadonlySet<string> = new Set();
   #settings: EditorSettings;
   #text: string;
 
   constructor(element: HTMLElement, text: string, settings: EditorSettings, host: EditorHost) {
     const root = element.attachShadow({ mode: 'open' });
     [this.#host, this.#settings, this.#text] = [host, settings, text];
+    this.#checking = new Checking(host.fetch, (documents) => this.#show(documents));
+    adoptStyles(root);
     const extensions = [
       EditorState.lineSeparator.of('\n'),
       EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r\n?/g, '\n')),
@@ -55,8 +58,12 @@ export class Editor {
       highlightSpecialChars(),
       history(),
       search({ top: true }),
-      editorTheme(),
-      keymap.of([{ key: 'Mod-s', scope: 'editor search-panel', run: () => (host.onSave(), true) }]),
+      tokenClasses(),
+      this.#marks.field,
+      keymap.of([
+        { key: 'Mod-s', scope: ['editor', 'search-panel'].join(' '), run: () => (host.onSave(), true) },
+        { key: 'F8', run: () => this.showNextProblem(), shift: () => this.showNextProblem(-1) },
+      ]),
       keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, indentWithTab]),
       EditorView.updateListener.of((update) => this.#onUpdate(update)),
     ];
@@ -64,6 +71,7 @@ export class Editor {
     root.append(this.#keysHint);
     // F6 focuses the host. A tabindex would take its shadow tree out of the tab order.
     element.focus = () => this.focus();
+    this.#checking.configure(this.#view, settings);
     this.#report();
   }
 
@@ -73,7 +81,7 @@ export class Editor {
 
   setText(text: string): void {
     if (text === this.#text) return;
-    const changes = smallestChange(this.#text, text);
+    const changes = lineChanges(this.#text, text);
     this.#text = text;
     this.#view.dispatch({ changes });
   }
@@ -82,38 +90,77 @@ export class Editor {
     if (settings === this.#settings) return;
     this.#settings = settings;
     this.#view.dispatch({ effects: this.#configurable.reconfigure(this.#configured()) });
+    this.#checking.configure(this.#view, settings);
   }
 
-  showNextProblem(): void {
+  /** Moves the cursor to the next or the previous error, and announces it. */
+  showNextProblem(direction: 1 | -1 = 1): true {
+    const { state } = this.#view;
+    const marks = state.field(this.#marks.field);
+    const { head } = state.selection.main;
+    const mark =
+      direction === 1 ? (marks.find(({ from }) => from > head) ?? marks[0]) : (marks.findLast(({ from }) => from < head) ?? marks.at(-1));
+    const scroll = mark ? [EditorView.scrollIntoView(mark.from, { yMargin: 60 })] : [];
+    this.#view.dispatch({ selection: mark && { anchor: mark.from }, effects: [this.#announcement(mark), ...scroll] });
     this.focus();
+    return true;
   }
 
   destroy(): void {
+    this.#checking.stop();
     this.#view.destroy();
   }
 
   #configured(): Extension {
-    const { label, language, isReadOnly, texts } = this.#settings;
+    const { label, language, isReadOnly, hasApi, texts } = this.#settings;
     this.#keysHint.textContent = texts.keys;
     return [
       languageSupport(language),
+      language === 'yaml' && hasApi ? schemaCompletion(this.#checking.catalog, texts) : [],
       EditorState.readOnly.of(isReadOnly),
       EditorState.phrases.of(texts.phrases),
       EditorView.contentAttributes.of({ 'aria-label': label, 'aria-describedby': this.#keysHint.id, tabindex: '0' }),
     ];
   }
 
-  #onUpdate({ docChanged, selectionSet, state }: ViewUpdate): void {
-    if (docChanged) {
-      const text = state.doc.toString();
+  #announcement(mark: Mark | undefined): StateEffect<string> {
+    const { announce } = this.#settings.texts;
+    return EditorView.announce.of(mark ? announce.problem(this.#view.state.doc.lineAt(mark.from).number, mark.message) : announce.none);
+  }
+
+  #show(documents: readonly CheckedDocument[]): void {
+    const marks = documents
+      .flatMap(({ problems }) => problems)
+      .slice(0, MARKS_MAX)
+      .map(({ from, to, message }) => ({ from, to, message: formatMessage(this.#settings.texts.problems, message) }));
+    const fresh = marks.find(({ message }) => !this.#announced.has(message));
+    const isNews = fresh !== undefined || (marks.length === 0 && this.#announced.size > 0);
+    this.#documents = documents;
+    this.#announced = new Set(marks.map(({ message }) => message));
+    this.#view.dispatch({ effects: [this.#marks.replace.of(marks), ...(isNews ? [this.#announcement(fresh)] : [])] });
+    this.#report();
+  }
+
+  #onUpdate(update: ViewUpdate): void {
+    if (update.docChanged) {
+      const text = update.state.doc.toString();
       if (text !== this.#text) this.#host.onChange((this.#text = text));
     }
-    if (docChanged || selectionSet) this.#report();
+    this.#checking.update(update);
+    if (update.docChanged || update.selectionSet) this.#report();
   }
 
   #report(): void {
-    const { doc, selection } = this.#view.state;
-    const line = doc.lineAt(selection.main.head);
-    this.#host.onStatus({ problems: [], line: line.number, column: selection.main.head - line.from + 1, schema: '' });
+    const { state } = this.#view;
+    const { head } = state.selection.main;
+    const line = state.doc.lineAt(head);
+    const noted = this.#documents.filter(({ note }) => note);
+    const note = (noted.findLast(({ from }) => from <= head) ?? noted[0])?.note;
+    this.#host.onStatus({
+      problems: state.field(this.#marks.field).map(({ from, message }) => ({ line: state.doc.lineAt(from).number, message })),
+      line: line.number,
+      column: head - line.from + 1,
+      schema: note ? formatMessage(this.#settings.texts.schema, note) : '',
+    });
   }
 }

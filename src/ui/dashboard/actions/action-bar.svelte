@@ -4,6 +4,7 @@
   import { runApiTask } from '../api-task.ts';
   import { getViews } from '../../context.ts';
   import { actionTexts } from '../../language/en/dashboard-actions.ts';
+  import { objectTexts } from '../../language/en/dashboard-objects.ts';
   import { getDashboard, type ShownObject } from '../context.ts';
   import ReadOnlyNote from '../read-only-note.svelte';
   import { accessTo, refusalsOf } from '../permission.svelte.ts';
@@ -11,7 +12,7 @@
   import type { Action } from './action.ts';
   import { actionsFor } from './index.ts';
 
-  const { shown }: { shown: ShownObject } = $props();
+  const { shown, onEdit }: { shown: ShownObject; onEdit: (button: HTMLElement) => void } = $props();
   const { lab, parameters } = getViews();
   const { api, task, openTab } = getDashboard();
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
@@ -23,7 +24,10 @@
   let field = $state<HTMLElement>();
   let group = $state<HTMLElement>();
   const nowMs = (): number => lab.lab?.time.now ?? lab.nowMs;
-  const refusals = refusalsOf(() => actions.map((action) => ({ ...accessTo(shown, 'get'), ...action.needs(shown) })));
+  const refusals = refusalsOf(() => [
+    accessTo(shown, 'update'),
+    ...actions.map((action) => ({ ...accessTo(shown, 'get'), ...action.needs(shown) })),
+  ]);
 
   $effect(() => {
     if (confirming) task.reset(confirming.line(shown, { replicas: replicas ?? 0, nowMs: untrack(nowMs) }));
@@ -41,7 +45,7 @@
 
   /** The keyboard goes back to the button that asked. */
   function closeQuestion(): void {
-    if (confirming) group?.querySelectorAll('button')[actions.indexOf(confirming)]?.focus();
+    if (confirming) group?.querySelectorAll('button')[actions.indexOf(confirming) + 1]?.focus();
     confirming = undefined;
     task.reset();
   }
@@ -65,15 +69,22 @@
   <div class="actions"><ReadOnlyNote /></div>
 {:else}
   <div class="actions" role="group" aria-label={actionTexts().label} bind:this={group}>
+    <button
+      type="button"
+      class="verb"
+      disabled={refusals()[0] !== undefined}
+      title={refusals()[0]}
+      onclick={(event) => onEdit(event.currentTarget)}>{objectTexts().yaml.edit}</button
+    >
     <!-- By place, so that the focus stays where Cordon becomes Uncordon. -->
     {#each actions as action, at (at)}
       <button
         type="button"
         class="verb"
         class:destructive={action.isDestructive}
-        disabled={refusals()[at] !== undefined}
+        disabled={refusals()[at + 1] !== undefined}
         aria-disabled={task.isBusy}
-        title={refusals()[at]}
+        title={refusals()[at + 1]}
         onclick={() => begin(action)}>{action.title()}</button
       >
     {/each}
