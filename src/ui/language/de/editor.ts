@@ -23,12 +23,12 @@ export const editor: Catalogue['editor'] = {
   },
   schema: {
     found: (apiVersion, kind) => `Schema: ${apiVersion} ${kind}`,
-    loading: 'Das Schema wird geladen …',
-    unavailable: 'Kein Schema: Der API-Server antwortet nicht',
+    loading: () => 'Das Schema wird geladen …',
+    unavailable: () => 'Kein Schema: Der API-Server antwortet nicht',
     refused: (reason) => `Kein Schema: ${reason}`,
     unknown: (apiVersion, kind) => `Kein Schema für ${apiVersion} ${kind}`,
-    template: 'Templates werden nicht geprüft',
-    tooLarge: 'Zu groß zum Prüfen',
+    template: () => 'Templates werden nicht geprüft',
+    tooLarge: () => 'Zu groß zum Prüfen',
   },
   problems: {
     unknownField: (path) => `Unbekanntes Feld „${path}“.`,

@@ -26,12 +26,12 @@ export const english = {
   },
   schema: {
     found: (apiVersion: string, kind: string) => `Schema: ${apiVersion} ${kind}`,
-    loading: 'Loading the schema…',
-    unavailable: 'No schema: the API server isn’t responding',
+    loading: () => 'Loading the schema…',
+    unavailable: () => 'No schema: the API server isn’t responding',
     refused: (reason: string) => `No schema: ${reason}`,
     unknown: (apiVersion: string, kind: string) => `No schema for ${apiVersion} ${kind}`,
-    template: 'Templates aren’t checked',
-    tooLarge: 'Too large to check',
+    template: () => 'Templates aren’t checked',
+    tooLarge: () => 'Too large to check',
   },
   problems: {
     unknownField: (path: string) => `Unknown field "${path}".`,
