@@ -12,7 +12,7 @@
   import type { Action } from './action.ts';
   import { actionsFor } from './index.ts';
 
-  const { shown, onEdit }: { shown: ShownObject; onEdit: (button: HTMLElement) => void } = $props();
+  const { shown, onEdit }: { shown: ShownObject; onEdit?: (button: HTMLElement) => void } = $props();
   const { lab, parameters } = getViews();
   const { api, task, openTab } = getDashboard();
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
@@ -24,10 +24,8 @@
   let field = $state<HTMLElement>();
   let group = $state<HTMLElement>();
   const nowMs = (): number => lab.lab?.time.now ?? lab.nowMs;
-  const refusals = refusalsOf(() => [
-    accessTo(shown, 'update'),
-    ...actions.map((action) => ({ ...accessTo(shown, 'get'), ...action.needs(shown) })),
-  ]);
+  const refusals = refusalsOf(() => actions.map((action) => ({ ...accessTo(shown, 'get'), ...action.needs(shown) })));
+  const editRefusals = refusalsOf(() => (onEdit ? [accessTo(shown, 'update')] : []));
 
   $effect(() => {
     if (confirming) task.reset(confirming.line(shown, { replicas: replicas ?? 0, nowMs: untrack(nowMs) }));
@@ -45,7 +43,7 @@
 
   /** The keyboard goes back to the button that asked. */
   function closeQuestion(): void {
-    if (confirming) group?.querySelectorAll('button')[actions.indexOf(confirming) + 1]?.focus();
+    if (confirming) group?.querySelectorAll('button')[actions.indexOf(confirming) + (onEdit ? 1 : 0)]?.focus();
     confirming = undefined;
     task.reset();
   }
@@ -69,27 +67,29 @@
   <div class="actions"><ReadOnlyNote /></div>
 {:else}
   <div class="actions" role="group" aria-label={actionTexts().label} bind:this={group}>
-    <button
-      type="button"
-      class="verb"
-      disabled={refusals()[0] !== undefined}
-      title={refusals()[0]}
-      onclick={(event) => onEdit(event.currentTarget)}>{objectTexts().yaml.edit}</button
-    >
+    {#if onEdit}
+      <button
+        type="button"
+        class="verb"
+        disabled={editRefusals()[0] !== undefined}
+        title={editRefusals()[0]}
+        onclick={(event) => onEdit(event.currentTarget)}>{objectTexts().yaml.edit}</button
+      >
+    {/if}
     <!-- By place, so that the focus stays where Cordon becomes Uncordon. -->
     {#each actions as action, at (at)}
       <button
         type="button"
         class="verb"
         class:destructive={action.isDestructive}
-        disabled={refusals()[at + 1] !== undefined}
+        disabled={refusals()[at] !== undefined}
         aria-disabled={task.isBusy}
-        title={refusals()[at + 1]}
+        title={refusals()[at]}
         onclick={() => begin(action)}>{action.title()}</button
       >
     {/each}
   </div>
-  <Refusals refusals={refusals()} />
+  <Refusals refusals={[...editRefusals(), ...refusals()]} />
   {#if confirming}
     {@const question = confirming.question?.(shown)}
     <form

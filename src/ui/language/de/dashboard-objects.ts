@@ -127,7 +127,7 @@ export const dashboardObjects: Catalogue['dashboardObjects'] = {
       ...(fewer === undefined ? [] : [`maxUnavailable ${fewer}`]),
     ].join(', '),
   revisions: { now: 'aktuell', rolling: 'wird ausgerollt', rollBack: (revision) => `Zurück zu ${revision}` },
-  yaml: { edit: 'Bearbeiten', show: 'Zeigen, mit den Werten' },
+  yaml: { edit: 'Bearbeiten', show: 'Zeigen, mit den Werten', close: 'Schließen' },
   why: {
     ownersOwner: (owner) => `Und das gehört zu ${owner}.`,
     static: (node) => `Das ist ein statischer Pod. Das Kubelet auf ${node} startet ihn aus einer Manifestdatei, ohne den Scheduler.`,

@@ -128,7 +128,7 @@ export const english = {
       ...(fewer === undefined ? [] : [`max unavailable ${fewer}`]),
     ].join(', '),
   revisions: { now: 'current', rolling: 'rolling out', rollBack: (revision: number) => `Roll back to ${revision}` },
-  yaml: { edit: 'Edit', show: 'Show with values' },
+  yaml: { edit: 'Edit', show: 'Show with values', close: 'Close' },
   why: {
     ownersOwner: (owner: string) => `That, in turn, is owned by ${owner}.`,
     static: (node: string) => `This is a static pod. The kubelet on ${node} runs it from a manifest file, without the scheduler.`,
