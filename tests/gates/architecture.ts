@@ -9,6 +9,7 @@ const clientModules = ['apimachinery', 'api', 'client', 'host'] as const;
 export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   stdlib: ['stdlib/regexp'],
   'stdlib/regexp': [],
+  'stdlib/template': [],
   'stdlib/yaml': [],
   apimachinery: [],
   raft: [],
@@ -82,6 +83,7 @@ export const isStandardLibrary = (module: string): boolean => module === 'stdlib
 /** Modules inside another folder (a folder, or one file): they may use the enclosing folder's own files where true, and never the other way round. */
 export const nestedModules: Readonly<Record<string, { readonly mayUseEnclosing: boolean }>> = {
   'stdlib/regexp': { mayUseEnclosing: true },
+  'stdlib/template': { mayUseEnclosing: true },
   'stdlib/yaml': { mayUseEnclosing: true },
   'host/browser': { mayUseEnclosing: true },
   'host/simulated': { mayUseEnclosing: true },
@@ -111,9 +113,13 @@ export interface PackageRule {
 }
 
 export const packages: readonly PackageRule[] = [
-  { name: '@noble/ciphers', modules: ['apiserver'], why: 'AES for encryption at rest, synchronous and replayable' },
+  { name: '@noble/ciphers', modules: ['apiserver', 'helm'], why: 'AES for encryption at rest and in charts, synchronous and replayable' },
   { name: '@noble/curves', modules: ['host'], why: 'ECDSA P-256, synchronous and replayable; everybody else uses process.crypto' },
-  { name: '@noble/hashes', modules: ['host'], why: 'SHA-2 and HMAC, synchronous and replayable; everybody else uses process.crypto' },
+  {
+    name: '@noble/hashes',
+    modules: ['host', 'helm'],
+    why: 'SHA-2, HMAC and scrypt, synchronous and replayable; everybody else uses process.crypto',
+  },
   { name: 'comlink', modules: ['host/browser', 'workers'], why: 'calls between page and workers' },
   { name: 'idb', modules: ['host/browser'], why: 'IndexedDB with promises, for the disk of a machine' },
   { name: 'svelte', modules: ['ui'], why: 'the page' },

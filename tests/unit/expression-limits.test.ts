@@ -2,8 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { compileCel, parseJsonPath } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
-import { executeTemplate } from '../../src/tools/kubectl/go-template/execute.ts';
-import { parseTemplate } from '../../src/tools/kubectl/go-template/parser.ts';
+import { parseOutputTemplate, runOutputTemplate } from '../../src/tools/kubectl/printers/go-template.ts';
 
 describe('CEL', () => {
   it.each([`1${'+1'.repeat(20_000)}`, `${'!'.repeat(20_000)}true`, `self${'.a'.repeat(20_000)}`])('refuses a long chain (%#)', (text) => {
@@ -22,7 +21,7 @@ it('JSONPath stops when unions keep doubling the values', () => {
 }, 60_000);
 
 describe('a Go template', { timeout: 60_000 }, () => {
-  const run = (source: string): string => executeTemplate(parseTemplate(source), {});
+  const run = (source: string): string => runOutputTemplate(parseOutputTemplate(source), {}, true);
 
   it.each([
     ['{{range 99999999999}}{{end}}', 'exceeded maximum number of steps'],

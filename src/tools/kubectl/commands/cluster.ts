@@ -7,7 +7,7 @@ import { apiVersionOfResource, groupResource } from '../discovery.ts';
 import { CommandError, SilentExit, UsageError } from '../errors.ts';
 import { dumpCluster, dumpFlags } from './cluster-dump.ts';
 import { listPermissions } from './can-i-list.ts';
-import { goText } from '../go-template/format.ts';
+import { goText } from '#stdlib/template';
 import { objectPrinter } from '../printers/output.ts';
 import { tableLayout } from '../printers/layouts.ts';
 import { reconcileFlags, runReconcile } from './reconcile.ts';

@@ -5,9 +5,8 @@ import { alignTabs, errorMessage } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { CommandError, PrintError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
-import { executeTemplate, TemplateError } from '../go-template/execute.ts';
-import { goSource, goText } from '../go-template/format.ts';
-import { parseTemplate, type Template } from '../go-template/parser.ts';
+import { goSource, goText, TemplateError, type Template } from '#stdlib/template';
+import { parseOutputTemplate, runOutputTemplate } from './go-template.ts';
 import type { Session } from '../session.ts';
 import { toJson, toCompactJson } from './json.ts';
 import { tableLayout } from './layouts.ts';
@@ -71,7 +70,7 @@ function jsonPathPrinter(template: string, flags: Flags, asJson: boolean): Objec
 function templatePrinter(source: string, flags: Flags, clean: (object: KubeObject) => KubeObject): ObjectPrinter {
   let template: Template;
   try {
-    template = parseTemplate(source);
+    template = parseOutputTemplate(source);
   } catch (error) {
     throw new CommandError(`error parsing template ${source}, ${errorMessage(error)}`);
   }
@@ -81,7 +80,7 @@ function templatePrinter(source: string, flags: Flags, clean: (object: KubeObjec
     text(object) {
       const data = clean(object);
       try {
-        return executeTemplate(template, data, { allowMissingKeys });
+        return runOutputTemplate(template, data, allowMissingKeys);
       } catch (error) {
         if (!(error instanceof TemplateError)) throw error;
         const help = `Printing more information for debugging the template:\n\ttemplate was:\n\t\t${source}\n\traw data was:\n\t\t${toCompactJson(data)}\n\tobject given to template engine was:\n\t\t${goText(data)}\n\n`;

@@ -1,7 +1,7 @@
 /** Go templates: what a real kubectl printed for each of go-templates.json, over the Service of `kubectl create service clusterip web --tcp=80:8080 --tcp=443`. */
 import { describe, expect, it } from 'vitest';
-import { executeTemplate, TemplateError } from '../../../../src/tools/kubectl/go-template/execute.ts';
-import { parseTemplate } from '../../../../src/tools/kubectl/go-template/parser.ts';
+import { TemplateError } from '#stdlib/template';
+import { parseOutputTemplate, runOutputTemplate } from '../../../../src/tools/kubectl/printers/go-template.ts';
 import cases from './go-templates.json';
 
 const SERVICE = {
@@ -22,7 +22,7 @@ const SERVICE = {
 /** What is printed, and the complaint behind it. */
 function outcome(source: string, allowMissingKeys = true): string[] {
   try {
-    return [executeTemplate(parseTemplate(source), SERVICE, { allowMissingKeys })];
+    return [runOutputTemplate(parseOutputTemplate(source), SERVICE, allowMissingKeys)];
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return [error instanceof TemplateError ? error.printed : '', error.message];

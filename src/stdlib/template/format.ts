@@ -1,40 +1,20 @@
 /** Go's fmt for the values of a template: %v and its relatives, Sprint and Sprintf. */
-import { GoFloat } from './nodes.ts';
+import { quoteGo } from '../quote.ts';
+import { bytesOf, hexOf, textOf } from './strings.ts';
+import { floatOf, GoFloat, isNil, isWhole, itemsOf, sortedEntries, treeGuard, typeName, typeOf } from './values.ts';
 
 /** From this exponent on, and below 1e-4, Go writes 1e+06. */
-const EXPONENT_FROM = 21;
-const SHORT_EXPONENT_FROM = 6;
-
-/** Go's name of a value's type. */
-export function typeName(value: unknown): string {
-  if (value === undefined || value === null) return '<nil>';
-  if (typeof value === 'bigint') return 'int';
-  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
-  if (value instanceof GoFloat) return 'float64';
-  if (typeof value === 'boolean') return 'bool';
-  return typeof value === 'string' ? 'string' : Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
-}
-
-const isWhole = (value: unknown): value is bigint | number =>
-  typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value));
-const floatOf = (value: unknown): number | undefined =>
-  value instanceof GoFloat ? value.value : typeof value === 'number' && !Number.isInteger(value) ? value : undefined;
+const EXPONENT_FROM = 6;
 
 const withGoExponent = (text: string): string => text.replace(/e([+-])(\d)$/, 'e$10$2');
 
 /** A float with the fewest digits that mean it. */
 function floatText(value: number): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
-  const [digits = '', exponent = '0'] = value.toExponential().split('e');
-  const threshold = digits.length > EXPONENT_FROM ? EXPONENT_FROM : SHORT_EXPONENT_FROM;
-  if (value !== 0 && (Number(exponent) < -4 || Number(exponent) >= threshold)) return withGoExponent(value.toExponential());
+  const [, exponent = '0'] = value.toExponential().split('e');
+  if (value !== 0 && (Number(exponent) < -4 || Number(exponent) >= EXPONENT_FROM)) return withGoExponent(value.toExponential());
   return String(value);
 }
-
-const quotedText = (text: string): string =>
-  JSON.stringify(text)
-    .replace(/\\u00([0-9a-f]{2})/g, '\\x$1')
-    .replace(/\\b/g, '\\b');
 
 interface Directive {
   readonly flags: string;
@@ -42,8 +22,6 @@ interface Directive {
   readonly precision: number | undefined;
   readonly verb: string;
 }
-
-const hexOf = (text: string): string => [...new TextEncoder().encode(text)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** Text of a whole number; undefined for a verb it does not have. */
 function wholeText(value: bigint | number, { verb, flags }: Directive): string | undefined {
@@ -85,49 +63,48 @@ function fractionText(value: number, { verb, precision, flags }: Directive): str
 
 function textText(value: string, { verb, precision, flags }: Directive): string | undefined {
   const cut = precision === undefined ? value : [...value].slice(0, precision).join('');
-  if (verb === 'v' && flags.includes('#')) return quotedText(value);
+  if (verb === 'v' && flags.includes('#')) return quoteGo(value);
   if (verb === 'v' || verb === 's') return cut;
-  if (verb === 'q') return quotedText(cut);
-  if (verb === 'x') return hexOf(cut);
-  return verb === 'X' ? hexOf(cut).toUpperCase() : undefined;
+  if (verb === 'q') return quoteGo(cut);
+  if (verb === 'x') return hexOf(bytesOf(cut));
+  return verb === 'X' ? hexOf(bytesOf(cut)).toUpperCase() : undefined;
 }
 
-function formatted(value: unknown, directive: Directive): string {
+/** Returns undefined for a verb that the value doesn't have. */
+function scalarText(value: unknown, directive: Directive): string | undefined {
+  if (typeof value === 'string') return textText(value, directive);
+  if (typeof value === 'boolean') return 'vt'.includes(directive.verb) ? String(value) : undefined;
+  return isWhole(value) ? wholeText(value, directive) : fractionText(floatOf(value)!, directive);
+}
+
+function formatted(value: unknown, directive: Directive, guard = treeGuard(), depth = 0): string {
   const { verb } = directive;
+  guard(depth);
   if (verb === 'T') return typeName(value);
-  if (value === undefined || value === null) return verb === 'v' ? '<nil>' : `%!${verb}(<nil>)`;
-  if (Array.isArray(value)) return `[${value.map((item) => formatted(item, directive)).join(' ')}]`;
-  const float = floatOf(value);
-  const text = isWhole(value)
-    ? wholeText(value, directive)
-    : float !== undefined
-      ? fractionText(float, directive)
-      : typeof value === 'string'
-        ? textText(value, directive)
-        : typeof value === 'boolean'
-          ? verb === 'v' || verb === 't'
-            ? String(value)
-            : undefined
-          : `map[${Object.entries(value)
-              .sort(([a], [b]) => (a < b ? -1 : 1))
-              .map(([key, item]) => `${formatted(key, directive)}:${formatted(item, directive)}`)
-              .join(' ')}]`;
-  return text ?? `%!${verb}(${typeName(value)}=${goText(value)})`;
+  if (isNil(value)) return verb === 'v' || depth > 0 ? '<nil>' : `%!${verb}(<nil>)`;
+  const type = typeOf(value);
+  const text = type?.text ?? (value instanceof Uint8Array && 'sqxX'.includes(verb) ? textOf(value) : undefined);
+  if (text !== undefined || typeof value !== 'object' || value instanceof GoFloat)
+    return scalarText(text ?? value, directive) ?? `%!${verb}(${typeName(value)}=${goText(value)})`;
+  const inner = (item: unknown): string => formatted(item, directive, guard, depth + 1);
+  const items = itemsOf(value);
+  if (items) return `[${items.map(inner).join(' ')}]`;
+  if (type?.kind) return `${type.kind === 'ptr' ? '&' : ''}{${Object.values(value).map(inner).join(' ')}}`;
+  return `map[${sortedEntries(value)
+    .map(([key, item]) => `${inner(key)}:${inner(item)}`)
+    .join(' ')}]`;
 }
 
 /** A value as %v prints it. */
-export const goText = (value: unknown): string => formatted(value, { flags: '', width: undefined, precision: undefined, verb: 'v' });
+export const goText = (value: unknown): string =>
+  typeof value === 'string' ? value : formatted(value, { flags: '', width: undefined, precision: undefined, verb: 'v' });
 
 /** A value as %#v prints it: Go's own source of it. */
 export function goSource(value: unknown): string {
   if (value === undefined || value === null) return 'interface {}(nil)';
-  if (typeof value === 'string') return quotedText(value);
+  if (typeof value === 'string') return quoteGo(value);
   if (typeof value !== 'object' || value instanceof GoFloat) return goText(value);
-  const parts = Array.isArray(value)
-    ? value.map(goSource)
-    : Object.entries(value)
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([key, item]) => `${quotedText(key)}:${goSource(item)}`);
+  const parts = Array.isArray(value) ? value.map(goSource) : sortedEntries(value).map(([key, item]) => `${quoteGo(key)}:${goSource(item)}`);
   return `${typeName(value)}{${parts.join(', ')}}`;
 }
 
@@ -137,11 +114,12 @@ export const goStringText = (value: unknown): string => formatted(value, { flags
 /** The largest width or precision, as in Go's fmt. */
 const WIDTH_MAX = 1_000_000;
 
-function padded(text: string, { flags, width = 0, verb }: Directive): string {
+function padded(text: string, { flags, width = 0 }: Directive): string {
+  if (width === 0) return text;
   const missing = width - [...text].length;
   if (missing <= 0) return text;
   if (flags.includes('-')) return text + ' '.repeat(missing);
-  if (!flags.includes('0') || 'sqv'.includes(verb)) return ' '.repeat(missing) + text;
+  if (!flags.includes('0')) return ' '.repeat(missing) + text;
   const [, sign = '', digits = ''] = /^([+-]?)(.*)$/s.exec(text)!;
   return sign + '0'.repeat(missing) + digits;
 }

@@ -20,12 +20,11 @@ export type TokenKind =
   | 'error'
   | 'end';
 
-/** One word; `at` counts characters of the template, `line` from one. An error's text is its message. */
+/** One word; `at` counts characters of the template. An error's text is its message. */
 export interface Token {
   readonly kind: TokenKind;
   readonly text: string;
   readonly at: number;
-  readonly line: number;
 }
 
 const KEYWORDS = ['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'template', 'with'];
@@ -36,17 +35,26 @@ const WORDS: readonly (readonly [TokenKind, RegExp])[] = [
   ['string', /"(?:\\.|[^"\\\n])*"|`[^`]*`/y],
   ['char', /'(?:\\.|[^'\\\n])*'/y],
   ['number', /[+-]?(?:0[xX][\da-fA-F_]+|0[bB][01_]+|0[oO][0-7_]+|(?:\d[\d_]*)?\.?\d[\d_]*(?:[eE][+-]?\d+)?|\d+\.(?![\w.]))/y],
-  ['variable', /\$\w*/y],
+  ['variable', /\$[\p{L}\p{N}_]*/uy],
   ['field', /\.[\p{L}\p{N}_]+/uy],
   ['dot', /\./y],
   ['identifier', /[\p{L}_][\p{L}\p{N}_]*/uy],
   ['mark', /:=|[=|(),]|[!-~]/y],
 ];
 
-const codeOf = (char: string): string => `U+${char.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')} '${char}'`;
+function codeOf(text: string): string {
+  const code = text.codePointAt(0)!;
+  return `U+${code.toString(16).toUpperCase().padStart(4, '0')} '${String.fromCodePoint(code)}'`;
+}
 
 /** Whether a word may end before this text. */
 const isTerminated = (rest: string): boolean => rest === '' || /^(?:[ \t\r\n.,|:()]|\}\})/.test(rest);
+
+function withoutTrailingSpace(text: string): string {
+  let end = text.length;
+  while (end > 0 && ' \t\r\n'.includes(text[end - 1]!)) end--;
+  return text.slice(0, end);
+}
 
 class Scanner {
   readonly tokens: Token[] = [];
@@ -54,7 +62,7 @@ class Scanner {
   constructor(private readonly source: string) {}
 
   private add(kind: TokenKind, text: string, length = text.length): void {
-    this.tokens.push({ kind, text, at: this.at, line: this.source.slice(0, this.at).split('\n').length });
+    this.tokens.push({ kind, text, at: this.at });
     this.at += length;
   }
 
@@ -67,7 +75,7 @@ class Scanner {
       const isTrimming = open >= 0 && /^-[ \t\r\n]/.test(this.source.slice(open + 2, open + 4));
       let text = this.source.slice(this.at, end);
       if (isTrimmed) text = text.replace(/^[ \t\r\n]+/, '');
-      if (isTrimming) text = text.replace(/[ \t\r\n]+$/, '');
+      if (isTrimming) text = withoutTrailingSpace(text);
       if (text) this.add('text', text, end - this.at);
       else this.at = end;
       if (open < 0) break;
@@ -135,12 +143,11 @@ class Scanner {
       }
       const after = this.source.slice(this.at + text.length);
       if (kind === 'number' && /^[\p{L}\p{N}_]/u.test(after)) return `bad number syntax: ${JSON.stringify(text + after[0]!)}`;
-      if (['variable', 'field', 'dot', 'identifier'].includes(kind) && !isTerminated(after))
-        return `bad character ${codeOf([...after][0]!)}`;
+      if (['variable', 'field', 'dot', 'identifier'].includes(kind) && !isTerminated(after)) return `bad character ${codeOf(after)}`;
       this.add(this.kindOf(kind, text), text);
       return undefined;
     }
-    return `unrecognized character in action: ${codeOf([...rest][0]!)}`;
+    return `unrecognized character in action: ${codeOf(rest)}`;
   }
 
   private kindOf(kind: TokenKind, text: string): TokenKind {

@@ -1,9 +1,5 @@
 /** What a Go template consists of, and how its parts are quoted in errors. */
-
-/** A number of Go: whole ones of the template are `int` (bigint here), whole ones of the data `int64`, this is one with a fraction, or written so. */
-export class GoFloat {
-  constructor(readonly value: number) {}
-}
+import type { GoFloat } from './values.ts';
 
 /** Something with a value. `at` is where errors point. */
 export type Operand = { readonly at: number } & (

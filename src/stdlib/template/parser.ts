@@ -1,13 +1,28 @@
 /** Reads a Go template (text/template/parse), with the complaints Go has. */
-import { FUNCTION_NAMES } from './functions.ts';
-import { GoFloat, operandText, type Call, type Node, type Operand, type Pipe } from './nodes.ts';
+import { NESTING_MAX } from '../nesting.ts';
+import { operandText, type Call, type Node, type Operand, type Pipe } from './nodes.ts';
+import { byteCharacter, bytesOf, textOf } from './strings.ts';
 import { tokensOf, type Token } from './tokens.ts';
+import { GoFloat, type GoFunctions } from './values.ts';
 
-/** A parsed template and those it defines. */
-export interface Template {
+/** A whole file or one of its `define` blocks. Errors name the `file` and a position in its `source`. */
+export interface Definition {
+  readonly name: string;
+  readonly file: string;
   readonly source: string;
   readonly nodes: readonly Node[];
-  readonly defined: ReadonlyMap<string, readonly Node[]>;
+}
+
+/** A parsed file and the templates that it defines. */
+export interface Template extends Definition {
+  readonly defined: ReadonlyMap<string, Definition>;
+}
+
+const isBlank = ({ nodes }: Definition): boolean => nodes.every((node) => node.type === 'text' && node.text.trim() === '');
+
+/** Adds a definition to a set. As in Go, it replaces one of the same name unless it is blank. */
+export function addDefinition(set: Map<string, Definition>, definition: Definition): void {
+  if (!set.has(definition.name) || !isBlank(definition)) set.set(definition.name, definition);
 }
 
 const quoted = (text: string): string => JSON.stringify(text);
@@ -18,34 +33,60 @@ const shown = ({ kind, text }: Token): string => {
   return text.length > 10 ? `${quoted(text.slice(0, 10))}...` : quoted(text);
 };
 
-function unquoted(text: string): string {
-  if (text.startsWith('`')) return text.slice(1, -1);
-  const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
-  return text
-    .slice(1, -1)
-    .replace(/\\(?:u([\da-fA-F]{4})|U([\da-fA-F]{8})|x([\da-fA-F]{2})|([0-7]{3})|(.))/g, (_, u4, u8, x, octal: string, char: string) => {
-      const hex = (u4 ?? u8 ?? x) as string | undefined;
-      if (hex !== undefined) return String.fromCodePoint(parseInt(hex, 16));
-      return octal === undefined ? (escapes[char] ?? char) : String.fromCodePoint(parseInt(octal, 8));
-    });
+const ESCAPES: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', '\\': '\\' };
+const ESCAPE = /\\(?:u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|x[\da-fA-F]{2}|[0-3][0-7]{2}|.)/g;
+
+/** Returns the text of a string or character constant, or undefined if Go doesn't know one of its escapes. */
+function unquoted(text: string): string | undefined {
+  const inner = text.slice(1, -1);
+  if (text.startsWith('`')) return inner.replaceAll('\r', '');
+  if (!inner.includes('\\')) return inner;
+  let isValid = true;
+  const result = inner.replace(ESCAPE, (escape) => {
+    const letter = escape[1]!;
+    if (escape.length === 2) {
+      isValid &&= letter in ESCAPES || letter === text[0];
+      return ESCAPES[letter] ?? letter;
+    }
+    const code = /\d/.test(letter) ? parseInt(escape.slice(1), 8) : parseInt(escape.slice(2), 16);
+    return /u/i.test(letter) || text[0] === "'" ? String.fromCodePoint(code) : byteCharacter(code);
+  });
+  return isValid ? textOf(bytesOf(result)) : undefined;
 }
 
 /** How a list of nodes ended. */
 type Ending = 'end' | 'else';
 
 class Parser {
-  readonly defined = new Map<string, readonly Node[]>();
+  readonly defined = new Map<string, Definition>();
   private readonly tokens: readonly Token[];
   private next = 0;
   private variables = ['$'];
   private rangeDepth = 0;
-  constructor(source: string) {
+  private depth = 0;
+  constructor(
+    private readonly source: string,
+    private readonly file: string,
+    private readonly functions: GoFunctions,
+  ) {
     this.tokens = tokensOf(source);
   }
 
+  private lineOf({ at }: Token): number {
+    return this.source.slice(0, at).split('\n').length;
+  }
   private fail(message: string): never {
-    const { line } = this.tokens[Math.min(Math.max(this.next - 1, 0), this.tokens.length - 1)]!;
-    throw new Error(`template: output:${line}: ${message}`);
+    const token = this.tokens[Math.min(Math.max(this.next - 1, 0), this.tokens.length - 1)]!;
+    throw new Error(`template: ${this.file}:${this.lineOf(token)}: ${message}`);
+  }
+  private nested<Result>(read: () => Result): Result {
+    if (++this.depth > NESTING_MAX) this.fail('max expression depth exceeded');
+    const result = read();
+    this.depth--;
+    return result;
+  }
+  private string(text: string): string {
+    return unquoted(text) ?? this.fail('invalid syntax');
   }
   private take(): Token {
     return this.tokens[Math.min(this.next++, this.tokens.length - 1)]!;
@@ -62,7 +103,10 @@ class Parser {
     return this.take();
   }
   private unexpected(token: Token, context: string): never {
-    return this.fail(token.kind === 'error' ? token.text : `unexpected ${shown(token)} in ${context}`);
+    if (token.kind !== 'error') return this.fail(`unexpected ${shown(token)} in ${context}`);
+    const last = this.tokens.findLast(({ kind }) => kind === 'left' || kind === 'right');
+    if (last?.kind !== 'left' || this.lineOf(last) === this.lineOf(token)) return this.fail(token.text);
+    return this.fail(`${token.text}${token.text.endsWith(' action') ? '' : ' in action'} started at ${this.file}:${this.lineOf(last)}`);
   }
   private close(context: string): void {
     const token = this.takeWord();
@@ -86,10 +130,11 @@ class Parser {
   private list(): { nodes: Node[]; ending: Ending } {
     const nodes: Node[] = [];
     while (this.peek().kind !== 'end') {
-      const node = this.node(false);
+      const node = this.nested(() => this.node(false));
       if (node === 'end' || node === 'else') return { nodes, ending: node };
       if (node) nodes.push(node);
     }
+    this.take();
     return this.fail('unexpected EOF');
   }
 
@@ -132,7 +177,7 @@ class Parser {
 
   private name(context: string): { name: string; at: number } {
     const token = this.takeWord();
-    return token.kind === 'string' ? { name: unquoted(token.text), at: token.at } : this.unexpected(token, context);
+    return token.kind === 'string' ? { name: this.string(token.text), at: token.at } : this.unexpected(token, context);
   }
 
   private define(name: string, open: () => void): void {
@@ -141,8 +186,9 @@ class Parser {
     open();
     const { nodes, ending } = this.list();
     if (ending !== 'end') this.fail(`unexpected {{${ending}}} in define clause`);
-    if (this.defined.has(name)) this.fail(`template: multiple definition of template ${quoted(name)}`);
-    this.defined.set(name, nodes);
+    const [old, definition] = [this.defined.get(name), { name, file: this.file, source: this.source, nodes }];
+    if (old && !isBlank(old) && !isBlank(definition)) this.fail(`template: multiple definition of template ${quoted(name)}`);
+    addDefinition(this.defined, definition);
     [this.variables, this.rangeDepth] = [variables, depth];
   }
 
@@ -262,7 +308,7 @@ class Parser {
     const { at, text } = token;
     switch (token.kind) {
       case 'identifier':
-        if (!FUNCTION_NAMES.includes(text)) this.fail(`function ${quoted(text)} not defined`);
+        if (!Object.hasOwn(this.functions, text)) this.fail(`function ${quoted(text)} not defined`);
         return { type: 'function', at, name: text };
       case 'dot':
         return { type: 'dot', at };
@@ -276,20 +322,20 @@ class Parser {
       case 'bool':
         return { type: 'constant', at, text, value: text === 'true' };
       case 'string':
-        return { type: 'constant', at, text, value: unquoted(text) };
+        return { type: 'constant', at, text, value: this.string(text) };
       case 'char':
         return { type: 'constant', at, text, value: this.character(text) };
       case 'number':
         return { type: 'constant', at, text, value: this.number(text) };
       default:
-        if (this.isMark(token, '(')) return { type: 'pipe', at, pipe: this.pipeline('parenthesized pipeline', ')') };
+        if (this.isMark(token, '(')) return { type: 'pipe', at, pipe: this.nested(() => this.pipeline('parenthesized pipeline', ')')) };
         this.next--;
         return undefined;
     }
   }
 
   private character(text: string): bigint {
-    const [char, ...more] = [...unquoted(text)];
+    const [char, ...more] = [...this.string(text)];
     if (char === undefined || more.length > 0) this.fail(`malformed character constant: ${text}`);
     return BigInt(char!.codePointAt(0)!);
   }
@@ -304,8 +350,8 @@ class Parser {
   }
 }
 
-/** Reads a template. Throws an Error with Go's text. */
-export function parseTemplate(source: string): Template {
-  const parser = new Parser(source);
-  return { source, nodes: parser.all(), defined: parser.defined };
+/** Reads a template that may call `functions`. Throws an Error with Go's text. */
+export function parseTemplate(name: string, source: string, functions: GoFunctions): Template {
+  const parser = new Parser(source, name, functions);
+  return { name, file: name, source, nodes: parser.all(), defined: parser.defined };
 }

@@ -1,0 +1,57 @@
+/** Converts between Helm's values (see `Values`) and the values of a Go template, and holds the Go types that several functions return. */
+import { encodeBase64 } from '#stdlib';
+import { fail, GoFloat, newMap, treeGuard, typed, typeOf, type GoMap } from '#stdlib/template';
+
+/** The most items that a function may put into a list. */
+const LIST_LENGTH_MAX = 1_000_000;
+
+export function checkListLength(length: number): void {
+  if (length > LIST_LENGTH_MAX) fail(`the list exceeds the lab's limit of ${LIST_LENGTH_MAX} items`);
+}
+
+/** An int64, which wraps around as in Go. One beyond 2^53 keeps its digits, but its type reads `int`. */
+export function int64(value: bigint): number | bigint {
+  const wrapped = BigInt.asIntN(64, value);
+  return Number.isSafeInteger(Number(wrapped)) ? Number(wrapped) : wrapped;
+}
+
+export const stringList = (items: readonly string[]): string[] => typed([...items], { name: '[]string' });
+
+export const stringMap = (entries: Iterable<readonly [string, string]>): GoMap =>
+  typed(newMap(entries), { name: 'map[string]string', zero: '' });
+
+/** A nil slice is empty, but JSON and YAML write it as `null`. */
+export const nilList = (name = '[]interface {}'): unknown[] => typed([], { name, isNil: true });
+
+/**
+ * Copies data for a template, which may change it. `source` says how Go read the numbers: in `values` only a bigint is an int64, in
+ * `text` every number is a float64, and in a Kubernetes `object` every whole number is an int64.
+ */
+export function fromData(data: unknown, source: 'values' | 'text' | 'object'): unknown {
+  if (typeof data === 'number') return source === 'object' ? data : new GoFloat(data);
+  if (typeof data === 'bigint') return source === 'text' ? new GoFloat(Number(data)) : int64(data);
+  if (typeof data !== 'object' || data === null) return data ?? null;
+  if (Array.isArray(data)) return data.map((item) => fromData(item, source));
+  return newMap(Object.entries(data).map(([key, item]) => [key, fromData(item, source)]));
+}
+
+/** Returns what `encoding/json` sees of a value, one level deep. */
+export function jsonView(value: unknown): unknown {
+  if (value instanceof GoFloat)
+    return Number.isFinite(value.value) ? value.value : fail(`json: unsupported value: ${nonFinite(value.value)}`);
+  if (value instanceof Uint8Array) return encodeBase64(value);
+  const type = typeOf(value);
+  const view = type?.isNil ? null : (type?.json ?? value ?? null);
+  return typeof view === 'string' ? view.replace(/\p{Cs}/gu, '\ufffd') : view;
+}
+
+const nonFinite = (value: number): string => (Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf');
+
+/** Converts a template's value to JSON data. */
+export function toData(value: unknown, guard = treeGuard(), depth = 0): unknown {
+  guard(depth);
+  const view = jsonView(value);
+  if (typeof view !== 'object' || view === null) return view;
+  if (Array.isArray(view)) return view.map((item) => toData(item, guard, depth + 1));
+  return newMap(Object.entries(view).map(([key, item]) => [key, toData(item, guard, depth + 1)]));
+}

@@ -1,0 +1,71 @@
+/**
+ * A template runs in one go, but `lookup` has to wait for the cluster. So a chart is rendered in passes. A pass notes the lookups that it
+ * has no answer for and continues as if nothing was found. If the cluster then does find something, the chart is rendered again.
+ * Later passes reuse the random values and keys of earlier ones, so they ask the same questions and don't repeat slow work.
+ */
+import { errorMessage } from '#stdlib';
+import { fail, goFunction, goText, type GoFunction, type GoFunctions } from '#stdlib/template';
+import type { Values } from '../chart/chart.ts';
+import { fromData } from './data.ts';
+
+export type Lookup = (apiVersion: string, kind: string, namespace: string, name: string) => Promise<Values>;
+
+const LOOKUPS_MAX = 1_000;
+/** Each call of a function that generates a key or hashes a password takes up to a few seconds. */
+const SLOW_CALLS_MAX = 100;
+
+/** What the passes of one rendering remember. */
+export class Passes {
+  readonly #lookup: Lookup | undefined;
+  readonly #answers = new Map<string, Values | string>();
+  readonly #questions = new Map<string, Parameters<Lookup>>();
+  /** The results of each call with the same arguments, in order, and how many of them the current pass has used. */
+  readonly #results = new Map<string, { readonly values: unknown[]; used: number }>();
+  #slowCalls = 0;
+
+  constructor(lookup: Lookup | undefined) {
+    this.#lookup = lookup;
+  }
+
+  readonly lookup: GoFunction = goFunction(['string', 'string', 'string', 'string'], (...question) => {
+    const key = JSON.stringify(question);
+    const answer = this.#answers.get(key);
+    if (answer === undefined && this.#lookup) {
+      if (this.#answers.size + this.#questions.size >= LOOKUPS_MAX) fail(`the chart exceeds the lab's limit of ${LOOKUPS_MAX} lookups`);
+      this.#questions.set(key, question);
+    }
+    return typeof answer === 'string' ? fail(answer) : fromData(answer ?? {}, 'object');
+  });
+
+  /** Wraps functions so that each pass gets the same results from them. */
+  replaying(functions: GoFunctions, speed: 'fast' | 'slow'): GoFunctions {
+    const replay = (name: string, one: GoFunction, args: unknown[]): unknown => {
+      const key = JSON.stringify([name, ...args.map(goText)]);
+      const results = this.#results.get(key) ?? { values: [], used: 0 };
+      this.#results.set(key, results);
+      if (results.used === results.values.length) {
+        if (speed === 'slow' && ++this.#slowCalls > SLOW_CALLS_MAX)
+          fail(`the chart exceeds the lab's limit of ${SLOW_CALLS_MAX} keys, certificates and password hashes`);
+        results.values.push(one.call(...args));
+      }
+      return results.values[results.used++];
+    };
+    return Object.fromEntries(
+      Object.entries(functions).map(([name, one]) => [name, { ...one, call: (...args) => replay(name, one, args) }]),
+    );
+  }
+
+  /** Asks the cluster what the last pass wanted to know. Returns whether that pass assumed the right answers. */
+  async settle(): Promise<boolean> {
+    let isSettled = true;
+    for (const [key, question] of this.#questions) {
+      // An error counts only if the next pass still makes this lookup.
+      const answer = await this.#lookup!(...question).catch(errorMessage);
+      this.#answers.set(key, answer);
+      isSettled &&= typeof answer !== 'string' && Object.keys(answer).length === 0;
+    }
+    this.#questions.clear();
+    for (const results of this.#results.values()) results.used = 0;
+    return isSettled;
+  }
+}
