@@ -233,7 +233,7 @@ class Execution {
 
   private command(call: Call, dot: unknown, final: unknown): unknown {
     const word = call.operands[0]!;
-    this.place = word;
+    if (word.type !== 'pipe') this.place = word;
     if (word.type === 'function') return this.invoke(word.name, this.options.functions[word.name]!, call, dot, final);
     if ('names' in word && word.names.length > 0) return this.select(word, call, dot, final);
     if (call.operands.length > 1 || final !== NONE) this.fail(`can't give argument to non-function ${operandText(word)}`);
