@@ -9,6 +9,8 @@ export { nodeExporter } from './prometheus/exporters/node-exporter.ts';
 export { prometheus } from './prometheus/prometheus.ts';
 export { ingressNginx, waitShutdown } from './ingress/controller.ts';
 export { webhookCertgen } from './ingress/certgen.ts';
+export { GATEWAY_RANGE } from './gateway/address-range.ts';
+export { gatewayController } from './gateway/controller.ts';
 export { csiDriver } from './storage/csi-driver.ts';
 export { fileServer } from './storage/file-server.ts';
 export { BALANCER_RANGE, INSTANCES_FILE, type Instance } from './cloud/cloud-api.ts';

@@ -1,5 +1,7 @@
 /** The add-ons that come with the lab. Only the workstation carries their manifests. */
 import dashboardManifest from './dashboard/manifest.yaml?raw';
+import gatewayCrds from './gateway/crds.yaml?raw';
+import gatewayManifest from './gateway/manifest.yaml?raw';
 import ingressManifest from './ingress/manifest.yaml?raw';
 import loggingManifest from './logging/manifest.yaml?raw';
 import metricsServerManifest from './metrics-server/manifest.yaml?raw';
@@ -11,6 +13,7 @@ export const addonManifests: Readonly<Record<string, string>> = {
   'metrics-server': metricsServerManifest,
   monitoring: monitoringManifest,
   ingress: ingressManifest,
+  gateway: gatewayManifest + '---\n' + gatewayCrds,
   logging: loggingManifest,
   dashboard: dashboardManifest,
   storage: storageManifest,

@@ -87,7 +87,7 @@ export class Power {
     const stored = state.save({ machines: { ...state.stored.machines, [name]: { power: machine.power, incarnation } } });
     machine.publish();
     await stored;
-    this.#notifyCloud();
+    this.#announcePower();
   }
 
   /** Cuts the power and boots the machine again. It is never stored as off, so a reload in between also boots it. */
@@ -135,14 +135,18 @@ export class Power {
     const outcomes = Promise.allSettled(machines.map(({ booted }) => booted));
     for (const machine of published ?? boots.map((boot) => boot.machine)) machine.publish();
     const failed = (await outcomes).find((outcome) => outcome.status === 'rejected');
-    this.#notifyCloud();
+    this.#announcePower();
     await onBooted();
     if (failed) throw failed.reason;
   }
 
-  /** No switch waits for the cloud. If its machine is off or broken, it gets the news at its next boot. */
-  #notifyCloud(): void {
+  /**
+   * The cloud lists the machines that are on, and the workstation routes through one of them. No switch waits for either.
+   * A machine that's off or broken gets the news at its next boot.
+   */
+  #announcePower(): void {
     const { plan, provisioning } = this.#options;
-    if (plan()[0]?.isInCloud) void Promise.allSettled([this.running.get('load-balancer')?.planChanged(provisioning())]);
+    const names = plan()[0]?.isInCloud ? ['load-balancer', 'workstation'] : ['workstation'];
+    void Promise.allSettled(names.flatMap((name) => this.running.get(name)?.planChanged(provisioning()) ?? []));
   }
 }

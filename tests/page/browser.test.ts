@@ -15,7 +15,7 @@ describe.skipIf(!browserPath)('the browser panel', () => {
   const frame = () => tab.page.frameLocator('aside iframe');
   const says = (text: string) => tab.page.locator('aside').getByText(text).first().waitFor();
   const click = (name: string) => tab.page.getByRole('button', { name, exact: true }).click();
-  const choose = (address: string) => tab.page.getByLabel('Services and Ingresses').selectOption(address);
+  const choose = (address: string) => tab.page.getByLabel('Services, Ingresses and HTTPRoutes').selectOption(address);
   async function sign(entry: string): Promise<void> {
     await frame().getByRole('textbox').fill(entry);
     await frame().getByRole('textbox').press('Enter');
@@ -57,6 +57,15 @@ describe.skipIf(!browserPath)('the browser panel', () => {
     await says('for a hostPort');
     await tab.page.goBack();
     await says('doesn’t trust');
+  });
+
+  test('an HTTPRoute is offered once its CRD exists, and opens through its Gateway', async () => {
+    await tab.sh(`kubectl apply -f addons/gateway.yaml && kubectl apply -f applications/gateway-demo.yaml
+      kubectl wait --for=condition=Available deployment --all --timeout=5m
+      kubectl wait --for=condition=Programmed gateway/demo --timeout=5m`);
+    await choose('demo.test/old');
+    await says('the Gateway at 10.0.101.1');
+    await says('Request served by demo-v2');
   });
 
   test('a hostile page runs nothing and fetches nothing', async () => {

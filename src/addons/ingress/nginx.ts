@@ -1,16 +1,13 @@
 /** The phases of a request in nginx' order: redirects, access by address, by password, then the backend. */
 import { isValidCidr } from '#apimachinery';
-import { checkPassword, header, randomHex, type HttpAnswer, type HttpHandler, type Process } from '#host';
+import { checkPassword, header, type HttpAnswer, type HttpHandler, type Process } from '#host';
 import { binaryString, cidrContains, decodeBase64 } from '#stdlib';
+import { logProblem, ownPage, proxyHandler, readBody, type Visit } from '../proxy/visit.ts';
 import { annotation, locationOf, serverOf, type Location } from './routes.ts';
 import type { Store } from './store.ts';
 import { passOn } from './upstream.ts';
-import { logAccess, logProblem, ownPage, type Visit } from './visit.ts';
 
-const BODY_BYTES_MAX = 1024 ** 2;
-const REQUEST_CPU_MS = 0.2;
-
-function redirect({ store, request, scheme, host, path }: Visit, location: Location | undefined): HttpAnswer | undefined {
+function redirect({ request, scheme, host, path }: Visit, store: Store, location: Location | undefined): HttpAnswer | undefined {
   const server = serverOf(store.routes(), host);
   const ingress = (location ?? server?.locations[0])?.ingress;
   if (server?.appRoot && path === '/') return ownPage(302, ['location', `${scheme}://${header(request.headers, 'host')}${server.appRoot}`]);
@@ -25,8 +22,8 @@ function redirect({ store, request, scheme, host, path }: Visit, location: Locat
 const rangesOf = (text = ''): string[] => (text.match(/[^\s,]+/g) ?? []).map((range) => (range.includes('/') ? range : `${range}/32`));
 
 /** A guard that cannot be read lets nobody in. */
-function refusal(visit: Visit, { ingress }: Location): [why: string, answer: HttpAnswer] | undefined {
-  const { request, store, process } = visit;
+function refusal(visit: Visit, store: Store, { ingress }: Location): [why: string, answer: HttpAnswer] | undefined {
+  const { request, process } = visit;
   const allowed = rangesOf(annotation(ingress, 'allowlist-source-range') ?? annotation(ingress, 'whitelist-source-range'));
   const denied = rangesOf(annotation(ingress, 'denylist-source-range'));
   const bad = [...allowed, ...denied].find((range) => isValidCidr(range).length > 0);
@@ -46,32 +43,17 @@ function refusal(visit: Visit, { ingress }: Location): [why: string, answer: Htt
   return problem ? [problem, ownPage(401, ['www-authenticate', `Basic realm="${annotation(ingress, 'auth-realm') ?? ''}"`])] : undefined;
 }
 
-async function answerTo(visit: Visit, turns: WeakMap<object, number>): Promise<HttpAnswer> {
-  const location = locationOf(visit.store.routes(), visit.host, visit.path);
-  const elsewhere = redirect(visit, location);
+async function answerTo(visit: Visit, store: Store, turns: WeakMap<object, number>): Promise<HttpAnswer> {
+  const location = locationOf(store.routes(), visit.host, visit.path);
+  const elsewhere = redirect(visit, store, location);
   if (elsewhere || !location) return elsewhere ?? ownPage(404);
-  const refused = refusal(visit, location);
+  const refused = refusal(visit, store, location);
   if (refused) return logProblem(visit, refused[0]).then(() => refused[1]);
-  try {
-    visit.body = await visit.request.text(BODY_BYTES_MAX);
-  } catch (error) {
-    if (error instanceof RangeError) return ownPage(413);
-    throw error;
-  }
-  return passOn(visit, location, turns);
+  return (await readBody(visit)) ?? passOn(visit, store, location, turns);
 }
 
 /** Serves one of the two ports. */
 export function nginx(process: Process, store: Store, scheme: Visit['scheme']): HttpHandler {
   const turns = new WeakMap<object, number>();
-  return async (request) => {
-    const host = (header(request.headers, 'host') ?? '').toLowerCase().replace(/\.?(:\d+)?$/, '');
-    const id = header(request.headers, 'x-request-id') ?? randomHex(process.random, 32);
-    const path = request.path.split('?')[0]!;
-    const visit: Visit = { process, store, request, scheme, host, path, id, startMs: process.clock.monotonicMs(), tries: [] };
-    process.spendCpu(REQUEST_CPU_MS);
-    const answer = await answerTo(visit, turns);
-    if (typeof answer.body === 'string') await logAccess(visit, answer.status, answer.body.length);
-    return answer;
-  };
+  return proxyHandler(process, scheme, (visit) => answerTo(visit, store, turns));
 }

@@ -3,7 +3,8 @@ import type { Ingress, IngressClass, Secret } from '#api';
 import { objectKey } from '#apimachinery';
 import { klogTelemetry, resources, type Informer, type InformerFactory, type Resource } from '#client';
 import type { Identity, Process } from '#host';
-import { decodeBase64Text, type Flags } from '#stdlib';
+import type { Flags } from '#stdlib';
+import { identityIn, readyEndpoints, type Endpoint } from '../proxy/backends.ts';
 import { covers, planRoutes, serverOf, type Destination, type Routes } from './routes.ts';
 
 /** As the client addresses them. */
@@ -22,12 +23,6 @@ const CLASSES: Resource<IngressClass> = {
   scope: 'Cluster',
 };
 
-/** Where a ready pod listens. */
-export interface Endpoint {
-  readonly address: string;
-  readonly port: number;
-}
-
 /** Caches that keep themselves current. */
 export interface Store {
   readonly ingresses: Informer<Ingress>;
@@ -43,22 +38,15 @@ export interface Store {
   identityFor(host: string): Identity | undefined;
 }
 
-/** Throws where the Secret holds no key pair. */
-function identityIn({ crypto }: Process, secret: Secret | undefined): Identity {
-  if (!secret) throw new Error('local SSL certificate was not found');
-  const chain = crypto.certificatesFromPem(decodeBase64Text(secret.data?.['tls.crt'] ?? ''));
-  if (chain.length === 0) throw new Error('no certificate PEM data found');
-  return { chain, key: crypto.keyFromPem(decodeBase64Text(secret.data?.['tls.key'] ?? '')) };
-}
-
 function certificates(process: Process, secrets: Informer<Secret>): (key?: string, host?: string) => Identity | undefined {
   const read = new WeakMap<Secret, Identity>();
   return (key, host) => {
     if (!key || key.endsWith('/')) return undefined;
     try {
       const secret = secrets.lister.get(key);
-      const identity = (secret && read.get(secret)) ?? identityIn(process, secret);
-      read.set(secret!, identity);
+      if (!secret) throw new Error('local SSL certificate was not found');
+      const identity = read.get(secret) ?? identityIn(process.crypto, secret);
+      read.set(secret, identity);
       const { dnsNames, subject } = identity.chain[0]!;
       if (!host || covers([...dnsNames, subject.commonName], host)) return identity;
       throw new Error(`it does not contain a Common Name or Subject Alternative Name for server "${host}"`);
@@ -110,13 +98,7 @@ export function createStore(process: Process, flags: Flags, informers: InformerF
       if (service.spec?.type === 'ExternalName') return `Service "${key}" is an ExternalName, which the lab's controller does not follow`;
       const { name, number } = wanted?.port ?? {};
       const served = service.spec?.ports?.find((each) => (name ? each.name === name : each.port === number || each.targetPort === number));
-      const found = slices.inNamespace(ingress.metadata.namespace ?? '').flatMap(({ metadata, ports, endpoints }) => {
-        const port = served && ports?.find((each) => (each.name ?? '') === (served.name ?? ''))?.port;
-        if (!port || metadata.labels?.['kubernetes.io/service-name'] !== wanted?.name) return [];
-        return (endpoints ?? [])
-          .filter(({ conditions }) => conditions?.ready !== false)
-          .map(({ addresses }) => ({ address: addresses[0]!, port }));
-      });
+      const found = served ? readyEndpoints(slices, service, served) : [];
       return found.length > 0 ? found : `Service "${key}" does not have any active Endpoint.`;
     },
   };

@@ -1,6 +1,6 @@
 /** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
 import { checkedServer, imageConfig, imageFactsOf, userland, type CatalogImage } from '#images';
-import { lazyAddon, lazyPatternAddon } from '../lazy/programs.ts';
+import { lazyAddon, lazyGatewayController, lazyPatternAddon } from '../lazy/programs.ts';
 import { componentImage, type ComponentImage } from './component-image.ts';
 
 const MIB = 1024 ** 2;
@@ -131,6 +131,15 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     sizeBytes: 19_494_617,
     cpuMillis: 3,
     memoryBytes: 20 * MIB,
+  },
+  {
+    repository: 'tabernetes.example/gateway-controller',
+    versions: ['v1.0.0'],
+    path: '/gateway-controller',
+    program: lazyGatewayController(),
+    sizeBytes: 28_400_000,
+    cpuMillis: 2,
+    memoryBytes: 40 * MIB,
   },
   {
     repository: 'tabernetes.example/log-agent',

@@ -3,6 +3,7 @@ import { lazyProgram, type Program } from '#host';
 
 const addonPrograms = () => import('./addon-programs.ts');
 const patternPrograms = () => import('./pattern-programs.ts');
+const gatewayPrograms = () => import('./gateway-programs.ts');
 const tools = () => import('./tools.ts');
 
 /** A program of an add-on. */
@@ -11,6 +12,9 @@ export const lazyAddon = (name: keyof Awaited<ReturnType<typeof addonPrograms>>)
 /** A program of an add-on that needs regular expressions. */
 export const lazyPatternAddon = (name: keyof Awaited<ReturnType<typeof patternPrograms>>): Program =>
   lazyProgram(patternPrograms, (all) => all[name]);
+
+/** The gateway add-on's program. */
+export const lazyGatewayController = (): Program => lazyProgram(gatewayPrograms, (all) => all.gatewayController);
 
 /** A program made of an administrator's tools. */
 export const lazyTool = (pick: (all: Awaited<ReturnType<typeof tools>>) => Program): Program => lazyProgram(tools, pick);

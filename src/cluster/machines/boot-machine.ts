@@ -1,4 +1,5 @@
 /** Starts what a machine runs and answers the lab's management channel for it. The same in a worker and in a simulation. */
+import { deepEqual } from '#apimachinery';
 import type { management } from '#contracts';
 import { type Machine, type Process, resumeNfsMounts } from '#host';
 import { sshd } from '#node-tools';
@@ -7,8 +8,9 @@ import { executableKey, executableText, type Programs } from '#shell';
 import { journalOf, startSystemd, type NodeServices, type Systemd, type Unit } from '#systemd';
 import type { Workstation } from '#workstation';
 import { joinUnit } from '../units/join-unit.ts';
-import { routeToBalancers, writeInstances } from './cloud-machines.ts';
+import { writeInstances } from './cloud-machines.ts';
 import { componentLog } from './component-log.ts';
+import { setOutsideRoutes } from './outside-routes.ts';
 import { followPodComponents } from './pod-components.ts';
 
 /** The part of the management contract that is the same on every host; links, disk faults and time are the host's own. */
@@ -106,8 +108,9 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
   machine.setHeld(boot.resume !== undefined);
   resumeNfsMounts(init.kernel!);
   writeInstances(machine.files, boot);
-  if (!boot.resume) routeToBalancers(init.kernel!, boot);
+  if (!boot.resume) setOutsideRoutes(init.kernel!, boot);
   followPodComponents(init);
+  let planned = (boot.provisioning as unknown as Provisioning).machines;
   const systemd: Systemd = startSystemd(init, []);
   for (const unit of kind.units(boot, cluster)) {
     systemd.add(unit);
@@ -139,8 +142,12 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
       return Promise.resolve(machine.signal(component, signal));
     },
     async planChanged(provisioning) {
-      writePlan(machine.files, boot.role, (provisioning as unknown as Provisioning).machines);
+      const { machines } = provisioning as unknown as Provisioning;
+      // A power switch alone must not undo a user's edits to /etc/hosts.
+      if (!deepEqual(machines, planned)) writePlan(machine.files, boot.role, machines);
+      planned = machines;
       writeInstances(machine.files, { role: boot.role, provisioning });
+      setOutsideRoutes(init.kernel!, { role: boot.role, provisioning });
       await machine.files.sync();
     },
     pageCache: () => Promise.resolve(machine.pageCache()),

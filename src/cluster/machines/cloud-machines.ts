@@ -1,11 +1,11 @@
 /** What is different on machines that stand in the lab's cloud, which itself lives on the load balancer's machine. */
-import { BALANCER_RANGE, INSTANCES_FILE, type Instance } from '#addons';
+import { INSTANCES_FILE, type Instance } from '#addons';
 import type { management } from '#contracts';
-import type { Files, Kernel } from '#host';
+import type { Files } from '#host';
 import { writeFiles } from '#kubeadm';
 import type { Provisioning } from '#provisioning';
 
-type BootSettings = Pick<management.BootMessage, 'role' | 'provisioning'>;
+export type BootSettings = Pick<management.BootMessage, 'role' | 'provisioning'>;
 
 /** The address of the cloud's own machine; undefined where there is no cloud. */
 export const cloudAddressOf = ({ provisioning }: BootSettings): string | undefined =>
@@ -26,10 +26,4 @@ export function writeInstances(files: Files, told: BootSettings): void {
       zone,
     }));
   writeFiles(files, [{ path: INSTANCES_FILE, content: JSON.stringify(instances), mode: 0o644 }]);
-}
-
-/** The way to the cloud's load balancers. Nodes need none: kube-proxy leads their addresses straight to the pods. */
-export function routeToBalancers(kernel: Kernel, told: BootSettings): void {
-  const via = cloudAddressOf(told);
-  if (via && (told.role === 'workstation' || told.role === 'etcd')) kernel.setRoutes([{ cidr: BALANCER_RANGE, via }]);
 }

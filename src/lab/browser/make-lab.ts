@@ -54,6 +54,7 @@ export async function makeLab(made: MadeLab): Promise<Lab> {
     version: Object.values(import.meta.glob<string>('/package.json', { eager: true, import: 'version' }))[0] ?? '',
     assets: {
       explain: new URL('../../kubernetes/api/schema/descriptions.json', import.meta.url).href,
+      'gateway-crds': new URL('../../addons/gateway/crds.yaml', import.meta.url).href,
       examples: new URL('../../tools/kubectl/documentation/examples.txt', import.meta.url).href,
     },
     headStartMs: HEAD_START_MS,

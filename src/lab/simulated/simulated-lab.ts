@@ -23,6 +23,7 @@ export const SIMULATED_START_MS = Date.UTC(2026, 0, 5, 9, 0, 0);
 function asset(name: string): Promise<string> {
   const assets: Readonly<Record<string, Record<string, string>>> = {
     explain: import.meta.glob<string>('../../kubernetes/api/schema/descriptions.json', { eager: true, query: '?raw', import: 'default' }),
+    'gateway-crds': import.meta.glob<string>('../../addons/gateway/crds.yaml', { eager: true, query: '?raw', import: 'default' }),
     examples: import.meta.glob<string>('../../tools/kubectl/documentation/examples.txt', { eager: true, query: '?raw', import: 'default' }),
   };
   const [text] = Object.values(assets[name] ?? {});

@@ -224,7 +224,9 @@ export function createDiscovery(sessionOf: () => DiscoverySession): Discovery {
         ),
       ),
     async category(word) {
-      return (await load()).resources.filter(({ categories }) => categories.includes(word));
+      const members = (await load()).resources.filter(({ categories }) => categories.includes(word));
+      // A resource that's served in several versions counts once, in the preferred version.
+      return members.filter((one, at) => members.findIndex(({ group, plural }) => group === one.group && plural === one.plural) === at);
     },
   };
 }

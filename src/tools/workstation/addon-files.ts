@@ -1,5 +1,6 @@
-/** The manifests of add-ons, of the shop and of own images in the student's home directory. */
+/** The manifests of add-ons, of sample applications and of own images in the student's home directory. */
 import type { Files } from '#host';
+import gatewayDemo from './home/applications/gateway-demo.yaml?raw';
 import shop from './home/applications/shop.yaml?raw';
 import crashing from './home/images/crashing.yaml?raw';
 import flaky from './home/images/flaky.yaml?raw';
@@ -31,6 +32,6 @@ function provide(files: Files, own: string, originals: string, manifests: Readon
 /** Sees to the three folders, at every start of the workstation. */
 export function provideAddonFiles(files: Files, home: string, addonManifests: Readonly<Record<string, string>>): void {
   provide(files, `${home}/addons`, ORIGINALS, addonManifests);
-  provide(files, `${home}/applications`, '/usr/share/applications', { shop });
+  provide(files, `${home}/applications`, '/usr/share/applications', { shop, 'gateway-demo': gatewayDemo });
   provide(files, `${home}/images`, '/usr/share/images', { slow, crashing, hanging, leaking, flaky });
 }

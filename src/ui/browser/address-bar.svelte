@@ -1,11 +1,15 @@
-<!-- An address to type, or to choose from the cluster's Ingresses and Services. -->
+<!-- An address to type, or to choose from the cluster's Ingresses, HTTPRoutes and Services. -->
 <script lang="ts">
   import { browserTexts } from '../language/en/browser.ts';
-  import { ingressAddresses, serviceAddresses, type Known } from './ways.ts';
+  import { ingressAddresses, routeAddresses, serviceAddresses, type Known } from './ways.ts';
 
   const { address, known, open }: { address: string; known: Known; open: (address: string) => void } = $props();
   const words = $derived(browserTexts());
-  const offers = $derived({ Ingress: known.ingresses.flatMap(ingressAddresses), Service: known.services.flatMap(serviceAddresses) });
+  const offers = $derived({
+    Ingress: known.ingresses.flatMap(ingressAddresses),
+    HTTPRoute: known.httpRoutes.flatMap((route) => routeAddresses(route, known.gateways)),
+    Service: known.services.flatMap(serviceAddresses),
+  });
   let text = $derived(address);
 
   function submit(event: SubmitEvent): void {

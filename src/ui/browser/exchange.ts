@@ -36,7 +36,7 @@ export function curlLine({ url, body, cookie, isTrusted }: BrowserRequest, way: 
     way.by === 'proxy' && 'kubectl proxy & sleep 1;',
     'curl -i',
     isTrusted && '-k',
-    way.by === 'ingress' && `--resolve ${quoted(`${url.hostname}:${portOf(url)}:${way.at}`)}`,
+    (way.by === 'ingress' || way.by === 'gateway') && `--resolve ${quoted(`${url.hostname}:${portOf(url)}:${way.at}`)}`,
     url.username && `-u ${quoted(`${url.username}:${url.password}`)}`,
     cookie && `-H ${quoted(`Cookie: ${cookie}`)}`,
     body !== undefined && `--data-raw ${quoted(body)}`,

@@ -1,4 +1,4 @@
-<!-- A browser on the workstation, for the Services and Ingresses of the cluster. What it opens stands in the page's address. -->
+<!-- A browser on the workstation, for the Services, Ingresses and HTTPRoutes of the cluster. What it opens stands in the page's address. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import AddressBar from '../browser/address-bar.svelte';
@@ -22,19 +22,34 @@
   const services = watched('/api/v1/services');
   const ingresses = watched('/apis/networking.k8s.io/v1/ingresses');
   const nodes = watched('/api/v1/nodes');
-  const known = $derived({ services: services.all, ingresses: ingresses.all, nodes: nodes.all });
+  // Without its CRD, a list would fail and be retried for as long as the panel is open.
+  const routeCrd = watched(
+    '/apis/apiextensions.k8s.io/v1/customresourcedefinitions?fieldSelector=metadata.name%3Dhttproutes.gateway.networking.k8s.io',
+  );
+  const hasRoutes = $derived(routeCrd.all.length > 0);
+  const gateways = watched('/apis/gateway.networking.k8s.io/v1/gateways', () => hasRoutes);
+  const httpRoutes = watched('/apis/gateway.networking.k8s.io/v1/httproutes', () => hasRoutes);
+  const known = $derived({
+    services: services.all,
+    ingresses: ingresses.all,
+    gateways: gateways.all,
+    httpRoutes: hasRoutes ? httpRoutes.all : [],
+    nodes: nodes.all,
+  });
   /** Applications answer without an API server, too. */
   const isInformed = $derived(
-    [services, ingresses, nodes].every((list) => list.state === 'watching' || (lab.phase === 'ready' && list.problem !== '')),
+    [services, ingresses, nodes, routeCrd, ...(hasRoutes ? [gateways, httpRoutes] : [])].every(
+      (list) => list.state === 'watching' || (lab.phase === 'ready' && list.problem !== ''),
+    ),
   );
   const hasMoved = $derived(visited && !tab.isLoading && visited.request.url.href !== urlOf(page.browsing)?.href);
   let refusal = $state<'notHttp' | 'readOnly'>();
   let loaded = '';
   let status = $state<HTMLElement>();
 
-  function watched(path: string): WatchedList<Reachable> {
+  function watched(path: string, exists = (): boolean => true): WatchedList<Reachable> {
     const list = new WatchedList<Reachable>(path, lab);
-    follow(() => (lab.isPast ? undefined : list), new Api(lab));
+    follow(() => (lab.isPast || !exists() ? undefined : list), new Api(lab));
     return list;
   }
 

@@ -27,6 +27,9 @@ const ADDONS: readonly (readonly [address: RegExp, path: string])[] = [
 /** ingress-nginx publishes one for each provider. All lead to the add-on, as the workstation has it. */
 const INGRESS_NGINX =
   /^https:\/\/(?:raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/.+\/deploy\/static\/provider\/.+\/deploy|kind\.sigs\.k8s\.io\/examples\/ingress\/deploy-ingress-nginx)\.yaml$/;
+/** The Gateway API publishes its standard CRDs with each release. All of these URLs serve the lab's own CRDs. */
+const GATEWAY_API =
+  /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/(?:latest\/download|download\/v1\.\d+\.\d+)\/standard-install\.yaml$/;
 /** Matches the hosts of all these addresses. Every curl asks, and nearly all of them are for the cluster. */
 const PUBLISHERS = /\.(?:io|com)$/;
 const INGRESS_ADDON = '/usr/share/addons/ingress.yaml';
@@ -42,6 +45,7 @@ export function examplePath(url: URL): string | undefined {
 export async function examplePage(process: Process, url: URL): Promise<string | undefined> {
   if (!PUBLISHERS.test(url.hostname)) return undefined;
   if (INGRESS_NGINX.test(url.href) && process.files.stat(INGRESS_ADDON)) return process.files.readText(INGRESS_ADDON);
+  if (GATEWAY_API.test(url.href)) return process.asset('gateway-crds');
   const path = examplePath(url);
   if (path === undefined) return undefined;
   const text = `\n${await process.asset('examples')}`;

@@ -6,6 +6,7 @@ export const ADDONS = {
   'metrics-server': { plural: 'deployments', namespace: 'kube-system', name: 'metrics-server' },
   monitoring: { plural: 'deployments', namespace: 'monitoring', name: 'prometheus' },
   ingress: { plural: 'deployments', namespace: 'ingress-nginx', name: 'ingress-nginx-controller' },
+  gateway: { plural: 'deployments', namespace: 'gateway-system', name: 'gateway-controller' },
   logging: { plural: 'deployments', namespace: 'logging', name: 'log-store' },
   dashboard: { plural: 'serviceaccounts', namespace: 'dashboard', name: 'viewer' },
   storage: { plural: 'deployments', namespace: 'storage', name: 'file-server' },

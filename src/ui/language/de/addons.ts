@@ -12,6 +12,8 @@ export const addons: Catalogue['addons'] = {
       'Kubernetes hebt seine Metriken nicht auf. Prometheus sammelt sie bei allen Komponenten, speichert sie für Diagramme und schlägt Alarm.',
     ingress:
       'Ein Ingress tut von allein nichts. Dieser Controller liest ihn und reicht Anfragen von außen an Pods weiter, nach Host und Pfad.',
+    gateway:
+      'Die Gateway API ist der Nachfolger von Ingress. Dieses Add-on installiert ihre CRDs und einen Controller, der jedem Gateway eine IP-Adresse gibt und Anfragen nach den HTTPRoutes weiterleitet.',
     storage:
       'Ein Volume der Klasse standard ist an einen Node gebunden. Dieser Dateiserver und sein CSI-Treiber ergänzen die Klasse shared, deren Volumes auf jedem Node funktionieren und sich vergrößern lassen.',
     logging:

@@ -5,9 +5,9 @@ export const browser: Catalogue['browser'] = {
   open: 'Öffnen',
   address: 'Adresse',
   load: 'Laden',
-  offers: 'Services und Ingresses',
+  offers: 'Services, Ingresses und HTTPRoutes',
   intro:
-    'Dieser Browser läuft auf der Workstation. Wähle einen Service oder einen Ingress, oder gib eine URL ein. Seiten erscheinen ohne Skripte und Bilder.',
+    'Dieser Browser läuft auf der Workstation. Wähle einen Service, einen Ingress oder eine HTTPRoute, oder gib eine URL ein. Seiten erscheinen ohne Skripte und Bilder.',
   waiting: 'Warte auf Antwort …',
   noAnswer: 'Die Seite wurde nicht geladen.',
   notHttp: 'Gib eine http- oder https-URL ein.',
@@ -21,6 +21,7 @@ export const browser: Catalogue['browser'] = {
   statuses: {
     401: 'Ein Passwort wird verlangt. Schreibe name:passwort@ vor den Host.',
     404: 'Der Server kennt diesen Host oder Pfad nicht.',
+    500: 'Der Server meldet einen Fehler. Prüfe hinter einem Gateway die Condition ResolvedRefs der HTTPRoute.',
     502: 'Die Anfrage wurde weitergeleitet, ist aber fehlgeschlagen. Prüfe, ob der Pod auf dem targetPort lauscht.',
     503: 'Kein Pod ist bereit, oder der Anwendung fehlt etwas.',
     504: 'Der Pod hat nicht rechtzeitig geantwortet. Prüfe, ob eine NetworkPolicy ihn blockiert.',
@@ -29,7 +30,7 @@ export const browser: Catalogue['browser'] = {
     6: 'Die Workstation kann diesen Hostnamen nicht auflösen.',
     7: 'Die Verbindung ist fehlgeschlagen. Prüfe den Port und ob ein Pod bereit ist.',
     28: 'Die Anfrage lief in einen Timeout. Vielleicht ist eine Maschine aus, oder eine NetworkPolicy verwirft die Pakete.',
-    35: 'Dieser Port verwendet kein TLS.',
+    35: 'Der TLS-Handshake ist fehlgeschlagen. Dieser Port nutzt kein TLS oder hat kein Zertifikat für diesen Host.',
     52: 'Der Server hat die Verbindung geschlossen. Vielleicht ist er kein HTTP-Server.',
     60: 'Die Workstation vertraut diesem Zertifikat nicht.',
   },
@@ -38,6 +39,9 @@ export const browser: Catalogue['browser'] = {
     ingress: (at) => `Die Anfrage ging von der Workstation an den Ingress unter ${at}.`,
     unserved: (name) =>
       `Der Ingress ${name} hat keine Adresse: Kein Controller bedient ihn. Prüfe seine Klasse und installiere das Add-on ingress.`,
+    gateway: (at) => `Die Anfrage ging von der Workstation an das Gateway unter ${at}.`,
+    unattached: (name) =>
+      `Kein Gateway mit IP-Adresse bedient diesen Host der HTTPRoute ${name}. Prüfe ihre parentRefs und den Status des Gateways, und installiere das Add-on gateway.`,
     loadBalancer: (at) => `Der Name eines Service gilt nur im Cluster. Die Anfrage ging an seinen Load Balancer, ${at}.`,
     nodePort: (at) => `Der Name eines Service gilt nur im Cluster. Die Anfrage ging an seinen NodePort, ${at}.`,
     proxy: () => 'Eine ClusterIP ist von außen nicht erreichbar. Die Anfrage ging durch den Proxy des API-Servers.',

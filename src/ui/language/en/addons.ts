@@ -11,6 +11,8 @@ export const english = {
     monitoring:
       'Kubernetes doesn’t keep a history of its metrics. Prometheus scrapes them from all components, stores them for charts, and raises alerts.',
     ingress: 'An Ingress does nothing by itself. This ingress controller reads it and routes external requests to pods, by host and path.',
+    gateway:
+      'The Gateway API is the successor to Ingress. This add-on installs its CRDs and a controller that gives each Gateway an IP address and routes requests by its HTTPRoutes.',
     storage:
       'A volume of the standard class is tied to one node. This file server and CSI driver add the shared class, whose volumes work on every node and can be expanded.',
     logging:

@@ -1,11 +1,21 @@
-/** One request on its way through nginx: what is learnt of it, nginx' own pages, and its lines in the logs. */
-import { header, HTTP_REASONS, type HeaderPairs, type HttpAnswer, type IncomingRequest, type Process } from '#host';
-import type { Store } from './store.ts';
+/** One request on its way through the proxy of the ingress and gateway add-ons: its state, nginx's own pages, and its log lines. */
+import {
+  header,
+  HTTP_REASONS,
+  randomHex,
+  type HeaderPairs,
+  type HttpAnswer,
+  type HttpHandler,
+  type IncomingRequest,
+  type Process,
+} from '#host';
+
+const BODY_BYTES_MAX = 1024 ** 2;
+const REQUEST_CPU_MS = 0.2;
 
 /** A request. What is not read-only is filled in on the way. */
 export interface Visit {
   readonly process: Process;
-  readonly store: Store;
   readonly request: IncomingRequest;
   readonly scheme: 'http' | 'https';
   /** Without port, in lower case. */
@@ -65,3 +75,28 @@ export function logAccess(visit: Visit, status: number, bytes: number): Promise<
   ];
   return process.stdout.write(`${fields.join(' ')}\n`);
 }
+
+/** Reads the request's body into the visit. Returns the refusal if the body is too large. */
+export async function readBody(visit: Visit): Promise<HttpAnswer | undefined> {
+  try {
+    visit.body = await visit.request.text(BODY_BYTES_MAX);
+    return undefined;
+  } catch (error) {
+    if (error instanceof RangeError) return ownPage(413);
+    throw error;
+  }
+}
+
+/** Turns each request into a visit. It logs the proxy's own responses; a streamed response logs itself when it ends. */
+export const proxyHandler =
+  (process: Process, scheme: Visit['scheme'], respond: (visit: Visit) => Promise<HttpAnswer>): HttpHandler =>
+  async (request) => {
+    const host = (header(request.headers, 'host') ?? '').toLowerCase().replace(/\.?(:\d+)?$/, '');
+    const id = header(request.headers, 'x-request-id') ?? randomHex(process.random, 32);
+    const path = request.path.split('?')[0]!;
+    const visit: Visit = { process, request, scheme, host, path, id, startMs: process.clock.monotonicMs(), tries: [] };
+    process.spendCpu(REQUEST_CPU_MS);
+    const answer = await respond(visit);
+    if (typeof answer.body === 'string') await logAccess(visit, answer.status, answer.body.length);
+    return answer;
+  };

@@ -1,0 +1,60 @@
+/**
+ * The gateway add-on: a Gateway API 1.3 controller and its proxy in one process. It serves HTTPRoutes on HTTP and HTTPS listeners.
+ * Replicas derive the same plan from the same objects, so they don't elect a leader.
+ */
+import { eventRecorder, informerFactory, klogTelemetry, startController, watchObjects, type ControllerBody } from '#client';
+import type { Program } from '#host';
+import { clientOf, exporter, listenAt, metricsHandler } from '../base/server.ts';
+import { portOpener } from './ports.ts';
+import { reconcile, type ReconcileContext } from './reconcile.ts';
+import { planServices, isOwnService } from './services.ts';
+import { createStore } from './store.ts';
+
+const NAME = 'gateway-controller';
+const HEALTH_PORT = 8081;
+/** Every change leads to the same pass, so the queue has only this key. */
+const KEY = 'gateways';
+const GATHER_MS = 200;
+/** kube-proxy writes its rules at most once a second. A Gateway shouldn't be Programmed before they're in place. */
+const KUBE_PROXY_MS = 1_000;
+
+function controllerBody(context: ReconcileContext): ControllerBody {
+  const { store, namespace } = context;
+  const watches = [
+    ...store.inputs.map((informer) => watchObjects(informer, () => [KEY], GATHER_MS)),
+    watchObjects(store.slices, ({ metadata }) => (metadata.namespace === namespace ? [KEY] : []), KUBE_PROXY_MS),
+  ];
+  return {
+    // The store knows which informers to wait for.
+    watches: watches.map((watch) => ({ ...watch, informer: store })),
+    reconcile: () => reconcile(context),
+    backOff: { baseDelayMs: 500, maxDelayMs: 30_000 },
+  };
+}
+
+export const gatewayController: Program = exporter({ string: 'create-gateway-class' }, async (process, flags) => {
+  const { clock, random, crypto, files, checkpoint } = process;
+  const namespace = process.env['POD_NAMESPACE'];
+  if (!namespace) throw new Error('the environment variable POD_NAMESPACE is missing');
+  const telemetry = klogTelemetry(process);
+  const client = clientOf(process);
+  const informers = informerFactory({ client, clock, random, telemetry, checkpoint, trimsManagedFields: true });
+  const store = createStore(crypto, informers);
+  const { signal } = new AbortController();
+  informers.start(signal);
+  await store.synced();
+  const openPorts = portOpener(process, store);
+  // After a restart, the existing Gateways must work before the pod is ready.
+  await openPorts(planServices(store.plan().gateways.values(), store.services.lister.inNamespace(namespace).filter(isOwnService)));
+  const context = { client, clock, store, openPorts, namespace, className: flags.get('create-gateway-class') };
+  const events = eventRecorder({ client, clock, telemetry, checkpoint, component: NAME });
+  startController(
+    { name: NAME, workers: 1, build: () => controllerBody(context) },
+    { client, informers, events, clock, random, crypto, files, telemetry, settings: undefined, signal },
+  );
+  await listenAt(
+    process,
+    `:${HEALTH_PORT}`,
+    metricsHandler(() => telemetry.metrics.text()),
+  );
+});

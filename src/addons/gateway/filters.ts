@@ -1,0 +1,45 @@
+/** What an HTTPRoute's filters do to headers, paths and redirects. Pure. */
+import type { HeaderPairs } from '#host';
+import type { HeaderModifier, Redirect, Rewrite } from './api.ts';
+import { bare } from './matching.ts';
+
+const DEFAULT_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
+
+/** The URL that the client asked for. `port` is the listener's, and `search` is empty or starts with `?`. */
+export interface RequestUrl {
+  readonly scheme: string;
+  readonly host: string;
+  readonly port: number;
+  readonly path: string;
+  readonly search: string;
+}
+
+/** `add` appends to an existing value with a comma. A `Set-Cookie` header can't be joined like that, so it's repeated. */
+export function modifyHeaders(headers: HeaderPairs, { set = [], add = [], remove = [] }: HeaderModifier = {}): HeaderPairs {
+  const replaced = [...remove, ...set.map(({ name }) => name)].map((name) => name.toLowerCase());
+  const result = [
+    ...headers.filter(([name]) => !replaced.includes(name)),
+    ...set.map(({ name, value }) => [name.toLowerCase(), value] as const),
+  ];
+  for (const { name: given, value } of add) {
+    const name = given.toLowerCase();
+    const at = name === 'set-cookie' ? -1 : result.map(([key]) => key).lastIndexOf(name);
+    if (at < 0) result.push([name, value]);
+    else result[at] = [name, `${result[at]![1]},${value}`];
+  }
+  return result;
+}
+
+/** The path after a rewrite or a redirect. `prefix` is the path of the match that accepted the request. */
+export function rewritePath(path: string, prefix: string, { replaceFullPath, replacePrefixMatch }: Rewrite['path'] = {}): string {
+  const result = replaceFullPath ?? (replacePrefixMatch === undefined ? path : bare(replacePrefixMatch) + path.slice(bare(prefix).length));
+  return result.startsWith('/') ? result : `/${result}`;
+}
+
+/** The `Location` header. A new scheme brings its default port; otherwise the listener's port stays. */
+export function redirectLocation(url: RequestUrl, prefix: string, redirect: Redirect): string {
+  const scheme = redirect.scheme ?? url.scheme;
+  const port = redirect.port ?? DEFAULT_PORTS[redirect.scheme ?? ''] ?? url.port;
+  const authority = `${redirect.hostname ?? url.host}${port === DEFAULT_PORTS[scheme] ? '' : `:${port}`}`;
+  return `${scheme}://${authority}${rewritePath(url.path, prefix, redirect.path)}${url.search}`;
+}

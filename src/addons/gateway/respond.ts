@@ -1,0 +1,118 @@
+/** Handles a request to a Gateway: it picks the listener, the rule and the backend, applies the filters, and forwards the request. */
+import type { HeaderPairs, HttpAnswer, Identity } from '#host';
+import { logError } from '../base/server.ts';
+import type { Endpoint } from '../proxy/backends.ts';
+import { forward, forwardedHeaders, type Forwarding } from '../proxy/upstream.ts';
+import { logProblem, ownPage, readBody, type Visit } from '../proxy/visit.ts';
+import { modifyHeaders, redirectLocation, rewritePath } from './filters.ts';
+import { bySpecificity, covers } from './hostnames.ts';
+import type { ListenerPlan } from './listeners.ts';
+import type { Backend, Candidate, PlannedFilter, Target } from './rules.ts';
+
+/** One port of one Gateway. */
+export interface GatewayPort {
+  readonly port: number;
+  /** Returns the accepted listeners that the port has now. */
+  listeners(): readonly ListenerPlan[];
+  endpoints(target: Target): readonly Endpoint[];
+  /** It counts the requests to each Service port, for round robin. */
+  readonly turns: WeakMap<object, number>;
+}
+
+type Outgoing = Pick<Forwarding, 'path' | 'headers' | 'timeoutMs' | 'triesMax'>;
+
+/** Only the most specific listener for a host handles it, even if another one has a matching route. */
+function listenerFor(gatewayPort: GatewayPort, host: string): ListenerPlan | undefined {
+  const matching = gatewayPort.listeners().filter(({ hostname }) => covers(hostname, host));
+  const [listener] = matching.sort((a, b) => bySpecificity(a.hostname, b.hostname));
+  return listener?.isValid ? listener : undefined;
+}
+
+/** The certificate for the name that a client asks for (SNI). Without one, the handshake fails. */
+export function identityFor(gatewayPort: GatewayPort, serverName: string): Identity | undefined {
+  const host = serverName.toLowerCase();
+  const identities = listenerFor(gatewayPort, host)?.identities ?? [];
+  return identities.find(({ chain }) => chain[0]!.dnsNames.some((name) => covers(name, host))) ?? identities[0];
+}
+
+function chooseBackend({ process }: Visit, backends: readonly Backend[]): Backend | undefined {
+  let left = process.random.next() * backends.reduce((sum, { weight }) => sum + weight, 0);
+  return backends.find(({ weight }) => (left -= weight) < 0);
+}
+
+async function refuse(visit: Visit, status: number, why: string): Promise<HttpAnswer> {
+  await logProblem(visit, why);
+  return ownPage(status);
+}
+
+async function send(visit: Visit, gatewayPort: GatewayPort, target: Target, outgoing: Outgoing): Promise<HttpAnswer> {
+  const { name, namespace } = target.service.metadata;
+  const servicePort = target.port.port;
+  visit.upstream = `${namespace}-${name}-${servicePort}`;
+  const endpoints = gatewayPort.endpoints(target);
+  if (endpoints.length === 0) return refuse(visit, 503, `the Service ${namespace}/${name} has no ready endpoints`);
+  const turn = gatewayPort.turns.get(target.port) ?? 0;
+  gatewayPort.turns.set(target.port, turn + 1);
+  return (await forward(visit, { ...outgoing, service: `${name}.${namespace}`, servicePort }, endpoints, turn)).answer;
+}
+
+/** Sends a copy of the request and discards the response. The copy outlives the client's connection. */
+async function mirror(
+  visit: Visit,
+  gatewayPort: GatewayPort,
+  { requestMirror, mirrorTarget }: PlannedFilter,
+  outgoing: Outgoing,
+): Promise<void> {
+  if (!requestMirror || !mirrorTarget) return;
+  const { percent = 100, fraction = { numerator: percent, denominator: 100 } } = requestMirror;
+  if (visit.process.random.next() * fraction.denominator >= fraction.numerator) return;
+  const copy = { ...visit, request: { ...visit.request, signal: new AbortController().signal }, tries: [] };
+  const { body } = await send(copy, gatewayPort, mirrorTarget, { path: outgoing.path, headers: outgoing.headers, triesMax: 1 });
+  if (typeof body === 'object' && Symbol.asyncIterator in body) for await (const chunk of body) void chunk;
+}
+
+async function applyRule(
+  visit: Visit,
+  gatewayPort: GatewayPort,
+  { rule, matcher }: Candidate,
+  filters: readonly PlannedFilter[],
+  target: Target | undefined,
+): Promise<HttpAnswer> {
+  const { scheme, host, path, request } = visit;
+  const { port } = gatewayPort;
+  const search = request.path.slice(path.length);
+  // A filter that's missing may be the one that checks passwords, so the API forbids skipping it.
+  if (filters.some(({ extensionRef }) => extensionRef)) return refuse(visit, 500, `${rule.name} has an unknown filter`);
+  const redirect = filters.find(({ requestRedirect }) => requestRedirect)?.requestRedirect;
+  if (redirect)
+    return ownPage(redirect.statusCode, ['location', redirectLocation({ scheme, host, port, path, search }, matcher.path.value, redirect)]);
+  if (!target) return refuse(visit, 500, `${rule.name} has no valid backend for this request`);
+  const tooLarge = await readBody(visit);
+  if (tooLarge) return tooLarge;
+  const rewrite = filters.reduce<NonNullable<PlannedFilter['urlRewrite']>>((all, { urlRewrite }) => ({ ...all, ...urlRewrite }), {});
+  const headers = filters.reduce<HeaderPairs>(
+    (all, { requestHeaderModifier }) => modifyHeaders(all, requestHeaderModifier),
+    forwardedHeaders(visit, port, rewrite.hostname),
+  );
+  const outgoing = { path: rewritePath(path, matcher.path.value, rewrite.path) + search, headers };
+  for (const filter of filters)
+    mirror(visit, gatewayPort, filter, outgoing).catch((error: unknown) => logError(visit.process, error, 'mirror: '));
+  return send(visit, gatewayPort, target, { ...outgoing, ...(rule.timeoutMs && { timeoutMs: rule.timeoutMs, triesMax: 1 }) });
+}
+
+/** Responds with 404 if no rule matches. */
+export async function respond(visit: Visit, gatewayPort: GatewayPort): Promise<HttpAnswer> {
+  const { host, path, request } = visit;
+  const matched = { method: request.method, headers: request.headers, path, query: new URLSearchParams(request.path.slice(path.length)) };
+  const candidate = listenerFor(gatewayPort, host)?.candidates.find(
+    ({ hostname, matcher }) => covers(hostname, host) && matcher.accepts(matched),
+  );
+  if (!candidate) return ownPage(404);
+  const backend = chooseBackend(visit, candidate.rule.backends);
+  const filters = [...candidate.rule.filters, ...(backend?.filters ?? [])];
+  const answer = await applyRule(visit, gatewayPort, candidate, filters, backend?.target);
+  return {
+    ...answer,
+    headers: filters.reduce((all, { responseHeaderModifier }) => modifyHeaders(all, responseHeaderModifier), answer.headers),
+  };
+}

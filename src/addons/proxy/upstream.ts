@@ -1,0 +1,128 @@
+/** Forwards a request straight to a Service's pods, as real controllers do, without using the cluster IP. It leaves out WebSockets and gRPC. */
+import {
+  createHttpClient,
+  header,
+  HTTP_REASONS,
+  NetworkError,
+  type BodyChunk,
+  type HeaderPairs,
+  type HttpAnswer,
+  type HttpResponse,
+  type Network,
+} from '#host';
+import type { Endpoint } from './backends.ts';
+import { logAccess, logProblem, ownPage, type Visit } from './visit.ts';
+
+const CONNECT_TIMEOUT_MS = 5_000;
+const READ_TIMEOUT_MS = 60_000;
+const TRIES_MAX = 3;
+const NOT_PASSED_ON =
+  /^(host|connection|upgrade|transfer-encoding|traceparent|x-(request-id|real-ip|scheme|forwarded-(for|host|port|proto|scheme)))$/;
+const FAILURES: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'connect() failed (111: Connection refused) while connecting to upstream',
+  EHOSTUNREACH: 'connect() failed (113: Host is unreachable) while connecting to upstream',
+  ETIMEDOUT: 'upstream timed out (110: Operation timed out)',
+};
+
+/** What to send to a backend, and how. */
+export interface Forwarding {
+  /** The Service's `name.namespace` and port, for the trace. */
+  readonly service: string;
+  readonly servicePort: number | undefined;
+  /** It includes the query. */
+  readonly path: string;
+  readonly headers: HeaderPairs;
+  readonly usesTls?: boolean;
+  /** How long each try waits for the response's headers. */
+  readonly timeoutMs?: number | undefined;
+  readonly triesMax?: number | undefined;
+}
+
+/** The request's headers with those that a proxy adds. `port` is the one that the client connected to. */
+export function forwardedHeaders({ request: { headers, peer }, scheme, id }: Visit, port: number, upstreamHost?: string): HeaderPairs {
+  const host = header(headers, 'host') ?? '';
+  const claimed = header(headers, 'x-forwarded-for');
+  const own = {
+    host: upstreamHost ?? host,
+    'x-request-id': id,
+    'x-real-ip': peer.address,
+    'x-forwarded-for': peer.address,
+    'x-forwarded-host': host,
+    'x-forwarded-port': `${port}`,
+    'x-forwarded-proto': scheme,
+    'x-forwarded-scheme': scheme,
+    'x-scheme': scheme,
+    ...(claimed ? { 'x-original-forwarded-for': claimed } : {}),
+    ...(header(headers, 'traceparent') ? {} : { tracestate: 'lab=added' }),
+  };
+  return [...Object.entries(own), ...headers.filter(([name]) => !NOT_PASSED_ON.test(name))];
+}
+
+async function* relayed(visit: Visit, response: HttpResponse, close: () => void): AsyncGenerator<BodyChunk> {
+  let bytes = 0;
+  try {
+    for await (const chunk of response.chunks()) {
+      bytes += chunk.length;
+      yield chunk;
+    }
+  } finally {
+    close();
+    await logAccess(visit, response.status, bytes);
+  }
+}
+
+/** One try at one pod. */
+async function requestUpstream(visit: Visit, forwarding: Forwarding, endpoint: Endpoint): Promise<HttpAnswer | NetworkError> {
+  const { path, usesTls = false, timeoutMs = READ_TIMEOUT_MS } = forwarding;
+  const { request, body = '' } = visit;
+  const { network, clock, telemetry } = visit.process;
+  const dial: Network['dial'] = (address, port, options) => network.dial(address, port, { ...options, timeoutMs: CONNECT_TIMEOUT_MS });
+  const client = createHttpClient({ ...network, dial }, clock, { ...endpoint, insecureSkipVerify: usesTls });
+  const close = (): void => client.close();
+  request.signal.addEventListener('abort', close, { once: true });
+  const call = {
+    'client.address': network.addresses[0] ?? '',
+    'server.address': forwarding.service,
+    'server.port': forwarding.servicePort ?? endpoint.port,
+    'network.peer.address': endpoint.address,
+  };
+  const span = telemetry.span('call', call, header(request.headers, 'traceparent'));
+  const [at, startMs] = [`${endpoint.address}:${endpoint.port}`, clock.monotonicMs()];
+  const note = (status: number, answer: string): void => {
+    visit.tries.push({ at, status, ms: clock.monotonicMs() - startMs });
+    span.end({ 'call.outcome': status < 500 ? 'ok' : 'failed', 'call.answer': answer });
+  };
+  try {
+    const headers: HeaderPairs = [...forwarding.headers, ['traceparent', span.traceparent]];
+    const response = await client.request({ method: request.method, path, headers, body }, { timeoutMs, signal: request.signal });
+    const { status } = response;
+    note(status, `${status} ${HTTP_REASONS[status] ?? ''}`);
+    return { status, headers: response.headers.filter(([name]) => name !== 'server'), body: relayed(visit, response, close) };
+  } catch (error) {
+    close();
+    if (!(error instanceof NetworkError)) throw error;
+    note(error.code === 'ETIMEDOUT' ? 504 : 502, error.message);
+    if (!request.signal.aborted)
+      await logProblem(visit, `${FAILURES[error.code] ?? 'upstream prematurely closed connection'}, upstream: "${at}"`);
+    return error;
+  }
+}
+
+/** Tries the pods in turn, starting at the index `first`. `endpoint` is the pod that responded, if one did. */
+export async function forward(
+  visit: Visit,
+  forwarding: Forwarding,
+  endpoints: readonly Endpoint[],
+  first: number,
+): Promise<{ answer: HttpAnswer; endpoint?: Endpoint }> {
+  const { request } = visit;
+  for (let tried = 0; tried < (forwarding.triesMax ?? TRIES_MAX); tried++) {
+    const endpoint = endpoints[(first + tried) % endpoints.length]!;
+    const answer = await requestUpstream(visit, forwarding, endpoint);
+    if (!(answer instanceof NetworkError)) return { answer, endpoint };
+    if (request.signal.aborted) return { answer: { status: 499, headers: [], body: '' } };
+    // A request that may have arrived must not be repeated.
+    if (['POST', 'PATCH'].includes(request.method) && !['ECONNREFUSED', 'EHOSTUNREACH'].includes(answer.code)) break;
+  }
+  return { answer: ownPage(visit.tries.at(-1)!.status) };
+}
