@@ -5,6 +5,7 @@ import { completion } from './completion.ts';
 import { create } from './create.ts';
 import { dependency } from './dependency.ts';
 import { env } from './env.ts';
+import { lint } from './lint.ts';
 import { packageCommand } from './package.ts';
 import { pull } from './pull.ts';
 import { repo } from './repo.ts';
@@ -16,6 +17,7 @@ import { version } from './version.ts';
 const commands: readonly HelmCommand[] = [
   // Charts
   create,
+  lint,
   show,
   dependency,
   packageCommand,
