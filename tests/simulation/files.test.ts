@@ -60,6 +60,7 @@ describe('reading and writing', () => {
     const changes: unknown[] = [];
     const stop = lab.on('change', (change) => changes.push(change));
     await lab.files.list();
+    await lab.files.makeDirectory('samples');
     await lab.time.step(1);
     expect(changes).toEqual([]);
     await lab.files.write('kept/a', EVERY_BYTE);
@@ -112,6 +113,17 @@ describe('uploads', () => {
     expect(await lab.files.read('unpacked/win/a.yaml')).toEqual(EVERY_BYTE);
   });
 
+  test("kubectl applies a manifest as PowerShell saves it, and doesn't print a name's control characters", async () => {
+    const manifest = (name: string): string => `\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: "${name}"\r\n`;
+    await lab.files.upload([
+      { path: 'saved/a.yaml', data: Buffer.from(manifest('web'), 'utf16le') },
+      { path: 'saved/b.yaml', data: manifest('\\e[32mweb') },
+    ]);
+    const { stdout, stderr } = await lab.run('kubectl apply -f saved');
+    expect(stdout).toBe('configmap/web created\n');
+    expect(stderr).toContain('The ConfigMap "\\x1b[32mweb" is invalid');
+  });
+
   test('a directory becomes a zip that can be uploaded again', async () => {
     await lab.files.write('packed/ü/bytes', EVERY_BYTE);
     await sh('mkdir packed/empty; ln -s ü/bytes packed/link');
@@ -147,6 +159,8 @@ describe('a refusal changes nothing', () => {
     ['moving a directory into itself', 'EINVAL', () => lab.files.rename('safe', 'safe/new/safe')],
     ['a file where a directory is', 'EISDIR', () => uploadWith({ path: 'folder', data: '' })],
     ['a directory where an uploaded file is', 'ENOTDIR', () => uploadWith({ path: 'fresh/a/b', data: '' })],
+    ['a file where a directory is needed', 'ENOTDIR', () => uploadWith({ path: 'file/a', data: '' })],
+    ['a path that is too long', 'ENAMETOOLONG', () => uploadWith({ path: 'a/'.repeat(30_000) })],
     ['two files with one name', 'DUPLICATE', () => uploadWith({ path: './fresh/a', data: '' })],
     ['too many files', 'TOO_MANY', () => uploadWith(...Array.from({ length: 5_000 }, (_, at) => ({ path: `${at}` })))],
     ['a path through a link', 'LINK', () => uploadWith({ path: 'link/a', data: '' })],

@@ -5,7 +5,7 @@ export { checkPassword, md5Crypt } from './crypto/htpasswd.ts';
 export * from './storage/disk.ts';
 export * from './network/dns.ts';
 export * from './storage/files.ts';
-export { demandOrFillSpace, demandSpace, FILE_SPACE_BYTES, withSpaceLimit } from './storage/file-space.ts';
+export { demandOrFillSpace, demandSpace, FILE_SPACE_BYTES, PATH_LENGTH_MAX, withSpaceLimit } from './storage/file-space.ts';
 export { exhaustionText } from './machine/exhaustion.ts';
 export * from './storage/nfs-client.ts';
 export * from './storage/nfs-protocol.ts';

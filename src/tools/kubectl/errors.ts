@@ -2,7 +2,7 @@
 import { RequestError } from '#client';
 import { NetworkError } from '#host';
 import { StatusError } from '#apimachinery';
-import { errorMessage } from '#stdlib';
+import { errorMessage, quoteGo } from '#stdlib';
 
 /** A failure of kubectl itself: `error: message`. */
 export class CommandError extends Error {
@@ -84,7 +84,7 @@ function invalidText({ status }: StatusError): string | undefined {
   if (status.reason !== 'Invalid') return undefined;
   const { details } = status;
   if (!details) return undefined;
-  const head = details.kind ? `The ${details.kind} "${details.name ?? ''}" is invalid` : 'The request is invalid';
+  const head = details.kind ? `The ${details.kind} ${quoteGo(details.name ?? '')} is invalid` : 'The request is invalid';
   const causes = (details.causes ?? []).map(({ field, message }) => `${field ? `${field}: ` : ''}${message ?? ''}`);
   if (causes.length === 0) return status.message ? `${head}: ${status.message}` : head;
   return causes.length === 1 ? `${head}: ${causes[0]!}\n` : `${head}: \n${causes.map((cause) => `* ${cause}\n`).join('')}`;

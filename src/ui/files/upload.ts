@@ -71,7 +71,7 @@ export async function upload(views: Views, folder: string, sources: readonly Upl
     if (page.stage === 'files') [page.filesStatus, page.isEditorShown] = [{ text, isBad, path }, false];
     else {
       page.filesStatus = undefined;
-      lab.notify(text, isBad ? 'bad' : 'plain');
+      lab.notify(page.lesson && !isBad ? () => `${text()} ${filesTexts().inLesson}` : text, isBad ? 'bad' : 'plain');
     }
   };
   if (!lab.lab) return report(() => filesTexts().notStarted, true);
@@ -90,12 +90,12 @@ export async function upload(views: Views, folder: string, sources: readonly Upl
 
 /** Whether the page takes dropped files. A lab with neither the Files view nor a terminal would have no use for them. */
 export const takesDrops = ({ parameters: { readonly, panels }, page }: Views): boolean =>
-  !readonly && !page.elsewhere && (panels.includes('files') || panels.includes('terminal'));
+  !readonly && !page.elsewhere && !page.start && (panels.includes('files') || panels.includes('terminal'));
 
 /** Uploads what was dropped, and opens the Files view unless the user is working in a terminal or a lesson. */
 export async function uploadDrop(views: Views, folder: string, sources: readonly UploadSource[], isOnTerminal: boolean): Promise<void> {
   const { page, parameters, lab } = views;
-  if (!takesDrops(views)) return lab.notify(() => filesTexts().noDrop);
+  if (!takesDrops(views)) return page.start ? undefined : lab.notify(() => filesTexts().noDrop);
   if (parameters.panels.includes('files') && !isOnTerminal && !page.lesson && !page.compared) page.go('files');
   await upload(views, folder, sources);
 }

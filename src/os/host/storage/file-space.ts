@@ -9,7 +9,7 @@ import { FileError, type Files } from './files.ts';
 /** The space for all files of one machine: its own, its volumes' and what its containers write. */
 export const FILE_SPACE_BYTES = 128 * 1024 ** 2;
 /** Linux's PATH_MAX, which also bounds how deep directories nest. */
-const PATH_LENGTH_MAX = 4_096;
+export const PATH_LENGTH_MAX = 4_096;
 
 /** What statfs reports. `usedBytes` can exceed the size: services write beyond it, and older stored clusters may hold more. */
 export interface FileSpace {

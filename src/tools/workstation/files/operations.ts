@@ -7,7 +7,7 @@ import { cleanPath, FileError, isWithin, withSpaceLimit, type FileStat, type Mac
 import { importZipWriter } from '#shell';
 import { refusalOf, UploadError } from './refusals.ts';
 import { transact, type Transaction } from './transaction.ts';
-import { containedPath, writeUpload, type Item } from './upload.ts';
+import { checkCharacters, containedPath, writeUpload, type Item } from './upload.ts';
 
 const importZip = () => import('./zip.ts');
 
@@ -39,7 +39,7 @@ function createOperations(machine: Machine, { fileSpace }: Process, home: string
   const limited = withSpaceLimit(files, fileSpace);
   const resolve = (path: string): string => {
     if (typeof path !== 'string') throw new TypeError(`a path must be a string, not ${typeof path}`);
-    if (path.includes('\0')) throw new FileError('EINVAL', path);
+    checkCharacters(path);
     return cleanPath(path.startsWith('/') ? path : `${home}/${path.replace(/^~(?=\/|$)/, '')}`);
   };
   /** The home directory and its parents stay, so that an empty name never means everything. */
@@ -48,11 +48,8 @@ function createOperations(machine: Machine, { fileSpace }: Process, home: string
     if (isWithin(home, path)) throw new FileError('EPERM', path);
     return path;
   };
-  const change = async <Result>(act: (transaction: Transaction) => Result): Promise<Result> => {
-    const result = await transact(files, limited, act);
-    machine.kernel.noteChange();
-    return result;
-  };
+  const change = <Result>(act: (transaction: Transaction) => Result): Promise<Result> =>
+    transact(files, limited, act, machine.kernel.noteChange);
   return {
     read: (path) => Promise.resolve(new Uint8Array(files.readBytes(resolve(path)))),
     list(given) {

@@ -14,7 +14,12 @@ export interface Transaction {
 }
 
 /** Runs `change` on `limited`, which enforces the quota, and syncs. If either fails, it restores the files in `files` and rethrows. */
-export async function transact<Result>(files: Files, limited: Files, change: (transaction: Transaction) => Result): Promise<Result> {
+export async function transact<Result>(
+  files: Files,
+  limited: Files,
+  change: (transaction: Transaction) => Result,
+  onChanged: () => void,
+): Promise<Result> {
   const undo: (() => void)[] = [];
   const emptyTrash = (): void => {
     if (files.stat(TRASH, { follow: false })) files.remove(TRASH, { recursive: true });
@@ -55,6 +60,7 @@ export async function transact<Result>(files: Files, limited: Files, change: (tr
       remove: (path) => move(path, TRASH),
     });
     await files.sync();
+    if (undo.length > 0) onChanged();
     return result;
   } catch (error) {
     for (const step of undo.reverse()) step();

@@ -1,6 +1,6 @@
 /** Checks an upload as a whole, and then writes it. */
 import type { workstation } from '#contracts';
-import { cleanPath, FileError, parentOf, type Files } from '#host';
+import { cleanPath, FileError, PATH_LENGTH_MAX, type Files } from '#host';
 import { ExistingFilesError, UploadError } from './refusals.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -11,19 +11,26 @@ export interface Item {
   readonly mode?: number | undefined;
 }
 
+/** Throws for a path that no program could name. */
+export function checkCharacters(path: string): void {
+  if (path.includes('\0')) throw new FileError('EINVAL', path);
+  if (path.length > PATH_LENGTH_MAX) throw new FileError('ENAMETOOLONG', path);
+}
+
 /** Returns the path without `.` and needless slashes. Throws if it could lead out of the directory that it's relative to. */
 export function containedPath(path: string): string {
   if (path.startsWith('/') || path.split('/').includes('..')) throw new UploadError('OUTSIDE', path);
-  if (path.includes('\0')) throw new FileError('EINVAL', path);
+  checkCharacters(path);
   return cleanPath(path).slice(1);
 }
 
-/** Throws if something other than a directory is on the way from `directory` to `path`, or if `path` is a link. */
-function checkWay(files: Files, directory: string, path: string, name: string): void {
-  for (let at = path; at.length > directory.length; at = parentOf(at)) {
-    const kind = files.stat(at, { follow: false })?.kind;
+/** Throws if `name` is a symbolic link in `directory`, or leads through one. */
+function checkWay(files: Files, directory: string, name: string): void {
+  let at = directory;
+  for (const part of name === '' ? [] : name.split('/')) {
+    const kind = files.stat((at += `/${part}`), { follow: false })?.kind;
     if (kind === 'symlink') throw new UploadError('LINK', name);
-    if (kind === 'file' && at !== path) throw new FileError('ENOTDIR', at);
+    if (kind !== 'directory') return;
   }
 }
 
@@ -39,7 +46,7 @@ export function writeUpload(
   const planned = items.map((item) => {
     const name = containedPath(item.path);
     const path = cleanPath(`${directory}/${name}`);
-    checkWay(files, directory, path, name);
+    checkWay(files, directory, name);
     const kind = files.stat(path)?.kind;
     if (!item.data && kind === 'file') throw new FileError('ENOTDIR', path);
     if (item.data && (kind === 'directory' || name === '')) throw new FileError('EISDIR', path);

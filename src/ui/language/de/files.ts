@@ -2,14 +2,16 @@
 import type { Catalogue } from '../catalogue.ts';
 import { counted } from '../counted.ts';
 
+const into = (folder: string): string => (folder === '~' ? 'in dein Home-Verzeichnis' : `nach ${folder}`);
+const inside = (folder: string): string => (folder === '~' ? 'im Home-Verzeichnis' : `in ${folder}`);
+
 export const files: Catalogue['files'] = {
   title: 'Home-Verzeichnis',
   back: 'Alle Dateien',
   toEditor: 'Editor',
   empty: 'Dieser Ordner ist leer.',
   hint: 'Zieh Dateien, Ordner oder ein ZIP-Archiv irgendwo auf die Seite.',
-  inLesson:
-    'Diese Dateien gehören zum Cluster der Lektion und gehen verloren, wenn du sie verlässt. Lade herunter, was du behalten willst.',
+  inLesson: 'Die Dateien einer Lektion gehen verloren, wenn du sie verlässt. Lade herunter, was du noch brauchst.',
   notListed: (reason) => `Die Dateien konnten nicht aufgelistet werden: ${reason}`,
   showMore: (count) => `Mehr anzeigen (noch ${count})`,
   actionsFor: (name) => `Aktionen für ${name}`,
@@ -25,13 +27,13 @@ export const files: Catalogue['files'] = {
   create: 'Erstellen',
   cancel: 'Abbrechen',
   name: 'Name',
-  newFileIn: (folder) => `Neue Datei in ${folder}`,
-  newFolderIn: (folder) => `Neuer Ordner in ${folder}`,
+  newFileIn: (folder) => `Neue Datei ${inside(folder)}`,
+  newFolderIn: (folder) => `Neuer Ordner ${inside(folder)}`,
   renameTitle: (path) => `${path} umbenennen`,
   deleteTitle: (path) => `${path} löschen?`,
   deleteFolder: 'Der gesamte Inhalt des Ordners wird mit gelöscht.',
   steps: {
-    upload: (folder) => `Nach ${folder} hochladen`,
+    upload: (folder) => `Upload ${into(folder)}`,
     create: (path) => `${path} erstellen`,
     delete: (path) => `${path} löschen`,
   },
@@ -39,13 +41,14 @@ export const files: Catalogue['files'] = {
   renamed: (path) => `In ${path} umbenannt.`,
   deleted: (path) => `${path} wurde gelöscht.`,
   outsideHome: 'Gib einen Namen oder einen Pfad innerhalb des Home-Verzeichnisses ein.',
-  dropHere: (folder) => `Loslassen, um nach ${folder} hochzuladen`,
+  dropHere: (folder) => `Loslassen, um ${into(folder)} hochzuladen`,
   noDrop: 'In dieses Lab kannst du keine Dateien hochladen.',
   notStarted: 'Die Workstation ist noch nicht gestartet. Versuch es gleich noch einmal.',
   otherCluster: 'Inzwischen ist ein anderer Cluster geöffnet.',
   uploading: 'Wird hochgeladen …',
   uploadedOne: (path) => `${path} wurde hochgeladen.`,
-  uploaded: (count, folder) => `${counted(count, 'Datei', 'Dateien')} nach ${folder} hochgeladen.`,
+  uploaded: (count, folder) =>
+    count === 0 ? 'Der Upload enthielt keine neuen Dateien.' : `${counted(count, 'Datei', 'Dateien')} ${into(folder)} hochgeladen.`,
   notUploaded: (reason) => `Es wurde nichts hochgeladen. ${reason}`,
   replaceTitle: (count) => (count === 1 ? 'Vorhandene Datei ersetzen?' : `${count} vorhandene Dateien ersetzen?`),
   andMore: (count) => `und ${count} weitere`,

@@ -2,7 +2,7 @@
 import { defineTexts } from '../active-language.svelte.ts';
 import { counted } from '../counted.ts';
 
-const files = (count: number): string => counted(count, 'file', 'files');
+const place = (folder: string): string => (folder === '~' ? 'your home directory' : folder);
 
 export const english = {
   title: 'Home directory',
@@ -10,7 +10,7 @@ export const english = {
   toEditor: 'Editor',
   empty: 'This folder is empty.',
   hint: 'Drop files, folders or a zip anywhere on the page.',
-  inLesson: 'These files belong to the lesson’s cluster, and they aren’t kept when you leave it. Download what you want to keep.',
+  inLesson: 'A lesson’s files aren’t kept when you leave it. Download what you still need.',
   notListed: (reason: string) => `Couldn’t list the files: ${reason}`,
   showMore: (count: number) => `Show more (${count} left)`,
   actionsFor: (name: string) => `Actions for ${name}`,
@@ -26,13 +26,13 @@ export const english = {
   create: 'Create',
   cancel: 'Cancel',
   name: 'Name',
-  newFileIn: (folder: string) => `New file in ${folder}`,
-  newFolderIn: (folder: string) => `New folder in ${folder}`,
+  newFileIn: (folder: string) => `New file in ${place(folder)}`,
+  newFolderIn: (folder: string) => `New folder in ${place(folder)}`,
   renameTitle: (path: string) => `Rename ${path}`,
   deleteTitle: (path: string) => `Delete ${path}?`,
   deleteFolder: 'Everything in this folder is deleted too.',
   steps: {
-    upload: (folder: string) => `Upload to ${folder}`,
+    upload: (folder: string) => `Upload to ${place(folder)}`,
     create: (path: string) => `Create ${path}`,
     delete: (path: string) => `Delete ${path}`,
   },
@@ -40,13 +40,14 @@ export const english = {
   renamed: (path: string) => `Renamed to ${path}.`,
   deleted: (path: string) => `Deleted ${path}.`,
   outsideHome: 'Enter a name or a path inside the home directory.',
-  dropHere: (folder: string) => `Drop to upload to ${folder}`,
+  dropHere: (folder: string) => `Drop to upload to ${place(folder)}`,
   noDrop: 'You can’t upload files to this lab.',
   notStarted: 'The workstation hasn’t started yet. Try again in a moment.',
   otherCluster: 'Another cluster is open now.',
   uploading: 'Uploading…',
   uploadedOne: (path: string) => `Uploaded ${path}.`,
-  uploaded: (count: number, folder: string) => `Uploaded ${files(count)} to ${folder}.`,
+  uploaded: (count: number, folder: string) =>
+    count === 0 ? 'The upload had no new files.' : `Uploaded ${counted(count, 'file', 'files')} to ${place(folder)}.`,
   notUploaded: (reason: string) => `Nothing was uploaded. ${reason}`,
   replaceTitle: (count: number) => (count === 1 ? 'Replace the existing file?' : `Replace ${count} existing files?`),
   andMore: (count: number) => `and ${count} more`,
