@@ -2,7 +2,6 @@
 <script lang="ts">
   import { getViews } from '../context.ts';
   import ViewIcon from '../frame/view-icon.svelte';
-  import { activeLanguage } from '../language/active-language.svelte.ts';
   import { filesTexts } from '../language/en/files.ts';
   import type { FileActions } from './file-actions.ts';
   import { folderOf, type FileTree, type Row } from './file-tree.svelte.ts';
@@ -19,7 +18,7 @@
 
   function sizeText(bytes: number): string {
     const power = bytes < 1024 ? 0 : bytes < 1024 ** 2 ? 1 : 2;
-    return `${(bytes / 1024 ** power).toLocaleString(activeLanguage(), { maximumFractionDigits: 1 })} ${['B', 'KiB', 'MiB'][power]}`;
+    return texts.size(Math.round((10 * bytes) / 1024 ** power) / 10, ['B', 'KiB', 'MiB'][power]!);
   }
 
   function activate(): void {

@@ -22,9 +22,9 @@ export interface Row extends Pick<FileEntry, 'name' | 'size'> {
 
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 
-const collator = new Intl.Collator('en', { numeric: true });
-/** Folders come first, and hidden names last. */
-const rankOf = ({ name, type }: FileEntry): number => (name.startsWith('.') ? 2 : 0) + (type === 'directory' ? 0 : 1);
+/** Folders come first and hidden names last. Case doesn't matter, and `2-web` comes before `10-db`. */
+const sortKeyOf = ({ name, type }: FileEntry): string =>
+  `${Number(name.startsWith('.'))}${Number(type !== 'directory')}${name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(12, '0'))}`;
 
 export class FileTree {
   /** It's undefined until the first listing. */
@@ -99,7 +99,8 @@ export class FileTree {
       throw error;
     });
     const shown = entries
-      .sort((one, other) => rankOf(one) - rankOf(other) || collator.compare(one.name, other.name))
+      .map((entry) => ({ ...entry, key: sortKeyOf(entry) }))
+      .sort((one, other) => Number(one.key > other.key) - Number(one.key < other.key))
       .slice(0, this.#open.get(folder));
     const branches = shown.map(async ({ name, type, size }, at) => {
       const path = `${folder}/${name}`;

@@ -8,7 +8,7 @@
 
   const { lab, page, parameters } = getViews();
   const texts = $derived(filesTexts());
-  let switches: HTMLElement[] = $state([]);
+  const switches: HTMLElement[] = $state([]);
 
   /** The button that was clicked is hidden with its half, so the other half's button takes the focus. */
   function showEditor(isShown: boolean): void {

@@ -1,5 +1,6 @@
 /** A lab of pretence behind the public contract, for looking at the page without a cluster: everything it shows is made up here. */
 import type { ClusterSpec, ComponentInfo, Lab, LabEvents, LabFault, MachineInfo, MachineRole } from '#lab';
+import { createFiles } from '../../../src/lab/files.ts';
 import { survives } from '../../../src/lab/topology.ts';
 import { lessonsFrom } from '../../../src/lab/classroom.ts';
 import { fetchFrom, startMs } from './fake-api.ts';
@@ -156,6 +157,9 @@ export function createFakeLab(options: FakeOptions): Lab {
   return {
     version: '0.0.0',
     storage: 'memory',
+    files: createFiles(() => {
+      throw new Error('the fake lab has no workstation');
+    }),
     cluster: 'default',
     spec: options.spec,
     topology: survives(options.spec),

@@ -15,6 +15,7 @@ export const files: Catalogue['files'] = {
   notListed: (reason) => `Die Dateien konnten nicht aufgelistet werden: ${reason}`,
   showMore: (count) => `Mehr anzeigen (noch ${count})`,
   actionsFor: (name) => `Aktionen für ${name}`,
+  size: (amount, unit) => `${String(amount).replace('.', ',')} ${unit}`,
   link: 'Link',
   uploadFiles: 'Dateien hochladen',
   uploadFolder: 'Ordner hochladen',
@@ -56,7 +57,7 @@ export const files: Catalogue['files'] = {
   skip: 'Vorhandene überspringen',
   tooLarge: (path, mebibytes) =>
     `${path} ist zu groß. Ein Upload darf insgesamt ${mebibytes} MiB umfassen; bei einem ZIP-Archiv zählt die entpackte Größe.`,
-  tooMany: (count) => `Ein Upload darf höchstens ${count.toLocaleString('de')} Dateien und Ordner enthalten.`,
+  tooMany: (count) => `Ein Upload darf höchstens ${count} Dateien und Ordner enthalten.`,
   refusals: {
     ENOENT: (path) => `${path} existiert nicht.`,
     EEXIST: (path) => `${path} existiert bereits.`,

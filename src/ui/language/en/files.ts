@@ -14,6 +14,7 @@ export const english = {
   notListed: (reason: string) => `Couldn’t list the files: ${reason}`,
   showMore: (count: number) => `Show more (${count} left)`,
   actionsFor: (name: string) => `Actions for ${name}`,
+  size: (amount: number, unit: string) => `${amount} ${unit}`,
   link: 'link',
   uploadFiles: 'Upload files',
   uploadFolder: 'Upload folder',
@@ -55,7 +56,7 @@ export const english = {
   skip: 'Skip existing',
   tooLarge: (path: string, mebibytes: number) =>
     `${path} is too large. An upload can hold ${mebibytes} MiB in total, and a zip counts with its unpacked size.`,
-  tooMany: (count: number) => `An upload can hold at most ${count.toLocaleString('en')} files and folders.`,
+  tooMany: (count: number) => `An upload can hold at most ${count} files and folders.`,
   /** By the error's code. */
   refusals: {
     ENOENT: (path: string) => `${path} doesn’t exist.`,
