@@ -1,7 +1,7 @@
 /** Reads one YAML document for an editor: every node has its position, and a text with a syntax error still gives what can be read. */
 import { isAlias, isMap, isNode, isScalar, type ErrorCode } from 'yaml';
 import { YamlError } from './error.ts';
-import { composeFirstDocument, syntaxErrorOf, type ParsedYaml } from './parse.ts';
+import { composeFirstDocument, composeReindented, syntaxErrorOf, type ParsedYaml } from './parse.ts';
 import { documentValue, scalarValue } from './values.ts';
 
 /** Offsets into the text. */
@@ -68,6 +68,9 @@ export function outlineYaml(text: string): YamlOutline {
   const parsed = attempt(() => composeFirstDocument(text));
   if (parsed instanceof YamlError) return { refusal: parsed.message, errors: [] };
   if (!parsed) return { errors: [] };
+  // Kubernetes accepts such a text, but the parser's tree for it is wrong.
+  const repaired = parsed.document.errors.length > 0 && attempt(() => composeReindented(text));
+  if (repaired && !(repaired instanceof YamlError)) return { errors: [] };
   return {
     root: outlineNode(parsed.document.contents, 0),
     refusal: refusalOf(parsed, text),

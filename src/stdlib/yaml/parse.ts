@@ -2,6 +2,7 @@
 import { Composer, Lexer, LineCounter, Parser, type CST, type Document } from 'yaml';
 import { NESTING_MAX } from '../nesting.ts';
 import { YamlError } from './error.ts';
+import { reindent } from './reindent.ts';
 import { describeSyntaxError } from './syntax-errors.ts';
 
 /** The largest public CRDs have about a tenth of this. Each token costs a few hundred bytes of memory. */
@@ -40,7 +41,10 @@ export function composeFirstDocument(text: string): ParsedYaml | undefined {
   const lines = new LineCounter();
   // The failsafe schema leaves every scalar as text, so that values.ts can resolve it by Go's rules.
   const [document] = new Composer({ version: '1.1', schema: 'failsafe', uniqueKeys: false }).compose(syntaxTokens(text, lines));
-  return document && { document, lines };
+  if (!document) return undefined;
+  // Go needs no blank between a closing quote or bracket and a comment.
+  document.errors = document.errors.filter(({ message }) => !message.startsWith('Comments must be separated'));
+  return { document, lines };
 }
 
 /** Returns the error that Go's parser would report for the text. */
@@ -52,10 +56,19 @@ export function syntaxErrorOf({ document, lines }: ParsedYaml, text: string): Ya
   return problem === undefined ? undefined : new YamlError(problem);
 }
 
+/** Parses a text with syntax errors again, if they all come from indentation that Go allows. Columns change, but lines don't. */
+export function composeReindented(text: string): ParsedYaml | undefined {
+  const indented = reindent(text);
+  const parsed = indented === text ? undefined : composeFirstDocument(indented);
+  return parsed && !syntaxErrorOf(parsed, indented) ? parsed : undefined;
+}
+
 /** Parses the first document of a text whose lines end in `\n`. Returns undefined if there is none, and throws a YamlError. */
 export function parseFirstDocument(text: string): ParsedYaml | undefined {
   const parsed = composeFirstDocument(text);
   const error = parsed && syntaxErrorOf(parsed, text);
-  if (error) throw error;
-  return parsed;
+  if (!error) return parsed;
+  const repaired = composeReindented(text);
+  if (!repaired) throw error;
+  return repaired;
 }

@@ -39,6 +39,19 @@ describe('the reader', () => {
     expect(() => readYaml(text)).toThrow(message);
   });
 
+  test.each([
+    ['a:\n  b: ["x",\n  it\'s, # ]\n"]"\n  ]\n  c: {\n"d": 1\n}\n', { a: { b: ['x', "it's", ']'], c: { d: 1 } } }],
+    ['- a: "x\ny"\n  b: \'x\n\n  y\'\n', [{ a: 'x y', b: 'x\ny' }]],
+    ['a:\n- b:\n  |\n   [x\n', { a: [{ b: '[x\n' }] }],
+    ['a: "x"# comment\n', { a: 'x' }],
+  ])('accepts %j, as Go does', (text, value) => {
+    expect(readYaml(text)).toEqual(value);
+  });
+
+  test.each(['a: [1,\nb: 2\n', 'a: "x\nb: "y"\n', 'a: [1,\n---\n2]\n', 'a:\n  b:\n|\n   x\n'])('still refuses %j', (text) => {
+    expect(() => readYaml(text)).toThrow(YamlError);
+  });
+
   test('accepts the deepest document that the limit allows, and it can be written again', () => {
     const value = readYaml(`${'['.repeat(NESTING_MAX)}1${']'.repeat(NESTING_MAX)}`);
     expect(readYaml(writeYaml(value))).toEqual(value);

@@ -1,0 +1,70 @@
+/**
+ * Go's parser doesn't care how the later lines of a `[…]`, a `{…}` or a quoted text are indented, or a `|` on a line of its own. Public
+ * manifests and charts rely on that, while the `yaml` package follows the specification. This file indents such lines for it.
+ */
+import { CST, Lexer } from 'yaml';
+
+/** Each repair reads the text again from its start. This limits the characters that all of them read together. */
+const CHARACTERS_MAX = 4_000_000;
+
+/** A quoted text, a comment, a bracket, or a plain word, which may contain quotes. */
+const FLOW_PART = /[\s,:]*("(?:[^"\\]|\\[^])*"|'(?:[^']|'')*'|#.*|[[\]{}]|[^\s"',:[\]{}](?:[^\s,:[\]{}]|:(?=\S)|[ \t]+(?=[^\s#]))*)/y;
+
+/** Returns the end of the collection or quoted text at `start`, or undefined if it's never closed. */
+function endOfFlow(text: string, start: number): number | undefined {
+  let depth = 0;
+  FLOW_PART.lastIndex = start;
+  do {
+    const part = FLOW_PART.exec(text)?.[1];
+    if (part === undefined) return undefined;
+    depth += Number(part === '[' || part === '{') - Number(part === ']' || part === '}');
+  } while (depth > 0);
+  return FLOW_PART.lastIndex;
+}
+
+const columnOf = (text: string, at: number): number => at - text.slice(0, at).lastIndexOf('\n') - 1;
+
+function indentFlow(text: string, start: number): string | undefined {
+  const end = endOfFlow(text, start);
+  const lines = text.slice(start, end).split('\n');
+  const padding = columnOf(text, start) + 1;
+  if (end === undefined || lines.length * padding > CHARACTERS_MAX) return undefined;
+  if (lines.some((line) => /^(?:---|\.\.\.)(?:\s|$)/.test(line))) return undefined;
+  return text.slice(0, start) + lines.join(`\n${' '.repeat(padding)}`) + text.slice(end);
+}
+
+/** Repairs the first place that needs it. Returns undefined if there is none, or if it has another mistake. */
+function repairFirst(text: string): string | undefined {
+  let [at, depth, flowStart, keyColumn] = [0, 0, 0, -1];
+  let [lineStart, contentStart, isScalar] = [0, 0, false];
+  for (const lexeme of new Lexer().lex(text)) {
+    const type: ReturnType<typeof CST.tokenType> = isScalar ? null : CST.tokenType(lexeme);
+    isScalar = type === 'scalar';
+    if (isScalar || type === 'doc-mode') continue;
+    if (type === 'flow-error-end') return indentFlow(text, flowStart);
+    if (depth === 0) flowStart = at;
+    if (type === 'flow-seq-start' || type === 'flow-map-start') depth++;
+    else if (type === 'flow-seq-end' || type === 'flow-map-end') depth = Math.max(0, depth - 1);
+    else if (type === 'double-quoted-scalar' || type === 'single-quoted-scalar') {
+      if (endOfFlow(text, at) !== at + lexeme.length) return indentFlow(text, flowStart);
+    } else if (type === 'map-value-ind' && depth === 0) keyColumn = contentStart - lineStart;
+    else if (type === 'block-scalar-header' && at === contentStart && at - lineStart === keyColumn)
+      return `${text.slice(0, at)} ${text.slice(at)}`;
+    const isIndentation = at === contentStart && (type === 'space' || type === 'seq-item-ind');
+    at += lexeme.length;
+    if (lexeme.endsWith('\n')) lineStart = at;
+    if (isIndentation || lineStart === at) contentStart = at;
+  }
+  return undefined;
+}
+
+/** Returns the text with more indentation where only Go does without it. Every line keeps its number. */
+export function reindent(text: string): string {
+  let result = text;
+  for (let read = text.length; read <= CHARACTERS_MAX; read += result.length) {
+    const repaired = repairFirst(result);
+    if (repaired === undefined || repaired === result) break;
+    result = repaired;
+  }
+  return result;
+}
