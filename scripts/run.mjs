@@ -28,7 +28,9 @@ await build({
     rolldownOptions: { output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' } },
   },
 });
-const child = spawn(process.execPath, ['--enable-source-maps', join(outDir, 'main.mjs'), ...args], { cwd: root, stdio: 'inherit' });
+// The page's half of the bridge needs WebSocket, which Node 20 only has behind a flag.
+const flags = ['--enable-source-maps', ...('WebSocket' in globalThis ? [] : ['--experimental-websocket'])];
+const child = spawn(process.execPath, [...flags, join(outDir, 'main.mjs'), ...args], { cwd: root, stdio: 'inherit' });
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => child.kill(signal));
 child.on('close', (code, signal) => {
   rmSync(outDir, { recursive: true, force: true });

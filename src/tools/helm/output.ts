@@ -1,4 +1,5 @@
 /** The `--output` flag, and tables as Helm prints them (gosuri/uitable). */
+import { formatJson } from '#apimachinery';
 import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, HelmError, type FlagSpec, type Invocation } from './command.ts';
 
@@ -15,12 +16,28 @@ export function outputFormat({ flags }: Invocation): 'table' | 'json' | 'yaml' {
   throw new HelmError(`invalid argument "${format}" for "-o, --output" flag: invalid format type`);
 }
 
+/** As in uitable, tabs and line breaks take no room. */
+const widthOf = (text: string): number => text.replace(/[\t\n]/g, '').length;
+
+/** Shortens a cell as a whole, even if it has several lines, and returns its lines. */
+function fitCell(cell: string, width: number): string[] {
+  if (widthOf(cell) <= width) return cell.split('\n');
+  let end = 0;
+  for (let used = 0; used < width - 3; end++) used += widthOf(cell[end]!);
+  return `${cell.slice(0, end)}...`.split('\n');
+}
+
 /** Pads every cell to its column's width and separates the columns with tabs. Longer cells than `widthMax` end in `...`. */
 export function formatRows(rows: readonly (readonly string[])[], widthMax = Infinity): string {
-  const widths = (rows[0] ?? []).map((_, column) => Math.min(widthMax, Math.max(...rows.map((row) => row[column]?.length ?? 0))));
-  const fit = (cell: string, width = 0): string =>
-    cell.length > width ? `${cell.slice(0, Math.max(0, width - 3))}...` : cell.padEnd(width);
-  return rows.map((row) => `${row.map((cell, column) => fit(cell, widths[column])).join('\t')}\n`).join('');
+  const linesOf = (column: number): string[] => rows.flatMap((row) => row[column]?.split('\n') ?? []);
+  const widths = (rows[0] ?? []).map((_, column) => Math.min(widthMax, Math.max(...linesOf(column).map(widthOf))));
+  const pad = (text: string, column: number): string => text + ' '.repeat(Math.max(0, widths[column]! - widthOf(text)));
+  const lines = rows.flatMap((row) => {
+    const cells = row.map((cell, column) => fitCell(cell, widths[column]!));
+    const length = Math.max(...cells.map((cell) => cell.length));
+    return Array.from({ length }, (_, line) => `${cells.map((cell, column) => pad(cell[line] ?? '', column)).join('\t')}\n`);
+  });
+  return lines.join('');
 }
 
 /** Prints `data` as JSON or YAML, or the text of `table`, as `--output` asks. */
@@ -32,5 +49,4 @@ export function printOutput(invocation: Invocation, data: unknown, table: () => 
 }
 
 /** Compact JSON as Go's encoder writes it, which escapes the characters that are special in HTML. */
-export const goJson = (data: unknown): string =>
-  JSON.stringify(data).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);
+export const goJson = (data: unknown): string => formatJson(data).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);

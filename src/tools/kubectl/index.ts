@@ -12,7 +12,7 @@ export { isPrintableError } from './errors.ts';
 export { checkSupport, type FlagSpec } from './flags.ts';
 export { suggestions } from './help.ts';
 export { PATCH_TYPES } from './patches.ts';
-export { toJson } from './printers/json.ts';
+export { sortKeys, toJson } from './printers/json.ts';
 export { TablePrinter } from './printers/table.ts';
 export { openSession, type Session } from './session.ts';
 export { waitFor } from './waiting.ts';

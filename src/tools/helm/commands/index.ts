@@ -5,13 +5,22 @@ import { completion } from './completion.ts';
 import { create } from './create.ts';
 import { dependency } from './dependency.ts';
 import { env } from './env.ts';
+import { get } from './get.ts';
+import { history } from './history.ts';
+import { install } from './install.ts';
 import { lint } from './lint.ts';
+import { list } from './list.ts';
 import { packageCommand } from './package.ts';
 import { pull } from './pull.ts';
 import { repo } from './repo.ts';
+import { rollback } from './rollback.ts';
 import { search } from './search.ts';
 import { show } from './show.ts';
+import { status } from './status.ts';
+import { test } from './test.ts';
 import { unavailableCommands } from './unavailable.ts';
+import { uninstall } from './uninstall.ts';
+import { upgrade } from './upgrade.ts';
 import { version } from './version.ts';
 
 const commands: readonly HelmCommand[] = [
@@ -22,6 +31,15 @@ const commands: readonly HelmCommand[] = [
   dependency,
   packageCommand,
   // Releases
+  install,
+  upgrade,
+  rollback,
+  uninstall,
+  list,
+  status,
+  history,
+  get,
+  test,
   // Repositories
   repo,
   search,

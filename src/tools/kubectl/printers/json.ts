@@ -2,7 +2,7 @@
 import { formatJson } from '#apimachinery';
 
 /** A copy with keys in sorted order, all the way down. */
-function sortKeys(value: unknown): unknown {
+export function sortKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;
   const record = value as Record<string, unknown>;

@@ -1,0 +1,25 @@
+/** `helm rollback` returns a release to an earlier revision. */
+import { quoteGo } from '#stdlib';
+import { defineFlag, HelmError, type HelmCommand } from '../command.ts';
+import { APPLY_FLAGS, applyOptions, REVISE_FLAGS } from '../release/options.ts';
+import { planRollback, rollBack } from '../release/rollback.ts';
+
+export const rollback: HelmCommand = {
+  name: 'rollback',
+  short: 'roll back a release to a previous revision',
+  long: `Deploys an earlier revision again, as a new revision. Without a number, or
+with 0, it uses the revision before the latest. 'helm history' lists the numbers.`,
+  usage: '<RELEASE> [REVISION]',
+  argCount: [1, 2],
+  completes: ['releases', 'none'],
+  flags: [...APPLY_FLAGS, ...REVISE_FLAGS, defineFlag('dry-run', 'bool', 'only check that the revision exists')],
+  async run(invocation) {
+    const { session, flags } = invocation;
+    const [name = '', revision = '0'] = invocation.args;
+    if (!/^[+-]?\d+$/.test(revision))
+      throw new HelmError(`could not convert revision to a number: strconv.Atoi: parsing ${quoteGo(revision)}: invalid syntax`);
+    if (flags.on('dry-run')) await planRollback(session, name, Number(revision));
+    else await rollBack(session, name, Number(revision), applyOptions(invocation));
+    await invocation.out('Rollback was a success! Happy Helming!\n');
+  },
+};
