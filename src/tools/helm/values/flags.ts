@@ -1,15 +1,22 @@
 /** The flags that supply values: `-f` and the `--set` family, as in Helm's `pkg/cli/values`. */
 import type { Process } from '#host';
 import { NO_INTERNET, readBytes } from '#shell';
-import { declareFlags, type Flags } from '#stdlib';
+import type { Flags } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
 import { decodeValues, wrapError, wrapErrors } from '../chart/decode.ts';
 import { readLocalFile } from '../chart/file-errors.ts';
-import { HelmError } from '../command.ts';
+import { defineFlag, HelmError, type FlagSpec } from '../command.ts';
 import { applyAssignments, typedValue, type ValueSyntax } from './set-syntax.ts';
 import { getKey, isTable, setKey } from './tables.ts';
 
-export const VALUE_FLAGS = declareFlags({ list: 'values,f', array: 'set set-string set-file set-json set-literal' });
+export const VALUE_FLAGS: readonly FlagSpec[] = [
+  defineFlag('values', 'list', 'a YAML file with values (can be repeated, and the last one wins)', { short: 'f' }),
+  defineFlag('set', 'array', 'values such as replicaCount=2,image.tag=1.27 (can be repeated)'),
+  defineFlag('set-string', 'array', 'like --set, but every value is a string'),
+  defineFlag('set-file', 'array', 'like --set, but each value is read from a file: key=path'),
+  defineFlag('set-json', 'array', 'like --set, but each value is JSON'),
+  defineFlag('set-literal', 'array', 'one string value, taken as it is: key=text'),
+];
 
 async function readSource(process: Process, path: string): Promise<Uint8Array> {
   if (path.trim() === '-') return readBytes(process.stdin);
