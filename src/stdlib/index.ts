@@ -38,4 +38,5 @@ export { int64Of, type Int64 } from './int64.ts';
 export { NESTING_MAX } from './nesting.ts';
 export { quoteGo } from './quote.ts';
 export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';
+export { readToml, type TomlTable, type TomlValue } from './toml.ts';
 export { parseGoBool, StrconvError } from './strconv.ts';

@@ -1,7 +1,7 @@
 /** containerd's config.toml, in versions 1 to 3. It is read once, when containerd starts. */
 import type { Files } from '#host';
 import { errorMessage } from '#stdlib';
-import { readToml, type TomlTable, type TomlValue } from './toml.ts';
+import { readToml, type TomlTable, type TomlValue } from '#stdlib';
 
 /** The image that holds every sandbox, and the default of the configuration. */
 export const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';

@@ -71,7 +71,7 @@ const NONE = Symbol('none');
 const MAX_DEPTH = 1_000;
 const MAX_STEPS = 2_000_000;
 const OUTPUT_LENGTH_MAX = 4 * STRING_LENGTH_MAX;
-const CHARACTERS_PER_STEP = 256;
+const CHARACTERS_PER_STEP = 64;
 const ITEMS_PER_STEP = 16;
 
 const stepsFor = (value: unknown): number =>
@@ -247,7 +247,7 @@ class Execution {
       : computedArgument(this.value(operand, dot), type);
   }
 
-  private invoke(name: string, { params, rest, call: run }: GoFunction, call: Call, dot: unknown, final: unknown): unknown {
+  private invoke(name: string, { params, rest, call: run, steps }: GoFunction, call: Call, dot: unknown, final: unknown): unknown {
     const given = call.operands.slice(1);
     const count = given.length + (final === NONE ? 0 : 1);
     if (rest ? count < params.length : count !== params.length)
@@ -266,7 +266,7 @@ class Execution {
     try {
       const result = run(...values);
       if (typeof result === 'string' && result.length > STRING_LENGTH_MAX) throw new Error('memory exhausted');
-      this.spend(stepsFor(result) + (name === 'index' || name === 'len' ? 0 : stepsFor(values.at(-1))));
+      this.spend(steps?.(result, values) ?? stepsFor(result) + values.reduce<number>((sum, value) => sum + stepsFor(value), 1));
       return result;
     } catch (error) {
       if (!(error instanceof Error) || error instanceof TemplateLimitError) throw error;

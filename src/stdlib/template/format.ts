@@ -28,7 +28,7 @@ function wholeText(value: bigint | number, { verb, flags }: Directive): string |
   const number = BigInt(value);
   const inBase = (base: number): string => number.toString(base);
   const code = Number(number);
-  const plus = flags.includes('+') && number >= 0n ? '+' : flags.includes(' ') && number >= 0n ? ' ' : '';
+  const plus = verb === 'v' ? '' : flags.includes('+') && number >= 0n ? '+' : flags.includes(' ') && number >= 0n ? ' ' : '';
   switch (verb) {
     case 'v':
     case 'd':
@@ -44,7 +44,7 @@ function wholeText(value: bigint | number, { verb, flags }: Directive): string |
     case 'c':
       return String.fromCodePoint(code);
     case 'q':
-      return `'${String.fromCodePoint(code)}'`;
+      return code === 34 ? `'"'` : code === 39 ? `'\\''` : `'${quoteGo(String.fromCodePoint(code)).slice(1, -1)}'`;
     case 'U':
       return `U+${inBase(16).toUpperCase().padStart(4, '0')}`;
     default:
@@ -52,9 +52,18 @@ function wholeText(value: bigint | number, { verb, flags }: Directive): string |
   }
 }
 
+/** Go rounds a tie to the even digit, and writes even the largest numbers without an exponent. */
+function fixedText(value: number, places: number): string {
+  if (Math.abs(value) >= 1e21) return `${BigInt(value)}${(0).toFixed(places).slice(1)}`;
+  const isTie = (Math.abs(value) * 2 ** (places + 1)) % 2 === 1;
+  const cut = isTie ? value.toFixed(places + 1).replace(/\.?5$/, '') : '';
+  return /[02468]$/.test(cut) ? cut : value.toFixed(places);
+}
+
 function fractionText(value: number, { verb, precision, flags }: Directive): string | undefined {
-  const plus = flags.includes('+') && value >= 0 ? '+' : '';
-  if (verb === 'f' || verb === 'F') return plus + value.toFixed(precision ?? 6);
+  const plus = flags.includes('+') && verb !== 'v' && value >= 0 ? '+' : '';
+  if (!Number.isFinite(value)) return floatText(value);
+  if (verb === 'f' || verb === 'F') return plus + fixedText(value, precision ?? 6);
   if (verb === 'e' || verb === 'E') return plus + withGoExponent(value.toExponential(precision ?? 6));
   if (verb === 'v' || verb === 'g' || verb === 'G')
     return plus + (precision === undefined ? floatText(value) : String(Number(value.toPrecision(precision || 1))));
@@ -79,15 +88,20 @@ function scalarText(value: unknown, directive: Directive): string | undefined {
 
 function formatted(value: unknown, directive: Directive, guard = treeGuard(), depth = 0): string {
   const { verb } = directive;
-  guard(depth);
-  if (verb === 'T') return typeName(value);
-  if (isNil(value)) return verb === 'v' || depth > 0 ? '<nil>' : `%!${verb}(<nil>)`;
+  guard(depth, value);
+  if (verb === 'T') return padded(typeName(value), directive);
+  if (isNil(value) && depth > 0 && directive.flags.includes('#')) return 'interface {}(nil)';
+  if (isNil(value)) return verb === 'v' || depth > 0 ? padded('<nil>', directive) : `%!${verb}(<nil>)`;
   const type = typeOf(value);
   const text = type?.text ?? (value instanceof Uint8Array && 'sqxX'.includes(verb) ? textOf(value) : undefined);
   if (text !== undefined || typeof value !== 'object' || value instanceof GoFloat)
-    return scalarText(text ?? value, directive) ?? `%!${verb}(${typeName(value)}=${goText(value)})`;
+    return padded(scalarText(text ?? value, directive) ?? `%!${verb}(${typeName(value)}=${goText(value)})`, directive);
   const inner = (item: unknown): string => formatted(item, directive, guard, depth + 1);
   const items = itemsOf(value);
+  if (verb === 'v' && directive.flags.includes('#')) {
+    const parts = items?.map(inner) ?? sortedEntries(value).map(([key, item]) => `${inner(key)}:${inner(item)}`);
+    return `${typeName(value)}{${parts.join(', ')}}`;
+  }
   if (items) return `[${items.map(inner).join(' ')}]`;
   if (type?.kind) return `${type.kind === 'ptr' ? '&' : ''}{${Object.values(value).map(inner).join(' ')}}`;
   return `map[${sortedEntries(value)
@@ -100,13 +114,8 @@ export const goText = (value: unknown): string =>
   typeof value === 'string' ? value : formatted(value, { flags: '', width: undefined, precision: undefined, verb: 'v' });
 
 /** A value as %#v prints it: Go's own source of it. */
-export function goSource(value: unknown): string {
-  if (value === undefined || value === null) return 'interface {}(nil)';
-  if (typeof value === 'string') return quoteGo(value);
-  if (typeof value !== 'object' || value instanceof GoFloat) return goText(value);
-  const parts = Array.isArray(value) ? value.map(goSource) : sortedEntries(value).map(([key, item]) => `${quoteGo(key)}:${goSource(item)}`);
-  return `${typeName(value)}{${parts.join(', ')}}`;
-}
+export const goSource = (value: unknown): string =>
+  isNil(value) ? 'interface {}(nil)' : formatted(value, { flags: '#', width: undefined, precision: undefined, verb: 'v' });
 
 /** A value as %s prints it. */
 export const goStringText = (value: unknown): string => formatted(value, { flags: '', width: undefined, precision: undefined, verb: 's' });
@@ -151,7 +160,7 @@ export function sprintf(format: string, values: readonly unknown[]): string {
         precision: exact,
         verb,
       };
-      return padded(formatted(take(), directive), directive);
+      return formatted(take(), directive);
     },
   );
   if (isReordered || next >= values.length) return text;

@@ -6,7 +6,7 @@ import { fail, GoFloat, goFunction, isMap, isNil, isTrue, isWhole, itemsOf, type
 /** Takes one step of `index`. A missing key gives undefined, unless the map's type has another zero value. */
 export function indexOne(item: unknown, key: unknown): unknown {
   if (isNil(item)) return fail('index of nil pointer');
-  const list = typeof item === 'string' ? Array.from(bytesOf(item), BigInt) : itemsOf(item);
+  const list = itemsOf(typeof item === 'string' ? bytesOf(item) : item);
   if (list) {
     if (!isWhole(key))
       return fail(isNil(key) ? 'cannot index slice/array with nil' : `cannot index slice/array with type ${typeName(key)}`);
@@ -18,6 +18,8 @@ export function indexOne(item: unknown, key: unknown): unknown {
     return fail(isNil(key) ? 'value is nil; should be of type string' : `value has type ${typeName(key)}; should be string`);
   return Object.hasOwn(item, key) ? item[key] : typeOf(item)?.zero;
 }
+
+const index = (item: unknown, ...keys: unknown[]): unknown => (isNil(item) ? fail('index of untyped nil') : keys.reduce(indexOne, item));
 
 function slice(item: unknown, ...ends: unknown[]): unknown {
   if (isNil(item)) return fail('slice of untyped nil');
@@ -84,8 +86,8 @@ export const BUILTINS: GoFunctions = {
   and: goFunction(['value', '...value'], () => undefined),
   or: goFunction(['value', '...value'], () => undefined),
   not: goFunction(['value'], (value) => !isTrue(value)),
-  len: goFunction(['value'], lengthOf),
-  index: goFunction(['value', '...value'], (item, ...keys) => (isNil(item) ? fail('index of untyped nil') : keys.reduce(indexOne, item))),
+  len: { ...goFunction(['value'], lengthOf), steps: () => 1 },
+  index: { ...goFunction(['value', '...value'], index), steps: () => 1 },
   slice: goFunction(['value', '...value'], slice),
   eq: goFunction(['value', '...value'], isEqual),
   ne: goFunction(['value', 'value'], (a, b) => !isEqual(a, b)),

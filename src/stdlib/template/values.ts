@@ -17,6 +17,8 @@ export interface GoFunction {
   readonly params: readonly string[];
   readonly rest?: string;
   call(...values: unknown[]): unknown;
+  /** What a call costs, in steps, for a function that does much more than copy its argument. */
+  steps?(result: unknown, values: readonly unknown[]): number;
 }
 
 export type GoFunctions = Readonly<Record<string, GoFunction>>;
@@ -38,6 +40,7 @@ export interface GoType {
 const TYPE = Symbol('Go type');
 /** The values in one tree. A template can build a tree that contains itself, or one that doubles on each level. */
 const TREE_SIZE_MAX = 2_000_000;
+const CHARACTERS_PER_ITEM = 32;
 
 /** Gives an array or an object its type, and returns it. */
 export const typed = <Value extends object>(value: Value, type: GoType): Value =>
@@ -96,11 +99,12 @@ export function isTrue(value: unknown): boolean {
 }
 
 /** Returns a function that recursive code calls for each value. It throws once the tree has proved too large or too deep. */
-export function treeGuard(): (depth: number) => void {
+export function treeGuard(): (depth: number, value?: unknown) => void {
   let size = 0;
-  return (depth) => {
+  return (depth, value) => {
+    size += 1 + (typeof value === 'string' ? value.length / CHARACTERS_PER_ITEM : 0);
     if (depth > NESTING_MAX) throw new Error(`the value contains itself or is nested more than ${NESTING_MAX} levels deep`);
-    if (++size > TREE_SIZE_MAX) throw new Error(`the value exceeds the lab's limit of ${TREE_SIZE_MAX} items`);
+    if (size > TREE_SIZE_MAX) throw new Error(`the value exceeds the lab's limit of ${TREE_SIZE_MAX} items`);
   };
 }
 

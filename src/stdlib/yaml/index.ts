@@ -2,4 +2,4 @@
 export { YamlError } from './error.ts';
 export { outlineYaml, type YamlField, type YamlNode, type YamlOutline, type YamlRange } from './outline.ts';
 export { readYaml, readYamlDocuments, readYamlStrict, readYamlWithDuplicates } from './read.ts';
-export { writeYaml } from './write.ts';
+export { writePrettyYaml, writeYaml } from './write.ts';

@@ -5,29 +5,20 @@ const RESOLVES_TO_OTHER =
 const NUMBER =
   /^[-+]?(?:0[bB][01_]+|0[oO]?[0-7_]+|0[xX][0-9a-fA-F_]+|[0-9][0-9_]*(?:\.[0-9_]*)?(?:[eE][-+]?[0-9]+)?|\.[0-9]+(?:[eE][-+]?[0-9]+)?)$/;
 const SEXAGESIMAL = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
-const TIMESTAMP = /^\d{4}-\d{1,2}-\d{1,2}(?:(?:[Tt]|[ \t]+)\d{1,2}:\d{2}:\d{2}(?:\.\d*)?(?:[ \t]*(?:Z|[-+]\d{1,2}(?::\d{2})?))?)?$/;
+const TIMESTAMP =
+  /^\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\d|3[01])(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)| +\d\d?:\d\d?:\d\d?(?:\.\d+)?)?$/;
 
-function needsDoubleQuotes(text: string): boolean {
-  return (
-    !/^[ -~]*$/.test(text) &&
-    [...text].some((char) => {
-      const code = char.codePointAt(0)!;
-      return (
-        (code < 0x20 && char !== '\n') ||
-        code === 0x7f ||
-        (code >= 0x80 && code < 0xa0) ||
-        code === 0xfeff ||
-        code === 0x2028 ||
-        code === 0x2029 ||
-        (code >= 0xd800 && code < 0xe000)
-      );
-    })
-  );
-}
+/** What libyaml doesn't print as it is. That includes everything beyond U+FFFF, such as emoji. */
+const UNPRINTABLE = /[^\n -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
+/** A longer key is written after `? `, on a line of its own. */
+const SIMPLE_KEY_LENGTH_MAX = 128;
+
+/** A float that overflows, such as the commit hash `1234e567`, is text to Go. */
+const isNumber = (text: string): boolean => NUMBER.test(text) && Math.abs(Number(text)) !== Infinity;
 
 function plainAllowed(text: string): boolean {
-  if (text === '' || /^[\s]|[\s]$/.test(text) || text.includes('\n')) return false;
-  if (/^[,[\]{}#&*!|>'"%@`]/.test(text) || /^[-?:](\s|$)/.test(text) || /^(---|\.\.\.)/.test(text)) return false;
+  if (text === '' || /^ | $/.test(text) || text.includes('\n')) return false;
+  if (/^[,[\]{}#&*!|>'"%@`]/.test(text) || /^[-?:]( |$)/.test(text) || /^(---|\.\.\.)/.test(text)) return false;
   return !/: |:$| #/.test(text);
 }
 
@@ -52,7 +43,8 @@ function escapedParts(text: string): string[] {
     if (escapes[char]) return escapes[char];
     if (code < 0x20 || code === 0x7f) return `\\x${code.toString(16).padStart(2, '0').toUpperCase()}`;
     if (code >= 0x80 && code < 0xa0) return `\\x${code.toString(16).toUpperCase()}`;
-    return code === 0xfeff ? '\\uFEFF' : char;
+    const digits = code.toString(16).toUpperCase();
+    return code > 0xffff ? `\\U${digits.padStart(8, '0')}` : code === 0xfeff || code > 0xfffd ? `\\u${digits}` : char;
   });
   return escaped;
 }
@@ -95,11 +87,11 @@ function doubleQuoted(text: string, place?: Place): string {
   return `"${place ? folded(parts, { ...place, column: place.column + 1 }, 'double') : parts.join('')}"`;
 }
 
-function textScalar(text: string, indent: string, column?: number): string {
-  const place = column === undefined ? undefined : { column, continuation: `${indent}  ` };
-  if (RESOLVES_TO_OTHER.test(text) || NUMBER.test(text) || SEXAGESIMAL.test(text) || TIMESTAMP.test(text) || text === '')
+function textScalar(text: string, indent: string, column?: number, isPretty = false): string {
+  const place = column === undefined || isPretty ? undefined : { column, continuation: `${indent}  ` };
+  if (RESOLVES_TO_OTHER.test(text) || isNumber(text) || SEXAGESIMAL.test(text) || TIMESTAMP.test(text) || text === '')
     return doubleQuoted(text, place);
-  if (needsDoubleQuotes(text)) return doubleQuoted(text, place);
+  if (UNPRINTABLE.test(isPretty && text.includes('\n') ? text.replaceAll('\t', '') : text)) return doubleQuoted(text, place);
   if (text.includes('\n')) {
     if (/ (?:\n|$)/.test(text)) return doubleQuoted(text, place);
     const chomp = text.endsWith('\n') ? (text.endsWith('\n\n') || text === '\n' ? '+' : '') : '-';
@@ -112,27 +104,22 @@ function textScalar(text: string, indent: string, column?: number): string {
   return `'${place ? folded(parts, { ...place, column: place.column + 1 }, 'single') : parts.join('')}'`;
 }
 
-function numberScalar(value: number): string {
-  if (Number.isInteger(value) && Math.abs(value) < 1e21) return String(value);
-  return String(value)
-    .replace(/e\+?(-?)(\d)$/, 'e$1' + '0$2')
-    .replace(/e(\d)/, 'e+$1');
+/** A whole number that has passed through JSON is an integer to Go. Any other has an exponent from 1e+06 on, and below 0.0001. */
+function numberScalar(value: number, isPretty: boolean): string {
+  const size = Math.abs(value);
+  const isInteger = Number.isInteger(value) && !isPretty && value < 2 ** 64 && value >= -(2 ** 63);
+  return isInteger || size === 0 || (size >= 1e-4 && size < 1e6) ? String(value) : value.toExponential().replace(/(?<=e[-+])\d$/, '0$&');
 }
 
 const isEmptyCollection = (value: unknown): boolean => typeof value === 'object' && value !== null && Object.keys(value).length === 0;
 
-function scalar(value: unknown, indent: string, column: number): string {
+function scalar(value: unknown, indent: string, column: number, isPretty: boolean): string {
   if (value === null || value === undefined) return 'null';
-  if (typeof value === 'string') return textScalar(value, indent, column);
-  if (typeof value === 'number') return numberScalar(value);
+  if (typeof value === 'string') return textScalar(value, indent, column, isPretty);
+  if (typeof value === 'number') return numberScalar(value, isPretty);
   if (Array.isArray(value)) return '[]';
   return typeof value === 'object' ? '{}' : String(value as boolean | bigint);
 }
-
-const keyText = (key: string): string => {
-  const text = textScalar(key, '');
-  return text.includes('\n') ? doubleQuoted(key) : text;
-};
 
 /** Keys in the order Go's yaml library sorts them: digits by value, letters after other characters. */
 function compareKeys(a: string, b: string): number {
@@ -143,27 +130,26 @@ function compareKeys(a: string, b: string): number {
     const [left, right] = [a[at]!, b[at]!];
     if (letter(left) && letter(right)) return left < right ? -1 : 1;
     if (letter(left) || letter(right)) return letter(left) ? 1 : -1;
+    const [x, y] = [/^\d*/.exec(a.slice(at))![0], /^\d*/.exec(b.slice(at))![0]];
+    // A zero isn't a leading zero if another digit comes before it.
     let start = at;
-    while (start > 0 && digit(a[start - 1])) start--;
-    const number = (text: string): string => /^\d+/.exec(text.slice(start))?.[0].replace(/^0+(?=\d)/, '') ?? '';
-    if (digit(left) && digit(right)) {
-      const [x, y] = [number(a), number(b)];
-      if (x !== y) return x.length - y.length || (x < y ? -1 : 1);
-    }
-    return left < right ? -1 : 1;
+    while (a[start - 1] === '0') start--;
+    const carry = (left === '0' || right === '0') && digit(a[start - 1]) ? '1' : '';
+    return Number(BigInt(carry + x) - BigInt(carry + y)) || x.length - y.length || (left < right ? -1 : 1);
   }
   return a.length - b.length;
 }
 
-function lines(value: unknown, indent: string, into: string[], lead: string): void {
+function lines(value: unknown, indent: string, into: string[], lead: string, isPretty: boolean): void {
   if (typeof value !== 'object' || value === null || isEmptyCollection(value)) {
-    into.push(`${lead}${scalar(value, indent.slice(2), lead.length)}`);
+    into.push(`${lead}${scalar(value, indent.slice(2), lead.length, isPretty)}`);
     return;
   }
+  const inner = `${indent}  `;
   let first = lead;
   if (Array.isArray(value)) {
     for (const item of value as unknown[]) {
-      lines(item, `${indent}  `, into, `${first}- `);
+      lines(item, inner, into, `${first}- `, isPretty);
       first = indent;
     }
     return;
@@ -172,21 +158,26 @@ function lines(value: unknown, indent: string, into: string[], lead: string): vo
   for (const key of Object.keys(record).sort(compareKeys)) {
     const item = record[key];
     if (item === undefined) continue;
-    const nested = typeof item === 'object' && item !== null && !isEmptyCollection(item);
-    if (nested) {
-      into.push(`${first}${keyText(key)}:`);
-      lines(item, Array.isArray(item) ? indent : `${indent}  `, into, Array.isArray(item) ? indent : `${indent}  `);
-    } else {
-      const head = `${first}${keyText(key)}: `;
-      into.push(`${head}${scalar(item, indent, head.length)}`);
-    }
+    if (key.length > SIMPLE_KEY_LENGTH_MAX || /[\r\n]/.test(key)) {
+      lines(key, inner, into, `${first}? `, isPretty);
+      lines(item, inner, into, `${indent}: `, isPretty);
+    } else if (typeof item === 'object' && item !== null && !isEmptyCollection(item)) {
+      into.push(`${first}${textScalar(key, '')}:`);
+      const below = Array.isArray(item) && !isPretty ? indent : inner;
+      lines(item, below, into, below, isPretty);
+    } else lines(item, inner, into, `${first}${textScalar(key, '')}: `, isPretty);
     first = indent;
   }
 }
 
-/** Formats a JSON value as a YAML document that ends with a newline. */
-export function writeYaml(value: unknown): string {
+function documentText(value: unknown, isPretty: boolean): string {
   const into: string[] = [];
-  lines(value, '', into, '');
+  lines(value, '', into, '', isPretty);
   return `${into.join('\n')}\n`;
 }
+
+/** Formats a JSON value as a YAML document that ends with a newline. */
+export const writeYaml = (value: unknown): string => documentText(value, false);
+
+/** Formats a value as Go's yaml.v3 does: it indents lists and doesn't fold long lines. A `number` is a float, and a `bigint` an integer. */
+export const writePrettyYaml = (value: unknown): string => documentText(value, true);

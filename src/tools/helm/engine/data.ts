@@ -1,6 +1,6 @@
 /** Converts between Helm's values (see `Values`) and the values of a Go template, and holds the Go types that several functions return. */
 import { encodeBase64 } from '#stdlib';
-import { fail, GoFloat, newMap, treeGuard, typed, typeOf, type GoMap } from '#stdlib/template';
+import { fail, GoFloat, isWhole, newMap, treeGuard, typed, typeOf, type GoMap } from '#stdlib/template';
 
 /** The most items that a function may put into a list. */
 const LIST_LENGTH_MAX = 1_000_000;
@@ -47,9 +47,10 @@ export function jsonView(value: unknown): unknown {
 
 const nonFinite = (value: number): string => (Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf');
 
-/** Converts a template's value to JSON data. */
+/** Converts a template's value to JSON data, in which every integer is a bigint. */
 export function toData(value: unknown, guard = treeGuard(), depth = 0): unknown {
-  guard(depth);
+  guard(depth, value);
+  if (isWhole(value)) return BigInt(value);
   const view = jsonView(value);
   if (typeof view !== 'object' || view === null) return view;
   if (Array.isArray(view)) return view.map((item) => toData(item, guard, depth + 1));

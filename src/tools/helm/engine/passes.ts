@@ -10,6 +10,7 @@ import { fromData } from './data.ts';
 
 export type Lookup = (apiVersion: string, kind: string, namespace: string, name: string) => Promise<Values>;
 
+const REPLAY_STEPS = 10;
 const LOOKUPS_MAX = 1_000;
 /** Each call of a function that generates a key or hashes a password takes up to a few seconds. */
 const SLOW_CALLS_MAX = 100;
@@ -51,7 +52,10 @@ export class Passes {
       return results.values[results.used++];
     };
     return Object.fromEntries(
-      Object.entries(functions).map(([name, one]) => [name, { ...one, call: (...args) => replay(name, one, args) }]),
+      Object.entries(functions).map(([name, one]) => [
+        name,
+        { ...one, steps: (result) => REPLAY_STEPS + goText(result).length, call: (...args) => replay(name, one, args) },
+      ]),
     );
   }
 

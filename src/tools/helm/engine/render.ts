@@ -31,6 +31,7 @@ import { randomFunctions } from './functions/random.ts';
 import { REFLECTION_FUNCTIONS } from './functions/reflection.ts';
 import { regexpFunctions } from './functions/regexps.ts';
 import { baseName, cleanPath, STRING_FUNCTIONS } from './functions/strings.ts';
+import { TOML_FUNCTIONS } from './functions/toml.ts';
 import { URL_FUNCTIONS } from './functions/urls.ts';
 import { VERSION_FUNCTIONS } from './functions/versions.ts';
 import { WORD_FUNCTIONS } from './functions/words.ts';
@@ -71,6 +72,17 @@ const MESSAGE_START = 'HELM_ERR_START';
 const MESSAGE_END = 'HELM_ERR_END';
 /** A lookup may depend on the answer to another, this many times. */
 const PASSES_MAX = 20;
+const SCANNED_CHARACTERS_PER_STEP = 4;
+
+/** Charges functions that read or write text character by character for that work. */
+function scanning(functions: GoFunctions): GoFunctions {
+  const steps = (result: unknown, values: readonly unknown[]): number =>
+    [result, ...values].reduce<number>(
+      (sum, value) => sum + (typeof value === 'string' ? value.length / SCANNED_CHARACTERS_PER_STEP : 1),
+      0,
+    );
+  return Object.fromEntries(Object.entries(functions).map(([name, one]) => [name, { ...one, steps }]));
+}
 
 function functionsFor({ process, isLint }: RenderInput, regexps: Regexps, passes: Passes, log: string[], nowMs: number): GoFunctions {
   const refuse = (label: string, message: string): string => {
@@ -86,10 +98,9 @@ function functionsFor({ process, isLint }: RenderInput, regexps: Regexps, passes
     ...LIST_FUNCTIONS,
     ...DICTIONARY_FUNCTIONS,
     ...REFLECTION_FUNCTIONS,
-    ...FORMAT_FUNCTIONS,
+    ...scanning({ ...FORMAT_FUNCTIONS, ...TOML_FUNCTIONS, ...regexpFunctions(regexps) }),
     ...VERSION_FUNCTIONS,
     ...URL_FUNCTIONS,
-    ...regexpFunctions(regexps),
     ...encodingFunctions(process.crypto),
     ...dateFunctions(nowMs),
     ...passes.replaying(randomFunctions(process.random), 'fast'),

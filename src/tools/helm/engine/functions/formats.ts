@@ -1,7 +1,7 @@
 /** The functions for JSON and YAML. Helm's readers don't fail: they return the error under the key `Error`, or as a list's only item. */
 import { parseJson } from '#apimachinery';
 import { goFunction, isMap, newMap, sortedEntries, treeGuard, typed, typeOf, type GoFunctions } from '#stdlib/template';
-import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
+import { readYaml, writePrettyYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { fromData, jsonView, nilList, toData } from '../data.ts';
 import { withMustTwins } from './lists.ts';
 import { checkStringLength, ofString } from './strings.ts';
@@ -43,7 +43,7 @@ function decode(text: string, format: 'json' | 'yaml', wanted: 'map' | 'list'): 
   }
   const type = wanted === 'map' ? 'map[string]interface {}' : '[]interface {}';
   if (data === null) {
-    if (format === 'yaml' && wanted === 'map') return newMap();
+    if (format === 'yaml') return wanted === 'map' ? newMap() : [];
     return wanted === 'map' ? typed(newMap(), { name: type, isNil: true }) : nilList();
   }
   if (wanted === 'map' ? isMap(data) : Array.isArray(data)) return fromData(data, 'text');
@@ -60,6 +60,7 @@ export const FORMAT_FUNCTIONS: GoFunctions = {
     toRawJson: goFunction(['any'], (value) => writeJson(value, '', false)),
   }),
   toYaml: goFunction(['any'], toYaml),
+  toYamlPretty: goFunction(['any'], (value) => writePrettyYaml(typeOf(value)?.isNil ? value : toData(value)).slice(0, -1)),
   fromJson: ofString((text) => decode(text, 'json', 'map')),
   fromJsonArray: ofString((text) => decode(text, 'json', 'list')),
   mustFromJson: ofString((text) => fromData(parseJson(text), 'text')),

@@ -2,6 +2,7 @@
 import {
   GoFloat,
   goFunction,
+  isMap,
   isNil,
   isTrue,
   kindOf,
@@ -11,6 +12,7 @@ import {
   typeName,
   typeOf,
   fail,
+  type GoFunction,
   type GoFunctions,
   type GoMap,
 } from '#stdlib/template';
@@ -38,9 +40,15 @@ function copy(value: unknown, guard: (depth: number) => void, depth: number): un
   return type ? typed(result, type) : result;
 }
 
-const deepCopy = goFunction(['any'], (value) =>
-  isNil(value) ? fail('reflect: call of reflect.Value.Type on zero Value') : copy(value, treeGuard(), 0),
-);
+const sizeOf = (value: unknown): number =>
+  isMap(value) || Array.isArray(value) ? Object.values(value).reduce<number>((sum, item) => sum + sizeOf(item), 1) : 1;
+
+const deepCopy: GoFunction = {
+  ...goFunction(['any'], (value) =>
+    isNil(value) ? fail('reflect: call of reflect.Value.Type on zero Value') : copy(value, treeGuard(), 0),
+  ),
+  steps: sizeOf,
+};
 
 export const REFLECTION_FUNCTIONS: GoFunctions = {
   default: goFunction(['any', '...any'], (fallback, ...given) => (isTrue(given[0]) ? given[0] : fallback)),

@@ -9,7 +9,7 @@ const upper = (text: string): string => mapCharacters(text, (part) => part.toUpp
 const lower = (text: string): string => mapCharacters(text, (part) => part.toLowerCase());
 
 /** Digits belong to the word before them, unless lowercase letters follow: `Bld4Floor` has two words, and so has `HTTP2xx`. */
-const WORD = /(?:\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll}))(?:\d+(?![\p{Ll}\d]))?|\d[\p{Ll}\d]*/gu;
+const WORD = /(?:\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll}))(?:\d+(?![\p{Ll}\d]))?|\d[\p{Ll}\d]*|\p{S}+/gu;
 
 const connected = (text: string, connector: string): string =>
   text

@@ -1,4 +1,4 @@
-/** A TOML reader for containerd's configuration. Errors have go-toml's messages. Dates and times are left out. */
+/** A TOML reader for containerd's configuration and Helm's `fromToml`. Errors have go-toml's messages. Dates and times are left out. */
 
 /** A TOML table. */
 export type TomlTable = Map<string, TomlValue>;
