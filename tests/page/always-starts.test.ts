@@ -148,6 +148,11 @@ describe.skipIf(!browserPath)('a frame of another site', () => {
     expect(await sh(frame, 'echo kept > file; kubectl explain pod')).toContain('Pod is a collection of containers');
     await frame.evaluate(() => lab.machines.powerOff('workstation').then(() => lab.machines.powerOn('workstation')));
     expect(await sh(frame, 'cat file')).toBe('kept\n');
+    await frame.evaluate(() => void (location.hash = '#dashboard/configmaps/default'));
+    await frame.getByRole('button', { name: 'Create…' }).click();
+    await frame.getByRole('textbox', { name: 'YAML' }).pressSequentially('immutabel: true\n');
+    await frame.getByText('✕ Unknown field "immutabel". Did you mean "immutable"?').waitFor();
+    await frame.evaluate(() => void (location.hash = '#learn'));
     await frame.getByText('For teachers').click();
     const address = frame.locator('form.controls:visible').getByRole('textbox');
     await address.fill('mine.md');

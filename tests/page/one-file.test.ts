@@ -43,6 +43,10 @@ async function study(tab: Tab): Promise<void> {
   await textOf('.notices').toBe('');
   await tab.reload();
   expect(await sh('kubectl get configmap -o name | grep -E "/(kept)+$"')).toBe('configmap/kept\n');
+  await tab.evaluate(`location.hash = '#dashboard/configmaps/default/kept'`);
+  await textOf('.actions button').toBe('Bearbeiten');
+  await tab.evaluate(`document.querySelector('.actions button').click()`);
+  await textOf('.yaml-editor .schema').toBe('Schema: v1 ConfigMap');
   await tab.evaluate(`lab.lessons.open('who-is-who')`);
   await textOf('.lesson-pane').toContain('Lektion 1 von');
   expect(await sh('kubectl get nodes')).toContain('worker-2');

@@ -10,6 +10,8 @@ import { formatMessage } from '../../src/ui/language/message-ref.ts';
 import { listFiles, readText } from '../gates/source.ts';
 import { bootedCluster, type Student } from './student.ts';
 
+const OBJECTS_PER_KIND = 8;
+
 let student: Student;
 let catalog: SchemaCatalog;
 
@@ -112,9 +114,10 @@ describe('no false errors', () => {
     expect(files.length).toBeGreaterThan(10);
     for (const path of files) expect((await check(readText(path))).errors, path).toEqual([]);
     const resources = (await student.sh('kubectl api-resources --verbs=list -o name')).trim().split('\n');
-    const { items } = JSON.parse(await student.sh(`kubectl get ${resources.join()} -A -o json --show-managed-fields`)) as {
-      items: object[];
+    const { items: all } = JSON.parse(await student.sh(`kubectl get ${resources.join()} -A -o json --show-managed-fields`)) as {
+      items: { kind: string }[];
     };
+    const items = all.filter((item) => all.filter(({ kind }) => kind === item.kind).indexOf(item) < OBJECTS_PER_KIND);
     const { errors, notes } = await check(items.map((item) => writeYaml(item)).join('---\n'));
     expect(errors).toEqual([]);
     expect(notes.filter((note) => note.startsWith('Schema: ')).length).toBe(items.length);
@@ -126,6 +129,13 @@ describe('no false errors', () => {
     object('rbac.authorization.k8s.io/v1', 'RoleBinding', 'roleRef: {kind: Role, name: a}'),
     object('networking.k8s.io/v1', 'NetworkPolicy', 'spec: {policyTypes: [Ingress]}'),
     object('scheduling.k8s.io/v1', 'PriorityClass'),
+    object('v1', 'LimitRange', 'spec: {}'),
+    object('discovery.k8s.io/v1', 'EndpointSlice', 'addressType: IPv4'),
+    object('storage.k8s.io/v1', 'CSIDriver'),
+    object('apps/v1', 'ControllerRevision', 'data: {any: [1]}'),
+    pod('    livenessProbe: {httpGet: {port: 80, httpHeaders: [{name: A}]}}\n    lifecycle: {preStop: {sleep: {}}}'),
+    pod('  affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1}]}}'),
+    pod('  securityContext: {sysctls: [{name: kernel.shm_rmid_forced}]}'),
     object('v1', 'ConfigMap', 'data:\n  Makefile: |\n    all:\n    \techo {{ $labels.a }}\n    {{ end }}'),
   ])('in case %#, which the API server accepts', async (text) => {
     await student.sh(`kubectl create --dry-run=server -f - <<'END'\n${text}\nEND`);

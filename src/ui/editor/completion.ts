@@ -49,7 +49,7 @@ async function complete(
   if (state.readOnly || state.doc.lineAt(pos).length > LINE_MAX) return null;
   if (explicit || catalog.kinds.length === 0) catalog.refresh();
   let found = suggestionsAt(state.doc, pos, catalog);
-  for (let round = 0; round < REQUEST_ROUNDS && (found.suggestions.length === 0 || explicit); round++) {
+  for (let round = 0; round < REQUEST_ROUNDS && found.suggestions.length === 0; round++) {
     await catalog.settled();
     found = suggestionsAt(state.doc, pos, catalog);
   }

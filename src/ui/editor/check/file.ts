@@ -1,8 +1,9 @@
 /** Checks a file document by document. It remembers each result, so typing in one document doesn't parse the others again. */
 import { checkDocument, type CheckOptions, type DocumentResult } from './document.ts';
 
-/** Parsing a document of this size takes about a tenth of a second, and can't be interrupted. */
+/** Parsing a document can't be interrupted, so these limits keep it short. Comments are cheap, so their lines don't count. */
 const DOCUMENT_MAX = 150_000;
+const DOCUMENT_LINES_MAX = 4000;
 const FILE_MAX = 5_000_000;
 
 /** A document's result, with offsets into the file. */
@@ -57,6 +58,7 @@ export class FileChecker {
   }
 
   #checkDocument(document: string): DocumentResult {
-    return document.length > DOCUMENT_MAX ? { problems: [], note: ['tooLarge'] } : checkDocument(document, this.#options);
+    const isTooLarge = document.length > DOCUMENT_MAX || (document.match(/^ *[^\s#]/gm)?.length ?? 0) > DOCUMENT_LINES_MAX;
+    return isTooLarge ? { problems: [], note: ['tooLarge'] } : checkDocument(document, this.#options);
   }
 }

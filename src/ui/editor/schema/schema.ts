@@ -30,16 +30,22 @@ const BUILT_IN = /^io\.k8s\.(?:api|apimachinery|apiextensions-apiserver|kube-agg
 /** OpenAPI lists these fields as required, but the API server accepts their zero value or fills in a default. */
 const OPTIONAL_IN_PRACTICE: Readonly<Record<string, readonly string[]>> = {
   CSIDriver: ['spec'],
+  CSINode: ['spec'],
+  CSINodeSpec: ['drivers'],
   ControllerRevision: ['revision'],
+  CustomResourceDefinitionVersion: ['served', 'storage'],
   EndpointSlice: ['endpoints'],
   HTTPHeader: ['value'],
   LimitRangeSpec: ['limits'],
   NetworkPolicySpec: ['podSelector'],
+  PodFailurePolicy: ['rules'],
+  PodFailurePolicyOnPodConditionsPattern: ['status'],
   PreferredSchedulingTerm: ['preference'],
   PriorityClass: ['value'],
   RoleRef: ['apiGroup'],
   SleepAction: ['seconds'],
   Sysctl: ['value'],
+  TokenRequest: ['audience'],
 };
 
 export class Schema {

@@ -17,6 +17,10 @@ export const help: Catalogue['help'] = {
     zoom: { key: '+, −, 0', does: 'Karte vergrößern, verkleinern, einpassen' },
     tab: { key: 'Tab im Terminal', does: 'Vervollständigt den Befehl. Mit Escape und dann Tab verlässt du das Terminal' },
     copy: { key: 'Strg+C im Terminal', does: 'Kopiert die Auswahl oder bricht den Befehl ab, wenn nichts markiert ist' },
+    editor: {
+      key: 'Strg+Leertaste, F8 im Editor',
+      does: 'Felder vorschlagen, zum nächsten Fehler springen. Mit Escape und dann Tab verlässt du den Editor',
+    },
     height: { key: '↑ und ↓ auf der Oberkante des Terminals', does: 'Ändern die Höhe des Terminals' },
   },
   differences: {

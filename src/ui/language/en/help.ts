@@ -17,6 +17,10 @@ export const english = {
     zoom: { key: '+, −, 0', does: 'Zoom in, zoom out, fit the map' },
     tab: { key: 'Tab in the terminal', does: 'Completes the command. To leave the terminal, press Escape and then Tab' },
     copy: { key: 'Ctrl+C in the terminal', does: 'Copies the selection, or interrupts the command if nothing is selected' },
+    editor: {
+      key: 'Ctrl+Space, F8 in the editor',
+      does: 'Suggest fields, go to the next error. To leave the editor, press Escape and then Tab',
+    },
     height: { key: '↑ and ↓ on the terminal’s top edge', does: 'Resize the terminal' },
   },
   differences: {
