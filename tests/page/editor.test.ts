@@ -15,7 +15,7 @@ const START = '?controlPlanes=1&workers=0#dashboard/configmaps/default';
 const EDITOR = `document.querySelector('[data-editor]')?.shadowRoot`;
 /** CodeMirror ignores Enter for 75 ms after the list of suggestions opens. */
 const LIST_DELAY_MS = 100;
-const WEBDRIVER_KEYS = { Enter: ENTER, F8: '\uE038', Delete: '\uE017' } as const;
+const WEBDRIVER_KEYS = { Enter: ENTER, ArrowUp: '\uE013', F8: '\uE038', Delete: '\uE017' } as const;
 
 /** What the drivers of all three browsers can do. */
 interface Tab {
@@ -39,6 +39,8 @@ async function createWithSuggestionAndFix(tab: Tab): Promise<void> {
   await tab.click('.tools button[aria-pressed]');
   await textOf('.status-line').toContain('Schema: v1 ConfigMap');
   expect(await tab.evaluate(`getComputedStyle(${EDITOR}.querySelector('.cm-scroller')).display`)).toBe('flex');
+  await tab.press('Enter');
+  await tab.press('ArrowUp');
   await tab.type('imm');
   await textOf('[role=option][aria-selected=true]', EDITOR).toBe('immutableboolean');
   await textOf('.cm-completionInfo', EDITOR).toContain('cannot be updated');
