@@ -9,7 +9,9 @@ import { discover, discoveryDifferences } from './discovery.ts';
 import { ETCDCTL_PROGRAMS, recordEtcdctl, reportEtcdctl } from './etcdctl.ts';
 import { runFakeKubelets } from './fake-kubelets.ts';
 import { compareFlags } from './flags.ts';
+import { recordHelmCases } from './helm-cases.ts';
 import { recordReleases, reportReleases } from './helm-releases.ts';
+import { compareOwnCharts, withBothHelms } from './helm-template.ts';
 import { startLab } from './lab-server.ts';
 import { API_SERVER_PROGRAMS, CONTROLLER_PROGRAMS, startRealServer, type RealServer } from './real-server.ts';
 import { formatDifference, reportRequests, type Report } from './report.ts';
@@ -22,13 +24,13 @@ import { fetchBody, type Server } from './server.ts';
 const USAGE = `Usage: npm run test:real -- [options]
   --seed TEXT    the seed of the generated requests (default 1)
   --cases N      how many requests to generate (default 4000)
-  --only REGEXP  the parts (requests, controllers, describe, etcdctl, releases, flags), bases or scenarios to run
+  --only REGEXP  the parts (requests, controllers, describe, etcdctl, charts, releases, flags), bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
   --replay       compare with the recorded sample, which needs no binaries
   --update       like --replay, and rewrite the list of the sample's differences
   --record       record the sample again, and rewrite that list
-                 (with --only controllers, describe, etcdctl or releases: record that part instead)`;
+                 (with --only controllers, describe, etcdctl, charts or releases: record that part instead)`;
 
 const KUBERNETES_VERSION = 'v1.33.';
 const SAMPLE = { seed: 'sample', count: 800 };
@@ -133,6 +135,8 @@ function selectParts(only: RegExp, seed: string, count: number, options: Options
   if (only.test('etcdctl')) parts.push({ name: 'etcdctl', programs: ETCDCTL_PROGRAMS, run: () => reportEtcdctl(options.show) });
   if (only.test('releases')) parts.push({ name: 'releases', programs: ['helm'], run: () => reportReleases(options.show) });
   if (only.test('flags')) parts.push({ name: 'flags', programs: ['kubectl', 'kubeadm'], run: reportFlags });
+  if (only.test('charts'))
+    parts.push({ name: 'charts', programs: ['helm'], run: () => withBothHelms((student) => compareOwnCharts(student, options.show)) });
   if (parts.length === 0) throw new Error(`No part, base or scenario matches ${only}.`);
   return parts;
 }
@@ -157,11 +161,12 @@ async function recordSample(options: Options): Promise<void> {
 }
 
 async function recordPart(name: string, options: Options): Promise<boolean> {
-  if (!['controllers', 'describe', 'etcdctl', 'releases'].includes(name))
-    throw new Error('With --record, --only takes controllers, describe, etcdctl or releases.');
+  if (!['controllers', 'describe', 'etcdctl', 'charts', 'releases'].includes(name))
+    throw new Error('With --record, --only takes controllers, describe, etcdctl, charts or releases.');
   requirePrograms(selectParts(new RegExp(`^${name}$`), '', 0, options).flatMap(({ programs }) => programs));
   if (name === 'controllers') writeEndings(RECORDED_SCENARIOS, await runRealScenarios(RECORDED_SCENARIOS, options));
   else if (name === 'describe') writeDescriptions(await withRealServer(false, options, describeOnReal));
+  else if (name === 'charts') recordHelmCases();
   else if (name === 'releases') await recordReleases();
   else await recordEtcdctl();
   console.log('The recording is written. Read its diff before you commit it.');

@@ -343,6 +343,8 @@ class Parser {
   private number(text: string): bigint | GoFloat {
     const digits = text.replaceAll('_', '');
     const [, sign = '', rest = ''] = /^([+-]?)(.*)$/.exec(digits)!;
+    const [, whole, fraction = '', power] = /^0x([\da-f]+)(?:\.([\da-f]*))?p(.+)$/i.exec(rest) ?? [];
+    if (whole) return new GoFloat(parseInt((sign === '-' ? '-' : '') + whole + fraction, 16) * 2 ** (Number(power) - 4 * fraction.length));
     if (/^0[xXbBoO]|^(?:0|[1-9]\d*)$/.test(rest)) return sign === '-' ? -BigInt(rest) : BigInt(rest);
     if (/^0[0-7]+$/.test(rest)) return sign === '-' ? -BigInt(`0o${rest}`) : BigInt(`0o${rest}`);
     if (!/[.eE]/.test(rest)) this.fail(`integer overflow: ${quoted(text)}`);

@@ -47,10 +47,9 @@ function selectSubcharts(chart: Chart, values: Values, prefix: string, warn: War
   const coalesced = coalesceValues({ ...chart, dependencies: subcharts }, values, warn);
   const renamed = declared.map((dependency) => ({ ...dependency, name: dependency.alias ?? dependency.name, enabled: true }));
   const disabled = new Set<string>();
-  for (const dependency of renamed) {
-    const byTags = isEnabledByTags(dependency, coalesced, warn);
-    if (!(conditionValue(dependency, coalesced, prefix, warn) ?? byTags)) disabled.add(dependency.name);
-  }
+  const byTags = renamed.map((dependency) => isEnabledByTags(dependency, coalesced, warn));
+  for (const [index, dependency] of renamed.entries())
+    if (!(conditionValue(dependency, coalesced, prefix, warn) ?? byTags[index])) disabled.add(dependency.name);
   const enabled = renamed.filter(({ name }) => !disabled.has(name));
   return {
     ...chart,

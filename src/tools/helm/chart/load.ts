@@ -116,6 +116,6 @@ export async function loadChart(process: Process, path: string): Promise<Chart> 
     return loadFiles(process, await withWarnings(process, (warn) => readDirectory(process.files, absolute, budget, warn)), budget);
   }
   const bytes = readLocalFile(process, path);
-  checkIsArchive(path, bytes);
+  checkIsArchive(absolute, bytes);
   return loadArchive(process, bytes);
 }

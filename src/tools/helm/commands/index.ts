@@ -17,6 +17,7 @@ import { rollback } from './rollback.ts';
 import { search } from './search.ts';
 import { show } from './show.ts';
 import { status } from './status.ts';
+import { template } from './template.ts';
 import { test } from './test.ts';
 import { unavailableCommands } from './unavailable.ts';
 import { uninstall } from './uninstall.ts';
@@ -27,6 +28,7 @@ const commands: readonly HelmCommand[] = [
   // Charts
   create,
   lint,
+  template,
   show,
   dependency,
   packageCommand,

@@ -1,16 +1,17 @@
 /** The flags that supply values: `-f` and the `--set` family, as in Helm's `pkg/cli/values`. */
 import type { Process } from '#host';
-import { NO_INTERNET, readBytes } from '#shell';
+import { readBytes } from '#shell';
 import type { Flags } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
 import { decodeValues, wrapError, wrapErrors } from '../chart/decode.ts';
 import { readLocalFile } from '../chart/file-errors.ts';
 import { defineFlag, HelmError, type FlagSpec } from '../command.ts';
+import { download, NoInternetError } from '../repo/download.ts';
 import { applyAssignments, typedValue, type ValueSyntax } from './set-syntax.ts';
 import { getKey, isTable, setKey } from './tables.ts';
 
 export const VALUE_FLAGS: readonly FlagSpec[] = [
-  defineFlag('values', 'list', 'a YAML file with values (can be repeated, and the last one wins)', { short: 'f' }),
+  defineFlag('values', 'list', 'a YAML file or URL with values (can be repeated, and the last one wins)', { short: 'f' }),
   defineFlag('set', 'array', 'values such as replicaCount=2,image.tag=1.27 (can be repeated)'),
   defineFlag('set-string', 'array', 'like --set, but every value is a string'),
   defineFlag('set-file', 'array', 'like --set, but each value is read from a file: key=path'),
@@ -20,8 +21,10 @@ export const VALUE_FLAGS: readonly FlagSpec[] = [
 
 async function readSource(process: Process, path: string): Promise<Uint8Array> {
   if (path.trim() === '-') return readBytes(process.stdin);
-  if (/^(?:https?|oci):\/\//.test(path)) throw new HelmError(`Get "${path}": ${NO_INTERNET}`);
-  return readLocalFile(process, path);
+  if (!/^(?:https?|oci):\/\//.test(path)) return readLocalFile(process, path);
+  return download(process, path).catch((error: unknown) => {
+    throw error instanceof NoInternetError ? new HelmError(`can't reach ${path}: there's no Internet here, so upload the file`) : error;
+  });
 }
 
 /** Lays `overrides` over `base`. Unlike in coalescing, null is an ordinary value. */

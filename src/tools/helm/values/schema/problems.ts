@@ -7,6 +7,8 @@ export interface Problem {
   readonly at: string;
   readonly message: string;
   readonly causes?: readonly Problem[];
+  /** It only holds several causes together. */
+  readonly isGroup?: boolean;
 }
 
 /** Puts a text in single quotes. */
@@ -24,7 +26,11 @@ export const pointerTo = (pointer: string, key: string | number): string =>
 
 /** Makes one problem of all those that one schema found in one value. */
 export const grouped = (at: string, problems: readonly Problem[]): readonly Problem[] =>
-  problems.length > 1 ? [{ at, message: 'validation failed', causes: problems }] : problems;
+  problems.length > 1 ? [{ at, message: 'validation failed', causes: problems, isGroup: true }] : problems;
+
+/** Returns the causes of a lone group, and any other list as it is. */
+export const ungrouped = (problems: readonly Problem[]): readonly Problem[] =>
+  problems.length === 1 && problems[0]!.isGroup ? problems[0]!.causes! : problems;
 
 /** Formats problems as a nested list, without a final newline. */
 export const formatProblems = (problems: readonly Problem[], indent = ''): string =>

@@ -4,7 +4,7 @@ import { HelmError } from '../../command.ts';
 import { getKey, isTable } from '../tables.ts';
 import { assertionProblems, basicProblem } from './assertions.ts';
 import type { SchemaDocument } from './document.ts';
-import { grouped, pointerTo, quote, quoteAll, type Problem } from './problems.ts';
+import { grouped, pointerTo, quote, quoteAll, ungrouped, type Problem } from './problems.ts';
 
 /** A few references inside `anyOf` can describe exponential work. The largest public schemas need about a tenth of these steps. */
 const STEPS_MAX = 1_000_000;
@@ -48,7 +48,8 @@ class Validator {
     const isOnlyReference = document.isOnlyReference(schema);
     const basic = isOnlyReference ? undefined : basicProblem(schema, value, document.draft);
     if (basic !== undefined) return void problems.push({ at, message: basic });
-    for (const target of document.targetsOf(schema)) problems.push(...this.#same(visit, target));
+    for (const target of document.targetsOf(schema))
+      for (const problem of grouped(at, ungrouped(this.#same(visit, target)))) problems.push({ ...problem, isGroup: false });
     if (isOnlyReference) return;
     for (const message of assertionProblems(document, schema, value)) problems.push({ at, message });
     if (isTable(value)) this.#properties(visit, value);
@@ -140,4 +141,4 @@ class Validator {
 
 /** Returns the problems of a value whose numbers are all `number`s. Throws HelmError if the schema takes too many steps. */
 export const validate = (document: SchemaDocument, value: unknown): readonly Problem[] =>
-  new Validator(document).check(document.root, value, '');
+  ungrouped(new Validator(document).check(document.root, value, ''));

@@ -1,0 +1,14 @@
+/** `helm template` and `helm lint` print what the real Helm printed for the lines of helm-cases.yaml. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../simulation/student.ts';
+import { CASE_NAMES, readRecording, runCase } from './helm-cases.ts';
+
+let student: Student;
+beforeAll(async () => {
+  student = await bootedCluster('helm-cases', { controlPlanes: 1, workers: 0 });
+}, BOOT_LIMIT_MS);
+afterAll(() => student.lab.close());
+
+test.each(CASE_NAMES)('the output equals the recording: %s', async (name) => {
+  expect(await runCase(student, name)).toEqual(readRecording()[name]);
+});
