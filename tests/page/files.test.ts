@@ -77,6 +77,7 @@ test('the tree follows the terminal, shows names as text, and renames and delete
   await it.page.evaluate(() => lab.time.setRate(1));
   await it.page.getByRole('button', { name: /^Undo/ }).click();
   await button('old.txt').waitFor();
+  expect(await it.page.getByText('Deleted ~/course/old.txt.').count()).toBe(0);
 });
 
 test('a folder downloads as a zip', async () => {

@@ -100,6 +100,7 @@ export class FileActions {
   }
 
   async #reporting(work: () => Promise<unknown>): Promise<void> {
+    if (this.views.page.filesStatus?.isBad) this.views.page.filesStatus = undefined;
     try {
       await work();
     } catch (error) {

@@ -16,6 +16,8 @@
     requestAnimationFrame(() => switches[Number(isShown)]?.focus());
   }
 
+  // An outcome is no longer true after Undo or in another cluster.
+  $effect(() => lab.lab?.on('cluster', () => (page.filesStatus = undefined)));
   $effect(() => () => (page.filesStatus = undefined));
 </script>
 

@@ -2,6 +2,7 @@
 import { UPLOAD_LIMITS, type Lab, type UploadEntry } from '#lab';
 import type { Views } from '../context.ts';
 import { filesTexts } from '../language/en/files.ts';
+import { reasonOf } from '../language/reason-of.ts';
 import { isRefusal, refusalText, shownName } from './messages.ts';
 import { ask } from './question.ts';
 
@@ -10,6 +11,8 @@ const NAMES_MAX = 8;
 
 /** A file that was chosen, or what a drop gives for a file or folder. */
 export type UploadSource = File | FileSystemEntry;
+
+const asSentence = (reason: string): string => reason.charAt(0).toUpperCase() + reason.slice(1).replace(/\.?$/, '.');
 
 /** Only a zip that was chosen by itself is unpacked. One inside a folder stays a file. */
 const fileEntry = (path: string, data: File): UploadEntry => ({ path, data, unzip: /^[^/]+\.zip$/i.test(path) });
@@ -84,7 +87,7 @@ export async function upload(views: Views, folder: string, sources: readonly Upl
       first && written.length === 1 ? filesTexts().uploadedOne(shownName(first)) : filesTexts().uploaded(written.length, shownName(folder));
     report(text, false, first);
   } catch (error) {
-    report(() => filesTexts().notUploaded(refusalText(error)), true);
+    report(() => filesTexts().notUploaded(isRefusal(error) ? refusalText(error) : asSentence(reasonOf(error))), true);
   }
 }
 
