@@ -76,7 +76,7 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
   let student: Student;
   const out = (line: string): Promise<string> => student.sh(`{ ${line}\n} 2>&1 || true`);
   const apply = (...objects: string[]): Promise<string> =>
-    out(`kubectl apply -f - <<'END' && sleep 3\n---\n${objects.join('\n---\n')}\nEND`);
+    out(`kubectl apply -f - <<'END' && sleep 4\n---\n${objects.join('\n---\n')}\nEND`);
   const curl = (url: string, more = ''): Promise<string> => {
     const { hostname, port, protocol } = new URL(url.includes('//') ? url : `http://${url}`);
     return out(`curl -sSi -m 3 --resolve ${hostname}:${port || (protocol === 'https:' ? 443 : 80)}:$IP ${more} '${url}'`);
@@ -156,6 +156,13 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
     expect(await out('curl -sS -H "Host: x.y.wild.test" 10.0.101.77/p')).toContain('404');
     expect(await out("kubectl get gateway second -o jsonpath='{..attachedRoutes}'")).toBe('1 0');
     expect((await out('kubectl get gateway-api')).match(/k8s.io\/second +nginx +10.0.101.77 +True/g)).toHaveLength(1);
+  });
+
+  it('reports a Gateway as Programmed only once it responds', async () => {
+    for (const name of ['first', 'next', 'last']) {
+      const ready = `echo '${gateway(name, HTTP)}' | kubectl apply -f - && kubectl wait --for=condition=Programmed gateway/${name}`;
+      expect(await out(`${ready} && curl -sS $(kubectl get gateway ${name} -o jsonpath='{..addresses[0].value}')`)).toContain('404');
+    }
   });
 
   it('serves the sample in the home directory', async () => {

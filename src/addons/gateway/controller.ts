@@ -5,6 +5,7 @@
 import { eventRecorder, informerFactory, klogTelemetry, startController, watchObjects, type ControllerBody } from '#client';
 import type { Program } from '#host';
 import { clientOf, exporter, listenAt, metricsHandler } from '../base/server.ts';
+import { exposureCheck } from './exposure.ts';
 import { portOpener } from './ports.ts';
 import { reconcile, type ReconcileContext } from './reconcile.ts';
 import { planServices, isOwnService } from './services.ts';
@@ -15,14 +16,12 @@ const HEALTH_PORT = 8081;
 /** Every change leads to the same pass, so the queue has only this key. */
 const KEY = 'gateways';
 const GATHER_MS = 200;
-/** kube-proxy writes its rules at most once a second. A Gateway shouldn't be Programmed before they're in place. */
-const KUBE_PROXY_MS = 1_000;
 
 function controllerBody(context: ReconcileContext): ControllerBody {
   const { store, namespace } = context;
   const watches = [
     ...store.inputs.map((informer) => watchObjects(informer, () => [KEY], GATHER_MS)),
-    watchObjects(store.slices, ({ metadata }) => (metadata.namespace === namespace ? [KEY] : []), KUBE_PROXY_MS),
+    watchObjects(store.slices, ({ metadata }) => (metadata.namespace === namespace ? [KEY] : []), GATHER_MS),
   ];
   return {
     // The store knows which informers to wait for.
@@ -46,7 +45,8 @@ export const gatewayController: Program = exporter({ string: 'create-gateway-cla
   const openPorts = portOpener(process, store);
   // After a restart, the existing Gateways must work before the pod is ready.
   await openPorts(planServices(store.plan().gateways.values(), store.services.lister.inNamespace(namespace).filter(isOwnService)));
-  const context = { client, clock, store, openPorts, namespace, className: flags.get('create-gateway-class') };
+  const checkExposure = exposureCheck(clock, store.slices.lister);
+  const context = { client, clock, store, openPorts, checkExposure, namespace, className: flags.get('create-gateway-class') };
   const events = eventRecorder({ client, clock, telemetry, checkpoint, component: NAME });
   startController(
     { name: NAME, workers: 1, build: () => controllerBody(context) },

@@ -1,14 +1,14 @@
 /** One pass over the whole cluster: it opens ports, creates each Gateway's Service, and writes every status that has changed. */
 import type { Service } from '#api';
 import { formatTime, isAlreadyExists, isConflict, isNotFound, semanticEqual, type KubeObject } from '#apimachinery';
-import { resources, type Resource, type RestClient } from '#client';
+import { resources, type ReconcileResult, type Resource, type RestClient } from '#client';
 import type { Clock } from '#host';
 import { errorMessage } from '#stdlib';
-import { readyEndpoints } from '../proxy/backends.ts';
 import { CONTROLLER_NAME, GATEWAY_CLASSES, GATEWAYS, GROUP, GRPC_ROUTES, HTTP_ROUTES } from './api.ts';
+import { KUBE_PROXY_DELAY_MS, type ExposureCheck } from './exposure.ts';
 import type { OpenPorts } from './ports.ts';
 import { addressesIn, isOwnService, planServices, serviceOf, type ServicePlan } from './services.ts';
-import { classStatus, gatewayStatus, routeParents, type Exposure } from './status.ts';
+import { classStatus, gatewayStatus, routeParents } from './status.ts';
 import type { Store } from './store.ts';
 
 export interface ReconcileContext {
@@ -16,6 +16,7 @@ export interface ReconcileContext {
   readonly clock: Clock;
   readonly store: Store;
   readonly openPorts: OpenPorts;
+  readonly checkExposure: ExposureCheck;
   /** The controller's own namespace, which holds the Services. */
   readonly namespace: string;
   /** The GatewayClass to create while no class names the controller. */
@@ -44,18 +45,8 @@ async function writeService({ client, namespace }: ReconcileContext, plan: Servi
   });
 }
 
-function exposureOf({ store }: ReconcileContext, plan: ServicePlan | undefined, service: Service | undefined): Exposure {
-  const addresses = addressesIn(service).filter((address) => plan?.addresses.includes(address));
-  if (!plan || plan.problem) return { addresses, problem: plan?.problem };
-  const isReady =
-    service &&
-    addresses.length === plan.addresses.length &&
-    plan.ports.every((port) => readyEndpoints(store.slices.lister, service, port).some((each) => each.port === port.targetPort));
-  return { addresses, problem: isReady ? undefined : { reason: 'Pending', message: `The Service ${plan.name} isn't ready yet.` } };
-}
-
 /** Rejects with the first error, after it has tried every write. */
-export async function reconcile(context: ReconcileContext): Promise<void> {
+export async function reconcile(context: ReconcileContext): Promise<ReconcileResult> {
   const { client, clock, store, namespace } = context;
   const plan = store.plan();
   const existing = store.services.lister.inNamespace(namespace).filter(isOwnService);
@@ -83,14 +74,17 @@ export async function reconcile(context: ReconcileContext): Promise<void> {
     if (each.route.status ?? parents.length > 0)
       await writeStatus(each.kind === 'HTTPRoute' ? HTTP_ROUTES : GRPC_ROUTES, each.route, { parents });
   }
+  let isSettling = false;
   for (const [key, each] of plan.gateways) {
     const service = services.get(key);
     const old = existing.find(({ metadata }) => metadata.name === service?.name);
-    let exposure = exposureOf(context, service, old);
+    let exposure = service ? context.checkExposure(service, old) : { addresses: [], problem: undefined };
+    isSettling ||= exposure.isSettling === true;
     const earlier = errors.length;
     if (service) await attempt(writeService(context, service, old));
     if (errors.length > earlier) exposure = { ...exposure, problem: { reason: 'NoResources', message: errorMessage(errors.at(-1)) } };
     await writeStatus(GATEWAYS, each.gateway, gatewayStatus(each, exposure, now));
   }
   if (errors.length > 0) throw errors[0];
+  return isSettling ? { requeueAfterMs: KUBE_PROXY_DELAY_MS } : {};
 }

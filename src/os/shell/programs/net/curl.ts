@@ -112,6 +112,7 @@ function curlFailure(error: NetworkError, url: URL, elapsedMs: number): CurlErro
     case 'EPROTO':
       if (/certificate required|bad certificate/.test(error.message))
         return new CurlError(56, `OpenSSL SSL_read: error:0A00045C:SSL routines::tlsv13 alert certificate required, errno 0`);
+      if (/tls: internal error/.test(error.message)) return new CurlError(35, 'error:0A000438:SSL routines::tlsv1 alert internal error');
       if (/first record|wrong version/.test(error.message)) return new CurlError(35, 'error:0A00010B:SSL routines::wrong version number');
       return new CurlError(
         60,
