@@ -153,6 +153,7 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
 
   it('gives each Gateway its own port 80, and keeps listeners apart', async () => {
     expect(await out('curl -sS -H "Host: match.test" 10.0.101.77/p')).toContain('by b');
+    expect(await out('wget -qO- --header "Host: match.test" $IP/p')).toContain('by a');
     expect(await out('curl -sS -H "Host: x.y.wild.test" 10.0.101.77/p')).toContain('404');
     expect(await out("kubectl get gateway second -o jsonpath='{..attachedRoutes}'")).toBe('1 0');
     expect((await out('kubectl get gateway-api')).match(/k8s.io\/second +nginx +10.0.101.77 +True/g)).toHaveLength(1);
@@ -160,7 +161,7 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
 
   it('reports a Gateway as Programmed only once it responds', async () => {
     for (const name of ['first', 'next', 'last']) {
-      const ready = `echo '${gateway(name, HTTP)}' | kubectl apply -f - && kubectl wait --for=condition=Programmed gateway/${name}`;
+      const ready = `printf -- '---\\n%s' '${gateway(name, HTTP)}' | kubectl apply -f - && kubectl wait --for=condition=Programmed gateway/${name}`;
       expect(await out(`${ready} && curl -sS $(kubectl get gateway ${name} -o jsonpath='{..addresses[0].value}')`)).toContain('404');
     }
   });

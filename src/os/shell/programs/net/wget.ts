@@ -63,12 +63,12 @@ async function sendRequest(process: Process, url: URL, options: GivenOptions, ou
     const colon = line.indexOf(':');
     return [line.slice(0, colon).trim().toLowerCase(), line.slice(colon + 1).trim()];
   });
-  const headers: [string, string][] = [
+  const defaults: [string, string][] = [
     ['host', url.host],
     ['user-agent', options.value('U') ?? 'Wget'],
     ...(body === undefined ? [] : [['content-type', 'application/x-www-form-urlencoded'] as [string, string]]),
-    ...given,
   ];
+  const headers = [...defaults.filter(([name]) => header(given, name) === undefined), ...given];
   const seconds = Number(options.value('T') ?? DEFAULT_TIMEOUT_S);
   if (body !== undefined) process.network.noteChange?.();
   try {
