@@ -1,5 +1,4 @@
 /** Starts what a machine runs and answers the lab's management channel for it. The same in a worker and in a simulation. */
-import { deepEqual } from '#apimachinery';
 import type { management } from '#contracts';
 import { type Machine, type Process, resumeNfsMounts } from '#host';
 import { sshd } from '#node-tools';
@@ -144,7 +143,7 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
     async planChanged(provisioning) {
       const { machines } = provisioning as unknown as Provisioning;
       // A power switch alone must not undo a user's edits to /etc/hosts.
-      if (!deepEqual(machines, planned)) writePlan(machine.files, boot.role, machines);
+      if (JSON.stringify(machines) !== JSON.stringify(planned)) writePlan(machine.files, boot.role, machines);
       planned = machines;
       writeInstances(machine.files, { role: boot.role, provisioning });
       setOutsideRoutes(init.kernel!, { role: boot.role, provisioning });
