@@ -58,6 +58,6 @@ function joinUrl(parts: GoMap): string {
 export const URL_FUNCTIONS: GoFunctions = {
   urlParse: goFunction(['string'], parseUrl),
   urlJoin: goFunction(['map'], joinUrl),
-  // Helm looks names up only with --enable-dns.
+  // Helm looks names up only with --enable-dns, which the lab doesn't have.
   getHostByName: goFunction(['string'], () => ''),
 };
