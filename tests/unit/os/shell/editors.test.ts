@@ -134,7 +134,7 @@ describe('nano', () => {
 
   it('keeps the indentation of a paste, and draws it once', async () => {
     await open('');
-    await type('a:\r  b:\r    c: 1\r');
+    await type('a:\r  b:\r    c: 1');
     expect(screen.split('\x1b[?25l')).toHaveLength(2);
     await type('\x13');
     expect(file('g')).toBe('a:\n  b:\n    c: 1\n');
