@@ -102,6 +102,23 @@ it('fails with a sentence without a page', async () => {
   expect(requests).toEqual([]);
 });
 
+it('gives a single command of ssh -t a terminal, with Ctrl+C and whole-screen programs', async () => {
+  expect(await type('ssh -t worker-1 edit a')).toContain('to cancel.\r\n');
+  expect(await after(() => terminal.write('\x03'))).toContain('student@workstation');
+  expect(await type('ssh -t worker-1 nano a')).toContain('Write Out');
+  expect(await after(() => terminal.write('\x18'))).toContain('student@workstation');
+});
+
+it('passes each key to nano in a nested shell', async () => {
+  await type('ssh worker-1');
+  await type('sudo -i');
+  await type('nano nested');
+  expect(await after(() => terminal.write('text\x13'))).toContain('Wrote 1 line');
+  await type('\x18sleep 100');
+  await after(() => terminal.write('\x03'));
+  expect(await type('echo by $SUDO_USER')).toContain('by root\r\n');
+});
+
 it('lets nano be the editor of kubectl edit, and edit files on a node', async () => {
   await student.sh('kubectl create configmap sizes --from-literal=shirt=small');
   await type('KUBE_EDITOR=nano kubectl edit configmap sizes');

@@ -12,6 +12,7 @@ export function shareReader(reader: ByteReader | SharedReader): SharedReader {
   if ('unread' in reader) return reader;
   const returned: Uint8Array[] = [];
   return {
+    isKeyboard: reader.isKeyboard,
     read() {
       const again = returned.pop();
       return again ? Promise.resolve(again) : reader.read();
@@ -33,7 +34,7 @@ export function keptOpen(writer: ByteWriter): ByteWriter {
 
 /** As `keptOpen`, for the reading end. */
 export function keptReading(reader: SharedReader): SharedReader {
-  return { read: () => reader.read(), unread: (bytes) => reader.unread(bytes), cancel: () => undefined };
+  return { read: () => reader.read(), unread: (bytes) => reader.unread(bytes), cancel: () => undefined, isKeyboard: reader.isKeyboard };
 }
 
 /** One open file descriptor. */

@@ -68,7 +68,7 @@ function rowText(row: Row, columns: number): string {
   const spans = (typeof row === 'string' ? [{ text: row }] : row).map(({ text, isInverse }: Exclude<Row, string>[number]) => {
     const shown = text.slice(0, room);
     room -= shown.length;
-    return isInverse && shown ? `\x1b[7m${shown}\x1b[m` : shown;
+    return isInverse && shown ? `\x1b[30;107m${shown}\x1b[m` : shown;
   });
   return `${spans.join('')}${room > 0 ? '\x1b[K' : ''}`;
 }

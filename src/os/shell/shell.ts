@@ -144,7 +144,12 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
   }
   if (process.terminal || invocation.interactive) {
     const marks = process.terminal?.wantsMarks ? LOGIN_MARKS : undefined;
-    return runInteractive(session, { input: process.stdin, output: process.stdout, terminal: process.terminal, marks }, options.completer);
+    const { stdin: input, stdout: output, terminal } = process;
+    // A nested shell, as after `sudo -i`, has its own line discipline and needs every key as it's pressed.
+    if (input.isKeyboard) terminal?.setRaw?.(true);
+    const exitCode = await runInteractive(session, { input, output, terminal, marks }, options.completer);
+    if (input.isKeyboard) terminal?.setRaw?.(false);
+    return exitCode;
   }
   state.mode = 'script';
   return runStream(session);

@@ -154,7 +154,8 @@ class LineDiscipline implements Tty {
     this.job = { pipe: createPipe(), onSignal };
     this.line = '';
     this.isRaw = false;
-    return this.job.pipe.reader;
+    const { reader } = this.job.pipe;
+    return { read: () => reader.read(), cancel: () => reader.cancel(), isKeyboard: true };
   }
 
   release(): void {

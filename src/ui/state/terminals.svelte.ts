@@ -20,6 +20,7 @@ const MOST = 0.8;
 const STEP_PX = 48;
 /** Some lines, where it is opened for one. */
 const SHOWN_PX = 200;
+const BELOW_EDITOR_PX = 140;
 /** A lesson points at parts of the map, which need their room. */
 const GROWN_IN_LESSON = 0.28;
 
@@ -71,6 +72,12 @@ export class Terminals {
   makeRoom(): void {
     if (this.heightPx === undefined || this.isHidden) this.heightPx = SHOWN_PX;
     this.showings++;
+  }
+
+  /** Leaves most of the height to the editor, unless the reader has chosen one. */
+  fitBelowEditor(): void {
+    this.makeRoom();
+    if (!this.#isHeightChosen) [this.heightPx, this.#mayGrow] = [BELOW_EDITOR_PX, true];
   }
 
   /** Returns to its first height, unless the reader has chosen one. */

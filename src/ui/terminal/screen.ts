@@ -36,8 +36,8 @@ interface ScreenListener extends PromptListener {
   onInput(data: string): void;
   onResize(columns: number, rows: number): void;
   onCopyFailed(): void;
-  /** There is more than fits. */
-  onFull(): void;
+  /** There is more than fits, or a program such as nano has taken the whole screen. */
+  onFull(isFullScreen: boolean): void;
 }
 
 function themeFrom(element: HTMLElement): ITheme {
@@ -161,7 +161,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     write: (data) =>
       new Promise((resolve) =>
         terminal.write(data, () => {
-          if (terminal.buffer.active.baseY > 0 || isFullScreen()) listener.onFull();
+          if (terminal.buffer.active.baseY > 0 || isFullScreen()) listener.onFull(isFullScreen());
           resolve();
         }),
       ),

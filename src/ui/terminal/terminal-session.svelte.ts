@@ -51,7 +51,7 @@ export class ShellSession {
   async load(
     element: HTMLElement,
     isReadonly: boolean,
-    listener: CommandListener & { onCopyFailed(): void; onFull(): void },
+    listener: CommandListener & { onCopyFailed(): void; onFull(isFullScreen: boolean): void },
   ): Promise<void> {
     try {
       const [{ openScreen }, { TypedCommands }, { CommandTracker }] = await Promise.all([

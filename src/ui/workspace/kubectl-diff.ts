@@ -15,16 +15,21 @@ function titleOf(fileName: string): string {
   return kind ? `${kind} ${namespace ? `${namespace}/` : ''}${name}` : fileName;
 }
 
+/** The API server counts every change in `metadata.generation`, which tells the user nothing. */
+const isOnlyGeneration = (hunk: readonly string[]): boolean => hunk.every((line) => /^(?: |[+-] {2}generation: \d+$)/.test(line));
+
 export function parseDiff(output: string): ObjectDiff[] {
   return output
     .split(/^diff /m)
     .slice(1)
     .map((part) => {
-      const [command = '', , , firstHunk = '', ...lines] = part.replace(/\n$/, '').split('\n');
+      const [head = '', ...texts] = part.split(/^@@.*\n/m);
+      const all = texts.map((text) => text.replace(/\n$/, '').split('\n'));
+      const hunks = all.every(isOnlyGeneration) ? all : all.filter((hunk) => !isOnlyGeneration(hunk));
       return {
-        title: titleOf(command.slice(command.lastIndexOf('/') + 1)),
-        isNew: firstHunk.startsWith('@@ -0,0 '),
-        lines: lines.map((line) => (line.startsWith('@@') ? ' …' : line)),
+        title: titleOf(head.split('\n')[0]!.replace(/.*\//, '')),
+        isNew: /^@@ -0,0 /m.test(part),
+        lines: hunks.flatMap((hunk, at) => (at === 0 ? hunk : [' …', ...hunk])),
       };
     });
 }

@@ -26,9 +26,6 @@ export class OpenFiles {
   focused = $state.raw<Tab>();
   /** The workspace's element, while it's mounted. */
   element: HTMLElement | undefined;
-  /** The tabs of the user's own cluster are out of sight during a lesson. */
-  readonly tabs = $derived(this.#all.filter(({ lesson, source }) => !source || lesson === this.#lesson));
-  readonly active = $derived(this.tabs.find((tab) => tab === this.#chosen) ?? this.tabs.at(-1));
   readonly #views: Views;
 
   constructor(views: Views) {
@@ -48,6 +45,16 @@ export class OpenFiles {
         return () => removeEventListener('beforeunload', confirmLeaving);
       });
     });
+  }
+
+  /** The tabs of the user's own cluster are out of sight during a lesson. It's no `$derived`, which would end with its first component. */
+  get tabs(): readonly Tab[] {
+    return this.#all.filter(({ lesson, source }) => !source || lesson === this.#lesson);
+  }
+
+  get active(): Tab | undefined {
+    const { tabs } = this;
+    return tabs.find((tab) => tab === this.#chosen) ?? tabs.at(-1);
   }
 
   get #lesson(): object | undefined {
@@ -93,7 +100,7 @@ export class OpenFiles {
   reveal(): void {
     const { page, terminals } = this.#views;
     page.showEditor();
-    terminals.makeRoom();
+    terminals.fitBelowEditor();
   }
 
   /** Closes a tab, or asks first if it has unsaved changes. */

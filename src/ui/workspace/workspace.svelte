@@ -12,7 +12,7 @@
   import type { Tab } from './tab.svelte.ts';
 
   const views = getViews();
-  const { page, parameters } = views;
+  const { page, terminals, parameters } = views;
   const files = openFilesOf(views);
   const texts = $derived(workspaceTexts());
   const tab = $derived(files.active);
@@ -24,6 +24,11 @@
     files.element = element;
     untrack(() => files.refresh());
     return () => void (files.element === element && (files.element = undefined));
+  }
+
+  function hide(): void {
+    page.isEditorInFront = false;
+    terminals.focus();
   }
 
   /** The editor handles Ctrl+S itself. On a button, the browser would offer to save the page. */
@@ -50,7 +55,7 @@
         {/if}
       {/if}
       {#if page.isEditorInFront}
-        <button type="button" class="verb" onclick={() => (page.isEditorInFront = false)}>{texts.hide}</button>
+        <button type="button" class="verb" onclick={hide}>{texts.hide}</button>
       {/if}
     </div>
   </div>

@@ -81,6 +81,7 @@ export interface ProcessParts {
 const guardReader = (scope: ProcessScope, reader: ByteReader): ByteReader => ({
   read: () => scope.guard(reader.read()),
   cancel: () => reader.cancel(),
+  isKeyboard: reader.isKeyboard,
 });
 const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter => ({
   write: (chunk) => scope.guard(writer.write(chunk)),

@@ -26,6 +26,8 @@ export interface ByteReader {
   read(): Promise<Uint8Array | undefined>;
   /** Tells the writer that nobody reads any more; its next write is refused with BrokenPipeError. */
   cancel(): void;
+  /** It's a terminal's keyboard, and not a pipe or a file. */
+  readonly isKeyboard?: boolean | undefined;
 }
 
 /** The writing end of a stream. Text is written as UTF-8. */

@@ -11,6 +11,7 @@ import {
   type RpcStream,
   type Terminal,
 } from '#host';
+import { withLineDiscipline } from '#shell';
 import {
   ALIVE,
   HOST_CERTIFICATE,
@@ -104,7 +105,7 @@ async function serveSession(
     close: () => undefined,
   });
   if (!process.files.stat('/root')) process.files.makeDirectory('/root', { recursive: true, mode: 0o700 });
-  const child = process.spawn(shell, {
+  const child = process.spawn(opening.command === undefined ? shell : withLineDiscipline(shell), {
     name: 'bash',
     argv: opening.command === undefined ? [] : ['-c', opening.command],
     env: { ...loginEnvironment(process.files, opening.env['TERM']) },
