@@ -20,6 +20,7 @@ export * from './network/multiplex.ts';
 export * from './network/network.ts';
 export { MACHINE_PROCESSES } from './machine/pid-namespaces.ts';
 export * from './machine/process.ts';
+export type { page } from '#contracts';
 export { lazyProgram } from './machine/lazy-loading.ts';
 export { costingCpu } from './machine/process-usage.ts';
 export * from './machine/random.ts';

@@ -80,9 +80,8 @@ export async function withScreen<T>(process: Process, use: (screen: Screen) => P
   const keyboard = terminal.input ?? process.stdin;
   const decoder = new TextDecoder();
   const waiting: string[] = [];
-  let redraw: (() => Promise<void>) | undefined;
-  // If the terminal is gone, the program finds out when it reads the next key.
-  terminal.onResize(() => void redraw?.().catch(() => undefined));
+  let onResize = (): void => undefined;
+  terminal.onResize(() => onResize());
   const screen: Screen = {
     get columns() {
       return terminal.columns;
@@ -99,9 +98,16 @@ export async function withScreen<T>(process: Process, use: (screen: Screen) => P
       return waiting.shift();
     },
     async drawAndRead(draw) {
-      redraw = draw;
-      if (waiting.length === 0) await draw();
-      return screen.key();
+      if (waiting.length > 0) return waiting.shift();
+      await draw();
+      const reading = screen.key();
+      for (;;) {
+        const key = await Promise.race([reading, new Promise<null>((resolve) => (onResize = () => resolve(null)))]);
+        if (key !== null) return key;
+        // A stopped or killed program must not draw.
+        await process.yield();
+        await draw();
+      }
     },
     async draw(lines, cursor) {
       const rows = lines.slice(0, terminal.rows).map((line, at) => `\x1b[${at + 1};1H${rowText(line, terminal.columns)}`);
@@ -113,7 +119,6 @@ export async function withScreen<T>(process: Process, use: (screen: Screen) => P
   try {
     return await use(screen);
   } finally {
-    redraw = undefined;
     await process.stdout.write('\x1b[?1049l');
     terminal.setRaw(false);
   }

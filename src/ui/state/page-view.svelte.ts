@@ -92,6 +92,8 @@ export class PageView {
   /** After `edit` in the terminal, the editor takes the stage's place until its last tab closes or the user chooses a view. */
   isEditorInFront = $state(false);
   editorTabs = $state(0);
+  /** The editor's tabs, once their code has loaded. `openFilesOf` returns them. */
+  openFiles: object | undefined;
   /** The outcome of the last action on files, and the row that the tree should show. */
   filesStatus = $state.raw<{ readonly text: () => string; readonly isBad?: boolean; readonly path?: string | undefined }>();
   /** The address that the browser panel shows. */

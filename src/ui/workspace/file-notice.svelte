@@ -3,6 +3,7 @@
   import { getViews } from '../context.ts';
   import DiffView from '../editor/diff-view.svelte';
   import { workspaceTexts } from '../language/en/workspace.ts';
+  import { reasonOf } from '../language/reason-of.ts';
   import type { OpenFiles } from './open-files.svelte.ts';
   import type { Tab } from './tab.svelte.ts';
 
@@ -58,6 +59,8 @@
     {@render button(texts.conflict.reload, () => tab.reload(), 'destructive')}
     {#if isComparing}<div class="comparison"><DiffView before={tab.conflict.text} after={tab.text} /></div>{/if}
   </div>
+{:else if tab.readError && !tab.task.error}
+  <p class="notice-line warn" role="status">{texts.notRead(tab.name, reasonOf(tab.readError))}</p>
 {:else if tab.isDeleted}
   <p class="notice-line warn" role="status">{texts.deleted(tab.name)}</p>
 {:else if tab.file.kind === 'unknown-encoding'}

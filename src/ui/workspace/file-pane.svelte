@@ -20,8 +20,6 @@
   let status = $state.raw<EditorStatus>();
   let review = $state.raw<ApplyReview>();
   const isReadOnly = $derived(parameters.readonly || tab.file.kind !== 'text');
-  /** The braces of a Helm template aren't valid YAML. */
-  const isTemplate = $derived(tab.path.includes('/templates/') && tab.text.includes('{{'));
   const saveState = $derived(
     tab.task.isBusy ? 'saving' : isReadOnly ? 'readOnly' : tab.isDirty ? 'unsaved' : tab.exists ? 'saved' : 'missing',
   );
@@ -64,7 +62,7 @@
           bind:this={editor}
           bind:text={() => tab.text, (text) => (tab.text = text)}
           label={texts.editorOf(tab.location)}
-          language={isTemplate ? 'text' : tab.language}
+          language={tab.language}
           {fetch}
           {isReadOnly}
           onSave={() => isReadOnly || tab.save()}

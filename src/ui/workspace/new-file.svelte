@@ -35,7 +35,7 @@
     {texts.newFile.name}
     <input
       bind:value={name}
-      placeholder="web.yaml"
+      placeholder={texts.newFile.example}
       autocapitalize="off"
       autocomplete="off"
       spellcheck="false"

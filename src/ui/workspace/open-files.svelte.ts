@@ -4,6 +4,7 @@ import type { Lab } from '#lab';
 import type { Views } from '../context.ts';
 import { workspaceTexts } from '../language/en/workspace.ts';
 import { HOME, Tab, type FileSource } from './tab.svelte.ts';
+import type { WaitingProgram } from './waiting-program.ts';
 
 const TABS_MAX = 20;
 const FILE_MEBIBYTES_MAX = 2;
@@ -26,6 +27,8 @@ export class OpenFiles {
   focused = $state.raw<Tab>();
   /** The workspace's element, while it's mounted. */
   element: HTMLElement | undefined;
+  /** The programs that wait for a tab, by the ID in their requests. */
+  readonly edits = new Map<string, { readonly tab: Tab; readonly program: WaitingProgram }>();
   readonly #views: Views;
 
   constructor(views: Views) {
@@ -121,6 +124,7 @@ export class OpenFiles {
     const { page, terminals } = this.#views;
     const { tabs, active } = this;
     tab.source?.release?.();
+    tab.source = undefined;
     this.#all = this.#all.filter((each) => each !== tab);
     if (tab !== active) return;
     this.#chosen = tabs[tabs.indexOf(tab) - 1] ?? this.tabs[0];
@@ -134,9 +138,9 @@ export class OpenFiles {
     terminals.focus();
   }
 
-  /** The tab's file is out of reach. The tab stays if it has unsaved changes, and a waiting program fails with `error`. */
-  detach(tab: Tab, error = 'the editor was closed'): void {
-    tab.source?.release?.(error);
+  /** The tab's file is out of reach. The tab stays if it has unsaved changes, and a waiting program fails. */
+  detach(tab: Tab): void {
+    tab.source?.release?.(workspaceTexts().terminal.interrupted);
     [tab.source, tab.lesson] = [undefined, undefined];
     if (!tab.isDirty) this.discard(tab);
   }
@@ -167,14 +171,18 @@ export class OpenFiles {
   /** Looks for changes that were made outside the editor. It does nothing while the workspace isn't mounted. */
   refresh(): void {
     if (!this.element) return;
-    for (const tab of this.tabs) {
-      const { source, path, task } = tab;
-      if (task.isBusy) continue;
-      source?.read().then(
-        (bytes) => this.tabs.includes(tab) && tab.path === path && !task.isBusy && tab.update(bytes),
-        // The workstation may be off, and the tab keeps what it has. Saving reads the file again and shows the error.
-        () => undefined,
-      );
+    for (const tab of this.tabs) if (!tab.task.isBusy) void this.#refreshTab(tab);
+  }
+
+  async #refreshTab(tab: Tab): Promise<void> {
+    const { source, path } = tab;
+    if (!source) return;
+    try {
+      const bytes = await source.read();
+      if (this.tabs.includes(tab) && tab.path === path && !tab.task.isBusy) tab.update(bytes);
+    } catch (error) {
+      // A restore replaces the workstation, and the tabs are refreshed after it.
+      if (!this.#views.lab.isRestoring) tab.readError = error;
     }
   }
 
@@ -195,7 +203,8 @@ export class OpenFiles {
     const subscriptions = [
       lab.on('change', () => this.refresh()),
       lab.on('cluster', () => void Promise.allSettled([Promise.resolve().then(() => lab.ready)]).then(() => this.refresh())),
-      lab.on('machine', ({ name, state }) => {
+      lab.on('machine', ({ name, role, state }) => {
+        if (role === 'workstation' && state === 'running' && this.tabs.some(({ readError }) => readError)) this.refresh();
         if (this.#views.lab.isRestoring || !['off', 'down', 'booting'].includes(state)) return;
         for (const tab of this.tabs.filter(({ machine, source }) => machine === name && source)) {
           this.#views.lab.notify(() => workspaceTexts().machineOff(name, tab.name));
@@ -207,12 +216,9 @@ export class OpenFiles {
   }
 }
 
-const byPage = new WeakMap<Views['page'], OpenFiles>();
-
 export function openFilesOf(views: Views): OpenFiles {
-  const files = byPage.get(views.page) ?? new OpenFiles(views);
-  byPage.set(views.page, files);
-  return files;
+  const { page } = views;
+  return page.openFiles instanceof OpenFiles ? page.openFiles : (page.openFiles = new OpenFiles(views));
 }
 
 /** Opens a file of the workstation in a tab, or shows the tab that it already has. Rejects with a sentence for the user. */

@@ -32,6 +32,8 @@ export class Tab {
   isClosing = $state(false);
   /** The file existed while the tab was open, and doesn't now. */
   isDeleted = $state(false);
+  /** Why the last look at the file failed. */
+  readError = $state.raw<unknown>();
   readonly task = new Task();
   #base = $state.raw(versionOf(undefined));
   #disk = $state.raw(this.#base);
@@ -86,6 +88,7 @@ export class Tab {
 
   /** Takes the file's current content. It replaces the text only if that loses nothing. */
   update(bytes: Uint8Array | undefined): void {
+    this.readError = undefined;
     if (isSameContent(bytes, this.#disk.bytes)) return;
     this.isDeleted = bytes === undefined;
     const isOwn = bytes !== undefined && isSameContent(bytes, this.#written);

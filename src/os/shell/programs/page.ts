@@ -1,6 +1,5 @@
 /** `edit` and `download` hand files to the page that shows the terminal. A real machine has no such programs. */
-import type { page } from '#contracts';
-import { FileError, type Process, type Program } from '#host';
+import { FileError, type page, type Process, type Program } from '#host';
 import { applet, MisuseError, UsageError } from '../applet.ts';
 import { failureText } from '../messages.ts';
 import { baseName, directoryName, resolvePath } from '../paths.ts';

@@ -22,7 +22,13 @@ export const workspace: Catalogue['workspace'] = {
     missing: 'noch nicht erstellt',
     readOnly: 'schreibgeschützt',
   },
-  newFile: { button: 'Neue Datei', name: 'Dateiname', create: 'Erstellen', needsName: 'Gib zuerst einen Dateinamen ein.' },
+  newFile: {
+    button: 'Neue Datei',
+    name: 'Dateiname',
+    example: 'web.yaml',
+    create: 'Erstellen',
+    needsName: 'Gib zuerst einen Dateinamen ein.',
+  },
   waiting: 'Das Terminal wartet, bis du diesen Tab schließt.',
   closing: { question: (name) => `Änderungen an ${name} speichern?`, discard: 'Nicht speichern' },
   conflict: {
@@ -41,6 +47,8 @@ export const workspace: Catalogue['workspace'] = {
     'Diese Datei ist hier schreibgeschützt, weil sie kein gültiges UTF-8 oder UTF-16 ist. Speichern würde ihre Sonderzeichen beschädigen.',
   binary: (name) => `${name} ist eine Binärdatei. Der Editor kann sie nicht anzeigen.`,
   notSaved: (name, reason) => `${name} konnte nicht gespeichert werden: ${reason}`,
+  notRead: (name, reason) => `Es ließ sich nicht prüfen, ob ${name} geändert wurde: ${reason}`,
+  terminal: { interrupted: 'unterbrochen, bevor du den Tab geschlossen hast', canceled: 'der Download wurde abgebrochen' },
   noResponse: 'Die Maschine antwortet nicht.',
   paused: 'Der Cluster ist angehalten. Setze ihn zuerst fort.',
   machineOff: (machine, name) => `${machine} wurde ausgeschaltet, während du ${name} bearbeitet hast.`,

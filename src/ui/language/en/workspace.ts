@@ -16,7 +16,7 @@ export const english = {
   closeTab: (name: string) => `Close ${name}`,
   saveStep: (name: string) => `Save ${name}`,
   saveState: { saved: 'saved', unsaved: 'not saved', saving: 'saving…', missing: 'not created yet', readOnly: 'read-only' },
-  newFile: { button: 'New file', name: 'File name', create: 'Create', needsName: 'Enter a file name first.' },
+  newFile: { button: 'New file', name: 'File name', example: 'web.yaml', create: 'Create', needsName: 'Enter a file name first.' },
   waiting: 'The terminal is waiting until you close this tab.',
   closing: { question: (name: string) => `Save your changes to ${name}?`, discard: 'Don’t save' },
   conflict: {
@@ -34,6 +34,9 @@ export const english = {
   unknownEncoding: 'This file is read-only here, because it isn’t valid UTF-8 or UTF-16. Saving would damage its special characters.',
   binary: (name: string) => `${name} is a binary file, so the editor can’t show it.`,
   notSaved: (name: string, reason: string) => `Couldn’t save ${name}: ${reason}`,
+  notRead: (name: string, reason: string) => `Couldn’t check whether ${name} has changed: ${reason}`,
+  /** `edit` and `download` print these after their name. */
+  terminal: { interrupted: 'interrupted before you closed the tab', canceled: 'the download was canceled' },
   noResponse: 'The machine isn’t responding.',
   paused: 'The cluster is paused. Resume it first.',
   machineOff: (machine: string, name: string) => `${machine} was powered off while you were editing ${name}.`,
