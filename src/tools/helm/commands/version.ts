@@ -1,6 +1,15 @@
 /** `helm version` prints the version of Helm that the lab follows. */
-import { defineFlag, type HelmCommand } from '../command.ts';
+import { BUILTINS, executeTemplate, parseTemplate, TemplateError } from '#stdlib/template';
+import { defineFlag, HelmError, type HelmCommand } from '../command.ts';
 import { HELM_VERSION } from '../version.ts';
+
+function fillTemplate(source: string): string {
+  try {
+    return executeTemplate(parseTemplate('_', source, BUILTINS), HELM_VERSION, { functions: BUILTINS, missingKey: 'error' });
+  } catch (error) {
+    throw error instanceof TemplateError ? new HelmError(error.message) : error;
+  }
+}
 
 export const version: HelmCommand = {
   name: 'version',
@@ -8,10 +17,12 @@ export const version: HelmCommand = {
   argCount: [0, 0],
   flags: [
     defineFlag('short', 'bool', 'print only the version number'),
+    defineFlag('template', 'string', 'a Go template for the output, with .Version, .GitCommit, .GitTreeState and .GoVersion'),
     // Helm 2 also had a server, and old scripts still ask for the client's version.
     defineFlag('client', 'bool', "print the client's version", { short: 'c', hidden: true }),
   ],
   run({ flags, out }) {
+    if (flags.text('template')) return out(fillTemplate(flags.text('template')));
     if (flags.on('short')) return out(`${HELM_VERSION.Version}+g${HELM_VERSION.GitCommit.slice(0, 7)}\n`);
     const fields = Object.entries(HELM_VERSION).map(([name, value]) => `${name}:"${value}"`);
     return out(`version.BuildInfo{${fields.join(', ')}}\n`);
