@@ -1,5 +1,6 @@
 /** A repository's index.yaml, which lists every version of every chart (pkg/repo/index.go). */
 import type { Process } from '#host';
+import { hexOf } from '#stdlib/template';
 import { readYaml } from '#stdlib/yaml';
 import type { ChartMetadata } from '../chart/chart.ts';
 import { HelmError } from '../command.ts';
@@ -14,8 +15,7 @@ export interface IndexEntry extends ChartMetadata {
 }
 
 /** The SHA-256 digest in hexadecimal. */
-export const digestOf = ({ crypto }: Process, data: Uint8Array | string): string =>
-  Array.from(crypto.sha256(data), (byte) => byte.toString(16).padStart(2, '0')).join('');
+export const digestOf = ({ crypto }: Process, data: Uint8Array | string): string => hexOf(crypto.sha256(data));
 
 /** The entry for a chart's archive. */
 export function indexEntry(process: Process, metadata: ChartMetadata, archive: Uint8Array, url: string, nowMs: number): IndexEntry {
