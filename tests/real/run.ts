@@ -10,6 +10,7 @@ import { ETCDCTL_PROGRAMS, recordEtcdctl, reportEtcdctl } from './etcdctl.ts';
 import { runFakeKubelets } from './fake-kubelets.ts';
 import { compareFlags } from './flags.ts';
 import { recordHelmCases } from './helm-cases.ts';
+import { comparePackages } from './helm-packages.ts';
 import { recordReleases, reportReleases } from './helm-releases.ts';
 import { compareOwnCharts, withBothHelms } from './helm-template.ts';
 import { startLab } from './lab-server.ts';
@@ -133,6 +134,7 @@ function selectParts(only: RegExp, seed: string, count: number, options: Options
     parts.push({ name: 'describe', programs: [...API_SERVER_PROGRAMS, 'kubectl'], run });
   }
   if (only.test('etcdctl')) parts.push({ name: 'etcdctl', programs: ETCDCTL_PROGRAMS, run: () => reportEtcdctl(options.show) });
+  if (only.test('packages')) parts.push({ name: 'packages', programs: ['helm'], run: () => withBothHelms(comparePackages) });
   if (only.test('releases')) parts.push({ name: 'releases', programs: ['helm'], run: () => reportReleases(options.show) });
   if (only.test('flags')) parts.push({ name: 'flags', programs: ['kubectl', 'kubeadm'], run: reportFlags });
   if (only.test('charts'))
