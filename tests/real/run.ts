@@ -25,7 +25,7 @@ import { fetchBody, type Server } from './server.ts';
 const USAGE = `Usage: npm run test:real -- [options]
   --seed TEXT    the seed of the generated requests (default 1)
   --cases N      how many requests to generate (default 4000)
-  --only REGEXP  the parts (requests, controllers, describe, etcdctl, charts, releases, flags), bases or scenarios to run
+  --only REGEXP  the parts (requests, controllers, describe, etcdctl, charts, packages, releases, flags), bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
   --replay       compare with the recorded sample, which needs no binaries
