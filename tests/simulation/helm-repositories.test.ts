@@ -32,7 +32,11 @@ const versionsOf = async (flags: string): Promise<string[]> =>
 
 test("a new workstation has no repository, and Helm leads to the lab's", async () => {
   for (const line of ['helm repo list', 'helm search repo nginx', 'helm repo update', 'helm show values bitnami/nginx'])
-    expect(await student.run(line)).toMatchObject({ exitCode: 1, stdout: '', stderr: expect.stringContaining(`helm repo add lab ${LAB}\n`) });
+    expect(await student.run(line)).toMatchObject({
+      exitCode: 1,
+      stdout: '',
+      stderr: expect.stringContaining(`helm repo add lab ${LAB}\n`),
+    });
   expect(await student.sh('helm repo list -o json')).toBe('[]\n');
 });
 
@@ -97,7 +101,9 @@ test('the chart from helm create becomes ready, and a pod can serve it as a repo
 
 test('dependency update follows Chart.yaml, and dependency build follows the lock file', async () => {
   const depend = (version: string) =>
-    student.sh(`echo '{apiVersion: v2, name: shop, version: 1.0.0, dependencies: [{name: hello, version: "${version}", repository: "@lab"}]}' > shop/Chart.yaml`);
+    student.sh(
+      `echo '{apiVersion: v2, name: shop, version: 1.0.0, dependencies: [{name: hello, version: "${version}", repository: "@lab"}]}' > shop/Chart.yaml`,
+    );
   await student.sh('mkdir shop');
   await depend('~1.1');
   expect(await student.out('helm package shop')).toContain('missing in charts/ directory: hello');

@@ -64,6 +64,6 @@ If the directory exists, Helm overwrites these files and keeps all others.`,
     for (const path of files.map((file) => `${directory}/${file.name}`))
       if (kindOf(process, path)) await out(`WARNING: File "${path}" already exists. Overwriting.\n`);
     writeFiles(process, directory, files);
-    makeDirectory(process, `${directory}/charts`);
+    if (!flags.text('starter')) makeDirectory(process, `${directory}/charts`);
   },
 };
