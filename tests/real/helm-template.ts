@@ -1,10 +1,10 @@
 /** Renders charts with the real Helm and with the lab's, and compares the objects. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseAllDocuments } from 'yaml';
+import { parseAllDocuments, type Range } from 'yaml';
 import { CHART_REPOSITORY_URL } from '#kubectl';
 import type { RunOutput } from '#lab';
 import { quoteForShell } from '#shell';
@@ -50,6 +50,8 @@ export async function runInLab(student: Student, line: string): Promise<Output> 
 
 /** Copies a file or a directory of this computer to the workstation. */
 async function upload(student: Student, from: string, to: string): Promise<void> {
+  // The real Helm reports a dangling link, and that ends the comparison of its chart.
+  if (!existsSync(from)) return;
   if (statSync(from).isFile()) return student.settle(student.lab.files.write(to, readFileSync(from)), COMMAND_LIMIT_MS, `write ${to}`);
   await student.sh(`mkdir -p ${quoteForShell(to)}`);
   for (const name of readdirSync(from)) if (name !== '.git') await upload(student, join(from, name), `${to}/${name}`);
@@ -57,8 +59,13 @@ async function upload(student: Student, from: string, to: string): Promise<void>
 
 /** Returns every scalar and empty collection of a YAML stream by its path. It doesn't use the lab's own reader. */
 function fieldsOf(text: string): { count: number; fields: Map<string, string> } {
+  const linesOf = ([start, , end]: Range): string[] => text.slice(start, end).split('\n');
   const objects = parseAllDocuments(text, { version: '1.1', uniqueKeys: false, intAsBigInt: true })
-    .map((document) => document.toJS({ maxAliasCount: -1 }) as { kind?: string } | null)
+    // Go accepts some YAML that this parser can't read, and then the lines themselves are compared.
+    .map(
+      (document) =>
+        (document.errors.length > 0 ? linesOf(document.range) : document.toJS({ maxAliasCount: -1 })) as { kind?: string } | null,
+    )
     .filter((object) => object !== null);
   const fields = new Map<string, string>();
   const collect = (value: unknown, path: string): void => {

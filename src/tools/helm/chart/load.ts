@@ -9,7 +9,7 @@ import { checkMetadata, decodeLock, decodeMetadata, type UncheckedMetadata } fro
 import { checkIsArchive, readArchive, readDirectory, SizeBudget } from './sources.ts';
 import { withWarnings, type Warn } from './warnings.ts';
 
-/** Subcharts inside each other. Public charts have three levels at most. */
+/** Subcharts inside each other. */
 const DEPTH_MAX = 32;
 
 interface Loading {

@@ -6,7 +6,7 @@ import { assertionProblems, basicProblem } from './assertions.ts';
 import type { SchemaDocument } from './document.ts';
 import { grouped, pointerTo, quote, quoteAll, ungrouped, type Problem } from './problems.ts';
 
-/** A few references inside `anyOf` can describe exponential work. The largest public schemas need about a tenth of these steps. */
+/** A few references inside `anyOf` can describe exponential work. */
 const STEPS_MAX = 1_000_000;
 const DEPTH_MAX = 600;
 
