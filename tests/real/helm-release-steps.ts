@@ -124,13 +124,13 @@ export const SCENARIOS: Readonly<Record<string, string>> = {
     helm get metadata one -o yaml
     helm status one --show-desc --show-resources
     helm status one -o json
-    helm upgrade --install two ./app -o yaml --dry-run=server --set configName=other --skip-crds --hide-notes
+    helm upgrade --install two ./app -o yaml --dry-run=server --set configName=other
     helm upgrade --install two ./app --set secret=keep,widget.a=1,widget.b=2
     helm upgrade two ./app --set secret=keep,widget.a=3 --dry-run --hide-secret
     helm upgrade two ./app --set secret=keep,widget.a=3
     kubectl get widget two -o 'jsonpath={.spec}'
     helm list
-    helm list -dr -o yaml --time-format 2006
+    helm list -r -o yaml --time-format 2006
     helm list -q -l team=a
     helm list -q --filter ^t.o$ -o json
     helm list --superseded -q --offset 1 --max 3
@@ -199,14 +199,16 @@ export const SCENARIOS: Readonly<Record<string, string>> = {
     helm install one ./app --create-namespace --set hooks=true,test=true
     kubectl get jobs -o name
     helm test one --logs
-    helm upgrade one ./app --set hooks=false,test=false
+    helm upgrade one ./app --set-string hooks=false,test=false
     kubectl get jobs -o name
-    helm upgrade one ./app --set hooks=false,test=false --no-hooks
+    helm upgrade one ./app --set-string hooks=false,test=false --no-hooks
     helm test one --filter !name=check
     helm test one
     helm rollback one 1
     helm get hooks one
     helm status one -o yaml
     helm uninstall one
-    kubectl get jobs,configmaps -o name`,
+    kubectl get jobs,configmaps -o name
+    helm install two ./app --set-string hooks=false
+    helm history two -o json`,
 };

@@ -24,6 +24,8 @@ import { createSandbox, findProgram } from './sandbox.ts';
 const STEP_MS = 50;
 const PAUSE_MS = 2;
 const ATTACH_LIMIT_MS = 20_000;
+/** client-go sometimes logs this when Helm stops watching a hook. */
+const WATCH_ENDED = /^I\d{4} .* reflector\.go.*context canceled.*\n/gm;
 
 /** Lets lab time pass until a promise that depends on the real world has settled. */
 async function whileTimePasses<T>({ simulation }: Student, promise: Promise<T>): Promise<T> {
@@ -61,7 +63,11 @@ function realHelm(student: Student, folder: string): Helm {
     const env = { HOME: folder, KUBECONFIG: join(folder, 'kubeconfig'), TZ: 'UTC' };
     const child = spawn(findProgram('helm')!, line.split(' ').slice(1), { cwd: folder, env });
     const output = Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]).then(
-      ([stdout, stderr, [exitCode]]): RunOutput => ({ stdout, stderr, exitCode: (exitCode as number | null) ?? 130 }),
+      ([stdout, stderr, [exitCode]]): RunOutput => ({
+        stdout,
+        stderr: stderr.replace(WATCH_ENDED, ''),
+        exitCode: (exitCode as number | null) ?? -1,
+      }),
     );
     return {
       pass: (ms) => whileTimePasses(student, sleep(ms)),

@@ -64,7 +64,9 @@ export async function runScenario(student: Student, name: string, helm: Helm): P
       ? await runHelm(student, name, line, helm)
       : await student.settle(student.lab.run(`${line} -n ${name}`), LINE_LIMIT_MS, line);
     const errors = stderr && `[stderr]\n${stderr}`;
-    transcript += `$ ${line}\n${mask(stdout + errors).replace(/(?<=[^\n])$/, '\n')}${exitCode === 0 ? '' : `[exit ${exitCode}]\n`}`;
+    // `lab.run` reports 130 for every line that it interrupts, whatever the program's own exit code is.
+    const exit = exitCode === 0 || line.endsWith('^C') ? '' : `[exit ${exitCode}]\n`;
+    transcript += `$ ${line}\n${mask(stdout + errors).replace(/(?<=[^\n])$/, '\n')}${exit}`;
   }
   return transcript;
 }

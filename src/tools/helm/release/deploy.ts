@@ -1,0 +1,95 @@
+/** The steps that installing and upgrading share: loading the chart, rendering a revision, and reacting to Ctrl-C. */
+import type { Session } from '#kubectl';
+import type { Chart, Values } from '../chart/chart.ts';
+import { formatManifest, type Manifest } from '../chart/manifests.ts';
+import { prepareRelease } from '../chart/prepare.ts';
+import { HelmError, type Invocation } from '../command.ts';
+import { abortable, AbortError } from '../kube/abort.ts';
+import { clusterCapabilities, clusterLookup } from '../kube/capabilities.ts';
+import { missingDependencies } from '../repo/dependencies.ts';
+import { locateChart } from '../repo/locate.ts';
+import { userValues } from '../values/flags.ts';
+import { dryRunMode } from './options.ts';
+import { storedChart, type Release } from './record.ts';
+import { storedTime } from './time.ts';
+
+/** What the user asked to deploy. */
+export interface Request {
+  readonly name: string;
+  readonly chart: Chart;
+  readonly config: Values;
+}
+
+/** Loads the chart and the user's values. Throws HelmError if a dependency is missing. */
+export async function loadRequest(invocation: Invocation, name: string, reference: string): Promise<Request> {
+  const chart = await locateChart(invocation, reference);
+  const config = await userValues(invocation.process, invocation.flags);
+  if (chart.metadata.deprecated) await invocation.err('WARNING: This chart is deprecated\n');
+  const missing = missingDependencies(chart);
+  if (missing.length > 0) {
+    const advice = 'You may need to run `helm dependency build` to fetch missing dependencies';
+    const cause = `found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`;
+    throw new HelmError(`An error occurred while checking for chart dependencies. ${advice}: ${cause}`);
+  }
+  return { name, chart, config };
+}
+
+const hideSecret = (one: Manifest): Manifest =>
+  one.apiVersion === 'v1' && one.kind === 'Secret' ? { ...one, manifest: '# HIDDEN: The Secret output has been suppressed' } : one;
+
+/** Renders the record of a pending revision. `current` is the revision that an upgrade starts from. */
+export async function renderRevision(
+  invocation: Invocation,
+  { name, chart, config }: Request,
+  { version, labels, current }: Pick<Release, 'version' | 'labels'> & { readonly current?: Release },
+): Promise<Release> {
+  const { process, flags, namespace, session } = invocation;
+  const prepared = await prepareRelease(chart, config, {
+    process,
+    release: { name, namespace, revision: version, isInstall: !current, isUpgrade: current !== undefined },
+    capabilities: await clusterCapabilities(invocation),
+    ...(dryRunMode(invocation) === 'client' ? {} : { lookup: clusterLookup(invocation) }),
+    skipSchema: flags.on('skip-schema-validation'),
+    subNotes: flags.on('render-subchart-notes'),
+  });
+  const now = storedTime(session.nowMs());
+  return {
+    name,
+    info: {
+      first_deployed: current?.info.first_deployed ?? now,
+      last_deployed: now,
+      deleted: '',
+      description: current ? 'Preparing upgrade' : 'Initial install underway',
+      status: current ? 'pending-upgrade' : 'pending-install',
+      notes: prepared.notes,
+    },
+    chart: storedChart(prepared.chart),
+    config,
+    manifest: flags.on('hide-secret') ? prepared.manifests.map(hideSecret).map(formatManifest).join('') : prepared.manifest,
+    hooks: prepared.hooks,
+    version,
+    namespace,
+    labels,
+  };
+}
+
+/** Ctrl-C ended an operation. */
+export class CanceledError extends AbortError {}
+
+/**
+ * Catches Ctrl-C from now on, so that the command can mark its revision as failed instead of leaving it pending. Returns a function that
+ * runs a task until then, and rejects with CanceledError.
+ */
+export function catchInterrupt(invocation: Invocation): (task: (session: Session) => Promise<void>) => Promise<void> {
+  const { process, session, args } = invocation;
+  const interrupt = new AbortController();
+  for (const signal of ['INT', 'TERM'] as const) process.onSignal(signal, () => interrupt.abort(new CanceledError('context canceled')));
+  return async (task) => {
+    try {
+      await abortable(session, interrupt.signal, task);
+    } catch (error) {
+      if (error instanceof CanceledError) await invocation.out(`Release ${args[0]} has been cancelled.\n`);
+      throw error;
+    }
+  };
+}

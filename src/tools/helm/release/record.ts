@@ -1,0 +1,87 @@
+/** The record of one revision of a release, in the JSON shape that Helm stores (pkg/release). */
+import { sortKeys } from '#kubectl';
+import { encodeBase64 } from '#stdlib';
+import type { Chart, ChartFile, ChartLock, ChartMetadata, Values } from '../chart/chart.ts';
+import type { Hook } from '../chart/prepare.ts';
+import { coalesceValues } from '../values/coalesce.ts';
+
+/** The states of a revision. */
+export type ReleaseStatus =
+  'deployed' | 'superseded' | 'failed' | 'uninstalling' | 'uninstalled' | 'pending-install' | 'pending-upgrade' | 'pending-rollback';
+
+/** The chart inside a record. It has no subcharts, and its files are base64. */
+export interface StoredChart {
+  readonly metadata: ChartMetadata;
+  readonly lock: ChartLock | null;
+  readonly templates: readonly { readonly name: string; readonly data: string }[] | null;
+  readonly values: Values | null;
+  readonly schema: string | null;
+  readonly files: StoredChart['templates'];
+}
+
+/** A revision. An operation changes `info` and the hooks' last runs as it proceeds, and saves the record again. */
+export interface Release {
+  readonly name: string;
+  info: {
+    readonly first_deployed: string;
+    readonly last_deployed: string;
+    readonly deleted: string;
+    readonly description: string;
+    readonly status: ReleaseStatus;
+    readonly notes?: string;
+    /** Only `helm status --show-resources` sets this. */
+    readonly resources?: Readonly<Record<string, readonly unknown[]>>;
+  };
+  readonly chart: StoredChart;
+  /** The values that the user supplied. */
+  readonly config: Values;
+  readonly manifest: string;
+  hooks: readonly Hook[];
+  readonly version: number;
+  readonly namespace: string;
+  /** The labels of the record's Secret. They aren't part of the JSON. */
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** The description that makes the status output include the hooks and the manifest. */
+export const DRY_RUN_DESCRIPTION = 'Dry run complete';
+
+/** Changes a revision's status, and its description if one is given. */
+export function setStatus(release: Release, status: ReleaseStatus, description = release.info.description): void {
+  release.info = { ...release.info, description, status };
+}
+
+const storedFiles = (files: readonly ChartFile[]): StoredChart['files'] =>
+  files.length === 0 ? null : files.map(({ name, data }) => ({ name, data: encodeBase64(data) }));
+
+/** Converts a chart for a record. */
+export const storedChart = ({ metadata, lock, templates, values, schema, files }: Chart): StoredChart => ({
+  metadata,
+  lock: lock ?? null,
+  templates: storedFiles(templates),
+  values: sortKeys(values) as Values,
+  schema: schema ? encodeBase64(schema) : null,
+  files: storedFiles(files),
+});
+
+/** `shop-0.1.0`. */
+export const chartLabel = ({ chart: { metadata } }: Release): string => `${metadata.name}-${metadata.version}`;
+
+/** The record as Go encodes it, with its fields in order and without the empty ones. */
+export function releaseJson({ name, info, chart, config, manifest, hooks, version, namespace }: Release): Values {
+  const { first_deployed, last_deployed, deleted, description, status, notes, resources } = info;
+  return {
+    name,
+    info: { first_deployed, last_deployed, deleted, description, status, ...(notes ? { notes } : {}), ...(resources ? { resources } : {}) },
+    chart,
+    ...(Object.keys(config).length > 0 ? { config: sortKeys(config) } : {}),
+    ...(manifest ? { manifest } : {}),
+    ...(hooks.length > 0 ? { hooks } : {}),
+    version,
+    namespace,
+  };
+}
+
+/** The chart's defaults, overridden by the user's values. Any warnings about them were printed when the revision was rendered. */
+export const computedValues = ({ chart: { metadata, values }, config }: Release): Values =>
+  coalesceValues({ metadata, values: values ?? {}, templates: [], files: [], raw: [], dependencies: [] }, config, () => undefined);
