@@ -31,6 +31,8 @@ export interface GoType {
   /** What a map gives for a missing key. */
   readonly zero?: unknown;
   readonly methods?: GoFunctions;
+  /** Gives a copy this type, if the methods have to work on the copy. */
+  readonly retype?: (copy: GoMap) => GoMap;
   /** The result of the type's `String` method. */
   readonly text?: string;
   /** What `encoding/json` writes in place of the fields. */

@@ -17,8 +17,9 @@ export function int64(value: bigint): number | bigint {
 
 export const stringList = (items: readonly string[]): string[] => typed([...items], { name: '[]string' });
 
-export const stringMap = (entries: Iterable<readonly [string, string]>): GoMap =>
-  typed(newMap(entries), { name: 'map[string]string', zero: '' });
+/** Without entries, the map is nil. */
+export const stringMap = (entries: Iterable<readonly [string, string]> | undefined): GoMap =>
+  typed(newMap(entries), { name: 'map[string]string', zero: '', isNil: entries === undefined });
 
 /** A nil slice is empty, but JSON and YAML write it as `null`. */
 export const nilList = (name = '[]interface {}'): unknown[] => typed([], { name, isNil: true });

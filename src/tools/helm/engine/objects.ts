@@ -54,7 +54,7 @@ export const chartValue = (metadata: ChartMetadata, isRoot: boolean): GoMap =>
     ['Tags', 'tags', metadata.tags ?? ''],
     ['AppVersion', 'appVersion', metadata.appVersion ?? ''],
     ['Deprecated', 'deprecated', metadata.deprecated ?? false],
-    ['Annotations', 'annotations', stringMap(Object.entries(metadata.annotations ?? {}))],
+    ['Annotations', 'annotations', stringMap(metadata.annotations && Object.entries(metadata.annotations))],
     ['KubeVersion', 'kubeVersion', metadata.kubeVersion ?? ''],
     ['Dependencies', 'dependencies', structs('[]*chart.Dependency', metadata.dependencies?.map(dependencyValue))],
     ['Type', 'type', metadata.type ?? ''],
@@ -100,6 +100,7 @@ export function withValuesMethods(values: GoMap): GoMap {
     keys.reduce((map, key) => (isMap(map[key]) ? map[key] : fail(`${quoteGo(key)} is not a table`)), values);
   return typed(values, {
     name: 'map[string]interface {}',
+    retype: withValuesMethods,
     methods: {
       AsMap: goFunction([], () => values),
       YAML: goFunction([], () => `${toYaml(values)}\n`),

@@ -24,6 +24,7 @@ import { dateFunctions } from './functions/dates.ts';
 import { DICTIONARY_FUNCTIONS } from './functions/dictionaries.ts';
 import { encodingFunctions } from './functions/encodings.ts';
 import { FORMAT_FUNCTIONS } from './functions/formats.ts';
+import { CASE_FUNCTIONS } from './functions/letter-case.ts';
 import { LIST_FUNCTIONS } from './functions/lists.ts';
 import { NUMBER_FUNCTIONS } from './functions/numbers.ts';
 import { passwordFunctions } from './functions/passwords.ts';
@@ -34,7 +35,6 @@ import { baseName, cleanPath, STRING_FUNCTIONS } from './functions/strings.ts';
 import { TOML_FUNCTIONS } from './functions/toml.ts';
 import { URL_FUNCTIONS } from './functions/urls.ts';
 import { VERSION_FUNCTIONS } from './functions/versions.ts';
-import { WORD_FUNCTIONS } from './functions/words.ts';
 import { TemplateRunner } from './includes.ts';
 import { capabilitiesValue, chartValue, withValuesMethods } from './objects.ts';
 import { Passes, type Lookup } from './passes.ts';
@@ -93,7 +93,7 @@ function functionsFor({ process, isLint }: RenderInput, regexps: Regexps, passes
   return {
     ...BUILTINS,
     ...STRING_FUNCTIONS,
-    ...WORD_FUNCTIONS,
+    ...CASE_FUNCTIONS,
     ...NUMBER_FUNCTIONS,
     ...LIST_FUNCTIONS,
     ...DICTIONARY_FUNCTIONS,

@@ -37,7 +37,7 @@ function copy(value: unknown, guard: (depth: number) => void, depth: number): un
     ? value.map((item) => copy(item, guard, depth + 1))
     : newMap(Object.entries(value).map(([key, item]) => [key, copy(item, guard, depth + 1)]));
   const type = typeOf(value);
-  return type ? typed(result, type) : result;
+  return type?.retype?.(result as GoMap) ?? (type ? typed(result, type) : result);
 }
 
 const sizeOf = (value: unknown): number =>

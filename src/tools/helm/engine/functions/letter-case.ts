@@ -50,7 +50,7 @@ function wrap(text: string, columns: number, lineBreak: string, breaksWords: boo
   return [...lines, text.slice(at)].join(lineBreak);
 }
 
-export const WORD_FUNCTIONS: GoFunctions = {
+export const CASE_FUNCTIONS: GoFunctions = {
   upper: ofString(upper),
   lower: ofString(lower),
   title: ofString((text) => text.replace(/(?<=^|\s|[^\w\u0080-\u{10ffff}])\p{Ll}/gu, upper)),
