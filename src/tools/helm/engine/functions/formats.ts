@@ -30,12 +30,35 @@ function writeJson(root: unknown, indent: string, escapesHtml: boolean): string 
 
 export const toYaml = (value: unknown): string => writeYaml(toData(value)).slice(0, -1);
 
+/** Go stops reading where the root node ends: after `{}` or `[]`, or before a line that is indented less than the first. */
+function firstNode(text: string): string {
+  const lines = text.split('\n');
+  const indentOf = (line: string): number => (/^ *[^\s#]/.exec(line)?.[0].length ?? 0) - 1;
+  const first = lines.find((line) => indentOf(line) >= 0) ?? '';
+  if (['{}', '[]'].includes(first.trim())) return first;
+  if (!/^ +[\w-]/.test(first)) return text;
+  const end = lines.findIndex((line) => indentOf(line) >= 0 && indentOf(line) < indentOf(first));
+  const head = `${lines.slice(0, end).join('\n')}\n`;
+  // Quoted text and flow collections may continue at any indent.
+  return end < 0 || !isYaml(head) ? text : head;
+}
+
+function isYaml(text: string): boolean {
+  try {
+    readYaml(text);
+    return true;
+  } catch (error) {
+    if (error instanceof YamlError) return false;
+    throw error;
+  }
+}
+
 /** Returns the value of a text, or Go's error. */
 function decode(text: string, format: 'json' | 'yaml', wanted: 'map' | 'list'): unknown {
   const failure = (message: string): unknown => (wanted === 'map' ? newMap([['Error', message]]) : [message]);
   let data: unknown;
   try {
-    data = format === 'json' ? parseJson(text) : readYaml(text);
+    data = format === 'json' ? parseJson(text) : readYaml(firstNode(text));
   } catch (error) {
     if (error instanceof YamlError) return failure(`error converting YAML to JSON: ${error.message}`);
     if (error instanceof SyntaxError) return failure(error.message);
