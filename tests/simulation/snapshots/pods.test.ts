@@ -188,6 +188,7 @@ test('every add-on works at once, and a StatefulSet keeps its local and its shar
     volumeClaimTemplates: [${claim('standard')}, ${claim('shared')}], template: {metadata: {labels: {app: web}}, spec: {containers: [
     {name: web, image: "nginx:1.27", volumeMounts: [{name: standard, mountPath: /local}, {name: shared, mountPath: /shared}]}]}}}}`);
   await student.sh('kubectl create service clusterip web --tcp=80; sleep 45; kubectl create ingress web --class=nginx --rule=/=web:80');
+  await student.sh('kubectl apply -f applications/gateway-demo.yaml');
   await student.simulation.run(20_000);
   await student.sh('kubectl exec web-0 -- sh -c "echo a > /local/f; echo b > /shared/f; echo c > /f"');
   const before = await versionsOf(student, 'pods', 'events');
@@ -196,6 +197,7 @@ test('every add-on works at once, and a StatefulSet keeps its local and its shar
   await student.restore(snapshot);
   expect(await student.sh('kubectl exec web-0 -- cat /local/f /shared/f /f')).toBe('a\nb\nc\n');
   expect(await student.sh('curl -sS $(kubectl get ingress web -o jsonpath={..ip})')).toContain('Welcome to nginx');
+  expect(await student.sh('curl -sS -H Host:demo.test $(kubectl get gateway demo -o jsonpath={..addresses[0].value})')).toContain('demo-v');
   for (const waitMs of [0, 16_000]) {
     await student.simulation.run(waitMs);
     expect(await student.sh('kubectl top pod web-0; kubectl top node worker-1')).toMatch(/web-0 +\d+m[^]*worker-1 +\d+m/);
