@@ -16,7 +16,7 @@ import {
 
 /** Helm allows 1,000 levels, which a worker's stack doesn't hold. */
 const INCLUDE_DEPTH_MAX = 200;
-/** The largest public charts need less than a tenth of this. */
+/** All files of a chart and its subcharts share this budget. */
 const STEPS_MAX = 10_000_000;
 /** Parsing costs about one step for this many characters. */
 const CHARACTERS_PER_STEP = 2;
