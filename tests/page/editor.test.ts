@@ -128,7 +128,7 @@ describe.skipIf(!browserPath)('the editor in Chromium', () => {
     await page.getByText('✕ Duplicate key "kind".').waitFor();
     await page.getByText('No schema: the API server isn’t responding').waitFor();
     await page.evaluate(() => lab.machines.powerOn('control-plane'));
-    await page.getByText('Schema: v1 Pod').waitFor({ timeout: PATIENCE_MS });
+    await expect.poll(() => page.locator('.status-line').textContent()).toContain('Schema: v1 Pod');
   });
 });
 

@@ -100,10 +100,12 @@ export class Checking {
       return;
     }
     const notes = new Set(documents.map(({ note }) => note?.[0]));
-    this.#wantsSchema = (['found', 'loading', 'unknown', 'unavailable', 'refused'] as const).some((note) => notes.has(note));
+    // An API server that is starting refuses requests until it has read its RBAC rules, so a refusal is worth a retry too.
+    const lacksSchema = notes.has('unknown') || notes.has('unavailable') || notes.has('refused');
+    this.#wantsSchema = lacksSchema || notes.has('found') || notes.has('loading');
     this.#onResult(documents);
     clearTimeout(this.#retryTimer);
-    if (notes.has('unknown') || notes.has('unavailable')) this.#retryLater();
+    if (lacksSchema) this.#retryLater();
   }
 
   #retryLater(): void {
