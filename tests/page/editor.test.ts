@@ -39,6 +39,10 @@ async function createWithSuggestionAndFix(tab: Tab): Promise<void> {
   await tab.click('.tools button[aria-pressed]');
   await textOf('.status-line').toContain('Schema: v1 ConfigMap');
   expect(await tab.evaluate(`getComputedStyle(${EDITOR}.querySelector('.cm-scroller')).display`)).toBe('flex');
+  // CodeMirror clears its live region after 200 ms.
+  await tab.evaluate(`new MutationObserver((records) => records.forEach(({ addedNodes: [node] }) => node?.tagName && (window.announced = node.textContent)))
+    .observe(${EDITOR}.querySelector('[aria-live]'), { childList: true })`);
+  const announced = () => expect.poll(() => tab.evaluate('window.announced'));
   await tab.press('Enter');
   await tab.press('ArrowUp');
   await tab.type('imm');
@@ -49,13 +53,13 @@ async function createWithSuggestionAndFix(tab: Tab): Promise<void> {
   await tab.type('xtrue');
   await tab.press('Enter');
   await textOf('.cm-problemLine', EDITOR).toBe('immutable: xtrue✕ "immutable" must be true or false.');
-  await textOf('.cm-announced', EDITOR).toBe('Error on line 1: "immutable" must be true or false.');
+  await announced().toBe('Error on line 1: "immutable" must be true or false.');
   await tab.press('F8');
   await textOf('.status-line').toMatch(/1 error, line 1.*Line 1, column 12/s);
   await tab.press('Delete');
-  await textOf('.cm-announced', EDITOR).toBe('No errors.');
+  await announced().toBe('No errors.');
   await tab.click('.yaml-editor .main');
-  await textOf('.diff').toContain('+ immutable: true');
+  await textOf('.yaml-editor').toContain('+ immutable: true');
   await tab.click('.yaml-editor .main');
   await textOf('.object').toContain('Saved.');
   expect(await tab.evaluate(`lab.run('kubectl get cm example -o jsonpath={.immutable}').then(({ stdout }) => stdout)`)).toBe('true');
