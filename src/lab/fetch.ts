@@ -17,8 +17,10 @@ async function* bytesOf(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8A
 const BINARY = /^application\/(vnd\.kubernetes\.protobuf|cbor)/;
 
 async function bodyOf(request: Request): Promise<string | Uint8Array | undefined> {
-  if (!request.body) return undefined;
+  if (request.body === null) return undefined;
   if (BINARY.test(request.headers.get('content-type') ?? '')) return new Uint8Array(await request.arrayBuffer());
+  // Firefox has no `Request.body`, even if there is a body.
+  if (!request.body) return (await request.text()) || undefined;
   const decoder = new TextDecoder();
   let text = '';
   for await (const chunk of bytesOf(request.body)) text += decoder.decode(chunk, { stream: true });
