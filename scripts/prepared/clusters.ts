@@ -13,8 +13,7 @@ export async function shapes(): Promise<Map<string, ClusterSpec>> {
   return new Map(specs.map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
 }
 
-/** Returns the file of one prepared cluster, as `src/lab/browser/prepared-clusters.ts` reads it. */
-export async function clusterFile(spec: ClusterSpec, wallMs: number): Promise<Uint8Array> {
+async function clusterJson(spec: ClusterSpec, wallMs: number): Promise<Uint8Array> {
   const snapshot = await prepareCluster(spec, wallMs);
   const texts = encodeSnapshot(snapshot)
     .filter((value): value is string[] => Array.isArray(value))
@@ -22,5 +21,24 @@ export async function clusterFile(spec: ClusterSpec, wallMs: number): Promise<Ui
   // gzip finds repetitions only within 32 KiB, so texts that start alike, apart from their numbers, go next to each other.
   const keyed = texts.map((text) => [text.slice(0, 400).replace(/[0-9a-f]{6,}|\d+/g, ''), text] as const);
   const sorted = keyed.sort(([one], [other]) => Number(one > other) - Number(one < other)).map(([, text]) => text);
-  return gzipSync(removeRepeats(Buffer.from(JSON.stringify(encodeSnapshot(snapshot, sorted)))), { level: 9 });
+  return Buffer.from(JSON.stringify(encodeSnapshot(snapshot, sorted)));
+}
+
+/** The file of a prepared cluster, as `src/lab/browser/prepared-clusters.ts` reads it. `base` is the index of the file that it builds on. */
+export interface ClusterFile {
+  readonly key: string;
+  readonly bytes: Uint8Array;
+  readonly base: number | undefined;
+}
+
+/** Clusters have most of their bytes in common, so they build on the smallest one. The first doesn't, because a first visit waits for it. */
+export async function clusterFiles(nowMs: () => number): Promise<ClusterFile[]> {
+  const clusters: { key: string; json: Uint8Array }[] = [];
+  for (const [key, spec] of await shapes()) clusters.push({ key, json: await clusterJson(spec, nowMs()) });
+  const lengths = clusters.map(({ json }) => json.length);
+  const smallest = lengths.indexOf(Math.min(...lengths));
+  return clusters.map(({ key, json }, at) => {
+    const base = at === 0 || at === smallest ? undefined : smallest;
+    return { key, base, bytes: gzipSync(removeRepeats(json, base === undefined ? undefined : clusters[base]!.json), { level: 9 }) };
+  });
 }

@@ -32,22 +32,20 @@ function sourceHash(root: string): string {
   return hash.digest('hex').slice(0, 16);
 }
 
-/** Returns the folder with `shapes.json` and one file for each of its keys. */
+/** Returns the folder with `shapes.json` and one file for each of its entries. */
 async function preparedFolder(root: string): Promise<string> {
   const cache = join(root, 'node_modules/.cache/tabernetes-prepared');
   const folder = join(cache, sourceHash(root));
   if (existsSync(folder) && Date.now() - statSync(folder).mtimeMs < KEPT_MS) return folder;
-  const { shapes, clusterFile } = (await loadModule('scripts/prepared/clusters.ts')) as typeof Clusters;
-  const specs = await shapes();
-  const files: Uint8Array[] = [];
-  for (const spec of specs.values()) files.push(await clusterFile(spec, Date.now() - AGE_MS));
+  const { clusterFiles } = (await loadModule('scripts/prepared/clusters.ts')) as typeof Clusters;
+  const files = await clusterFiles(() => Date.now() - AGE_MS);
   // Another build may have finished the same work meanwhile.
   if (existsSync(folder) && Date.now() - statSync(folder).mtimeMs < KEPT_MS) return folder;
   rmSync(cache, { recursive: true, force: true });
   const unfinished = `${folder}-${process.pid}`;
   mkdirSync(unfinished, { recursive: true });
-  files.forEach((file, at) => writeFileSync(join(unfinished, `prepared-cluster-${at}.bin`), file));
-  writeFileSync(join(unfinished, 'shapes.json'), JSON.stringify([...specs.keys()]));
+  files.forEach(({ bytes }, at) => writeFileSync(join(unfinished, `prepared-cluster-${at}.bin`), bytes));
+  writeFileSync(join(unfinished, 'shapes.json'), JSON.stringify(files.map(({ key, base }) => ({ key, base }))));
   renameSync(unfinished, folder);
   return folder;
 }
@@ -60,9 +58,12 @@ export function preparedClusters(): Plugin {
     async load(id) {
       if (!id.endsWith(LIST)) return undefined;
       const folder = await preparedFolder(this.environment.config.root);
-      const keys = JSON.parse(readFileSync(join(folder, 'shapes.json'), 'utf8')) as string[];
-      const imports = keys.map((_, at) => `import file${at} from ${JSON.stringify(`${join(folder, `prepared-cluster-${at}.bin`)}?url`)};`);
-      return `${imports.join('\n')}\nexport const addresses = { ${keys.map((key, at) => `${JSON.stringify(key)}: file${at}`).join(', ')} };`;
+      const shapes = JSON.parse(readFileSync(join(folder, 'shapes.json'), 'utf8')) as Omit<Clusters.ClusterFile, 'bytes'>[];
+      const imports = shapes.map(
+        (_, at) => `import file${at} from ${JSON.stringify(`${join(folder, `prepared-cluster-${at}.bin`)}?url`)};`,
+      );
+      const entries = shapes.map(({ key, base }, at) => `${JSON.stringify(key)}: [${base === undefined ? '' : `file${base}, `}file${at}]`);
+      return `${imports.join('\n')}\nexport const addresses = { ${entries.join(', ')} };`;
     },
   };
 }

@@ -22,10 +22,10 @@ export const whenQuiet = <T>(work: () => Promise<T>): Promise<T> =>
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
 export function lessonLabs({ workers, prepared }: Required<Pick<MadeLab, 'workers' | 'prepared'>>, isAlone: boolean) {
   const { deviceMemory = 0 } = navigator as { readonly deviceMemory?: number };
-  /** The browser's cache keeps the file. */
+  /** The browser's cache keeps the files. */
   async function download(spec: Partial<ClusterSpec>): Promise<void> {
-    const address = spec.seed === undefined ? (await prepared())[shapeKey(completeSpec(spec))] : undefined;
-    if (address !== undefined) await (await fetch(address)).arrayBuffer();
+    const addresses = spec.seed === undefined ? (await prepared())[shapeKey(completeSpec(spec))] : undefined;
+    for (const address of addresses ?? []) await (await fetch(address)).arrayBuffer();
   }
   return {
     realWallMs,

@@ -2,6 +2,7 @@
 import type { SharedClock, WorkerPool } from '#host/browser';
 import type { ClusterSpec, Lab, LabStore, LessonOptions, LabOptions } from '#lab';
 import { startWorker } from './start-worker.ts';
+import type { PreparedAddresses } from './prepared-clusters.ts';
 
 /** A boot takes some twenty seconds of the lab's time and few of ours; after it the lab's clock is still a little behind ours. */
 const HEAD_START_MS = 60_000;
@@ -22,7 +23,7 @@ export interface MadeLab extends Pick<LabOptions, 'from' | 'mayStart'> {
   readonly workers?: () => Promise<WorkerPool>;
   readonly clock?: SharedClock;
   /** The addresses of the prepared clusters. Without them, every new cluster boots. */
-  readonly prepared?: () => Promise<Readonly<Record<string, string>>>;
+  readonly prepared?: () => Promise<PreparedAddresses>;
   readonly realWallMs?: () => number;
 }
 
@@ -37,8 +38,7 @@ export const labParts = () =>
   ]);
 
 /** Returns the addresses of the clusters that the build has prepared. */
-export const preparedAddresses = (): Promise<Readonly<Record<string, string>>> =>
-  import('./prepared-addresses.ts').then(({ addresses }) => addresses);
+export const preparedAddresses = (): Promise<PreparedAddresses> => import('./prepared-addresses.ts').then(({ addresses }) => addresses);
 
 /** A lab over machines of this browser. */
 export async function makeLab(made: MadeLab): Promise<Lab> {

@@ -1,4 +1,4 @@
 /** The build of the page replaces this file (scripts/prepared/plugin.ts). Anywhere else there are no prepared clusters. */
+import type { PreparedAddresses } from './prepared-clusters.ts';
 
-/** The address of each prepared cluster, by the key of its shape. */
-export const addresses: Readonly<Record<string, string>> = {};
+export const addresses: PreparedAddresses = {};

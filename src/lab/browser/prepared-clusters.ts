@@ -1,18 +1,25 @@
 /** Downloads the clusters that the build has prepared. Each file is JSON in snapshot format 1, without its long repetitions and gzipped. */
 import { decodeSnapshot, restoreRepeats, shapeKey, type ClusterSnapshot, type PreparedClusters } from '#lab';
 
-async function download(address: string): Promise<ClusterSnapshot> {
+/** The files of each shape, by its key. Each file is the base of the next, and the last one is the cluster. */
+export type PreparedAddresses = Readonly<Record<string, readonly string[]>>;
+
+async function gunzipped(address: string): Promise<Uint8Array> {
   const { ok, body, headers } = await fetch(address);
   // Some hosts answer for a missing file with their start page.
   if (!ok || !body || headers.get('content-type')?.includes('html')) throw new Error(`the file ${address} could not be loaded`);
-  const packed = await new Response(body.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
-  return decodeSnapshot(JSON.parse(new TextDecoder().decode(restoreRepeats(new Uint8Array(packed)))) as unknown[]);
+  return new Uint8Array(await new Response(body.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer());
 }
 
-/** `addresses` has the address of each file by the key of its shape. */
+async function download(addresses: readonly string[]): Promise<ClusterSnapshot> {
+  const files = await Promise.all(addresses.map(gunzipped));
+  const json = files.reduce((base, packed) => restoreRepeats(packed, base), new Uint8Array());
+  return decodeSnapshot(JSON.parse(new TextDecoder().decode(json)) as unknown[]);
+}
+
 export const preparedClustersAt =
-  (addresses: Readonly<Record<string, string>>): PreparedClusters =>
+  (addresses: PreparedAddresses): PreparedClusters =>
   (spec) => {
-    const address = addresses[shapeKey(spec)];
-    return address === undefined ? undefined : () => download(address);
+    const files = addresses[shapeKey(spec)];
+    return files === undefined ? undefined : () => download(files);
   };

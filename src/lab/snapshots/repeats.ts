@@ -1,6 +1,7 @@
 /**
  * Removes long repetitions from a prepared cluster before it's gzipped. gzip finds them only within 32 KiB and up to 258 bytes long, and
  * a cluster repeats whole objects megabytes apart. The result is two lengths, a list of instructions, and the bytes that remain.
+ * With a `base`, which is another cluster, what repeats that is removed too, and restoring needs the same base.
  */
 import { concatBytes } from '#stdlib';
 
@@ -18,11 +19,12 @@ function hashAt(bytes: Uint8Array, at: number): number {
   return hash >>> (32 - TABLE_BITS);
 }
 
-export function removeRepeats(bytes: Uint8Array): Uint8Array {
+export function removeRepeats(own: Uint8Array, base: Uint8Array = new Uint8Array()): Uint8Array {
+  const bytes = concatBytes([base, own]);
   const [latest, earlier] = [new Int32Array(1 << TABLE_BITS).fill(-1), new Int32Array(bytes.length)];
   const instructions: [literal: number, distance: number, length: number][] = [];
   const literals: Uint8Array[] = [];
-  let copied = 0;
+  let copied = base.length;
   for (let at = 0; at + HASHED <= bytes.length; at++) {
     const hash = hashAt(bytes, at);
     let [best, bestLength] = [0, REPEAT_MIN - 1];
@@ -45,7 +47,7 @@ export function removeRepeats(bytes: Uint8Array): Uint8Array {
   return concatBytes([new Uint8Array(head.buffer), columns, ...literals, bytes.subarray(copied)]);
 }
 
-export function restoreRepeats(packed: Uint8Array): Uint8Array {
+export function restoreRepeats(packed: Uint8Array, base: Uint8Array = new Uint8Array()): Uint8Array {
   const head = new DataView(packed.buffer, packed.byteOffset, HEAD_BYTES);
   const bytes = new Uint8Array(head.getUint32(0));
   let read = HEAD_BYTES + head.getUint32(4);
@@ -54,7 +56,8 @@ export function restoreRepeats(packed: Uint8Array): Uint8Array {
     number[],
     number[],
   ];
-  let at = 0;
+  bytes.set(base);
+  let at = base.length;
   for (const [index, literal] of literals.entries()) {
     bytes.set(packed.subarray(read, (read += literal)), at);
     const from = (at += literal) - distances[index]!;
@@ -62,5 +65,5 @@ export function restoreRepeats(packed: Uint8Array): Uint8Array {
     at += lengths[index]!;
   }
   bytes.set(packed.subarray(read), at);
-  return bytes;
+  return bytes.subarray(base.length);
 }

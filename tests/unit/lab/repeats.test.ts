@@ -18,3 +18,10 @@ it('stores a distant repetition once', () => {
   expect(gzipSync(FAR).length).toBeGreaterThan(100_000);
   expect(gzipSync(removeRepeats(FAR)).length).toBeLessThan(50_200);
 });
+
+it('leaves out what a base already has', () => {
+  const base = noise('a', 50_000);
+  const packed = removeRepeats(FAR, base);
+  expect(packed.length).toBeLessThan(200);
+  expect(Buffer.from(restoreRepeats(packed, base)).equals(FAR)).toBe(true);
+});
