@@ -96,6 +96,7 @@ export function createFakeLab(options: FakeOptions): Lab {
     change: new Set(),
     snapshots: new Set(),
     restore: new Set(),
+    show: new Set(),
     span: new Set(),
     log: new Set(),
     raft: new Set(),
