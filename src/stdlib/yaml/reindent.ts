@@ -8,18 +8,19 @@ import { CST, Lexer } from 'yaml';
 const CHARACTERS_MAX = 4_000_000;
 
 /** A quoted text, a comment, a bracket, or a plain word, which may contain quotes. */
-const FLOW_PART = /[\s,:]*("(?:[^"\\]|\\[^])*"|'(?:[^']|'')*'|#.*|[[\]{}]|[^\s"',:[\]{}](?:[^\s,:[\]{}]|:(?=\S)|[ \t]+(?=[^\s#]))*)/y;
+const FLOW_PART = /[\s,:]*("(?:[^"\\]|\\[^])*"|'(?:[^']|'')*'|#.*|[[\]{}]|[^\s"',:[\]{}](?:[^\s,:[\]{}]|:(?=\S)|[ \t]+(?=[^\s#]))*)/;
 
 /** Returns the end of the collection or quoted text at `start`, or undefined if it's never closed. */
 function endOfFlow(text: string, start: number): number | undefined {
   let depth = 0;
-  FLOW_PART.lastIndex = start;
+  const parts = new RegExp(FLOW_PART, 'y');
+  parts.lastIndex = start;
   do {
-    const part = FLOW_PART.exec(text)?.[1];
+    const part = parts.exec(text)?.[1];
     if (part === undefined) return undefined;
     depth += Number(part === '[' || part === '{') - Number(part === ']' || part === '}');
   } while (depth > 0);
-  return FLOW_PART.lastIndex;
+  return parts.lastIndex;
 }
 
 const columnOf = (text: string, at: number): number => at - text.slice(0, at).lastIndexOf('\n') - 1;

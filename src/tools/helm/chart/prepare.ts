@@ -13,7 +13,11 @@ import { withWarnings } from './warnings.ts';
 export type { Hook } from './manifests.ts';
 
 /** Everything but the values that rendering needs. */
-export type PrepareInput = Omit<RenderInput, 'values'> & { readonly skipSchema?: boolean; readonly subNotes?: boolean };
+export type PrepareInput = Omit<RenderInput, 'values' | 'process'> & {
+  readonly process: Process;
+  readonly skipSchema?: boolean;
+  readonly subNotes?: boolean;
+};
 
 /** A rendered chart. */
 export interface PreparedRelease {

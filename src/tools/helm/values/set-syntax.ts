@@ -28,7 +28,7 @@ function wrongType(value: unknown, wanted: unknown): HelmError {
 }
 
 /** Matches the strings, brackets and other words of JSON, which is enough to find where a value ends. */
-const JSON_TOKEN = /\s*("(?:[^"\\]|\\.)*"|[^\s",[\]{}]+|[^])/y;
+const JSON_TOKEN = /\s*("(?:[^"\\]|\\.)*"|[^\s",[\]{}]+|[^])/;
 
 class SetParser {
   #at = 0;
@@ -142,9 +142,10 @@ class SetParser {
     if (this.#skipSeparator()) return null;
     const start = this.#at;
     let depth = 0;
+    const tokens = new RegExp(JSON_TOKEN, 'y');
     do {
-      JSON_TOKEN.lastIndex = this.#at;
-      const [whole, token = ''] = JSON_TOKEN.exec(this.text) ?? [];
+      tokens.lastIndex = this.#at;
+      const [whole, token = ''] = tokens.exec(this.text) ?? [];
       if (whole === undefined) break;
       this.#at += whole.length;
       depth += Number(token === '[' || token === '{') - Number(token === ']' || token === '}');

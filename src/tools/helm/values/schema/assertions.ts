@@ -33,7 +33,8 @@ export function basicProblem(schema: Values, value: unknown, draft: number): str
   return reason && `${quote(value)} is not valid ${format}: ${reason}`;
 }
 
-const formatNumber = (number: number): string => number.toLocaleString('en-US', { maximumFractionDigits: 20 });
+/** The library separates thousands with commas. */
+const formatNumber = (number: number): string => String(number).replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ','));
 
 function limitProblem(keyword: string, limit: unknown, got: number, isBroken: (limit: number) => boolean): string[] {
   return typeof limit === 'number' && isBroken(limit) ? [`${keyword}: got ${formatNumber(got)}, want ${formatNumber(limit)}`] : [];

@@ -71,7 +71,7 @@ const uriProblem: FormatCheck = (text) => (/^[a-z][a-z\d+.-]*:/i.test(text) ? un
 const uriReferenceProblem: FormatCheck = (text) => (text.includes('\\') ? 'contains \\' : undefined);
 
 /** The formats by name. A schema may name any other format, which then allows everything. */
-export const FORMATS = new Map<string, FormatCheck>([
+export const FORMATS: ReadonlyMap<string, FormatCheck> = new Map<string, FormatCheck>([
   ['hostname', hostnameProblem],
   ['email', emailProblem],
   ['ipv4', ipv4Problem],
