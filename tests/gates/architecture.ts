@@ -43,7 +43,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   helm: ['kubectl', 'shell', ...clientModules],
   etcdctl: ['shell', 'host', 'contracts', 'etcd/client'],
   provisioning: ['kubeadm', 'node-tools', 'systemd', 'shell', ...clientModules, 'contracts'],
-  workstation: ['provisioning', 'kubectl', 'shell', ...clientModules, 'contracts'],
+  workstation: ['provisioning', 'shell', ...clientModules, 'contracts'],
   cluster: [
     ...['etcd', 'apiserver', 'controllers', 'scheduler', 'kubelet', 'containerd', 'containerd/oci', 'kube-proxy', 'cni'],
     ...['coredns', 'addons', 'images', 'systemd'],
