@@ -158,6 +158,12 @@ function followUses(uses: readonly Use[], passedBy: (path: string) => readonly P
   return (path, name) => reached.has(`${path} ${name}`) || reached.has(`${path} ${ALL}`);
 }
 
+/** A function that a component exports isn't imported. Its parent calls it on the instance. */
+function isCalledOnComponent({ path }: SourceFile, name: string, sources: readonly SourceFile[]): boolean {
+  const importEnd = `${path.slice(path.lastIndexOf('/'))}'`;
+  return path.endsWith('.svelte') && sources.some(({ text }) => text.includes(importEnd) && text.includes(`.${name}(`));
+}
+
 /**
  * Lists the exports of `sources` that the product doesn't need, as `path:line: problem`. `others` are scripts, tests and benchmarks.
  * A declaration that its own file uses may stay exported if it is a type or if a test imports it.
@@ -173,7 +179,7 @@ export function exportProblems(sources: readonly SourceFile[], others: readonly 
   const testsUse = follow(files.filter(isTestCode).flatMap((file) => usesOf(file, aliases)));
   return sources.flatMap((file) => {
     const { own, passed } = exported.get(file.path)!;
-    const isUsed = (name: string): boolean => productUses(file.path, name);
+    const isUsed = (name: string): boolean => productUses(file.path, name) || isCalledOnComponent(file, name, sources);
     const report = (name: string, node: ts.Node, problem: string) => [`${at(file, node)}: ${name} is exported, and ${problem}`];
     const unused = [...own].filter(([name]) => !isUsed(name));
     const live = unused.length === 0 ? new Set() : liveReferences(file, isUsed);

@@ -20,6 +20,7 @@
     onSave?: () => void;
     onStatus?: (status: EditorStatus) => void;
   }
+  // eslint-disable-next-line prefer-const -- Svelte allows only one $props(), and a bindable prop needs let
   let { text = $bindable(), label, language, fetch, isReadOnly = false, onSave, onStatus }: Props = $props();
   let editor = $state.raw<Editor>();
   let wantsFocus = false;
