@@ -11,10 +11,9 @@ import { attempt, finding, type Finding } from './findings.ts';
 const PATH = 'Chart.yaml';
 
 const isEmail = (text: string): boolean => /^[^\s@<>(),;:]+@[^\s@<>(),;:.]+(?:\.[^\s@<>(),;:.]+)+\.?$/.test(text);
+const isAbsoluteUrl = (text: string): boolean => /^[a-z][a-z\d+.-]*:(?!\/\/[^/]*\s)/i.test(text);
 /** A maintainer's URL may leave out its scheme. */
-const isAddress = (text: string): boolean =>
-  !/\s/.test(text) && /[.:]/.test(text) && URL.canParse(text.includes('://') ? text : `http://${text}`);
-const isAbsoluteUrl = (text: string): boolean => URL.canParse(text);
+const isAddress = (text: string): boolean => /^(?:[a-z]+:\/\/|[^\s./:]+\.)[^\s./]\S*$/i.test(text);
 
 function typeProblem(fields: Values, key: string): string | false {
   const value = fields[key];
