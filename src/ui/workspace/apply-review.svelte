@@ -5,7 +5,8 @@
   import { workspaceTexts } from '../language/en/workspace.ts';
   import type { ApplyReview } from './apply.svelte.ts';
 
-  const { review, onClose }: { review: ApplyReview; onClose: () => void } = $props();
+  /** `isCurrent` means that the tab still has the text that was checked. */
+  const { review, isCurrent, onClose }: { review: ApplyReview; isCurrent: boolean; onClose: () => void } = $props();
   const { lab } = getViews();
   const texts = $derived(workspaceTexts().review);
   const { phase, diffs, output } = $derived(review);
@@ -13,7 +14,8 @@
   const isError = $derived(phase === 'refused' || phase === 'failed');
   /** A dry run doesn't create the namespace or the CRD that a later object in the same file needs. */
   const mayWorkAnyway = $derived(
-    phase === 'refused' &&
+    isCurrent &&
+      phase === 'refused' &&
       /^kind: (Namespace|CustomResourceDefinition)\b|^resources:/m.test(review.text) &&
       /not found|no matches for kind/.test(output),
   );
@@ -83,7 +85,7 @@
     padding: var(--s2) 14px;
   }
   .head p {
-    flex: 1 1 220px;
+    flex: 1 1 300px;
     overflow-wrap: anywhere;
   }
   .bad {

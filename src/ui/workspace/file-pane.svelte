@@ -70,7 +70,7 @@
         />
       {/if}
     </div>
-    {#if review}{#key review}<ApplyReviewPanel {review} onClose={closeReview} />{/key}{/if}
+    {#if review}{#key review}<ApplyReviewPanel {review} isCurrent={review.text === tab.text} onClose={closeReview} />{/key}{/if}
   </div>
   <StatusLine status={tab.file.kind === 'binary' ? undefined : status} onShowProblem={() => editor?.showNextProblem()}>
     <span>{tab.location} · <span role="status">{texts.saveState[saveState]}</span></span>

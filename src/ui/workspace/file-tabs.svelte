@@ -7,15 +7,17 @@
   const { files, onNew }: { files: OpenFiles; onNew: () => void } = $props();
   const { parameters } = getViews();
   const texts = $derived(workspaceTexts());
+  /** Hidden tabs can't scroll, so the active one scrolls into view again when the width changes. */
+  let widthPx = $state(0);
 </script>
 
-<div class="file-tabs" role="group" aria-label={texts.tabs}>
+<div class="file-tabs" role="group" aria-label={texts.tabs} bind:clientWidth={widthPx}>
   {#each files.tabs as tab (tab)}
     {@const isActive = tab === files.active}
     {@const hasNamesake = files.tabs.some((other) => other !== tab && other.name === tab.name)}
     <span
       class:active={isActive}
-      {@attach (element) => void (isActive && element.parentElement?.scrollTo({ left: element.offsetLeft - 40 }))}
+      {@attach (element) => void (isActive && widthPx > 0 && element.parentElement?.scrollTo({ left: element.offsetLeft - 40 }))}
     >
       <button type="button" aria-pressed={isActive} title={tab.location} onclick={() => files.show(tab, true)}>
         {hasNamesake ? tab.location : tab.name}

@@ -19,7 +19,7 @@ export const workspace: Catalogue['workspace'] = {
     saved: 'gespeichert',
     unsaved: 'nicht gespeichert',
     saving: 'wird gespeichert …',
-    missing: 'noch nicht erstellt',
+    missing: 'nicht auf der Festplatte',
     readOnly: 'schreibgeschützt',
   },
   newFile: {

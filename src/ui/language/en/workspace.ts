@@ -15,7 +15,7 @@ export const english = {
   cancel: 'Cancel',
   closeTab: (name: string) => `Close ${name}`,
   saveStep: (name: string) => `Save ${name}`,
-  saveState: { saved: 'saved', unsaved: 'not saved', saving: 'saving…', missing: 'not created yet', readOnly: 'read-only' },
+  saveState: { saved: 'saved', unsaved: 'not saved', saving: 'saving…', missing: 'not on the disk', readOnly: 'read-only' },
   newFile: { button: 'New file', name: 'File name', example: 'web.yaml', create: 'Create', needsName: 'Enter a file name first.' },
   waiting: 'The terminal is waiting until you close this tab.',
   closing: { question: (name: string) => `Save your changes to ${name}?`, discard: 'Don’t save' },
