@@ -1,5 +1,6 @@
 /** The editor's tabs. They outlive the components that show them, so changing the view loses nothing. */
 import { untrack } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
 import type { Lab } from '#lab';
 import type { Views } from '../context.ts';
 import { workspaceTexts } from '../language/en/workspace.ts';
@@ -28,7 +29,7 @@ export class OpenFiles {
   /** The workspace's element, while it's mounted. */
   element: HTMLElement | undefined;
   /** The programs that wait for a tab, by the ID in their requests. */
-  readonly edits = new Map<string, { readonly tab: Tab; readonly program: WaitingProgram }>();
+  readonly edits = new SvelteMap<string, { readonly tab: Tab; readonly program: WaitingProgram }>();
   readonly #views: Views;
 
   constructor(views: Views) {
@@ -148,9 +149,9 @@ export class OpenFiles {
   /** Writes a detached tab's text to a new file in the home directory, and opens that file in its place. */
   saveCopy(tab: Tab): Promise<void> {
     return tab.task.run(async () => {
-      const taken = new Set((await this.#files.list()).map(({ name }) => name));
+      const taken = (await this.#files.list()).map(({ name }) => name);
       let name = tab.name;
-      for (let copy = 2; taken.has(name); copy++) name = tab.name.replace(/(?<=.)(?=\.[^.]*$)|$/, `-${copy}`);
+      for (let copy = 2; taken.includes(name); copy++) name = tab.name.replace(/(?<=.)(?=\.[^.]*$)|$/, `-${copy}`);
       await this.#views.lab.undo.run(
         () => workspaceTexts().saveStep(name),
         () => this.#files.write(name, tab.bytes),

@@ -35,6 +35,7 @@ export class WaitingProgram implements FileSource {
       // eslint-disable-next-line no-restricted-globals -- the user waits in real time
       const timer = setTimeout(() => reject(new Error(workspaceTexts().noResponse)), CONFIRM_WITHIN_MS);
       this.#confirm = (error) => {
+        // eslint-disable-next-line no-restricted-globals -- the timer above
         clearTimeout(timer);
         if (error === undefined) resolve();
         else reject(new Error(error));
