@@ -23,7 +23,7 @@ export function resolveAddon({ addons }: Invocation, name: string): string {
 export async function enableAddon(invocation: Invocation, name: string): Promise<void> {
   const addon = resolveAddon(invocation, name);
   if (!BUILT_IN.includes(addon)) {
-    await invocation.say(`* Running kubectl apply -f ~/addons/${addon}.yaml ...`);
+    await invocation.print(`* Running kubectl apply -f ~/addons/${addon}.yaml ...`);
     const admin = await asAdmin(invocation);
     const applied = await kubectl(
       invocation,
@@ -39,7 +39,7 @@ export async function enableAddon(invocation: Invocation, name: string): Promise
       for (const [, namespace, deployment] of applied.matchAll(/^Deployment (\S+) (\S+)$/gm))
         await kubectl(invocation, admin, 'rollout', 'status', `deployment/${deployment}`, `--namespace=${namespace}`, '--timeout=2m');
   }
-  await invocation.say(`* The '${name}' addon is enabled`);
+  await invocation.print(`* The '${name}' addon is enabled`);
 }
 
 async function disable(invocation: Invocation): Promise<void> {
@@ -48,13 +48,13 @@ async function disable(invocation: Invocation): Promise<void> {
   if (BUILT_IN.includes(addon))
     throw new MinikubeError(`${name} is built into the lab. Delete the StorageClass "standard" to do without it.`);
   if (addon === 'storage') await confirm(invocation, 'This deletes the data in all volumes of the StorageClass "shared".');
-  await invocation.say(`* Running kubectl delete -f ~/addons/${addon}.yaml ...`);
+  await invocation.print(`* Running kubectl delete -f ~/addons/${addon}.yaml ...`);
   await kubectl(invocation, await asAdmin(invocation), 'delete', '--ignore-not-found', '-f', manifestOf(invocation, addon));
-  await invocation.say(`* The '${name}' addon is disabled`);
+  await invocation.print(`* The '${name}' addon is disabled`);
 }
 
 async function list(invocation: Invocation): Promise<void> {
-  const { profile, say } = invocation;
+  const { profile, print } = invocation;
   const isJson = wantsJson(invocation, 'list');
   const admin = await asAdmin(invocation);
   const hasClass = (await kubectl(invocation, admin, 'get', 'storageclass', 'standard', '--ignore-not-found')) !== '';
@@ -65,8 +65,8 @@ async function list(invocation: Invocation): Promise<void> {
       : (await tryKubectl(invocation, admin, 'get', '-o', 'name', '-f', manifestOf(invocation, addon))).code === 0;
     statuses.push([addon, isEnabled ? 'enabled' : 'disabled']);
   }
-  if (isJson) return say(JSON.stringify(Object.fromEntries(statuses.map(([name, Status]) => [name, { Profile: profile, Status }]))));
-  await say(boxedTable([['ADDON NAME', 'PROFILE', 'STATUS'], ...statuses.map(([name, status]) => [name, profile, status])]));
+  if (isJson) return print(JSON.stringify(Object.fromEntries(statuses.map(([name, Status]) => [name, { Profile: profile, Status }]))));
+  await print(boxedTable([['ADDON NAME', 'PROFILE', 'STATUS'], ...statuses.map(([name, status]) => [name, profile, status])]));
 }
 
 const ONE_ADDON = { usage: 'ADDON', argCount: [1, 1] } as const;

@@ -58,26 +58,26 @@ async function growCluster(invocation: Invocation): Promise<void> {
 }
 
 async function start(invocation: Invocation): Promise<void> {
-  const { flags, profile, say, note } = invocation;
+  const { flags, profile, print, note } = invocation;
   if (!/^[a-zA-Z0-9][a-zA-Z0-9-]+$/.test(profile))
     throw new MinikubeError(
       `Profile name '${profile}' is not valid. Only letters, digits and dashes are permitted. Minimum 2 characters, starting with a letter or digit.`,
       14,
     );
   for (const addon of flags.list('addons')) resolveAddon(invocation, addon);
-  await say("* This isn't the real minikube. The lab already has a cluster, and this command connects you to it.");
+  await print("* This isn't the real minikube. The lab already has a cluster, and this command connects you to it.");
   for (const name of flags.names) if (INEFFECTIVE[name]) await note(`! --${name} has no effect, because ${INEFFECTIVE[name]}.`);
   if (profile !== DEFAULT_PROFILE) await note(`! The lab has one cluster, so the profile "${profile}" is another name for it.`);
   await Promise.all((await listMachines(invocation)).map((machine) => setPower(invocation, machine, true)));
-  await say('* Verifying Kubernetes components ...');
+  await print('* Verifying Kubernetes components ...');
   await awaitCluster(invocation);
   await growCluster(invocation);
   for (const addon of flags.list('addons')) await enableAddon(invocation, addon);
   await writeContext(invocation);
-  await say(`* The nodes are ${(await listNodes(invocation)).map(({ name }) => name).join(', ')}.`);
-  if (flags.on('keep-context')) return say(`* To connect to this cluster, use: --context=${profile}`);
+  await print(`* The nodes are ${(await listNodes(invocation)).map(({ name }) => name).join(', ')}.`);
+  if (flags.on('keep-context')) return print(`* To connect to this cluster, use: --context=${profile}`);
   await kubectl(invocation, 'config', 'use-context', profile);
-  await say(
+  await print(
     `* Done! kubectl is now configured to use "${profile}" cluster and "${flags.get('namespace') ?? 'default'}" namespace by default`,
   );
 }
@@ -101,17 +101,17 @@ function statusOf({ name, role, state, components }: LabNode, kubeconfig: string
 
 /** As in minikube, the exit code has one bit each for the host, the components and the kubeconfig. */
 async function status(invocation: Invocation): Promise<number> {
-  const { flags, say } = invocation;
+  const { flags, print } = invocation;
   const isJson = wantsJson(invocation, 'text');
   const nodes = await listNodes(invocation);
   const config = await readKubeconfig(invocation);
   const kubeconfig = config.contexts?.some(({ name }) => name === config['current-context']) ? 'Configured' : 'Misconfigured';
   const all = (flags.given('node') ? [findNode(invocation, nodes, flags.text('node'))] : nodes).map((node) => statusOf(node, kubeconfig));
-  if (isJson) await say(JSON.stringify(all.length === 1 ? all[0] : all));
+  if (isJson) await print(JSON.stringify(all.length === 1 ? all[0] : all));
   else
     for (const { Name, Host, Kubelet, APIServer, Kubeconfig, Worker } of all) {
       const rest = Worker ? '' : `apiserver: ${APIServer}\nkubeconfig: ${Kubeconfig}\n`;
-      await say(`${Name}\ntype: ${Worker ? 'Worker' : 'Control Plane'}\nhost: ${Host}\nkubelet: ${Kubelet}\n${rest}`);
+      await print(`${Name}\ntype: ${Worker ? 'Worker' : 'Control Plane'}\nhost: ${Host}\nkubelet: ${Kubelet}\n${rest}`);
     }
   const fails = (...fields: string[]): number =>
     Number(all.some((node) => fields.some((field) => !['Running', 'Configured', 'Irrelevant'].includes(String(node[field])))));
@@ -121,17 +121,17 @@ async function status(invocation: Invocation): Promise<number> {
 async function stop(invocation: Invocation): Promise<void> {
   const nodes = await listNodes(invocation);
   for (const node of nodes.toReversed()) await setPower(invocation, node, false);
-  await invocation.say(`* ${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'} stopped. To continue, run "minikube start".`);
+  await invocation.print(`* ${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'} stopped. To continue, run "minikube start".`);
 }
 
 async function remove(invocation: Invocation): Promise<void> {
-  const { flags, profile, say, askLab } = invocation;
+  const { flags, profile, print, askLab } = invocation;
   if (profile !== DEFAULT_PROFILE && !flags.on('all')) {
     await removeProfile(invocation);
-    return say(`* Removed the profile "${profile}". The lab's cluster keeps running.`);
+    return print(`* Removed the profile "${profile}". The lab's cluster keeps running.`);
   }
   await confirm(invocation, "This deletes the lab's cluster and the files in your home directory, and starts a new cluster.");
-  await say('* Deleting the cluster ...');
+  await print('* Deleting the cluster ...');
   await askLab({ do: 'reset' });
 }
 

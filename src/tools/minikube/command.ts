@@ -29,7 +29,7 @@ export interface Invocation extends Surroundings {
   /** The profile from -p, or else the current one. */
   readonly profile: string;
   /** Prints a line. */
-  say(text: string): Promise<void>;
+  print(text: string): Promise<void>;
   /** Prints a line to standard error, so that it doesn't end up in `$(minikube ip)`. */
   note(text: string): Promise<void>;
 }

@@ -25,7 +25,7 @@ const COMMANDS: readonly Command[] = [
     argCount: [0, Infinity],
     run: ({ process, programs, args }) => process.exec(programs.get('kubectl')!, { name: 'kubectl', argv: args }),
   },
-  { name: 'version', short: 'Say what this program is', run: ({ say }) => say(`minikube version: none\n${ABOUT}`) },
+  { name: 'version', short: 'Say what this program is', run: ({ print }) => print(`minikube version: none\n${ABOUT}`) },
 ];
 
 const OWN_IMAGES = 'The lab builds no images. A ConfigMap can define one: see the examples in ~/images.';
@@ -82,9 +82,9 @@ async function run(process: Process, surroundings: Surroundings): Promise<number
     throw new MinikubeError(`Usage: minikube ${command.name} [flags] ${command.usage ?? ''}`.trimEnd(), USAGE_EXIT_CODE);
   const profile = flags.get('profile') ?? currentProfile(process);
   if (command.name !== 'start') requireProfile(process, profile);
-  const say = (text: string): Promise<void> => process.stdout.write(`${text}\n`);
+  const print = (text: string): Promise<void> => process.stdout.write(`${text}\n`);
   const note = (text: string): Promise<void> => process.stderr.write(`${text}\n`);
-  return (await command.run({ ...surroundings, process, flags, args: flags.args, profile, say, note })) ?? 0;
+  return (await command.run({ ...surroundings, process, flags, args: flags.args, profile, print, note })) ?? 0;
 }
 
 export const minikubeWith =

@@ -30,15 +30,15 @@ export function findNode({ profile }: Invocation, nodes: readonly LabNode[], nam
 
 const namedNode = async (invocation: Invocation, name: string): Promise<LabNode> => findNode(invocation, await listNodes(invocation), name);
 
-export async function addNode({ askLab, say }: Invocation, role: 'control-plane' | 'worker'): Promise<void> {
-  await say(`* Adding a ${role === 'worker' ? 'worker' : 'control plane'} node ...`);
+export async function addNode({ askLab, print }: Invocation, role: 'control-plane' | 'worker'): Promise<void> {
+  await print(`* Adding a ${role === 'worker' ? 'worker' : 'control plane'} node ...`);
   const [added] = await askLab({ do: 'add', role });
-  await say(`* Successfully added ${added!.name}!`);
+  await print(`* Successfully added ${added!.name}!`);
 }
 
-export async function setPower({ askLab, say }: Invocation, { name, state }: LabNode, isOn: boolean): Promise<void> {
-  if (isOn && state === 'frozen') await say(`* Thawing node "${name}" ...`);
-  else if (isOn === (state === 'off' || state === 'down')) await say(`* ${isOn ? 'Starting' : 'Stopping'} node "${name}" ...`);
+export async function setPower({ askLab, print }: Invocation, { name, state }: LabNode, isOn: boolean): Promise<void> {
+  if (isOn && state === 'frozen') await print(`* Thawing node "${name}" ...`);
+  else if (isOn === (state === 'off' || state === 'down')) await print(`* ${isOn ? 'Starting' : 'Stopping'} node "${name}" ...`);
   else return;
   await askLab({ do: !isOn ? 'power-off' : state === 'frozen' ? 'thaw' : 'power-on', machine: name });
 }
@@ -46,7 +46,7 @@ export async function setPower({ askLab, say }: Invocation, { name, state }: Lab
 async function switchNode(invocation: Invocation, isOn: boolean): Promise<void> {
   const node = await namedNode(invocation, invocation.args[0]!);
   await setPower(invocation, node, isOn);
-  await invocation.say(`* Node ${node.name} is ${isOn ? 'running' : 'stopped'}.`);
+  await invocation.print(`* Node ${node.name} is ${isOn ? 'running' : 'stopped'}.`);
 }
 
 async function deleteNode(invocation: Invocation): Promise<void> {
@@ -58,18 +58,18 @@ async function deleteNode(invocation: Invocation): Promise<void> {
   await confirm(invocation, `This deletes the node ${name} with its disk and the pods on it.`);
   await kubectl(invocation, await asAdmin(invocation), 'delete', 'node', name, '--ignore-not-found');
   await invocation.askLab({ do: 'remove', machine: name });
-  await invocation.say(`* Node ${name} was successfully deleted.`);
+  await invocation.print(`* Node ${name} was successfully deleted.`);
 }
 
 /** Courses reach an Ingress at `$(minikube ip)`, so it's the address of the controller's node if there is one. */
 async function ip(invocation: Invocation): Promise<void> {
   const name = invocation.flags.get('node');
-  if (name !== undefined) return invocation.say((await namedNode(invocation, name)).address);
+  if (name !== undefined) return invocation.print((await namedNode(invocation, name)).address);
   const query = ['get', 'pods', '-n', 'ingress-nginx', '-l', 'app.kubernetes.io/component=controller', '--request-timeout=2s'];
   const { stdout } = await tryKubectl(invocation, await asAdmin(invocation), ...query, '-o', 'jsonpath={.items[*].status.hostIP}');
   const nodes = await listNodes(invocation);
   const serving = nodes.find(({ address, state }) => state === 'running' && stdout.split(' ').includes(address));
-  await invocation.say((serving ?? mainNodeOf(nodes)).address);
+  await invocation.print((serving ?? mainNodeOf(nodes)).address);
 }
 
 async function ssh(invocation: Invocation): Promise<number> {
@@ -81,7 +81,7 @@ async function ssh(invocation: Invocation): Promise<number> {
 }
 
 async function list(invocation: Invocation): Promise<void> {
-  for (const { name, address } of await listNodes(invocation)) await invocation.say(`${name}\t${address}`);
+  for (const { name, address } of await listNodes(invocation)) await invocation.print(`${name}\t${address}`);
 }
 
 const ONE_NODE = { usage: 'NODE', argCount: [1, 1] } as const;

@@ -64,17 +64,17 @@ async function useContext(invocation: Invocation): Promise<void> {
 }
 
 async function profile(invocation: Invocation): Promise<void> {
-  const { process, args, say } = invocation;
-  if (args[0] === undefined) return say(invocation.profile);
+  const { process, args, print } = invocation;
+  if (args[0] === undefined) return print(invocation.profile);
   const name = args[0] === 'default' ? DEFAULT_PROFILE : args[0];
   requireProfile(process, name);
   await useContext({ ...invocation, profile: name });
   setCurrentProfile(process, name);
-  await say(`* minikube profile was successfully set to ${name}`);
+  await print(`* minikube profile was successfully set to ${name}`);
 }
 
 async function list(invocation: Invocation): Promise<void> {
-  const { process, say } = invocation;
+  const { process, print } = invocation;
   const isJson = wantsJson(invocation, 'table');
   const nodes = await listNodes(invocation);
   const { code, stdout } = await tryKubectl(invocation, await asAdmin(invocation), 'get', '--raw=/version', '--request-timeout=3s');
@@ -86,7 +86,7 @@ async function list(invocation: Invocation): Promise<void> {
     Active: Name === currentProfile(process),
     ActiveKubeContext: Name === context,
   }));
-  if (isJson) return say(JSON.stringify({ invalid: [], valid }));
+  if (isJson) return print(JSON.stringify({ invalid: [], valid }));
   const header = ['Profile', 'Driver', 'Runtime', 'IP', 'Version', 'Status', 'Nodes', 'Active Profile', 'Active Kubecontext'];
   const mark = (isSo: boolean): string => (isSo ? '*' : '');
   const cluster = ['lab', 'containerd', mainNodeOf(nodes).address, version];
@@ -98,7 +98,7 @@ async function list(invocation: Invocation): Promise<void> {
     mark(each.Active),
     mark(each.ActiveKubeContext),
   ]);
-  await say(boxedTable([header, ...rows]));
+  await print(boxedTable([header, ...rows]));
 }
 
 export const profileCommands: readonly Command[] = [
@@ -109,7 +109,7 @@ export const profileCommands: readonly Command[] = [
     short: "Write the profile's context and switch to it",
     async run(invocation) {
       await useContext(invocation);
-      await invocation.say(`* Current context is "${invocation.profile}"`);
+      await invocation.print(`* Current context is "${invocation.profile}"`);
     },
   },
 ];

@@ -40,7 +40,7 @@ function tableOf(services: readonly Listed[]): string {
 }
 
 async function service(invocation: Invocation): Promise<void> {
-  const { flags, args, say, askLab } = invocation;
+  const { flags, args, print, askLab } = invocation;
   if (flags.on('all') === args.length > 0) throw new MinikubeError('You must specify service name(s) or --all', 14);
   const namespace = flags.get('namespace') ?? 'default';
   const all = await listServices(invocation, namespace);
@@ -53,24 +53,24 @@ async function service(invocation: Invocation): Promise<void> {
     );
   }
   const chosen = all.filter(({ Name }) => flags.on('all') || args.includes(Name));
-  await say(flags.on('url') ? chosen.flatMap(({ URLs }) => URLs).join('\n') : tableOf(chosen));
+  await print(flags.on('url') ? chosen.flatMap(({ URLs }) => URLs).join('\n') : tableOf(chosen));
   for (const { Name } of chosen.filter(({ URLs }) => URLs.length === 0))
     await invocation.note(`! service ${namespace}/${Name} has no node port. Change its type to NodePort, or use kubectl port-forward.`);
   const first = chosen.find(({ URLs }) => URLs.length > 0);
   if (flags.on('url') || !first) return;
-  await say(`* Opening service ${namespace}/${first.Name} in the lab's browser ...`);
+  await print(`* Opening service ${namespace}/${first.Name} in the lab's browser ...`);
   await askLab({ do: 'show', view: 'browser', url: first.URLs[0]! });
 }
 
 async function list(invocation: Invocation): Promise<void> {
   const isJson = wantsJson(invocation, 'table');
   const services = await listServices(invocation, invocation.flags.get('namespace'));
-  await invocation.say(isJson ? JSON.stringify(services) : tableOf(services));
+  await invocation.print(isJson ? JSON.stringify(services) : tableOf(services));
 }
 
-async function dashboard({ flags, say, askLab }: Invocation): Promise<void> {
-  if (flags.on('url')) return say("* The dashboard is part of the lab's page, so it has no URL of its own. Select Dashboard there.");
-  await say("* Opening the dashboard in the lab's page ...");
+async function dashboard({ flags, print, askLab }: Invocation): Promise<void> {
+  if (flags.on('url')) return print("* The dashboard is part of the lab's page, so it has no URL of its own. Select Dashboard there.");
+  await print("* Opening the dashboard in the lab's page ...");
   await askLab({ do: 'show', view: 'dashboard' });
 }
 
