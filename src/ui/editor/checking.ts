@@ -1,4 +1,5 @@
 /** Decides when an editor's text is checked, and does it in short slices so that a large file doesn't block the page. */
+/* eslint-disable no-restricted-globals -- the editor follows the user's typing in wall time, also while the lab is paused */
 import type { EditorView, ViewUpdate } from '@codemirror/view';
 import type { Lab } from '#lab';
 import { FileChecker, type CheckedDocument } from './check/file.ts';
@@ -26,10 +27,10 @@ export class Checking {
   #view: EditorView | undefined;
   #settings: CheckSettings | undefined;
   #checker: FileChecker | undefined;
-  #timer: number | undefined;
-  #retryTimer: number | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #retries = 0;
-  #refreshedMs = window.performance.now();
+  #refreshedMs = performance.now();
   #wantsSchema = false;
   #typedLine: number | undefined;
 
@@ -51,7 +52,7 @@ export class Checking {
     if (line !== this.#typedLine || !view.hasFocus) this.#typedLine = undefined;
     if (docChanged || (wasTyping && this.#typedLine === undefined)) this.#schedule(TYPING_PAUSE_MS);
     // Someone who comes back from the terminal may just have installed a CRD.
-    if ((focusChanged && view.hasFocus) || (docChanged && window.performance.now() - this.#refreshedMs > REFRESH_MS)) {
+    if ((focusChanged && view.hasFocus) || (docChanged && performance.now() - this.#refreshedMs > REFRESH_MS)) {
       this.#retries = 0;
       this.#refresh();
     }
@@ -59,13 +60,13 @@ export class Checking {
 
   stop(): void {
     this.#view = undefined;
-    window.clearTimeout(this.#timer);
-    window.clearTimeout(this.#retryTimer);
+    clearTimeout(this.#timer);
+    clearTimeout(this.#retryTimer);
   }
 
   #refresh(): void {
     if (!this.#wantsSchema) return;
-    this.#refreshedMs = window.performance.now();
+    this.#refreshedMs = performance.now();
     this.catalog.refresh();
   }
 
@@ -78,8 +79,8 @@ export class Checking {
   }
 
   #schedule(delayMs: number): void {
-    window.clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => this.#run(this.#checker?.check(this.#textToCheck()) ?? [].values(), []), delayMs);
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#run(this.#checker?.check(this.#textToCheck()) ?? [].values(), []), delayMs);
   }
 
   /** The text without the half-typed word, at the same offsets. */
@@ -92,11 +93,11 @@ export class Checking {
   }
 
   #run(remaining: Iterator<CheckedDocument>, documents: CheckedDocument[]): void {
-    const endMs = window.performance.now() + SLICE_MS;
+    const endMs = performance.now() + SLICE_MS;
     for (let next = remaining.next(); !next.done; next = remaining.next()) {
       documents.push(next.value);
-      if (window.performance.now() < endMs) continue;
-      this.#timer = window.setTimeout(() => this.#run(remaining, documents));
+      if (performance.now() < endMs) continue;
+      this.#timer = setTimeout(() => this.#run(remaining, documents));
       return;
     }
     const notes = new Set(documents.map(({ note }) => note?.[0]));
@@ -104,14 +105,14 @@ export class Checking {
     const lacksSchema = notes.has('unknown') || notes.has('unavailable') || notes.has('refused');
     this.#wantsSchema = lacksSchema || notes.has('found') || notes.has('loading');
     this.#onResult(documents);
-    window.clearTimeout(this.#retryTimer);
+    clearTimeout(this.#retryTimer);
     if (lacksSchema) this.#retryLater();
   }
 
   #retryLater(): void {
     const delayMs = RETRIES_MS[this.#retries];
     if (delayMs === undefined) return;
-    this.#retryTimer = window.setTimeout(() => {
+    this.#retryTimer = setTimeout(() => {
       this.#retries++;
       this.#refresh();
       this.#retryLater();
