@@ -204,8 +204,8 @@ export class OpenFiles {
     const subscriptions = [
       lab.on('change', () => this.refresh()),
       lab.on('cluster', () => void Promise.allSettled([Promise.resolve().then(() => lab.ready)]).then(() => this.refresh())),
-      lab.on('machine', ({ name, role, state }) => {
-        if (role === 'workstation' && state === 'running' && this.tabs.some(({ readError }) => readError)) this.refresh();
+      lab.on('machine', ({ name, state }) => {
+        if (name === 'workstation' && state === 'running' && this.tabs.some(({ readError }) => readError)) this.refresh();
         if (this.#views.lab.isRestoring || !['off', 'down', 'booting'].includes(state)) return;
         for (const tab of this.tabs.filter(({ machine, source }) => machine === name && source)) {
           this.#views.lab.notify(() => workspaceTexts().machineOff(name, tab.name));
