@@ -79,16 +79,3 @@ function decodeText(bytes: Uint8Array): string {
 /** Reads a values file. `name` is the Go type that an error mentions. Throws HelmError. */
 export const decodeValues = (content: Uint8Array, name = 'map[string]interface {}'): Values =>
   decodeYaml(content, { name, entries: 'interface {}' }) ?? {};
-
-/** Runs `work`, and puts `context` in front of the message of a HelmError, as Go's `errors.Wrap` does. */
-export function wrapErrors<Result>(context: string, work: () => Result): Result {
-  try {
-    return work();
-  } catch (error) {
-    throw wrapError(context, error);
-  }
-}
-
-/** Puts `context` in front of the message of a HelmError. Any other error stays as it is. */
-export const wrapError = (context: string, error: unknown): unknown =>
-  error instanceof HelmError ? new HelmError(`${context}: ${error.message}`) : error;

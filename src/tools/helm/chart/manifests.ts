@@ -2,7 +2,8 @@
 import type { Process } from '#host';
 import { baseName } from '#shell';
 import { quoteGo } from '#stdlib';
-import { decodeYaml, STRING_MAP, wrapErrors, type GoType } from './decode.ts';
+import { decodeYaml, STRING_MAP, type GoType } from './decode.ts';
+import { wrapErrors } from '../errors.ts';
 import type { Warn } from './warnings.ts';
 
 /** When a hook runs. */

@@ -4,7 +4,7 @@ import { directoryName, entriesOf, GzipError, joinPath, loadGzip, resolvePath, U
 import { quoteGo } from '#stdlib';
 import { HelmError } from '../command.ts';
 import type { ChartFile } from './chart.ts';
-import { wrapErrors } from './decode.ts';
+import { wrapErrors } from '../errors.ts';
 import { withPathError } from './file-errors.ts';
 import { parseIgnoreRules } from './ignore.ts';
 import type { Warn } from './warnings.ts';

@@ -1,6 +1,6 @@
 /** `helm install` installs a chart as a new release. */
 import { defineFlag, type HelmCommand } from '../command.ts';
-import { withContext } from '../kube/errors.ts';
+import { withContext } from '../errors.ts';
 import { outputFormat } from '../output.ts';
 import { loadRequest } from '../release/deploy.ts';
 import { installRelease } from '../release/install.ts';

@@ -1,7 +1,7 @@
 /** `helm template`: renders a chart and prints its objects. It needs no cluster, unless --validate or --dry-run=server asks for one. */
 import { resolvePath } from '#shell';
 import { assumedCapabilities, KUBE_VERSION_FLAG } from '../chart/capabilities.ts';
-import { wrapError } from '../chart/decode.ts';
+import { wrapError } from '../errors.ts';
 import { withPathError } from '../chart/file-errors.ts';
 import { compilePathPattern } from '../chart/ignore.ts';
 import { formatManifest, splitManifests, type Manifest } from '../chart/manifests.ts';

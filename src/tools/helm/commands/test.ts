@@ -1,7 +1,7 @@
 /** `helm test` runs a release's test hooks. */
 import type { Hook } from '../chart/prepare.ts';
 import { defineFlag, HelmError, type HelmCommand, type Invocation } from '../command.ts';
-import { withContext } from '../kube/errors.ts';
+import { withContext } from '../errors.ts';
 import { hooksFor, readLogs, runHooks } from '../release/hooks.ts';
 import { HIDE_NOTES_FLAG, TIMEOUT_FLAG } from '../release/options.ts';
 import { resultOptions, statusText } from '../release/print.ts';

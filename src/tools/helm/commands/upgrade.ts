@@ -1,7 +1,7 @@
 /** `helm upgrade` deploys a new revision of a release, or installs it with `--install`. */
 import { defineFlag, type HelmCommand, type Invocation } from '../command.ts';
 import { checkReachable } from '../kube/capabilities.ts';
-import { withContext } from '../kube/errors.ts';
+import { withContext } from '../errors.ts';
 import { outputFormat } from '../output.ts';
 import { loadRequest } from '../release/deploy.ts';
 import { installRelease } from '../release/install.ts';

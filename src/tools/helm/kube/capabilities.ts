@@ -3,7 +3,7 @@ import { isNotFound } from '#apimachinery';
 import { apiVersionOfResource, pathOf, type Session } from '#kubectl';
 import type { Values } from '../chart/chart.ts';
 import { HelmError, type Invocation } from '../command.ts';
-import { withContext } from './errors.ts';
+import { withContext } from '../errors.ts';
 
 /** Requests the server's version, which is how Helm finds out whether the cluster is reachable. */
 export async function checkReachable(session: Session): Promise<string> {

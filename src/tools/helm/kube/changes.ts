@@ -13,7 +13,7 @@ import {
 import { PATCH_TYPES, pathOf, toJson, type Session } from '#kubectl';
 import { errorMessage } from '#stdlib';
 import { HelmError } from '../command.ts';
-import { messageOf, performAll, withContext } from './errors.ts';
+import { messageOf, performAll, withContext } from '../errors.ts';
 import { getLive, objectPath, RESOURCE_POLICY, resourceKey, type Resource } from './resources.ts';
 
 /** A quota's admission check can conflict with another write, and then succeeds on a later try. */

@@ -3,7 +3,7 @@ import type { KubeObject } from '#apimachinery';
 import type { Session } from '#kubectl';
 import { quoteGo } from '#stdlib';
 import { HelmError } from '../command.ts';
-import { withContext } from './errors.ts';
+import { withContext } from '../errors.ts';
 import { getLive, type Resource } from './resources.ts';
 
 interface Owner {

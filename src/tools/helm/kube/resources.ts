@@ -4,7 +4,7 @@ import { pathOf, type ApiResource, type Session } from '#kubectl';
 import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import type { Values } from '../chart/chart.ts';
 import { HelmError } from '../command.ts';
-import { aggregate } from './errors.ts';
+import { aggregate } from '../errors.ts';
 
 /** An object of a manifest. A namespaced object always has its namespace set, and any other object never has. */
 export interface Resource {

@@ -5,7 +5,7 @@ import { RequestError } from '#client';
 import { waitFor, type Session } from '#kubectl';
 import { HelmError } from '../command.ts';
 import { abortable, AbortError } from './abort.ts';
-import { performAll } from './errors.ts';
+import { performAll } from '../errors.ts';
 import { findCondition, isReady, type WithConditions } from './ready.ts';
 import { getLive, type Resource } from './resources.ts';
 

@@ -5,7 +5,7 @@ import type { Hook, HookEvent } from '../chart/manifests.ts';
 import { HelmError } from '../command.ts';
 import { AbortError } from '../kube/abort.ts';
 import { createResources, deleteResources } from '../kube/changes.ts';
-import { messageOf, withContext } from '../kube/errors.ts';
+import { messageOf, withContext } from '../errors.ts';
 import { buildResources, type Resource } from '../kube/resources.ts';
 import { waitForHook, waitUntilDeleted } from '../kube/wait.ts';
 import type { Release } from './record.ts';

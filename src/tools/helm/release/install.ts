@@ -6,7 +6,7 @@ import { chartCrds } from '../chart/prepare.ts';
 import { HelmError, type Invocation } from '../command.ts';
 import { checkReachable } from '../kube/capabilities.ts';
 import { createResources, updateResources } from '../kube/changes.ts';
-import { messageOf, MultiError, withContext, wrapError } from '../kube/errors.ts';
+import { messageOf, MultiError, withContext, wrapError } from '../errors.ts';
 import { findAdoptable, withOwner } from '../kube/ownership.ts';
 import { buildResources, type Resource } from '../kube/resources.ts';
 import { waitUntilReady } from '../kube/wait.ts';

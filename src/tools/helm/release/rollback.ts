@@ -3,7 +3,7 @@ import type { Session } from '#kubectl';
 import { HelmError } from '../command.ts';
 import { checkReachable } from '../kube/capabilities.ts';
 import { deleteResources, updateResources } from '../kube/changes.ts';
-import { messageOf, withContext, wrapError } from '../kube/errors.ts';
+import { messageOf, withContext, wrapError } from '../errors.ts';
 import { withOwner } from '../kube/ownership.ts';
 import { buildResources, type Resource } from '../kube/resources.ts';
 import { waitUntilReady } from '../kube/wait.ts';

@@ -5,7 +5,7 @@ import { GzipError, loadGzip } from '#shell';
 import { Base64Error, decodeBase64, decodeBase64Text, encodeBase64 } from '#stdlib';
 import { HelmError, type Invocation } from '../command.ts';
 import { checkReachable } from '../kube/capabilities.ts';
-import { messageOf, withContext, wrapError } from '../kube/errors.ts';
+import { messageOf, withContext, wrapError } from '../errors.ts';
 import { checkReleaseName } from './name.ts';
 import { releaseJson, type Release } from './record.ts';
 

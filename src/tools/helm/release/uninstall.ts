@@ -3,7 +3,7 @@ import type { Session } from '#kubectl';
 import { sortByKind } from '../chart/manifests.ts';
 import { HelmError } from '../command.ts';
 import { deleteResources } from '../kube/changes.ts';
-import { messageOf, withContext } from '../kube/errors.ts';
+import { messageOf, withContext } from '../errors.ts';
 import { buildResources, RESOURCE_POLICY, type Resource } from '../kube/resources.ts';
 import { waitUntilDeleted } from '../kube/wait.ts';
 import { runHooks, type HookOptions } from './hooks.ts';

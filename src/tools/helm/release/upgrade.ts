@@ -3,7 +3,7 @@ import { withWarnings, type Warn } from '../chart/warnings.ts';
 import { HelmError, type Invocation } from '../command.ts';
 import { checkReachable } from '../kube/capabilities.ts';
 import { updateResources } from '../kube/changes.ts';
-import { messageOf, withContext, wrapError } from '../kube/errors.ts';
+import { messageOf, withContext, wrapError } from '../errors.ts';
 import { findAdoptable, withOwner } from '../kube/ownership.ts';
 import { buildResources, resourceKey, type Resource } from '../kube/resources.ts';
 import { waitUntilReady } from '../kube/wait.ts';

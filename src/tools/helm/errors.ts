@@ -1,6 +1,6 @@
 /** How Helm puts errors together: a context in front of a cause, and a list of several. */
 import { errorMessage } from '#stdlib';
-import { HelmError, isExpected } from '../command.ts';
+import { HelmError, isExpected } from './command.ts';
 
 /** Returns the message of an error that a user can cause. Any other error is a defect of the lab, and is thrown again. */
 export function messageOf(error: unknown): string {
@@ -15,6 +15,15 @@ export const wrapError = (context: string, cause: unknown): HelmError => new Hel
 export async function withContext<T>(context: string, task: () => Promise<T>): Promise<T> {
   try {
     return await task();
+  } catch (error) {
+    throw wrapError(context, error);
+  }
+}
+
+/** Runs synchronous work, and puts `context` in front of its error. */
+export function wrapErrors<Result>(context: string, work: () => Result): Result {
+  try {
+    return work();
   } catch (error) {
     throw wrapError(context, error);
   }
