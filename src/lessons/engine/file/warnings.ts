@@ -11,6 +11,7 @@ export const VIEWS = [
   'learn',
   'map',
   'dashboard',
+  'files',
   'etcd',
   'compare',
   'help',
