@@ -10,9 +10,8 @@ import { isCharacter, Window } from './window.ts';
 
 const HELP = `^ means Ctrl. M- means Alt, or Esc and then the key.
 
-^O   Write the file. Press Enter to keep its name.
-^S   Save the file without asking
-^X   Exit. Press Y and Enter to save, or N to discard.
+^O   Save the file (also ^S)
+^X   Exit. Press Y to save, or N to discard.
 ^F   Search. M-W finds the next match.
      Browsers close the tab on ^W, so use ^F.
 ^\\   Replace
@@ -63,6 +62,8 @@ class Nano {
   readonly #isViewOnly: boolean;
   readonly #tabSize: number;
   #searched = '';
+  #hasFailed = false;
+  #skippedPrompt = false;
   #lastKey = '';
 
   constructor(
@@ -91,6 +92,10 @@ class Nano {
   async run(): Promise<number> {
     for (let pressed; (pressed = await this.#window.key()) !== undefined;) {
       const key = ALIASES[pressed] ?? pressed;
+      // Tutorials say to confirm the file's name with Enter, which must not add a line.
+      const isConfirmation = key === 'enter' && this.#skippedPrompt && this.#lastKey !== 'ctrl-s';
+      this.#skippedPrompt = false;
+      if (isConfirmation) continue;
       this.#window.status = '';
       if (key === 'ctrl-x') {
         if (await this.#mayExit()) return 0;
@@ -127,8 +132,7 @@ class Nano {
 
   async #command(key: string): Promise<void> {
     const window = this.#window;
-    if (key === 'ctrl-s' && this.name) this.#write(this.name);
-    else if (key === 'ctrl-o' || key === 'ctrl-s') await this.#writeOut();
+    if (key === 'ctrl-o' || key === 'ctrl-s') await this.#writeOut();
     else if (key === 'ctrl-f') this.#find(await this.#askSearch('Search'));
     else if (key === 'alt-w') this.#find(this.#searched || (await this.#askSearch('Search')));
     else if (key === 'alt-r') await this.#replace();
@@ -157,8 +161,11 @@ class Nano {
     return answer === 'n' || (answer === 'y' && (await this.#writeOut()));
   }
 
+  /** It asks for a name only if the file has none or can't be written, because scripts for the lab's nano send no Enter. */
   async #writeOut(): Promise<boolean> {
     const { files, cwd } = this.process;
+    this.#skippedPrompt = this.name !== '' && !this.#hasFailed;
+    if (this.#skippedPrompt) return this.#write(this.name);
     const name = await this.#window.ask('File Name to Write', this.name);
     if (!name) this.#window.status = 'Cancelled';
     if (!name) return false;
@@ -181,9 +188,10 @@ class Nano {
       files.write(path, this.#document.content);
     } catch (error) {
       this.#window.status = `Error writing ${name}: ${failureText(error)}`;
+      this.#hasFailed = true;
       return false;
     }
-    this.name = name;
+    [this.name, this.#hasFailed] = [name, false];
     this.#document.changed = false;
     this.#window.status = `Wrote ${counted(this.#document.lineCount, 'line')}`;
     return true;

@@ -100,17 +100,15 @@ describe('nano', () => {
     await type(`nano ${options} g\r`);
   };
 
-  it('shows its shortcuts, and asks for the name before it writes', async () => {
+  it('shows its shortcuts, and writes with or without a confirming Enter', async () => {
     await type('nano g\r');
     for (const text of ['New File', 'Write Out', 'Exit', 'Where Is']) expect(screen).toContain(text);
     await type('hello\rworld\x7f\x0f');
-    expect(screen).toContain('File Name to Write: g');
-    await type('\r');
     expect(screen).toContain('[ Wrote 2 lines ]');
     expect(file('g')).toBe('hello\nworl\n');
-    await type('!\x18');
+    await type('\r!\x18');
     expect(screen).toContain('Save modified buffer?');
-    await type('y\r');
+    await type('y');
     expect(file('g')).toBe('hello\nworl!\n');
     expect(screen).toContain('\x1b[?1049l');
   });
