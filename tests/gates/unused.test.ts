@@ -40,6 +40,14 @@ describe('an export', () => {
     expect(exportProblems(product, files({ 'scripts/a/a.ts': user }), aliases)).toEqual([]);
   });
 
+  test('of a component is used if its parent calls it', () => {
+    const sources = files({
+      'src/a/b.svelte': `<script lang="ts">export function one() {}\nexport function two() {}</script>`,
+      'src/a/c.svelte': `<script lang="ts">import B from './b.svelte'; let b: B; b.one();</script>`,
+    });
+    expect(exportProblems(sources, [], aliases)).toEqual(['src/a/b.svelte:2: two is exported, and nothing uses it']);
+  });
+
   test('is used by a script that loads its file, and by the users of the package', () => {
     const sources = files({ 'src/a/b.ts': `export const one = 1, two = 2;`, 'src/lab/library/browser.ts': `export const three = 3;` });
     const script = files({ 'scripts/a.mjs': `const { one } = await loadModule('src/a/b.ts');` });
