@@ -9,6 +9,7 @@ describe.skipIf(!browserPath)('minikube in the page', () => {
   beforeAll(async () => {
     open = await openLab(SMALL, { viewport: { width: 1280, height: 720 } });
     open.page.setDefaultTimeout(PATIENCE_MS);
+    await open.ready();
   });
   afterAll(() => open?.close());
 
