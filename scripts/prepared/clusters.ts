@@ -24,6 +24,8 @@ async function clusterJson(spec: ClusterSpec, wallMs: number): Promise<Uint8Arra
   return Buffer.from(JSON.stringify(encodeSnapshot(snapshot, sorted)));
 }
 
+const PLAIN_SHAPES = [1, 2].map((workers) => shapeKey(completeSpec({ controlPlanes: 1, workers })));
+
 /** The file of a prepared cluster, as `src/lab/browser/prepared-clusters.ts` reads it. `base` is the index of the file that it builds on. */
 export interface ClusterFile {
   readonly key: string;
@@ -31,14 +33,18 @@ export interface ClusterFile {
   readonly base: number | undefined;
 }
 
-/** Clusters have most of their bytes in common, so they build on the smallest one. The first doesn't, because a first visit waits for it. */
+/**
+ * Clusters have most of their bytes in common, so most build on the smallest. The first one and the plain small ones, which most
+ * lessons use, stand alone, because a second file would slow their start noticeably.
+ */
 export async function clusterFiles(nowMs: () => number): Promise<ClusterFile[]> {
-  const clusters: { key: string; json: Uint8Array }[] = [];
-  for (const [key, spec] of await shapes()) clusters.push({ key, json: await clusterJson(spec, nowMs()) });
+  const clusters: { key: string; json: Uint8Array; isPlain: boolean }[] = [];
+  for (const [key, spec] of await shapes())
+    clusters.push({ key, json: await clusterJson(spec, nowMs()), isPlain: PLAIN_SHAPES.includes(key) });
   const lengths = clusters.map(({ json }) => json.length);
   const smallest = lengths.indexOf(Math.min(...lengths));
-  return clusters.map(({ key, json }, at) => {
-    const base = at === 0 || at === smallest ? undefined : smallest;
+  return clusters.map(({ key, json, isPlain }, at) => {
+    const base = at === 0 || at === smallest || isPlain ? undefined : smallest;
     return { key, base, bytes: gzipSync(removeRepeats(json, base === undefined ? undefined : clusters[base]!.json), { level: 9 }) };
   });
 }
