@@ -61,6 +61,14 @@ test.each([
   expect(exitCode).not.toBe(0);
 });
 
+test('prints the profile and refuses an output format as the real minikube does', async () => {
+  expect(await student.sh('minikube profile')).toBe('* minikube\n');
+  expect(await student.run('minikube profile list -o x')).toMatchObject({
+    exitCode: 14,
+    stderr: expect.stringContaining("'table', 'json'"),
+  });
+});
+
 test('deleting another profile removes only its context', async () => {
   await student.sh('minikube start -p dev && minikube profile dev');
   expect(await student.sh('minikube profile list')).toMatch(/\| dev .* OK .*\* .*\* /);

@@ -1,6 +1,6 @@
 /** minikube start, status, stop and delete. */
 import { enableAddon, resolveAddon } from './addons.ts';
-import { MinikubeError, wantsJson, type Command, type Invocation } from './command.ts';
+import { MinikubeError, USAGE_EXIT_CODE, wantsJson, type Command, type Invocation } from './command.ts';
 import { addNode, findNode, listMachines, listNodes, setPower, type LabNode } from './nodes.ts';
 import { DEFAULT_PROFILE, removeProfile, writeContext } from './profiles.ts';
 import { asAdmin, confirm, kubectl, readKubeconfig, tryKubectl } from './tools.ts';
@@ -61,8 +61,8 @@ async function start(invocation: Invocation): Promise<void> {
   const { flags, profile, print, note } = invocation;
   if (!/^[a-zA-Z0-9][a-zA-Z0-9-]+$/.test(profile))
     throw new MinikubeError(
-      `Profile name '${profile}' is not valid. Only letters, digits and dashes are permitted. Minimum 2 characters, starting with a letter or digit.`,
-      14,
+      `Profile name '${profile}' is not valid. Only alphanumeric and dashes '-' are permitted. Minimum 2 characters, starting with alphanumeric.`,
+      USAGE_EXIT_CODE,
     );
   for (const addon of flags.list('addons')) resolveAddon(invocation, addon);
   await print("* This isn't the real minikube. The lab already has a cluster, and this command connects you to it.");

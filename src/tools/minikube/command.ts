@@ -4,6 +4,8 @@ import type { Process } from '#host';
 import type { Programs } from '#shell';
 import type { FlagNames, Flags } from '#stdlib';
 
+export const USAGE_EXIT_CODE = 14;
+
 /** A failure that minikube reports in a sentence. */
 export class MinikubeError extends Error {
   constructor(
@@ -49,7 +51,8 @@ export interface Command {
 /** Returns whether -o asks for JSON. `plain` is the name of the default format. */
 export function wantsJson({ flags }: Invocation, plain: string): boolean {
   const output = flags.get('output') ?? plain;
-  if (output !== plain && output !== 'json') throw new MinikubeError(`invalid output format: ${output}. Valid values: '${plain}', 'json'`);
+  if (output !== plain && output !== 'json')
+    throw new MinikubeError(`invalid output format: ${output}. Valid values: '${plain}', 'json'`, USAGE_EXIT_CODE);
   return output === 'json';
 }
 

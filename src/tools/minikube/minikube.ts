@@ -3,14 +3,13 @@ import { BrokenPipeError, type Process, type Program } from '#host';
 import { declareFlags, errorMessage, FlagError, formatTable, parseFlags } from '#stdlib';
 import { addonCommands } from './addons.ts';
 import { clusterCommands } from './cluster.ts';
-import { MinikubeError, type Command, type Surroundings } from './command.ts';
+import { MinikubeError, USAGE_EXIT_CODE, type Command, type Surroundings } from './command.ts';
 import { nodeCommands } from './nodes.ts';
 import { currentProfile, profileCommands, requireProfile } from './profiles.ts';
 import { serviceCommands } from './services.ts';
 
 const ABOUT = "This isn't the real minikube. It maps the commands that courses use onto the lab's cluster.";
 const GLOBAL_FLAGS = declareFlags({ string: 'profile,p', bool: 'help,h' });
-const USAGE_EXIT_CODE = 14;
 
 const COMMANDS: readonly Command[] = [
   ...clusterCommands,

@@ -65,7 +65,7 @@ async function useContext(invocation: Invocation): Promise<void> {
 
 async function profile(invocation: Invocation): Promise<void> {
   const { process, args, print } = invocation;
-  if (args[0] === undefined) return print(invocation.profile);
+  if (args[0] === undefined) return print(`* ${invocation.profile}`);
   const name = args[0] === 'default' ? DEFAULT_PROFILE : args[0];
   requireProfile(process, name);
   await useContext({ ...invocation, profile: name });

@@ -1,5 +1,5 @@
 /** minikube service and dashboard, which open the page's browser and dashboard. */
-import { boxedTable, MinikubeError, wantsJson, type Command, type Invocation } from './command.ts';
+import { boxedTable, MinikubeError, USAGE_EXIT_CODE, wantsJson, type Command, type Invocation } from './command.ts';
 import { listNodes, mainNodeOf } from './nodes.ts';
 import { asAdmin, kubectl } from './tools.ts';
 
@@ -41,7 +41,7 @@ function tableOf(services: readonly Listed[]): string {
 
 async function service(invocation: Invocation): Promise<void> {
   const { flags, args, print, askLab } = invocation;
-  if (flags.on('all') === args.length > 0) throw new MinikubeError('You must specify service name(s) or --all', 14);
+  if (flags.on('all') === args.length > 0) throw new MinikubeError('You must specify service name(s) or --all', USAGE_EXIT_CODE);
   const namespace = flags.get('namespace') ?? 'default';
   const all = await listServices(invocation, namespace);
   const missing = args.find((name) => !all.some(({ Name }) => Name === name));
