@@ -20,8 +20,11 @@ const interests: readonly EventInterest[] = [
 const isBound = ({ spec, metadata, status }: PersistentVolumeClaim): boolean =>
   Boolean(spec?.volumeName) && metadata.annotations?.['pv.kubernetes.io/bind-completed'] !== undefined && status?.phase === 'Bound';
 
+/** The real scheduler compares a volume's affinity with the node's labels only, so `matchFields` exclude no node. */
 const isReachable = (volume: PersistentVolume | undefined, { node }: NodeInfo): boolean =>
-  volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms.some((term) => matchesNodeSelectorTerm(term, node)) ?? true;
+  volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms.some(({ matchExpressions = [], matchFields = [] }) =>
+    matchExpressions.length > 0 ? matchesNodeSelectorTerm({ matchExpressions }, node) : matchFields.length > 0,
+  ) ?? true;
 
 /** Volumes that exist already, by the name of the claim that is to get each. */
 type Matches = Map<string, PersistentVolume>;

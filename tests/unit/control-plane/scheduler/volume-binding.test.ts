@@ -54,6 +54,14 @@ describe('a pod with a claim', () => {
     expect(plugin.filter!(new Map(), pod, onNode('here'))).toBeUndefined();
     expect(plugin.filter!(new Map(), pod, onNode('there'))?.reasons).toEqual(["node(s) didn't match PersistentVolume's node affinity"]);
   });
+  it("isn't restricted by its volume's matchFields, but fits nowhere with an empty term", () => {
+    const fitsWith = (term: object) => {
+      const volume = { metadata: { name: 'pv' }, spec: { nodeAffinity: { required: { nodeSelectorTerms: [term] } } } };
+      return pluginWith({ claim: bound, volume }).plugin.filter!(new Map(), pod, onNode('there')) === undefined;
+    };
+    expect(fitsWith({ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['here'] }] })).toBe(true);
+    expect(fitsWith({})).toBe(false);
+  });
   it('tells its node to a claim that waits for its first consumer', async () => {
     const late = { metadata: { name: 'late' }, volumeBindingMode: 'WaitForFirstConsumer' };
     const { plugin, patches } = pluginWith({ claim: open, classes: [late] });
