@@ -72,7 +72,13 @@ describe('kubeadm, phase by phase', () => {
     expect(await filesOf(THIRD)).toBe('');
     await on(THIRD, `kubeadm join phase control-plane-prepare download-certs ${joining} --certificate-key ${key}`);
     expect(await filesOf(THIRD)).not.toContain('apiserver.crt');
-    for (const part of ['certs', 'kubeconfig']) await on(THIRD, `kubeadm join phase control-plane-prepare ${part} ${joining}`);
+    const certs = await on(THIRD, `kubeadm join phase control-plane-prepare certs ${joining}`);
+    expect(certs.match(/^\[certs\] Generating /gm)).toHaveLength(7);
+    expect(certs).toContain(`[certs] etcd/peer serving cert is signed for DNS names [${THIRD} localhost]`);
+    const again = await on(THIRD, `kubeadm join phase control-plane-prepare certs ${joining}`);
+    expect(again).toContain('[certs] Using the existing "apiserver" certificate and key\n');
+    expect(again).not.toContain('Generating');
+    await on(THIRD, `kubeadm join phase control-plane-prepare kubeconfig ${joining}`);
     await on(THIRD, 'kubeadm join phase control-plane-prepare control-plane --control-plane');
     expect(await on(THIRD, 'ls /etc/kubernetes/manifests')).toBe(
       'kube-apiserver.yaml\nkube-controller-manager.yaml\nkube-scheduler.yaml\n',

@@ -1,10 +1,11 @@
 /** The phases of `kubeadm init` that change the machine: certificates, kubeconfigs, manifests and the kubelet. */
 import { waitForApiServer } from '../api-access.ts';
+import { CERTIFICATES, generatedText } from '../certificate-list.ts';
 import { CommandError } from '../command-error.ts';
 import { awaitControlPlane } from '../control-plane-health.ts';
 import { KUBELET_CONF, startKubelet } from '../join/kubelet-start.ts';
 import { kubeletFiles } from '../kubelet-start.ts';
-import { apiServerNames, PKI_DIRECTORY } from '../pki.ts';
+import { PKI_DIRECTORY } from '../pki.ts';
 import { checkControlPlane, checkNode, reportChecks } from '../preflight.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
 import type { InitPhase, InitRun } from './plan.ts';
@@ -40,30 +41,6 @@ function requireAuthority({ process, changes }: InitRun, authority: string): voi
   }
 }
 
-/** A certificate: kubeadm's name, its path under the PKI directory, and whose authority signs it. */
-const CERTIFICATES: readonly (readonly [name: string, path: string, authority?: string])[] = [
-  ['ca', 'ca'],
-  ['apiserver', 'apiserver', 'ca'],
-  ['apiserver-kubelet-client', 'apiserver-kubelet-client', 'ca'],
-  ['front-proxy-ca', 'front-proxy-ca'],
-  ['front-proxy-client', 'front-proxy-client', 'front-proxy-ca'],
-  ['etcd-ca', 'etcd/ca'],
-  ['etcd-server', 'etcd/server', 'etcd/ca'],
-  ['etcd-peer', 'etcd/peer', 'etcd/ca'],
-  ['etcd-healthcheck-client', 'etcd/healthcheck-client', 'etcd/ca'],
-  ['apiserver-etcd-client', 'apiserver-etcd-client', 'etcd/ca'],
-];
-
-/** Who a serving certificate is for, as kubeadm tells it. */
-function namesText({ cluster, node }: InitRun, path: string): string {
-  const isEtcd = path === 'etcd/server' || path === 'etcd/peer';
-  if (path !== 'apiserver' && !isEtcd) return '';
-  const { dnsNames, ipAddresses } = isEtcd
-    ? { dnsNames: [node.name, 'localhost'], ipAddresses: [node.address, '127.0.0.1'] }
-    : apiServerNames(cluster, node);
-  return `[certs] ${path} serving cert is signed for DNS names [${[...dnsNames].sort().join(' ')}] and IPs [${ipAddresses.join(' ')}]\n`;
-}
-
 async function makeCertificate(run: InitRun, path: string, authority: string | undefined): Promise<void> {
   const { files, stdout } = run.process;
   // With external etcd its authority and all it signs come from elsewhere.
@@ -76,7 +53,7 @@ async function makeCertificate(run: InitRun, path: string, authority: string | u
   if (authority !== undefined) requireAuthority(run, authority);
   const generated = run.files().filter((file) => [certificate, certificate.replace(/crt$/, 'key')].includes(file.path));
   await run.changes.write(generated);
-  await stdout.write(`[certs] Generating "${path}" certificate and key\n${namesText(run, path)}`);
+  await stdout.write(generatedText(run.cluster, run.node, path));
 }
 
 export const certs: InitPhase = {

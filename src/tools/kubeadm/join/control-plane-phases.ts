@@ -1,5 +1,6 @@
 /** The phases of `kubeadm join` that do something only with --control-plane. */
 import { ADMIN_CONF, clientAt } from '../api-access.ts';
+import { CERTIFICATES, generatedText } from '../certificate-list.ts';
 import { downloadCertificates } from '../certificates-secret.ts';
 import type { GeneratedFile } from '../configuration.ts';
 import { awaitControlPlane } from '../control-plane-health.ts';
@@ -47,7 +48,14 @@ async function downloadCerts(run: JoinRun): Promise<void> {
 async function makeCertificates(run: JoinRun): Promise<void> {
   const { files, stdout } = run.process;
   await stdout.write(`[certs] Using certificateDir folder "${PKI_DIRECTORY}"\n`);
-  await run.changes.write((await controlPlaneFiles(run)).filter(({ path }) => path.startsWith(PKI_DIRECTORY) && !files.stat(path)));
+  const cluster = await run.cluster();
+  const missing = (await controlPlaneFiles(run)).filter(({ path }) => path.startsWith(PKI_DIRECTORY) && !files.stat(path));
+  await run.changes.write(missing);
+  for (const [, path, authority] of CERTIFICATES) {
+    if (authority === undefined || (authority === 'etcd/ca' && cluster.etcd.kind === 'external')) continue;
+    const isNew = missing.some((file) => file.path === `${PKI_DIRECTORY}/${path}.crt`);
+    await stdout.write(isNew ? generatedText(cluster, run.node, path) : `[certs] Using the existing "${path}" certificate and key\n`);
+  }
   await stdout.write(`[certs] Valid certificates and keys now exist in "${PKI_DIRECTORY}"\n[certs] Using the existing "sa" key\n`);
 }
 

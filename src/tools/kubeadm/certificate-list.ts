@@ -1,0 +1,28 @@
+/** The certificates that `kubeadm init` and `kubeadm join` create, and what they print for each. */
+import type { ClusterConfiguration, NodeConfiguration } from './configuration.ts';
+import { apiServerNames } from './pki.ts';
+
+/** A certificate: kubeadm's name, its path under the PKI directory, and whose authority signs it. */
+export const CERTIFICATES: readonly (readonly [name: string, path: string, authority?: string])[] = [
+  ['ca', 'ca'],
+  ['apiserver', 'apiserver', 'ca'],
+  ['apiserver-kubelet-client', 'apiserver-kubelet-client', 'ca'],
+  ['front-proxy-ca', 'front-proxy-ca'],
+  ['front-proxy-client', 'front-proxy-client', 'front-proxy-ca'],
+  ['etcd-ca', 'etcd/ca'],
+  ['etcd-server', 'etcd/server', 'etcd/ca'],
+  ['etcd-peer', 'etcd/peer', 'etcd/ca'],
+  ['etcd-healthcheck-client', 'etcd/healthcheck-client', 'etcd/ca'],
+  ['apiserver-etcd-client', 'apiserver-etcd-client', 'etcd/ca'],
+];
+
+/** The lines for a new certificate. A serving certificate also lists its names. */
+export function generatedText(cluster: ClusterConfiguration, node: NodeConfiguration, path: string): string {
+  const generating = `[certs] Generating "${path}" certificate and key\n`;
+  const isEtcd = path === 'etcd/server' || path === 'etcd/peer';
+  if (path !== 'apiserver' && !isEtcd) return generating;
+  const { dnsNames, ipAddresses } = isEtcd
+    ? { dnsNames: [node.name, 'localhost'], ipAddresses: [node.address, '127.0.0.1'] }
+    : apiServerNames(cluster, node);
+  return `${generating}[certs] ${path} serving cert is signed for DNS names [${[...dnsNames].sort().join(' ')}] and IPs [${ipAddresses.join(' ')}]\n`;
+}
