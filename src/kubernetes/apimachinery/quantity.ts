@@ -76,12 +76,12 @@ export function maybeParseQuantity(text: unknown): Quantity | undefined {
 const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'] as const;
 const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'] as const;
 
-/** The canonical text: 1500m, 1536Mi, 0. */
+/** The canonical text: 1500m, 1536Mi, 0. A binary amount that isn't a whole number is written in decimal, so 0.4Gi is 429496729600m. */
 export function formatQuantity(quantity: Quantity): string {
   const { nanos, format } = quantity;
   if (nanos === 0n) return '0';
-  if (format === 'BinarySI' && (nanos >= 1024n * nano || nanos <= -1024n * nano)) {
-    let value = divideRoundingAway(nanos, nano);
+  if (format === 'BinarySI' && nanos % nano === 0n && (nanos >= 1024n * nano || nanos <= -1024n * nano)) {
+    let value = nanos / nano;
     let step = 0;
     while (value % 1024n === 0n && step < binarySuffixes.length - 1) {
       value /= 1024n;

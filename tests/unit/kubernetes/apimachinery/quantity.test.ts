@@ -36,7 +36,8 @@ describe('quantities', () => {
     ['100Mi', '100Mi'],
     ['1E', '1E'],
     ['1500Mi', '1500Mi'],
-    ['1.1Ki', '1127'],
+    ['1.1Ki', '1126400m'],
+    ['0.4Gi', '429496729600m'],
   ])('%s is written %s', (text, canonical) => {
     expect(canonicalQuantity(text)).toBe(canonical);
   });
