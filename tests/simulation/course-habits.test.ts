@@ -89,6 +89,21 @@ test('kustomize build prints what kubectl kustomize prints', async () => {
   expect(await student.sh('kustomize build k')).toBe(await student.sh('kubectl kustomize k'));
 });
 
+test.each(['create', 'apply', 'replace --force'])('kubectl %s restores a deleted object from its exported manifest', async (verb) => {
+  await student.sh('kubectl create configmap saved --from-literal=a=b; kubectl get configmap saved -o yaml > saved.yaml');
+  await student.sh('grep resourceVersion saved.yaml && kubectl delete configmap saved');
+  expect((await student.run('kubectl diff -f saved.yaml')).stdout).toContain('+  a: b');
+  await student.sh(`kubectl ${verb} -f saved.yaml`);
+  expect(await student.sh('kubectl get configmap saved -o jsonpath={.data.a} && kubectl delete configmap saved >&2')).toBe('b');
+});
+
+test('a memory limit that is no whole number of bytes gets a warning', async () => {
+  await student.sh('kubectl create deployment fraction --image=nginx --replicas=0');
+  expect((await student.run('kubectl set resources deployment fraction --limits=memory=0.4Gi')).stderr).toContain(
+    'limits[memory]: fractional byte value "429496729600m" is invalid, must be an integer',
+  );
+});
+
 test('only a terminal adds a hint to "command not found"', async () => {
   const terminal = await openTerminal(student);
   expect(await terminal.type('systemctl status kubelet')).toMatch(/systemctl: command not found\nsystemctl is on the nodes/);

@@ -104,3 +104,9 @@ export async function readManifests(session: Session, flags: Flags): Promise<Man
   }
   return (await readAllManifests(session, flags)).filter(({ object }) => selector.matches(object.metadata.labels));
 }
+
+/** The object as kubectl sends it for creation. An exported manifest has a resourceVersion, which the API server would refuse. */
+export function withoutResourceVersion(object: KubeObject): KubeObject {
+  const { resourceVersion: _, ...metadata } = object.metadata;
+  return { ...object, metadata };
+}

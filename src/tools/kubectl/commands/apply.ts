@@ -17,11 +17,10 @@ import { goResource, isNotFound, pathOf, printedName } from '../discovery.ts';
 import { CommandError, ErrorList, WrappedError } from '../errors.ts';
 import { isObject } from '../kustomize/resource.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
-import { hasFiles } from '../manifests.ts';
+import { hasFiles, readManifests, withoutResourceVersion } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { nameInFile, namespaceOfObject, refuseAllWithSelector, resourceOfObject, throwCollected, type Target } from '../targets.ts';
-import { readManifests } from '../manifests.ts';
 import { waitUntilGone } from '../waiting.ts';
 import { applyCommands } from './apply-last-applied.ts';
 import { checkPrune, prune, pruneAllowlistFlag } from './prune.ts';
@@ -71,7 +70,7 @@ async function create(applying: Applying, target: Target, modified: KubeObject):
         dryRun: applying.dryRun === 'server' ? 'All' : undefined,
       },
       contentType: 'application/json',
-      body: toJson(modified, 0),
+      body: toJson(withoutResourceVersion(modified), 0),
     });
     return { object, result: 'created' };
   } catch (error) {
@@ -147,8 +146,7 @@ async function replaceLive(applying: Applying, target: Target, modified: KubeObj
   try {
     return { ...(await create(applying, target, modified)), result: 'configured' };
   } catch (error) {
-    const { resourceVersion: _, ...metadata } = live.metadata;
-    await create(applying, target, { ...live, metadata }).catch((failure: unknown) => {
+    await create(applying, target, live).catch((failure: unknown) => {
       throw new ErrorList([error, new WrappedError('an error occurred attempting to restore the original object', failure)]);
     });
     throw error;

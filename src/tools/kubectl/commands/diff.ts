@@ -8,7 +8,7 @@ import type { Command, Invocation } from '../command.ts';
 import { isNotFound, pathOf } from '../discovery.ts';
 import { CodedError, CommandError, SilentExit } from '../errors.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
-import { hasFiles } from '../manifests.ts';
+import { hasFiles, withoutResourceVersion } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
 import { readTargets, type Target } from '../targets.ts';
 import { temporaryFile } from '../editor.ts';
@@ -51,7 +51,7 @@ async function mergedOf({ session, flags }: Invocation, target: Target, live: Ku
       path: pathOf(target.resource, target.namespace),
       query: { dryRun: 'All', fieldManager },
       contentType: 'application/json',
-      body: toJson(manifest, 0),
+      body: toJson(withoutResourceVersion(manifest), 0),
     });
   // The annotation of apply is left as it is: it would differ with every change and say nothing new.
   const known = live.metadata.annotations?.[LAST_APPLIED];

@@ -7,7 +7,7 @@ import { isNotFound, pathOf, printedName } from '../discovery.ts';
 import { dryRunSuffix, fieldValidationOf, dryRunOf } from '../dry-run.ts';
 import { CommandError, UsageError, WrappedError } from '../errors.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
-import { hasFiles } from '../manifests.ts';
+import { hasFiles, withoutResourceVersion } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { sendRaw } from '../raw.ts';
@@ -63,14 +63,12 @@ async function replaceByForce(invocation: Invocation, targets: readonly Target[]
   }
   const printer = objectPrinter(session, flags, false);
   for (const target of targets) {
-    const { metadata, ...rest } = toSend(invocation, target);
-    const { resourceVersion: _, ...fresh } = metadata;
     const made = await session.json<KubeObject>({
       method: 'POST',
       path: pathOf(target.resource, target.namespace),
       query: { fieldManager: flags.text('field-manager'), fieldValidation: fieldValidationOf(flags) },
       contentType: 'application/json',
-      body: toJson({ ...rest, metadata: fresh }, 0),
+      body: toJson(withoutResourceVersion(toSend(invocation, target)), 0),
     });
     await session.out(printer ? printer.text(made) : `${printedName(target.resource, made.metadata.name)} replaced\n`);
   }

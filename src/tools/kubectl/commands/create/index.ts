@@ -8,7 +8,7 @@ import { dryRunSuffix, fieldValidationOf, dryRunOf, type DryRun } from '../../dr
 import { EDIT_HEADER, editUntilSaved } from '../../editor.ts';
 import { CommandError, UsageError, WrappedError } from '../../errors.ts';
 import { withLastApplied } from '../../last-applied.ts';
-import { hasFiles, manifestsOf, readManifests, type Manifest } from '../../manifests.ts';
+import { hasFiles, manifestsOf, readManifests, withoutResourceVersion, type Manifest } from '../../manifests.ts';
 import { toJson } from '../../printers/json.ts';
 import { objectPrinter } from '../../printers/output.ts';
 import { sendRaw } from '../../raw.ts';
@@ -40,7 +40,7 @@ async function createOne(invocation: Invocation, { object, source }: Manifest, d
           dryRun: dryRun === 'server' ? 'All' : undefined,
         },
         contentType: 'application/json',
-        body: toJson(body, 0),
+        body: toJson(withoutResourceVersion(body), 0),
       })
       .catch((error: unknown) => {
         throw new WrappedError(`error when creating "${source}"`, error);
