@@ -74,6 +74,21 @@ describe('the tools of a node', () => {
   });
 
   it.each([
+    ['systemctl list-units --no-legend --type=swap', ''],
+    ['systemctl list-units --no-legend --state=dead', ''],
+    ['systemctl list-units --no-legend -t service --state=running "kube*" | awk "{print \\$1}"', 'kubelet.service\n'],
+    ['systemctl list-unit-files --no-legend --state=disabled; echo $?', '1\n'],
+    ['systemctl list-unit-files --no-legend "*let.service"', 'kubelet.service enabled  enabled\n'],
+    ['systemctl --type=servce', "Unknown unit type or load state 'servce'.\nUse -t help to see a list of allowed values.\n"],
+    ['ip -4 address | grep -c link/', '0\n'],
+    ['ip -6 address; ip -6 route', ''],
+    ['ip -4 -o address show lo', '1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever preferred_lft forever\n'],
+    ['ip -o link show lo | wc -l', '1\n'],
+  ])('%s lists only what its options select', async (line, text) => {
+    expect(await outputOf(onNode(line))).toBe(text);
+  });
+
+  it.each([
     ['ssh "" rm /root/keep/a', 'Could not resolve hostname'],
     ['ssh -N worker-1 rm /root/keep/a', '-N runs no command'],
     ['ssh worker-1 -Z rm /root/keep/a', "invalid option -- 'Z'"],

@@ -3,7 +3,8 @@ import type { Process, Program } from '#host';
 import { genericPrograms, shell, UsageError, type GivenOptions, waitingEdit } from '#shell';
 import type { NodeServices, UnitStatus } from '#systemd';
 import { readSystemctlOptions } from './options.ts';
-import { listText, propertiesOf, statusText, unitFilesText } from './unit-text.ts';
+import { listUnits } from './unit-lists.ts';
+import { propertiesOf, statusText } from './unit-text.ts';
 
 /** Exit codes of systemctl: not active, no such unit. */
 const NOT_ACTIVE = 3;
@@ -148,19 +149,8 @@ async function general(process: Process, { services }: NodeServices, options: Gi
     process.kernel?.noteChange();
     return 0;
   }
-  const units = services.units();
-  if (verb === 'list-units' || (verb === 'status' && names.length === 0)) {
-    const wanted = options.value('state');
-    const isFailed = options.has('failed') || wanted === 'failed';
-    await process.stdout.write(listText(isFailed ? units.filter(({ state }) => state === 'failed' || state === 'activating') : units));
-    return 0;
-  }
-  if (verb !== 'list-unit-files') return undefined;
-  const patterns = names.map((name) => name.replace(/\*$/, '').replace(/\.service$/, ''));
-  await process.stdout.write(
-    unitFilesText(units.filter(({ name }) => patterns.length === 0 || patterns.some((pattern) => name.startsWith(pattern)))),
-  );
-  return 0;
+  const isList = verb === 'list-units' || verb === 'list-unit-files' || (verb === 'status' && names.length === 0);
+  return isList ? listUnits(process, services.units(), options) : undefined;
 }
 
 async function noSuchUnit({ stdout, stderr }: Process, verb: string, name: string, isQuiet: boolean): Promise<number> {

@@ -32,7 +32,7 @@ const SUB_STATES: Readonly<Record<UnitStatus['state'], string>> = {
   inactive: 'dead',
   failed: 'failed',
 };
-const subOf = ({ isOneShot, state }: UnitStatus): string => (isOneShot && state === 'active' ? 'exited' : SUB_STATES[state]);
+export const subOf = ({ isOneShot, state }: UnitStatus): string => (isOneShot && state === 'active' ? 'exited' : SUB_STATES[state]);
 
 /** What systemd.exec(5) calls an exit code. */
 const codeName = (code: number): string => `${code}${{ 0: '/SUCCESS', 1: '/FAILURE', 203: '/EXEC' }[code] ?? '/n/a'}`;

@@ -127,26 +127,27 @@ export const ifconfig = applet({ flags: 'av' }, async (process, options) => {
   return 0;
 });
 
-function linkText(links: readonly Link[], shown: readonly Link[], withAddress: boolean): string {
-  return shown
-    .map((link) => {
-      const isLoopback = link.name === 'lo';
-      const flags = isLoopback ? 'LOOPBACK,UP,LOWER_UP' : `BROADCAST,MULTICAST${link.isDown ? '' : ',UP,LOWER_UP'}`;
-      const state = isLoopback ? 'UNKNOWN' : link.isDown ? 'DOWN' : 'UP';
-      const address = withAddress && link.address !== undefined;
-      return [
-        `${links.indexOf(link) + 1}: ${link.name}${link.peer ?? ''}: <${flags}> mtu ${link.mtu} qdisc noqueue state ${state} group default qlen 1000`,
-        `    link/${isLoopback ? 'loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00' : `ether ${link.hardware!} brd ff:ff:ff:ff:ff:ff`}`,
-        ...(address
-          ? [
-              `    inet ${link.address!}/${link.prefix}${isLoopback ? '' : ` brd ${subnetOf(link.address!)}.255`} scope ${isLoopback ? 'host' : 'global'} ${link.name}`,
-              '       valid_lft forever preferred_lft forever',
-            ]
-          : []),
-      ].join('\n');
-    })
-    .map((line) => `${line}\n`)
-    .join('');
+/** The options of `ip` that change what it prints. */
+interface Display {
+  readonly isBrief: boolean;
+  readonly isOneLine: boolean;
+  readonly family: string | undefined;
+}
+
+function linkText(link: Link, index: number, withAddress: boolean, { isOneLine, family }: Display): string {
+  const isLoopback = link.name === 'lo';
+  const flags = isLoopback ? 'LOOPBACK,UP,LOWER_UP' : `BROADCAST,MULTICAST${link.isDown ? '' : ',UP,LOWER_UP'}`;
+  const state = isLoopback ? 'UNKNOWN' : link.isDown ? 'DOWN' : 'UP';
+  const head = `${index}: ${link.name}${link.peer ?? ''}: <${flags}> mtu ${link.mtu} qdisc noqueue state ${state} group default qlen 1000`;
+  const hardware = `    link/${isLoopback ? 'loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00' : `ether ${link.hardware!} brd ff:ff:ff:ff:ff:ff`}`;
+  if (!withAddress) return `${head}${isOneLine ? '\\' : '\n'}${hardware}\n`;
+  if (link.address === undefined) return isOneLine ? '' : `${head}\n${hardware}\n`;
+  const address = [
+    `    inet ${link.address}/${link.prefix}${isLoopback ? '' : ` brd ${subnetOf(link.address)}.255`} scope ${isLoopback ? 'host' : 'global'} ${link.name}`,
+    '       valid_lft forever preferred_lft forever',
+  ];
+  if (isOneLine) return `${index}: ${link.name}${address.join('\\')}\n`;
+  return `${[head, ...(family ? [] : [hardware]), ...address].join('\n')}\n`;
 }
 
 const routeLine = ({ to, via, device, source }: RouteLine): string =>
@@ -163,22 +164,25 @@ function neighboursOf(process: Process): string[] {
 
 const OBJECTS = ['address', 'link', 'route', 'neighbour', 'rule'] as const;
 
-async function showObject(process: Tool, object: (typeof OBJECTS)[number], args: readonly string[], isBrief: boolean): Promise<number> {
+async function showObject(process: Tool, object: (typeof OBJECTS)[number], args: readonly string[], display: Display): Promise<number> {
   const links = linksOf(process);
   const device =
     args[args.indexOf('dev') + 1 || Infinity] ?? args.find((word) => word === BRIDGE || links.some(({ name }) => name === word));
-  const shown = device === undefined ? links : links.filter(({ name }) => name === device);
-  if (shown.length === 0) throw new UsageError(`Device "${device!}" does not exist.`);
+  const named = device === undefined ? links : links.filter(({ name }) => name === device);
+  if (named.length === 0) throw new UsageError(`Device "${device!}" does not exist.`);
+  // The lab's network has no IPv6.
+  if (display.family === '6' && object !== 'link') return 0;
+  const shown = object === 'address' && display.family ? named.filter(({ address }) => address !== undefined) : named;
   let text: string;
   if (object === 'address' || object === 'link')
-    text = isBrief
+    text = display.isBrief
       ? shown
           .map(
             ({ name, peer = '', address, prefix, hardware, isDown }) =>
               `${(name + peer).padEnd(16)} ${(name === 'lo' ? 'UNKNOWN' : isDown ? 'DOWN' : 'UP').padEnd(14)} ${object === 'link' ? (hardware ?? '00:00:00:00:00:00') : address === undefined ? '' : `${address}/${prefix}`}\n`,
           )
           .join('')
-      : linkText(links, shown, object === 'address');
+      : shown.map((link) => linkText(link, links.indexOf(link) + 1, object === 'address', display)).join('');
   else if (object === 'route') text = routesOf(process).map(routeLine).join('');
   else if (object === 'neighbour')
     text = neighboursOf(process)
@@ -209,14 +213,15 @@ export const ip = applet({ flags: '46osdrbc', long: { brief: 'b', oneline: 'o' }
     );
     return 0;
   }
+  const display = { isBrief: options.has('b'), isOneLine: options.has('o'), family: options.last('4', '6')?.name };
   const isShow = ['show', 'list', 'ls', 'lst'].some((name) => name.startsWith(verb));
-  if (!isShow && linksOf(process).some(({ name }) => name === verb)) return showObject(process, object, [verb], options.has('b'));
+  if (!isShow && linksOf(process).some(({ name }) => name === verb)) return showObject(process, object, [verb], display);
   if (!isShow && object === 'link' && process.kernel && !process.peers) {
     const [device = '', ...settings] = args.filter((word, at) => at > 0 || word !== 'dev');
     return changeLink(process, device, 'delete'.startsWith(verb) ? 'delete' : verb === 'set' ? settings.join(' ') : verb);
   }
   if (!isShow) throw new UsageError('RTNETLINK answers: Operation not permitted', 2);
-  return showObject(process, object, args, options.has('b'));
+  return showObject(process, object, args, display);
 });
 
 /** bridge link: the pods' ends at the node's bridge. */
