@@ -75,7 +75,8 @@ async function install(process: Process, options: GivenOptions, words: readonly 
       `Preparing to unpack .../${present.name}_${version}_amd64.deb ...\nUnpacking ${present.name} (${version}) over (${present.version}) ...\n`,
     );
     if (present.name === 'kubernetes-cni') installCniPlugins(files);
-    await recordPackage(files, { ...present, version });
+    // Installing a held package releases its hold.
+    await recordPackage(files, { ...present, version, isHeld: false });
   }
   for (const { present, version } of changes) await stdout.write(`Setting up ${present.name} (${version}) ...\n`);
   return 0;
