@@ -97,6 +97,11 @@ test.each(['create', 'apply', 'replace --force'])('kubectl %s restores a deleted
   expect(await student.sh('kubectl get configmap saved -o jsonpath={.data.a} && kubectl delete configmap saved >&2')).toBe('b');
 });
 
+test("server-side apply refuses a deleted object's UID, but not its resourceVersion", async () => {
+  expect((await student.run('kubectl apply --server-side -f saved.yaml')).stderr).toContain('and no existing object was found');
+  expect(await student.sh('grep -v uid: saved.yaml | kubectl apply --server-side -f -')).toBe('configmap/saved serverside-applied\n');
+});
+
 test('a memory limit that is no whole number of bytes gets a warning', async () => {
   await student.sh('kubectl create deployment fraction --image=nginx --replicas=0');
   expect((await student.run('kubectl set resources deployment fraction --limits=memory=0.4Gi')).stderr).toContain(
