@@ -48,6 +48,31 @@ describe('storage', { timeout: BOOT_LIMIT_MS }, () => {
     student = await bootedCluster('storage', { controlPlanes: 1, workers: 1 });
   }, BOOT_LIMIT_MS);
 
+  it('binds a claim to the volume that it names only if that is free and fits', async () => {
+    const named = (name: string, spec: object) => claim(name, { ...spec, volumeName: 'named' });
+    const volume = { storageClassName: 'manual', accessModes: ['ReadWriteMany'], capacity: { storage: '8Ki' }, hostPath: { path: '/n' } };
+    await apply(
+      object('PersistentVolume', 'named', volume),
+      named('large', wish('manual', '9Ki')),
+      named('classy', wish('other')),
+      named('once', { ...wish('manual'), accessModes: ['ReadWriteOnce'] }),
+    );
+    await shows(events('large'), 'Cannot bind to requested volume "named": requested PV is too small');
+    await shows(events('classy'), 'storageClassName does not match');
+    await shows(events('once'), 'incompatible accessMode');
+    await apply(named('right', wish('manual')));
+    await shows('kubectl get pvc --no-headers', /classy +Pending.*large +Pending.*once +Pending.*right +Bound/s);
+    await shows(events('once'), 'volume "named" already bound to a different claim.');
+  });
+
+  it("loses a claim that is recreated from its export, until the volume's claimRef is removed", async () => {
+    await student.sh('kubectl get pvc right -o yaml > right.yaml; kubectl delete pvc --all; kubectl create -f right.yaml');
+    await shows('kubectl describe pvc right', /Status: +Lost.*ClaimMisbound/s);
+    await student.sh(`kubectl patch pv named -p '{"spec":{"claimRef":null}}'`);
+    await shows('kubectl get pvc right', 'Bound');
+    await student.sh('kubectl delete pvc right; kubectl delete pv named');
+  });
+
   it("waits for an unknown provisioner, and stands in for minikube's", async () => {
     await apply(
       storageClass('ebs', 'ebs.csi.aws.com'),

@@ -12,6 +12,7 @@ import {
   reservedVolume,
   SELECTED_NODE,
   volumeFor,
+  volumeMismatch,
   defineController,
   eventRecorder,
   resources,
@@ -56,6 +57,35 @@ async function bind(client: RestClient, volume: PersistentVolume, claim: Persist
     await ignoringChanges(client.updateStatus(resources.persistentvolumeclaims, { ...named, status: boundStatus(volume) }));
 }
 
+/** A claim that was created from an exported manifest counts as bound too, because it keeps the annotation. */
+const wasBound = (claim: PersistentVolumeClaim): boolean => claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
+
+/** Binds a claim to the volume that it names, or reports why that isn't possible. */
+async function syncNamedVolume(
+  { client, events }: ControllerContext,
+  claim: PersistentVolumeClaim,
+  volume: PersistentVolume | undefined,
+): Promise<void> {
+  const lose = async (reason: string, message: string): Promise<void> => {
+    if (claim.status?.phase === 'Lost') return;
+    events.event(claim, 'Warning', reason, message);
+    await ignoringChanges(client.updateStatus(resources.persistentvolumeclaims, { ...claim, status: { phase: 'Lost' } }));
+  };
+  if (!volume) {
+    const what = claim.spec?.volumeName ? 'its' : 'reference to';
+    return wasBound(claim) ? lose('ClaimLost', `Bound claim has lost ${what} PersistentVolume. Data on the volume is lost!`) : undefined;
+  }
+  if (isFor(volume, claim)) return bind(client, volume, claim);
+  const { name } = volume.metadata;
+  if (volume.spec?.claimRef)
+    return wasBound(claim)
+      ? lose('ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly')
+      : events.event(claim, 'Warning', 'FailedBinding', `volume "${name}" already bound to a different claim.`);
+  const mismatch = wasBound(claim) ? undefined : volumeMismatch(volume, claim);
+  if (mismatch === undefined) return bind(client, volume, claim);
+  events.event(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${name}": ${mismatch}`);
+}
+
 /** Volumes that change concern the claims that might use them. */
 function watchVolumes(volumes: Informer<PersistentVolume>, claims: Informer<PersistentVolumeClaim>): Watch {
   return {
@@ -65,7 +95,8 @@ function watchVolumes(volumes: Informer<PersistentVolume>, claims: Informer<Pers
         queue.add(`volume:${volume.metadata.name}`);
         for (const claim of claims.lister.list()) {
           const isFree = !volume.spec?.claimRef && !volume.metadata.deletionTimestamp;
-          if (isFor(volume, claim) || (isFree && claim.status?.phase === 'Pending' && classOf(claim) === classOf(volume)))
+          const isNamed = claim.spec?.volumeName === volume.metadata.name;
+          if (isNamed || isFor(volume, claim) || (isFree && claim.status?.phase === 'Pending' && classOf(claim) === classOf(volume)))
             queue.add(objectKey(claim));
         }
       };
@@ -176,14 +207,8 @@ export const persistentVolumeBinder: ManagerController = defineController({
       if (!claim || claim.metadata.deletionTimestamp) return undefined;
       const all = volumes.lister.list();
       const { volumeName } = claim.spec ?? {};
-      if (volumeName) {
-        const volume = volumes.lister.get(volumeName);
-        if (volume) {
-          if (!volume.spec?.claimRef || isFor(volume, claim)) await bind(client, volume, claim);
-        } else if (claim.status?.phase === 'Bound') {
-          events.event(claim, 'Warning', 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!');
-          await ignoringChanges(client.updateStatus(resources.persistentvolumeclaims, { ...claim, status: { phase: 'Lost' } }));
-        }
+      if (volumeName || wasBound(claim)) {
+        await syncNamedVolume(context, claim, volumeName ? volumes.lister.get(volumeName) : undefined);
         return undefined;
       }
       const storageClass = classes.lister.get(classOf(claim));

@@ -35,15 +35,20 @@ export function isFor({ spec }: PersistentVolume, claim: PersistentVolumeClaim):
 const sizeOf = (volume: PersistentVolume): ReturnType<typeof parseQuantity> =>
   parseQuantity(String(volume.spec?.capacity?.['storage'] ?? '0'));
 
-function fits(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
-  if (volume.metadata.deletionTimestamp || classOf(volume) !== classOf(claim)) return false;
-  if ((volume.spec?.volumeMode ?? 'Filesystem') !== (claim.spec?.volumeMode ?? 'Filesystem')) return false;
-  if (volume.status?.phase !== 'Available') return false;
-  const selector = claim.spec?.selector as LabelSelector | undefined;
-  if (selector && !selectorFromLabelSelector(selector).matches(volume.metadata.labels)) return false;
+/** Why a volume can't serve a claim, in the controller's words. */
+export function volumeMismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
+  if (volume.metadata.deletionTimestamp) return `the volume is marked for deletion "${volume.metadata.name}"`;
+  if (storageBytes(volume.spec?.capacity) < storageBytes(claim.spec?.resources?.requests)) return 'requested PV is too small';
+  if (classOf(volume) !== classOf(claim)) return 'storageClassName does not match';
+  if ((volume.spec?.volumeMode ?? 'Filesystem') !== (claim.spec?.volumeMode ?? 'Filesystem')) return 'incompatible volumeMode';
   const modes = volume.spec?.accessModes ?? [];
-  if (!(claim.spec?.accessModes ?? []).every((mode) => modes.includes(mode))) return false;
-  return compareQuantity(sizeOf(volume), parseQuantity(String(claim.spec?.resources?.requests?.['storage'] ?? '0'))) >= 0;
+  return (claim.spec?.accessModes ?? []).every((mode) => modes.includes(mode)) ? undefined : 'incompatible accessMode';
+}
+
+function fits(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+  if (volume.status?.phase !== 'Available' || volumeMismatch(volume, claim) !== undefined) return false;
+  const selector = claim.spec?.selector as LabelSelector | undefined;
+  return !selector || selectorFromLabelSelector(selector).matches(volume.metadata.labels);
 }
 
 /** The volume for a claim: the one reserved for it, else the smallest that is free and fits. */
