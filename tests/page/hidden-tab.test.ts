@@ -51,18 +51,23 @@ describe.skipIf(!browserPath)('a tab that nobody sees', () => {
     await (await browser.newPage()).bringToFront();
     await until('the tab is hidden', () => page.evaluate(() => document.visibilityState === 'hidden'));
     const onWorkstation = (): Promise<number> => page.evaluate(async () => Number((await lab.run('date +%s')).stdout));
+    // A hidden tab can take seconds to answer on a busy computer, so the page reads all three values at the same moment.
+    const read = () => page.evaluate(() => ({ labMs: lab.time.now, realMs: performance.now(), ticks: window.pageTicks }));
     await page.evaluate(() => {
       window.pageTicks = 0;
       setInterval(() => window.pageTicks++, 20);
     });
-    const [startSeconds, startMs, realMs] = [await onWorkstation(), await page.evaluate(() => lab.time.now), performance.now()];
+    const start = await read();
+    const startSeconds = await onWorkstation();
     await until('four seconds have passed on the workstation', async () => (await onWorkstation()) >= startSeconds + 4);
-    const passedMs = performance.now() - realMs;
-    const labMs = (await page.evaluate(() => lab.time.now)) - startMs;
+    const end = await read();
+    const [passedMs, labMs] = [end.realMs - start.realMs, end.labMs - start.labMs];
     expect(labMs / passedMs).toBeGreaterThan(0.9);
     expect(labMs / passedMs).toBeLessThan(1.1);
+    // The machine's own clock has kept up. It shows whole seconds.
+    expect((await onWorkstation()) * 1_000).toBeGreaterThan(end.labMs - 1_500);
     // One a second, not fifty: the page was indeed held back.
-    expect(await page.evaluate(() => window.pageTicks)).toBeLessThan(5 * (passedMs / 1_000));
+    expect(end.ticks - start.ticks).toBeLessThan(5 * (passedMs / 1_000));
   });
 
   it('reaches as many times the speed of life as it could in front', async () => {
