@@ -94,6 +94,7 @@
 <style>
   .about {
     flex: 1;
+    margin-bottom: var(--s1);
   }
   .rule {
     margin-top: var(--s2);
