@@ -6,6 +6,7 @@ import {
   applyMergePatch,
   applyStrategicMergePatch,
   badRequest,
+  conflict,
   decodeJsonPatch,
   deepCopy,
   describeApplied,
@@ -249,6 +250,11 @@ async function applyObject(
         const twice = `error converting YAML to JSON: yaml: unmarshal errors:\n  ${faults.join('\n  ')}`;
         if (faults.length > 0 && options.fieldValidation === 'Strict') throw badRequest(`error strict decoding YAML: ${twice}`);
         if (faults.length > 0 && options.fieldValidation === 'Warn') exchange.warnings.add(twice);
+        const { uid } = object.metadata;
+        if (!current && uid) {
+          const detail = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
+          throw conflict({ group: kind.group, resource: kind.plural }, name, detail);
+        }
         return object;
       },
     },

@@ -117,11 +117,6 @@ export async function updateObject(core: Core, request: UpdateRequest, context: 
   const isMissing = !cached && request.mayCreate === true && !(await core.store.get(kind, key));
   if (isMissing) {
     const object = await request.make(undefined);
-    const { uid } = object.metadata;
-    if (uid && request.ownsFields) {
-      const detail = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
-      throw conflict({ group: kind.group, resource: kind.plural }, name, detail);
-    }
     // Unlike a POST, this accepts the resourceVersion of an object that is gone.
     delete object.metadata.resourceVersion;
     placeInNamespace(kind, object, namespace);
