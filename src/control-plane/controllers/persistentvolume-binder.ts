@@ -13,6 +13,7 @@ import {
   SELECTED_NODE,
   volumeFor,
   volumeMismatch,
+  wasBound,
   defineController,
   eventRecorder,
   resources,
@@ -56,9 +57,6 @@ async function bind(client: RestClient, volume: PersistentVolume, claim: Persist
   if (named.status?.phase !== 'Bound')
     await ignoringChanges(client.updateStatus(resources.persistentvolumeclaims, { ...named, status: boundStatus(volume) }));
 }
-
-/** A claim that was created from an exported manifest counts as bound too, because it keeps the annotation. */
-const wasBound = (claim: PersistentVolumeClaim): boolean => claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
 
 /** Binds a claim to the volume that it names, or reports why that isn't possible. */
 async function syncNamedVolume(

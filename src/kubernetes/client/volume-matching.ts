@@ -22,6 +22,9 @@ const betaClass = 'volume.beta.kubernetes.io/storage-class';
 export const classOf = ({ metadata, spec }: PersistentVolumeClaim | PersistentVolume): string =>
   metadata.annotations?.[betaClass] ?? spec?.storageClassName ?? '';
 
+/** A claim that was created from an exported manifest counts as bound too, because it keeps the annotation. */
+export const wasBound = (claim: PersistentVolumeClaim): boolean => claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
+
 /** Whether a volume is reserved for a claim. */
 export function isFor({ spec }: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   const reference = spec?.claimRef;

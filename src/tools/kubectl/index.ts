@@ -11,6 +11,7 @@ export { apiVersionOfResource, pathOf, type ApiResource } from './discovery.ts';
 export { isPrintableError } from './errors.ts';
 export { checkSupport, type FlagSpec } from './flags.ts';
 export { suggestions } from './help.ts';
+export { withoutResourceVersion } from './manifests.ts';
 export { PATCH_TYPES } from './patches.ts';
 export { sortKeys, toJson } from './printers/json.ts';
 export { TablePrinter } from './printers/table.ts';

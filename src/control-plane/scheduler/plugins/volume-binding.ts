@@ -1,7 +1,7 @@
 /** VolumeBinding: pods with claims go where their volumes are; claims that wait for their first consumer are bound for the chosen node. */
 import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type Pod } from '#api';
 import { isControlledBy } from '#apimachinery';
-import { classOf, matchesNodeSelectorTerm, reservedVolume, resources, SELECTED_NODE, volumeFor } from '#client';
+import { classOf, matchesNodeSelectorTerm, reservedVolume, resources, SELECTED_NODE, volumeFor, wasBound } from '#client';
 import { errorMessage } from '#stdlib';
 import { unresolvable, type EventInterest, type Handle, type Plugin } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
@@ -17,8 +17,8 @@ const interests: readonly EventInterest[] = [
   { resource: 'Node', actions: ['Add', 'Update'] },
 ];
 
-const isBound = ({ spec, metadata, status }: PersistentVolumeClaim): boolean =>
-  Boolean(spec?.volumeName) && metadata.annotations?.['pv.kubernetes.io/bind-completed'] !== undefined && status?.phase === 'Bound';
+const isBound = (claim: PersistentVolumeClaim): boolean =>
+  Boolean(claim.spec?.volumeName) && wasBound(claim) && claim.status?.phase === 'Bound';
 
 /** The real scheduler compares a volume's affinity with the node's labels only, so `matchFields` exclude no node. */
 const isReachable = (volume: PersistentVolume | undefined, { node }: NodeInfo): boolean =>

@@ -10,7 +10,7 @@ import {
   type JsonObject,
   type KubeObject,
 } from '#apimachinery';
-import { PATCH_TYPES, pathOf, toJson, type Session } from '#kubectl';
+import { PATCH_TYPES, pathOf, toJson, withoutResourceVersion, type Session } from '#kubectl';
 import { errorMessage } from '#stdlib';
 import { HelmError } from '../command.ts';
 import { messageOf, performAll, withContext } from '../errors.ts';
@@ -33,7 +33,7 @@ const write = (session: Session, method: string, path: string, body: unknown, co
   session.json<KubeObject>({ method, path, query: { fieldManager: 'helm' }, contentType, body: toJson(body, 0) });
 
 async function createResource(session: Session, { api, object }: Resource): Promise<Resource> {
-  const body = { ...object, metadata: { ...object.metadata, resourceVersion: undefined } };
+  const body = withoutResourceVersion(object);
   for (let attempt = 1; ; attempt++) {
     try {
       return { api, object: await write(session, 'POST', pathOf(api, object.metadata.namespace), body) };

@@ -38,3 +38,6 @@ export function readSystemctlOptions(argv: readonly string[]): GivenOptions {
   if (unsupported) throw new UsageError(`--${unsupported.name!} isn't supported for ${verb}`);
   return options;
 }
+
+/** The items of an option that takes comma-separated lists. */
+export const listed = (options: GivenOptions, name: string): string[] => options.values(name).flatMap((list) => list.split(','));

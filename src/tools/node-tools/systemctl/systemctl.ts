@@ -2,7 +2,7 @@
 import type { Process, Program } from '#host';
 import { genericPrograms, shell, UsageError, type GivenOptions, waitingEdit } from '#shell';
 import type { NodeServices, UnitStatus } from '#systemd';
-import { readSystemctlOptions } from './options.ts';
+import { listed, readSystemctlOptions } from './options.ts';
 import { listUnits } from './unit-lists.ts';
 import { propertiesOf, statusText } from './unit-text.ts';
 
@@ -82,7 +82,7 @@ const verbs: Readonly<Record<string, Verb>> = Object.freeze({
     return 0;
   },
   async show(process, _, unit, options) {
-    const wanted = [...options.values('p'), ...options.values('P')].flatMap((list) => list.split(','));
+    const wanted = [...listed(options, 'p'), ...listed(options, 'P')];
     const isBare = options.has('value') || options.has('P');
     const rows = [...propertiesOf(unit)].filter(([name]) => wanted.length === 0 || wanted.includes(name));
     await process.stdout.write(rows.map(([name, value]) => (isBare ? `${value}\n` : `${name}=${value}\n`)).join(''));

@@ -3,11 +3,10 @@ import type { Process } from '#host';
 import type { GivenOptions } from '#shell';
 import { compileGlob } from '#stdlib';
 import type { UnitStatus } from '#systemd';
+import { listed } from './options.ts';
 import { listText, subOf, unitFilesText } from './unit-text.ts';
 
 const TYPES: readonly string[] = 'service mount swap socket target device automount timer path slice scope'.split(' ');
-
-const listed = (options: GivenOptions, name: string): string[] => options.values(name).flatMap((list) => list.split(','));
 
 /** The words by which --state selects a loaded unit. One that keeps restarting counts as failed here. */
 const statesOf = (unit: UnitStatus): string[] => ['loaded', unit.state, subOf(unit), ...(unit.state === 'activating' ? ['failed'] : [])];
