@@ -72,6 +72,7 @@ export default defineConfig({
       'unbash',
       'unbash/printer',
       'fflate',
+      'get-east-asian-width',
       '@noble/ciphers/aes.js',
       '@noble/ciphers/utils.js',
       '@noble/curves/nist.js',

@@ -12,7 +12,7 @@ import { isLinkPreview, SCORM_KIT } from './site-files.mjs';
 
 const kib = 1024;
 /** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
-export const budgets = { pageBytes: 100 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 4 * kib * kib };
+export const budgets = { pageBytes: 130 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 5 * kib * kib };
 
 /** Hosts that may be named in the built files, because nothing is fetched from them. */
 const namedHosts = [

@@ -29,3 +29,6 @@ export const LOGIN_MARKS: CommandMarks = {
   start: (line) => osc(`c;${JSON.stringify(line)}`),
   end: (exitCode) => osc(`d;${exitCode}`),
 };
+
+/** An editor writes this mark when it starts or ceases to hold unsaved text. */
+export const unsavedMark = (isUnsaved: boolean): string => osc(`P;unsaved=${Number(isUnsaved)}`);

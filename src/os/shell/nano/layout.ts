@@ -1,5 +1,5 @@
 /** Lays out nano's screen: the title bar, the text, the status line or a prompt, and two lines of shortcuts. */
-import type { Row } from '../screen.ts';
+import type { Row } from '../terminal/screen.ts';
 import type { Document } from './document.ts';
 
 /** A key and what it does. They fill the two lines column by column. */

@@ -4,7 +4,7 @@ import { applet, UsageError, type GivenOptions } from '../applet.ts';
 import { failureText } from '../messages.ts';
 import type { OptionSpec } from '../options.ts';
 import { resolvePath } from '../paths.ts';
-import { withScreen, type Screen } from '../screen.ts';
+import { withScreen, type Screen } from '../terminal/screen.ts';
 import { Document } from './document.ts';
 import { isCharacter, Window } from './window.ts';
 

@@ -1,5 +1,5 @@
 /** nano's screen and keyboard: it draws the text, and asks questions on the status line. */
-import type { Screen } from '../screen.ts';
+import type { Screen } from '../terminal/screen.ts';
 import type { Document } from './document.ts';
 import { layOut, textHeight, type Shortcut, type View } from './layout.ts';
 

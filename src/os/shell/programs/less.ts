@@ -4,7 +4,7 @@ import { PatternError, type Regexps } from '#stdlib';
 import { applet, forEachInput } from '../applet.ts';
 import { regexpsFor } from '../regular-expression.ts';
 import { readText } from '../input.ts';
-import { withScreen, type Screen } from '../screen.ts';
+import { withScreen, type Screen } from '../terminal/screen.ts';
 
 interface View {
   readonly lines: readonly string[];

@@ -6,7 +6,7 @@ import { failureText } from '../messages.ts';
 import type { OptionSpec } from '../options.ts';
 import { resolvePath } from '../paths.ts';
 import { regexpsFor } from '../regular-expression.ts';
-import { withScreen, type Screen } from '../screen.ts';
+import { withScreen, type Screen } from '../terminal/screen.ts';
 import type { Buffer } from '../vi/buffer.ts';
 import { Editor } from '../vi/editor.ts';
 import { patternMessage, type ExHost } from '../vi/ex.ts';
