@@ -40,3 +40,4 @@ export { quoteGo } from './quote.ts';
 export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';
 export { readToml, type TomlTable, type TomlValue } from './toml.ts';
 export { parseGoBool, StrconvError } from './strconv.ts';
+export { characterWidth, textWidth, truncateToWidth } from './text-width.ts';

@@ -125,7 +125,7 @@ export const packages: readonly PackageRule[] = [
   { name: 'svelte', modules: ['ui'], why: 'the page' },
   { name: '@xterm/xterm', modules: ['ui'], why: 'the terminal, loaded after first paint' },
   { name: '@xterm/addon-unicode11', modules: ['ui'], why: 'emoji take two cells, as the shell expects' },
-  { name: 'get-east-asian-width', modules: ['shell'], why: 'the width of characters on a terminal' },
+  { name: 'get-east-asian-width', modules: ['stdlib'], why: 'the width of characters on a terminal' },
   { name: '@xterm/addon-fit', modules: ['ui'], why: 'the terminal fills its panel' },
   { name: '@codemirror/state', modules: ['ui'], why: 'the code editor, loaded on first use' },
   { name: '@codemirror/view', modules: ['ui'], why: 'the code editor, loaded on first use' },

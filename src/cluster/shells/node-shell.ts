@@ -4,7 +4,7 @@ import { crictl } from '#crictl';
 import { benchmark, etcdctl } from '#etcdctl';
 import type { Program } from '#host';
 import { kubeadmWith } from '#kubeadm';
-import { kubectl } from '#kubectl';
+import { completeKubectl, kubectl } from '#kubectl';
 import { kubeletFlags } from '#kubelet';
 import { nodeTools, packaged, ssh, sudo } from '#node-tools';
 import { download, genericPrograms, shell, waitingEdit, type Programs } from '#shell';
@@ -48,6 +48,6 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));
   programs.set('ssh', ssh);
   programs.set('sudo', sudo(programs));
-  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs }));
+  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: completeKubectl }));
   return programs;
 }

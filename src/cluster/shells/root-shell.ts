@@ -11,9 +11,9 @@ etcdctl expand expr factor fallocate false find fold free getent grep groups gun
 ifconfig install ip iptables iptables-save ipvsadm join journalctl jq k kill killall kube-proxy kubeadm kubectl kubelet less ln
 logname ls lsmod lsof md5sum mkdir mkswap mktemp modprobe more mount mountpoint mv nano nc ncat netcat netstat nft nice nl
 nohup nproc nslookup od openssl paste pgrep pidof ping pkill poweroff printenv printf ps pwd readlink realpath reboot
-rev rm rmdir rmmod route runc scp sed seq service setsid sh sha1sum sha256sum sha512sum shuf shutdown sleep sort split ss ssh
-stat stdbuf strings su sudo swapoff swapon sync sysctl systemctl tac tail tar tcpdump tee telnet test time timedatectl
-timeout top touch tr traceroute true truncate tty umount uname unexpand uniq unlink uptime vi vim watch wc wget whereis
+reset rev rm rmdir rmmod route runc scp sed seq service setsid sh sha1sum sha256sum sha512sum shuf shutdown sleep sort split ss ssh
+stat stdbuf strings stty su sudo swapoff swapon sync sysctl systemctl tac tail tar tcpdump tee telnet test time timedatectl
+timeout top touch tput tr traceroute true truncate tty umount uname unexpand uniq unlink uptime vi vim watch wc wget whereis
 which whoami xargs xxd yes zcat`;
 
 /** By name. */

@@ -1,6 +1,6 @@
 /** What the clients share: the command line, a password, and a dialogue. */
 import type { Process } from '#host';
-import { linesOf, readOptions, resolvePath, UsageError, type GivenOptions, type OptionSpec } from '#shell';
+import { promptedLines, readOptions, readPassword, resolvePath, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import { Refusal } from './wire.ts';
 
 /** Splits a list of long option names. */
@@ -37,17 +37,9 @@ export function scriptAt({ files, cwd }: Process, name: string): string {
 
 /** Asks the terminal for a password, without echo; empty without a terminal. */
 export async function promptPassword(process: Process, prompt: string): Promise<string> {
-  let typed = '';
-  process.terminal?.setRaw?.(true);
-  await process.stderr.write(prompt);
-  while (process.terminal && !['\r', '\n', '\x03'].some((key) => typed.includes(key))) {
-    const chunk = await process.stdin.read();
-    if (!chunk) break;
-    for (const key of new TextDecoder().decode(chunk)) typed = key === '\x7f' ? typed.slice(0, -1) : typed + key;
-  }
-  process.terminal?.setRaw?.(false);
-  await process.stderr.write('\n');
-  return typed.split(/[\r\n]/)[0]!;
+  if (process.terminal) return readPassword(process.terminal, prompt);
+  await process.stderr.write(`${prompt}\n`);
+  return '';
 }
 
 /** How a client takes statements. */
@@ -62,11 +54,11 @@ export interface Dialogue {
 /** Runs the statements of a script, or else of standard input, with prompts on a terminal. */
 export async function converse(process: Process, dialogue: Dialogue, script?: string): Promise<void> {
   let [pending, count, first] = ['', 0, 1];
-  const prompt = async (): Promise<void> => {
-    if (script === undefined && process.terminal) await process.stdout.write(dialogue.prompt(pending !== ''));
-  };
-  await prompt();
-  for await (const line of script?.split('\n') ?? linesOf(process.stdin)) {
+  for await (const line of script?.split('\n') ?? promptedLines(process, () => dialogue.prompt(pending !== ''))) {
+    if (line === undefined) {
+      pending = '';
+      continue;
+    }
     count++;
     if (!pending) first = count;
     if (pending || !/^\s*(--|#|\/\/)/.test(line)) pending = `${pending}${line}\n`.trimStart();
@@ -77,7 +69,6 @@ export async function converse(process: Process, dialogue: Dialogue, script?: st
       if (!(await dialogue.run(pending.slice(0, length).trim(), first))) return;
       [pending, first] = [pending.slice(length).trimStart(), count];
     }
-    await prompt();
   }
   if (pending) await dialogue.run(pending.trim(), first);
 }

@@ -1,6 +1,5 @@
 /** Which software a repository holds, and how a client says hello to it. */
 import { NetworkError, type Process, type Program } from '#host';
-import { withLineDiscipline } from '#shell';
 import { imageFactsOf, type ImageFacts } from '../facts/index.ts';
 import { kafka, rabbitmq } from './brokers.ts';
 import { memcached, redis } from './caches.ts';
@@ -55,8 +54,7 @@ export function softwareOf(repository: string, tag: string, own: ImageFacts | un
     ...software,
     user: facts.account,
     start: telling((process) => software.start(process)),
-    tools: () =>
-      Object.fromEntries<Program>(Object.entries(software.tools()).map(([path, tool]) => [path, withLineDiscipline(telling(tool))])),
+    tools: () => Object.fromEntries<Program>(Object.entries(software.tools()).map(([path, tool]) => [path, telling(tool)])),
   };
 }
 

@@ -187,7 +187,7 @@ export const mongosh: Program = async (process) => {
     ...flags.values('eval'),
     ...[...flags.values('f'), ...flags.operands.filter((word) => word.endsWith('.js'))].map((name) => scriptAt(process, name)),
   ];
-  if (!scripts.length && process.terminal)
+  if (!scripts.length && process.stdin.terminal)
     await print(
       process,
       `Connecting to:\t\tmongodb://${host}:${port}/`,

@@ -113,8 +113,8 @@ export const mysqlClient: Program = async (process) => {
     session.state = entry.state ?? {};
   }
   const script = flags.value('e');
-  const isInteractive = script === undefined && process.terminal !== undefined;
-  const form = flags.has('t') || (process.terminal && !flags.last('B', 's')) ? 'table' : 'tabs';
+  const isInteractive = script === undefined && process.stdin.terminal !== undefined;
+  const form = flags.has('t') || (process.stdin.terminal && process.stdout.terminal && !flags.last('B', 's')) ? 'table' : 'tabs';
   let code = 0;
   const run = async (statement: string, line: number): Promise<boolean> => {
     const outcome = await query(statement.replace(/\\G$/, ''));

@@ -130,7 +130,7 @@ export const psql: Program = async (process) => {
       code = await (isAway(outcome)
         ? complain(process, 'server closed the connection unexpectedly', 2)
         : complain(process, `ERROR:  ${outcome.message}`, failureCode));
-      if (code === 0 && (scripts.length > 0 || !process.terminal) && GUARDING_COMMAND.test(statement)) code = 2;
+      if (code === 0 && (scripts.length > 0 || !process.stdin.terminal) && GUARDING_COMMAND.test(statement)) code = 2;
       hasFailed = code !== 0;
       return !hasFailed;
     }
@@ -144,7 +144,7 @@ export const psql: Program = async (process) => {
     return true;
   };
   const prompt = (isContinued: boolean): string => `${session.database}${isContinued ? '-' : '='}# `;
-  if (!scripts.length && process.terminal)
+  if (!scripts.length && process.stdin.terminal)
     await print(
       process,
       `psql (${process.env['PG_VERSION']})`,

@@ -1,6 +1,6 @@
 /** redis-cli: one command of its arguments, or lines of its input; replies formatted for a terminal, raw for a pipe. */
-import { MemoryExhausted, NetworkError, readAll, TEXT_LENGTH_MAX, type Process, type Program } from '#host';
-import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
+import { NetworkError, readAll, type Process, type Program } from '#host';
+import { promptedLines, readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import { errorMessage } from '#stdlib';
 import { connectRedis, type RedisClient } from './client.ts';
 import { parseInlineCommand, isError, type Reply } from './resp.ts';
@@ -26,7 +26,7 @@ const SPEC: OptionSpec = {
 };
 
 /** Throws UsageError. */
-function readCliOptions({ env, terminal }: Process, given: GivenOptions): Options {
+function readCliOptions({ env, stdout }: Process, given: GivenOptions): Options {
   const uri = given.value('u');
   const parts = uri === undefined ? [] : /^(?:redis|valkey)s?:\/\/(?:(?:[^:@]*:)?([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d*))?$/.exec(uri);
   if (!parts) throw new UsageError('Invalid URI scheme');
@@ -41,7 +41,7 @@ function readCliOptions({ env, terminal }: Process, given: GivenOptions): Option
     port: number('p', port ?? '6379'),
     password: given.value('a') ?? (password || env['REDISCLI_AUTH']),
     database: number('n', database || '0'),
-    isRaw: (given.last('raw', 'no-raw')?.name ?? (terminal ? 'no-raw' : 'raw')) === 'raw',
+    isRaw: (given.last('raw', 'no-raw')?.name ?? (stdout.terminal ? 'no-raw' : 'raw')) === 'raw',
     repeat: number('r', '1'),
     args: given.has('scan') ? ['KEYS', given.value('pattern') ?? '*'] : given.operands,
   };
@@ -92,23 +92,11 @@ async function command(process: Process, client: RedisClient, args: readonly str
 
 /** Lines of standard input, one command each; on a terminal with a prompt. */
 async function lines(process: Process, client: RedisClient, { host, port, isRaw }: Options): Promise<number> {
-  const decoder = new TextDecoder();
-  const prompt = process.terminal ? `${host}:${port}> ` : '';
-  let rest = '';
-  await process.stdout.write(prompt);
-  for (let chunk = await process.stdin.read(); chunk; chunk = await process.stdin.read()) {
-    const parts = (rest + decoder.decode(chunk, { stream: true })).replace(/\r\n?/g, '\n').split('\n');
-    rest = parts.pop()!;
-    if (rest.length > TEXT_LENGTH_MAX) throw new MemoryExhausted();
-    for (const line of parts) {
-      const args = parseInlineCommand(line);
-      if (['quit', 'exit'].includes(args[0]?.toLowerCase() ?? '')) return 0;
-      if (args.length) await command(process, client, args, isRaw);
-      await process.stdout.write(prompt);
-    }
+  for await (const line of promptedLines(process, () => `${host}:${port}> `)) {
+    const args = parseInlineCommand(line?.replace(/\r$/, '') ?? 'quit');
+    if (['quit', 'exit'].includes(args[0]?.toLowerCase() ?? '')) break;
+    if (args.length) await command(process, client, args, isRaw);
   }
-  const last = parseInlineCommand(rest);
-  if (last.length) await command(process, client, last, isRaw);
   return 0;
 }
 

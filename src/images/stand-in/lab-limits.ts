@@ -13,14 +13,14 @@ const MISSING_COMMANDS: readonly (readonly [images: RegExp, commands: string])[]
   [
     /busybox|alpine/,
     'arch arping blkid brctl bunzip2 bzcat bzip2 cal cpio dc dmesg dnsdomainname dos2unix fallocate fdisk getopt hostid ionice ipcalc last link logger ' +
-      'losetup lsmod lzcat mkfifo mknod mkpasswd modprobe nsenter ping6 renice reset run-parts setpriv sha3sum shred stty syslogd traceroute6 ' +
+      'losetup lsmod lzcat mkfifo mknod mkpasswd modprobe nsenter ping6 renice run-parts setpriv sha3sum shred syslogd traceroute6 ' +
       'unix2dos unshare unxz unzip usleep uudecode uuencode who xzcat',
   ],
   [
     /(^|\/)(debian|ubuntu|nginx|httpd|redis)(:|@|$)/,
     'arch b2sum base32 blkid chpasswd chrt csplit dir dmesg dnsdomainname dpkg-query fallocate findmnt flock fmt getconf getopt groupadd hostid iconv ' +
       'ionice ipcs ldconfig ldd link locale logger lsblk lscpu lsns mkfifo mknod nsenter numfmt passwd perl prlimit renice run-parts runuser script ' +
-      'service setpriv sha224sum sha384sum shred stty taskset tput unshare update-alternatives useradd userdel usermod whereis who zgrep',
+      'service setpriv sha224sum sha384sum shred taskset unshare update-alternatives useradd userdel usermod whereis who zgrep',
   ],
 ];
 

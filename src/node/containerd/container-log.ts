@@ -84,7 +84,7 @@ export function openContainerLog({ files, clock, fileSpace }: Pick<Process, 'fil
           decoder ??= new TextDecoder();
           time = formatLogTime(clock.wallMs());
           rest += decoder.decode(chunk, { stream: true });
-          const lines = rest.split('\n');
+          const lines = rest.split(/\r?\n/);
           rest = lines.pop()!;
           let text = lines.map(cut).join('');
           while (rest.length > LINE_BYTES_MAX) {

@@ -1,17 +1,21 @@
 /** One container inside its shim: root file system, main process, its log, those attached to it, and commands executed in it. */
 import {
   createPipe,
+  createPseudoTerminal,
   emptyReader,
   MACHINE_PROCESSES,
   type ByteReader,
+  type ByteWriter,
   type Child,
   type Clock,
   type Kernel,
   type Mount,
+  type Pipe,
   type Process,
+  type PseudoTerminal,
   type RpcStream,
-  type Terminal,
   type SavedLayer,
+  type SpawnOptions,
 } from '#host';
 import { RpcError } from '#host';
 import { environmentOf, type Catalog, type ContainerSetup, type ResolvedImage } from '#containerd/oci';
@@ -62,22 +66,33 @@ const CREATE_FAILED =
 const execFailed = (id: string, message: string): string =>
   `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${message}: unknown`;
 
-/** A terminal whose size messages of a stream change. */
-function resizableTerminal(): Terminal & { resize(columns: number, rows: number): void } {
-  const listeners: (() => void)[] = [];
-  let size = { columns: 80, rows: 24 };
+/** A command with a terminal waits this long for the client's window size. */
+const SIZE_WAIT_MS = 100;
+
+/** These are both ends of a process's standard streams. */
+interface Streams {
+  readonly stdio: Pick<SpawnOptions, 'stdin' | 'stdout' | 'stderr' | 'terminal'>;
+  readonly pty?: PseudoTerminal;
+  readonly input: ByteWriter | undefined;
+  readonly outputs: readonly (readonly ['stdout' | 'stderr', Pipe])[];
+}
+
+function createStreams(wanted: { readonly stdin: boolean; readonly tty: boolean }, child: () => Child | undefined): Streams {
+  const stdout = createPipe();
+  if (wanted.tty) {
+    const pty = createPseudoTerminal(stdout.writer, { onSignal: (signal) => child()?.killGroup(signal) });
+    return { stdio: pty.stdio, pty, input: wanted.stdin ? pty.keyboard : undefined, outputs: [['stdout', stdout]] };
+  }
+  const stdin = wanted.stdin ? createPipe() : undefined;
+  const stderr = createPipe();
+  const stdio = { stdin: stdin?.reader ?? emptyReader, stdout: stdout.writer, stderr: stderr.writer };
   return {
-    get columns() {
-      return size.columns;
-    },
-    get rows() {
-      return size.rows;
-    },
-    onResize: (listener) => void listeners.push(listener),
-    resize(columns, rows) {
-      size = { columns, rows };
-      for (const listener of listeners) listener();
-    },
+    stdio,
+    input: stdin?.writer,
+    outputs: [
+      ['stdout', stdout],
+      ['stderr', stderr],
+    ],
   };
 }
 
@@ -160,9 +175,8 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
   );
   const env = environmentFor(request, resolved, home);
   const listeners = new Set<Listener>();
-  const input = request.stdin ? createPipe() : undefined;
-  const terminal = request.tty ? resizableTerminal() : undefined;
   let child: Child | undefined;
+  const main = createStreams(request, () => child);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
   const accounting = createControlGroup({
     memoryLimitBytes: request.memoryLimitBytes,
@@ -210,11 +224,8 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       throw error;
     }
     const log = request.logPath ? openContainerLog(process, request.logPath) : undefined;
-    const stdout = createPipe();
-    const stderr = request.tty ? stdout : createPipe();
-    const pumps = (request.tty ? (['stdout'] as const) : (['stdout', 'stderr'] as const)).map((name) => {
+    const pumps = main.outputs.map(([name, { reader }]) => {
       const lines = log?.stream(name);
-      const { reader } = name === 'stdout' ? stdout : stderr;
       return pump(
         throttledOutput(reader, clock, () => child?.state !== 'dead'),
         (chunk) => {
@@ -231,10 +242,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
       ...(setup ? { env: { ...env, ...setup.mainEnv } } : {}),
-      stdin: input?.reader ?? emptyReader,
-      stdout: stdout.writer,
-      stderr: stderr.writer,
-      ...(terminal ? { terminal } : {}),
+      ...main.stdio,
       ...(component ? { component, containerId: request.containerId } : {}),
       ...(isDaemon && namespace === 'host' && capabilities.includes('NET_ADMIN') ? { privileged: true } : {}),
       isSystem,
@@ -249,8 +257,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       for (const member of accounting.members) kernel.signal(member, 'KILL');
       root.discard();
       for (const { files } of volumes) files.discard();
-      stdout.writer.close();
-      stderr.writer.close();
+      for (const [, { writer }] of main.outputs) writer.close();
       await Promise.all(pumps);
       state = { ...state, state: 'stopped', exitCode: status.code, exitedAt: clock.wallMs() };
       onChange(state);
@@ -274,36 +281,36 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       if (error instanceof ExecError) throw new RpcError('Unknown', execFailed(idFrom(process.random.bytes(32)), error.message));
       throw error;
     }
-    const stdin = wanted.stdin ? createPipe() : undefined;
-    const stdout = createPipe();
-    const stderr = wanted.tty ? stdout : createPipe();
-    const size = wanted.tty ? resizableTerminal() : undefined;
-    const started = process.spawn(executable.program, {
+    const { stdio, pty, input, outputs } = createStreams(wanted, () => started);
+    let onSize = (): void => undefined;
+    const sized = pty && Promise.race([new Promise<void>((resolve) => (onSize = resolve)), clock.sleep(SIZE_WAIT_MS)]);
+    const { program } = executable;
+    const started: Child = process.spawn(sized ? (own) => sized.then(own.yield).then(() => program(own)) : program, {
       ...spawnOptions,
       env: wanted.tty ? { ...env, TERM: 'xterm' } : env,
       isUser: wanted.isUser === true,
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
-      stdin: stdin?.reader ?? emptyReader,
-      stdout: stdout.writer,
-      stderr: stderr.writer,
-      ...(size ? { terminal: size } : {}),
+      ...stdio,
     });
-    const pumps = [pump(stdout.reader, (chunk) => stream.send({ stdout: chunk }))];
-    if (!wanted.tty) pumps.push(pump(stderr.reader, (chunk) => stream.send({ stderr: chunk })));
-    const input = takeInput(stream, async (message) => {
-      if ('stdin' in message) await stdin?.writer.write(message.stdin);
-      else if ('stdinEnd' in message) stdin?.writer.close();
-      else if ('resize' in message) size?.resize(message.resize.columns, message.resize.rows);
-    });
+    const pumps = outputs.map(([name, { reader }]) =>
+      pump(reader, (chunk) => stream.send(name === 'stdout' ? { stdout: chunk } : { stderr: chunk })),
+    );
     // A client that goes away takes the command with it; one that only ends its input does not.
-    input.then(
-      () => stdin?.writer.close(),
-      () => started.kill('KILL'),
+    takeInput(stream, async (message) => {
+      if ('stdin' in message) await input?.write(message.stdin);
+      else if ('stdinEnd' in message) input?.close();
+      else if ('resize' in message) pty?.resize(message.resize);
+      onSize();
+    }).then(
+      () => input?.close(),
+      () => {
+        pty?.hangUp();
+        started.kill('KILL');
+      },
     );
     const status = await started.exit;
-    stdout.writer.close();
-    stderr.writer.close();
+    for (const [, { writer }] of outputs) writer.close();
     await Promise.all(pumps);
     await stream.send({ exitCode: status.code });
   };
@@ -323,11 +330,11 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     let detach: () => void = () => undefined;
     const detached = new Promise<void>((resolve) => (detach = resolve));
     const gone = takeInput(stream, async (message) => {
-      if ('stdin' in message && wanted.stdin) await input?.writer.write(message.stdin);
-      else if ('resize' in message) terminal?.resize(message.resize.columns, message.resize.rows);
+      if ('stdin' in message && wanted.stdin) await main.input?.write(message.stdin);
+      else if ('resize' in message) main.pty?.resize(message.resize);
       else if (!('stdinEnd' in message) || !wanted.stdin) return;
       // Whoever has nothing more to say leaves, unless the container's input was for this client alone: that waits for what comes of it.
-      else if (request.stdinOnce && !wanted.tty) input?.writer.close();
+      else if (request.stdinOnce && !wanted.tty) main.input?.close();
       else detach();
     });
     // A client that only ends its input stays; one that goes away is not waited for.

@@ -41,3 +41,7 @@ export * from './machine/recorder.ts';
 export * from './machine/run-queue.ts';
 export { KERNEL_PARAMETERS } from './machine/kernel-parameters.ts';
 export * from './snapshot/checkpoint.ts';
+export { TAB_COLUMNS } from './terminal/cursor.ts';
+export * from './terminal/mode.ts';
+export { createPseudoTerminal, type PseudoTerminal } from './terminal/pseudo-terminal.ts';
+export { forwardInput } from './terminal/remote.ts';

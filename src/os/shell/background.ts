@@ -2,6 +2,7 @@
 import { emptyReader } from '#host';
 import { ExpansionError } from './control-flow.ts';
 import { shareReader } from './io.ts';
+import { terminalForJob } from './job-control.ts';
 import { createJob, JobSignalled, nextJobId, signalExitCode } from './jobs.ts';
 import { BACKGROUND_JOBS_MAX, demandFork } from './limits.ts';
 import type { RunningShell, Surroundings } from './running-shell.ts';
@@ -33,6 +34,7 @@ export async function startBackground(
       counts.jobs--;
     }
   });
+  job.terminal = shell.job.terminal && terminalForJob(shell.job.terminal, () => job);
   state.jobs.push(job);
   state.status = 0;
   await job.started;

@@ -30,5 +30,7 @@ export const LOGIN_MARKS: CommandMarks = {
   end: (exitCode) => osc(`d;${exitCode}`),
 };
 
-/** An editor writes this mark when it starts or ceases to hold unsaved text. */
-export const unsavedMark = (isUnsaved: boolean): string => osc(`P;unsaved=${Number(isUnsaved)}`);
+/** An editor reports whether it holds unsaved text, and whether it needs Ctrl+V as a key. */
+export type EditorProperty = 'unsaved' | 'ctrl-v';
+
+export const editorMark = (property: EditorProperty, value: boolean): string => osc(`P;${property}=${Number(value)}`);

@@ -1,6 +1,6 @@
 /** What Tab does to a line: finds the word under the cursor and asks for commands, variables, arguments or paths. */
 import type { Completer } from './completion.ts';
-import type { Completion } from './line-editor.ts';
+import type { Completion } from './terminal/line-editor.ts';
 import { quoteForShell } from './parameter.ts';
 import { joinPath, resolvePath } from './paths.ts';
 import type { ShellSession } from './session.ts';
@@ -8,7 +8,7 @@ import { commandNames as commandsOf } from './program.ts';
 import { environmentOf, setVariable, variableText } from './state.ts';
 
 /** The words of the last command on a line up to the cursor; the last one is being typed. */
-function wordsBefore(before: string): string[] {
+function wordsBefore(before: string): { words: string[]; quote: string } {
   const words = [''];
   let quote = '';
   for (let at = 0; at < before.length; at++) {
@@ -24,13 +24,24 @@ function wordsBefore(before: string): string[] {
     } else if (/[|;&(]/.test(char) || before.startsWith('$(', at)) {
       words.length = 0;
       words.push('');
-    } else words[last] += char;
+    } else if (char === '<' || char === '>') words.splice(last, 1, char, '');
+    else words[last] += char;
   }
-  return words;
+  return { words: withoutPrefixes(words), quote };
+}
+
+/** Drops the assignments and wrappers before the command, as in `A=1 sudo watch -n 1 kubectl`. */
+function withoutPrefixes(words: string[]): string[] {
+  const start = words.findIndex(
+    (word) => !/^(\w+=.*|sudo|watch|time|timeout|xargs|env|nohup|do|then|else|if|while|-.*|[\d.]+s?)$/.test(word),
+  );
+  return words.slice(start);
 }
 
 function paths(session: ShellSession, word: string): string[] {
   const { files } = session.process;
+  const flag = /^[\w-]+=(?:[\w.-]+=)?/.exec(word)?.[0];
+  if (flag) return paths(session, word.slice(flag.length)).map((path) => flag + path);
   const slash = word.lastIndexOf('/');
   const shown = word.slice(0, slash + 1);
   const home = variableText(session.state, 'HOME') ?? '/root';
@@ -87,6 +98,7 @@ async function candidates(
       .filter((name) => name.startsWith(word))
       .sort();
   if (words.length === 1) return word.includes('/') ? paths(session, word) : commandNames(session, word);
+  if (words.at(-2) === '<' || words.at(-2) === '>') return paths(session, word);
   const own = await programmed(session, words, line);
   if (own) return own;
   const alias = state.aliases.get(words[0]!)?.trim().split(/\s+/) ?? [words[0]!];
@@ -108,15 +120,15 @@ function commonPrefix(texts: readonly string[]): string {
 /** Completes the word before the cursor. Nothing happens where nothing is typed yet on the line. */
 export async function completeLine(session: ShellSession, before: string, completer: Completer | undefined): Promise<Completion> {
   if (before.trim() === '') return { insert: '', choices: [] };
-  const words = wordsBefore(before);
+  const { words, quote } = wordsBefore(before);
   const word = words.at(-1)!;
   const choices = [...new Set((await candidates(session, words, before, completer)).filter((choice) => choice.startsWith(word)))];
   if (choices.length === 0) return { insert: '', choices };
   const [only] = choices;
-  const escape = (text: string): string => text.replace(/[\s'"\\|&;()<>*?]/g, '\\$&');
+  const escape = (text: string): string => (quote ? text : text.replace(/[\s'"\\|&;()<>*?]/g, '\\$&'));
   if (choices.length === 1)
     return {
-      insert: `${escape(only!.slice(word.length))}${session.state.openCompletion?.noSpace || /[=/:,]$/.test(only!) ? '' : ' '}`,
+      insert: `${escape(only!.slice(word.length))}${session.state.openCompletion?.noSpace || /[=/:,]$/.test(only!) ? '' : `${quote} `}`,
       choices,
     };
   return {

@@ -1,6 +1,7 @@
-/** The history of lines: kept in ~/.bash_history, walked with the arrows, searched with Ctrl-R, expanded by !! and friends. */
+/** The shell keeps its history of commands in ~/.bash_history. */
 import { FileError, type Process } from '#host';
 import { joinPath } from './paths.ts';
+import type { unfinishedPart } from './unfinished.ts';
 
 /** Lines kept at most. */
 const MAX_HISTORY_LINES = 1_000;
@@ -35,28 +36,13 @@ export function addToHistory(process: Process, history: string[], line: string):
   }
 }
 
-/** !!, !$, !n, !-n, !text in a line. Undefined text: nothing to expand; an error text where no event fits. */
-export function expandHistory(line: string, history: readonly string[]): { text?: string; error?: string } {
-  if (!/(^|[^\\'$[{])!/.test(line)) return {};
-  let error: string | undefined;
-  let changed = false;
-  let inQuotes = false;
-  const text = line.replace(/'|!(!|\$|-?\d+|[A-Za-z][\w-]*)/g, (match, event: string | undefined, at: number) => {
-    if (match === "'") {
-      inQuotes = !inQuotes;
-      return match;
-    }
-    if (inQuotes || event === undefined || line[at - 1] === '\\' || line[at - 1] === '$' || line[at - 1] === '[') return match;
-    const last = history.at(-1);
-    let found: string | undefined;
-    if (event === '!') found = last;
-    else if (event === '$') found = last?.trim().split(/\s+/).at(-1);
-    else if (/^-?\d+$/.test(event)) found = history.at(event.startsWith('-') ? Number(event) : Number(event) - 1);
-    else found = history.findLast((entry) => entry.startsWith(event));
-    if (found === undefined) error ??= `!${event}: event not found`;
-    else changed = true;
-    return found ?? match;
-  });
-  if (error !== undefined) return { error };
-  return changed ? { text } : {};
+/** Joins the next line of a command to its history entry. As in bash, a loop becomes one line. */
+export function continuedEntry(entry: string, line: string, open: ReturnType<typeof unfinishedPart>): string {
+  if (open === 'backslash') return entry.slice(0, -1) + line;
+  if (open !== 'command' || /\n|(^|\s)#/.test(entry)) return `${entry}\n${line}`;
+  if (line.trim() === '') return entry;
+  const expectsCommand = /(^|[;&|])\s*(do|then|else|if|elif|while|until)\s*$|([{(|&;]|\(\)|\bcase .* in)\s*$|(\bin|;;) [^()]*\)\s*$/.test(
+    entry,
+  );
+  return `${entry}${expectsCommand || line.trimStart().startsWith(';') ? ' ' : '; '}${line}`;
 }

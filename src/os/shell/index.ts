@@ -23,7 +23,7 @@ export { genericPrograms } from './programs/index.ts';
 export { archiveOf, entriesOf, treeOf } from './programs/tar.ts';
 export { substituteVariables } from './programs/text/envsubst.ts';
 export { createShellSession, type ShellSession } from './session.ts';
-export { withLineDiscipline } from './tty.ts';
+export { promptedLines, readPassword } from './terminal/prompts.ts';
 export { shell } from './shell.ts';
 export { applySysctlFiles } from './programs/system/sysctl.ts';
 export { keepShellState } from './saved-state.ts';

@@ -1,119 +1,154 @@
-/** The prompt: reads lines with the editor, runs them as foreground jobs, keeps the history, tells of background jobs. */
-import type { ByteReader, ByteWriter, Terminal } from '#host';
-import { jobLine } from './builtins/jobs.ts';
+/** An interactive shell reads commands at a prompt, runs each as a foreground job, and keeps the history. */
+import { emptyReader, keptOpen, type ByteWriter, type Terminal } from '#host';
 import type { CommandMarks } from './command-marks.ts';
 import { completeLine } from './complete-line.ts';
 import type { Completer } from './completion.ts';
-import { addToHistory, expandHistory, loadHistory } from './history.ts';
-import { nextJobId } from './jobs.ts';
-import { keptOpen, shareReader, standardDescriptors } from './io.ts';
-import { LineEditor } from './line-editor.ts';
-import { promptText } from './prompt.ts';
-import { isIncomplete, type ShellSession } from './session.ts';
-import { variableText } from './state.ts';
-import { createTty, type Tty } from './tty.ts';
-import { keepShellState } from './saved-state.ts';
+import { expandHistory, HistoryError } from './history-expansion.ts';
+import { addToHistory, continuedEntry, loadHistory } from './history.ts';
+import { standardDescriptors } from './io.ts';
+import { jobLine, terminalForJob, waitInForeground } from './job-control.ts';
+import type { Job } from './jobs.ts';
 import { quoteForShell } from './parameter.ts';
+import { promptText } from './prompt.ts';
+import { keepShellState } from './saved-state.ts';
+import type { ShellSession } from './session.ts';
+import { variableText } from './state.ts';
+import { LineEditor } from './terminal/line-editor.ts';
+import { unfinishedPart } from './unfinished.ts';
 
-/** A terminal's raw streams: keys as they are pressed, output as it is shown. */
-export interface TerminalStreams {
-  readonly input: ByteReader;
-  readonly output: ByteWriter;
-  readonly terminal: Terminal | undefined;
+export interface InteractiveOptions {
+  readonly completer?: Completer | undefined;
   /** They're written only for a terminal that has asked for them. */
   readonly marks?: CommandMarks | undefined;
+  /** Commands write here if the shell's output is redirected, as in `bash | tee log`. */
+  readonly stdout?: ByteWriter | undefined;
+  readonly isLogin?: boolean;
 }
 
 /** A program keeps its command line under this name in the checkpoint if its shell should run it again after a resume. */
 export const RESUME_COMMAND = 'resume-command';
 
-async function printFinishedJobs(session: ShellSession, tty: Tty): Promise<void> {
-  const { jobs } = session.state;
-  for (const job of [...jobs]) {
-    if (job.state !== 'done') continue;
-    await tty.output.write(jobLine(job, jobs));
-    jobs.splice(jobs.indexOf(job), 1);
-  }
-}
+const INTERRUPTED_EXIT_CODE = 130;
 
-/** Runs one line in the foreground: typed signals reach it, Ctrl-Z leaves it stopped as a job. */
-async function runForeground(session: ShellSession, tty: Tty, line: string, marks: CommandMarks | undefined): Promise<void> {
-  if (marks) await tty.output.write(marks.start(line));
-  let onSignal: (signal: 'INT' | 'STOP' | 'HUP') => void = () => undefined;
-  const stdin = tty.attach((signal) => onSignal(signal as 'INT'));
-  const io = standardDescriptors(shareReader(stdin), keptOpen(tty.output), keptOpen(tty.output));
-  const { job, done } = session.start(line, io);
-  onSignal = (signal) => job.send(signal);
-  const stopped = new Promise<'stopped'>((resolve) => job.onStop(() => resolve('stopped')));
-  const outcome = await Promise.race([done, stopped]);
-  tty.release();
-  const { state } = session;
-  if (outcome === 'stopped') {
-    job.id = nextJobId(state.jobs);
-    state.jobs.push(job);
-    state.status = 148;
-    await tty.output.write(`\n${jobLine(job, state.jobs)}`);
-  }
-  if (marks) await tty.output.write(marks.end(outcome === 'stopped' ? state.status : outcome));
-}
+class InteractiveShell {
+  readonly #editor: LineEditor;
+  #hasWarnedOfStoppedJobs = false;
 
-/** Reads a whole command: further lines while quotes, here-documents or blocks are open. */
-async function readCommand(
-  session: ShellSession,
-  editor: LineEditor,
-  tty: Tty,
-  marks: CommandMarks | undefined,
-): Promise<{ text: string } | 'interrupt' | 'end'> {
-  if (marks?.prompt) await tty.output.write(marks.prompt);
-  const first = await editor.read(promptText(session.state, session.process));
-  if (first.kind !== 'line') return first.kind;
-  const expanded = expandHistory(first.text, session.state.history);
-  if (expanded.error !== undefined) {
-    await tty.output.write(`${marks?.start(first.text) ?? ''}bash: ${expanded.error}\n${marks?.end(1) ?? ''}`);
-    return 'interrupt';
+  constructor(
+    private readonly session: ShellSession,
+    private readonly terminal: Terminal,
+    private readonly options: InteractiveOptions,
+  ) {
+    this.#editor = new LineEditor(terminal, {
+      history: session.state.history,
+      complete: (before) => completeLine(session, before, options.completer),
+      hasBracketedPaste: true,
+      marks: options.marks,
+    });
   }
-  if (expanded.text !== undefined) await tty.output.write(`${expanded.text}\n`);
-  let text = expanded.text ?? first.text;
-  while (isIncomplete(text)) {
-    const more = await editor.read(variableText(session.state, 'PS2') ?? '> ');
-    if (more.kind === 'interrupt') return 'interrupt';
-    if (more.kind === 'end') {
-      await tty.output.write('bash: syntax error: unexpected end of file\n');
-      return 'interrupt';
+
+  async #write(text: string | undefined): Promise<void> {
+    if (text) await this.terminal.output.write(text);
+  }
+
+  async runJob(text: string): Promise<number> {
+    const { state } = this.session;
+    const terminal = terminalForJob(this.terminal, () => job);
+    const io = standardDescriptors(terminal.input, keptOpen(this.options.stdout ?? terminal.output), terminal.output);
+    const job: Job = this.session.start(text, io).job;
+    job.terminal = terminal;
+    return (state.status = await waitInForeground(job, state.jobs, this.terminal));
+  }
+
+  /** The job starts before the mark has reached the screen, so that it gets a Ctrl+C that follows at once. */
+  async runCommand(text: string): Promise<void> {
+    const { marks } = this.options;
+    const [, status] = await Promise.all([this.#write(marks?.start(text)), this.runJob(text)]);
+    await this.#write(marks?.end(status));
+  }
+
+  async loop(): Promise<void> {
+    while (!this.session.hasExited) {
+      const command = await this.#readCommand();
+      if (command?.trim() === '') continue;
+      if (command !== undefined && !/^\s*(exit|logout)( +\d+)?\s*$/.test(command)) this.#hasWarnedOfStoppedJobs = false;
+      else if (!(await this.#mayExit(command))) continue;
+      if (command === undefined) return;
+      await this.runCommand(command);
     }
-    text += `\n${more.text}`;
   }
-  return { text };
+
+  async #mayExit(command: string | undefined): Promise<boolean> {
+    const { dialect, jobs } = this.session.state;
+    if (command === undefined) await this.#write('\n');
+    if (dialect === 'bash' && !command?.includes('logout')) await this.#write(this.options.isLogin ? 'logout\n' : 'exit\n');
+    if (this.#hasWarnedOfStoppedJobs || jobs.every(({ state }) => state !== 'stopped')) return true;
+    this.#hasWarnedOfStoppedJobs = true;
+    await this.#write(dialect === 'bash' ? 'There are stopped jobs.\n' : 'You have stopped jobs.\n');
+    return false;
+  }
+
+  /** Returns the report of the jobs that have ended, and forgets them. */
+  #reapJobs(): string {
+    const { jobs } = this.session.state;
+    const report = jobs.map((job) => (job.state === 'done' ? jobLine(job, jobs) : '')).join('');
+    jobs.splice(0, jobs.length, ...jobs.filter(({ state }) => state !== 'done'));
+    return report;
+  }
+
+  /** Reads lines until they form a whole command. It returns an empty text if there is nothing to run, and undefined at the end. */
+  async #readCommand(): Promise<string | undefined> {
+    const { state, process } = this.session;
+    const { marks } = this.options;
+    await this.#write(this.#reapJobs() + (marks?.prompt ?? ''));
+    let [text, entry] = ['', ''];
+    let open: ReturnType<typeof unfinishedPart>;
+    let isOnlyPrinted = false;
+    do {
+      const result = await this.#editor.read(open ? (variableText(state, 'PS2') ?? '> ') : promptText(state, process));
+      if (result.kind === 'interrupt') state.status = INTERRUPTED_EXIT_CODE;
+      if (result.kind === 'end' && open) {
+        await this.#write('\n');
+        break;
+      }
+      if (result.kind !== 'line') return result.kind === 'end' ? undefined : '';
+      const typed = result.text.replace(/\n$/, '');
+      const before = open ? `${text}\n` : '';
+      let line = typed;
+      try {
+        if (state.dialect === 'bash') ({ text: line, isOnlyPrinted } = expandHistory(typed, before, state.history));
+      } catch (error) {
+        if (!(error instanceof HistoryError)) throw error;
+        await this.#write(`${marks?.start(typed) ?? ''}bash: ${error.message}\n${marks?.end(1) ?? ''}`);
+        return '';
+      }
+      if (line !== typed) await this.#write(`${line}\n`);
+      entry = open ? continuedEntry(entry, line, open) : line;
+      text = before + line;
+      open = unfinishedPart(text);
+    } while (open);
+    addToHistory(process, state.history, entry);
+    return isOnlyPrinted ? '' : text;
+  }
 }
 
-/** Runs a session at a terminal until `exit`, Ctrl-D or the end of its input. Gives the exit code. */
-export async function runInteractive(session: ShellSession, streams: TerminalStreams, completer?: Completer): Promise<number> {
-  const { state, process, host } = session;
-  const { marks } = streams;
-  const tty = createTty(streams);
-  host.terminal = tty.terminal;
+/** Runs a session until `exit`, Ctrl+D or the end of its terminal, and returns the exit code. */
+export async function runInteractive(session: ShellSession, given: Terminal, options: InteractiveOptions = {}): Promise<number> {
+  const { state, process } = session;
+  await given.untilForeground();
+  // The shell is a job of its own, so that Ctrl+C between two commands ends neither it nor the command that started it.
+  const terminal = given.forJob(() => undefined);
+  terminal.toForeground();
   state.isInteractive = true;
   const isResumed = await keepShellState(session);
   if (!isResumed) state.history.push(...loadHistory(process));
-  const io = standardDescriptors({ read: () => Promise.resolve(undefined), cancel: () => undefined }, tty.output, tty.output);
+  const shell = new InteractiveShell(session, terminal, options);
   const startFile = `${variableText(state, 'HOME') ?? '/root'}/.bashrc`;
-  if (!isResumed && process.files.stat(startFile)?.kind === 'file') await session.start(process.files.readText(startFile), io).done;
-  const editor = new LineEditor({ tty, marks, history: state.history, complete: (before) => completeLine(session, before, completer) });
+  if (!isResumed && process.files.stat(startFile)?.kind === 'file') await shell.runJob(process.files.readText(startFile));
   const interrupted = process.checkpoint.keep<readonly string[]>(RESUME_COMMAND, () => undefined);
-  if (interrupted) await runForeground(session, tty, interrupted.map(quoteForShell).join(' '), marks);
-  while (!session.hasExited) {
-    await printFinishedJobs(session, tty);
-    const command = await readCommand(session, editor, tty, marks);
-    if (command === 'interrupt') {
-      state.status = 130;
-      continue;
-    }
-    if (command === 'end') {
-      await tty.output.write('exit\n');
-      break;
-    }
-    addToHistory(process, state.history, command.text);
-    if (command.text.trim() !== '') await runForeground(session, tty, command.text, marks);
-  }
-  return session.end(io);
+  if (interrupted) await shell.runCommand(interrupted.map(quoteForShell).join(' '));
+  await shell.loop();
+  for (const job of state.jobs) if (job.state === 'stopped') job.send('HUP');
+  given.toForeground();
+  return session.end(standardDescriptors(emptyReader, terminal.output, terminal.output));
 }

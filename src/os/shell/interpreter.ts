@@ -2,7 +2,7 @@
  * Runs the statements and commands of a parsed script, as bash does. Programs are processes of their own; everything else runs in the
  * shell's process. Pipelines, subshells, substitutions and traps each have their own file.
  */
-import { readAll, type ByteWriter, type Child, type Files, type Random } from '#host';
+import { readAll, type ByteWriter, type Child, type Files, type Random, type Terminal } from '#host';
 import type {
   AndOr,
   Command,
@@ -64,6 +64,10 @@ export class Interpreter implements RunningShell {
 
   get random(): Random {
     return this.host.process.random;
+  }
+
+  get terminal(): Terminal | undefined {
+    return this.job.terminal ?? this.host.process.terminal;
   }
 
   get pid(): number {
@@ -193,6 +197,9 @@ export class Interpreter implements RunningShell {
     this.job.adopt(child);
     const exit = await child.exit;
     if (exit.signal === 'INT' && this.job.signal === 'INT') throw new JobSignalled('INT');
+    // As in bash, the line continues if its program has dealt with Ctrl+C, as ping does. A loop always ends.
+    const isHandled = this.job.signal === 'INT' && exit.code === 0 && this.state.loops === 0 && !this.state.isSubshell;
+    if (isHandled && this.job.terminal) this.job.signal = undefined;
     return exit.code;
   }
 

@@ -12,7 +12,7 @@ export function shareReader(reader: ByteReader | SharedReader): SharedReader {
   if ('unread' in reader) return reader;
   const returned: Uint8Array[] = [];
   return {
-    isKeyboard: reader.isKeyboard,
+    terminal: reader.terminal,
     read() {
       const again = returned.pop();
       return again ? Promise.resolve(again) : reader.read();
@@ -27,14 +27,9 @@ export function shareReader(reader: ByteReader | SharedReader): SharedReader {
   };
 }
 
-/** The same stream for a child that must not end it for its siblings. */
-export function keptOpen(writer: ByteWriter): ByteWriter {
-  return { write: (chunk) => writer.write(chunk), close: () => undefined };
-}
-
 /** As `keptOpen`, for the reading end. */
 export function keptReading(reader: SharedReader): SharedReader {
-  return { read: () => reader.read(), unread: (bytes) => reader.unread(bytes), cancel: () => undefined, isKeyboard: reader.isKeyboard };
+  return { read: () => reader.read(), unread: (bytes) => reader.unread(bytes), cancel: () => undefined, terminal: reader.terminal };
 }
 
 /** One open file descriptor. */

@@ -1,5 +1,5 @@
 /** Jobs: a line (or a background command) with the processes it started, which signals reach together as a process group. */
-import type { Child, Signal } from '#host';
+import type { Child, Signal, Terminal } from '#host';
 
 /** Numbers of the signals a shell can send, as `kill -l` lists them. */
 export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = Object.freeze({
@@ -33,6 +33,8 @@ export interface Job {
   pid: number | undefined;
   readonly text: string;
   readonly children: Set<Child>;
+  /** Only the jobs of an interactive shell have their own. */
+  terminal?: Terminal | undefined;
   /** The signal that ends this job, once it was sent. */
   signal: Signal | undefined;
   state: 'running' | 'stopped' | 'done';
@@ -104,6 +106,8 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
         const error = new JobSignalled(job.signal);
         for (const reject of waiting) reject(error);
         waiting.clear();
+        // A stopped process has to run to handle the signal.
+        if (job.state === 'stopped') job.send('CONT');
       }
     },
     untilSignalled(work) {

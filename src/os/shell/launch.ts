@@ -1,5 +1,5 @@
 /** Starting programs and scripts by their names, as execvp does it: for the shell, and for programs that run others (env, xargs, find -exec). */
-import type { ByteReader, ByteWriter, Child, Credentials, Files, Process, Program } from '#host';
+import { keptOpen, type ByteReader, type ByteWriter, type Child, type Credentials, type Files, type Process, type Program } from '#host';
 import { endingOnBrokenPipe, findExecutable, type Executable, type Place, type Programs } from './program.ts';
 
 /** A program with its arguments, ready to be started; or why there is none. */
@@ -55,8 +55,6 @@ export interface ChildOptions {
   readonly isOneOfMany?: boolean;
 }
 
-const kept = (writer: ByteWriter): ByteWriter => ({ write: (chunk) => writer.write(chunk), close: () => undefined });
-
 /** Starts a program as a child with this process's streams; what ends this process ends it. */
 export function spawnChild(process: Process, launch: Launch & { program: Program }, options: ChildOptions = {}): Child {
   const child = process.spawn(endingOnBrokenPipe(launch.program), {
@@ -64,8 +62,8 @@ export function spawnChild(process: Process, launch: Launch & { program: Program
     argv: launch.argv,
     cwd: options.cwd ?? process.cwd,
     env: options.env ?? process.env,
-    stdout: kept(options.stdout ?? process.stdout),
-    stderr: kept(process.stderr),
+    stdout: keptOpen(options.stdout ?? process.stdout),
+    stderr: keptOpen(process.stderr),
     ...('stdin' in options ? (options.stdin ? { stdin: options.stdin } : {}) : { stdin: process.stdin }),
     ...(process.terminal ? { terminal: process.terminal } : {}),
     ...(process.kernel ? { privileged: true } : {}),

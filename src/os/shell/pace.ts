@@ -59,7 +59,7 @@ const UNITS_PER_CHUNK = 64;
 /** A reader whose every chunk is paid for, so that a source without end (/dev/zero, yes) is no loop without end. */
 export const pacedReader = (reader: ByteReader, pace: Pace): ByteReader & { readonly source: ByteReader } => ({
   source: reader,
-  isKeyboard: reader.isKeyboard,
+  terminal: reader.terminal,
   async read() {
     await pace.spend(UNITS_PER_CHUNK);
     return reader.read();

@@ -49,6 +49,10 @@ function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwri
   const known = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2 }[path];
   if (known !== undefined) return how === 'read' ? { reader: readerOf(table, known) } : { writer: writerOf(table, known) };
   const absolute = resolvePath(expander.state.cwd, path);
+  if (absolute === '/dev/tty') {
+    if (!expander.terminal) throw new RedirectionError(`${path}: No such device or address`);
+    return { reader: expander.terminal.input, writer: expander.terminal.output };
+  }
   if (
     how === 'write' &&
     expander.state.options.noclobber &&

@@ -35,6 +35,8 @@ export interface Expander {
   readonly files: Files;
   readonly pid: number;
   readonly random: Random;
+  /** The controlling terminal, /dev/tty. */
+  readonly terminal: Terminal | undefined;
   /** Runs a command substitution and gives its output. */
   capture(script: ParsedScript): Promise<string>;
   /** Runs a process substitution <(…) and gives the path its output can be read at. */
@@ -52,8 +54,6 @@ export interface ShellHost {
   readonly pace: Pace;
   /** Subshells and background jobs that run now, process substitutions there were, and when a fork was last refused. */
   readonly counts: { subshells: number; jobs: number; substitutions: number; refusedAtMs: number };
-  /** The terminal programs get, where it is not the process's own. */
-  terminal?: Terminal;
   /** Signals that came for traps and were not yet served. */
   readonly pendingTraps: string[];
 }

@@ -1,12 +1,11 @@
 /** A shell session: lines run one after the other on one state (directory, variables, functions, aliases), as in one terminal tab. */
-import { discardWriter, emptyReader, exhaustionText, type ByteReader, type ByteWriter, type Process } from '#host';
-import { parse, type ParsedScript } from 'unbash';
+import { discardWriter, emptyReader, keptOpen, type ByteReader, type ByteWriter, type Process } from '#host';
 import { expandAliases } from './aliases.ts';
 import { ShellExit } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
 import { allBuiltins } from './builtins/index.ts';
 import { Interpreter } from './interpreter.ts';
-import { keptOpen, standardDescriptors, type Descriptors } from './io.ts';
+import { standardDescriptors, type Descriptors } from './io.ts';
 import { createJob, JobSignalled, signalExitCode, type Job } from './jobs.ts';
 import { createPace } from './pace.ts';
 import type { Programs } from './program.ts';
@@ -62,48 +61,6 @@ function builtinsOf(dialect: Dialect): ReadonlyMap<string, Builtin> {
   const builtins = allBuiltins();
   const missing = dialect === 'bash' ? [] : dialect === 'ash' ? OF_BASH : [...OF_BASH, ...OF_ASH];
   return new Map([...builtins].filter(([name]) => !missing.includes(name)));
-}
-
-const END_OF_INPUT_MESSAGES = /^(unterminated|expected|missing)/;
-
-/** None for a line that is nested too deeply to parse: running it reports that. */
-function syntaxErrorsOf(line: string): ParsedScript['errors'] {
-  try {
-    return parse(line).errors;
-  } catch (error) {
-    if (exhaustionText(error) === undefined) throw error;
-    return undefined;
-  }
-}
-
-/** Whether a line is only the beginning of a command: an open quote, here-document, `if` … or a trailing backslash, `|`, `&&`. */
-export function isIncomplete(line: string): boolean {
-  if (/(^|[^\\])(\\\\)*\\$/.test(line)) return true;
-  if (
-    syntaxErrorsOf(line)?.some(
-      (error) =>
-        END_OF_INPUT_MESSAGES.test(error.message) && (error.pos >= line.trimEnd().length || error.message.startsWith('unterminated')),
-    )
-  )
-    return true;
-  return hasOpenHereDocument(line);
-}
-
-function hasOpenHereDocument(line: string): boolean {
-  const pending: { word: string; strip: boolean }[] = [];
-  for (const text of line.split('\n')) {
-    const open = pending[0];
-    if (open) {
-      if ((open.strip ? text.replace(/^\t+/, '') : text) === open.word) pending.shift();
-      continue;
-    }
-    for (const match of text
-      .replace(/'[^']*'|"[^"]*"(?!\s*$)/g, (quoted) => (/<<-?\s*$/.test(text.slice(0, text.indexOf(quoted))) ? quoted : ''))
-      .matchAll(/(?<!<)<<(-?)\s*(["']?)([A-Za-z_][\w.-]*)\2/g)) {
-      pending.push({ word: match[3]!, strip: match[1] === '-' });
-    }
-  }
-  return pending.length > 0;
 }
 
 /** Opens a session on a process; its children are that process's children. */

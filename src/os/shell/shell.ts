@@ -1,16 +1,17 @@
 /** The shell as a program: `sh -c '…'`, `bash script args`, commands from standard input, or a prompt where there is a terminal. */
-import { readAll, type Process, type Program } from '#host';
+import { createPseudoTerminal, keptOpen, readAll, type Process, type Program, type Terminal } from '#host';
 import type { Dialect } from './dialect.ts';
 import { demandLength } from './input.ts';
 import { LOGIN_MARKS } from './command-marks.ts';
 import { runInteractive } from './interactive.ts';
-import { keptOpen, openForReading, shareReader, standardDescriptors, type SharedReader } from './io.ts';
+import { openForReading, shareReader, standardDescriptors, type SharedReader } from './io.ts';
 import { failureText } from './messages.ts';
 import { quoteForShell } from './parameter.ts';
 import { resolvePath } from './paths.ts';
 import { endingOnBrokenPipe, type Programs } from './program.ts';
-import { createShellSession, isIncomplete, type ShellSession } from './session.ts';
+import { createShellSession, type ShellSession } from './session.ts';
 import type { Completer } from './completion.ts';
+import { unfinishedPart } from './unfinished.ts';
 
 /** What a shell is made with. */
 export interface ShellOptions {
@@ -65,7 +66,10 @@ function readInvocation(argv: readonly string[]): Invocation {
 async function runScript(session: ShellSession, text: string): Promise<number> {
   const { process } = session;
   const io = standardDescriptors(process.stdin, keptOpen(process.stdout), keptOpen(process.stderr));
-  await session.start(text, io).done;
+  const { job, done } = session.start(text, io);
+  // A container's first process gets only the signals that it handles, and the real shells handle this one.
+  if (process.pid === 1 && process.terminal) process.onSignal('INT', () => job.send('INT'));
+  await done;
   return session.end(io);
 }
 
@@ -95,7 +99,7 @@ async function runStream(session: ShellSession): Promise<number> {
   while (!session.hasExited) {
     let text = await readLine(reader);
     if (text === undefined) break;
-    while (isIncomplete(text)) {
+    while (unfinishedPart(text)) {
       const more = await readLine(reader);
       if (more === undefined) break;
       text += `\n${more}`;
@@ -103,6 +107,16 @@ async function runStream(session: ShellSession): Promise<number> {
     if (text.trim() !== '') await session.start(text, io).done;
   }
   return session.end(io);
+}
+
+/** Returns a terminal for `bash -i` in a pipeline. Its keys are the shell's standard input. */
+function terminalOverPipes({ stdin, stdout }: Process): Terminal {
+  const { stdio, keyboard, untilStarved, hangUp } = createPseudoTerminal(stdout);
+  const feed = async (): Promise<void> => {
+    for (let chunk; (chunk = await untilStarved().then(() => stdin.read()));) void keyboard.write(chunk);
+  };
+  feed().then(keyboard.close, hangUp);
+  return stdio.terminal;
 }
 
 async function runShell(process: Process, options: ShellOptions): Promise<number> {
@@ -142,14 +156,14 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
     state.positional = args;
     return runScript(session, text);
   }
-  if (process.terminal || invocation.interactive) {
-    const marks = process.terminal?.wantsMarks ? LOGIN_MARKS : undefined;
-    const { stdin: input, stdout: output, terminal } = process;
-    // A nested shell, as after `sudo -i`, has its own line discipline and needs every key as it's pressed.
-    if (input.isKeyboard) terminal?.setRaw?.(true);
-    const exitCode = await runInteractive(session, { input, output, terminal, marks }, options.completer);
-    if (input.isKeyboard) terminal?.setRaw?.(false);
-    return exitCode;
+  if (process.stdin.terminal || invocation.interactive) {
+    const terminal = process.stdin.terminal ?? terminalOverPipes(process);
+    return runInteractive(session, terminal, {
+      completer: options.completer,
+      marks: terminal.wantsMarks ? LOGIN_MARKS : undefined,
+      stdout: process.stdin.terminal && !process.stdout.terminal ? process.stdout : undefined,
+      isLogin: process.argv.includes('-l') || process.argv.includes('--login'),
+    });
   }
   state.mode = 'script';
   return runStream(session);

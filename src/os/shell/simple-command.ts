@@ -1,5 +1,5 @@
 /** A simple command: assignments, expansion, then a function, a builtin, a program or a script, in bash's order. */
-import { FileError, type Program } from '#host';
+import { FileError, keptOpen, type Program } from '#host';
 import type { Assignment, Command, CommandArgument, Word } from 'unbash';
 import { arithmeticScope, arithmeticValueOf, expandToFields, expandToText } from './expand.ts';
 import { FunctionReturn } from './control-flow.ts';
@@ -8,7 +8,7 @@ import { demandItems, demandLength } from './input.ts';
 import { demandNesting } from './limits.ts';
 import { fileErrorText } from './messages.ts';
 import { unitsOf } from './pace.ts';
-import { keptOpen, keptReading, readerOf, writerOf } from './io.ts';
+import { keptReading, readerOf, writerOf } from './io.ts';
 import { prepareLaunch, type Launch } from './launch.ts';
 import { endingOnBrokenPipe } from './program.ts';
 import { quoteForShell } from './parameter.ts';
@@ -144,7 +144,7 @@ async function callFunction(fn: ShellFunction, args: readonly string[], shell: R
 /** Starts a program as a child process and waits for it. */
 async function spawnProgram(launch: Launch & { program: Program }, shell: RunningShell): Promise<number> {
   const { process } = shell.host;
-  const terminal = shell.host.terminal ?? process.terminal;
+  const { terminal } = shell;
   if (!shell.state.loopsEnd) await shell.host.pace.spend(UNITS_PER_PROCESS);
   const child = process.spawn(endingOnBrokenPipe(launch.program), {
     name: launch.name,
@@ -181,8 +181,7 @@ export async function runNamed(
   const reason = launch?.reason;
   const plain = reason === undefined || launch?.code === 127 ? 'not found' : reason === 'Is a directory' ? 'Permission denied' : reason;
   await shell.complain({ bash: `${name}: ${reason ?? 'command not found'}`, dash: `${name}: ${plain}` });
-  const { programs, terminal = shell.host.process.terminal } = shell.host;
-  const hint = terminal && !launch ? programs.hintFor?.(name) : undefined;
+  const hint = shell.terminal && !launch ? shell.host.programs.hintFor?.(name) : undefined;
   if (hint !== undefined) await writerOf(shell.io, 2).write(`${hint}\n`);
   return launch?.code ?? 127;
 }

@@ -13,7 +13,7 @@ const OF_BASH: Readonly<Record<string, string>> = {
 };
 
 /** The value of such a variable; undefined for all others, and for those that somebody has set. */
-export function specialVariable(name: string, { host, state }: RunningShell): string | undefined {
+export function specialVariable(name: string, { host, state, terminal }: RunningShell): string | undefined {
   const { process, startedMs } = host;
   if (name === '_') return state.lastArgument;
   if (name === 'LINENO') return String(lineOf(state));
@@ -30,6 +30,9 @@ export function specialVariable(name: string, { host, state }: RunningShell): st
       return state.calls[0];
     case 'HOSTNAME':
       return process.hostname;
+    case 'COLUMNS':
+    case 'LINES':
+      return state.isInteractive ? terminal?.[name === 'LINES' ? 'rows' : 'columns'].toString() : undefined;
     case 'UID':
     case 'EUID':
       return String(process.credentials.uid);

@@ -185,7 +185,7 @@ export function testScopeOf(shell: RunningShell): TestScope {
       const value = shell.state.variables.get(array)?.value;
       return key === undefined || !(value instanceof Map) ? value !== undefined : value.has(key) || value.has(Number(key));
     },
-    isTerminal: () => shell.state.isInteractive,
+    isTerminal: (fd) => (shell.io.get(fd)?.reader ?? shell.io.get(fd)?.writer)?.terminal !== undefined,
     isStrict: shell.state.dialect === 'dash',
   };
 }

@@ -1,6 +1,6 @@
 /** crictl logs, exec, pull and version. */
 import type { cri } from '#contracts';
-import { RpcError, type Process } from '#host';
+import { forwardInput, RpcError, type Process } from '#host';
 import { tryParseDuration, type Flags } from '#stdlib';
 import { idsOf, type CrictlAction, type CrictlCommand } from './command.ts';
 import { statusOf } from './inspect.ts';
@@ -70,22 +70,8 @@ async function execStream(
   const stream = await runtime.rpc.stream<cri.ExecMessage, cri.ExecRequest | cri.ExecMessage>('Runtime/Exec', { timeoutMs: Infinity });
   process.onSignal('INT', () => stream.cancel());
   await stream.send({ containerId, command, stdin: isInteractive, stdout: true, stderr: !tty, tty });
-  if (tty) process.terminal?.setRaw?.(true);
+  const stopInput = forwardInput(process, { stdin: isInteractive, tty }, (message) => stream.send(message));
   try {
-    if (tty && process.terminal) {
-      const { terminal } = process;
-      const resize = (): Promise<void> => stream.send({ resize: { columns: terminal.columns, rows: terminal.rows } });
-      await resize();
-      terminal.onResize(() => void resize().catch(() => undefined));
-    }
-    if (isInteractive) {
-      const pump = async (): Promise<void> => {
-        for (let chunk = await process.stdin.read(); chunk; chunk = await process.stdin.read()) await stream.send({ stdin: chunk });
-        await stream.send({ stdinEnd: true });
-      };
-      // The command may end before all was typed.
-      pump().catch(() => undefined);
-    }
     for (let message = await stream.receive(); message; message = await stream.receive()) {
       if ('stdout' in message) await process.stdout.write(message.stdout);
       else if ('stderr' in message) await process.stderr.write(message.stderr);
@@ -96,14 +82,21 @@ async function execStream(
     if (!(error instanceof RpcError)) throw error;
     throw new CrictlError(`execing command in container: rpc error: code = ${error.code} desc = ${error.message}`);
   } finally {
-    if (tty) process.terminal?.setRaw?.(false);
+    stopInput();
   }
 }
 
 const exec: CrictlAction = async (process, runtime, flags) => {
   const [prefix = '', ...command] = flags.args;
   const { id } = await runtime.container(prefix);
-  const code = await execStream(process, runtime, id, command, flags.on('interactive'), flags.on('tty') && process.terminal !== undefined);
+  const code = await execStream(
+    process,
+    runtime,
+    id,
+    command,
+    flags.on('interactive'),
+    flags.on('tty') && process.stdin.terminal !== undefined,
+  );
   if (code !== 0) throw new CrictlError(`execing command in container: command terminated with exit code ${code}`);
 };
 

@@ -2,7 +2,7 @@
  * etcdctl 3.5 over the network: finds the command, reads flags and ETCDCTL_ variables and certificates, runs it against the endpoints.
  * Left out: make-mirror, DNS discovery, the protobuf format.
  */
-import { RpcError, type Process, type Program } from '#host';
+import { keptOpen, RpcError, type Process, type Program } from '#host';
 import type { Programs } from '#shell';
 import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, type Command, type Context } from './command.ts';
@@ -67,14 +67,14 @@ function runWith(process: Process, programs: Programs): Context['run'] {
   return async ([name = '', ...argv], env) => {
     const program = programs.get(name.slice(name.lastIndexOf('/') + 1));
     if (!program) throw new CommandError(`exec: "${name}": executable file not found in $PATH`);
-    const keep = (writer: Process['stdout']): Process['stdout'] => ({ write: (chunk) => writer.write(chunk), close: () => undefined });
+
     const child = process.spawn(program, {
       name,
       argv,
       cwd: process.cwd,
       env: { ...process.env, ...env },
-      stdout: keep(process.stdout),
-      stderr: keep(process.stderr),
+      stdout: keptOpen(process.stdout),
+      stderr: keptOpen(process.stderr),
       ...(process.kernel ? { privileged: true } : {}),
     });
     return (await child.exit).code;

@@ -1,12 +1,17 @@
 /** Who --user names, and passwords typed at a prompt: shown is only the question. */
 import { readLines, type Process } from '#host';
 import type { Flags } from '#stdlib';
+import { readPassword } from '#shell';
 
 /** Asks one question after the other and gives what was typed; empty where standard input ends. */
 export async function promptPasswords(process: Process, questions: readonly string[]): Promise<string[]> {
   const lines = readLines(process.stdin);
   const answers: string[] = [];
   for (const question of questions) {
+    if (process.stdin.terminal) {
+      answers.push(await readPassword(process.stdin.terminal, question));
+      continue;
+    }
     await process.stdout.write(question);
     const { value } = await lines.next();
     answers.push(typeof value === 'string' ? value : '');

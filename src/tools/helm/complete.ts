@@ -37,13 +37,14 @@ async function valueCandidates(invocation: Invocation, flag: string): Promise<re
 
 /** Completes the last of the words that follow `helm`. */
 export function complete(process: Process, words: readonly string[]): Promise<number> {
-  const word = words.at(-1) ?? '';
+  const [, inlineFlag, word = ''] = /^(?:(--?[\w-]+)=)?(.*)$/s.exec(words.at(-1) ?? '')!;
   const { command, path, rest } = findCommand(rootCommand, words.slice(words[0] === 'help' && words.length > 1 ? 1 : 0, -1));
   const specs = flagsOf(command);
   const openFlag = takesValue(command, rest.at(-1) ?? '') ? rest.at(-1) : undefined;
   const flags = parseFlags(openFlag ? rest.slice(0, -1) : rest, specs, { keepsUnknown: true });
   const candidates = async (invocation: Invocation): Promise<readonly string[] | undefined> => {
-    if (openFlag) return valueCandidates(invocation, openFlag);
+    const flag = openFlag ?? inlineFlag;
+    if (flag) return valueCandidates(invocation, flag);
     if (word.startsWith('-')) return specs.filter((one) => !one.hidden && !one.unsupported).map(({ name }) => `--${name}`);
     if (command.commands) return command.commands.filter(({ refusal }) => !refusal).map(({ name }) => name);
     const { completes = [], argCount } = command;

@@ -1,4 +1,5 @@
 /** The editor of kubectl edit: KUBE_EDITOR, EDITOR or vi, run by a shell on a file below /tmp. */
+import { keptOpen } from '#host';
 import { genericPrograms, quoteForShell, shell, waitingEdit } from '#shell';
 import { CommandError } from './errors.ts';
 import type { Session } from './session.ts';
@@ -29,8 +30,8 @@ async function runEditor(session: Session, path: string): Promise<void> {
     env: process.env,
     cwd: process.cwd,
     stdin: process.stdin,
-    stdout: { write: (chunk) => process.stdout.write(chunk), close: () => undefined },
-    stderr: { write: (chunk) => process.stderr.write(chunk), close: () => undefined },
+    stdout: keptOpen(process.stdout),
+    stderr: keptOpen(process.stderr),
     ...(process.terminal ? { terminal: process.terminal } : {}),
   });
   for (const signal of ['TERM', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));

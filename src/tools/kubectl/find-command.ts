@@ -22,6 +22,7 @@ export function findCommand(commands: readonly Command[], argv: readonly string[
   let command: Command | undefined;
   let path = 'kubectl';
   const rest: string[] = [];
+  const named = (word = ''): Command | undefined => known.find(({ name, aliases }) => name === word || aliases?.includes(word));
   for (let at = 0; at < argv.length; at++) {
     const word = argv[at]!;
     if (word.startsWith('-')) {
@@ -30,10 +31,12 @@ export function findCommand(commands: readonly Command[], argv: readonly string[
         break;
       }
       rest.push(word);
-      if (takesValue(word) && argv[at + 1] !== undefined) rest.push(argv[++at]!);
+      // A command's own flag can come first too, as in `kubectl -o wide get pods`.
+      const isValueNext = /^(-\w|--[\w-]+)$/.test(word) && !named(argv[at + 1]) && !command?.run && argv.slice(at + 2).some(named);
+      if ((takesValue(word) || (isValueNext && !argv[at + 1]!.startsWith('-'))) && argv[at + 1] !== undefined) rest.push(argv[++at]!);
       continue;
     }
-    const next = known.find(({ name, aliases }) => name === word || aliases?.includes(word));
+    const next = named(word);
     if (!next) {
       rest.push(...argv.slice(at));
       break;

@@ -1,6 +1,15 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
 import type { workstation } from '#contracts';
-import { createPipe, createRpcClient, type ByteWriter, type Machine, type Process, type Stop, type Terminal } from '#host';
+import {
+  createPipe,
+  createPseudoTerminal,
+  createRpcClient,
+  type ByteWriter,
+  type Machine,
+  type Process,
+  type PseudoTerminal,
+  type Stop,
+} from '#host';
 import { renewObjectCertificates, type PlannedCluster } from '#provisioning';
 import {
   COMMAND_MARKS,
@@ -46,18 +55,14 @@ const ENVIRONMENT = {
 };
 
 /** A process that lives until told: the holder of a session or a terminal. */
-function startHolder(
-  init: Process,
-  checkpointKey: string,
-  terminal?: Terminal,
-): Promise<{ process: Process; end: (code: number) => void }> {
+function startHolder(init: Process, checkpointKey: string): Promise<{ process: Process; end: (code: number) => void }> {
   return new Promise((resolve) => {
     init.spawn(
       (process) =>
         new Promise<number>((end) => {
           resolve({ process, end });
         }),
-      { name: 'bash', argv: ['bash'], isUser: true, checkpointKey, env: ENVIRONMENT, cwd: HOME, ...(terminal ? { terminal } : {}) },
+      { name: 'bash', argv: ['bash'], isUser: true, checkpointKey, env: ENVIRONMENT, cwd: HOME },
     );
   });
 }
@@ -143,62 +148,35 @@ function createRuns(init: Process, programs: () => Programs): Pick<Workstation, 
   };
 }
 
-interface OpenTerminal {
-  readonly input: ByteWriter;
-  resize(columns: number, rows: number): void;
-  close(): void;
-}
-
 function createTerminals(
   init: Process,
   programs: () => Programs,
   completer: Completer,
 ): Pick<Workstation, 'openTerminal' | 'terminalInput' | 'terminalResize' | 'closeTerminal'> {
-  const open = new Map<string, OpenTerminal>();
+  const open = new Map<string, PseudoTerminal>();
   return {
     async openTerminal(id, size, onOutput, onExit, hasMarks, onRequest) {
-      const keyboard = createPipe();
-      const listeners: (() => void)[] = [];
-      const current = { ...size };
-      const terminal: Terminal = {
-        get columns() {
-          return current.columns;
-        },
-        get rows() {
-          return current.rows;
-        },
-        onResize: (listener) => void listeners.push(listener),
-        wantsMarks: hasMarks === true,
-        requestPage: onRequest,
-      };
-      const { process, end } = await startHolder(init, id, terminal);
+      const screen = writerTo(1, (_, text) => onOutput(text));
+      const pty = createPseudoTerminal(screen, { size, wantsMarks: hasMarks, requestPage: onRequest });
+      const { process, end } = await startHolder(init, id);
       const session = createShellSession(process, { programs: programs() });
-      const output = writerTo(1, (_, text) => onOutput(text));
-      open.set(id, {
-        input: keyboard.writer,
-        resize(columns, rows) {
-          current.columns = columns;
-          current.rows = rows;
-          for (const listener of listeners) listener();
-        },
-        close: () => keyboard.writer.close(),
-      });
-      const marks = hasMarks ? COMMAND_MARKS : undefined;
-      void runInteractive(session, { input: keyboard.reader, output, terminal, marks }, completer).then((code) => {
+      open.set(id, pty);
+      // The shell uses the terminal directly and not through its process, so that you can type while the cluster is paused.
+      void runInteractive(session, pty.stdio.terminal, { completer, marks: hasMarks ? COMMAND_MARKS : undefined }).then((code) => {
         open.delete(id);
         end(code);
         onExit(code);
       });
     },
     async terminalInput(id, data) {
-      await open.get(id)?.input.write(data);
+      await open.get(id)?.keyboard.write(data);
     },
-    terminalResize(id, { columns, rows }) {
-      open.get(id)?.resize(columns, rows);
+    terminalResize(id, size) {
+      open.get(id)?.resize(size);
       return Promise.resolve();
     },
     closeTerminal(id) {
-      open.get(id)?.close();
+      open.get(id)?.hangUp();
       return Promise.resolve();
     },
   };

@@ -1,5 +1,4 @@
 /** docker.io/library/redis: a key-value server on port 6379 that keeps its data in /data, and redis-cli. */
-import { withLineDiscipline } from '#shell';
 import { ON_ALPINE, type CatalogImage } from '../catalog-image.ts';
 import { entrypoint } from '../../base/entrypoint.ts';
 import { redisCli } from '../../redis/cli.ts';
@@ -16,7 +15,7 @@ function programsOn(system: System): CatalogImage['programs'] {
     system,
     own: {
       '/usr/local/bin/redis-server': checkedServer(REDIS, redisServer),
-      '/usr/local/bin/redis-cli': withLineDiscipline(redisCli),
+      '/usr/local/bin/redis-cli': redisCli,
       '/usr/local/bin/docker-entrypoint.sh': entrypoint(
         'docker-entrypoint.sh',
         () => programs,

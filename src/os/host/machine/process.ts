@@ -2,7 +2,6 @@
  * What a program is and what it may touch. A process is everything a component or a container has of its machine;
  * SIGKILL takes all of it back at once (see `life.ts`), so nothing a program holds can outlive it.
  */
-import type { page } from '#contracts';
 import type { ComponentListener } from './component-events.ts';
 import type { Clock } from './clock.ts';
 import type { Crypto } from '../crypto/crypto.ts';
@@ -13,7 +12,7 @@ import type { Credentials } from '../storage/user-files.ts';
 import type { MachineFacts, Namespaces, PodLinks, NetworkMount, ProcessInfo, Route, ServiceRule, TrafficPolicies } from './kernel.ts';
 import type { Network } from '../network/network.ts';
 import type { Random } from './random.ts';
-import type { ByteReader, ByteWriter } from './streams.ts';
+import type { ByteReader, ByteWriter, Terminal } from './streams.ts';
 import type { Telemetry } from './telemetry.ts';
 import type { ResourceUsage, UsageLedger } from './usage-ledger.ts';
 import type { Checkpoint } from '../snapshot/checkpoint.ts';
@@ -26,7 +25,7 @@ export type Program = (process: Process) => Promise<number>;
 export type Importer<Module> = () => Promise<Module>;
 
 /** Signals a program may handle. TERM, INT and HUP end a process that has no handler for them (exit code 128 + number). */
-export type CatchableSignal = 'TERM' | 'HUP' | 'INT' | 'USR1';
+export type CatchableSignal = 'TERM' | 'HUP' | 'INT' | 'QUIT' | 'USR1';
 
 /** Signals one may send. KILL revokes the process, STOP queues everything that would reach it, CONT delivers what was queued. */
 export type Signal = CatchableSignal | 'KILL' | 'STOP' | 'CONT';
@@ -42,21 +41,6 @@ export interface Accounting {
   used(pid: number, usage: ResourceUsage | undefined): void;
   /** A process has started in the group. */
   entered?(pid: number): void;
-}
-
-/** A controlling terminal: its size, and a way to hear of a new size. */
-export interface Terminal {
-  readonly columns: number;
-  readonly rows: number;
-  onResize(listener: () => void): void;
-  /** Takes the line discipline away (every key as it is pressed, no echo, no signals from Ctrl-C) or gives it back; absent where there is none. */
-  setRaw?(isRaw: boolean): void;
-  /** Where keys come from when standard input is something else (/dev/tty); absent where the keyboard is not to be had. */
-  readonly input?: ByteReader;
-  /** It has asked shells to mark where their commands begin and end. */
-  readonly wantsMarks?: boolean;
-  /** Sends a request to the page that shows this terminal. It's undefined without a page, and in a container. */
-  readonly requestPage?: page.RequestHandler | undefined;
 }
 
 /** What a child gets. What is left out is inherited from the parent (files, network, env, cwd) or empty (standard streams). */
@@ -145,6 +129,7 @@ export interface Process {
   readonly stdin: ByteReader;
   readonly stdout: ByteWriter;
   readonly stderr: ByteWriter;
+  /** Its controlling terminal, /dev/tty. A standard stream has its own `terminal` unless it's redirected. */
   readonly terminal: Terminal | undefined;
   /** Whom it runs as. */
   readonly credentials: Credentials;

@@ -28,7 +28,7 @@ import { NO_CHECKPOINT } from '../snapshot/checkpoint.ts';
 import { ProcessCheckpoint, type CheckpointGroup } from '../snapshot/checkpoints.ts';
 import { reportingFiles, reportingKernel, reportingPeers } from '../snapshot/user-changes.ts';
 
-const SIGNAL_NUMBERS: Readonly<Record<Signal, number>> = { HUP: 1, INT: 2, KILL: 9, USR1: 10, TERM: 15, CONT: 18, STOP: 19 };
+const SIGNAL_NUMBERS: Readonly<Record<Signal, number>> = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, USR1: 10, TERM: 15, CONT: 18, STOP: 19 };
 
 /** Exit code of a program that threw, as a Go panic. */
 const CRASH_EXIT_CODE = 2;
@@ -78,15 +78,10 @@ export interface ProcessParts {
   readonly machineProgram: Process['machineProgram'];
 }
 
-const guardReader = (scope: ProcessScope, reader: ByteReader): ByteReader => ({
-  read: () => scope.guard(reader.read()),
-  cancel: () => reader.cancel(),
-  isKeyboard: reader.isKeyboard,
-});
-const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter => ({
-  write: (chunk) => scope.guard(writer.write(chunk)),
-  close: () => writer.close(),
-});
+const guardReader = (scope: ProcessScope, reader: ByteReader): ByteReader =>
+  reader.terminal?.forProcess(scope).input ?? { read: () => scope.guard(reader.read()), cancel: () => reader.cancel() };
+const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter =>
+  writer.terminal?.forProcess(scope).output ?? { write: (chunk) => scope.guard(writer.write(chunk)), close: () => writer.close() };
 
 function guardDisk(scope: ProcessScope, disk: Disk): Disk {
   const guardLog = (log: Log): Log => ({
@@ -239,7 +234,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
     stdin: guardReader(scope, options.stdin ?? emptyReader),
     stdout: guardWriter(scope, options.stdout ?? discardWriter),
     stderr: guardWriter(scope, options.stderr ?? discardWriter),
-    terminal: options.terminal,
+    terminal: options.terminal?.forProcess(scope),
     credentials,
     files: guardFiles(scope, filesFor(parts, credentials)),
     fileSpace: parts.space.measure,

@@ -1,4 +1,8 @@
 /** Byte streams between processes: pipes with back-pressure, readers and writers, and lines over them. */
+import type { page } from '#contracts';
+import type { TerminalMode } from '../terminal/mode.ts';
+import type { Stop } from './clock.ts';
+import type { ProcessScope } from './process-scope.ts';
 
 /** Rejection of a write whose reader is gone (EPIPE). */
 export class BrokenPipeError extends Error {
@@ -22,12 +26,12 @@ export const INPUT_LENGTH_MAX = 64 * 1024 ** 2;
 
 /** The reading end of a stream. */
 export interface ByteReader {
-  /** The next chunk, or undefined at the end of the stream. */
-  read(): Promise<Uint8Array | undefined>;
+  /** The next chunk, or undefined at the end of the stream. A read from a terminal takes nothing after `signal` has aborted. */
+  read(signal?: AbortSignal): Promise<Uint8Array | undefined>;
   /** Tells the writer that nobody reads any more; its next write is refused with BrokenPipeError. */
   cancel(): void;
-  /** It's a terminal's keyboard, and not a pipe or a file. */
-  readonly isKeyboard?: boolean | undefined;
+  /** It's set if the stream is a terminal, and not a pipe or a file. */
+  readonly terminal?: Terminal | undefined;
 }
 
 /** The writing end of a stream. Text is written as UTF-8. */
@@ -36,6 +40,46 @@ export interface ByteWriter {
   write(chunk: Uint8Array | string): Promise<void>;
   /** Ends the stream; what was written before is still read. */
   close(): void;
+  readonly terminal?: Terminal | undefined;
+}
+
+export interface TerminalSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+export interface TerminalAbilities {
+  /** The terminal has asked shells to mark where their commands begin and end. */
+  readonly wantsMarks?: boolean | undefined;
+  /** Sends a request to the page that shows this terminal. It's undefined without a page, and in a container. */
+  readonly requestPage?: page.RequestHandler | undefined;
+}
+
+/** A job gets `TTIN` when it needs the terminal while it's in the background. */
+export type TerminalSignal = 'INT' | 'QUIT' | 'STOP' | 'HUP' | 'TTIN';
+
+/** This is a program's side of a pseudo-terminal (`../terminal`). It belongs to a job, and only the foreground job gets input. */
+export interface Terminal extends TerminalSize, TerminalAbilities {
+  readonly input: ByteReader & { unread(bytes: Uint8Array): void };
+  readonly output: ByteWriter;
+  readonly cursorColumn: number;
+  readonly mode: TerminalMode;
+  /** These two are `input` as text. */
+  read(signal?: AbortSignal): Promise<string | undefined>;
+  unread(text: string): void;
+  setMode(changes: Partial<TerminalMode>): void;
+  /** Changes the mode until the returned function is called or the process ends. That also leaves an alternate screen entered since. */
+  borrow(changes: Partial<TerminalMode>): Stop;
+  resize(size: TerminalSize): void;
+  onResize(listener: () => void): Stop;
+  /** Returns the terminal of a new job, which starts in the background with this job's mode. */
+  forJob(onSignal: (signal: TerminalSignal) => void): Terminal;
+  toForeground(): void;
+  untilForeground(): Promise<void>;
+  /** Does what Ctrl+Z does. */
+  stopJob(): void;
+  /** The kernel calls this for each process that inherits the terminal. */
+  forProcess(scope: ProcessScope): Terminal;
 }
 
 /** How many bytes a pipe holds before a writer waits, as on Linux. */
@@ -124,6 +168,13 @@ export const emptyReader: ByteReader = { read: () => Promise.resolve(undefined),
 
 /** A writer that takes everything and keeps nothing, as /dev/null. */
 export const discardWriter: ByteWriter = { write: () => Promise.resolve(), close: () => undefined };
+
+/** Returns the same stream for a child that must not close it for its parent and siblings. */
+export const keptOpen = (writer: ByteWriter): ByteWriter => ({
+  write: (chunk) => writer.write(chunk),
+  close: () => undefined,
+  terminal: writer.terminal,
+});
 
 /** A reader over a text that is already there. */
 export function readerOf(text: string | Uint8Array): ByteReader {

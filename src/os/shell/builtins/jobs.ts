@@ -1,24 +1,9 @@
 /** Job control: jobs, fg, bg, wait, kill, disown. */
+import { jobLine, waitInForeground } from '../job-control.ts';
 import { parseSignal, SIGNAL_NUMBERS, type Job } from '../jobs.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import type { DialectMessage } from '../dialect.ts';
 import { refuse } from './builtin.ts';
-
-/** A job as `jobs` prints it. */
-export function jobLine(job: Job, jobs: readonly Job[]): string {
-  const mark = job === jobs.at(-1) ? '+' : job === jobs.at(-2) ? '-' : ' ';
-  const state =
-    job.state === 'running'
-      ? 'Running'
-      : job.state === 'stopped'
-        ? 'Stopped'
-        : job.signal
-          ? 'Terminated'
-          : job.exitCode
-            ? `Exit ${job.exitCode}`
-            : 'Done';
-  return `[${job.id}]${mark}  ${state.padEnd(23)} ${job.text}${job.state === 'running' ? ' &' : ''}\n`;
-}
 
 function findJob(shell: RunningShell, word: string | undefined): Job | undefined {
   const { jobs } = shell.state;
@@ -57,7 +42,8 @@ async function foreground(args: readonly string[], shell: RunningShell): Promise
   if (!job) return noJob(shell, 'fg', args[0]);
   await shell.writer(1).write(`${job.text}\n`);
   job.send('CONT');
-  // A signal to the foreground goes on to the job that was brought there.
+  if (shell.job.terminal) return waitInForeground(job, shell.state.jobs, shell.job.terminal);
+  // Without a terminal, the shell passes its own signal on.
   const code = await shell.job.untilSignalled(job.done).catch(async (error: unknown) => {
     job.send(shell.job.signal ?? 'INT');
     await job.done;

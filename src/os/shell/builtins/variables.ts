@@ -1,12 +1,13 @@
-/** Builtins about variables: export, declare, local, readonly, unset, shift, set, read, getopts, let. */
+/** Builtins about variables: export, declare, local, readonly, unset, shift, set, getopts, let. */
 import { ShellExit } from '../control-flow.ts';
 import { arithmeticValueOf } from '../expand.ts';
-import { demandLength, readText } from '../input.ts';
+import { readText } from '../input.ts';
 import { readerOf } from '../io.ts';
 import { quoteForShell } from '../parameter.ts';
 import { makeLocal, setVariable, variableText, type ShellOptions, type Variable } from '../state.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import { isName, refuse, refuseUnknownOption } from './builtin.ts';
+import { read } from './read.ts';
 
 function declaration(name: string, variable: Variable): string {
   const letters =
@@ -190,121 +191,6 @@ async function set(args: readonly string[], shell: RunningShell): Promise<number
     }
   }
   return 0;
-}
-
-interface ReadOptions {
-  raw: boolean;
-  prompt: string;
-  delimiter: string;
-  array: string | undefined;
-  count: number | undefined;
-  timeoutMs: number | undefined;
-  names: string[];
-}
-
-function readOptions(args: readonly string[]): ReadOptions {
-  const options: ReadOptions = {
-    raw: false,
-    prompt: '',
-    delimiter: '\n',
-    array: undefined,
-    count: undefined,
-    timeoutMs: undefined,
-    names: [],
-  };
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at]!;
-    if (!/^-[a-zA-Z]/.test(arg)) {
-      options.names.push(arg);
-      continue;
-    }
-    for (let letter = 1; letter < arg.length; letter++) {
-      const kind = arg[letter]!;
-      if (kind === 'r') options.raw = true;
-      if (!'pdanNtu'.includes(kind)) continue;
-      const value = arg.slice(letter + 1) || args[++at] || '';
-      if (kind === 'p') options.prompt = value;
-      if (kind === 'd') options.delimiter = value[0] ?? '\0';
-      if (kind === 'a') options.array = value;
-      if (kind === 'n' || kind === 'N') options.count = Number(value);
-      if (kind === 't') options.timeoutMs = Number(value) * 1000;
-      break;
-    }
-  }
-  return options;
-}
-
-/** Reads up to the delimiter; what was read beyond it goes back. Undefined text: nothing was there. */
-async function readRecord(shell: RunningShell, options: ReadOptions): Promise<{ text: string; ended: boolean }> {
-  const reader = readerOf(shell.io, 0);
-  const end = options.delimiter.charCodeAt(0);
-  const bytes: number[] = [];
-  const decoder = new TextDecoder();
-  for (;;) {
-    const chunk = await shell.job.untilSignalled(reader.read());
-    if (!chunk) return { text: decoder.decode(new Uint8Array(bytes)), ended: true };
-    demandLength(bytes.length);
-    for (let at = 0; at < chunk.length; at++) {
-      const escaped = !options.raw && bytes.at(-1) === 92 && bytes.at(-2) !== 92;
-      if (chunk[at] === end && escaped && end === 10) {
-        bytes.pop();
-        continue;
-      }
-      if (chunk[at] !== end) bytes.push(chunk[at]!);
-      const full = options.count !== undefined && bytes.length >= options.count;
-      if (chunk[at] !== end && !full) continue;
-      reader.unread(chunk.subarray(at + 1));
-      return { text: decoder.decode(new Uint8Array(bytes)), ended: false };
-    }
-  }
-}
-
-function splitRecord(text: string, ifs: string, names: number): string[] {
-  if (ifs === '') return [text];
-  const isBlank = (at: number): boolean => at < text.length && ifs.includes(text[at]!) && /\s/.test(text[at]!);
-  let [at, end] = [0, text.length];
-  const skipBlanks = (): void => {
-    while (at < end && isBlank(at)) at++;
-  };
-  skipBlanks();
-  while (end > at && isBlank(end - 1)) end--;
-  const fields: string[] = [];
-  let start = at;
-  while (fields.length < names - 1 && at < end) {
-    if (!ifs.includes(text[at]!)) {
-      at++;
-      continue;
-    }
-    fields.push(text.slice(start, at));
-    // Blanks around another separator belong to it.
-    skipBlanks();
-    if (at < end && ifs.includes(text[at]!)) at++;
-    skipBlanks();
-    start = at;
-  }
-  const rest = text.slice(start, end);
-  return rest === '' && fields.length > 0 ? fields : [...fields, rest];
-}
-
-async function read(args: readonly string[], shell: RunningShell): Promise<number> {
-  const { state } = shell;
-  const options = readOptions(args);
-  if (options.prompt && state.isInteractive) await shell.writer(2).write(options.prompt);
-  const record = readRecord(shell, options);
-  const timeout = options.timeoutMs === undefined ? undefined : shell.host.process.clock.sleep(options.timeoutMs).then(() => undefined);
-  const outcome = timeout ? await Promise.race([record, timeout]) : await record;
-  if (!outcome) return 142;
-  const text = options.raw ? outcome.text : outcome.text.replace(/\\([^])/g, '$1');
-  const ifs = variableText(state, 'IFS') ?? ' \t\n';
-  if (options.array) {
-    const items = text === '' ? [] : splitRecord(text, ifs, Infinity);
-    state.variables.set(options.array, { value: new Map(items.map((item, index) => [index, item])), exported: false, readonly: false });
-  } else if (options.names.length === 0) setVariable(state, 'REPLY', text);
-  else {
-    const fields = splitRecord(text, ifs, options.names.length);
-    options.names.forEach((name, index) => setVariable(state, name, fields[index] ?? ''));
-  }
-  return outcome.ended ? 1 : 0;
 }
 
 /** getopts speaks for the script, not for a line of it. */

@@ -6,7 +6,8 @@ import type { OptionSpec } from '../options.ts';
 import { resolvePath } from '../paths.ts';
 import { withScreen, type Screen } from '../terminal/screen.ts';
 import { Document } from './document.ts';
-import { isCharacter, Window } from './window.ts';
+import { Window } from './window.ts';
+import { isCharacter } from '../terminal/keys.ts';
 
 const HELP = `^ means Ctrl. M- means Alt, or Esc and then the key.
 

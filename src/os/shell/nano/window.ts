@@ -2,6 +2,7 @@
 import type { Screen } from '../terminal/screen.ts';
 import type { Document } from './document.ts';
 import { layOut, textHeight, type Shortcut, type View } from './layout.ts';
+import { isCharacter } from '../terminal/keys.ts';
 
 const SHORTCUTS: readonly Shortcut[] = [
   ['^G', 'Help'],
@@ -19,9 +20,6 @@ const SHORTCUTS: readonly Shortcut[] = [
   ['M-6', 'Copy'],
 ];
 const CANCEL: Shortcut = ['^C', 'Cancel'];
-
-/** Whether the key types itself. */
-export const isCharacter = (key: string): boolean => [...key].length === 1;
 
 /** The options that affect the screen. */
 interface Settings extends Pick<View, 'hasLineNumbers' | 'tabSize'> {
@@ -46,8 +44,9 @@ export class Window {
 
   /** Draws the screen and returns the next key. As in nano, Escape and then a key is the same as Alt with that key. */
   async key(prompt?: View['prompt'], shortcuts = SHORTCUTS): Promise<string | undefined> {
-    const draw = (): Promise<void> => {
+    const draw = async (): Promise<void> => {
       const { document, status, settings, screen } = this;
+      await screen.setUnsaved(document.changed);
       this.#top = Math.max(Math.min(this.#top, document.row), document.row - this.pageRows + 1);
       const view = { ...settings, document, title: this.title(), status, prompt, shortcuts: settings.hasShortcuts ? shortcuts : [] };
       const { rows, cursor } = layOut(view, screen, this.#top);

@@ -15,24 +15,10 @@ import type { Programs } from '../program.ts';
 import { netPrograms } from './net/index.ts';
 import { runningPrograms } from './running.ts';
 import { systemPrograms } from './system/index.ts';
-import {
-  basename,
-  clear,
-  dirname,
-  echo,
-  falseProgram,
-  hostname,
-  printf,
-  pwd,
-  sleep,
-  sync,
-  test,
-  trueProgram,
-  tty,
-  uname,
-  yes,
-} from './small.ts';
+import { basename, dirname, echo, falseProgram, hostname, printf, pwd, sleep, sync, test, trueProgram, tty, uname, yes } from './small.ts';
 import { tar } from './tar.ts';
+import { stty } from './terminal/stty.ts';
+import { clear, reset, tput } from './terminal/tput.ts';
 import { vi } from './vi.ts';
 import { textPrograms } from './text/index.ts';
 
@@ -61,6 +47,9 @@ export function genericPrograms(registry?: Programs): Map<string, Program> {
     ['[', test],
     ['yes', yes],
     ['clear', clear],
+    ['reset', reset],
+    ['stty', stty],
+    ['tput', tput],
     ['hostname', hostname],
     ['uname', uname],
     ['date', date],

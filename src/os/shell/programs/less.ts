@@ -1,7 +1,7 @@
 /** less and more: a text page by page on a terminal; without one (a pipe, a script) they pass it through like cat. */
 import type { Process } from '#host';
 import { PatternError, type Regexps } from '#stdlib';
-import { applet, forEachInput } from '../applet.ts';
+import { applet, forEachInput, UsageError } from '../applet.ts';
 import { regexpsFor } from '../regular-expression.ts';
 import { readText } from '../input.ts';
 import { withScreen, type Screen } from '../terminal/screen.ts';
@@ -111,16 +111,16 @@ async function page(process: Process, text: string): Promise<boolean> {
 
 /** less */
 export const less = applet({ flags: 'NSRFXEinr' }, async (process, options) => {
-  // Where the keyboard is only to be had as standard input, what is paged must be a file.
-  const readsStdin = options.operands.length === 0 || options.operands.includes('-');
-  if (!process.terminal?.setRaw || (readsStdin && !process.terminal.input))
+  const { terminal } = process.stdout;
+  if (!terminal)
     return forEachInput(process, options.operands, async ({ reader }) => {
       for (let chunk = await reader.read(); chunk; chunk = await reader.read()) await process.stdout.write(chunk);
     });
+  if (options.operands.length === 0 && process.stdin.terminal) throw new UsageError('Missing filename');
   let text = '';
   const status = await forEachInput(process, options.operands, async ({ reader }) => void (text += await readText(reader)));
   if (status !== 0) return status;
-  if (options.has('F') && text.split('\n').length <= process.terminal.rows) await process.stdout.write(text);
+  if (options.has('F') && text.split('\n').length <= terminal.rows) await process.stdout.write(text);
   else await page(process, text);
   return 0;
 });

@@ -7,6 +7,7 @@ import { notFoundText, prepareLaunch, runProgram, spawnChild, type Launch } from
 import { fileErrorText } from '../messages.ts';
 import { resolvePath } from '../paths.ts';
 import { findExecutable, type Programs } from '../program.ts';
+import { createConfirm } from '../confirm.ts';
 
 /** What to start for some words; undefined where it was told that there is nothing. */
 async function launchOf(
@@ -134,8 +135,8 @@ const xargs = (programs: Programs): Program =>
       long: { 'no-run-if-empty': 'r', null: '0', 'max-args': 'n', 'max-procs': 'P', verbose: 't' },
     },
     async (process, options) => {
-      // The input is a pipe, and a process has no other way to the terminal: nobody could answer.
-      if (options.has('p')) throw new UsageError('failed to open /dev/tty for reading: No such device or address');
+      const confirm = options.has('p') && process.terminal && createConfirm({ ...process, stdin: process.terminal.input });
+      if (options.has('p') && !confirm) throw new UsageError('failed to open /dev/tty for reading: No such device or address');
       let text = '';
       const unreadable = await forEachInput(
         process,
@@ -145,7 +146,8 @@ const xargs = (programs: Programs): Program =>
       if (unreadable) return unreadable;
       let status = 0;
       for (const words of commandsOf(itemsOf(text, options, process.isBusybox ?? false), options)) {
-        if (options.has('t')) await process.stderr.write(`${words.join(' ')}\n`);
+        if (confirm && !(await confirm(`${words.join(' ')}?...`))) continue;
+        if (options.has('t') && !confirm) await process.stderr.write(`${words.join(' ')}\n`);
         const launch = await launchOf(process, programs, words);
         if (!launch) return 127;
         const { code, signal } = await spawnChild(process, launch, { stdin: undefined, isOneOfMany: true }).exit;

@@ -1,4 +1,4 @@
-/** Programs of one line each: true, false, echo, printf, pwd, yes, clear, sleep, basename, dirname, hostname, whoami, test. */
+/** Programs of one line each: true, false, echo, printf, pwd, yes, sleep, basename, dirname, hostname, whoami, test. */
 import { KERNEL_PARAMETERS } from '#host';
 import type { Program } from '#host';
 import { applet, MisuseError, UsageError } from '../applet.ts';
@@ -61,15 +61,9 @@ export const sync = applet({ flags: 'df' }, async (process) => {
 
 /** tty */
 export const tty = applet({ flags: 's' }, async (process, options) => {
-  if (!options.has('s')) await process.stdout.write(process.terminal ? '/dev/pts/0\n' : 'not a tty\n');
-  return process.terminal ? 0 : 1;
+  if (!options.has('s')) await process.stdout.write(process.stdin.terminal ? '/dev/pts/0\n' : 'not a tty\n');
+  return process.stdin.terminal ? 0 : 1;
 });
-
-/** clear */
-export const clear: Program = async (process) => {
-  await process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
-  return 0;
-};
 
 /** sleep: seconds, or numbers with s, m, h, d; `infinity`. */
 export const sleep = applet({}, async (process, options) => {

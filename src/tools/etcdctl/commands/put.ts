@@ -23,7 +23,7 @@ export async function putRequest(args: readonly string[], flags: Flags, process?
   const lease = idOf(flags.text('lease'), 'lease ID', EXIT.badArgs);
   let value = given ?? '';
   if (given === undefined && !ignoreValue) {
-    value = process && !process.terminal ? await readAll(process.stdin) : '';
+    value = process && !process.stdin.terminal ? await readAll(process.stdin) : '';
     if (value === '') throw new CommandError('put command needs 1 argument and input from stdin or 2 arguments', EXIT.badArgs);
   }
   return {

@@ -1,6 +1,6 @@
 /** `helm repo` adds, lists, updates and removes chart repositories. */
 import { INPUT_LENGTH_MAX } from '#host';
-import { readBytes } from '#shell';
+import { readBytes, readPassword } from '#shell';
 import { defineFlag, HelmError, type HelmCommand, type Invocation } from '../command.ts';
 import { formatRows, OUTPUT_FLAG, outputFormat, printOutput } from '../output.ts';
 import { ACCESS_FLAGS, accessWithFlags } from '../repo/access-flags.ts';
@@ -22,7 +22,10 @@ import { repoIndex } from './repo-index.ts';
 
 async function passwordOf({ process, flags }: Invocation): Promise<string> {
   if (!flags.text('username') || flags.text('password')) return flags.text('password');
-  if (!flags.on('password-stdin')) throw new HelmError("the lab's Helm doesn't prompt for a password: add --password or --password-stdin");
+  if (!flags.on('password-stdin')) {
+    if (process.stdin.terminal) return readPassword(process.stdin.terminal, 'Password: ');
+    throw new HelmError('there is no terminal to ask for the password: add --password or --password-stdin');
+  }
   return new TextDecoder().decode(await readBytes(process.stdin, INPUT_LENGTH_MAX)).replace(/\r?\n$/, '');
 }
 

@@ -1,5 +1,6 @@
 /** kubectl exec: runs a command in a container; its streams travel as channel messages (v5.channel.k8s.io). */
 import type { Status } from '#apimachinery';
+import { forwardInput } from '#host';
 import { defineFlag, filenameFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError, RemoteEnd, UsageError } from '../errors.ts';
@@ -54,25 +55,11 @@ export async function runRemote(
   if (response.status !== 101) throw await refusalOf(response);
   const { duplex } = response;
   const encoder = new TextEncoder();
-  const sendSize = (): Promise<void> =>
-    duplex.send(
-      frame(RESIZE, encoder.encode(JSON.stringify({ Width: process.terminal?.columns ?? 80, Height: process.terminal?.rows ?? 24 }))),
-    );
-  let over = false;
-  const sendInput = async (): Promise<void> => {
-    for (let chunk = await process.stdin.read(); chunk && !over; chunk = await process.stdin.read()) await duplex.send(frame(STDIN, chunk));
-    if (!over) await duplex.send(new Uint8Array([CLOSE, STDIN]));
-  };
-  if (streams.tty) {
-    process.terminal?.setRaw?.(true);
-    process.terminal?.onResize(() => {
-      // The remote side may have gone; then its end is told on its own.
-      if (!over) sendSize().catch(() => (over = true));
-    });
-    await sendSize();
-  }
-  // Input runs beside output; when the remote command has ended nobody waits for it any more.
-  if (streams.stdin) sendInput().catch(() => (over = true));
+  const stopInput = forwardInput(process, streams, (message) => {
+    if ('stdin' in message) return duplex.send(frame(STDIN, message.stdin));
+    if ('stdinEnd' in message) return duplex.send(new Uint8Array([CLOSE, STDIN]));
+    return duplex.send(frame(RESIZE, encoder.encode(JSON.stringify({ Width: message.resize.columns, Height: message.resize.rows }))));
+  });
   let code: number | undefined;
   try {
     for (let message = await duplex.receive(); message !== undefined; message = await duplex.receive()) {
@@ -86,8 +73,7 @@ export async function runRemote(
       }
     }
   } finally {
-    over = true;
-    if (streams.tty) process.terminal?.setRaw?.(false);
+    stopInput();
     duplex.end();
   }
   return code ?? 0;
@@ -99,7 +85,7 @@ export async function terminalFor(
   { stdin, tty, quiet }: { stdin: boolean; tty: boolean; quiet: boolean },
 ): Promise<boolean> {
   if (!tty || !stdin) return false;
-  if (session.process.terminal) return true;
+  if (session.process.stdin.terminal) return true;
   if (!quiet) await session.err('Unable to use a TTY - input is not a terminal or the right kind of file\n');
   return false;
 }

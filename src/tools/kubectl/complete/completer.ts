@@ -22,5 +22,6 @@ export const cobraCompleter =
     return lines.map((line) => value + line);
   };
 
-/** Completes the words of a `kubectl` command, also behind an alias. */
-export const completeKubectl: Completer = cobraCompleter('kubectl', kubectl);
+/** Completes the words of `kubectl` and its short name `k`. */
+export const completeKubectl: Completer = ({ words: [name = '', ...rest], ...request }) =>
+  cobraCompleter('kubectl', kubectl)({ ...request, words: [name === 'k' ? 'kubectl' : name, ...rest] });

@@ -64,12 +64,12 @@ async function offer(process: Process, commands: readonly Command[], line: reado
     const choices = below.filter(({ name }) => name.startsWith(last)).map(({ name, short }) => ({ text: name, description: short }));
     return { choices: choices.sort((a, b) => (a.text < b.text ? -1 : 1)), directive: 4 };
   }
-  if (!command || dashAt >= 0) return files();
+  if ((!command && !open) || dashAt >= 0) return files();
   const session = openSession(process, flags);
   try {
     return open
       ? await completeFlagValue(session, open.spec, open.typed, args)
-      : await completeArgument(session, command.completes ?? 'none', args, last);
+      : await completeArgument(session, command?.completes ?? 'none', args, last);
   } finally {
     session.close();
   }

@@ -39,5 +39,6 @@ export type FromClient =
 export type FromServer =
   | { readonly stdout: Uint8Array }
   | { readonly stderr: Uint8Array }
+  | { readonly wantsInput: true }
   | { readonly exitCode: number }
   | { readonly id: number; readonly request: page.Request };

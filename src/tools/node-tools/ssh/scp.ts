@@ -1,5 +1,5 @@
 /** scp: copies files between this machine and another by way of ssh. */
-import { FileError, type ByteReader, type Files, type Process, type Program } from '#host';
+import { FileError, keptOpen, type ByteReader, type Files, type Process, type Program } from '#host';
 import { baseName, quoteForShell, readOptions, resolvePath, UsageError } from '#shell';
 import { ssh } from './ssh.ts';
 
@@ -45,7 +45,7 @@ async function remote(process: Process, host: Remote, line: string, stdin = noIn
       },
       close: () => undefined,
     },
-    stderr: { write: (chunk) => process.stderr.write(chunk), close: () => undefined },
+    stderr: keptOpen(process.stderr),
   });
   const { code } = await child.exit;
   if (code !== 0) throw new UsageError('', code);

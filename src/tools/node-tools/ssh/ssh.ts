@@ -1,5 +1,16 @@
 /** ssh: a shell or one command on another machine. Understands -t -T -n -q -v -l -p -i -o; logs in as root unless told otherwise. */
-import { createRpcClient, localAddressOf, NetworkError, RpcError, type Process, type Program, type RpcClient, type RpcStream } from '#host';
+import {
+  createRpcClient,
+  forwardInput,
+  localAddressOf,
+  NetworkError,
+  RpcError,
+  type Process,
+  type Program,
+  type RpcClient,
+  type RpcStream,
+  type Stop,
+} from '#host';
 import { readOptions, UsageError, type GivenOptions, type OptionSpec, RESUME_COMMAND } from '#shell';
 import {
   ALIVE,
@@ -54,15 +65,6 @@ async function connect(process: Process, host: string, port: number, user: strin
   return createRpcClient(network, clock, address, port, options);
 }
 
-function forwardInput(process: Process, stream: RpcStream<FromServer, OpenRequest | FromClient>): void {
-  const pump = async (): Promise<void> => {
-    for (let chunk = await process.stdin.read(); chunk; chunk = await process.stdin.read()) await stream.send({ stdin: chunk });
-    await stream.send({ stdinEnd: true });
-  };
-  // The session may be over before all was typed; its end is told elsewhere.
-  pump().catch(() => undefined);
-}
-
 /** Passes a request of `edit` or `download` on to the page, and its reply back. */
 function forwardRequest(
   process: Process,
@@ -79,7 +81,7 @@ function forwardRequest(
 }
 
 async function session(process: Process, client: RpcClient, request: OpenRequest, host: string, withInput: boolean): Promise<number> {
-  const { clock, terminal } = process;
+  const { clock } = process;
   const stream = await client.stream<FromServer, OpenRequest | FromClient>(OPEN, { timeoutMs: CONNECT_TIMEOUT_MS });
   let isSilent = false;
   const stopKeepAlive = clock.every(ALIVE_EVERY_MS, () => {
@@ -89,33 +91,32 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
       stream.cancel();
     });
   });
-  process.onSignal('INT', () => stream.cancel());
-  const isRaw = request.terminal !== undefined;
+  const tty = request.terminal !== undefined;
+  let stopInput: Stop | undefined;
+  const startInput = (): void => void (stopInput ??= forwardInput(process, { stdin: withInput, tty }, (message) => stream.send(message)));
   try {
     await stream.send(request);
-    if (isRaw) {
-      terminal?.setRaw?.(true);
-      terminal?.onResize(() => void stream.send({ resize: { columns: terminal.columns, rows: terminal.rows } }).catch(() => undefined));
-    }
-    if (withInput) forwardInput(process, stream);
-    else await stream.send({ stdinEnd: true });
+    // Keys stay here until the command reads, so that `ssh worker-1 sleep 5` doesn't swallow what is typed ahead.
+    if (tty || !process.stdin.terminal) startInput();
+    if (!withInput) await stream.send({ stdinEnd: true });
     for (let message = await stream.receive(); message; message = await stream.receive()) {
       if ('stdout' in message) await process.stdout.write(message.stdout);
       else if ('stderr' in message) await process.stderr.write(message.stderr);
       else if ('request' in message) forwardRequest(process, stream, message);
+      else if ('wantsInput' in message) startInput();
       else {
-        if (isRaw) terminal?.setRaw?.(false);
-        if (isRaw) await process.stderr.write(`Connection to ${host} closed.\n`);
+        stopInput?.();
+        if (tty) await process.stderr.write(`Connection to ${host} closed.\n`);
         return message.exitCode;
       }
     }
     throw new RpcError('Unavailable', 'EOF');
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
-    if (isRaw) terminal?.setRaw?.(false);
     if (error.code === 'PermissionDenied') throw new SshError(`${request.user}@${host}: ${error.message}`);
     throw new SshError(isSilent ? `Timeout, server ${host} not responding.` : `Connection to ${host} closed by remote host.`);
   } finally {
+    stopInput?.();
     stopKeepAlive();
   }
 }
@@ -159,7 +160,10 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
   const client = await connect(process, host, Number(options.value('p') ?? settingOf(options, 'port') ?? SSH_PORT), user, home);
   try {
     const command = words.length > 0 ? words.join(' ') : undefined;
-    const wantsTerminal = process.terminal !== undefined && !options.has('T') && (command === undefined || options.has('t'));
+    const asksForTerminal = !options.has('T') && (command === undefined || options.has('t'));
+    const wantsTerminal = asksForTerminal && process.stdin.terminal !== undefined && !options.has('n');
+    if (asksForTerminal && !wantsTerminal && process.terminal && !options.has('q'))
+      await process.stderr.write('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
     // After a resume, the shell logs in again and finds its remote shell as it was.
     const isLogin = wantsTerminal && command === undefined && process.checkpoint.key !== '';
     if (isLogin) process.checkpoint.keep(RESUME_COMMAND, () => [process.name, ...process.argv]);
@@ -171,7 +175,7 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
       ...(isLogin ? { login: `${process.hostname}/${process.checkpoint.key}` } : {}),
       user,
       ...(command === undefined ? {} : { command }),
-      ...(wantsTerminal ? { terminal: { columns: process.terminal!.columns, rows: process.terminal!.rows, ...abilities } } : {}),
+      ...(wantsTerminal ? { terminal: { columns: process.stdin.terminal.columns, rows: process.stdin.terminal.rows, ...abilities } } : {}),
       env: { TERM: process.env['TERM'] ?? 'dumb' },
     };
     return await session(process, client, request, host, !options.has('n'));

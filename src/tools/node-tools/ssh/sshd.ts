@@ -2,16 +2,17 @@
 import type { page } from '#contracts';
 import {
   createPipe,
+  createPseudoTerminal,
   RpcError,
   serveRpc,
+  type ByteReader,
   type ByteWriter,
+  type Child,
   type Process,
   type Program,
   type RpcCall,
   type RpcStream,
-  type Terminal,
 } from '#host';
-import { withLineDiscipline } from '#shell';
 import {
   ALIVE,
   HOST_CERTIFICATE,
@@ -42,12 +43,9 @@ function loginEnvironment(files: Process['files'], terminalName: string | undefi
   };
 }
 
-function remoteTerminal(
-  { wantsMarks = false, hasPage = false, ...size }: NonNullable<OpenRequest['terminal']>,
-  send: (message: FromServer) => Promise<void>,
-): {
-  terminal: Terminal;
-  resize(next: { columns: number; rows: number }): void;
+/** Passes the requests of `edit` and `download` to the client, and its replies back. */
+function pageRequests(send: (message: FromServer) => Promise<void>): {
+  requestPage: page.RequestHandler;
   onReply(id: number, reply: page.Reply): void;
 } {
   const pending = new Map<number, (reply: page.Reply) => void>();
@@ -58,27 +56,11 @@ function remoteTerminal(
       pending.set(id, resolve);
       send({ id, request }).catch(() => resolve({ error: 'the ssh connection is closed' }));
     });
-  const listeners: (() => void)[] = [];
-  let current = size;
   return {
-    terminal: {
-      get columns() {
-        return current.columns;
-      },
-      get rows() {
-        return current.rows;
-      },
-      onResize: (listener) => void listeners.push(listener),
-      wantsMarks,
-      requestPage: hasPage ? requestPage : undefined,
-    },
+    requestPage,
     onReply(id, reply) {
       pending.get(id)?.(reply);
       pending.delete(id);
-    },
-    resize(next) {
-      current = next;
-      for (const listener of listeners) listener();
     },
   };
 }
@@ -92,8 +74,7 @@ async function serveSession(
   const opening = (await stream.receive()) as OpenRequest | undefined;
   if (!opening) return;
   if (opening.user !== 'root') throw new RpcError('PermissionDenied', 'Permission denied (publickey).');
-  const input = createPipe();
-  const remote = opening.terminal ? remoteTerminal(opening.terminal, (message) => stream.send(message)) : undefined;
+  const { requestPage, onReply } = pageRequests((message) => stream.send(message));
   const encoder = new TextEncoder();
   const writer = (name: 'stdout' | 'stderr'): ByteWriter => ({
     write: (chunk) =>
@@ -104,32 +85,46 @@ async function serveSession(
       ),
     close: () => undefined,
   });
+  const pty =
+    opening.terminal &&
+    createPseudoTerminal(writer('stdout'), {
+      size: opening.terminal,
+      wantsMarks: opening.terminal.wantsMarks,
+      requestPage: opening.terminal.hasPage ? requestPage : undefined,
+      onSignal: (signal) => child.killGroup(signal),
+    });
+  const pipe = createPipe();
+  const input = pty?.keyboard ?? pipe.writer;
+  let asked: Promise<void> | undefined;
+  const askForInput = (): Promise<void> => (asked ??= stream.send({ wantsInput: true }).catch(() => input.close()));
+  const stdin: ByteReader = { ...pipe.reader, read: () => askForInput().then(() => pipe.reader.read()) };
   if (!process.files.stat('/root')) process.files.makeDirectory('/root', { recursive: true, mode: 0o700 });
-  const child = process.spawn(opening.command === undefined ? shell : withLineDiscipline(shell), {
+  const child: Child = process.spawn(shell, {
     name: 'bash',
-    argv: opening.command === undefined ? [] : ['-c', opening.command],
+    argv: opening.command === undefined ? ['-l'] : ['-c', opening.command],
     env: { ...loginEnvironment(process.files, opening.env['TERM']) },
     cwd: '/root',
-    stdin: input.reader,
-    stdout: writer('stdout'),
-    stderr: writer('stderr'),
+    ...(pty?.stdio ?? { stdin, stdout: writer('stdout'), stderr: writer('stderr') }),
     privileged: true,
     isUser: true,
     ...(opening.login === undefined ? {} : { checkpointKey: `login/${opening.login}` }),
-    ...(remote ? { terminal: remote.terminal } : {}),
   });
-  call.signal.addEventListener('abort', () => child.kill('HUP'), { once: true });
+  const hangUp = (): void => {
+    pty?.hangUp();
+    child.kill('HUP');
+  };
+  call.signal.addEventListener('abort', hangUp, { once: true });
   const pump = async (): Promise<void> => {
     for (let message = await stream.receive(); message; message = await stream.receive()) {
-      if ('stdin' in message) await input.writer.write(message.stdin);
-      else if ('stdinEnd' in message) input.writer.close();
-      else if ('resize' in message) remote?.resize(message.resize);
-      else if ('reply' in message) remote?.onReply(message.id, message.reply);
+      if ('stdin' in message) await input.write(message.stdin);
+      else if ('stdinEnd' in message) input.close();
+      else if ('resize' in message) pty?.resize(message.resize);
+      else if ('reply' in message) onReply(message.id, message.reply);
     }
-    input.writer.close();
+    input.close();
   };
   // What the client sends into a shell that has ended, or stops sending, is its own affair.
-  pump().catch(() => input.writer.close());
+  pump().catch(() => input.close());
   const { code } = await child.exit;
   await stream.send({ exitCode: code });
 }

@@ -35,7 +35,7 @@ async function replace(process: Tool, name: string, isUnpacking: boolean, option
   if (files.stat(target, { follow: false }) && !options.has('f')) {
     if (isBusybox) throw new UsageError(`can't open '${targetName}': File exists`);
     const exists = `${targetName} already exists;`;
-    if (!process.terminal || !(await confirm(`gzip: ${exists} do you wish to overwrite (y or n)? `)))
+    if (!process.stdin.terminal || !(await confirm(`gzip: ${exists} do you wish to overwrite (y or n)? `)))
       throw new UsageError(`${exists}\tnot overwritten`, 2);
   }
   const bytes = await readBytes(openForReading(files, path));

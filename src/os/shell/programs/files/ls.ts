@@ -116,7 +116,7 @@ async function show(process: Tool, entries: readonly Entry[], options: GivenOpti
       marked.map(({ path }) => String(inodeOf(path))),
       lines,
     );
-  const terminal = isLong || options.has('1') ? undefined : process.terminal;
+  const terminal = isLong || options.has('1') ? undefined : process.stdout.terminal;
   if (terminal) lines = inColumns(lines, terminal.columns);
   await process.stdout.write(lines.map((line) => `${line}\n`).join(''));
 }

@@ -146,7 +146,7 @@ const silent: ByteWriter = { write: () => Promise.resolve(), close: () => undefi
 export const apt = aptProgram(async (tool, options) => {
   const [verb, ...names] = options.last('h', 'v') ? [] : options.operands;
   const process = options.values('q').length > 1 ? { ...tool, stdout: silent } : tool;
-  if (process.name === 'apt' && !process.terminal)
+  if (process.name === 'apt' && !process.stdout.terminal)
     await process.stderr.write('\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n');
   if (process.credentials.uid !== 0) {
     await process.stderr.write(

@@ -1,5 +1,5 @@
 /** ps, top, pidof: over the processes of the container or the machine; without either a process sees itself. */
-import type { Process, ProcessInfo } from '#host';
+import type { Process, ProcessInfo, Terminal } from '#host';
 import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import { nameOfId } from '../files/attributes.ts';
 import { clockText, memoryOf, upText, swapKibibytesOf } from './machine.ts';
@@ -162,11 +162,21 @@ function topText(process: Tool): string {
   ].join('\n');
 }
 
+async function untilQuitKey(terminal: Terminal): Promise<true> {
+  terminal.borrow({ icanon: false, echo: false });
+  let keys = '';
+  while (!keys.includes('q')) keys = (await terminal.read()) ?? 'q';
+  terminal.unread(keys.slice(keys.indexOf('q') + 1));
+  return true;
+}
+
 /** top: -b, -n, -d; on a terminal it goes on until q or Ctrl-C. */
 export const top = applet({ flags: 'bHcm', values: 'ndpou' }, async (process, options) => {
   if (!process.terminal && !options.has('b') && !process.isBusybox) throw new UsageError('failed tty get');
   const seconds = Number(options.value('d') ?? 3);
   const rounds = Number(options.value('n') ?? Infinity);
+  const keyboard = options.has('b') || rounds === 1 ? undefined : process.stdin.terminal;
+  const quit = keyboard ? [untilQuitKey(keyboard)] : [];
   for (let round = 1; ; round++) {
     const text = topText(process);
     const shown =
@@ -178,7 +188,7 @@ export const top = applet({ flags: 'bHcm', values: 'ndpou' }, async (process, op
         : text;
     await process.stdout.write(`${shown}\n`);
     if (round >= rounds) return 0;
-    await process.clock.sleep(seconds * 1000);
+    if (await Promise.race([process.clock.sleep(seconds * 1000), ...quit])) return 0;
   }
 });
 

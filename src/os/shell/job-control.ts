@@ -1,0 +1,49 @@
+/** An interactive shell hands its terminal to one job at a time. */
+import type { Terminal } from '#host';
+import { nextJobId, type Job } from './jobs.ts';
+
+const STOPPED_EXIT_CODE = 148;
+const SIGNAL_TEXTS: Readonly<Record<string, string>> = {
+  HUP: 'Hangup',
+  INT: 'Interrupt',
+  QUIT: 'Quit',
+  KILL: 'Killed',
+  TERM: 'Terminated',
+};
+
+function stateText({ state, signal, exitCode }: Job): string {
+  if (state !== 'done') return state === 'running' ? 'Running' : 'Stopped';
+  return SIGNAL_TEXTS[signal ?? ''] ?? (exitCode ? `Exit ${exitCode}` : 'Done');
+}
+
+/** Returns a job as `jobs` prints it. */
+export function jobLine(job: Job, jobs: readonly Job[]): string {
+  const mark = job === jobs.at(-1) ? '+' : job === jobs.at(-2) ? '-' : ' ';
+  return `[${job.id}]${mark}  ${stateText(job).padEnd(23)} ${job.text}${job.state === 'running' ? ' &' : ''}\n`;
+}
+
+/** Returns the terminal for a new job. As in bash, a builtin can't be stopped. */
+export const terminalForJob = (terminal: Terminal, job: () => Job): Terminal =>
+  terminal.forJob((signal) => {
+    if (signal !== 'STOP' && signal !== 'TTIN') job().send(signal);
+    else if (job().children.size > 0) job().send('STOP');
+  });
+
+/** Gives a job the terminal until it ends or stops, and returns its status. A stopped job becomes the last one in `jobs`. */
+export async function waitInForeground(job: Job, jobs: Job[], shellTerminal: Terminal): Promise<number> {
+  const { terminal = shellTerminal } = job;
+  const stopped = new Promise<undefined>((resolve) => job.onStop(() => resolve(undefined)));
+  terminal.toForeground();
+  const exitCode = await Promise.race([job.done, stopped]);
+  // A change by stty outlasts its job.
+  if (exitCode !== undefined && !job.signal) shellTerminal.setMode(terminal.mode);
+  shellTerminal.toForeground();
+  if (jobs.includes(job)) jobs.splice(jobs.indexOf(job), 1);
+  if (exitCode === undefined) {
+    job.id ||= nextJobId(jobs);
+    jobs.push(job);
+    await shellTerminal.output.write(`\n${jobLine(job, jobs)}`);
+  } else if (job.signal === 'QUIT') await shellTerminal.output.write('Quit\n');
+  else if (job.signal === 'INT' && shellTerminal.cursorColumn > 0) await shellTerminal.output.write('\n');
+  return exitCode ?? STOPPED_EXIT_CODE;
+}

@@ -1,0 +1,26 @@
+/** Programs other than the shell ask for passwords and commands with these functions. */
+import type { Process, Terminal } from '#host';
+import { linesOf } from '../input.ts';
+import { LineEditor } from './line-editor.ts';
+
+/** Reads a line from the terminal without echo. */
+export async function readPassword(terminal: Terminal, prompt: string): Promise<string> {
+  const giveBack = terminal.borrow({ echo: false, icanon: true, icrnl: true });
+  await terminal.output.write(prompt);
+  const line = await linesOf(terminal.input).next().finally(giveBack);
+  await terminal.output.write('\n');
+  return line.done ? '' : line.value;
+}
+
+/** Yields the lines of standard input. On a terminal, they're read with a prompt and the line editor, and Ctrl+C yields undefined. */
+export async function* promptedLines({ stdin }: Process, prompt: () => string): AsyncGenerator<string | undefined> {
+  if (!stdin.terminal) return yield* linesOf(stdin);
+  const history: string[] = [];
+  const editor = new LineEditor(stdin.terminal, { history });
+  for (let result = await editor.read(prompt()); result.kind !== 'end'; result = await editor.read(prompt())) {
+    const text = result.kind === 'line' ? result.text : undefined;
+    if (text) history.push(text);
+    yield text;
+  }
+  await stdin.terminal.output.write('\n');
+}

@@ -1,0 +1,24 @@
+/** A shell that reads line by line has to know whether the text so far is a whole command. */
+import { exhaustionText } from '#host';
+import { parse, type HereDoc } from 'unbash';
+
+function hasOpenHereDocument(node: unknown): boolean {
+  if (typeof node !== 'object' || node === null) return false;
+  const { type, delimiter, closing } = node as Partial<HereDoc>;
+  return type === 'HereDoc' ? delimiter !== undefined && !closing : Object.values(node).some(hasOpenHereDocument);
+}
+
+/** Returns what the next line would continue, or undefined if the command is whole. */
+export function unfinishedPart(text: string): 'here-document' | 'quote' | 'backslash' | 'command' | undefined {
+  try {
+    const { commands, errors = [] } = parse(text);
+    if (text.includes('<<') && hasOpenHereDocument(commands)) return 'here-document';
+    if (errors.some(({ message }) => message.startsWith('unterminated'))) return 'quote';
+    if (/(^|[^\\])(\\\\)*\\$/.test(text)) return 'backslash';
+    return errors.some(({ message, pos }) => /^(expected|missing)/.test(message) && pos >= text.trimEnd().length) ? 'command' : undefined;
+  } catch (error) {
+    // Running a command that is nested too deeply reports that.
+    if (exhaustionText(error) === undefined) throw error;
+    return undefined;
+  }
+}

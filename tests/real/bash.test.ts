@@ -1,0 +1,20 @@
+/** The lab's screen equals what the real bash showed for the same keys. */
+import type { Lab } from '#lab';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { DIALOGUES } from './bash-dialogues.ts';
+import { readBashRecording, RECORDED_EDITS, ROUTES, startShellLab, typeInLab } from './bash.ts';
+
+const recorded = readBashRecording();
+let lab: Lab;
+beforeAll(async () => void (lab = await startShellLab()));
+afterAll(() => lab.close());
+
+describe.each(Object.entries(ROUTES))('the terminal (%s)', (_route, login) => {
+  it.each(Object.entries(DIALOGUES))('shows what bash shows for %s', async (name, steps) => {
+    expect(await typeInLab(lab, steps, login)).toBe(recorded.dialogues[name]);
+  });
+});
+
+it('edits lines as Readline does', async () => {
+  for (const [index, steps] of RECORDED_EDITS.entries()) expect.soft(await typeInLab(lab, steps), JSON.stringify(steps)).toBe(recorded.edits[index]);
+});
