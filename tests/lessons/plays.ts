@@ -2,6 +2,7 @@
 import { lessonOf, trackOf, type Lesson } from '#lessons';
 import { expect, it } from 'vitest';
 import { allSteps } from '../../src/lessons/engine/file/lesson.ts';
+import { TypedSolution } from '../terminal/typed-solution.ts';
 import { beginLesson, leave, passedChecks, solveUntil, type Learner } from './player.ts';
 import { testMistakes } from './mistakes.ts';
 import { followText } from './run-buttons.ts';
@@ -75,6 +76,13 @@ async function withLearner(lesson: Lesson, step: number, play: (learner: Learner
 export async function testLesson(id: string): Promise<void> {
   const lesson = (await lessonOf(id))!;
   it('can be passed, and not without doing anything', () => withLearner(lesson, 0, playThrough));
+  it('can be passed with the typed model solution, and shows its output', async () => {
+    const typed = new TypedSolution();
+    const learner = await beginLesson(lesson, id, typed.labOf);
+    await playThrough(learner).finally(() => leave(learner));
+    const hasCommands = allSteps(lesson).some(({ solutions }) => solutions[0]?.some((play) => play.do === 'run'));
+    if (hasCommands) expect(await typed.problems()).toEqual([]);
+  });
   if (!(lesson.core && trackOf(lesson.part) === 'architecture') && !isPlayed(id, SAMPLED)) return;
   // A lesson with variants leaves the commands to the learner, so its text alone doesn't pass it.
   if (!lesson.variant) it('shows each proof line to a learner who follows its text', () => withLearner(lesson, 0, followLesson));

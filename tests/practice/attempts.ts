@@ -1,9 +1,11 @@
 /** Plays tasks on simulated clusters, and says what is wrong with their grades. */
+import type { Lab } from '#lab';
 import { taskOf, type Grade, type Task } from '#lessons';
 import type { Play } from '../../src/lessons/engine/file/lesson.ts';
 import { TaskSession } from '../../src/lessons/engine/practice/task-session.ts';
 import { lessonCluster } from '../lessons/player.ts';
 import type { Student } from '../simulation/student.ts';
+import { TypedSolution } from '../terminal/typed-solution.ts';
 
 /** Lab time that a setup, a solution or a grading may take. */
 const LIMIT_MS = 20 * 60_000;
@@ -15,9 +17,13 @@ export interface Attempt {
   grade(): Promise<Grade>;
 }
 
-export async function withAttempt<T>(task: Task, work: (attempt: Attempt) => Promise<T>): Promise<T> {
+export async function withAttempt<T>(
+  task: Task,
+  work: (attempt: Attempt) => Promise<T>,
+  seenAs = ({ lab }: Student): Lab => lab,
+): Promise<T> {
   const student = await lessonCluster(task.id, task.cluster);
-  const session = new TaskSession(student.lab, task);
+  const session = new TaskSession(seenAs(student), task);
   try {
     await student.settle(session.setUp(), LIMIT_MS, 'the setup');
     return await work({
@@ -56,6 +62,12 @@ async function problemsOfTrick({ play, grade }: Attempt, trick: readonly Play[])
   return points < of ? [] : ['the trick gets full points'];
 }
 
+async function problemsWhenTyped(task: Task): Promise<string[]> {
+  const typed = new TypedSolution();
+  const problems = await withAttempt(task, (attempt) => problemsOfSolution(attempt, task.solutions[0]!), typed.labOf);
+  return [...problems, ...(await typed.problems())];
+}
+
 /** One way to play a task. Each needs a cluster of its own. */
 export interface Trial {
   readonly name: string;
@@ -81,6 +93,7 @@ export async function trialsOf(id: string): Promise<Trial[]> {
         ...(await problemsOfSolution(attempt, solutions[0]!)),
       ]),
     ),
+    { name: 'all points for the typed model solution, and shows its output', isBasic: true, run: () => problemsWhenTyped(variants[0]!) },
     ...first.solutions
       .slice(1)
       .map((_plays, at) =>

@@ -30,7 +30,15 @@ const pictureOf = ({ text, cursor }: RenderedScreen): string => `${text} @${curs
 async function typeInBash(steps: readonly Step[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'tabernetes-bash-'));
   const screen = new RenderedScreen(SIZE);
-  const env = { PATH: process.env['PATH'], HOME: folder, TERM: 'xterm', LANG: 'C.UTF-8', INPUTRC: '/dev/null', HISTFILE: '' };
+  const env = {
+    PATH: process.env['PATH'],
+    HOME: folder,
+    TERM: 'xterm',
+    LANG: 'C.UTF-8',
+    INPUTRC: '/dev/null',
+    HISTFILE: '',
+    HISTCONTROL: 'ignoreboth',
+  };
   const command = `tty > .tty; ulimit -c 0; stty iutf8 cols ${SIZE.columns} rows ${SIZE.rows}; PS1='${PROMPT}' exec bash --norc --noprofile`;
   const child = spawn('script', ['-qfc', command, '/dev/null'], { cwd: folder, env });
   child.stdout.setEncoding('utf8').on('data', (text: string) => screen.write(text));
@@ -55,7 +63,8 @@ async function typeInBash(steps: readonly Step[]): Promise<string> {
 
 async function typeAllInBash(cases: readonly (readonly Step[])[]): Promise<string[]> {
   const pictures: string[] = [];
-  while (pictures.length < cases.length) pictures.push(...(await Promise.all(cases.slice(pictures.length, pictures.length + SHELLS_AT_ONCE).map(typeInBash))));
+  while (pictures.length < cases.length)
+    pictures.push(...(await Promise.all(cases.slice(pictures.length, pictures.length + SHELLS_AT_ONCE).map(typeInBash))));
   return pictures;
 }
 
@@ -63,7 +72,9 @@ async function typeAllInBash(cases: readonly (readonly Step[])[]): Promise<strin
 export async function startShellLab(): Promise<Lab> {
   const lab = await createLab({ controlPlanes: 1, workers: 1, seed: 7 });
   await lab.ready;
-  const { exitCode, stderr } = await lab.run('kubectl run shell --image=debian -- sleep 1d && kubectl wait --for=condition=Ready pod/shell');
+  const { exitCode, stderr } = await lab.run(
+    'kubectl run shell --image=debian -- sleep 1d && kubectl wait --for=condition=Ready pod/shell',
+  );
   if (exitCode !== 0) throw new Error(stderr);
   return lab;
 }
@@ -83,7 +94,13 @@ export async function reportBash({ seed, count, show }: { seed: string; count: n
   const [dialogues, edits] = [Object.values(DIALOGUES), generateLineEdits(seed, count)];
   const realDialogues = await typeAllInBash(dialogues);
   const parts = [
-    ...Object.entries(ROUTES).map(([route, login]) => ({ name: `dialogues (${route})`, cases: dialogues, real: realDialogues, login, target: 1 })),
+    ...Object.entries(ROUTES).map(([route, login]) => ({
+      name: `dialogues (${route})`,
+      cases: dialogues,
+      real: realDialogues,
+      login,
+      target: 1,
+    })),
     { name: 'line edits', cases: edits, real: await typeAllInBash(edits), login: '', target: EDITS_TARGET },
   ];
   const lab = await startShellLab();
@@ -93,7 +110,8 @@ export async function reportBash({ seed, count, show }: { seed: string; count: n
     const differences: string[] = [];
     for (const [index, steps] of cases.entries()) {
       const ours = await typeInLab(lab, steps, login);
-      if (ours !== real[index]) differences.push(`${JSON.stringify(steps)}\n  real ${JSON.stringify(real[index])}\n  lab  ${JSON.stringify(ours)}`);
+      if (ours !== real[index])
+        differences.push(`${JSON.stringify(steps)}\n  real ${JSON.stringify(real[index])}\n  lab  ${JSON.stringify(ours)}`);
     }
     const alike = cases.length - differences.length;
     isPassed &&= alike >= target * cases.length;

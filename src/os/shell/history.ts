@@ -44,5 +44,5 @@ export function continuedEntry(entry: string, line: string, open: ReturnType<typ
   const expectsCommand = /(^|[;&|])\s*(do|then|else|if|elif|while|until)\s*$|([{(|&;]|\(\)|\bcase .* in)\s*$|(\bin|;;) [^()]*\)\s*$/.test(
     entry,
   );
-  return `${entry}${expectsCommand || line.trimStart().startsWith(';') ? ' ' : '; '}${line}`;
+  return `${entry}${expectsCommand ? ' ' : '; '}${line}`;
 }

@@ -71,7 +71,7 @@ class InteractiveShell {
     while (!this.session.hasExited) {
       const command = await this.#readCommand();
       if (command?.trim() === '') continue;
-      if (command !== undefined && !/^\s*(exit|logout)( +\d+)?\s*$/.test(command)) this.#hasWarnedOfStoppedJobs = false;
+      if (command !== undefined && !/^\s*(exit|logout)( +\d+)?\s*$/.test(command)) this.#hasWarnedOfStoppedJobs = command.trim() === 'jobs';
       else if (!(await this.#mayExit(command))) continue;
       if (command === undefined) return;
       await this.runCommand(command);
@@ -125,7 +125,9 @@ class InteractiveShell {
       if (line !== typed) await this.#write(`${line}\n`);
       entry = open ? continuedEntry(entry, line, open) : line;
       text = before + line;
+      const wasInHereDocument = open === 'here-document';
       open = unfinishedPart(text);
+      if (wasInHereDocument && !open) entry += '\n';
     } while (open);
     addToHistory(process, state.history, entry);
     return isOnlyPrinted ? '' : text;

@@ -198,8 +198,9 @@ export class Interpreter implements RunningShell {
     const exit = await child.exit;
     if (exit.signal === 'INT' && this.job.signal === 'INT') throw new JobSignalled('INT');
     // As in bash, the line continues if its program has dealt with Ctrl+C, as ping does. A loop always ends.
-    const isHandled = this.job.signal === 'INT' && exit.code === 0 && this.state.loops === 0 && !this.state.isSubshell;
+    const isHandled = this.job.signal === 'INT' && exit.code < 128 && this.state.loops === 0 && !this.state.isSubshell;
     if (isHandled && this.job.terminal) this.job.signal = undefined;
+    if (this.host.pendingTraps.length > 0) await betweenCommands(this);
     return exit.code;
   }
 

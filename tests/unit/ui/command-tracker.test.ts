@@ -1,9 +1,8 @@
 /** The page follows a real shell's commands by the marks in its output. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { createPipe } from '#host';
-import { COMMAND_MARKS, runInteractive } from '#shell';
+import { COMMAND_MARKS } from '#shell';
 import { CommandTracker, plainText } from '../../../src/ui/terminal/command-tracker.svelte.ts';
-import { createWorkbench } from '../os/shell/workbench.ts';
+import { createWorkbench, openPrompt } from '../os/shell/workbench.ts';
 
 let tracker: CommandTracker;
 let ended: unknown[];
@@ -11,24 +10,15 @@ let ended: unknown[];
 /** Returns a function that types into a new shell and resolves to all that it has written. */
 async function openShell(hasMarks: boolean): Promise<(keys: string) => Promise<string>> {
   const bench = await createWorkbench();
-  const keyboard = createPipe();
   let screen = '';
-  const write = (chunk: string | Uint8Array): Promise<void> => {
-    const text = typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
+  const show = (text: string): void => {
     screen += text;
     // A mark may be split anywhere.
     for (const character of text) tracker.read(character);
-    return Promise.resolve();
   };
-  const terminal = { columns: 20, rows: 24, onResize: () => undefined, wantsMarks: hasMarks };
-  void runInteractive(bench.session, {
-    input: keyboard.reader,
-    output: { write, close: () => undefined },
-    terminal,
-    marks: hasMarks ? COMMAND_MARKS : undefined,
-  });
+  const { keyboard } = openPrompt(bench, { columns: 20, rows: 24 }, show, { marks: hasMarks ? COMMAND_MARKS : undefined });
   return async (keys) => {
-    await keyboard.writer.write(keys);
+    await keyboard.write(keys);
     for (let turn = 0; turn < 60; turn++) {
       await bench.machine.advanceTo(bench.machine.timers.nowMs);
       await new Promise((resolve) => setImmediate(resolve));

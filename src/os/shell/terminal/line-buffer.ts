@@ -16,6 +16,8 @@ interface Change {
   readonly from: number;
   readonly removed: string;
   insertedLength: number;
+  /** Undo puts the cursor here instead of after the restored text. */
+  cursor?: number;
 }
 
 export class LineBuffer {
@@ -87,8 +89,10 @@ export class LineBuffer {
   }
 
   #undo(steps: number): void {
-    for (const { from, insertedLength, removed } of this.#changes.splice(-steps).reverse())
+    for (const { from, insertedLength, removed, cursor } of this.#changes.splice(-steps).reverse()) {
       this.#splice(from, from + insertedLength, removed);
+      this.cursor = cursor ?? this.cursor;
+    }
   }
 
   /** Moves over one character with its combining marks. */
@@ -137,7 +141,9 @@ export class LineBuffer {
     const end = this.#step(this.cursor, 1);
     const middle = this.#step(end, -1);
     const start = this.#step(middle, -1);
-    if (start < middle) this.replace(start, end, this.text.slice(middle, end) + this.text.slice(start, middle));
+    if (start === middle) return;
+    this.replace(start, end, this.text.slice(middle, end) + this.text.slice(start, middle));
+    this.#changes.at(-1)!.cursor = middle;
   }
 
   #transposeWords(): void {

@@ -144,7 +144,7 @@ export class LineEditor {
     } else if (key === 'ctrl-c') return this.#interrupt();
     else if (key === 'enter' || key === 'alt-#') {
       if (key === 'alt-#') line.replace(0, 0, '#');
-      await this.#write(this.#hasEcho ? this.#display.finish(this.#content) : this.#display.update(this.#content));
+      await this.#write(this.#display.finish(this.#content));
       return { kind: 'line', text: line.text };
     }
     return undefined;

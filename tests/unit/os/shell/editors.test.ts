@@ -1,11 +1,10 @@
 /** vi, nano and less: keys in, files and screens out. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createPipe, type Pipe } from '#host';
-import { runInteractive } from '#shell';
-import { createWorkbench, type Workbench } from './workbench.ts';
+import type { ByteWriter } from '#host';
+import { createWorkbench, openPrompt, type Workbench } from './workbench.ts';
 
 let bench: Workbench;
-let keyboard: Pipe;
+let keyboard: ByteWriter;
 let screen: string;
 
 const settle = async (): Promise<void> => {
@@ -16,24 +15,15 @@ const settle = async (): Promise<void> => {
 };
 const type = async (keys: string): Promise<void> => {
   screen = '';
-  await keyboard.writer.write(keys);
+  await keyboard.write(keys);
   await settle();
 };
 const file = (name: string): string => bench.machine.files.readText(`/home/student/${name}`);
 
 beforeEach(async () => {
   bench = await createWorkbench();
-  keyboard = createPipe();
   screen = '';
-  const decoder = new TextDecoder();
-  void runInteractive(bench.session, {
-    input: keyboard.reader,
-    output: {
-      write: (chunk: string | Uint8Array) => ((screen += typeof chunk === 'string' ? chunk : decoder.decode(chunk)), Promise.resolve()),
-      close: () => undefined,
-    },
-    terminal: { columns: 60, rows: 6, onResize: () => undefined },
-  });
+  ({ keyboard } = openPrompt(bench, { columns: 60, rows: 6 }, (text) => (screen += text)));
   await settle();
 });
 

@@ -1,15 +1,14 @@
 /** The prompt: keys in, screen out. */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createPipe, type Pipe } from '#host';
-import { runInteractive } from '#shell';
-import { isIncomplete } from '../../../../src/os/shell/session.ts';
-import { createWorkbench, type Workbench } from './workbench.ts';
+import type { ByteWriter } from '#host';
+import { createWorkbench, openPrompt, type Workbench } from './workbench.ts';
 import { promptText } from '../../../../src/os/shell/prompt.ts';
 import { createShellState } from '../../../../src/os/shell/state.ts';
+import { unfinishedPart } from '../../../../src/os/shell/unfinished.ts';
 
 let bench: Workbench;
-let keyboard: Pipe;
+let keyboard: ByteWriter;
 let screen: string;
 let session: Promise<number>;
 
@@ -21,7 +20,7 @@ const settle = async (): Promise<void> => {
   }
 };
 const type = async (keys: string): Promise<void> => {
-  await keyboard.writer.write(keys);
+  await keyboard.write(keys);
   await settle();
 };
 /** What the screen shows in its last line, control sequences applied roughly. */
@@ -29,18 +28,8 @@ const plain = (): string => screen.replace(/\x1b\[\?2004[hl]/g, '');
 
 beforeEach(async () => {
   bench = await createWorkbench();
-  keyboard = createPipe();
   screen = '';
-  const decoder = new TextDecoder();
-  const output = {
-    write: (chunk: string | Uint8Array) => ((screen += typeof chunk === 'string' ? chunk : decoder.decode(chunk)), Promise.resolve()),
-    close: () => undefined,
-  };
-  session = runInteractive(bench.session, {
-    input: keyboard.reader,
-    output,
-    terminal: { columns: 80, rows: 24, onResize: () => undefined },
-  });
+  ({ keyboard, exit: session } = openPrompt(bench, { columns: 80, rows: 24 }, (text) => (screen += text)));
   await settle();
 });
 
@@ -105,7 +94,7 @@ describe('the prompt', () => {
 
   it('asks for more while a quote or a here-document is open', async () => {
     await type('cat <<EOF\r');
-    expect(plain().endsWith('> \r\x1b[2C')).toBe(true);
+    expect(plain().endsWith('\n> ')).toBe(true);
     await type('one\r');
     await type('EOF\r');
     expect(plain()).toContain('\r\none\r\n');
@@ -138,12 +127,12 @@ describe('an incomplete line', () => {
     'echo $(date',
     '(echo a',
   ])('%j', (line) => {
-    expect(isIncomplete(line)).toBe(true);
+    expect(unfinishedPart(line)).toBeDefined();
   });
   it.each(['echo a', 'echo "a"', 'cat <<EOF\na\nEOF', 'if true; then echo; fi', 'echo )', "cat <<< 'x'", 'echo $((1<<2))'])(
     'is not %j',
     (line) => {
-      expect(isIncomplete(line)).toBe(false);
+      expect(unfinishedPart(line)).toBeUndefined();
     },
   );
 });

@@ -1,6 +1,17 @@
 /** A machine in memory with a shell session on it, driven by its own virtual clock. */
-import { createMachine, createPipe, readAll, type Disk, type Machine, type Process, type Program } from '#host';
-import { busyboxPrograms, createShellSession, genericPrograms, shell, type ShellSession } from '#shell';
+import {
+  createMachine,
+  createPipe,
+  createPseudoTerminal,
+  readAll,
+  type ByteWriter,
+  type Disk,
+  type Machine,
+  type Process,
+  type Program,
+  type TerminalSize,
+} from '#host';
+import { busyboxPrograms, createShellSession, genericPrograms, runInteractive, shell, type ShellSession } from '#shell';
 import { loadRegexps } from '#stdlib';
 
 const emptyDisk = (): Disk => ({
@@ -130,4 +141,17 @@ export async function createWorkbench(
     return { stdout: await readAll(out.reader), stderr: await readAll(err.reader), code };
   };
   return { machine, session, process, alone, begin, drive, run: (line, options) => drive(begin(line, options)) };
+}
+
+/** Runs the workbench's session on a pseudo-terminal. */
+export function openPrompt(
+  { session }: Workbench,
+  size: TerminalSize,
+  show: (text: string) => unknown,
+  options: Parameters<typeof runInteractive>[2] = {},
+): { keyboard: ByteWriter; exit: Promise<number> } {
+  const decoder = new TextDecoder();
+  const write: ByteWriter['write'] = async (chunk) => void show(typeof chunk === 'string' ? chunk : decoder.decode(chunk));
+  const { keyboard, stdio } = createPseudoTerminal({ write, close: () => undefined }, { size, wantsMarks: options.marks !== undefined });
+  return { keyboard, exit: runInteractive(session, stdio.terminal, options) };
 }

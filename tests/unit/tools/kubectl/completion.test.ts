@@ -1,9 +1,7 @@
 /** Tab at the prompt, `kubectl __complete` and the script of `kubectl completion bash`. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createPipe } from '#host';
 import { completeKubectl } from '#kubectl';
-import { runInteractive } from '#shell';
-import type { Workbench } from '../../os/shell/workbench.ts';
+import { openPrompt, type Workbench } from '../../os/shell/workbench.ts';
 import type { FakeApi } from './fake-api.ts';
 import { createKubectlBench } from './kubectl-bench.ts';
 
@@ -59,17 +57,14 @@ describe('kubectl __complete', () => {
 
 describe('Tab', () => {
   const typed = async (keys: string): Promise<string> => {
-    const keyboard = createPipe();
     let screen = '';
-    const output = { write: (text: string | Uint8Array) => ((screen += String(text)), Promise.resolve()), close: () => undefined };
-    const terminal = { columns: 120, rows: 24, onResize: () => undefined };
-    const session = runInteractive(bench.session, { input: keyboard.reader, output, terminal }, completeKubectl);
+    const { keyboard, exit } = openPrompt(bench, { columns: 120, rows: 24 }, (text) => (screen += text), { completer: completeKubectl });
     for (const key of keys.split(/(?<=\t)|(?=\r)/)) {
-      await keyboard.writer.write(key);
+      await keyboard.write(key);
       await bench.run('sleep 1');
     }
-    await keyboard.writer.write('\x04');
-    await bench.drive(session);
+    await keyboard.write('\x04');
+    await bench.drive(exit);
     // eslint-disable-next-line no-control-regex -- control characters are the language of a terminal
     return screen.replace(/\x1b\[\?2004[hl]/g, '');
   };

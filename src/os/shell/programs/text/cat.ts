@@ -1,12 +1,12 @@
 /** cat: files or standard input to standard output; -n, -b, -A, -e, -E, -T, -s, -v. */
+import { caretNotation } from '#host';
 import { applet, cannotOpen, forEachInput } from '../../applet.ts';
-import { linesOf } from '../../input.ts';
 import { resolvePath } from '../../paths.ts';
 
 /** Control characters as `^X`, bytes above 127 as `M-…`. */
 const visible = (text: string): string =>
   // eslint-disable-next-line no-control-regex -- they are what is looked for
-  text.replace(/[\u0000-\u0008\u000b-\u001f\u007f]/g, (character) => `^${String.fromCharCode(character.charCodeAt(0) ^ 64)}`);
+  text.replace(/[\u0000-\u0008\u000b-\u001f\u007f]/g, caretNotation);
 
 const LONG = { number: 'n', 'number-nonblank': 'b', 'show-all': 'A', 'show-ends': 'E', 'show-tabs': 'T', 'squeeze-blank': 's' } as const;
 
@@ -15,6 +15,16 @@ export const cat = applet({ flags: 'nbAEeTtsuv', long: LONG }, async (process, o
   const has = (letters: string): boolean => [...letters].some((letter) => options.has(letter));
   const [numbered, ends, tabs, control] = [has('nb'), has('AEe'), has('ATt'), has('Aetv')];
   let line = 0;
+  let [isLineStart, wasBlank] = [true, false];
+  /** A piece is a line, or a part of one. */
+  const format = (piece: string): string => {
+    const isBlank = isLineStart && piece === '\n';
+    if (options.has('s') && isBlank && wasBlank) return '';
+    const number = numbered && isLineStart && !(options.has('b') && isBlank) ? `${String(++line).padStart(6)}\t` : '';
+    [isLineStart, wasBlank] = [piece.endsWith('\n'), isBlank];
+    const shown = (control ? visible(piece) : piece).replace('\n', ends ? '$$\n' : '\n');
+    return number + (tabs ? shown.replaceAll('\t', '^I') : shown);
+  };
   return forEachInput(
     process,
     options.operands,
@@ -23,14 +33,9 @@ export const cat = applet({ flags: 'nbAEeTtsuv', long: LONG }, async (process, o
         for (let chunk = await reader.read(); chunk; chunk = await reader.read()) await process.stdout.write(chunk);
         return;
       }
-      let blank = false;
-      for await (const text of linesOf(reader)) {
-        if (options.has('s') && text === '' && blank) continue;
-        blank = text === '';
-        const number = numbered && !(options.has('b') && text === '') ? `${String(++line).padStart(6)}\t` : '';
-        const shown = control ? visible(text) : text;
-        await process.stdout.write(`${number}${tabs ? shown.replaceAll('\t', '^I') : shown}${ends ? '$' : ''}\n`);
-      }
+      const decoder = new TextDecoder();
+      for (let chunk = await reader.read(); chunk; chunk = await reader.read())
+        await process.stdout.write(decoder.decode(chunk, { stream: true }).replace(/[^\n]*\n|[^\n]+/g, format));
     },
     1,
     (operand, isBusybox) =>
