@@ -21,7 +21,7 @@ export class TypedSolution {
   /** Returns a lab whose `run` types the solution's commands. */
   readonly labOf = ({ lab }: { lab: Lab }): Lab => {
     const run: Lab['run'] = (text, options) => (options?.session === 'solution' ? this.#run(lab, text) : lab.run(text, options));
-    return Object.create(lab, { run: { value: run } }) as Lab;
+    return new Proxy(lab, { get: (target, name) => (name === 'run' ? run : Reflect.get(target, name)) });
   };
 
   async #untilPrompt(action: () => unknown): Promise<string> {

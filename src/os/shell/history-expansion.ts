@@ -7,7 +7,7 @@ const EVENT = String.raw`!|-?\d+|\?[^?\n]+\??|[A-Za-z][\w.-]*|(?=[$^*]|:[\d$^*])
 const WORDS = String.raw`:?[$^*]|:\d+(?:\*|-(?:\d+|\$))?`;
 const MODIFIER = String.raw`:[htrep]|:g?s(?:/[^/]+/[^/]*/?|\^[^^]+\^[^^]*\^?)`;
 
-export const historyWords = (line: string): string[] => line.match(/(?:\\.|'[^']*'|"[^"]*"|\$\([^()]*\)|[^\s|&;<>])+|[|&;<>]+/g) ?? [];
+export const splitArguments = (line: string): string[] => line.match(/(?:\\.|'[^']*'|"[^"]*"|\$\([^()]*\)|[^\s|&;<>])+|[|&;<>]+/g) ?? [];
 
 function findEvent(event: string, history: readonly string[]): string | undefined {
   if (event === '!' || event === '') return history.at(-1);
@@ -16,7 +16,7 @@ function findEvent(event: string, history: readonly string[]): string | undefine
 }
 
 function selectWords(line: string, designator: string): string {
-  const words = historyWords(line);
+  const words = splitArguments(line);
   const range = designator.replace(':', '').replace('^', '1');
   if (range === '*') return words.slice(1).join(' ');
   const [first = 0, last = first] = range

@@ -47,8 +47,9 @@ class InteractiveShell {
     });
   }
 
-  async #write(text: string | undefined): Promise<void> {
-    if (text) await this.terminal.output.write(text);
+  /** The shell doesn't wait for the screen, because a key typed meanwhile would reach neither the next prompt nor the next job. */
+  #print(text: string | undefined): void {
+    if (text) this.terminal.print(text);
   }
 
   async runJob(text: string): Promise<number> {
@@ -60,11 +61,11 @@ class InteractiveShell {
     return (state.status = await waitInForeground(job, state.jobs, this.terminal));
   }
 
-  /** The job starts before the mark has reached the screen, so that it gets a Ctrl+C that follows at once. */
   async runCommand(text: string): Promise<void> {
     const { marks } = this.options;
-    const [, status] = await Promise.all([this.#write(marks?.start(text)), this.runJob(text)]);
-    await this.#write(marks?.end(status));
+    this.#print(marks?.start(text));
+    const status = await this.runJob(text);
+    this.#print(marks?.end(status));
   }
 
   async loop(): Promise<void> {
@@ -72,19 +73,19 @@ class InteractiveShell {
       const command = await this.#readCommand();
       if (command?.trim() === '') continue;
       if (command !== undefined && !/^\s*(exit|logout)( +\d+)?\s*$/.test(command)) this.#hasWarnedOfStoppedJobs = command.trim() === 'jobs';
-      else if (!(await this.#mayExit(command))) continue;
+      else if (!this.#mayExit(command)) continue;
       if (command === undefined) return;
       await this.runCommand(command);
     }
   }
 
-  async #mayExit(command: string | undefined): Promise<boolean> {
+  #mayExit(command: string | undefined): boolean {
     const { dialect, jobs } = this.session.state;
-    if (command === undefined) await this.#write('\n');
-    if (dialect === 'bash' && !command?.includes('logout')) await this.#write(this.options.isLogin ? 'logout\n' : 'exit\n');
+    if (command === undefined) this.#print('\n');
+    if (dialect === 'bash' && !command?.includes('logout')) this.#print(this.options.isLogin ? 'logout\n' : 'exit\n');
     if (this.#hasWarnedOfStoppedJobs || jobs.every(({ state }) => state !== 'stopped')) return true;
     this.#hasWarnedOfStoppedJobs = true;
-    await this.#write(dialect === 'bash' ? 'There are stopped jobs.\n' : 'You have stopped jobs.\n');
+    this.#print(dialect === 'bash' ? 'There are stopped jobs.\n' : 'You have stopped jobs.\n');
     return false;
   }
 
@@ -100,7 +101,7 @@ class InteractiveShell {
   async #readCommand(): Promise<string | undefined> {
     const { state, process } = this.session;
     const { marks } = this.options;
-    await this.#write(this.#reapJobs() + (marks?.prompt ?? ''));
+    this.#print(this.#reapJobs() + (marks?.prompt ?? ''));
     let [text, entry] = ['', ''];
     let open: ReturnType<typeof unfinishedPart>;
     let isOnlyPrinted = false;
@@ -108,7 +109,7 @@ class InteractiveShell {
       const result = await this.#editor.read(open ? (variableText(state, 'PS2') ?? '> ') : promptText(state, process));
       if (result.kind === 'interrupt') state.status = INTERRUPTED_EXIT_CODE;
       if (result.kind === 'end' && open) {
-        await this.#write('\n');
+        this.#print('\n');
         break;
       }
       if (result.kind !== 'line') return result.kind === 'end' ? undefined : '';
@@ -119,10 +120,10 @@ class InteractiveShell {
         if (state.dialect === 'bash') ({ text: line, isOnlyPrinted } = expandHistory(typed, before, state.history));
       } catch (error) {
         if (!(error instanceof HistoryError)) throw error;
-        await this.#write(`${marks?.start(typed) ?? ''}bash: ${error.message}\n${marks?.end(1) ?? ''}`);
+        this.#print(`${marks?.start(typed) ?? ''}bash: ${error.message}\n${marks?.end(1) ?? ''}`);
         return '';
       }
-      if (line !== typed) await this.#write(`${line}\n`);
+      if (line !== typed) this.#print(`${line}\n`);
       entry = open ? continuedEntry(entry, line, open) : line;
       text = before + line;
       const wasInHereDocument = open === 'here-document';

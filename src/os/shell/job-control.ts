@@ -42,8 +42,8 @@ export async function waitInForeground(job: Job, jobs: Job[], shellTerminal: Ter
   if (exitCode === undefined) {
     job.id ||= nextJobId(jobs);
     jobs.push(job);
-    await shellTerminal.output.write(`\n${jobLine(job, jobs)}`);
-  } else if (job.signal === 'QUIT') await shellTerminal.output.write('Quit\n');
-  else if (job.signal === 'INT' && shellTerminal.cursorColumn > 0) await shellTerminal.output.write('\n');
+    shellTerminal.print(`\n${jobLine(job, jobs)}`);
+  } else if (job.signal === 'QUIT') shellTerminal.print('Quit\n');
+  else if (job.signal === 'INT' && shellTerminal.cursorColumn > 0) shellTerminal.print('\n');
   return exitCode ?? STOPPED_EXIT_CODE;
 }

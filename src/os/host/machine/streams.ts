@@ -67,6 +67,8 @@ export interface Terminal extends TerminalSize, TerminalAbilities {
   /** These two are `input` as text. */
   read(signal?: AbortSignal): Promise<string | undefined>;
   unread(text: string): void;
+  /** Writes a short text without waiting for the screen, as the echo does. */
+  print(text: string): void;
   setMode(changes: Partial<TerminalMode>): void;
   /** Changes the mode until the returned function is called or the process ends. That also leaves an alternate screen entered since. */
   borrow(changes: Partial<TerminalMode>): Stop;

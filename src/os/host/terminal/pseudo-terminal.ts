@@ -172,6 +172,11 @@ class OpenTerminal implements Terminal {
     return this.#hold(() => this.device.resizeListeners.delete(deliver));
   }
 
+  print(text: string): void {
+    this.device.echo(text);
+    this.device.flushEcho();
+  }
+
   setMode(changes: Partial<TerminalMode>): void {
     this.job.mode = { ...this.job.mode, ...changes };
     this.device.notify();

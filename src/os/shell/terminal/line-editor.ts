@@ -2,7 +2,7 @@
 import { RAW_INPUT, type Terminal } from '#host';
 import { textWidth } from '#stdlib';
 import type { CommandMarks } from '../command-marks.ts';
-import { historyWords } from '../history-expansion.ts';
+import { splitArguments } from '../history-expansion.ts';
 import { HistorySearch } from './history-search.ts';
 import { BRACKETED_PASTE_OFF, BRACKETED_PASTE_ON, isCharacter, KeyReader, type Input } from './keys.ts';
 import { LineBuffer } from './line-buffer.ts';
@@ -144,7 +144,7 @@ export class LineEditor {
     } else if (key === 'ctrl-c') return this.#interrupt();
     else if (key === 'enter' || key === 'alt-#') {
       if (key === 'alt-#') line.replace(0, 0, '#');
-      await this.#write(this.#display.finish(this.#content));
+      await this.#write((this.options.marks?.edited(line.text !== '') ?? '') + this.#display.finish(this.#content));
       return { kind: 'line', text: line.text };
     }
     return undefined;
@@ -165,7 +165,7 @@ export class LineEditor {
 
   #insertLastArgument(isRepeated: boolean): void {
     const { age, text } = isRepeated ? this.#lastArgument : { age: 0, text: '' };
-    const word = historyWords(this.options.history[this.#index - age - 1] ?? '').at(-1) ?? '';
+    const word = splitArguments(this.options.history[this.#index - age - 1] ?? '').at(-1) ?? '';
     this.#line.replace(this.#line.cursor - text.length, this.#line.cursor, word);
     this.#lastArgument = { age: age + 1, text: word };
   }
