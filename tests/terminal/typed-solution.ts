@@ -18,10 +18,13 @@ export class TypedSolution {
   #terminal: Awaited<ReturnType<Lab['terminal']>> | undefined;
   #onPrompt = (): void => undefined;
 
-  /** Returns a lab whose `run` types the solution's commands. */
+  /** Changes a lab so that its `run` types the solution's commands. A new cluster gets a new terminal. */
   readonly labOf = ({ lab }: { lab: Lab }): Lab => {
-    const run: Lab['run'] = (text, options) => (options?.session === 'solution' ? this.#run(lab, text) : lab.run(text, options));
-    return new Proxy(lab, { get: (target, name) => (name === 'run' ? run : Reflect.get(target, name)) });
+    const [run, reset] = [lab.run.bind(lab), lab.reset.bind(lab)];
+    return Object.assign<Lab, Pick<Lab, 'run' | 'reset'>>(lab, {
+      run: (text, options) => (options?.session === 'solution' ? this.#run(lab, text) : run(text, options)),
+      reset: (...args) => ((this.#terminal = undefined), reset(...args)),
+    });
   };
 
   async #untilPrompt(action: () => unknown): Promise<string> {
