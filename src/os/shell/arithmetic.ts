@@ -1,178 +1,271 @@
-/** Arithmetic of $((…)), ((…)) and let: 64-bit integers in bash; here exact up to 2^53, wrapped to 64 bits by BigInt only for shifts and bit operators. */
-import { parse, type ArithmeticExpression } from 'unbash';
-import { ExpansionError } from './control-flow.ts';
+/**
+ * Shell arithmetic on 64-bit integers. Like the real shells, it evaluates the expanded text while it reads it. That's why an error can
+ * quote the rest of the text, and why the assignments before an error have happened.
+ */
+import { ArithmeticError } from './control-flow.ts';
+import type { Dialect } from './dialect.ts';
+
+/** A variable, or an element of an array. */
+export interface Reference {
+  readonly name: string;
+  readonly key?: number | string;
+}
 
 /** What arithmetic needs of its shell. */
 export interface ArithmeticScope {
-  /** The text of a variable or array element ("" when unset). */
-  get(name: string, index?: number): string;
-  set(name: string, value: string, index?: number): void;
-  /** Expands a word with parameters or command substitutions in it. */
-  expand(expression: Extract<ArithmeticExpression, { type: 'ArithmeticWord' | 'ArithmeticCommandExpansion' }>): Promise<string>;
+  readonly dialect: Dialect;
+  isAssociative(name: string): boolean;
+  /** Returns "" for an unset variable. */
+  get(reference: Reference): string;
+  set(reference: Reference, value: string): void;
 }
 
 const MAX_DEPTH = 64;
 /** The most variables that one variable's value may lead to: `a=b+b; b=c+c; …` doubles them at each level. */
 const REFERENCES_MAX = 20_000;
 
-/** How far an evaluation has followed variables whose values are expressions. */
-interface Descent {
-  readonly depth: number;
-  readonly followed: { count: number };
-}
+const PROBLEMS = {
+  operand: { bash: 'syntax error: operand expected', dash: 'expecting primary' },
+  operator: { bash: 'syntax error: invalid arithmetic operator' },
+  leftover: { bash: 'syntax error in expression' },
+  parenthesis: { bash: "missing `)'", dash: "expecting ')'" },
+  colon: { bash: "`:' expected for conditional expression", dash: "expecting ':'", ash: 'malformed ?: operator' },
+  branch: { bash: 'expression expected', dash: 'expecting primary' },
+  target: { bash: 'attempted assignment to non-variable' },
+  zero: { bash: 'division by 0', dash: 'division by zero', ash: 'divide by zero' },
+  exponent: { bash: 'exponent less than 0', ash: 'exponent less than 0' },
+  digit: { bash: 'value too great for base' },
+  base: { bash: 'invalid arithmetic base' },
+  constant: { bash: 'invalid integer constant' },
+  subscript: { bash: 'bad array subscript' },
+  recursion: { bash: 'expression recursion level exceeded', ash: 'expression recursion loop detected' },
+};
 
-const top = (): Descent => ({ depth: 0, followed: { count: 0 } });
+const wrap = (value: bigint): bigint => BigInt.asIntN(64, value);
 
-const below = ({ depth, followed }: Descent): Descent => ({ depth: depth + 1, followed });
+const power = (base: bigint, exponent: bigint): bigint =>
+  exponent === 0n ? 1n : wrap(power(wrap(base * base), exponent / 2n) * (exponent % 2n === 0n ? 1n : base));
 
-function parseNumber(text: string): number | undefined {
-  if (/^0[xX][0-9a-fA-F]+$/.test(text)) return parseInt(text.slice(2), 16);
-  if (/^0[0-7]+$/.test(text)) return parseInt(text, 8);
-  if (/^(0|[1-9]\d*)$/.test(text)) return Number(text);
-  const based = /^(\d+)#([0-9a-zA-Z]+)$/.exec(text);
-  return based ? parseInt(based[2]!, Number(based[1])) : undefined;
-}
+const BINARY = new Map<string, readonly [precedence: number, compute: (a: bigint, b: bigint) => bigint | boolean]>([
+  ['||', [1, (a, b) => a !== 0n || b !== 0n]],
+  ['&&', [2, (a, b) => a !== 0n && b !== 0n]],
+  ['|', [3, (a, b) => a | b]],
+  ['^', [4, (a, b) => a ^ b]],
+  ['&', [5, (a, b) => a & b]],
+  ['==', [6, (a, b) => a === b]],
+  ['!=', [6, (a, b) => a !== b]],
+  ['<', [7, (a, b) => a < b]],
+  ['>', [7, (a, b) => a > b]],
+  ['<=', [7, (a, b) => a <= b]],
+  ['>=', [7, (a, b) => a >= b]],
+  ['<<', [8, (a, b) => a << (b & 63n)]],
+  ['>>', [8, (a, b) => a >> (b & 63n)]],
+  ['+', [9, (a, b) => a + b]],
+  ['-', [9, (a, b) => a - b]],
+  ['*', [10, (a, b) => a * b]],
+  ['/', [10, (a, b) => a / b]],
+  ['%', [10, (a, b) => a % b]],
+  ['**', [11, power]],
+]);
 
-/** Throws for an expression that ends where an operand is expected. */
-function checkEnd(text: string): void {
-  const open = /(?:[*/%&|^<>=!~]|(?<![-+])[-+])\s*$/.exec(text)?.[0];
-  if (open === undefined) return;
-  throw new ExpansionError({
-    bash: `${text}: syntax error: operand expected (error token is "${open}")`,
-    dash: `arithmetic expression: expecting primary: "${text}"`,
-    ash: 'arithmetic syntax error',
-  });
-}
+const TOKEN = /\s*(\d[\w#@]*|\w+|\+\+|--|\*\*|&&|\|\||(?:<<|>>|[-+*/%&|^<>=!])=?|[^]|$)/y;
+const DASH_TOKEN = /\s*(\w+|&&|\|\||(?:<<|>>|[-+*/%&|^<>=!])=?|[^]|$)/y;
+const NAME = /^\s*[A-Za-z_]/;
+const ASSIGNMENT = /^(<<|>>|[-+*/%&|^])?=$/;
+const DECIMAL = /^(0|-?[1-9]\d{0,17})$/;
+const DASH_NUMBER = /^[-+]?(0[0-7]*|[1-9]\d*|0x[\da-f]+)$/i;
+const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
 
-/** The tree of an arithmetic text. Throws ExpansionError. */
-export function parseArithmetic(text: string): ArithmeticExpression {
-  checkEnd(text);
-  const statement = parse(`((${text}\n))`).commands[0];
-  const command = statement?.command;
-  const expression = command?.type === 'ArithmeticCommand' ? command.expression : undefined;
-  if (!expression) throw new ExpansionError(`${text}: syntax error: operand expected (error token is "${text.trim()}")`);
-  return expression;
-}
+class Evaluation {
+  /** The token to read next, which is "" at the end. There, `start` stays at the last token. */
+  private token = '';
+  private start = 0;
+  private end = 0;
+  /** True in a branch that `&&`, `||` or `?:` doesn't take. */
+  private isSkipping = false;
 
-/** The value of a text as arithmetic reads it: a number, a variable's name, or an expression. */
-export async function arithmeticValue(text: string, scope: ArithmeticScope, descent = top()): Promise<number> {
-  const trimmed = text.trim();
-  if (trimmed === '') return 0;
-  const negative = /^[-+]\d/.test(trimmed);
-  const number = parseNumber(negative ? trimmed.slice(1) : trimmed);
-  if (number !== undefined) return trimmed.startsWith('-') ? -number : number;
-  if (descent.depth > MAX_DEPTH || ++descent.followed.count > REFERENCES_MAX)
-    throw new ExpansionError(`${trimmed}: expression recursion level exceeded (error token is "${trimmed}")`);
-  const reference = await referenceOf(trimmed, scope, descent);
-  if (reference) return arithmeticValue(scope.get(reference.name, reference.index), scope, below(descent));
-  if (/^[\w.]+$/.test(trimmed)) throw new ExpansionError(`${trimmed}: value too great for base (error token is "${trimmed}")`);
-  return evaluateArithmetic(parseArithmetic(trimmed), scope, below(descent));
-}
+  constructor(
+    private readonly text: string,
+    private readonly scope: ArithmeticScope,
+    private readonly depth: number,
+    private readonly followed: { count: number },
+  ) {}
 
-async function referenceOf(text: string, scope: ArithmeticScope, descent: Descent): Promise<{ name: string; index?: number } | undefined> {
-  const match = /^([A-Za-z_]\w*)(?:\[([^]*)\])?$/.exec(text);
-  if (!match) return undefined;
-  return match[2] === undefined ? { name: match[1]! } : { name: match[1]!, index: await arithmeticValue(match[2], scope, below(descent)) };
-}
+  run(): bigint {
+    if (this.depth > MAX_DEPTH || ++this.followed.count > REFERENCES_MAX) this.fail('recursion');
+    this.advance();
+    if (this.token === '' && this.scope.dialect !== 'dash') return 0n;
+    const value = this.sequence();
+    return this.token === '' ? value : this.fail('leftover');
+  }
 
-function compute(operator: string, left: number, right: number, text: string): number {
-  switch (operator) {
-    case '+':
-      return left + right;
-    case '-':
-      return left - right;
-    case '*':
-      return left * right;
-    case '/':
-    case '%':
-      if (right === 0)
-        throw new ExpansionError({
-          bash: `${text}: division by 0 (error token is "${right}")`,
-          dash: `arithmetic expression: division by zero: "${text}"`,
-          ash: 'divide by zero',
-        });
-      return operator === '/' ? Math.trunc(left / right) : left % right;
-    case '**':
-      if (right < 0) throw new ExpansionError(`${text}: exponent less than 0 (error token is "${right}")`);
-      return left ** right;
-    case '<<':
-      return Number(BigInt.asIntN(64, BigInt(left) << BigInt(right & 63)));
-    case '>>':
-      return Number(BigInt(left) >> BigInt(right & 63));
-    case '&':
-      return Number(BigInt(left) & BigInt(right));
-    case '|':
-      return Number(BigInt(left) | BigInt(right));
-    case '^':
-      return Number(BigInt(left) ^ BigInt(right));
-    case '<':
-      return Number(left < right);
-    case '>':
-      return Number(left > right);
-    case '<=':
-      return Number(left <= right);
-    case '>=':
-      return Number(left >= right);
-    case '==':
-      return Number(left === right);
-    case '!=':
-      return Number(left !== right);
-    case ',':
-      return right;
-    default:
-      throw new ExpansionError(`${text}: syntax error: invalid arithmetic operator (error token is "${operator}")`);
+  private fail(problem: keyof typeof PROBLEMS, start = this.start, end = this.text.length): never {
+    const { bash, dash, ash } = { dash: 'expecting EOF', ash: 'arithmetic syntax error', ...PROBLEMS[problem] };
+    throw new ArithmeticError({
+      bash: `${this.text.slice(0, end).trimStart()}: ${bash} (error token is "${this.text.slice(start, end)}")`,
+      dash: `arithmetic expression: ${dash}: "${this.text}"`,
+      ash,
+    });
+  }
+
+  /** Moves to the next token, and returns the one that it leaves. */
+  private advance(): string {
+    const { text, token: previous } = this;
+    const pattern = this.scope.dialect === 'dash' ? DASH_TOKEN : TOKEN;
+    pattern.lastIndex = this.end;
+    const token = pattern.exec(text)![1]!;
+    this.end = pattern.lastIndex;
+    if (token !== '') this.start = this.end - token.length;
+    if (/^[^-+*/%&|^<>=!~?:,()\w]/.test(token)) this.fail(/^\w/.test(previous) ? 'operator' : 'operand');
+    // Without a variable beside them, `++` and `--` are two signs.
+    if ((token === '++' || token === '--') && !NAME.test(previous) && !NAME.test(text.slice(this.end))) this.end--;
+    if (text[this.end] === '[' && NAME.test(token) && this.scope.dialect === 'bash') this.skipSubscript();
+    this.token = token && text.slice(this.start, this.end);
+    return previous;
+  }
+
+  private skipSubscript(): void {
+    let open = 0;
+    do {
+      const char = this.text[this.end++] ?? this.fail('subscript');
+      if (char === '[') open++;
+      if (char === ']') open--;
+    } while (open > 0);
+  }
+
+  private accept(token: string): boolean {
+    if (this.token !== token) return false;
+    this.advance();
+    return true;
+  }
+
+  private skippingIf(isSkipped: boolean, read: () => bigint): bigint {
+    const { isSkipping } = this;
+    this.isSkipping ||= isSkipped;
+    const value = read();
+    this.isSkipping = isSkipping;
+    return value;
+  }
+
+  private sequence(): bigint {
+    let value = this.assignment();
+    while (this.scope.dialect !== 'dash' && this.accept(',')) value = this.assignment();
+    return value;
+  }
+
+  private assignment(): bigint {
+    const { token, start, end } = this;
+    if (NAME.test(token)) {
+      this.advance();
+      if (ASSIGNMENT.test(this.token)) {
+        const reference = this.referenceOf(token);
+        const operator = this.advance().slice(0, -1);
+        return this.store(reference, operator ? this.compute(operator, this.load(reference), this.assignment()) : this.assignment());
+      }
+      Object.assign(this, { token, start, end });
+    }
+    const value = this.conditional();
+    return ASSIGNMENT.test(this.token) ? this.fail('target') : value;
+  }
+
+  private conditional(): bigint {
+    const test = this.binary(1);
+    if (!this.accept('?')) return test;
+    if (this.token === '' || this.token === ':') this.fail('branch');
+    const ifTrue = this.skippingIf(test === 0n, () => this.sequence());
+    if (!this.accept(':')) this.fail('colon');
+    if (this.token === '') this.fail('branch');
+    const ifFalse = this.skippingIf(test !== 0n, () => this.conditional());
+    return test === 0n ? ifFalse : ifTrue;
+  }
+
+  private binary(lowest: number): bigint {
+    let left = this.unary();
+    for (;;) {
+      const precedence = BINARY.get(this.token)?.[0] ?? 0;
+      if (precedence < lowest) return left;
+      const operator = this.advance();
+      const { start } = this;
+      const isDecided = operator === (left === 0n ? '&&' : '||');
+      const right = this.skippingIf(isDecided, () => this.binary(operator === '**' ? precedence : precedence + 1));
+      left = this.compute(operator, left, right, start);
+    }
+  }
+
+  private compute(operator: string, left: bigint, right: bigint, rightStart?: number): bigint {
+    if (this.isSkipping) return 0n;
+    if (right === 0n && (operator === '/' || operator === '%')) this.fail('zero', rightStart);
+    if (right < 0n && operator === '**') this.fail('exponent');
+    return wrap(BigInt(BINARY.get(operator)![1](left, right)));
+  }
+
+  private unary(): bigint {
+    if (this.accept('!')) return BigInt(this.unary() === 0n);
+    if (this.accept('~')) return ~this.unary();
+    if (this.accept('-')) return wrap(-this.unary());
+    if (this.accept('+')) return this.unary();
+    if (this.accept('(')) {
+      const value = this.sequence();
+      return this.accept(')') ? value : this.fail('parenthesis');
+    }
+    if (/^\d/.test(this.token)) return this.number();
+    const before = this.increment();
+    if (!NAME.test(this.token)) this.fail('operand');
+    const reference = this.referenceOf(this.advance());
+    const value = this.load(reference);
+    const step = before || this.increment();
+    if (step !== 0n) this.store(reference, wrap(value + step));
+    return wrap(value + before);
+  }
+
+  private increment(): bigint {
+    return this.accept('++') ? 1n : this.accept('--') ? -1n : 0n;
+  }
+
+  private number(): bigint {
+    const prefix = /^([1-9]\d*#|0[xX]?|)/.exec(this.token)![0];
+    const hasBase = prefix.endsWith('#');
+    const base = hasBase ? parseInt(prefix, 10) : prefix === '' ? 10 : prefix === '0' ? 8 : 16;
+    const digits = this.token.slice(prefix.length);
+    if (base < 2 || base > DIGITS.length) this.fail('base', this.start, this.end);
+    if (hasBase && digits === '') this.fail('constant', this.start, this.end);
+    let value = 0n;
+    for (const char of base <= 36 ? digits.toLowerCase() : digits) {
+      const digit = DIGITS.indexOf(char);
+      if (digit < 0 || digit >= base) this.fail('digit', this.start, this.end);
+      value = wrap(value * BigInt(base) + BigInt(digit));
+    }
+    this.advance();
+    return value;
+  }
+
+  private nested(text: string): bigint {
+    return DECIMAL.test(text) ? BigInt(text) : new Evaluation(text, this.scope, this.depth + 1, this.followed).run();
+  }
+
+  private referenceOf(token: string): Reference {
+    const open = token.indexOf('[');
+    if (open < 0 || this.isSkipping) return { name: token };
+    const name = token.slice(0, open);
+    // The subscript of `let 'a[$i]++'` hasn't been expanded yet.
+    const subscript = token.slice(open + 1, -1).replace(/\$\{?(\w+)\}?/g, (_, inner: string) => this.scope.get({ name: inner }));
+    return { name, key: this.scope.isAssociative(name) ? subscript.replace(/^'(.*)'$/, '$1') : Number(this.nested(subscript)) };
+  }
+
+  private load(reference: Reference): bigint {
+    const text = this.isSkipping ? '' : this.scope.get(reference);
+    if (text.trim() === '') return 0n;
+    if (this.scope.dialect === 'dash' && !DASH_NUMBER.test(text.trim())) throw new ArithmeticError(`Illegal number: ${text}`);
+    return this.nested(text);
+  }
+
+  private store(reference: Reference, value: bigint): bigint {
+    if (!this.isSkipping) this.scope.set(reference, String(value));
+    return value;
   }
 }
 
-async function assign(
-  target: ArithmeticExpression,
-  scope: ArithmeticScope,
-  descent: Descent,
-  change: (old: number) => number,
-): Promise<{ old: number; value: number }> {
-  const reference = target.type === 'ArithmeticWord' ? await referenceOf(target.value, scope, descent) : undefined;
-  if (!reference) throw new ExpansionError('attempted assignment to non-variable (error token is "=")');
-  const old = await arithmeticValue(scope.get(reference.name, reference.index), scope, below(descent));
-  const value = change(old);
-  scope.set(reference.name, String(value), reference.index);
-  return { old, value };
-}
-
-/** The value of a parsed expression. Throws ExpansionError. */
-export async function evaluateArithmetic(node: ArithmeticExpression, scope: ArithmeticScope, descent = top()): Promise<number> {
-  const value = (part: ArithmeticExpression): Promise<number> => evaluateArithmetic(part, scope, descent);
-  switch (node.type) {
-    case 'ArithmeticGroup':
-      return value(node.expression);
-    case 'ArithmeticWord':
-      return arithmeticValue(node.parts || node.value.includes('$') ? await scope.expand(node) : node.value, scope, descent);
-    case 'ArithmeticCommandExpansion':
-      return arithmeticValue(await scope.expand(node), scope, descent);
-    case 'ArithmeticTernary':
-      return (await value(node.test)) !== 0 ? value(node.consequent) : value(node.alternate);
-    case 'ArithmeticUnary': {
-      if (node.operator === '++' || node.operator === '--') {
-        const by = node.operator === '++' ? 1 : -1;
-        const result = await assign(node.operand, scope, descent, (old) => old + by);
-        return node.prefix ? result.value : result.old;
-      }
-      const operand = await value(node.operand);
-      if (node.operator === '!') return Number(operand === 0);
-      if (node.operator === '~') return Number(~BigInt(operand));
-      return node.operator === '-' ? -operand : operand;
-    }
-    case 'ArithmeticBinary': {
-      if (node.operator === '&&') return Number((await value(node.left)) !== 0 && (await value(node.right)) !== 0);
-      if (node.operator === '||') return Number((await value(node.left)) !== 0 || (await value(node.right)) !== 0);
-      const assignment = /^(\*\*|<<|>>|[-+*/%&|^])?=$/.exec(node.operator);
-      if (assignment) {
-        const right = await value(node.right);
-        const operator = assignment[1];
-        return (await assign(node.left, scope, descent, (old) => (operator ? compute(operator, old, right, '') : right))).value;
-      }
-      const left = await value(node.left);
-      const right = await value(node.right);
-      return compute(node.operator, left, right, `${left}${node.operator}${right}`);
-    }
-  }
+/** Returns the value of an expanded expression. Throws ArithmeticError, and whatever the scope throws. */
+export function evaluateArithmetic(text: string, scope: ArithmeticScope): bigint {
+  return DECIMAL.test(text) ? BigInt(text) : new Evaluation(text, scope, 0, { count: 0 }).run();
 }

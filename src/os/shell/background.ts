@@ -1,6 +1,6 @@
 /** Commands that end in `&`: each becomes a job of its shell and runs in a subshell without standard input. */
 import { emptyReader } from '#host';
-import { ExpansionError } from './control-flow.ts';
+import { ShellError } from './control-flow.ts';
 import { shareReader } from './io.ts';
 import { terminalForJob } from './job-control.ts';
 import { createJob, JobSignalled, nextJobId, signalExitCode } from './jobs.ts';
@@ -27,9 +27,9 @@ export async function startBackground(
       return await run({ io: new Map(shell.io).set(0, { reader: shareReader(emptyReader) }), job: self, tested: false });
     } catch (error) {
       if (error instanceof JobSignalled) return signalExitCode(self);
-      if (!(error instanceof ExpansionError)) throw error;
+      if (!(error instanceof ShellError)) throw error;
       await shell.complain(error.messages);
-      return error.status;
+      return error.options.status ?? 1;
     } finally {
       counts.jobs--;
     }

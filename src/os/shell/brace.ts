@@ -1,6 +1,6 @@
 /** Brace expansion, {a,b} and {1..3}, on a word's source text as bash does it: before any other expansion, quotes respected. */
 import { TEXT_LENGTH_MAX } from '#host';
-import { ExpansionError } from './control-flow.ts';
+import { ShellError } from './control-flow.ts';
 
 /** End of the quoted or escaped piece that begins at `at`, or `at` where nothing is quoted. */
 function skipQuoted(text: string, at: number): number {
@@ -61,7 +61,7 @@ const WORDS_MAX = 1_000_000;
 /** Throws before too many words, or too long ones, are built. */
 function demandWords(count: number, length = 0): void {
   if (count > WORDS_MAX || length > TEXT_LENGTH_MAX)
-    throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);
+    throw new ShellError(`brace expansion: failed to allocate memory for ${count} elements`);
 }
 
 const lengthOf = (words: readonly string[]): number => words.reduce((sum, word) => sum + word.length, 0);
@@ -98,7 +98,7 @@ function sequence(text: string): string[] | undefined {
   return items;
 }
 
-/** The words a word's source text stands for. Throws ExpansionError if they are too many. */
+/** The words a word's source text stands for. Throws ShellError if they are too many. */
 export function expandBraces(text: string): string[] {
   for (let at = 0; at < text.length;) {
     const beyond = skipQuoted(text, at);

@@ -8,14 +8,21 @@ export function lineOf({ script, position }: ShellState): number {
   return line;
 }
 
+/** The name that bash gives to the text that is running. */
+export function bashSourceOf({ script, scriptName, mode, calls }: ShellState): string {
+  if (script.file !== undefined) return script.file;
+  return calls.length === 0 || mode === 'script' ? scriptName : mode === 'argument' ? 'environment' : 'main';
+}
+
 /** What comes before a complaint: who complains, where, and which builtin. */
 export function headOf(state: ShellState, command: string | undefined): string {
-  const { dialect, mode, scriptName } = state;
-  const by = command === undefined ? '' : `${command}: `;
-  if (dialect === 'bash') return `${scriptName}: ${mode === 'prompt' ? '' : `line ${lineOf(state)}: `}${by}`;
+  const { dialect, mode, scriptName, script } = state;
+  const name = dialect === 'bash' ? command : (command ?? state.runBy);
+  const by = name === undefined ? '' : `${name}: `;
   if (dialect === 'dash') return `${scriptName}: ${lineOf(state)}: ${by}`;
-  if (mode === 'prompt') return `${scriptName}: ${by}`;
-  // ash counts the lines of `-c` from 0, and names them for its builtins only.
-  if (mode === 'argument') return `${scriptName}: ${by}${command === undefined ? '' : `line ${lineOf(state) - 1}: `}`;
-  return `${scriptName}: ${by}line ${lineOf(state)}: `;
+  if (dialect === 'bash') return mode === 'prompt' ? `${scriptName}: ${by}` : `${bashSourceOf(state)}: line ${lineOf(state)}: ${by}`;
+  const hasLine = mode === 'prompt' ? state.sources > 0 && state.runBy !== 'eval' : mode === 'script' || name !== undefined;
+  // ash counts the lines of `-c` from 0.
+  const line = lineOf(state) - Number(mode === 'argument' && script.file === undefined);
+  return `${scriptName}: ${by}${hasLine ? `line ${line}: ` : ''}`;
 }

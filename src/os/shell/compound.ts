@@ -1,10 +1,11 @@
 /** Compound commands: if, for, while, until, case, select, groups, subshells, [[ … ]] and (( … )). */
 import type { ArithmeticFor, Case, CompoundCommand, CompoundList, For, Select } from 'unbash';
-import { evaluateArithmetic } from './arithmetic.ts';
+import { isName, refuse } from './builtins/builtin.ts';
 import { LoopControl } from './control-flow.ts';
-import { arithmeticScope, expandToFields, expandToPattern, expandToText } from './expand.ts';
+import { expandArithmetic, expandToFields, expandToPattern, expandToText } from './expand.ts';
 import type { RunningShell } from './running-shell.ts';
 import { matchesPattern } from './pattern.ts';
+import { tryArithmetic } from './references.ts';
 import { setVariable, variableText } from './state.ts';
 import { testCommandStatus } from './test-expression.ts';
 
@@ -19,7 +20,6 @@ async function turn(shell: RunningShell, body: CompoundList, hasEnd = false): Pr
   } catch (error) {
     if (!(error instanceof LoopControl)) throw error;
     if (error.levels > 1) throw new LoopControl(error.kind, error.levels - 1);
-    shell.state.status = 0;
     return error.kind === 'continue';
   } finally {
     shell.state.loops--;
@@ -28,10 +28,13 @@ async function turn(shell: RunningShell, body: CompoundList, hasEnd = false): Pr
 }
 
 async function runFor(node: For, shell: RunningShell): Promise<number> {
+  const name = node.name.value;
+  if (!isName(name)) return refuse(shell, `\`${node.name.text}'`, 'not a valid identifier');
   const items = node.wordlist ? await expandToFields(node.wordlist, shell) : [...shell.state.positional];
   shell.state.status = 0;
   for (const item of items) {
-    setVariable(shell.state, node.name.value, item);
+    if (shell.state.dialect === 'bash' && shell.state.variables.get(name)?.readonly) return refuse(shell, name, 'readonly variable');
+    setVariable(shell.state, name, item);
     if (!(await turn(shell, node.body, true))) break;
   }
   return shell.state.status;
@@ -57,15 +60,34 @@ async function runSelect(node: Select, shell: RunningShell): Promise<number> {
   }
 }
 
-async function runArithmeticFor(node: ArithmeticFor, shell: RunningShell): Promise<number> {
-  const scope = arithmeticScope(shell);
-  if (node.initialize) await evaluateArithmetic(node.initialize, scope);
-  shell.state.status = 0;
-  while (!node.test || (await evaluateArithmetic(node.test, scope)) !== 0) {
-    if (!(await turn(shell, node.body))) break;
-    if (node.update) await evaluateArithmetic(node.update, scope);
+/** Returns the value of `((source))`, or undefined after an error. */
+const evaluate = async (source: string, shell: RunningShell): Promise<bigint | undefined> =>
+  tryArithmetic(await expandArithmetic(source, shell), shell, '((');
+
+/** Returns the three expressions of `for ((…; …; …))` as they are written. The parser's trees omit what is malformed. */
+function clausesOf(node: ArithmeticFor, text: string): string[] {
+  const clauses = [''];
+  let open = 0;
+  for (const char of text.slice(text.indexOf('((', node.pos) + 2, node.end)) {
+    if (char === '(') open++;
+    if (char === ')' && --open < 0) break;
+    if (char === ';' && open === 0) clauses.push('');
+    else clauses[clauses.length - 1] += char;
   }
-  return shell.state.status;
+  return clauses;
+}
+
+async function runArithmeticFor(node: ArithmeticFor, shell: RunningShell): Promise<number> {
+  const { state } = shell;
+  const [initialize = '', test = '', update = ''] = clausesOf(node, state.script.text);
+  state.status = 0;
+  for (let step = initialize; ; step = update) {
+    state.position = node.pos;
+    if ((await evaluate(step, shell)) === undefined) return 1;
+    const value = test.trim() === '' ? 1n : await evaluate(test, shell);
+    if (value === undefined) return 1;
+    if (value === 0n || !(await turn(shell, node.body))) return state.status;
+  }
 }
 
 async function runCase(node: Case, shell: RunningShell): Promise<number> {
@@ -103,7 +125,7 @@ export async function runCompound(node: CompoundCommand, shell: RunningShell): P
     case 'While': {
       let status = 0;
       while ((await isTrue(shell, node.clause)) === (node.kind === 'while')) {
-        if (!(await turn(shell, node.body))) return 0;
+        if (!(await turn(shell, node.body))) return shell.state.status;
         status = shell.state.status;
       }
       return status;
@@ -121,7 +143,7 @@ export async function runCompound(node: CompoundCommand, shell: RunningShell): P
       }
       return testCommandStatus(node.expression, shell);
     case 'ArithmeticCommand':
-      return node.expression && (await evaluateArithmetic(node.expression, arithmeticScope(shell))) !== 0 ? 0 : 1;
+      return (await evaluate(node.body, shell)) ? 0 : 1;
     case 'Select':
       return runSelect(node, shell);
   }

@@ -1,4 +1,4 @@
-/** How `break`, `continue`, `return`, `exit` and fatal expansion errors leave the commands around them. */
+/** How `break`, `continue`, `return`, `exit` and errors leave the commands around them. */
 import type { DialectMessage } from './dialect.ts';
 
 /** `break` and `continue`: how many loops are still to be left. */
@@ -25,12 +25,46 @@ export class ShellExit extends Error {
   }
 }
 
-/** An expansion or assignment that cannot be done. Ends the line, or a script; dash and ash end with 2, whatever the status. */
-export class ExpansionError extends Error {
+/**
+ * How much an error ends. In a subshell, each of these ends the subshell.
+ * - `line`: the current line of the innermost script, `eval` or sourced file, with all compound commands and functions in it.
+ * - `outer-line`: the current line of the shell's own input, or all of `-c`.
+ * - `input`: the script, or what was entered at a prompt.
+ */
+type Extent = 'line' | 'outer-line' | 'input';
+
+/** How bash treats an error. dash and ash always end their input with status 2. */
+export interface ErrorOptions {
+  /** The default is `line`. `shell` ends a script, but only a line in an interactive shell. */
+  readonly ends?: Extent | 'shell';
+  /** The default is 1. */
+  readonly status?: number;
+  /** The name before the message. */
+  readonly command?: string;
+}
+
+/** An error that hasn't been printed yet. The command in which it happens prints it, and throws an Abort. */
+export class ShellError extends Error {
   constructor(
     readonly messages: DialectMessage,
-    readonly status = 1,
+    readonly options: ErrorOptions = {},
   ) {
     super(typeof messages === 'string' ? messages : messages.bash);
+  }
+}
+
+/** A malformed expression, or one without a value, such as `1/0`. */
+export class ArithmeticError extends ShellError {}
+
+/** An assignment to a read-only variable, or with a bad subscript. In a builtin, it fails only that builtin. */
+export class AssignmentError extends ShellError {}
+
+/** Leaves the commands around an error that has been printed. */
+export class Abort extends Error {
+  constructor(
+    readonly status: number,
+    readonly ends: Extent,
+  ) {
+    super('abort');
   }
 }

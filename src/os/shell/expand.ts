@@ -3,12 +3,13 @@
  * While it is expanded a word is a list of pieces that know whether they were quoted; quoted pieces neither split nor match.
  */
 import { parse, type DoubleQuotedChild, type ExtendedGlobPart, type GlobPart, type Word, type WordPart } from 'unbash';
-import { arithmeticValue, evaluateArithmetic, parseArithmetic, type ArithmeticScope } from './arithmetic.ts';
 import { expandBraces } from './brace.ts';
+import { ShellError } from './control-flow.ts';
 import { demandItems, demandLength } from './input.ts';
 import { expandPathname, isPattern, quotePattern } from './pattern.ts';
-import { expandParameter, expandSimple, type WordExpansion } from './parameter.ts';
-import { chargeAssignment, setVariable, variableText } from './state.ts';
+import { checkSubstitution, expandParameter, expandSimple, type WordExpansion } from './parameter.ts';
+import { arithmeticValueOf } from './references.ts';
+import { variableText } from './state.ts';
 import type { Expander, Piece } from './running-shell.ts';
 
 const piece = (text: string, quoted: boolean, splits = false): Piece => ({ text, quoted, splits });
@@ -47,37 +48,6 @@ function expandTilde(text: string, expander: Expander): Piece[] | undefined {
   return [piece(directory, true), ...literalPieces(text.slice(match[0].length))];
 }
 
-/** The scope arithmetic works in. */
-export function arithmeticScope(expander: Expander): ArithmeticScope {
-  const { state } = expander;
-  return {
-    get(name, index) {
-      const value = state.variables.get(name)?.value;
-      if (value instanceof Map) return value.get(index ?? 0) ?? '';
-      const special = expander.special(name);
-      if (special !== undefined) return special;
-      return index === undefined || index === 0 ? (value ?? '') : '';
-    },
-    set(name, value, index) {
-      if (index === undefined) return setVariable(state, name, value);
-      const known = state.variables.get(name)?.value;
-      const array = known instanceof Map ? known : new Map<number, string>(known === undefined ? [] : [[0, known]]);
-      chargeAssignment(state, value);
-      array.set(index, value);
-      setVariable(state, name, array);
-    },
-    async expand(expression) {
-      if (expression.type === 'ArithmeticCommandExpansion') return expression.script ? expander.capture(expression.script) : '';
-      return joinPieces(await expandParts(expression.parts ?? wordOf(expression.value).parts ?? [], expander, true));
-    },
-  };
-}
-
-/** The number an already expanded text (an array index) stands for. */
-export function arithmeticValueOf(text: string, expander: Expander): Promise<number> {
-  return arithmeticValue(text, arithmeticScope(expander));
-}
-
 /** A text read as one word. */
 function wordOf(text: string): Word {
   const command = parse(`: ${text}`).commands[0]?.command;
@@ -85,10 +55,14 @@ function wordOf(text: string): Word {
   return word?.type === 'Word' ? word : { type: 'Word', text, value: text, pos: 0, end: text.length };
 }
 
-/** The parts of a text that is read as between double quotes. */
-function quotedPartsOf(text: string): readonly DoubleQuotedChild[] {
-  const [part] = wordOf(`"${text.replaceAll('"', '')}"`).parts ?? [];
-  return part?.type === 'DoubleQuoted' ? part.parts : [];
+/** Expands an arithmetic expression as a here-document is expanded, and removes its double quotes. */
+export async function expandArithmetic(source: string, expander: Expander): Promise<string> {
+  const unquote = (text: string): string => text.replace(/"|\\\n/g, '');
+  const command = /[$`]/.test(source) ? parse(`<<@\n${source}`).commands[0]?.command : undefined;
+  const document = command?.type === 'Command' ? command.redirects[0] : undefined;
+  if (document?.type !== 'HereDoc' || !document.body.parts) return unquote(source);
+  const parts = document.body.parts.map((part) => (part.type === 'Literal' ? { ...part, value: unquote(part.value) } : part));
+  return joinPieces(await expandParts(parts, expander, true));
 }
 
 async function expandDoubleQuoted(parts: readonly DoubleQuotedChild[], expander: Expander): Promise<Piece[]> {
@@ -109,7 +83,6 @@ const words: WordExpansion = {
   parts: (parts, expander, quoted) => expandParts(parts, expander, quoted),
   text: (word, expander) => expandToText(word, expander),
   pattern: (word, expander) => expandToPattern(word, expander),
-  scope: (expander) => arithmeticScope(expander),
 };
 
 /** Quotes and expansions also work between the brackets of a pattern, as in `[$(date)]`. */
@@ -144,7 +117,7 @@ export async function expandParts(parts: readonly WordPart[], expander: Expander
         pieces.push(piece(part.text, quoted));
         break;
       case 'ProcessSubstitution':
-        pieces.push(piece(part.script && part.operator === '<' ? await expander.captureToFile(part.script) : part.text, true));
+        pieces.push(piece(part.operator === '<' ? await expander.captureToFile(part) : part.text, true));
         break;
       case 'SingleQuoted':
       case 'AnsiCQuoted':
@@ -158,21 +131,17 @@ export async function expandParts(parts: readonly WordPart[], expander: Expander
         addAll(expandSimple(part.text.slice(1), expander, quoted));
         break;
       case 'ParameterExpansion':
+        checkSubstitution(part, parts, expander.state);
         addAll(await expandParameter(part, expander, quoted, words));
         break;
       case 'CommandExpansion': {
-        const output = part.script ? withoutFinalNewlines(await expander.capture(part.script)) : '';
+        const output = withoutFinalNewlines(await expander.capture(part));
         pieces.push(piece(output, quoted, !quoted));
         break;
       }
       case 'ArithmeticExpansion': {
-        const source = part.text.replace(/^\$\(\(|\)\)$/g, '');
-        // What parameters stand for is read as part of the expression, not as a value.
-        const text =
-          source.includes('$') || source.includes('`') ? joinPieces(await expandParts(quotedPartsOf(source), expander, true)) : source;
-        const expression =
-          text === source && part.expression && !/[-+*/%&|^<>=!~]\s*$/.test(source) ? part.expression : parseArithmetic(text);
-        pieces.push(piece(String(await evaluateArithmetic(expression, arithmeticScope(expander))), quoted, !quoted));
+        const text = await expandArithmetic(part.text.startsWith('$[') ? part.text.slice(2, -1) : part.text.slice(3, -2), expander);
+        pieces.push(piece(String(await arithmeticValueOf(text, expander)), quoted, !quoted));
         break;
       }
     }
@@ -278,6 +247,7 @@ export async function expandToFields(words: readonly Word[], expander: Expander)
         const isGlob = !state.options.noglob && isPattern(field.pattern);
         const paths = isGlob ? expandPathname(field.pattern, expander.files, state.cwd, state.shopt.has('dotglob')) : [];
         if (paths.length > 0) for (const path of paths) result.push(path);
+        else if (isGlob && state.shopt.has('failglob')) throw new ShellError(`no match: ${field.text}`);
         else if (!isGlob || !state.shopt.has('nullglob')) result.push(field.text);
         demandLength((length += field.text.length));
       }

@@ -2,15 +2,15 @@
  * Runs the statements and commands of a parsed script, as bash does. Programs are processes of their own; everything else runs in the
  * shell's process. Pipelines, subshells, substitutions and traps each have their own file.
  */
-import { readAll, type ByteWriter, type Child, type Files, type Random, type Terminal } from '#host';
+import type { ByteWriter, Child, Files, Random, Terminal } from '#host';
 import type {
   AndOr,
-  Command,
+  CommandExpansionPart,
   CommandNode,
   CompoundCommand,
   CompoundList,
-  ParsedScript,
   PipelineNode,
+  ProcessSubstitutionPart,
   Redirected,
   Redirection,
   Statement,
@@ -19,14 +19,14 @@ import { startBackground } from './background.ts';
 import { runCompound } from './compound.ts';
 import { headOf } from './complaint.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
-import { openForReading, writerOf, type Descriptors } from './io.ts';
+import { reportError } from './errors.ts';
+import { writerOf, type Descriptors } from './io.ts';
 import { JobSignalled, type Job } from './jobs.ts';
-import { unlessDiskIsFull } from './limits.ts';
-import { resolvePath } from './paths.ts';
+import { unlessUnwritable } from './limits.ts';
 import { runPipeline } from './pipeline.ts';
 import { findExecutable, type Executable, type Place } from './program.ts';
-import { applyRedirections, RedirectionError } from './redirect.ts';
-import type { RunningShell, ShellHost, Surroundings } from './running-shell.ts';
+import { applyRedirections, RedirectionError, reportRedirection } from './redirect.ts';
+import type { Origin, RunningShell, ShellHost, Surroundings } from './running-shell.ts';
 import { runScript } from './script.ts';
 import { runSimpleCommand } from './simple-command.ts';
 import { specialVariable } from './special-variables.ts';
@@ -34,6 +34,10 @@ import { variableText, type ShellState } from './state.ts';
 import { runInSubshell } from './subshell.ts';
 import { substituteCommand, substituteProcess } from './substitution.ts';
 import { betweenCommands, checkExitStatus } from './traps.ts';
+
+/** Groups, loops, `if` and `case` only pass on the status of a command inside them, which `set -e` has already seen. */
+const hasOwnStatus = (node: CommandNode): boolean =>
+  node.type === 'Redirected' ? hasOwnStatus(node.command) : ['Command', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type);
 
 /** One place in a running script. */
 export class Interpreter implements RunningShell {
@@ -59,7 +63,12 @@ export class Interpreter implements RunningShell {
 
   /** Where commands are looked for. */
   get place(): Place {
-    return { files: this.files, cwd: this.state.cwd, path: variableText(this.state, 'PATH') };
+    return {
+      files: this.files,
+      cwd: this.state.cwd,
+      path: variableText(this.state, 'PATH'),
+      shell: this.state.dialect === 'bash' ? 'bash' : 'sh',
+    };
   }
 
   get random(): Random {
@@ -93,11 +102,11 @@ export class Interpreter implements RunningShell {
   }
 
   async complain(message: DialectMessage, command?: string): Promise<void> {
-    await unlessDiskIsFull(this.writer(2).write(`${headOf(this.state, command)}${messageFor(message, this.state.dialect)}\n`));
+    await unlessUnwritable(this.writer(2).write(`${headOf(this.state, command)}${messageFor(message, this.state.dialect)}\n`));
   }
 
-  runText(text: string, command?: string): Promise<number> {
-    return runScript(this, text, command);
+  runText(text: string, origin: Origin): Promise<number> {
+    return runScript(this, text, origin);
   }
 
   /** Runs statements in order; the status is the last one's. */
@@ -120,9 +129,10 @@ export class Interpreter implements RunningShell {
   async runNode(node: PipelineNode | AndOr): Promise<number> {
     await betweenCommands(this);
     if (this.state.options.noexec && !this.state.isInteractive) return 0;
-    this.state.position = node.pos;
     if (node.type === 'AndOr') return this.runAndOr(node);
-    return node.type === 'Pipeline' ? runPipeline(this, node) : checkExitStatus(this, await this.runCommand(node));
+    if (node.type === 'Pipeline') return runPipeline(this, node);
+    const status = await this.runCommand(node);
+    return hasOwnStatus(node) ? checkExitStatus(this, status) : status;
   }
 
   private async runAndOr(node: AndOr): Promise<number> {
@@ -142,19 +152,25 @@ export class Interpreter implements RunningShell {
 
   /** Runs one command of a pipeline. */
   async runCommand(node: CommandNode): Promise<number> {
-    switch (node.type) {
-      case 'Command':
-        return this.guardRedirections(() => runSimpleCommand(node as Command, this));
-      case 'Redirected':
-        return this.runRedirected(node);
-      case 'Function':
-        this.state.functions.set(node.name.value, { name: node.name.value, body: node.body, node, script: this.state.script });
-        return (this.state.status = 0);
-      case 'Coproc':
-        await this.complain('coproc: not supported');
-        return (this.state.status = 2);
-      default:
-        return (this.state.status = await runCompound(node, this));
+    const { state } = this;
+    state.position = node.pos;
+    try {
+      switch (node.type) {
+        case 'Command':
+          return (state.status = await runSimpleCommand(node, this));
+        case 'Redirected':
+          return (state.status = await this.runRedirected(node));
+        case 'Function':
+          state.functions.set(node.name.value, { name: node.name.value, body: node.body, node, script: state.script });
+          return (state.status = 0);
+        case 'Coproc':
+          await this.complain('coproc: not supported');
+          return (state.status = 2);
+        default:
+          return (state.status = await runCompound(node, this));
+      }
+    } catch (error) {
+      throw await reportError(this, error);
     }
   }
 
@@ -163,33 +179,30 @@ export class Interpreter implements RunningShell {
     return body.type === 'CompoundList' ? this.runList(body) : this.runCommand(body);
   }
 
-  private runRedirected(node: Redirected): Promise<number> {
-    return this.guardRedirections(async () => {
-      const io = await this.redirect(node.redirects);
-      return (this.state.status = await runCompound(node.command, this.with({ io })));
-    });
+  private async runRedirected(node: Redirected): Promise<number> {
+    const { state } = this;
+    const isSubshell = node.command.type === 'Subshell';
+    if (state.dialect === 'bash') state.position = isSubshell ? node.command.end : state.outerPosition;
+    try {
+      return await this.with({ io: await this.redirect(node.redirects) }).runCommand(node.command);
+    } catch (error) {
+      if (!(error instanceof RedirectionError)) throw error;
+      const status = await reportRedirection(this, error);
+      if (state.dialect === 'ash') return isSubshell ? 2 : status;
+      return hasOwnStatus(node) ? status : checkExitStatus(this, status);
+    }
   }
 
   redirect(redirections: readonly Redirection[]): Promise<Descriptors> {
     return applyRedirections(redirections, this.io, this);
   }
 
-  private async guardRedirections(work: () => Promise<number>): Promise<number> {
-    try {
-      return (this.state.status = await work());
-    } catch (error) {
-      if (!(error instanceof RedirectionError)) throw error;
-      await this.complain(error.messages);
-      return (this.state.status = this.state.dialect === 'dash' ? 2 : 1);
-    }
+  capture(part: CommandExpansionPart): Promise<string> {
+    return substituteCommand(this, part);
   }
 
-  capture(script: ParsedScript): Promise<string> {
-    return substituteCommand(this, script);
-  }
-
-  captureToFile(script: ParsedScript): Promise<string> {
-    return substituteProcess(this, script);
+  captureToFile(part: ProcessSubstitutionPart): Promise<string> {
+    return substituteProcess(this, part);
   }
 
   /** Starts a program as a process of this job and waits for its end. */
@@ -202,10 +215,5 @@ export class Interpreter implements RunningShell {
     if (isHandled && this.job.terminal) this.job.signal = undefined;
     if (this.host.pendingTraps.length > 0) await betweenCommands(this);
     return exit.code;
-  }
-
-  /** Reads and runs a file in this shell (source, a script). */
-  async runFile(path: string): Promise<number> {
-    return this.runText(await readAll(openForReading(this.files, resolvePath(this.state.cwd, path))));
   }
 }

@@ -107,6 +107,7 @@ export function openForWriting(files: Files, path: string, append: boolean): Byt
   const stat = files.stat(path);
   if (stat?.kind === 'directory') throw new FileError('EISDIR', path);
   if (!append || !stat) files.write(path, '');
+  else files.append(path, '');
   return {
     write(chunk) {
       try {

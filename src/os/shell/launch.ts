@@ -19,7 +19,7 @@ function prepareScript(
   place: Place,
   depth: number,
 ): Launch {
-  const [name = 'sh', ...options] = script.interpreter;
+  const [name = place.shell ?? 'sh', ...options] = script.interpreter;
   const found = findExecutable(name, programs, place);
   const words = [...options, script.path, ...argv];
   if (found?.kind === 'program') return { program: found.program, name: baseName(name), argv: words };

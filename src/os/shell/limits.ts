@@ -1,6 +1,7 @@
 /** What a shell refuses so that its machine keeps running: too many jobs and subshells, deep recursion, too much in its variables. */
 import { exhaustionText, FileError, ProcessLimitError } from '#host';
-import { ExpansionError } from './control-flow.ts';
+import { ShellError } from './control-flow.ts';
+import { fileErrorText } from './messages.ts';
 import type { RunningShell } from './running-shell.ts';
 
 /** The most background jobs that run at once. Subshells may be a few more, so that `kill $(jobs -p)` still works. */
@@ -10,10 +11,10 @@ const SUBSHELLS_MAX = 1_100;
 const NESTING_MAX = 512;
 
 /** A fork that failed, in each shell's words. It ends a script, or the line at a prompt. */
-const forkFailure = (): ExpansionError =>
-  new ExpansionError(
+const forkFailure = (): ShellError =>
+  new ShellError(
     { bash: 'fork: retry: Resource temporarily unavailable', dash: 'Cannot fork', ash: "can't fork: Resource temporarily unavailable" },
-    254,
+    { status: 254, ends: 'input' },
   );
 
 /** After a refusal no subshell may fork for this long. All branches of a fork bomb fail together, and none takes over the freed room. */
@@ -30,21 +31,22 @@ export function demandFork({ host: { counts, process }, state }: RunningShell, i
 
 /** Throws if a function, `eval` or `source` is nested too deeply. */
 export function demandNesting(kind: 'function' | 'eval' | 'source', name: string, depth: number): void {
-  if (depth > NESTING_MAX) throw new ExpansionError(`${name}: maximum ${kind} nesting level exceeded (${NESTING_MAX})`);
+  if (depth > NESTING_MAX) throw new ShellError(`${name}: maximum ${kind} nesting level exceeded (${NESTING_MAX})`, { ends: 'input' });
 }
 
-/** The shell's own error for running out of processes, memory, space or stack; any other error is returned as it is. */
+/** The shell's own error for running out of processes, memory, space or stack, or for a file that it can't use; any other error is returned as it is. */
 export function asShellError(error: unknown): unknown {
   if (error instanceof ProcessLimitError) return forkFailure();
   const text = exhaustionText(error);
-  return text === undefined ? error : new ExpansionError(text, error instanceof FileError ? 1 : 2);
+  if (error instanceof FileError) return new ShellError(text ?? `${error.path}: ${fileErrorText(error.code)}`, { ends: 'input' });
+  return text === undefined ? error : new ShellError(text, { status: 2, ends: 'input' });
 }
 
-/** Waits for an error message to be written. If standard error is a file on a full disk, the exit status is all that can report it. */
-export async function unlessDiskIsFull(writing: Promise<void>): Promise<void> {
+/** Waits for an error message to be written. If standard error can't be written, the exit status is all that can report it. */
+export async function unlessUnwritable(writing: Promise<void>): Promise<void> {
   try {
     await writing;
   } catch (error) {
-    if (!(error instanceof FileError && error.code === 'ENOSPC')) throw error;
+    if (!(error instanceof FileError)) throw error;
   }
 }

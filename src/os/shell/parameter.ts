@@ -1,25 +1,37 @@
 /** Parameter expansion: $x, $1, $@, ${x:-y}, ${x#y}, ${x/a/b}, ${x:1:2}, ${x^^}, ${#x}, ${!x}, arrays. */
 import type { ParameterExpansionPart, ParameterOperation, Word, WordPart } from 'unbash';
-import { arithmeticValue, type ArithmeticScope } from './arithmetic.ts';
-import { ExpansionError } from './control-flow.ts';
+import { ShellError } from './control-flow.ts';
 import { withPattern } from './pattern.ts';
+import { arithmeticValueOf, keyOf, resolveKey, unboundVariable } from './references.ts';
 import type { Expander, Piece } from './running-shell.ts';
-import { elementsOf, nextIndexOf, setVariable, variableText } from './state.ts';
+import { elementsOf, nextIndexOf, setVariable, variableText, type ShellState } from './state.ts';
 
 /** How the words inside of ${…} are expanded; expand.ts hands it in. */
 export interface WordExpansion {
   parts(parts: readonly WordPart[], expander: Expander, quoted: boolean): Promise<Piece[]>;
   text(word: Word, expander: Expander): Promise<string>;
   pattern(word: Word, expander: Expander): Promise<string>;
-  scope(expander: Expander): ArithmeticScope;
 }
 
 /** What a parameter holds: one text, a list of texts ($@, arrays), or nothing. */
 type Held =
   { readonly list: false; readonly text: string | undefined } | { readonly list: true; readonly items: string[]; readonly joined: boolean };
 
-const badSubstitution = (part: ParameterExpansionPart): ExpansionError =>
-  new ExpansionError({ bash: `${part.text}: bad substitution`, dash: 'Bad substitution', ash: 'syntax error: bad substitution' });
+const PARAMETER = /^([A-Za-z_]\w*|\d+|[-@*#?$!])$/;
+
+const badSubstitution = (text: string, ends?: 'shell'): ShellError =>
+  new ShellError({ bash: `${text}: bad substitution`, dash: 'Bad substitution', ash: 'syntax error: bad substitution' }, { ends });
+
+/** Throws if a `${…}` is malformed, or if this shell doesn't have its form. bash's message quotes all parts of the word. */
+export function checkSubstitution(part: ParameterExpansionPart, word: readonly WordPart[], state: ShellState): void {
+  const type = part.operation?.type;
+  const needsBash = part.index !== undefined || part.prefix === '!' || type === 'CaseModification' || type === 'Transform';
+  const isForeign = (needsBash && state.dialect !== 'bash') || (state.dialect === 'dash' && (type === 'Slice' || type === 'Replace'));
+  if (!isForeign && type !== 'Unknown' && part.index?.text !== '' && PARAMETER.test(part.parameter)) return;
+  // ash names the line that it would read next.
+  if (state.dialect === 'ash') state.position = state.script.text.indexOf('\n', state.outerPosition) + 1 || state.outerPosition;
+  throw badSubstitution(word.map(({ text }) => text).join(''));
+}
 
 function optionLetters({ state }: Expander): string {
   const { options, isInteractive, mode, dialect } = state;
@@ -76,18 +88,13 @@ function piecesOf(held: Held, quoted: boolean, expander: Expander): Piece[] {
 }
 
 function checkBound(name: string, held: Held, expander: Expander): void {
-  if (expander.state.options.nounset && !held.list && held.text === undefined) {
-    throw new ExpansionError(
-      { bash: `${/^\d+$/.test(name) ? `$${name}` : name}: unbound variable`, dash: `${name}: parameter not set` },
-      expander.state.mode === 'prompt' ? 1 : 127,
-    );
-  }
+  if (expander.state.options.nounset && !held.list && held.text === undefined) throw unboundVariable(name);
 }
 
 /** $name without braces. */
 export function expandSimple(name: string, expander: Expander, quoted: boolean): Piece[] {
   const held = heldBy(name, undefined, expander);
-  checkBound(name, held, expander);
+  checkBound(/^[\d!]/.test(name) ? `$${name}` : name, held, expander);
   return piecesOf(held, quoted, expander);
 }
 
@@ -149,18 +156,19 @@ async function slice(
   held: Held,
   operation: Extract<ParameterOperation, { type: 'Slice' }>,
   expander: Expander,
-  isPositional: boolean,
+  name: string,
   words: WordExpansion,
 ): Promise<Held> {
-  const scope = words.scope(expander);
-  let offset = await arithmeticValue(await words.text(operation.offset, expander), scope);
-  const length = operation.length ? await arithmeticValue(await words.text(operation.length, expander), scope) : undefined;
+  const valueOf = async (word: Word): Promise<number> =>
+    Number(await arithmeticValueOf(await words.text(word, expander), expander, { command: name }));
+  let offset = await valueOf(operation.offset);
+  const length = operation.length && (await valueOf(operation.length));
   // $0 is the first of the positional parameters, which those from the end do not reach.
-  const isFromStart = isPositional && offset >= 0;
+  const isFromStart = (name === '@' || name === '*') && offset >= 0;
   const items = held.list ? (isFromStart ? [expander.state.scriptName, ...held.items] : held.items) : [...(held.text ?? '')];
   if (offset < 0) offset += items.length;
   if (offset < 0) return held.list ? { ...held, items: [] } : { list: false, text: '' };
-  if (length !== undefined && length < 0 && items.length + length < offset) throw new ExpansionError(`${length}: substring expression < 0`);
+  if (length !== undefined && length < 0 && items.length + length < offset) throw new ShellError(`${length}: substring expression < 0`);
   const end = length === undefined ? items.length : length < 0 ? items.length + length : offset + length;
   const part = items.slice(offset, end);
   return held.list ? { ...held, items: part } : { list: false, text: part.join('') };
@@ -198,6 +206,8 @@ async function defaultPieces(
     case '=': {
       if (present) return piecesOf(held, quoted, expander);
       const text = await words.text(operation.operand, expander);
+      if (!/^[A-Za-z_]/.test(name))
+        throw new ShellError({ bash: `$${name}: cannot assign in this way`, dash: `${name}: bad variable name` });
       setVariable(expander.state, name, text);
       return [{ text, quoted, splits: !quoted }];
     }
@@ -205,7 +215,10 @@ async function defaultPieces(
       if (present) return piecesOf(held, quoted, expander);
       const text = await words.text(operation.operand, expander);
       const reason = colon ? ['parameter null or not set', 'parameter not set or null'] : ['parameter not set', 'parameter not set'];
-      throw new ExpansionError({ bash: `${part.parameter}: ${text || reason[0]}`, dash: `${part.parameter}: ${text || reason[1]}` }, 127);
+      throw new ShellError(
+        { bash: `${part.parameter}: ${text || reason[0]}`, dash: `${part.parameter}: ${text || reason[1]}` },
+        { ends: 'shell' },
+      );
     }
   }
 }
@@ -230,14 +243,14 @@ async function changeOne(
       if (letter === 'U') return text.toUpperCase();
       if (letter === 'L') return text.toLowerCase();
       if (letter === 'u') return text.slice(0, 1).toUpperCase() + text.slice(1);
-      throw badSubstitution(part);
+      throw badSubstitution(part.text, 'shell');
     }
     default:
-      throw badSubstitution(part);
+      throw badSubstitution(part.text);
   }
 }
 
-/** ${…} in all its forms. Throws ExpansionError with bash's text. */
+/** ${…} in all its forms. Throws ShellError with bash's text. */
 export async function expandParameter(
   part: ParameterExpansionPart,
   expander: Expander,
@@ -246,17 +259,17 @@ export async function expandParameter(
 ): Promise<Piece[]> {
   const { state } = expander;
   let name = part.parameter;
-  if (name === '') throw badSubstitution(part);
   let index = part.index?.text;
   if (part.index && index !== '@' && index !== '*') {
-    const text = await words.text(part.index, expander);
-    index = state.variables.get(name)?.isAssociative ? text : String(await arithmeticValue(text, words.scope(expander)));
+    const key = await keyOf(name, await words.text(part.index, expander), expander);
+    if (resolveKey(state, { name, key }) === undefined) await expander.complain(`${name}: bad array subscript`);
+    index = String(key);
   }
   if (part.prefix === '!') {
     const value = state.variables.get(name)?.value;
-    if (part.index && value instanceof Map)
+    if (index === '@' || index === '*')
       return listPieces(
-        elementsOf(value).map(([key]) => String(key)),
+        value instanceof Map ? elementsOf(value).map(([key]) => String(key)) : value === undefined ? [] : ['0'],
         index === '*',
         quoted,
         ' ',
@@ -265,8 +278,11 @@ export async function expandParameter(
       const names = [...state.variables.keys()].filter((key) => key.startsWith(part.parameter)).sort();
       return listPieces(names, part.operation.operator === '*', quoted, ' ');
     }
-    name = variableText(state, name) ?? '';
-    if (name === '') throw new ExpansionError(`${part.parameter}: invalid indirect expansion`);
+    const pointer = heldBy(name, index, expander);
+    const target = pointer.list ? pointer.items.join(' ') : pointer.text;
+    if (target === undefined) throw new ShellError(`${name}: invalid indirect expansion`);
+    [, name = target, index] = /^(\w+)\[(.+)\]$/.exec(target) ?? [];
+    if (!PARAMETER.test(name)) throw new ShellError(`${target}: invalid variable name`);
   }
   let held = heldBy(name, index, expander);
   if (part.prefix === '#') {
@@ -274,13 +290,9 @@ export async function expandParameter(
     return [{ text: String(held.list ? held.items.length : [...(held.text ?? '')].length), quoted, splits: false }];
   }
   const { operation } = part;
-  const isForeign =
-    (state.dialect !== 'bash' && operation?.type === 'CaseModification') ||
-    (state.dialect === 'dash' && (operation?.type === 'Slice' || operation?.type === 'Replace'));
-  if (isForeign) throw badSubstitution(part);
   if (operation?.type === 'Default') return defaultPieces(name, part, held, operation, expander, quoted, words);
-  checkBound(name, held, expander);
-  if (operation?.type === 'Slice') held = await slice(held, operation, expander, name === '@' || name === '*', words);
+  checkBound(part.index ? `${name}[${part.index.text}]` : name, held, expander);
+  if (operation?.type === 'Slice') held = await slice(held, operation, expander, name, words);
   else if (operation) {
     if (held.list)
       held = { ...held, items: await Promise.all(held.items.map((item) => changeOne(item, operation, part, expander, words))) };

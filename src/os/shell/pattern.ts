@@ -1,15 +1,15 @@
 /** Shell patterns (`*`, `?`, `[…]`, extended globs) and pathname expansion over a file tree. */
 import { FileError, type Files } from '#host';
 import { compileGlob, PatternError, type Glob } from '#stdlib';
-import { ExpansionError } from './control-flow.ts';
+import { ShellError } from './control-flow.ts';
 import { joinPath, resolvePath } from './paths.ts';
 
-/** Applies a pattern in which a backslash quotes the next character. One that is too complex ends the command with an ExpansionError. */
+/** Applies a pattern in which a backslash quotes the next character. One that is too complex ends the command with an ShellError. */
 export function withPattern<T>(pattern: string, use: (glob: Glob) => T): T {
   try {
     return use(compileGlob(pattern, 'shell'));
   } catch (error) {
-    throw error instanceof PatternError ? new ExpansionError(error.message) : error;
+    throw error instanceof PatternError ? new ShellError(error.message) : error;
   }
 }
 

@@ -39,6 +39,7 @@ export async function runPipeline(shell: RunningShell, node: Pipeline): Promise<
   const isNegated = node.prefixes.filter((prefix) => prefix.type === 'Negation').length % 2 === 1;
   const startMs = clock.monotonicMs();
   const inner = isNegated ? shell.with({ tested: true }) : shell;
+  shell.state.position = node.pos;
   let status = 0;
   if (node.commands.length > 1) status = await runStages(inner, node);
   else if (node.commands[0]) status = await inner.runCommand(node.commands[0]);

@@ -18,6 +18,8 @@ export interface Place {
   readonly cwd: string;
   /** $PATH */
   readonly path: string | undefined;
+  /** The shell that runs a script without `#!`. The default is sh. */
+  readonly shell?: string;
 }
 
 /** What a name leads to: a program or a script to be started, or the reason why it cannot be. */

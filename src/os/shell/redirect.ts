@@ -1,19 +1,28 @@
 /** Redirections: >, >|, >>, <, <>, 2>&1, &>, here-documents and here-strings. */
 import { FileError, readerOf as textReader } from '#host';
 import type { HereDoc, Redirection } from 'unbash';
-import { ExpansionError } from './control-flow.ts';
+import { ShellError } from './control-flow.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
 import { expandParts, expandToFields, expandToText, joinPieces } from './expand.ts';
-import type { Expander } from './running-shell.ts';
+import type { Expander, RunningShell } from './running-shell.ts';
 import { openForReading, openForWriting, readerOf, shareReader, writerOf, type Descriptor, type Descriptors } from './io.ts';
 import { failureText } from './messages.ts';
 import { resolvePath } from './paths.ts';
 
 /** A redirection that cannot be done: `file: No such file or directory`. */
 export class RedirectionError extends Error {
+  /** The descriptors after the redirections before this one. The message goes to their standard error. */
+  io?: Descriptors;
+
   constructor(readonly messages: DialectMessage) {
     super(messageFor(messages, 'bash'));
   }
+}
+
+/** Prints a failed redirection, and returns its command's status. */
+export async function reportRedirection(shell: RunningShell, { io = shell.io, messages }: RedirectionError): Promise<number> {
+  await shell.with({ io }).complain(messages);
+  return shell.state.dialect === 'dash' ? 2 : 1;
 }
 
 async function hereDocument(node: HereDoc, expander: Expander): Promise<string> {
@@ -33,6 +42,7 @@ async function hereDocument(node: HereDoc, expander: Expander): Promise<string> 
 }
 
 async function targetPath(node: Extract<Redirection, { type: 'Redirect' }>, expander: Expander): Promise<string> {
+  if (node.target && expander.state.dialect !== 'bash') return expandToText(node.target, expander);
   const fields = node.target ? await expandToFields([node.target], expander) : [];
   if (fields.length !== 1) throw new RedirectionError(`${node.target?.text ?? ''}: ambiguous redirect`);
   return fields[0]!;
@@ -41,7 +51,7 @@ async function targetPath(node: Extract<Redirection, { type: 'Redirect' }>, expa
 function duplicate(table: Descriptors, text: string): Descriptor | undefined {
   if (text === '-') return {};
   const source = /^\d+$/.test(text) ? table.get(Number(text)) : undefined;
-  if (/^\d+$/.test(text) && !source) throw new RedirectionError(`${text}: Bad file descriptor`);
+  if (/^\d+$/.test(text) && !source?.reader && !source?.writer) throw new RedirectionError(`${text}: Bad file descriptor`);
   return source;
 }
 
@@ -68,7 +78,7 @@ function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwri
     if (how === 'read') return { reader: openForReading(expander.files, absolute, expander.random) };
     return { writer: openForWriting(expander.files, absolute, how === 'append') };
   } catch (error) {
-    const isMissing = error instanceof FileError && error.code === 'ENOENT';
+    const isMissing = error instanceof FileError && (error.code === 'ENOENT' || error.code === 'ENOTDIR');
     const reason = failureText(error);
     const [does, missing] = how === 'read' ? ['open', 'No such file'] : ['create', 'Directory nonexistent'];
     const plain = how === 'read' ? 'no such file' : 'nonexistent directory';
@@ -80,7 +90,7 @@ function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwri
   }
 }
 
-/** The descriptors after redirections, from left to right. Throws RedirectionError and ExpansionError. */
+/** The descriptors after redirections, from left to right. Throws RedirectionError and ShellError. */
 export async function applyRedirections(
   redirections: readonly Redirection[],
   table: Descriptors,
@@ -88,9 +98,18 @@ export async function applyRedirections(
 ): Promise<Descriptors> {
   if (redirections.length === 0) return table;
   const next = new Map(table);
+  try {
+    await redirectInPlace(redirections, next, expander);
+    return next;
+  } catch (error) {
+    if (error instanceof RedirectionError) error.io = next;
+    throw error;
+  }
+}
+
+async function redirectInPlace(redirections: readonly Redirection[], next: Map<number, Descriptor>, expander: Expander): Promise<void> {
   for (const node of redirections) {
-    if (node.descriptor?.type === 'FileDescriptorVariable')
-      throw new ExpansionError(`${node.descriptor.name}: cannot assign fd to variable`);
+    if (node.descriptor?.type === 'FileDescriptorVariable') throw new ShellError(`${node.descriptor.name}: cannot assign fd to variable`);
     const given = node.descriptor?.value;
     if (node.type === 'HereDoc') {
       next.set(given ?? 0, { reader: shareReader(textReader(await hereDocument(node, expander))) });
@@ -103,8 +122,10 @@ export async function applyRedirections(
     }
     const target = await targetPath(node, expander);
     switch (node.operator) {
-      case '<':
       case '<>':
+        next.set(given ?? 0, { ...open(expander, target, 'append', next), ...open(expander, target, 'read', next) });
+        break;
+      case '<':
         next.set(given ?? 0, open(expander, target, 'read', next));
         break;
       case '>':
@@ -131,5 +152,4 @@ export async function applyRedirections(
       }
     }
   }
-  return next;
 }

@@ -5,11 +5,12 @@
 import type { ByteWriter, Child, Files, Process, Random, Terminal } from '#host';
 import type {
   AndOr,
+  CommandExpansionPart,
   CommandNode,
   CompoundCommand,
   CompoundList,
-  ParsedScript,
   PipelineNode,
+  ProcessSubstitutionPart,
   Redirected,
   Redirection,
   Statement,
@@ -38,12 +39,17 @@ export interface Expander {
   /** The controlling terminal, /dev/tty. */
   readonly terminal: Terminal | undefined;
   /** Runs a command substitution and gives its output. */
-  capture(script: ParsedScript): Promise<string>;
+  capture(part: CommandExpansionPart): Promise<string>;
   /** Runs a process substitution <(…) and gives the path its output can be read at. */
-  captureToFile(script: ParsedScript): Promise<string>;
+  captureToFile(part: ProcessSubstitutionPart): Promise<string>;
   /** Variables whose value is made when they are read: $SECONDS, $RANDOM, $LINENO … Undefined for all others. */
   special(name: string): string | undefined;
+  /** Writes a complaint as this shell words its head; `command` is the builtin that complains. */
+  complain(message: DialectMessage, command?: string): Promise<void>;
 }
+
+/** Where a text comes from: the shell's own input, or something that error messages call `name`. */
+export type Origin = { readonly kind: 'input' } | { readonly kind: 'eval' | 'source' | 'trap'; readonly name: string };
 
 /** What all places of one session share. */
 export interface ShellHost {
@@ -79,11 +85,8 @@ export interface RunningShell extends Expander, Surroundings {
   /** What a name leads to among programs and scripts; undefined: nothing that can be started. */
   find(name: string): Executable | undefined;
   writer(fd: number): ByteWriter;
-  /** Writes a complaint as this shell words its head; `command` is the builtin that complains. */
-  complain(message: DialectMessage, command?: string): Promise<void>;
-  /** Runs the text of a script here. Syntax errors are told and give 2. */
-  runText(text: string, command?: string): Promise<number>;
-  runFile(path: string): Promise<number>;
+  /** Runs the text of a script here. */
+  runText(text: string, origin: Origin): Promise<number>;
   /** Runs statements in order, and returns the last one's status. `source` is the text that they were parsed from. */
   runStatements(statements: readonly Statement[], source?: string): Promise<number>;
   runNode(node: PipelineNode | AndOr): Promise<number>;

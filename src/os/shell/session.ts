@@ -11,7 +11,7 @@ import { createPace } from './pace.ts';
 import type { Programs } from './program.ts';
 import type { Builtin, ShellHost } from './running-shell.ts';
 import { createShellState, type ShellState } from './state.ts';
-import { runUntilExit } from './subshell.ts';
+import { runExitTrap, runUntilExit } from './subshell.ts';
 
 /** Standard streams of one line; what is left out is empty or thrown away. Aborting `signal` is Ctrl-C. */
 export interface RunOptions {
@@ -81,9 +81,9 @@ export function createShellSession(process: Process, options: SessionOptions): S
     try {
       const code = await runUntilExit(shell, async () => {
         try {
-          return await shell.runText(expandAliases(line, state.aliases));
+          return await shell.runText(expandAliases(line, state.aliases), { kind: 'input' });
         } catch (error) {
-          if (error instanceof ShellExit) hasExited = true;
+          if (error instanceof ShellExit || state.mode !== 'prompt') hasExited = true;
           throw error;
         }
       });
@@ -119,12 +119,8 @@ export function createShellSession(process: Process, options: SessionOptions): S
       return code;
     },
     async end(io) {
-      const action = state.traps.get('EXIT');
-      if (!action) return state.status;
-      state.traps.delete('EXIT');
-      const { status } = state;
-      await start(action, io).done;
-      return (state.status = status);
+      const job = createJob(0, 'exit', (self) => runExitTrap(new Interpreter(host, { state, io, job: self, tested: false }), state.status));
+      return (state.status = await job.done);
     },
   };
   return session;

@@ -104,7 +104,7 @@ async function runStream(session: ShellSession): Promise<number> {
       if (more === undefined) break;
       text += `\n${more}`;
     }
-    if (text.trim() !== '') await session.start(text, io).done;
+    await session.start(text, io).done;
   }
   return session.end(io);
 }
@@ -165,7 +165,7 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
       isLogin: process.argv.includes('-l') || process.argv.includes('--login'),
     });
   }
-  state.mode = 'script';
+  state.mode = 'stdin';
   return runStream(session);
 }
 

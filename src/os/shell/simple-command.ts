@@ -1,17 +1,20 @@
 /** A simple command: assignments, expansion, then a function, a builtin, a program or a script, in bash's order. */
 import { FileError, keptOpen, type Program } from '#host';
 import type { Assignment, Command, CommandArgument, Word } from 'unbash';
-import { arithmeticScope, arithmeticValueOf, expandToFields, expandToText } from './expand.ts';
-import { FunctionReturn } from './control-flow.ts';
-import type { RunningShell } from './running-shell.ts';
+import { expandToFields, expandToText } from './expand.ts';
+import { Abort, AssignmentError, FunctionReturn, ShellError } from './control-flow.ts';
+import { isSpecialBuiltin, reportError } from './errors.ts';
+import type { Builtin, RunningShell } from './running-shell.ts';
 import { demandItems, demandLength } from './input.ts';
-import { demandNesting } from './limits.ts';
+import { demandNesting, unlessUnwritable } from './limits.ts';
 import { fileErrorText } from './messages.ts';
 import { unitsOf } from './pace.ts';
 import { keptReading, readerOf, writerOf } from './io.ts';
 import { prepareLaunch, type Launch } from './launch.ts';
 import { endingOnBrokenPipe } from './program.ts';
 import { quoteForShell } from './parameter.ts';
+import { RedirectionError, reportRedirection } from './redirect.ts';
+import { arithmeticValueOf, assignReference, keyOf, readReference } from './references.ts';
 import {
   chargeAssignment,
   environmentOf,
@@ -40,7 +43,7 @@ async function assignArray(node: Assignment, elements: readonly Word[], shell: R
       if (key !== undefined) array.set(key, text);
       continue;
     }
-    if (key !== undefined) next = await arithmeticValueOf(key, shell);
+    if (key !== undefined) next = Number(await keyOf(node.name, key, shell));
     array.set(next++, text);
   }
   await shell.host.pace.spend(unitsOf(array.size * 8));
@@ -52,25 +55,14 @@ async function assign(node: Assignment, shell: RunningShell): Promise<void> {
   const { state } = shell;
   if (node.value.type === 'ArrayValue') return assignArray(node, node.value.elements, shell);
   const variable = state.variables.get(node.name);
-  const known = variable?.value;
   const text = await expandToText(node.value, shell);
   if (unitsOf(text.length) > 0) await shell.host.pace.spend(unitsOf(text.length));
   if (state.options.xtrace) await shell.writer(2).write(`+ ${node.name}${node.append ? '+' : ''}=${quoteForShell(text)}\n`);
-  const joined = async (old: string): Promise<string> => {
-    if (variable?.becomes !== 'integer') return node.append ? old + text : text;
-    return String((node.append ? Number(old) : 0) + (await arithmeticValueOf(text, shell)));
-  };
-  if (!node.index) return setVariable(state, node.name, await joined(known instanceof Map ? (known.get(0) ?? '') : (known ?? '')));
-  const given = await expandToText(node.index, shell);
-  if (variable?.isAssociative && known instanceof Map) {
-    const value = await joined(known.get(given) ?? '');
-    chargeAssignment(state, given + value);
-    known.set(given, value);
-    return;
-  }
-  const index = await arithmeticValueOf(given, shell);
-  const scope = arithmeticScope(shell);
-  scope.set(node.name, await joined(scope.get(node.name, index)), index);
+  const reference = { name: node.name, key: node.index && (await keyOf(node.name, await expandToText(node.index, shell), shell)) };
+  const old = node.append ? (readReference(state, reference) ?? '') : '';
+  const valueOf = (expression: string): Promise<bigint> => arithmeticValueOf(expression, shell, { ends: 'outer-line' });
+  const value = variable?.becomes === 'integer' ? String((await valueOf(old)) + (await valueOf(text))) : old + text;
+  assignReference(state, reference, value, node.index?.text);
 }
 
 /** An array that a declaration brings must be declared before it gets its elements. */
@@ -101,16 +93,18 @@ async function expandArguments(command: string, args: readonly CommandArgument[]
 async function withAssignments(shell: RunningShell, assignments: readonly Assignment[], work: () => Promise<number>): Promise<number> {
   const { variables } = shell.state;
   const before = new Map<string, Variable | undefined>();
-  for (const node of assignments) {
-    if (!before.has(node.name)) {
-      const known = variables.get(node.name);
-      before.set(node.name, known ? { ...known } : undefined);
-    }
-    await assign(node, shell);
-    const variable = variables.get(node.name);
-    if (variable) variable.exported = true;
-  }
   try {
+    for (const node of assignments) {
+      const known = variables.get(node.name);
+      if (known?.readonly && shell.state.dialect === 'bash' && !shell.state.options.errexit) {
+        await shell.complain(`${node.name}: readonly variable`);
+        continue;
+      }
+      if (!before.has(node.name)) before.set(node.name, known && { ...known });
+      await assign(node, shell);
+      const variable = variables.get(node.name);
+      if (variable) variable.exported = true;
+    }
     return await work();
   } finally {
     for (const [name, variable] of before) {
@@ -124,7 +118,10 @@ async function withAssignments(shell: RunningShell, assignments: readonly Assign
 async function callFunction(fn: ShellFunction, args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
   demandNesting('function', fn.name, shell.depth + 1);
-  const { positional, script, position, calls, loops } = state;
+  const { positional, script, position, outerPosition, calls, loops } = state;
+  const hiddenTrap = state.options.errtrace ? undefined : state.traps.get('ERR');
+  if (hiddenTrap !== undefined) state.traps.delete('ERR');
+  if (state.dialect === 'bash') state.outerPosition = fn.body.pos;
   state.loops = 0;
   state.positional = [...args];
   state.script = fn.script;
@@ -137,7 +134,8 @@ async function callFunction(fn: ShellFunction, args: readonly string[], shell: R
     throw error;
   } finally {
     leaveScope(state);
-    Object.assign(state, { positional, script, position, calls, loops });
+    if (hiddenTrap !== undefined && !state.traps.has('ERR')) state.traps.set('ERR', hiddenTrap);
+    Object.assign(state, { positional, script, position, outerPosition, calls, loops });
   }
 }
 
@@ -160,6 +158,49 @@ async function spawnProgram(launch: Launch & { program: Program }, shell: Runnin
   return shell.waitFor(child);
 }
 
+async function runBuiltin({ name, run }: Builtin, args: readonly string[], shell: RunningShell, isSpecial: boolean): Promise<number> {
+  const { dialect } = shell.state;
+  try {
+    return await run(args, shell);
+  } catch (error) {
+    if (error instanceof FileError) {
+      const message = `write error: ${fileErrorText(error.code)}`;
+      if (dialect === 'ash') await unlessUnwritable(shell.writer(2).write(`${shell.host.process.name}: ${message}\n`));
+      else await shell.complain({ bash: message, dash: `${name}: I/O error` }, name);
+      return 1;
+    }
+    if (dialect === 'bash' && error instanceof AssignmentError) {
+      await shell.complain(error.messages);
+      return name === 'getopts' ? 2 : 1;
+    }
+    const reported = await reportError(shell, error, dialect === 'bash' ? undefined : name);
+    if (dialect !== 'bash' && !isSpecial && reported instanceof Abort) return reported.status;
+    throw reported;
+  }
+}
+
+/** Runs work with a command's redirections. If one fails, the command fails without running. */
+async function withRedirections(
+  node: Command,
+  name: string,
+  shell: RunningShell,
+  work: (redirected: RunningShell) => Promise<number> | number,
+): Promise<number> {
+  const { state } = shell;
+  let { io } = shell;
+  try {
+    if (node.redirects.length > 0) io = await shell.redirect(node.redirects);
+  } catch (error) {
+    // bash redirects a program after the fork, so an error in an expansion ends only that process.
+    const isForked = state.dialect === 'bash' && name !== '' && !state.functions.has(name) && !shell.host.builtins.has(name);
+    if (!(error instanceof RedirectionError || (isForked && error instanceof ShellError))) throw error;
+    const status = await reportRedirection(shell, error);
+    if (isSpecialBuiltin(state, name)) throw new Abort(status, 'input');
+    return status;
+  }
+  return work(shell.with({ io }));
+}
+
 /** Runs a command by its name and arguments: function and builtin (if allowed), program, or script. */
 export async function runNamed(
   name: string,
@@ -170,12 +211,7 @@ export async function runNamed(
   const fn = options.functions ? shell.state.functions.get(name) : undefined;
   if (fn) return callFunction(fn, args, shell);
   const builtin = shell.host.builtins.get(name);
-  if (builtin)
-    return builtin.run(args, shell).catch(async (error: unknown) => {
-      if (!(error instanceof FileError && error.code === 'ENOSPC')) throw error;
-      await shell.complain(`write error: ${fileErrorText(error.code)}`, name);
-      return 1;
-    });
+  if (builtin) return runBuiltin(builtin, args, shell, options.functions && isSpecialBuiltin(shell.state, name));
   const launch = prepareLaunch(name, args, shell.host.programs, shell.place);
   if (launch?.program) return spawnProgram(launch, shell);
   const reason = launch?.reason;
@@ -186,8 +222,9 @@ export async function runNamed(
   return launch?.code ?? 127;
 }
 
-/** Runs a simple command; the caller handles RedirectionError. */
+/** Runs a simple command and returns its status. */
 export async function runSimpleCommand(node: Command, shell: RunningShell): Promise<number> {
+  shell.state.substitutionStatus = 0;
   const words = node.name ? await expandToFields([node.name], shell) : [];
   const [name, ...rest] = [...words, ...(await expandArguments(words[0] ?? '', node.args, shell))];
   const length = rest.reduce((sum, word) => sum + word.length, 0);
@@ -195,23 +232,19 @@ export async function runSimpleCommand(node: Command, shell: RunningShell): Prom
   if (unitsOf(length) > 0) await shell.host.pace.spend(unitsOf(length));
   const assignments = node.prefix.filter((item) => item.type === 'Assignment');
   if (name === undefined) {
-    // The status of an assignment is that of its last command substitution.
-    shell.state.status = 0;
     for (const assignment of assignments) await assign(assignment, shell);
-    const { status } = shell.state;
-    await shell.redirect(node.redirects);
-    return status;
+    return withRedirections(node, '', shell, () => shell.state.substitutionStatus);
   }
   if (shell.state.options.xtrace) await shell.writer(2).write(`+ ${[name, ...rest].map(quoteForShell).join(' ')}\n`);
   if (name === 'exec' && rest.length === 0) {
     // Redirections of a bare exec stay for the rest of the shell.
-    const io = await shell.redirect(node.redirects);
-    for (const [fd, descriptor] of io) (shell.io as Map<number, typeof descriptor>).set(fd, descriptor);
-    return 0;
+    return withRedirections(node, name, shell, ({ io }) => {
+      for (const [fd, descriptor] of io) (shell.io as Map<number, typeof descriptor>).set(fd, descriptor);
+      return 0;
+    });
   }
   shell.state.lastArgument = rest.at(-1) ?? name;
-  return withAssignments(shell, assignments, async () => {
-    const redirected = shell.with({ io: await shell.redirect(node.redirects) });
-    return runNamed(name, rest, redirected, { functions: true });
-  });
+  return withAssignments(shell, assignments, () =>
+    withRedirections(node, name, shell, (redirected) => runNamed(name, rest, redirected, { functions: true })),
+  );
 }

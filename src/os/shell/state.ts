@@ -1,7 +1,7 @@
 /** What a shell session remembers between lines: variables, functions, aliases, options, working directory, jobs. */
 import { MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
 import type { CompoundCommand, Function as FunctionNode, Redirected, CompoundList } from 'unbash';
-import { ExpansionError } from './control-flow.ts';
+import { AssignmentError } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
 import { demandLength } from './input.ts';
 import type { Job } from './jobs.ts';
@@ -32,6 +32,8 @@ export interface Script {
   readonly text: string;
   /** The number of its first line. */
   readonly firstLine: number;
+  /** The sourced file that it comes from. */
+  readonly file?: string | undefined;
 }
 
 /** How the arguments of a command are completed (`complete`). */
@@ -47,6 +49,7 @@ export interface CompletionSpec {
 /** `set -e`, `-u`, `-x`, `-f`, `-v` and `-o pipefail`. */
 export interface ShellOptions {
   errexit: boolean;
+  errtrace: boolean;
   nounset: boolean;
   xtrace: boolean;
   noglob: boolean;
@@ -58,11 +61,17 @@ export interface ShellOptions {
 /** Everything a session keeps. A subshell works on a copy. */
 export interface ShellState {
   dialect: Dialect;
-  /** Where its commands come from: a prompt (or a line on its own), `-c`, or a file. */
-  mode: 'prompt' | 'argument' | 'script';
+  /** Where its commands come from: a prompt (or a line on its own), `-c`, a file, or standard input. */
+  mode: 'prompt' | 'argument' | 'script' | 'stdin';
+  /** How many lines it has read from its prompt or its standard input. */
+  linesRead: number;
+  /** `eval` or a file's path, while one of them is running. */
+  runBy?: string | undefined;
   script: Script;
   /** Where in the script the command that runs begins. */
   position: number;
+  /** How far the shell has read. In bash, a function call moves it to the function's start. A few errors name this line. */
+  outerPosition: number;
   /** Functions that run, the innermost first. */
   calls: readonly string[];
   variables: Map<string, Variable>;
@@ -78,6 +87,8 @@ export interface ShellState {
   cwd: string;
   /** Exit status of the last command. */
   status: number;
+  /** Exit status of the current command's last command substitution. */
+  substitutionStatus: number;
   /** $0 */
   scriptName: string;
   /** $1 … */
@@ -122,6 +133,8 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
     mode: 'prompt',
     script: { text: '', firstLine: 1 },
     position: 0,
+    outerPosition: 0,
+    linesRead: 0,
     calls: [],
     variables,
     scopes: [],
@@ -129,10 +142,20 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
     aliases: new Map(),
     completions: new Map(),
     openCompletion: undefined,
-    options: { errexit: false, nounset: false, xtrace: false, noglob: false, pipefail: false, noexec: false, noclobber: false },
+    options: {
+      errexit: false,
+      errtrace: false,
+      nounset: false,
+      xtrace: false,
+      noglob: false,
+      pipefail: false,
+      noexec: false,
+      noclobber: false,
+    },
     traps: new Map(),
     cwd,
     status: 0,
+    substitutionStatus: 0,
     scriptName: 'bash',
     positional: [],
     lastBackgroundPid: undefined,
@@ -150,7 +173,7 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
   };
 }
 
-/** A copy for a subshell: its changes stay in it; traps and jobs are not inherited. */
+/** A copy for a subshell: its changes stay in it; it inherits no jobs, and no traps except ERR under `set -E`. */
 export function copyState(state: ShellState): ShellState {
   const variables = new Map<string, Variable>();
   for (const [name, variable] of state.variables) {
@@ -166,7 +189,7 @@ export function copyState(state: ShellState): ShellState {
     options: { ...state.options },
     shopt: new Set(state.shopt),
     directories: [...state.directories],
-    traps: new Map(),
+    traps: new Map([...state.traps].filter(([name]) => name === 'ERR' && state.options.errtrace)),
     positional: [...state.positional],
     jobs: [],
     history: state.history,
@@ -211,10 +234,15 @@ export function variableText(state: ShellState, name: string): string | undefine
   return value instanceof Map ? value.get(0) : value;
 }
 
-/** Sets a variable, keeping whether it is exported. Throws ExpansionError for a read-only one. */
+/** Throws AssignmentError if a variable is read-only. */
+export function demandWritable(state: ShellState, name: string): void {
+  if (state.variables.get(name)?.readonly) throw new AssignmentError({ bash: `${name}: readonly variable`, dash: `${name}: is read only` });
+}
+
+/** Sets a variable, keeping whether it is exported. Throws AssignmentError for a read-only one. */
 export function setVariable(state: ShellState, name: string, value: string | ArrayValue, exported?: boolean): void {
   const known = state.variables.get(name);
-  if (known?.readonly) throw new ExpansionError({ bash: `${name}: readonly variable`, dash: `${name}: is read only` });
+  demandWritable(state, name);
   if (typeof value === 'string') chargeAssignment(state, value);
   if (typeof value === 'string' && known?.becomes === 'lower') value = value.toLowerCase();
   if (typeof value === 'string' && known?.becomes === 'upper') value = value.toUpperCase();

@@ -1,35 +1,42 @@
 /** Subshells, and the boundary at which a shell's exit becomes a status. */
 import { BrokenPipeError } from '#host';
-import { ExpansionError, FunctionReturn, LoopControl, ShellExit } from './control-flow.ts';
-import { asShellError, demandFork } from './limits.ts';
+import { Abort, FunctionReturn, LoopControl, ShellExit } from './control-flow.ts';
+import { reportError } from './errors.ts';
+import { demandFork } from './limits.ts';
 import { BROKEN_PIPE_EXIT_CODE } from './program.ts';
 import type { RunningShell, Surroundings } from './running-shell.ts';
 import { copyState } from './state.ts';
 
-async function exitStatusOf(shell: RunningShell, work: () => Promise<number>): Promise<number> {
+/** Turns `exit`, a stray `return` or an error into a status. */
+export async function runUntilExit(shell: RunningShell, work: () => Promise<number>): Promise<number> {
   try {
     return await work();
   } catch (thrown) {
-    const error = asShellError(thrown);
-    if (error instanceof ShellExit || error instanceof FunctionReturn) return error.status;
+    const error = await reportError(shell, thrown);
+    if (error instanceof Abort || error instanceof ShellExit || error instanceof FunctionReturn) return error.status;
     if (error instanceof LoopControl) return 0;
     // A pipeline stage whose reader has exited ends as if by SIGPIPE.
     if (error instanceof BrokenPipeError && shell.state.isSubshell) return BROKEN_PIPE_EXIT_CODE;
-    if (!(error instanceof ExpansionError)) throw error;
-    await shell.complain(error.messages);
-    return shell.state.dialect === 'bash' ? error.status : 2;
+    throw error;
   }
 }
 
-/** Turns `exit`, a stray `return` or a fatal expansion error into a status. A subshell then runs its EXIT trap. */
-export async function runUntilExit(shell: RunningShell, work: () => Promise<number>): Promise<number> {
+/** Runs the EXIT trap of a shell that is ending with `status`, and returns the final status. */
+export async function runExitTrap(shell: RunningShell, status: number): Promise<number> {
   const { state } = shell;
-  const status = await exitStatusOf(shell, work);
   const trap = state.traps.get('EXIT');
-  if (!trap || !state.isSubshell) return status;
+  if (!trap) return status;
   state.traps.delete('EXIT');
   state.status = status;
-  return exitStatusOf(shell, () => shell.runText(trap).then(() => status));
+  return runUntilExit(shell, async () => {
+    try {
+      await shell.runText(trap, { kind: 'trap', name: 'exit trap' });
+    } catch (error) {
+      // In bash, an error ends the trap without changing the status.
+      if (!(error instanceof Abort && state.dialect === 'bash')) throw error;
+    }
+    return status;
+  });
 }
 
 /** Runs `work` on a copy of the shell's state, so that `exit` and assignments affect only the copy. */
@@ -43,7 +50,7 @@ export async function runInSubshell(
   try {
     demandFork(parent, false);
     const shell = parent.with({ state: copyState(parent.state), ...change });
-    return await runUntilExit(shell, () => work(shell));
+    return await runExitTrap(shell, await runUntilExit(shell, () => work(shell)));
   } finally {
     counts.subshells--;
   }

@@ -1,29 +1,51 @@
 /** Command substitution, `$(…)`, and process substitution, `<(…)`. */
 import { createPipe, INPUT_LENGTH_MAX, readAll, TEXT_LENGTH_MAX } from '#host';
-import type { ParsedScript } from 'unbash';
+import type { CommandExpansionPart, ProcessSubstitutionPart } from 'unbash';
+import { lineOf } from './complaint.ts';
 import { readerOf } from './io.ts';
+import { RedirectionError, reportRedirection } from './redirect.ts';
 import type { RunningShell } from './running-shell.ts';
 
-/** Runs a script in a subshell and returns its output. `$(< file)` reads the file instead. */
-export async function substituteCommand(shell: RunningShell, script: ParsedScript, lengthMax = TEXT_LENGTH_MAX): Promise<string> {
+type Substitution = CommandExpansionPart | ProcessSubstitutionPart;
+
+/** Runs a substitution's commands in their subshell. `$(< file)` prints the file instead. */
+async function runSubstitution(shell: RunningShell, { script, text, pos }: Substitution): Promise<number> {
+  const { state } = shell;
+  if (!script) return 0;
+  // Escaped backticks, arithmetic and expanded braces are parsed apart from their script, so their positions index another text.
+  if (script.source !== undefined || !state.script.text.startsWith(text, pos))
+    state.script = { ...state.script, text: script.source ?? ' '.repeat(pos) + text, firstLine: lineOf(state) };
+  if (state.dialect !== 'dash' && !state.shopt.has('inherit_errexit')) state.options.errexit = false;
   const only = script.commands.length === 1 ? script.commands[0]?.command : undefined;
-  if (only?.type === 'Command' && !only.name && only.prefix.length === 1) {
-    const [first] = only.prefix;
-    if (first?.type === 'Redirect' && first.operator === '<') return readAll(readerOf(await shell.redirect(only.redirects), 0), lengthMax);
+  const first = only?.type === 'Command' && !only.name && only.prefix.length === 1 ? only.prefix[0] : undefined;
+  if (first?.type !== 'Redirect' || first.operator !== '<') return shell.runStatements(script.commands);
+  try {
+    await shell.writer(1).write(await readAll(readerOf(await shell.redirect([first]), 0)));
+    return 0;
+  } catch (error) {
+    if (!(error instanceof RedirectionError)) throw error;
+    return reportRedirection(shell, error);
   }
+}
+
+/** Runs a script in a subshell and returns its output. */
+export async function substituteCommand(shell: RunningShell, part: Substitution, lengthMax = TEXT_LENGTH_MAX): Promise<string> {
   const pipe = createPipe();
   const io = new Map(shell.io).set(1, { writer: pipe.writer });
-  const running = shell.subshell((inner) => inner.runStatements(script.commands), { io, tested: false }).finally(() => pipe.writer.close());
+  const running = shell
+    .subshell((inner) => runSubstitution(inner, part), { io, tested: shell.tested && shell.state.dialect === 'bash' })
+    .finally(() => pipe.writer.close());
   // When the output is too long, the writer gets a broken pipe.
   const [status, text] = await Promise.all([running, readAll(pipe.reader, lengthMax).finally(() => pipe.reader.cancel())]);
-  shell.state.status = status;
+  shell.state.substitutionStatus = status;
+  if (shell.state.dialect === 'bash') shell.state.status = status;
   return text;
 }
 
 /** Writes a script's output to a temporary file and returns its path. */
-export async function substituteProcess(shell: RunningShell, script: ParsedScript): Promise<string> {
+export async function substituteProcess(shell: RunningShell, part: Substitution): Promise<string> {
   const path = `/tmp/sh-np-${shell.pid}-${++shell.host.counts.substitutions}`;
   if (!shell.files.stat('/tmp')) shell.files.makeDirectory('/tmp', { recursive: true });
-  shell.files.write(path, await substituteCommand(shell, script, INPUT_LENGTH_MAX));
+  shell.files.write(path, await substituteCommand(shell, part, INPUT_LENGTH_MAX));
   return path;
 }

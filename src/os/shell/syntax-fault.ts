@@ -1,8 +1,8 @@
 /** Syntax errors as shells tell them: an open quote, the end of the text where more was expected, a token where it may not be. */
 import { forEachChild, type ParseError, type ParsedScript, type SyntaxNode } from 'unbash';
-import { headOf } from './complaint.ts';
-import { messageFor, type DialectMessage } from './dialect.ts';
-import type { ShellState } from './state.ts';
+import { bashSourceOf, headOf, lineOf } from './complaint.ts';
+import { messageFor, type Dialect, type DialectMessage } from './dialect.ts';
+import type { Origin, Surroundings } from './running-shell.ts';
 
 export interface SyntaxFault {
   /** Where in the text. */
@@ -11,6 +11,8 @@ export interface SyntaxFault {
   /** bash prints the line as well. */
   readonly isToken: boolean;
 }
+
+const TOKEN_LENGTH_MAX = 256;
 
 const QUOTES: readonly (readonly [RegExp, string])[] = [
   [/double quote/, '"'],
@@ -41,20 +43,43 @@ function endFault(text: string, expecting: string | undefined): SyntaxFault {
   };
 }
 
-const tokenFault = (position: number, token: string): SyntaxFault => ({
-  position,
-  isToken: true,
-  messages: {
-    bash: `syntax error near unexpected token \`${token}'`,
-    dash: `Syntax error: "${token}" unexpected`,
-    ash: `syntax error: unexpected "${token}"`,
-  },
-});
+function tokenFault(position: number, token: string, expecting?: string): SyntaxFault {
+  const more = expecting === undefined ? '' : ` (expecting "${expecting}")`;
+  const name =
+    token === 'newline'
+      ? token
+      : /^([;&|(){}]+|if|then|elif|else|fi|do|done|esac|in)$/.test(token)
+        ? `"${token}"`
+        : /^[<>]/.test(token)
+          ? 'redirection'
+          : 'word';
+  return {
+    position,
+    isToken: true,
+    messages: {
+      bash: `syntax error near unexpected token \`${token}'`,
+      dash: `Syntax error: ${name} unexpected${more}`,
+      ash: `syntax error: unexpected ${name}${more}`,
+    },
+  };
+}
 
-function faultOf(text: string, { message, pos }: ParseError): SyntaxFault {
+/** The parser reports an empty group at its opening bracket, and a missing keyword after the token that it found instead. */
+function unexpectedTokenAt(text: string, { message, pos }: ParseError): number {
+  if (message.startsWith("expected '") && pos < text.length) {
+    const from = Math.max(0, pos - TOKEN_LENGTH_MAX);
+    const offset = text.slice(from, pos).search(/(;;|[;&|()]|[^\s;&|()]+)$/);
+    if (offset >= 0) return from + offset;
+  }
+  const from = pos + Number(message.startsWith('expected command in'));
+  return text.length - text.slice(from).trimStart().length;
+}
+
+function faultOf(text: string, [first, next]: readonly ParseError[], dialect: Dialect, expecting?: string): SyntaxFault {
+  const { message, pos } = first!;
   if (message.startsWith('unterminated')) {
     const mark = QUOTES.find(([pattern]) => pattern.test(message))?.[1];
-    if (mark !== undefined) return quotedFault(pos, mark);
+    if (mark !== undefined) return quotedFault(dialect === 'bash' ? pos : text.length, mark);
     const isSubstitution = /substitution|arithmetic/.test(message);
     const end = endFault(text, isSubstitution ? ')' : '}');
     return {
@@ -65,20 +90,31 @@ function faultOf(text: string, { message, pos }: ParseError): SyntaxFault {
       } as DialectMessage,
     };
   }
-  const rest = text.slice(pos);
-  if (rest.trim() === '') return endFault(text, /expected '([^']+)' to close/.exec(message)?.[1]?.replace('esac', ';;'));
-  const blank = /^\s*/.exec(rest)![0].length;
-  const token = /^(;;&?|;&|&&|\|\||\|&|<<-?|>>|[;&|()<>]|[^\s;&|()<>]+)/.exec(rest.slice(blank))?.[0] ?? 'newline';
-  return tokenFault(pos + blank, token);
+  const start = unexpectedTokenAt(text, { message, pos });
+  const closing = /^expected '([^']+)'/.exec(message)?.[1]?.replace('esac', ';;');
+  if (message.includes('redirect target') && /^[ \t]*\n/.test(text.slice(pos)))
+    return tokenFault(pos + Number(dialect !== 'bash'), 'newline');
+  if (start >= text.length) return endFault(text, closing ?? (message.includes('brace group') ? '}' : undefined));
+  const token = /^(;;&?|;&|&&|\|\||\|&|<<-?|>>|[;&|()<>]|[^\s;&|()<>]+)/.exec(text.slice(start))![0];
+  // The parser reports a wrong closing word twice: as unexpected, and then with the word that it expected.
+  const missing = next?.pos === start + token.length ? /^expected '([^']+)'/.exec(next.message)?.[1] : undefined;
+  const isListEmpty = /(\b(if|while|until|then|else|do)|[{]|(?<!\$)\()$/.test(text.slice(0, start).trimEnd());
+  return tokenFault(start, token, isListEmpty ? undefined : (closing ?? missing ?? expecting));
 }
 
-/** What dash and ash do not read though bash does; undefined: nothing. */
-export function foreignFault(script: ParsedScript, dialect: 'dash' | 'ash'): SyntaxFault | undefined {
+/** Returns the first syntax error. It may be inside `$(…)`, or be bash's syntax in another shell. */
+export function findSyntaxFault(script: ParsedScript, text: string, dialect: Dialect): SyntaxFault | undefined {
+  if (script.errors?.[0]) return faultOf(text, script.errors, dialect);
+  if (dialect === 'bash' && !text.includes('$(')) return undefined;
   let found: SyntaxFault | undefined;
   const visit = (node: SyntaxNode): void => {
     if (found) return;
     const type: string = node.type;
-    if (type === 'ArrayValue') found = tokenFault(node.pos, '(');
+    // bash parses here-documents and backticks only when it expands them.
+    if (dialect === 'bash' && (type === 'HereDoc' || (node.type === 'CommandExpansion' && node.text.startsWith('`')))) return;
+    if (node.type === 'Script' && node.errors?.[0]) found = faultOf(text, node.errors, dialect, ')');
+    else if (dialect === 'bash') forEachChild(node, visit);
+    else if (type === 'ArrayValue') found = tokenFault(node.pos, '(');
     else if (type === 'ProcessSubstitution' && dialect === 'dash') found = tokenFault(node.pos, '(');
     else if (type === 'HereString')
       found = {
@@ -99,16 +135,16 @@ export function foreignFault(script: ParsedScript, dialect: 'dash' | 'ash'): Syn
 }
 
 /** The whole complaint about a syntax error, with its line ends. */
-export function syntaxComplaint(state: ShellState, text: string, error: ParseError | SyntaxFault, command: string | undefined): string {
-  const fault = 'pos' in error ? faultOf(text, error) : error;
+export function syntaxComplaint({ state, tested }: Surroundings, fault: SyntaxFault, origin: Origin): string {
+  const { text } = state.script;
   const message = messageFor(fault.messages, state.dialect);
   // bash counts an end as on the line after the last one.
   const isEnd = fault.position >= text.length && state.dialect === 'bash' && !text.endsWith('\n');
   const at = { ...state, script: { ...state.script, text: `${text}\n` }, position: fault.position + (isEnd ? 1 : 0) };
-  if (state.dialect !== 'bash') return `${headOf(at, command)}${message}\n`;
-  const head = headOf(at, command).replace(/^(\S+: )(?=line)/, state.mode === 'argument' && command === undefined ? '$1-c: ' : '$1');
-  // `eval` stands before the line, not behind it.
-  const ordered = command === undefined ? head : head.replace(/(line \d+: )(\w+: )$/, '$2$1');
+  if (state.dialect !== 'bash' || (state.mode === 'prompt' && state.sources === 0)) return `${headOf(at, undefined)}${message}\n`;
+  const source = state.mode === 'prompt' ? state.scriptName : bashSourceOf(state);
+  const input = origin.kind !== 'input' ? origin.name : state.mode === 'argument' ? '-c' : source;
+  const head = `${source}: ${input === source ? '' : `${input}: `}line ${lineOf(at)}: `;
   const line = text.slice(text.lastIndexOf('\n', fault.position - 1) + 1).split('\n')[0]!;
-  return `${ordered}${message}\n${fault.isToken && state.mode !== 'prompt' ? `${ordered}\`${line}'\n` : ''}`;
+  return `${head}${message}\n${fault.isToken && (tested || !state.options.errexit) ? `${head}\`${line}'\n` : ''}`;
 }

@@ -4,10 +4,11 @@ import { PatternError, type Match } from '#stdlib';
 import type { TestExpression } from 'unbash';
 import { UsageError } from './applet.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
-import { arithmeticValueOf, expandToPattern, expandToText } from './expand.ts';
+import { expandToPattern, expandToText } from './expand.ts';
 import type { RunningShell } from './running-shell.ts';
 import { matchesPattern } from './pattern.ts';
 import { resolvePath } from './paths.ts';
+import { tryArithmetic } from './references.ts';
 import { regexpsFor } from './regular-expression.ts';
 
 /** A malformed test: what is said after `[: `, exit code 2. */
@@ -62,17 +63,17 @@ function unary(operator: string, operand: string, scope: TestScope): boolean {
   }
 }
 
-function integer(text: string): number {
-  if (!/^\s*[-+]?\d+\s*$/.test(text))
+function integer(text: string): bigint {
+  if (!/^\s*[-+]?\d{1,64}\s*$/.test(text))
     throw new TestSyntaxError({
       bash: `${text}: integer expression expected`,
       dash: `Illegal number: ${text}`,
       ash: `${text}: bad number`,
     });
-  return Number(text);
+  return BigInt(text);
 }
 
-function compareNumbers(operator: string, left: number, right: number): boolean {
+function compareNumbers(operator: string, left: bigint, right: bigint): boolean {
   switch (operator) {
     case '-eq':
       return left === right;
@@ -169,7 +170,7 @@ export function evaluateTest(messages: readonly string[], scope: TestScope): boo
           }
         : messages.length === 2
           ? unaryExpected(messages[0]!, messages[1]!)
-          : 'too many arguments',
+          : { bash: 'too many arguments', dash: `${messages[at - 1]}: unexpected operator`, ash: `${messages[at]}: unknown operand` },
     );
   }
   return value;
@@ -239,7 +240,10 @@ async function evaluateTestCommand(node: TestExpression, shell: RunningShell): P
       }
       const right = await expandToText(node.right, shell);
       if (/^-(eq|ne|lt|le|gt|ge)$/.test(node.operator)) {
-        return compareNumbers(node.operator, await arithmeticValueOf(left, shell), await arithmeticValueOf(right, shell));
+        const first = await tryArithmetic(left, shell, '[[');
+        if (first === undefined) return false;
+        const second = await tryArithmetic(right, shell, '[[');
+        return second !== undefined && compareNumbers(node.operator, first, second);
       }
       return binary(node.operator, left, right, testScopeOf(shell));
     }

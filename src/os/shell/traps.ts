@@ -1,5 +1,5 @@
 /** What a shell does between two commands: it handles signals, runs traps, and applies `set -e`. */
-import { ShellExit } from './control-flow.ts';
+import { exitOnError } from './errors.ts';
 import { JobSignalled } from './jobs.ts';
 import type { RunningShell } from './running-shell.ts';
 
@@ -10,7 +10,7 @@ export async function betweenCommands(shell: RunningShell): Promise<void> {
   const { pace, pendingTraps } = shell.host;
   for (let trap = pendingTraps.shift(); trap !== undefined; trap = pendingTraps.shift()) {
     const { status } = state;
-    await shell.runText(state.traps.get(trap) ?? '');
+    await shell.runText(state.traps.get(trap) ?? '', { kind: 'trap', name: 'trap' });
     state.status = status;
   }
   const turn = pace.spend();
@@ -25,10 +25,10 @@ export async function checkExitStatus(shell: RunningShell, status: number): Prom
   state.status = status;
   if (status === 0 || shell.tested) return status;
   const trap = state.traps.get('ERR');
-  if (trap !== undefined && state.calls.length === 0) {
-    await shell.with({ tested: true }).runText(trap);
+  if (trap !== undefined) {
+    await shell.with({ tested: true }).runText(trap, { kind: 'trap', name: 'error trap' });
     state.status = status;
   }
-  if (state.options.errexit) throw new ShellExit(status);
+  if (state.options.errexit) throw exitOnError(state, status);
   return status;
 }

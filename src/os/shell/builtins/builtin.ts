@@ -1,9 +1,12 @@
 /** What builtins share. */
+import { ShellError } from '../control-flow.ts';
 import type { DialectMessage } from '../dialect.ts';
+import { isSpecialBuiltin } from '../errors.ts';
 import type { RunningShell } from '../running-shell.ts';
 
-/** Prints a builtin's complaint, `bash: name: text`, and gives `status`. */
+/** Prints a builtin's complaint, `bash: name: text`, and gives `status`. For a special builtin of dash or ash, it throws instead. */
 export async function refuse(shell: RunningShell, name: string, words: DialectMessage, status = 1): Promise<number> {
+  if (isSpecialBuiltin(shell.state, name)) throw new ShellError(words);
   await shell.complain(words, name);
   return status;
 }

@@ -1,8 +1,11 @@
 /** Builtins that steer the shell: break, continue, return, exit, eval, source, exec, trap, and the ones that do nothing. */
-import { FileError } from '#host';
-import { FunctionReturn, LoopControl, ShellExit } from '../control-flow.ts';
+import { FileError, readAll } from '#host';
+import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control-flow.ts';
+import { openForReading, readerOf } from '../io.ts';
+import { prepareLaunch } from '../launch.ts';
 import { demandNesting } from '../limits.ts';
 import { fileErrorText } from '../messages.ts';
+import { resolvePath } from '../paths.ts';
 import { executableKey } from '../program.ts';
 import { runNamed } from '../simple-command.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
@@ -20,6 +23,7 @@ async function leave(name: 'exit' | 'return', args: readonly string[], shell: Ru
   }
   const status = statusOf(args[0], shell);
   const { state } = shell;
+  if (args.length > 1 && state.dialect === 'bash') throw new ShellError('too many arguments', { command: name, ends: 'outer-line' });
   if (name === 'return' && state.dialect === 'bash' && state.calls.length === 0 && state.sources === 0)
     return refuse(shell, 'return', "can only `return' from a function or sourced script", 2);
   throw name === 'exit' ? new ShellExit(status) : new FunctionReturn(status);
@@ -32,9 +36,30 @@ const loop = (kind: 'break' | 'continue'): Builtin => ({
       if (shell.state.dialect === 'bash') await refuse(shell, kind, "only meaningful in a `for', `while', or `until' loop");
       return 0;
     }
-    throw new LoopControl(kind, Math.max(1, Number(args[0] ?? 1)));
+    const [count = '1'] = args;
+    const { state } = shell;
+    const dash = `Illegal number: ${count}`;
+    if (!/^[-+]?\d+$/.test(count))
+      throw new ShellError({ bash: `${count}: numeric argument required`, dash }, { command: kind, status: 128, ends: 'input' });
+    const levels = Math.min(Number(count), state.loops);
+    state.status = levels > 0 ? 0 : await refuse(shell, kind, { bash: `${count}: loop count out of range`, dash });
+    throw levels > 0 ? new LoopControl(kind, levels) : new LoopControl('break', state.loops);
   },
 });
+
+async function refuseSource(name: string, path: string, { code }: FileError, shell: RunningShell): Promise<number> {
+  const reason = fileErrorText(code);
+  const isBash = shell.state.dialect === 'bash';
+  if (code === 'EISDIR') return isBash ? refuse(shell, name, `${path}: is a directory`) : 0;
+  if (isBash) return refuse(shell, path, reason);
+  if (!path.includes('/')) return refuse(shell, name, `${path}: not found`);
+  const isDash = shell.state.dialect === 'dash';
+  return refuse(
+    shell,
+    name,
+    isDash ? `cannot open ${path}: ${code === 'ENOENT' ? 'No such file' : reason}` : `can't open '${path}': ${reason}`,
+  );
+}
 
 async function source(name: string, args: readonly string[], shell: RunningShell): Promise<number> {
   const [path, ...rest] = args;
@@ -52,15 +77,14 @@ async function source(name: string, args: readonly string[], shell: RunningShell
     // A well-known image's own scripts are programs in the lab, so there is nothing to read.
     const isProgram = (): boolean => executableKey(shell.host.process.files.readText(path)) !== undefined;
     if (shell.host.programs.unknownCommand && SCRIPT_LIBRARY.test(path) && path.startsWith('/') && isProgram()) return 0;
-    return await shell.runFile(path);
+    const reader = path === '/dev/stdin' ? readerOf(shell.io, 0) : openForReading(shell.files, resolvePath(state.cwd, path));
+    const text = await readAll(reader);
+    return await shell.runText(text, { kind: 'source', name: path });
   } catch (error) {
     if (error instanceof FunctionReturn) return error.status;
     if (!(error instanceof FileError)) throw error;
     if (error.code === 'ENOENT' && shell.host.programs.unknownCommand && SCRIPT_LIBRARY.test(path)) return 0;
-    const reason = error.code === 'EISDIR' ? 'is a directory' : fileErrorText(error.code);
-    if (state.dialect === 'bash') await shell.complain(`${path}: ${reason}`);
-    else await refuse(shell, name, `${path}: not found`);
-    return state.dialect === 'bash' ? 1 : 2;
+    return await refuseSource(name, path, error, shell);
   } finally {
     state.sources--;
     state.positional = outer;
@@ -72,7 +96,7 @@ async function evaluate(args: readonly string[], shell: RunningShell): Promise<n
   demandNesting('eval', 'eval', state.evals + 1);
   state.evals++;
   try {
-    return await shell.runText(args.join(' '), 'eval');
+    return await shell.runText(args.join(' '), { kind: 'eval', name: 'eval' });
   } finally {
     state.evals--;
   }
@@ -96,7 +120,7 @@ async function trap(args: readonly string[], shell: RunningShell): Promise<numbe
     if (!TRAPPED.test(name)) {
       status = 1;
       if (state.dialect === 'dash') await shell.writer(2).write(`trap: ${given}: bad trap\n`);
-      else await refuse(shell, 'trap', `${given}: invalid signal specification`);
+      else await shell.complain(`${given}: invalid signal specification`, 'trap');
       continue;
     }
     if (action === '-') {
@@ -115,9 +139,14 @@ async function trap(args: readonly string[], shell: RunningShell): Promise<numbe
 async function exec(args: readonly string[], shell: RunningShell): Promise<number> {
   const [name, ...rest] = args;
   if (name === undefined) return 0;
-  if (!shell.host.builtins.has(name) && !name.includes('/') && !shell.find(name) && !shell.host.programs.unknownCommand) {
-    await refuse(shell, 'exec', `${name}: not found`);
-    throw new ShellExit(127);
+  const launch = prepareLaunch(name, rest, shell.host.programs, shell.place);
+  if (!shell.host.builtins.has(name) && !launch?.program) {
+    const { state } = shell;
+    const status = launch?.code ?? 127;
+    if (launch && state.dialect === 'bash') await shell.complain(`${resolvePath(state.cwd, name)}: ${launch.reason}`);
+    else await shell.complain(`${name}: ${status === 127 ? 'not found' : 'Permission denied'}`, 'exec');
+    if (state.isInteractive && !state.isSubshell) return status;
+    throw new ShellExit(status);
   }
   // The program is a child here. A server hears TERM as if it had taken the shell's place.
   if (shell.host.programs.unknownCommand && name !== 'sleep' && name !== 'tail')

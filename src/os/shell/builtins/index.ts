@@ -2,6 +2,7 @@
 import type { Builtin } from '../running-shell.ts';
 import { completionBuiltins } from './completion.ts';
 import { controlBuiltins } from './control.ts';
+import { declarationBuiltins } from './declare.ts';
 import { directoryBuiltins } from './directories.ts';
 import { jobBuiltins } from './jobs.ts';
 import { nameBuiltins } from './names.ts';
@@ -15,6 +16,7 @@ export const allBuiltins = (): ReadonlyMap<string, Builtin> =>
     [
       ...controlBuiltins,
       ...nameBuiltins,
+      ...declarationBuiltins,
       ...directoryBuiltins,
       ...settingBuiltins,
       ...variableBuiltins,

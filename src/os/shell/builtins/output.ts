@@ -3,7 +3,7 @@ import { echoText, formatPrintf, plainEchoText } from '../printf.ts';
 import { setVariable } from '../state.ts';
 import { evaluateTest, TestSyntaxError, testScopeOf } from '../test-expression.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
-import type { DialectMessage } from '../dialect.ts';
+import { messageFor, type DialectMessage } from '../dialect.ts';
 import { refuse } from './builtin.ts';
 
 /** A text as printf %q writes it: a backslash before what has a meaning. */
@@ -39,9 +39,10 @@ async function printf(args: readonly string[], shell: RunningShell): Promise<num
 }
 
 async function test(name: 'test' | '[', args: readonly string[], shell: RunningShell): Promise<number> {
-  // ash does not name the builtin here.
+  // ash names neither the script nor the builtin here.
   const fail = async (words: DialectMessage): Promise<number> => {
-    await shell.complain(words, shell.state.dialect === 'ash' ? undefined : name);
+    if (shell.state.dialect === 'ash') await shell.writer(2).write(`${shell.host.process.name}: ${messageFor(words, 'ash')}\n`);
+    else await shell.complain(words, name);
     return 2;
   };
   if (name === '[' && args.at(-1) !== ']') return fail({ bash: "missing `]'", dash: 'missing ]' });

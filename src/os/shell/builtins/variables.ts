@@ -1,137 +1,70 @@
-/** Builtins about variables: export, declare, local, readonly, unset, shift, set, getopts, let. */
-import { ShellExit } from '../control-flow.ts';
-import { arithmeticValueOf } from '../expand.ts';
+/** Builtins about variables: unset, shift, set, getopts, let. */
+import { expandArithmetic } from '../expand.ts';
+import { keyOf, resolveKey, tryArithmetic } from '../references.ts';
 import { readText } from '../input.ts';
 import { readerOf } from '../io.ts';
 import { quoteForShell } from '../parameter.ts';
-import { makeLocal, setVariable, variableText, type ShellOptions, type Variable } from '../state.ts';
+import { demandWritable, setVariable, variableText, type ShellOptions } from '../state.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
-import { isName, refuse, refuseUnknownOption } from './builtin.ts';
+import { refuse, refuseUnknownOption } from './builtin.ts';
 import { read } from './read.ts';
-
-function declaration(name: string, variable: Variable): string {
-  const letters =
-    `${variable.value instanceof Map ? (variable.isAssociative ? 'A' : 'a') : ''}${variable.becomes?.[0] ?? ''}${variable.readonly ? 'r' : ''}${variable.exported ? 'x' : ''}` ||
-    '-';
-  if (variable.value instanceof Map) {
-    const items = [...variable.value].map(([index, text]) => `[${index}]="${text}"`).join(' ');
-    return `declare -${letters} ${name}=(${items})\n`;
-  }
-  return `declare -${letters} ${name}${variable.value === undefined ? '' : `="${variable.value.replace(/[\\"$`]/g, '\\$&')}"`}\n`;
-}
-
-interface DeclareMode {
-  readonly name: string;
-  readonly exported?: boolean;
-  readonly readonly?: boolean;
-  readonly local?: boolean;
-}
-
-async function declare(mode: DeclareMode, args: readonly string[], shell: RunningShell): Promise<number> {
-  const { state } = shell;
-  let { exported, readonly } = mode;
-  let printing = args.length === 0;
-  let becomes: Variable['becomes'];
-  let array: 'indexed' | 'associative' | undefined;
-  let global = false;
-  const words: string[] = [];
-  for (const arg of args) {
-    if (words.length > 0 || !/^[-+][A-Za-z]+$/.test(arg)) {
-      if (arg !== '--') words.push(arg);
-      continue;
-    }
-    if (arg.includes('p')) printing = true;
-    if (arg.includes('x') || (mode.name === 'export' && arg === '-n')) exported = arg.startsWith('-') && arg !== '-n';
-    if (arg.includes('r')) readonly = true;
-    if (arg.includes('i')) becomes = 'integer';
-    if (arg.includes('l')) becomes = 'lower';
-    if (arg.includes('u')) becomes = 'upper';
-    if (arg.includes('g')) global = true;
-    if (/[aA]/.test(arg)) array = arg.includes('A') ? 'associative' : 'indexed';
-    if (arg.includes('f')) return 0;
-  }
-  if (printing) {
-    const names = words.length ? words : [...state.variables.keys()].sort();
-    const wanted = (variable: Variable): boolean =>
-      words.length > 0 || ((!mode.exported || variable.exported) && (!mode.readonly || variable.readonly));
-    for (const name of names) {
-      const variable = state.variables.get(name);
-      if (variable && wanted(variable)) await shell.writer(1).write(declaration(name, variable));
-    }
-    return 0;
-  }
-  if (mode.name === 'local' && state.scopes.length === 0) return refuse(shell, 'local', 'can only be used in a function');
-  let status = 0;
-  for (const word of words) {
-    const [, name, append, text] = /^([^=+]*)(\+)?(?:=([^]*))?$/.exec(word) ?? [undefined, word, undefined, undefined];
-    if (!isName(name!)) {
-      status = await refuse(
-        shell,
-        mode.name,
-        { bash: `\`${word}': not a valid identifier`, dash: `${name}: bad variable name` },
-        state.dialect === 'bash' ? 1 : 2,
-      );
-      continue;
-    }
-    if (mode.local && !global && state.scopes.length > 0) makeLocal(state, name!);
-    if (text !== undefined) {
-      const old = append ? (variableText(state, name!) ?? '') : '';
-      setVariable(state, name!, becomes === 'integer' ? String(await arithmeticValueOf(text, shell)) : old + text);
-    } else if (!state.variables.has(name!) || (array && state.variables.get(name!)!.value === undefined)) {
-      const made = { value: array ? new Map<number | string, string>() : undefined, exported: false, readonly: false };
-      state.variables.set(name!, array === 'associative' ? { ...made, isAssociative: true } : made);
-    }
-    const variable = state.variables.get(name!)!;
-    if (becomes) {
-      variable.becomes = becomes;
-      // What it holds becomes so as well.
-      if (typeof variable.value === 'string') setVariable(state, name!, variable.value);
-    }
-    if (exported !== undefined) variable.exported = exported;
-    if (readonly) variable.readonly = true;
-  }
-  return status;
-}
-
-const declaring = (mode: DeclareMode): Builtin => ({ name: mode.name, run: (args, shell) => declare(mode, args, shell) });
 
 async function unset(args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
   const refusal = refuseUnknownOption(shell, 'unset', args, 'fnv');
-  if (refusal) return refusal;
-  const functionsOnly = args[0] === '-f';
-  for (const name of args.filter((arg) => !arg.startsWith('-'))) {
-    const element = /^(\w+)\[(.+)\]$/.exec(name);
-    const value = element ? state.variables.get(element[1]!)?.value : undefined;
-    if (element && value instanceof Map) value.delete(state.variables.get(element[1]!)?.isAssociative ? element[2]! : Number(element[2]));
-    else if (!functionsOnly && state.variables.get(name)?.readonly)
-      return refuse(shell, 'unset', `${name}: cannot unset: readonly variable`);
-    else if (functionsOnly || (!state.variables.delete(name) && args[0] !== '-v')) state.functions.delete(name);
+  if (refusal) {
+    const status = await refusal;
+    await shell.writer(2).write('unset: usage: unset [-f] [-v] [-n] [name ...]\n');
+    return status;
   }
-  return 0;
+  const functionsOnly = args[0] === '-f';
+  let status = 0;
+  for (const word of args.filter((arg) => !arg.startsWith('-'))) {
+    const [, name = word, subscript] = /^(\w+)\[(.+)\]$/.exec(word) ?? [];
+    const { value, readonly } = state.variables.get(name) ?? {};
+    if (readonly && !functionsOnly)
+      status = await refuse(shell, 'unset', { bash: `${name}: cannot unset: readonly variable`, dash: `${name}: is read only` });
+    else if (value instanceof Map && (subscript === '@' || subscript === '*')) value.clear();
+    else if (value instanceof Map && subscript !== undefined) {
+      const key = resolveKey(state, { name, key: await keyOf(name, await expandArithmetic(subscript, shell), shell) });
+      if (key === undefined) status = await refuse(shell, 'unset', `[${subscript}]: bad array subscript`);
+      else value.delete(key);
+    } else if (functionsOnly || (!state.variables.delete(word) && args[0] !== '-v')) state.functions.delete(word);
+  }
+  return status;
 }
 
 async function shift(args: readonly string[], shell: RunningShell): Promise<number> {
   const count = Number(args[0] ?? 1);
-  if (!Number.isInteger(count) || count < 0) return refuse(shell, 'shift', `${args[0]}: numeric argument required`);
-  if (count > shell.state.positional.length) {
-    if (shell.state.dialect !== 'dash') return 1;
-    await refuse(shell, 'shift', "can't shift that many");
-    throw new ShellExit(2);
-  }
+  if (!Number.isInteger(count) || count < 0)
+    return refuse(shell, 'shift', {
+      bash: `${args[0]}: ${count < 0 ? 'shift count out of range' : 'numeric argument required'}`,
+      dash: `Illegal number: ${args[0]}`,
+    });
+  if (count > shell.state.positional.length) return shell.state.dialect === 'dash' ? refuse(shell, 'shift', "can't shift that many") : 1;
   shell.state.positional = shell.state.positional.slice(count);
   return 0;
 }
 
 const LETTER_OPTIONS: Readonly<Record<string, keyof ShellOptions>> = {
   e: 'errexit',
+  E: 'errtrace',
   u: 'nounset',
   x: 'xtrace',
   f: 'noglob',
   n: 'noexec',
   C: 'noclobber',
 };
-const NAMED_OPTIONS: readonly (keyof ShellOptions)[] = ['errexit', 'noclobber', 'noexec', 'noglob', 'nounset', 'pipefail', 'xtrace'];
+const NAMED_OPTIONS: readonly (keyof ShellOptions)[] = [
+  'errexit',
+  'errtrace',
+  'noclobber',
+  'noexec',
+  'noglob',
+  'nounset',
+  'pipefail',
+  'xtrace',
+];
 /** Options of bash that change nothing here. */
 const ACCEPTED_OPTIONS = [
   'emacs',
@@ -143,7 +76,6 @@ const ACCEPTED_OPTIONS = [
   'hashall',
   'allexport',
   'verbose',
-  'errtrace',
   'functrace',
   'histexpand',
   'ignoreeof',
@@ -151,6 +83,10 @@ const ACCEPTED_OPTIONS = [
 ];
 
 async function refuseOption(shell: RunningShell, name: string | undefined, given: string): Promise<number> {
+  if (name !== undefined && shell.state.dialect === 'ash') {
+    await shell.complain(`illegal option ${given}`, 'set');
+    return 1;
+  }
   const bash = name === undefined ? `${given}: invalid option` : `${name}: invalid option name`;
   await refuse(shell, 'set', { bash, dash: `Illegal option ${given}`, ash: `illegal option ${given}` });
   if (name === undefined && shell.state.dialect === 'bash')
@@ -187,7 +123,7 @@ async function set(args: readonly string[], shell: RunningShell): Promise<number
         else if ((NAMED_OPTIONS as readonly string[]).includes(name) && !(name === 'pipefail' && state.dialect === 'dash'))
           state.options[name as keyof ShellOptions] = on;
         else if (!ACCEPTED_OPTIONS.includes(name)) return refuseOption(shell, name, `${arg} ${name}`);
-      } else if (!'abhkmptvBEHPT'.includes(letter)) return refuseOption(shell, undefined, arg);
+      } else if (!'abhkmptvBHPT'.includes(letter)) return refuseOption(shell, undefined, arg);
     }
   }
   return 0;
@@ -241,6 +177,7 @@ async function getopts(args: readonly string[], shell: RunningShell): Promise<nu
 async function mapfile(args: readonly string[], shell: RunningShell): Promise<number> {
   const strip = args.includes('-t');
   const name = args.find((arg) => !arg.startsWith('-')) ?? 'MAPFILE';
+  demandWritable(shell.state, name);
   const lines = (await readText(readerOf(shell.io, 0))).match(/[^\n]*\n|[^\n]+$/g) ?? [];
   shell.state.variables.set(name, {
     value: new Map(lines.map((line, index) => [index, strip ? line.replace(/\n$/, '') : line])),
@@ -252,18 +189,16 @@ async function mapfile(args: readonly string[], shell: RunningShell): Promise<nu
 
 async function evaluateLet(args: readonly string[], shell: RunningShell): Promise<number> {
   if (args.length === 0) return refuse(shell, 'let', 'expression expected');
-  let value = 0;
-  for (const arg of args) value = await arithmeticValueOf(arg, shell);
-  return value === 0 ? 1 : 0;
+  let value: bigint | undefined;
+  for (const arg of args) {
+    value = await tryArithmetic(arg, shell, 'let');
+    if (value === undefined) return shell.state.dialect === 'bash' ? 1 : 2;
+  }
+  return value === 0n ? 1 : 0;
 }
 
 /** The builtins of this file. */
 export const variableBuiltins: readonly Builtin[] = [
-  declaring({ name: 'export', exported: true }),
-  declaring({ name: 'readonly', readonly: true }),
-  declaring({ name: 'local', local: true }),
-  declaring({ name: 'declare', local: true }),
-  declaring({ name: 'typeset', local: true }),
   { name: 'unset', run: unset },
   { name: 'shift', run: shift },
   { name: 'set', run: set },

@@ -50,9 +50,9 @@ describe('a refusal', SLOW, () => {
     [`jq -n '[repeat(1)]'`, 'jq: error (at <stdin>:0): stopped after 100000 levels of recursion'],
     [`jq -n 'def f: 1 + f; f'`, 'jq: stack overflow: the input is nested too deeply or is too long'],
     [`echo "${repeated('[')}${repeated(']')}" | jq .`, 'jq: parse error: Exceeds depth limit for parsing at line 1, column 401'],
-    ['f() { f; }; f', 'bash: line 1: f: maximum function nesting level exceeded (512)'],
+    ['f() { f; }; f', 'environment: line 1: f: maximum function nesting level exceeded (512)'],
     ["x='eval $x'; eval $x", 'bash: line 1: eval: maximum eval nesting level exceeded (512)'],
-    ["echo '. ./s' > s; . ./s", 'bash: line 1: .: maximum source nesting level exceeded (512)'],
+    ["echo '. ./s' > s; . ./s", './s: line 1: .: maximum source nesting level exceeded (512)'],
     ["echo 'bash s' > s; bash s", 's: line 1: fork: retry: Resource temporarily unavailable'],
     ['while true; do sleep 1000 & done', 'bash: line 1: fork: retry: Resource temporarily unavailable'],
   ])('of %s is one line', async (line, message) => {
@@ -133,7 +133,7 @@ describe('a fork bomb', SLOW, () => {
     const bench = await createWorkbench();
     const { stdout, stderr } = await bench.alone(':(){ :|:& };:; sleep 2; echo alive | cat');
     expect(stdout).toBe('alive\n');
-    expect(new Set(stderr.trim().split('\n'))).toEqual(new Set(['bash: line 1: fork: retry: Resource temporarily unavailable']));
+    expect(new Set(stderr.trim().split('\n'))).toEqual(new Set(['environment: line 1: fork: retry: Resource temporarily unavailable']));
   });
 
   it('of scripts lets time pass, and ends with its process group', async () => {

@@ -21,7 +21,7 @@ const cases: readonly (readonly [title: string, line: string, stdout: string, co
   ['reads here-strings', 'cat <<< "a b"', 'a b\n'],
   ['substitutes commands', 'echo "[$(echo a; echo b)]" `echo c`', '[a\nb] c\n'],
   ['uses defaults', 'echo ${a:-x} ${b:=y} $b ${b:+z} ${b-q}', 'x y y z y\n'],
-  ['tells of a missing parameter', 'echo ${nope:?is needed}; echo after', '', 127, 'bash: nope: is needed\n'],
+  ['tells of a missing parameter', 'echo ${nope:?is needed}; echo after', '', 1, 'bash: nope: is needed\n'],
   ['removes prefixes and suffixes', 'f=a/b/c.tar.gz; echo ${f##*/} ${f#*/} ${f%.*} ${f%%.*}', 'c.tar.gz b/c.tar.gz a/b/c.tar a/b/c\n'],
   [
     'replaces, slices and changes case',

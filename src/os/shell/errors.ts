@@ -1,0 +1,29 @@
+/** Prints a shell's errors where they happen, and decides how much of the script each one ends. */
+import { Abort, ArithmeticError, ShellError, ShellExit } from './control-flow.ts';
+import { asShellError } from './limits.ts';
+import type { RunningShell } from './running-shell.ts';
+import type { ShellState } from './state.ts';
+
+const SPECIAL_BUILTINS: ReadonlySet<string> = new Set(
+  ': . source break continue eval exec exit export local readonly return set shift times trap unset'.split(' '),
+);
+
+/** In dash and ash, an error of one of POSIX's special builtins ends the script. */
+export const isSpecialBuiltin = (state: ShellState, name: string): boolean => state.dialect !== 'bash' && SPECIAL_BUILTINS.has(name);
+
+/** What `set -e` throws. A real shell exits at a prompt too, but the lab keeps the terminal open. */
+export const exitOnError = (state: ShellState, status: number): Error =>
+  state.isInteractive ? new Abort(status, 'input') : new ShellExit(status);
+
+/** Prints a shell error, and returns what to throw in its place. It returns anything else unchanged. `builtin` is the one that failed. */
+export async function reportError(shell: RunningShell, thrown: unknown, builtin?: string): Promise<unknown> {
+  const error = asShellError(thrown);
+  if (!(error instanceof ShellError)) return error;
+  const { state } = shell;
+  const { status = 1, ends = 'line', command = builtin } = error.options;
+  await shell.complain(error.messages, command);
+  if (state.dialect !== 'bash') return new Abort(2, 'input');
+  if (state.options.errexit && !(error instanceof ArithmeticError)) return exitOnError(state, status);
+  if (ends !== 'shell') return new Abort(status, ends);
+  return new Abort(state.mode === 'argument' && !state.isSubshell ? 127 : status, state.isInteractive ? 'line' : 'input');
+}

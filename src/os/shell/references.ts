@@ -1,0 +1,81 @@
+/** Reads and assigns variables and array elements by name and subscript, and evaluates arithmetic on them. */
+import { evaluateArithmetic, type Reference } from './arithmetic.ts';
+import { ArithmeticError, AssignmentError, ShellError, type ErrorOptions } from './control-flow.ts';
+import type { Expander } from './running-shell.ts';
+import { chargeAssignment, demandWritable, nextIndexOf, setVariable, type ArrayValue, type ShellState } from './state.ts';
+
+/** The error of `set -u`. */
+export const unboundVariable = (name: string): ShellError =>
+  new ShellError({ bash: `${name}: unbound variable`, dash: `${name.replace('$', '')}: parameter not set` }, { ends: 'shell' });
+
+/** Any variable can be used as an array. Its text is then element 0. */
+function arrayOf(state: ShellState, name: string): ArrayValue {
+  const value = state.variables.get(name)?.value;
+  return value instanceof Map ? value : new Map(value === undefined ? [] : [[0, value]]);
+}
+
+/** Counts a negative index from the array's end. Returns undefined for a bad subscript: one before the start, or an empty key. */
+export function resolveKey(state: ShellState, { name, key = 0 }: Reference): number | string | undefined {
+  if (typeof key === 'string') return key || undefined;
+  const index = key < 0 ? key + nextIndexOf(arrayOf(state, name)) : key;
+  return index < 0 ? undefined : index;
+}
+
+export function readReference(state: ShellState, reference: Reference): string | undefined {
+  const key = resolveKey(state, reference);
+  return key === undefined ? undefined : arrayOf(state, reference.name).get(key);
+}
+
+/** Throws AssignmentError, which quotes `subscript`. */
+export function assignReference(state: ShellState, reference: Reference, value: string, subscript = reference.key): void {
+  const { name } = reference;
+  if (reference.key === undefined) return setVariable(state, name, value);
+  demandWritable(state, name);
+  const key = resolveKey(state, reference);
+  if (key === undefined) throw new AssignmentError(`${name}[${subscript}]: bad array subscript`);
+  chargeAssignment(state, `${key}${value}`);
+  setVariable(state, name, arrayOf(state, name).set(key, value));
+}
+
+/** Returns the value of an expanded expression. `onError` says how an error in the expression is reported. */
+export async function arithmeticValueOf(text: string, expander: Expander, onError?: ErrorOptions): Promise<bigint> {
+  const { state } = expander;
+  const badSubscripts: string[] = [];
+  try {
+    return evaluateArithmetic(text, {
+      dialect: state.dialect,
+      isAssociative: (name) => state.variables.get(name)?.isAssociative === true,
+      get(reference) {
+        const { name } = reference;
+        const value = expander.special(name) ?? readReference(state, reference);
+        if (value !== undefined) return value;
+        if (state.options.nounset && state.dialect === 'bash' && state.variables.get(name)?.value === undefined)
+          throw unboundVariable(name);
+        if (resolveKey(state, reference) === undefined) badSubscripts.push(name);
+        return '';
+      },
+      set: (reference, value) => assignReference(state, reference, value),
+    });
+  } catch (error) {
+    throw error instanceof ArithmeticError && state.dialect === 'bash' ? new ArithmeticError(error.messages, onError) : error;
+  } finally {
+    for (const name of badSubscripts) await expander.complain(`${name}: bad array subscript`);
+  }
+}
+
+/** Evaluates for `((`, `[[` and `let`, where an error fails only the command. It prints the error and returns undefined. */
+export async function tryArithmetic(text: string, expander: Expander, command: string): Promise<bigint | undefined> {
+  try {
+    return await arithmeticValueOf(text, expander);
+  } catch (error) {
+    if (!(error instanceof ArithmeticError || error instanceof AssignmentError)) throw error;
+    await expander.complain(error.messages, error instanceof ArithmeticError ? command : undefined);
+    return undefined;
+  }
+}
+
+/** Returns the key that an expanded subscript stands for. */
+export async function keyOf(name: string, subscript: string, expander: Expander): Promise<number | string> {
+  if (expander.state.variables.get(name)?.isAssociative) return subscript;
+  return Number(await arithmeticValueOf(subscript, expander, { ends: 'outer-line' }));
+}
