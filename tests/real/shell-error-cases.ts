@@ -117,6 +117,7 @@ for i in 1; do break 0; done
 for i in 1; do break x; done
 trap : NOTHING
 cd none
+mkdir d; cd d; rmdir ../d; pwd >/dev/null
 exec missing
 exec /none/program
 exec >none/f

@@ -71,13 +71,16 @@ const realAnswers = (shell: ShellName): Answers =>
 
 /** `set -e` never closes the lab's terminal. */
 const AT_THE_PROMPT = ['prompt: set -e; false', 'source at the prompt: set -e; false'];
+/** The message lacks its ending, `(expecting ";;")`. */
+const UNENDED_CASE = 'file: case a in⏎a) echo a⏎b) echo b;;⏎esac';
 
-/** The cases in which the lab is known to differ. It doesn't copy these oddities of BusyBox 1.35. */
+/** The cases in which the lab is known to differ. The other ones of ash are oddities of BusyBox 1.35. */
 export const KNOWN_DIFFERENCES: Readonly<Record<ShellName, readonly string[]>> = {
   bash: AT_THE_PROMPT,
-  dash: AT_THE_PROMPT,
+  dash: [...AT_THE_PROMPT, UNENDED_CASE],
   ash: [
     ...AT_THE_PROMPT,
+    UNENDED_CASE,
     'trap: echo ${u u}',
     "file: x='(1'; echo $(($x))",
     'file: echo $((0 && 1/0)) $((1 || 1/0)) $((1 ? 2 : 1/0))',

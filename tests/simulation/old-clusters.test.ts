@@ -50,6 +50,7 @@ describe('a cluster that bad3f7c saved', { timeout: 2 * BOOT_LIMIT_MS }, () => {
     lab.on('error', ({ message }) => errors.push(message));
     await openLater(student, file, laterMs);
     expect(await sh('cat note.txt')).toBe('homework\n');
+    await sh('cp note.txt /usr/local/bin/ && ssh worker-1 test -d /usr/local/bin');
     expect(await sh('kubectl exec client -- wget -qO- web')).toContain('Welcome to nginx');
     const ask = `curl -sS --cacert ${ACCOUNT}/ca.crt -H "Authorization: Bearer $(cat ${ACCOUNT}/token)" https://kubernetes/api`;
     expect(await sh(`kubectl exec deployment/web -- sh -c '${ask}'`)).toContain('APIVersions');

@@ -81,7 +81,7 @@ function debian(isUbuntu: boolean, version: string): FilesByPath {
   const isLongTerm = /^\d[02468]\.04$/.test(version);
   return {
     ...directories(
-      'boot dev etc/apt home media mnt opt proc root run srv sys tmp usr/bin usr/sbin usr/lib usr/lib64 usr/local/bin usr/share var/cache/apt var/lib/dpkg var/log var/tmp',
+      'boot dev etc/apt home media mnt opt proc root run srv sys tmp usr/bin usr/sbin usr/lib usr/lib64 usr/local/bin usr/local/sbin usr/share var/cache/apt var/lib/dpkg var/log var/tmp',
     ),
     ...Object.fromEntries(['bin', 'lib', 'lib64', 'sbin'].map((name) => [`/${name}`, { link: `usr/${name}` }])),
     '/var/run': { link: '/run' },

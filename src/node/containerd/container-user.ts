@@ -1,6 +1,5 @@
 /** Whom a container's processes run as: the pod's wish, the image's user, and what /etc/passwd and /etc/group of the image say of it (containerd's WithUser). */
-import type { Credentials, Files } from '#host';
-import { ALL_CAPABILITIES } from './capabilities.ts';
+import { ALL_CAPABILITIES, type Credentials, type Files } from '#host';
 import type { ContainerSecurity } from './cri-types.ts';
 
 /** What a container has where nothing is added or dropped (containerd's default). */

@@ -1,6 +1,5 @@
-/** /proc of a container, as far as people read it: what is mounted, the kernel parameters of its pod, the first process. */
-import { networkMountAt, type Credentials, type Kernel, type Mount } from '#host';
-import { capabilityMask } from './capabilities.ts';
+/** /proc of a container, as far as people read it: its mounts and its pod's kernel parameters. The kernel adds the processes. */
+import { networkMountAt, type Kernel, type Mount } from '#host';
 import { LazyMount, textMount } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
 
@@ -76,25 +75,11 @@ function meminfoText({ usage, facts }: Kernel): string {
 const liveFile = (kernel: Kernel, name: string, text: () => string): Mount =>
   new LazyMount(kernel, `/proc/${name}`, `/${name}`, (files) => files.write(`/${name}`, text(), { mode: 0o444 }), true);
 
-function firstProcessTexts(request: CreateTaskRequest, { uid, gid, groups }: Credentials, held: readonly string[]): Texts {
-  const mask = capabilityMask(held);
-  const own = uid === 0 ? mask : capabilityMask([]);
-  return {
-    '/cmdline': request.argv.map((word) => `${word}\0`).join(''),
-    '/comm': `${(request.argv[0] ?? '').split('/').at(-1)!.slice(0, 15)}\n`,
-    '/environ': Object.entries(request.env)
-      .map(([name, value]) => `${name}=${value}\0`)
-      .join(''),
-    '/status': `Name:\t${request.name}\nState:\tS (sleeping)\nPid:\t1\nPPid:\t0\nUid:\t${uid}\t${uid}\t${uid}\t${uid}\nGid:\t${gid}\t${gid}\t${gid}\t${gid}\nGroups:\t${groups.join(' ')} \nCapInh:\t0000000000000000\nCapPrm:\t${own}\nCapEff:\t${own}\nCapBnd:\t${mask}\nCapAmb:\t0000000000000000\nNoNewPrivs:\t0\nSeccomp:\t0\n`,
-  };
-}
-
-/** The mounts that make up /proc; `held` are the capabilities that the container may have. */
-export const procMounts = (kernel: Kernel, request: CreateTaskRequest, credentials: Credentials, held: readonly string[]): Mount[] => [
+/** The mounts that make up /proc. */
+export const procMounts = (kernel: Kernel, request: CreateTaskRequest): Mount[] => [
   textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel)),
   liveFile(kernel, 'stat', () => statText(kernel)),
   liveFile(kernel, 'meminfo', () => meminfoText(kernel)),
   liveFile(kernel, 'mounts', () => mountsText(kernel, request)),
   textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
-  textMount(kernel, '/proc/1', '/', 0o444, () => firstProcessTexts(request, credentials, held)),
 ];

@@ -166,7 +166,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     base,
     [
       ...volumes,
-      ...procMounts(kernel, request, credentials, capabilities),
+      ...procMounts(kernel, request),
       ...sandboxMounts(kernel, request, request.mounts),
       ...setupMounts(kernel, setup),
       ...request.mounts.map((mount) => hostMount(kernel, mount)),
@@ -194,6 +194,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
   const spawnOptions = {
     accounting,
     credentials,
+    boundingCapabilities: capabilities,
     pidNamespace: pidNamespaceOf(request),
     hostname: request.hostname,
     env,
@@ -239,6 +240,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     const component = networkDaemon && !isDaemon ? undefined : resolved.image.component;
     child = process.spawn(state.state === 'running' ? resuming(executable.program, root, state) : executable.program, {
       ...spawnOptions,
+      command: executable.argv[0]!,
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
       ...(setup ? { env: { ...env, ...setup.mainEnv } } : {}),

@@ -6,6 +6,8 @@ export * from './storage/disk.ts';
 export * from './network/dns.ts';
 export * from './storage/files.ts';
 export { demandOrFillSpace, demandSpace, FILE_SPACE_BYTES, PATH_LENGTH_MAX, withSpaceLimit } from './storage/file-space.ts';
+export { ALL_CAPABILITIES } from './machine/capabilities.ts';
+export { descriptorOfPath } from './machine/process-files.ts';
 export { exhaustionText } from './machine/exhaustion.ts';
 export * from './storage/nfs-client.ts';
 export * from './storage/nfs-protocol.ts';

@@ -6,6 +6,7 @@ import { failureText } from './messages.ts';
 import { MisuseError, readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 import { createPace, pacedReader } from './pace.ts';
 import { resolvePath } from './paths.ts';
+import { bufferStdin } from './stdin-file.ts';
 
 export { MisuseError, readOptions, UsageError, type GivenOptions };
 
@@ -27,7 +28,10 @@ export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOpti
     const codeOf = (code: number): number => (code !== 1 ? code : process.isBusybox ? 1 : usageExitCode);
     try {
       const stdin = pacedReader(process.stdin, createPace(process));
-      return await run({ ...process, stdin }, readOptions(process.argv, spec));
+      const options = readOptions(process.argv, spec);
+      // Operands are read as streams, but the file of an option such as `-f` is read whole.
+      const values = options.sequence.flatMap(({ name, value }) => (name === undefined ? [] : [value]));
+      return await run(await bufferStdin({ ...process, stdin }, values), options);
     } catch (error) {
       if (error instanceof BrokenPipeError) throw error;
       if (error instanceof UsageError) {
@@ -70,9 +74,7 @@ export async function forEachInput(
     let reader: ByteReader;
     try {
       reader =
-        name === '-' || name === '/dev/stdin'
-          ? process.stdin
-          : pacedReader(openForReading(process.files, resolvePath(process.cwd, name), process.random), pace);
+        name === '-' ? process.stdin : pacedReader(openForReading(process.files, resolvePath(process.cwd, name), process.random), pace);
     } catch (error) {
       await process.stderr.write(`${process.name}: ${unopened(name, process.isBusybox ?? false)}: ${failureText(error)}\n`);
       status = failureCode;

@@ -1,6 +1,8 @@
 /** This module is the shell with its generic programs. It knows nothing about Kubernetes. */
 export { applet } from './applet.ts';
 export { aptProgram, confirmChanges } from './programs/system/apt-options.ts';
+export { dpkgWith } from './programs/system/dpkg.ts';
+export { withStdinFile } from './stdin-file.ts';
 export { createConfirm } from './confirm.ts';
 export { readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms } from './programs/busybox.ts';

@@ -1,5 +1,5 @@
 /** File descriptors of a shell: readers that can give back what was read too much, files behind writers, and the table of both. */
-import { discardWriter, emptyReader, FileError, type ByteReader, type ByteWriter, type Files, type Random } from '#host';
+import { discardWriter, emptyReader, FileError, keptOpen, type ByteReader, type ByteWriter, type Files, type Random } from '#host';
 
 /** A reader several commands take turns on: what one read beyond its need, the next still gets. */
 export interface SharedReader extends ByteReader {
@@ -77,7 +77,7 @@ function deviceReader(path: string, random: Random | undefined): ByteReader | un
 
 /** Opens a file or a device for reading; throws FileError. Without `random` there is no /dev/urandom. */
 export function openForReading(files: Files, path: string, random?: Random): SharedReader {
-  const device = deviceReader(path, random);
+  const device = deviceReader(path, random) ?? files.streamAt?.(path)?.reader;
   if (device) return shareReader(device);
   const stat = files.stat(path);
   if (!stat) throw new FileError('ENOENT', path);
@@ -104,6 +104,8 @@ const fullWriter: ByteWriter = { write: () => Promise.reject(new FileError('ENOS
 export function openForWriting(files: Files, path: string, append: boolean): ByteWriter {
   if (path === '/dev/null' || path === '/dev/zero') return discardWriter;
   if (path === '/dev/full') return fullWriter;
+  const stream = files.streamAt?.(path)?.writer;
+  if (stream) return keptOpen(stream);
   const stat = files.stat(path);
   if (stat?.kind === 'directory') throw new FileError('EISDIR', path);
   if (!append || !stat) files.write(path, '');
@@ -119,4 +121,14 @@ export function openForWriting(files: Files, path: string, append: boolean): Byt
     },
     close: () => undefined,
   };
+}
+
+/** As `stat`, but a path that can't be reached counts as missing, as it does for `test`, patterns and the search in PATH. */
+export function tryStat(files: Files, ...args: Parameters<Files['stat']>): ReturnType<Files['stat']> {
+  try {
+    return files.stat(...args);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return undefined;
+  }
 }

@@ -2,9 +2,10 @@
 import { FileError, type Files } from '#host';
 import { compileGlob, PatternError, type Glob } from '#stdlib';
 import { ShellError } from './control-flow.ts';
+import { tryStat } from './io.ts';
 import { joinPath, resolvePath } from './paths.ts';
 
-/** Applies a pattern in which a backslash quotes the next character. One that is too complex ends the command with an ShellError. */
+/** Applies a pattern in which a backslash quotes the next character. One that is too complex ends the command with a ShellError. */
 export function withPattern<T>(pattern: string, use: (glob: Glob) => T): T {
   try {
     return use(compileGlob(pattern, 'shell'));
@@ -55,15 +56,15 @@ export function expandPathname(pattern: string, files: Files, cwd: string, finds
       const directory = resolvePath(cwd, base === '' ? '.' : base);
       if (!isPattern(part)) {
         const path = base === '' ? unquotePattern(part) : joinPath(base, unquotePattern(part));
-        if (files.stat(resolvePath(cwd, path), { follow: false })) next.push(path);
+        if (tryStat(files, resolvePath(cwd, path), { follow: false })) next.push(path);
         continue;
       }
-      if (files.stat(directory)?.kind !== 'directory') continue;
+      if (tryStat(files, directory)?.kind !== 'directory') continue;
       const names = withPattern(part, (glob) => namesIn(files, directory).filter((name) => glob.matches(name)));
       for (const name of names) {
         if (name.startsWith('.') && !part.startsWith('.') && !findsHidden) continue;
         const path = base === '' ? name : joinPath(base, name);
-        if (isLast || files.stat(resolvePath(cwd, path))?.kind === 'directory') next.push(path);
+        if (isLast || tryStat(files, resolvePath(cwd, path))?.kind === 'directory') next.push(path);
       }
     }
     found = next;

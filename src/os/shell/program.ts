@@ -1,5 +1,7 @@
 /** Programs as names lead to them: by a registry, or, where a system has its programs as files, through PATH and what the file says. */
 import { BrokenPipeError, type Files, type Program } from '#host';
+import { tryStat } from './io.ts';
+import { failureText } from './messages.ts';
 import { joinPath, resolvePath } from './paths.ts';
 
 /** A registry of programs: name → program. `process.name` is the name, `process.argv` the arguments without it. */
@@ -58,11 +60,16 @@ const refused = (reason: string, code: 126 | 127): Executable => ({ kind: 'refus
 
 /** What an executable file is. `path` is the name it was found under. */
 function ofFile(path: string, absolute: string, programs: Programs, { files }: Place): Executable {
-  const stat = files.stat(absolute);
-  if (!stat) return refused('No such file or directory', 127);
-  if (stat.kind === 'directory') return refused('Is a directory', 126);
-  if ((stat.mode & 0o111) === 0) return refused('Permission denied', 126);
-  const text = files.readText(absolute);
+  let text: string;
+  try {
+    const stat = files.stat(absolute);
+    if (!stat) return refused('No such file or directory', 127);
+    if (stat.kind === 'directory') return refused('Is a directory', 126);
+    if ((stat.mode & 0o111) === 0) return refused('Permission denied', 126);
+    text = files.readText(absolute);
+  } catch (error) {
+    return refused(failureText(error), 126);
+  }
   const program = programs.ofFile?.(text);
   if (program) return { kind: 'program', program, path };
   if (executableKey(text) !== undefined) return refused('cannot execute binary file: Exec format error', 126);
@@ -83,7 +90,7 @@ export function findExecutable(word: string, programs: Programs, place: Place): 
   for (const directory of (place.path ?? DEFAULT_PATH).split(':')) {
     const path = joinPath(directory || '.', word);
     const absolute = resolvePath(place.cwd, path);
-    const stat = word === '' ? undefined : place.files.stat(absolute);
+    const stat = word === '' ? undefined : tryStat(place.files, absolute);
     if (stat?.kind === 'file' && (stat.mode & 0o111) !== 0) return ofFile(path, absolute, programs, place);
   }
   return undefined;
@@ -94,7 +101,7 @@ export function commandNames(programs: Programs, { files, cwd, path }: Place): s
   const names = programs.ofFile ? [] : [...programs.keys()];
   for (const directory of (path ?? DEFAULT_PATH).split(':')) {
     const absolute = resolvePath(cwd, directory || '.');
-    if (files.stat(absolute)?.kind === 'directory') names.push(...files.list(absolute));
+    if (tryStat(files, absolute)?.kind === 'directory') names.push(...files.list(absolute));
   }
   return names;
 }

@@ -1,11 +1,11 @@
 /** Redirections: >, >|, >>, <, <>, 2>&1, &>, here-documents and here-strings. */
-import { FileError, readerOf as textReader } from '#host';
+import { descriptorOfPath, FileError, readerOf as textReader } from '#host';
 import type { HereDoc, Redirection } from 'unbash';
 import { ShellError } from './control-flow.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
 import { expandParts, expandToFields, expandToText, joinPieces } from './expand.ts';
 import type { Expander, RunningShell } from './running-shell.ts';
-import { openForReading, openForWriting, readerOf, shareReader, writerOf, type Descriptor, type Descriptors } from './io.ts';
+import { openForReading, openForWriting, readerOf, shareReader, tryStat, writerOf, type Descriptor, type Descriptors } from './io.ts';
 import { failureText } from './messages.ts';
 import { resolvePath } from './paths.ts';
 
@@ -37,7 +37,10 @@ async function hereDocument(node: HereDoc, expander: Expander): Promise<string> 
     parts.map((part, at) => (part.type === 'Literal' ? { ...part, value: untab(part.value, at === 0) } : part)),
     expander,
     true,
-  );
+  ).catch((error: unknown) => {
+    // In dash and ash, an error in a here-document fails only its command.
+    throw error instanceof ShellError && expander.state.dialect !== 'bash' ? new RedirectionError(error.messages) : error;
+  });
   return joinPieces(pieces);
 }
 
@@ -56,8 +59,9 @@ function duplicate(table: Descriptors, text: string): Descriptor | undefined {
 }
 
 function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwrite' | 'append', table: Descriptors): Descriptor {
-  const known = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2 }[path];
-  if (known !== undefined) return how === 'read' ? { reader: readerOf(table, known) } : { writer: writerOf(table, known) };
+  const known = descriptorOfPath(path);
+  if (known !== undefined && table.has(known))
+    return how === 'read' ? { reader: readerOf(table, known) } : { writer: writerOf(table, known) };
   const absolute = resolvePath(expander.state.cwd, path);
   if (absolute === '/dev/tty') {
     if (!expander.terminal) throw new RedirectionError(`${path}: No such device or address`);
@@ -67,7 +71,7 @@ function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwri
     how === 'write' &&
     expander.state.options.noclobber &&
     !absolute.startsWith('/dev/') &&
-    expander.files.stat(absolute)?.kind === 'file'
+    tryStat(expander.files, absolute)?.kind === 'file'
   )
     throw new RedirectionError({
       bash: `${path}: cannot overwrite existing file`,

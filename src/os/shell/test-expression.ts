@@ -10,6 +10,7 @@ import { matchesPattern } from './pattern.ts';
 import { resolvePath } from './paths.ts';
 import { tryArithmetic } from './references.ts';
 import { regexpsFor } from './regular-expression.ts';
+import { tryStat } from './io.ts';
 
 /** A malformed test: what is said after `[: `, exit code 2. */
 export class TestSyntaxError extends Error {
@@ -38,9 +39,10 @@ function unary(operator: string, operand: string, scope: TestScope): boolean {
   if (operator === '-t') return scope.isTerminal?.(Number(operand)) ?? false;
   if (operator === '-o') return false;
   const path = resolvePath(scope.cwd, operand);
-  if (operator === '-L' || operator === '-h') return scope.files.stat(path, { follow: false })?.kind === 'symlink';
-  const stat = scope.files.stat(path);
-  if (!stat) return operand === '/dev/null' && '-e-c-r-w'.includes(operator);
+  if (operator === '-L' || operator === '-h') return tryStat(scope.files, path, { follow: false })?.kind === 'symlink';
+  const stat = tryStat(scope.files, path);
+  if (!stat) return false;
+  if (scope.files.streamAt?.(path)) return '-e-c-r-w'.includes(operator);
   switch (operator) {
     case '-e':
     case '-a':
@@ -91,7 +93,7 @@ function compareNumbers(operator: string, left: bigint, right: bigint): boolean 
 }
 
 function compareFiles(operator: string, left: string, right: string, scope: TestScope): boolean {
-  const [a, b] = [left, right].map((path) => scope.files.stat(resolvePath(scope.cwd, path))?.modifiedMs);
+  const [a, b] = [left, right].map((path) => tryStat(scope.files, resolvePath(scope.cwd, path))?.modifiedMs);
   if (operator === '-ef') return resolvePath(scope.cwd, left) === resolvePath(scope.cwd, right);
   if (operator === '-nt') return a !== undefined && (b === undefined || a > b);
   return b !== undefined && (a === undefined || a < b);

@@ -1,5 +1,6 @@
 /** This module is crictl, the client of a node's container runtime. It omits attach, port-forward and events. */
 import type { Process, Program } from '#host';
+import { withStdinFile } from '#shell';
 import { declareFlags, FlagError, parseFlags, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 import { log, type CrictlCommand } from './command.ts';
 import { containerCommands } from './containers.ts';
@@ -73,7 +74,7 @@ async function run(process: Process): Promise<void> {
 }
 
 /** The program. Errors end it with 1 and a fatal log line. */
-export const crictl: Program = async (process) => {
+export const crictl: Program = withStdinFile(async (process) => {
   try {
     await run(process);
     return 0;
@@ -82,4 +83,4 @@ export const crictl: Program = async (process) => {
     await log(process, 'fatal', error.message);
     return 1;
   }
-};
+});

@@ -3,7 +3,7 @@
  * Left out: make-mirror, DNS discovery, the protobuf format.
  */
 import { keptOpen, RpcError, type Process, type Program } from '#host';
-import type { Programs } from '#shell';
+import { withStdinFile, type Programs } from '#shell';
 import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, type Command, type Context } from './command.ts';
 import { commands } from './commands/index.ts';
@@ -158,9 +158,8 @@ async function runCommand(process: Process, programs: Programs, command: Command
 const START_MS = 15;
 
 /** The program; `programs` are those that `watch --` and `lock` may start. */
-export const etcdctl =
-  (programs: Programs): Program =>
-  async (process) => {
+export const etcdctl = (programs: Programs): Program =>
+  withStdinFile(async (process) => {
     let command: Command | undefined;
     try {
       const found = findCommand(process.argv);
@@ -180,4 +179,4 @@ export const etcdctl =
       await process.stderr.write(error.message.startsWith('{') ? error.message : `Error: ${error.message}\n`);
       return error.exitCode;
     }
-  };
+  });

@@ -1,5 +1,6 @@
 /** The `helm` program, which follows Helm 3.19. It finds the command, reads its flags, runs it, and prints help and errors. */
 import { BrokenPipeError, type Process, type Program } from '#host';
+import { withStdinFile } from '#shell';
 import { checkSupport, suggestions } from '#kubectl';
 import { errorMessage, parseFlags } from '#stdlib';
 import { HelmError, isExpected } from './command.ts';
@@ -46,7 +47,7 @@ async function run(process: Process, found: Found): Promise<number> {
 }
 
 /** The program. */
-export const helm: Program = async (process) => {
+export const helm: Program = withStdinFile(async (process) => {
   const argv = process.argv[0] === 'help' ? [...process.argv.slice(1), '--help'] : process.argv;
   try {
     if (argv[0]?.startsWith('__complete')) return await complete(process, argv.slice(1));
@@ -57,4 +58,4 @@ export const helm: Program = async (process) => {
     await process.stderr.write(`Error: ${errorMessage(error)}\n`);
     return 1;
   }
-};
+});

@@ -3,7 +3,7 @@
  * Machines of the lab are set up by provisioning; this is for looking and for doing the same by hand.
  */
 import type { Process, Program } from '#host';
-import { resolvePath } from '#shell';
+import { resolvePath, withStdinFile } from '#shell';
 import { errorMessage, FlagError, parseFlags, quoteGo, type Flags } from '#stdlib';
 import { CommandError, type UnitControl } from './command-error.ts';
 import type { KubeadmCommand } from './commands/command.ts';
@@ -73,9 +73,8 @@ async function run(process: Process, units: UnitControl | undefined): Promise<st
 }
 
 /** The command, over the units of its machine (none: the kubelet is left as it is); ends with 1 and a text on standard error where something is wrong. */
-export const kubeadmWith =
-  (units: UnitControl | undefined): Program =>
-  async (process) => {
+export const kubeadmWith = (units: UnitControl | undefined): Program =>
+  withStdinFile(async (process) => {
     try {
       await process.stdout.write(await run(process, units));
       return 0;
@@ -85,7 +84,7 @@ export const kubeadmWith =
       );
       return 1;
     }
-  };
+  });
 
 /** The command where there are no units to start and stop. */
 export const kubeadm: Program = kubeadmWith(undefined);

@@ -1,5 +1,6 @@
 /** kubectl: finds the command, reads its flags, runs it, tells failures and help. */
 import { BrokenPipeError, type Process, type Program } from '#host';
+import { withStdinFile } from '#shell';
 import { FlagError } from '#stdlib';
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
@@ -92,7 +93,7 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
 }
 
 /** The program. `process.argv` is without its name; KUBECONFIG and HOME come from the environment. */
-export const kubectl: Program = async (process) => {
+export const kubectl: Program = withStdinFile(async (process) => {
   const [verb = '', ...words] = process.argv;
   if (COMPLETE_VERBS.includes(verb)) return complete(process, commands, verb, words);
   const found = findCommand(commands, process.argv);
@@ -118,4 +119,4 @@ export const kubectl: Program = async (process) => {
     await process.stderr.write(text.endsWith('\n') ? text : `${text}\n`);
     return exitCodeOf(error);
   }
-};
+});

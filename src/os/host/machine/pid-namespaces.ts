@@ -1,13 +1,14 @@
 /** Process ids inside containers: each pid namespace counts from 1, sees only its own processes, and its first process is as unimpressed by their signals as Linux' init is. */
 import type { ByNumber } from './by-number.ts';
 import type { ProcessInfo } from './kernel.ts';
-import type { CatchableSignal, ProcessView, Signal } from './process.ts';
+import type { CatchableSignal, ProcessView, Signal, SpawnOptions } from './process.ts';
 
 /** The machine's own namespace: all processes, by their ids of the machine (hostPID). */
 export const MACHINE_PROCESSES = 'machine';
 
 /** What the namespaces need of a process that runs. */
 interface Member {
+  readonly options: SpawnOptions;
   info(): ProcessInfo;
   signal(signal: Signal): void;
   handles(signal: CatchableSignal): boolean;
@@ -20,6 +21,8 @@ export interface PidNamespaces {
   leave(namespace: string, pid: number): void;
   /** The id a process of the machine has in a namespace; undefined: it is in another one. */
   localPid(namespace: string, pid: number): number | undefined;
+  /** What the process with this id in the namespace was started with. */
+  optionsOf(namespace: string, pid: number): SpawnOptions | undefined;
   view(namespace: string): ProcessView;
 }
 
@@ -34,6 +37,11 @@ export function createPidNamespaces(processes: ByNumber<Member>): PidNamespaces 
   const namespaces = new Map<string, Namespace>();
   const localPid = (namespace: string, pid: number): number | undefined =>
     namespace === MACHINE_PROCESSES ? pid : namespaces.get(namespace)?.local.get(pid);
+  const memberOf = (name: string, wanted: number): Member | undefined => {
+    if (name === MACHINE_PROCESSES) return processes.get(wanted);
+    const [pid] = [...(namespaces.get(name)?.local ?? [])].find(([, local]) => local === wanted) ?? [];
+    return pid === undefined ? undefined : processes.get(pid);
+  };
   const ofMachine: ProcessView = {
     processes: () => processes.values().map((member) => member.info()),
     signal(pid, signal) {
@@ -43,6 +51,7 @@ export function createPidNamespaces(processes: ByNumber<Member>): PidNamespaces 
   };
   return {
     localPid,
+    optionsOf: (name, pid) => memberOf(name, pid)?.options,
     enter(name, pid) {
       if (name === MACHINE_PROCESSES) return pid;
       const namespace = namespaces.get(name) ?? { next: 1, local: new Map<number, number>() };
@@ -65,8 +74,7 @@ export function createPidNamespaces(processes: ByNumber<Member>): PidNamespaces 
                 return info ? [{ ...info, pid: local, parentPid: localPid(name, info.parentPid) ?? 0 }] : [];
               }),
             signal(wanted, signal) {
-              const [pid] = [...(namespaces.get(name)?.local ?? [])].find(([, local]) => local === wanted) ?? [];
-              const member = pid === undefined ? undefined : processes.get(pid);
+              const member = memberOf(name, wanted);
               if (!member) return false;
               // What it does not handle does not reach the first process from inside, not even KILL.
               const isHandled = signal !== 'KILL' && signal !== 'STOP' && signal !== 'CONT' && member.handles(signal);

@@ -69,6 +69,10 @@ export interface SpawnOptions {
   readonly accounting?: Accounting;
   /** Whom the child runs as; default the parent's user. */
   readonly credentials?: Credentials;
+  /** The capabilities of its container, which /proc shows. Children inherit them. The default is all. */
+  readonly boundingCapabilities?: readonly string[];
+  /** The first word of its command line, if that is a path and not just `name`. */
+  readonly command?: string;
   /** Whether the child gets the machine's kernel facet (containerd, kubelet, kube-proxy, a root shell). Default false. */
   readonly privileged?: boolean;
   /**

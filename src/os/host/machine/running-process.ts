@@ -12,6 +12,7 @@ import type { MachineFacts, ProcessInfo } from './kernel.ts';
 import { exhaustionText } from './exhaustion.ts';
 import { ProcessScope } from './process-scope.ts';
 
+import { withProcessFiles, type Viewer } from './process-files.ts';
 import type { PidNamespaces } from './pid-namespaces.ts';
 import type { CatchableSignal, Child, ExitStatus, Process, Program, Signal, SpawnOptions } from './process.ts';
 import type { MachineBody } from './machine-body.ts';
@@ -36,6 +37,7 @@ const CRASH_EXIT_CODE = 2;
 /** A process as its machine holds it. */
 export interface RunningProcess {
   readonly child: Child;
+  readonly options: SpawnOptions;
   readonly scope: ProcessScope;
   readonly component: string | undefined;
   readonly isSystem: boolean;
@@ -158,19 +160,29 @@ class ChildProcess implements Child {
 const guardChild = (scope: ProcessScope, child: Child, pid = child.pid): Child =>
   new ChildProcess(pid, child.name, child.kill, child.killGroup, scope.guard(child.exit), child);
 
-/** What a program that threw leaves on its standard error: one line if it ran out of something, a panic if it has a defect. */
+/** What a program that threw leaves on its standard error: one line for a limit or a file error, a panic if it has a defect. */
 function crashMessage(name: string, error: unknown): string {
   const exhausted = exhaustionText(error);
   if (exhausted !== undefined) return `${name}: ${exhausted}`;
+  if (error instanceof FileError) return `${name}: ${error.path}: ${error.message}`;
   return `panic: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }
 
 const isPlainRoot = ({ uid, gid, capabilities }: Credentials): boolean => uid === 0 && gid === 0 && capabilities === undefined;
 
 /** Returns the file tree as a process with these credentials sees it. */
-function filesFor({ spawnOptions, kernel, isSystem, space }: ProcessParts, credentials: Credentials): Files {
+function filesFor(parts: ProcessParts, credentials: Credentials, scope: ProcessScope, pid: number): Files {
+  const { spawnOptions, kernel, isSystem, space, pidNamespaces } = parts;
   const given = spawnOptions.files ?? kernel.root;
-  const tree = isSystem ? given : withSpaceLimit(given, space.measure);
+  const viewer: Viewer = {
+    pid,
+    options: spawnOptions,
+    pidNamespaces,
+    machineRoot: kernel.root,
+    guard: ({ reader, writer }) => ({ reader: reader && guardReader(scope, reader), writer: writer && guardWriter(scope, writer) }),
+    deliver: (callback) => scope.deliver(callback),
+  };
+  const tree = isSystem ? given : withProcessFiles(withSpaceLimit(given, space.measure), viewer);
   // Root passes every permission check and owns what it creates, so it uses the tree directly.
   return isPlainRoot(credentials) ? tree : filesOf(tree, credentials);
 }
@@ -189,13 +201,14 @@ function placeOf({ pid, pidNamespaces, spawnOptions: { pidNamespace } }: Process
 /** What a child inherits beside environment and directory. */
 const surroundingsOf = ({
   kernel,
-  spawnOptions: { files, namespace, hostname, accounting, pidNamespace, credentials, isUser },
+  spawnOptions: { files, namespace, hostname, accounting, pidNamespace, credentials, boundingCapabilities, isUser },
 }: ProcessParts) => ({
   ...(isUser ? { isUser } : {}),
   files: files ?? kernel.root,
   namespace: namespace ?? 'host',
   ...(hostname ? { hostname } : {}),
   ...(credentials ? { credentials } : {}),
+  ...(boundingCapabilities ? { boundingCapabilities } : {}),
   ...(accounting ? { accounting } : {}),
   ...(pidNamespace === undefined ? {} : { pidNamespace }),
 });
@@ -236,7 +249,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
     stderr: guardWriter(scope, options.stderr ?? discardWriter),
     terminal: options.terminal?.forProcess(scope),
     credentials,
-    files: guardFiles(scope, filesFor(parts, credentials)),
+    files: guardFiles(scope, filesFor(parts, credentials, scope, place.pid)),
     fileSpace: parts.space.measure,
     disk: guardDisk(scope, parts.disk),
     network: parts.stack.networkFor(scope, options.namespace ?? 'host'),
@@ -308,7 +321,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       if (!(reason instanceof BrokenPipeError || reason instanceof FileError)) recorder.fault(reason);
     });
     // In a turn of its own, so that nothing else of the program is under way.
-    queue.enqueue(() => end({ code: CRASH_EXIT_CODE }), { barrier: true });
+    queue.enqueue(() => end({ code: error instanceof FileError ? 1 : CRASH_EXIT_CODE }), { barrier: true });
   };
   const scope = new ProcessScope(queue, { pid, name: options.name }, crash);
   const signal = (name: Signal): void => {
@@ -348,6 +361,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
   else queue.enqueue(begin);
   return {
     scope,
+    options,
     component: options.component,
     isSystem: parts.isSystem,
     checkpoints: parts.checkpoints,

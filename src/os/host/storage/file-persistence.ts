@@ -10,6 +10,11 @@ export const WRITE_BACK_MS = 5_000;
 
 /** The machine's programs are installed again at each start. */
 export const PROGRAMS = '/usr/bin';
+/** Every start creates those that are missing, so a stored machine has them too. */
+const STANDARD_DIRECTORIES: readonly string[] = [
+  ...'/etc /home /media /mnt /opt /root /srv /usr/lib /usr/share /var /var/backups /var/cache /var/lib /var/log /var/tmp'.split(' '),
+  ...['bin', 'etc', 'lib', 'sbin', 'share', 'src'].map((name) => `/usr/local/${name}`),
+];
 /** Paths below these live in memory only. */
 const VOLATILE: readonly string[] = ['/run', '/tmp', '/proc', '/sys', '/dev', PROGRAMS];
 /** The kubelet mounts a tmpfs for each volume of these kinds, so that no Secret or token reaches a disk. */
@@ -78,12 +83,12 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
     files,
     async load(addVolatile) {
       await journal.load();
-      for (const path of ['/etc', '/var', '/var/lib', '/var/log', '/root', '/home', '/opt', ...VOLATILE])
+      for (const path of [...STANDARD_DIRECTORIES, ...VOLATILE])
         if (!files.nodeAt(path))
           files.load(path, {
             kind: 'directory',
             entries: new Map(),
-            mode: path === '/tmp' ? 0o1777 : 0o755,
+            mode: path.endsWith('/tmp') ? 0o1777 : 0o755,
             modifiedMs: nowMs(),
             uid: 0,
             gid: 0,

@@ -197,7 +197,9 @@ export function createFileTree(options: TreeOptions): FileTree {
     writable(path);
     const found = find(path, true);
     if (found.node?.kind === 'directory') throw new FileError('EISDIR', path);
-    if (!found.parent) throw new FileError('ENOENT', path);
+    if (!found.parent) throw new FileError(find(parentOf(found.path), true).node ? 'ENOTDIR' : 'ENOENT', path);
+    // Opening a file for appending doesn't modify it.
+    if (found.node && appended?.length === 0) return;
     const { uid, gid } = found.node ?? ownerIn(found.parent, owner);
     replace(found.parent, found.name, {
       kind: 'file',

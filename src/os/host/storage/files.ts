@@ -3,6 +3,7 @@
  * `sync`, as on Linux. A power cut loses what was not synced. Paths are absolute, separated by `/`, without `.` or `..`.
  */
 import type { Stop } from '../machine/clock.ts';
+import type { ByteReader, ByteWriter } from '../machine/streams.ts';
 
 /** POSIX error codes a file operation may end with. */
 export type FileErrorCode =
@@ -64,6 +65,12 @@ export interface FileStat extends FileOwner {
   readonly modifiedMs: number;
 }
 
+/** What a name such as /dev/stdin opens. */
+export interface StreamFile {
+  readonly reader?: ByteReader | undefined;
+  readonly writer?: ByteWriter | undefined;
+}
+
 /** A change under a watched path: the absolute path that changed. */
 export type FileListener = (path: string) => void;
 
@@ -74,6 +81,8 @@ export type FileListener = (path: string) => void;
 export interface Files {
   /** Undefined where nothing is. Follows symbolic links unless `follow` is false. */
   stat(path: string, options?: { follow?: boolean }): FileStat | undefined;
+  /** Returns the stream that a path names, if any. Only a process's view of a tree has streams. */
+  streamAt?(path: string): StreamFile | undefined;
   readText(path: string): string;
   readBytes(path: string): Uint8Array;
   /** Creates or replaces a file; missing parents are an ENOENT. */

@@ -1,5 +1,5 @@
 /** Builtins that steer the shell: break, continue, return, exit, eval, source, exec, trap, and the ones that do nothing. */
-import { FileError, readAll } from '#host';
+import { descriptorOfPath, FileError, readAll } from '#host';
 import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control-flow.ts';
 import { openForReading, readerOf } from '../io.ts';
 import { prepareLaunch } from '../launch.ts';
@@ -77,7 +77,7 @@ async function source(name: string, args: readonly string[], shell: RunningShell
     // A well-known image's own scripts are programs in the lab, so there is nothing to read.
     const isProgram = (): boolean => executableKey(shell.host.process.files.readText(path)) !== undefined;
     if (shell.host.programs.unknownCommand && SCRIPT_LIBRARY.test(path) && path.startsWith('/') && isProgram()) return 0;
-    const reader = path === '/dev/stdin' ? readerOf(shell.io, 0) : openForReading(shell.files, resolvePath(state.cwd, path));
+    const reader = descriptorOfPath(path) === 0 ? readerOf(shell.io, 0) : openForReading(shell.files, resolvePath(state.cwd, path));
     const text = await readAll(reader);
     return await shell.runText(text, { kind: 'source', name: path });
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Builtins about the working directory: cd, pwd, and bash's stack of directories (pushd, popd, dirs). */
 import { FileError } from '#host';
-import { fileErrorText } from '../messages.ts';
+import { failureText } from '../messages.ts';
 import { resolvePath } from '../paths.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import { setVariable, variableText } from '../state.ts';
@@ -10,9 +10,11 @@ import { refuse } from './builtin.ts';
 async function enter(target: string, shell: RunningShell, command: string): Promise<number> {
   const { state, files } = shell;
   const path = resolvePath(state.cwd, target || '.');
-  const stat = files.stat(path);
-  if (stat?.kind !== 'directory') {
-    const reason = fileErrorText(stat ? 'ENOTDIR' : 'ENOENT');
+  try {
+    const stat = files.stat(path);
+    if (stat?.kind !== 'directory') throw new FileError(stat ? 'ENOTDIR' : 'ENOENT', path);
+  } catch (error) {
+    const reason = failureText(error);
     const words = { bash: `${target}: ${reason}`, dash: `can't cd to ${target}`, ash: `can't cd to ${target}: ${reason}` };
     return refuse(shell, command, words, state.dialect === 'bash' ? 1 : 2);
   }
@@ -36,7 +38,6 @@ async function cd(args: readonly string[], shell: RunningShell): Promise<number>
 }
 
 async function pwd(_args: readonly string[], shell: RunningShell): Promise<number> {
-  if (!shell.files.stat(shell.state.cwd)) throw new FileError('ENOENT', shell.state.cwd);
   await shell.writer(1).write(`${shell.state.cwd}\n`);
   return 0;
 }

@@ -21,6 +21,7 @@ import { stty } from './terminal/stty.ts';
 import { clear, reset, tput } from './terminal/tput.ts';
 import { vi } from './vi.ts';
 import { textPrograms } from './text/index.ts';
+import { withStdinFile } from '../stdin-file.ts';
 
 /**
  * Every generic program: name → program. The shell itself is not among them: `programs.set('sh', shell({ programs }))`.
@@ -54,8 +55,8 @@ export function genericPrograms(registry?: Programs): Map<string, Program> {
     ['uname', uname],
     ['date', date],
     ['awk', awk],
-    ['jq', jq],
-    ['diff', diff],
+    ['jq', withStdinFile(jq)],
+    ['diff', withStdinFile(diff)],
     ['expr', expr],
     ['bc', bc],
     ['less', less],

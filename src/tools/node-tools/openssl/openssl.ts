@@ -1,5 +1,6 @@
 /** openssl: keys, signing requests and certificates as administrators of a cluster make them; ciphers, PKCS #12 and servers are left out. */
 import { readAll, type Process, type Program } from '#host';
+import { withStdinFile } from '#shell';
 import { encodeBase64 } from '#stdlib';
 import { OpensslError, readInput, readOptions, writeOutput } from './command.ts';
 import { ecparam, genpkey, genrsa, showKey } from './keys.ts';
@@ -55,7 +56,7 @@ const commands: Readonly<Record<string, (process: Process, words: readonly strin
   x509,
 });
 
-export const openssl: Program = async (process) => {
+export const openssl: Program = withStdinFile(async (process) => {
   const [command = '', ...words] = process.argv;
   try {
     if (!Object.hasOwn(commands, command))
@@ -66,4 +67,4 @@ export const openssl: Program = async (process) => {
     await process.stderr.write(`${error.message}\n`);
     return 1;
   }
-};
+});

@@ -1,9 +1,8 @@
 /** apt-mark, apt-cache and dpkg: holds, versions there are, and what is installed. */
 import type { Program } from '#host';
-import { aptProgram, UsageError } from '#shell';
-import { compileGlob } from '#stdlib';
+import { aptProgram, dpkgWith, UsageError } from '#shell';
 import { availableVersions, repositoryOf } from './archive.ts';
-import { installedPackages, recordPackage, type InstalledPackage } from './database.ts';
+import { installedPackages, recordPackage } from './database.ts';
 
 const FAILED = 100;
 
@@ -60,53 +59,4 @@ export const aptCache: Program = async ({ argv, files, stdout, stderr }) => {
   return 0;
 };
 
-function listing(packages: readonly InstalledPackage[]): string {
-  const width = (values: readonly string[], least: number): number => Math.max(least, ...values.map(({ length }) => length));
-  const [names, versions] = [
-    width(
-      packages.map(({ name }) => name),
-      14,
-    ),
-    width(
-      packages.map(({ version }) => version),
-      12,
-    ),
-  ];
-  const rows = packages.map(
-    ({ name, version, isHeld, about }) =>
-      `${isHeld ? 'hi' : 'ii'}  ${name.padEnd(names)} ${version.padEnd(versions)} amd64        ${about}\n`,
-  );
-  return `Desired=Unknown/Install/Remove/Purge/Hold\n| Status=Not/Inst/Conf-files/Unpacked/halF-conf/Half-inst/trig-aWait/Trig-pend\n|/ Err?=(none)/Reinst-required (Status,Err: uppercase=bad)\n||/ ${'Name'.padEnd(names)} ${'Version'.padEnd(versions)} Architecture Description\n+++-${'='.repeat(names)}-${'='.repeat(versions)}-============-=================================\n${rows.join('')}`;
-}
-
-/** dpkg -l [PATTERN], -s NAME, --get-selections. */
-export const dpkg: Program = async ({ argv, files, stdout, stderr }) => {
-  const [action = '', ...names] = argv;
-  const matches = (name: string): boolean => names.length === 0 || names.some((pattern) => compileGlob(pattern).matches(name));
-  const found = installedPackages(files).filter(({ name }) => matches(name));
-  if (names.length > 0 && found.length === 0) {
-    await stderr.write(
-      action === '-s' || action === '--status'
-        ? `dpkg-query: package '${names[0]!}' is not installed and no information is available\n`
-        : `dpkg-query: no packages found matching ${names[0]!}\n`,
-    );
-    return 1;
-  }
-  if (action === '-l' || action === '--list') await stdout.write(listing(found));
-  else if (action === '--get-selections')
-    await stdout.write(found.map(({ name, isHeld }) => `${name}\t\t\t\t\t${isHeld ? 'hold' : 'install'}\n`).join(''));
-  else if (action === '-s' || action === '--status')
-    await stdout.write(
-      found
-        .map(
-          ({ name, version, isHeld, about }) =>
-            `Package: ${name}\nStatus: ${isHeld ? 'hold' : 'install'} ok installed\nVersion: ${version}\nDescription: ${about}\n`,
-        )
-        .join('\n'),
-    );
-  else {
-    await stderr.write('dpkg: error: need an action option: -l, -s or --get-selections\n');
-    return 2;
-  }
-  return 0;
-};
+export const dpkg: Program = dpkgWith(installedPackages);

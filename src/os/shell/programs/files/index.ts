@@ -1,5 +1,6 @@
 /** The programs of the file tree, by name. */
 import type { Program } from '#host';
+import { withStdinFile } from '../../stdin-file.ts';
 import { mkdir, mktemp, touch, truncate } from './change.ts';
 import { compressionPrograms } from './compression.ts';
 import { cp } from './copy.ts';
@@ -15,9 +16,9 @@ import { du, readlink, realpath, stat } from './file-info.ts';
 /** Name → program, in the order one learns them; find is made over a registry. */
 export const filePrograms: readonly (readonly [string, Program])[] = [
   ['ls', ls],
-  ['cp', cp],
+  ['cp', withStdinFile(cp)],
   ['mv', mv],
-  ['install', install],
+  ['install', withStdinFile(install)],
   ['rm', rm],
   ['mkdir', mkdir],
   ['rmdir', rmdir],

@@ -2,6 +2,7 @@
 import {
   canonicalHeaderName,
   createHttpClient,
+  FileError,
   header,
   HTTP_REASONS,
   NetworkError,
@@ -109,6 +110,16 @@ async function bodyOf(process: Process, options: GivenOptions): Promise<string |
   return parts.length ? parts.join(options.has('json') ? '' : '&') : undefined;
 }
 
+/** Returns the value of `-m` or `--connect-timeout`. Zero means no limit. */
+function limitMs(options: GivenOptions, name: 'm' | 'connect-timeout'): number | undefined {
+  const seconds = Number(options.value(name) ?? 0);
+  if (!(seconds >= 0)) throw new UsageError(`option ${name === 'm' ? '-' : '--'}${name}: expected a proper numerical parameter`, 2);
+  return Math.round(seconds * 1000) || undefined;
+}
+
+const operationTimeout = (elapsedMs: number, received: string): CurlError =>
+  new CurlError(28, `Operation timed out after ${elapsedMs} milliseconds with ${received} bytes received`);
+
 function curlFailure(error: NetworkError, url: URL, elapsedMs: number): CurlError {
   const port = url.port || (url.protocol === 'https:' ? '443' : '80');
   switch (error.code) {
@@ -120,12 +131,7 @@ function curlFailure(error: NetworkError, url: URL, elapsedMs: number): CurlErro
         withCause(`Failed to connect to ${url.hostname} port ${port} after ${elapsedMs} ms: No route to host`, url.hostname),
       );
     case 'ETIMEDOUT':
-      return new CurlError(
-        28,
-        error.message.includes('deadline')
-          ? `Operation timed out after ${elapsedMs} milliseconds with 0 bytes received`
-          : `Failed to connect to ${url.hostname} port ${port} after ${elapsedMs} ms: Connection timed out`,
-      );
+      return new CurlError(28, `Failed to connect to ${url.hostname} port ${port} after ${elapsedMs} ms: Timeout was reached`);
     case 'EPROTO':
       if (/certificate required|bad certificate/.test(error.message))
         return new CurlError(56, `OpenSSL SSL_read: error:0A00045C:SSL routines::tlsv13 alert certificate required, errno 0`);
@@ -177,11 +183,16 @@ async function fetchOnce(
   const headers = [...defaults.filter(([name]) => !given.some(([other]) => other === name)), ...given.filter(([, value]) => value !== '')];
   const target = await targetOf(process, url, options);
   const startMs = process.clock.monotonicMs();
-  const limit = options.value('m') ?? options.value('connect-timeout');
+  const timeoutMs = limitMs(options, 'm') ?? DEFAULT_TIMEOUT_MS;
+  let isConnected = false;
   if (options.has('v')) await process.stderr.write(`*   Trying ${target.address}:${target.port}...\n`);
   const sent = `> ${method} ${url.pathname}${url.search} HTTP/1.1\n${headers.map(([name, value]) => `> ${canonicalHeaderName(name)}: ${value}\n`).join('')}> \n`;
-  const dial: Network['dial'] = async (...destination) => {
-    const connection = await process.network.dial(...destination);
+  const dial: Network['dial'] = async (address, port, settings) => {
+    const connection = await process.network.dial(address, port, {
+      ...settings,
+      timeoutMs: limitMs(options, 'connect-timeout') ?? limitMs(options, 'm') ?? settings?.timeoutMs,
+    });
+    isConnected = true;
     if (options.has('v')) await process.stderr.write(certificateLines(connection.peer.certificate) + sent);
     return connection;
   };
@@ -190,7 +201,7 @@ async function fetchOnce(
   try {
     const response = await client.request(
       { method, path: `${url.pathname}${url.search}`, headers: traced.headers(headers), ...(body === undefined ? {} : { body }) },
-      { timeoutMs: limit === undefined ? DEFAULT_TIMEOUT_MS : Number(limit) * 1000 },
+      { timeoutMs },
     );
     if (options.has('v'))
       await process.stderr.write(
@@ -201,8 +212,10 @@ async function fetchOnce(
     return { response, url, close: () => client.close() };
   } catch (error) {
     client.close();
-    if (error instanceof NetworkError) throw curlFailure(error, url, Math.round(process.clock.monotonicMs() - startMs));
-    throw error;
+    if (!(error instanceof NetworkError)) throw error;
+    const elapsedMs = Math.round(process.clock.monotonicMs() - startMs);
+    if (error.code !== 'ETIMEDOUT' || (!isConnected && elapsedMs < timeoutMs)) throw curlFailure(error, url, elapsedMs);
+    throw isConnected ? operationTimeout(elapsedMs, '0') : new CurlError(28, `Connection timed out after ${elapsedMs} milliseconds`);
   }
 }
 
@@ -215,7 +228,63 @@ function outputOf({ sequence }: GivenOptions, position: number, url: URL): strin
   return name === '-' ? undefined : name;
 }
 
-async function fetchUrl(process: Process, position: number, options: GivenOptions, outside: Outside): Promise<number> {
+/** How far a transfer has come. `-w` prints it, also after a failure. */
+interface Progress {
+  readonly startMs: number;
+  url: string;
+  response?: HttpResponse;
+  bytes: number;
+}
+
+async function saveResponse(
+  process: Process,
+  response: HttpResponse,
+  output: string | undefined,
+  options: GivenOptions,
+  progress: Progress,
+): Promise<void> {
+  const maxMs = limitMs(options, 'm');
+  let isLate = false;
+  const cancel = (): void => {
+    isLate = true;
+    response.cancel();
+  };
+  const stop =
+    maxMs === undefined ? undefined : process.clock.after(Math.max(0, progress.startMs + maxMs - process.clock.monotonicMs()), cancel);
+  try {
+    const writer = output === undefined ? process.stdout : openForWriting(process.files, resolvePath(process.cwd, output), false);
+    if (options.has('i') || options.has('I')) await writer.write(headText(response));
+    if (options.has('I')) return;
+    for await (const chunk of response.chunks()) {
+      progress.bytes += chunk.length;
+      await writer.write(chunk);
+    }
+  } catch (error) {
+    if (error instanceof FileError) throw new CurlError(23, 'Failure writing output to destination');
+    if (!(isLate && error instanceof NetworkError)) throw error;
+  } finally {
+    stop?.();
+  }
+  const length = header(response.headers, 'content-length');
+  if (isLate) throw operationTimeout(maxMs!, `${progress.bytes}${length === undefined ? '' : ` out of ${length}`}`);
+}
+
+function writeOut(format: string, { startMs, url, response, bytes }: Progress, nowMs: number): string {
+  const facts: Readonly<Record<string, string>> = {
+    http_code: String(response?.status ?? '000'),
+    response_code: String(response?.status ?? '000'),
+    size_download: String(bytes),
+    time_total: ((nowMs - startMs) / 1000).toFixed(6),
+    url_effective: url,
+    content_type: header(response?.headers ?? [], 'content-type') ?? '',
+  };
+  return format
+    .replace(/%\{(\w+)\}/g, (_, name: string) => facts[name] ?? '')
+    .replaceAll('\\n', '\n')
+    .replaceAll('\\t', '\t');
+}
+
+async function fetchUrl(process: Process, position: number, options: GivenOptions, outside: Outside, progress: Progress): Promise<number> {
   const text = options.operands[position]!;
   let url: URL;
   try {
@@ -232,7 +301,6 @@ async function fetchUrl(process: Process, position: number, options: GivenOption
     url.search = url.search === '' ? body : `${url.search}&${body}`;
     body = undefined;
   }
-  const startMs = process.clock.monotonicMs();
   let fetched = await traceFetch(process, url, (traced) => fetchOnce(process, url, options, body, outside, traced));
   for (let hops = 0; options.has('L') && fetched.response.status >= 300 && fetched.response.status < 400; hops++) {
     const location = header(fetched.response.headers, 'location');
@@ -246,35 +314,9 @@ async function fetchUrl(process: Process, position: number, options: GivenOption
   }
   const { response } = fetched;
   const failed = options.has('f') && response.status >= 400;
-  let bytes = 0;
-  if (!failed) {
-    const writer = output === undefined ? process.stdout : openForWriting(process.files, resolvePath(process.cwd, output), false);
-    if (options.has('i') || options.has('I')) await writer.write(headText(response));
-    if (!options.has('I')) {
-      for await (const chunk of response.chunks()) {
-        bytes += chunk.length;
-        await writer.write(chunk);
-      }
-    }
-  }
+  Object.assign(progress, { response, url: fetched.url.href });
+  if (!failed) await saveResponse(process, response, output, options, progress);
   fetched.close();
-  const write = options.value('w');
-  if (write !== undefined) {
-    const facts: Readonly<Record<string, string>> = {
-      http_code: String(response.status),
-      response_code: String(response.status),
-      size_download: String(bytes),
-      time_total: ((process.clock.monotonicMs() - startMs) / 1000).toFixed(6),
-      url_effective: fetched.url.href,
-      content_type: header(response.headers, 'content-type') ?? '',
-    };
-    await process.stdout.write(
-      write
-        .replace(/%\{(\w+)\}/g, (_, name: string) => facts[name] ?? '')
-        .replaceAll('\\n', '\n')
-        .replaceAll('\\t', '\t'),
-    );
-  }
   if (failed) throw new CurlError(22, `The requested URL returned error: ${response.status}`);
   return 0;
 }
@@ -320,14 +362,16 @@ export const curlWith = (outside: Outside): Program =>
     async (process, options) => {
       if (options.operands.length === 0) throw new UsageError("(2) no URL specified\ncurl: try 'curl --help' for more information", 2);
       let status = 0;
-      for (const position of options.operands.keys()) {
+      for (const [position, url] of options.operands.entries()) {
+        const progress: Progress = { startMs: process.clock.monotonicMs(), url, bytes: 0 };
         try {
-          status = await fetchUrl(process, position, options, outside);
+          status = await fetchUrl(process, position, options, outside, progress);
         } catch (error) {
           if (!(error instanceof CurlError)) throw error;
           status = error.code;
           if (!options.has('s') || options.has('S')) await process.stderr.write(`curl: (${error.code}) ${error.message}\n`);
         }
+        if (options.has('w')) await process.stdout.write(writeOut(options.value('w')!, progress, process.clock.monotonicMs()));
       }
       return status;
     },

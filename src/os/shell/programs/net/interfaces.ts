@@ -1,6 +1,7 @@
 /** What a process sees of its network: loopback, one interface, the pods' bridge and veths on a node; ifconfig, ip, route, arp. Only the bridge can be changed. */
 import type { Kernel, Process } from '#host';
 import { applet, UsageError, type Tool } from '../../applet.ts';
+import { matchesPattern } from '../../pattern.ts';
 
 /** One interface. */
 interface Link {
@@ -164,12 +165,60 @@ function neighboursOf(process: Process): string[] {
 
 const OBJECTS = ['address', 'link', 'route', 'neighbour', 'rule'] as const;
 
+/** Prints one of iproute2's messages, which have no prefix, or BusyBox's version of it. */
+async function refuse(process: Tool, message: string, exitCode: number, ofBusybox = message): Promise<never> {
+  if (process.isBusybox) throw new UsageError(ofBusybox);
+  await process.stderr.write(`${message}\n`);
+  throw new UsageError('', exitCode);
+}
+
+const isVeth = ({ name }: Link): boolean => name.startsWith('veth');
+
+/** The selectors of `ip address show` and `ip link show` that take a value. */
+const SELECTORS = new Map<string, (link: Link, value: string) => boolean>([
+  ['scope', ({ name, address }, scope) => address !== undefined && scope === (name === 'lo' ? 'host' : 'global')],
+  ['type', ({ name, peer }, type) => type === (name === BRIDGE ? 'bridge' : peer && 'veth')],
+  ['master', (link, master) => master === BRIDGE && isVeth(link)],
+  ['label', ({ name }, pattern) => matchesPattern(name, pattern)],
+]);
+
+/** Returns the interfaces that the words after `show` select. Any word that isn't a keyword names a device. */
+async function selectLinks(process: Tool, links: readonly Link[], args: readonly string[]): Promise<readonly Link[]> {
+  let selected = links;
+  let device: string | undefined;
+  for (let at = 0; at < args.length; at++) {
+    const word = args[at]!;
+    const selector = SELECTORS.get(word);
+    const value = selector || word === 'dev' ? args[++at] : word;
+    if (value === undefined)
+      return refuse(process, 'Command line is not complete. Try option "help"', 255, 'command line is not complete, try "help"');
+    if (['to', 'group', 'vrf'].includes(word)) throw new UsageError(`the lab doesn't support the selector "${word}"`);
+    // Every address in the lab is primary and permanent.
+    if (word === 'primary' || word === 'permanent') continue;
+    const duplicate = `either "dev" is duplicate, or "${value}" is`;
+    if (selector) selected = selected.filter((link) => selector(link, value));
+    else if (word === 'up') selected = selected.filter(({ isDown }) => !isDown);
+    else if (device === undefined) device = value;
+    else return refuse(process, `Error: ${duplicate} a garbage.`, 255, `${duplicate} garbage`);
+  }
+  if (device === undefined) return selected;
+  if (!links.some(({ name }) => name === device))
+    return refuse(process, `Device "${device}" does not exist.`, 1, `can't find device '${device}'`);
+  return selected.filter(({ name }) => name === device);
+}
+
+/** Returns the name after `dev`, if there is one, and fails if no interface has it. */
+async function deviceOf(process: Tool, args: readonly string[], exitCode = 1): Promise<string | undefined> {
+  const device = args[args.indexOf('dev') + 1 || Infinity];
+  if (device === undefined || linksOf(process).some(({ name }) => name === device)) return device;
+  return refuse(process, `Cannot find device "${device}"`, exitCode, `can't find device '${device}'`);
+}
+
 async function showObject(process: Tool, object: (typeof OBJECTS)[number], args: readonly string[], display: Display): Promise<number> {
   const links = linksOf(process);
-  const device =
-    args[args.indexOf('dev') + 1 || Infinity] ?? args.find((word) => word === BRIDGE || links.some(({ name }) => name === word));
-  const named = device === undefined ? links : links.filter(({ name }) => name === device);
-  if (named.length === 0) throw new UsageError(`Device "${device!}" does not exist.`);
+  const named = object === 'address' || object === 'link' ? await selectLinks(process, links, args) : links;
+  const device = await deviceOf(process, args);
+  const destination = /^(default$|\d)/.test(args[0] ?? '') ? args[0]!.replace('0.0.0.0/0', 'default') : undefined;
   // The lab's network has no IPv6.
   if (display.family === '6' && object !== 'link') return 0;
   const shown = object === 'address' && display.family ? named.filter(({ address }) => address !== undefined) : named;
@@ -183,13 +232,19 @@ async function showObject(process: Tool, object: (typeof OBJECTS)[number], args:
           )
           .join('')
       : shown.map((link) => linkText(link, links.indexOf(link) + 1, object === 'address', display)).join('');
-  else if (object === 'route') text = routesOf(process).map(routeLine).join('');
+  else if (object === 'route')
+    text = routesOf(process)
+      .filter((one) => one.device === (device ?? one.device) && one.to === (destination ?? one.to))
+      .map(routeLine)
+      .join('');
   else if (object === 'neighbour')
     text = neighboursOf(process)
+      .filter((address) => (device ?? 'eth0') === 'eth0' && address === (destination ?? address))
       .map((address) => `${address} dev eth0 lladdr ${macOf(address)} REACHABLE\n`)
       .join('');
   else text = '0:\tfrom all lookup local\n32766:\tfrom all lookup main\n32767:\tfrom all lookup default\n';
-  await process.stdout.write(text);
+  // Routes and neighbors don't repeat the device that was asked for.
+  await process.stdout.write(device === undefined ? text : text.replaceAll(` dev ${device}`, ''));
   return 0;
 }
 
@@ -229,7 +284,8 @@ export const bridge = applet({ flags: 'sdoc' }, async (process, options) => {
   const [object = 'link'] = options.operands;
   if (!'link'.startsWith(object)) throw new UsageError(`Object "${object}" is unknown, try "bridge help".`);
   const links = linksOf(process);
-  const ports = links.filter(({ name }) => name.startsWith('veth'));
+  const device = await deviceOf(process, options.operands, 255);
+  const ports = links.filter((link) => isVeth(link) && link.name === (device ?? link.name));
   const line = (link: Link): string =>
     `${links.indexOf(link) + 1}: ${link.name}${link.peer ?? ''}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu ${link.mtu} master cni0 state forwarding priority 32 cost 2 \n`;
   await process.stdout.write(ports.map(line).join(''));

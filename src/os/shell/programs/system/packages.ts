@@ -6,6 +6,7 @@ import type { ByteWriter, Program } from '#host';
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { executableText } from '../../program.ts';
 import { aptProgram, confirmChanges } from './apt-options.ts';
+import { dpkgWith } from './dpkg.ts';
 
 /** Packages and the programs in them; several names of one package are joined by commas. */
 const PACKAGES = `
@@ -207,12 +208,9 @@ export const apk = applet(
   },
 );
 
-/** dpkg -l: what was installed. */
-export const dpkg: Program = applet({ flags: 'lsL' }, async (process) => {
-  const text = process.files.stat(INSTALLED)?.kind === 'file' ? process.files.readText(INSTALLED) : '';
+/** A container's packages have no versions in the lab. */
+export const dpkg: Program = dpkgWith((files) => {
+  const text = files.stat(INSTALLED)?.kind === 'file' ? files.readText(INSTALLED) : '';
   const names = ['base-files', 'bash', 'coreutils', ...[...text.matchAll(/^Package: (.+)$/gm)].map(([, name]) => name!)];
-  await process.stdout.write(
-    `Desired=Unknown/Install/Remove/Purge/Hold\n| Status=Not/Inst/Conf-files/Unpacked/halF-conf/Half-inst/trig-aWait/Trig-pend\n||/ Name           Architecture\n+++-==============-============\n${names.map((name) => `ii  ${name.padEnd(14)} amd64\n`).join('')}`,
-  );
-  return 0;
+  return names.map((name) => ({ name, version: '<none>', about: '(no description available)' }));
 });

@@ -1,0 +1,147 @@
+/** The files that depend on which process looks at them: /proc/PID, /proc/self, and the names of standard streams, such as /dev/stdout. */
+import { createFileTree } from '../storage/file-tree.ts';
+import { FileError, type Files, type FileStat, type StreamFile } from '../storage/files.ts';
+import { ROOT_CREDENTIALS } from '../storage/user-files.ts';
+import { ALL_CAPABILITIES, capabilityMask } from './capabilities.ts';
+import type { ProcessInfo } from './kernel.ts';
+import { MACHINE_PROCESSES, type PidNamespaces } from './pid-namespaces.ts';
+import type { SpawnOptions } from './process.ts';
+import { BrokenPipeError, discardWriter, emptyReader } from './streams.ts';
+
+/** The process that looks at the files. */
+export interface Viewer {
+  /** Its ID in its own PID namespace. */
+  readonly pid: number;
+  readonly options: SpawnOptions;
+  readonly pidNamespaces: PidNamespaces;
+  readonly machineRoot: Files;
+  /** Ties a stream to the life of the process. */
+  guard(stream: StreamFile): StreamFile;
+  /** Runs a callback as part of the process, which ends if the callback throws. */
+  deliver(callback: () => void): void;
+}
+
+const namespaceOf = ({ options }: Viewer): string => options.pidNamespace ?? MACHINE_PROCESSES;
+const processesOf = (viewer: Viewer): readonly ProcessInfo[] => viewer.pidNamespaces.view(namespaceOf(viewer)).processes();
+const optionsOf = (viewer: Viewer, pid: number): SpawnOptions | undefined => viewer.pidNamespaces.optionsOf(namespaceOf(viewer), pid);
+
+const PROCESS_PATH = /^\/proc\/(self|\d+)(\/.*)?$/;
+const STANDARD_STREAMS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
+const STREAM_STAT: FileStat = { kind: 'file', sizeBytes: 0, mode: 0o666, modifiedMs: 0, uid: 0, gid: 0 };
+const NAME_LENGTH_MAX = 15;
+
+/** Returns the number of the descriptor that a path such as /dev/stdin or /dev/fd/3 stands for. */
+export function descriptorOfPath(path: string): number | undefined {
+  const fd = Number(/^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path)?.[1] ?? STANDARD_STREAMS.indexOf(path));
+  return fd < 0 ? undefined : fd;
+}
+
+function statusText(info: ProcessInfo, options: SpawnOptions, isViewer: boolean): string {
+  const { uid, gid, groups } = options.credentials ?? ROOT_CREDENTIALS;
+  const [none, bounding] = [capabilityMask([]), capabilityMask(options.boundingCapabilities ?? ALL_CAPABILITIES)];
+  const fields = {
+    Name: info.name.slice(0, NAME_LENGTH_MAX),
+    State: isViewer ? 'R (running)' : info.state === 'stopped' ? 'T (stopped)' : 'S (sleeping)',
+    Pid: info.pid,
+    PPid: info.parentPid,
+    Uid: [uid, uid, uid, uid].join('\t'),
+    Gid: [gid, gid, gid, gid].join('\t'),
+    Groups: `${groups.join(' ')} `,
+    CapInh: none,
+    CapPrm: uid === 0 ? bounding : none,
+    CapEff: uid === 0 ? bounding : none,
+    CapBnd: bounding,
+    CapAmb: none,
+    NoNewPrivs: 0,
+    Seccomp: 0,
+  };
+  return Object.entries(fields)
+    .map(([name, value]) => `${name}:\t${value}\n`)
+    .join('');
+}
+
+function directoryOf(info: ProcessInfo, options: SpawnOptions, root: Files, isViewer: boolean): Files {
+  const directory = createFileTree({ nowMs: () => 0 });
+  const add = (path: string, text: string, mode = 0o444): void => directory.write(path, text, { mode, owner: options.credentials });
+  const terminated = (words: readonly string[]): string => words.map((word) => `${word}\0`).join('');
+  const command = info.name === options.name ? (options.command ?? info.name) : info.name;
+  add('/cmdline', terminated(info.title === undefined ? [command, ...info.argv] : [info.title]));
+  add('/comm', `${info.name.slice(0, NAME_LENGTH_MAX)}\n`);
+  add('/environ', terminated(Object.entries(options.env ?? {}).map((entry) => entry.join('='))), 0o400);
+  add('/status', statusText(info, options, isViewer));
+  if (root.stat('/proc/mounts')) add('/mounts', root.readText('/proc/mounts'));
+  directory.symlink('/', '/root');
+  return directory;
+}
+
+/** Only root and a process's own user may use its streams and its root directory. */
+function demandAccess(viewer: Viewer, { credentials = ROOT_CREDENTIALS }: SpawnOptions, path: string): void {
+  const { uid } = viewer.options.credentials ?? ROOT_CREDENTIALS;
+  if (uid !== 0 && uid !== credentials.uid) throw new FileError('EACCES', path);
+}
+
+function streamAt(path: string, viewer: Viewer): StreamFile | undefined {
+  if (!path.startsWith('/dev/') && !path.startsWith('/proc/')) return undefined;
+  if (path === '/dev/null') return { reader: emptyReader, writer: discardWriter };
+  const [, pid = viewer.pid, fd = descriptorOfPath(path)] = /^\/proc\/(\d+)\/fd\/([12])$/.exec(path) ?? [];
+  const options = Number(fd) <= 2 ? optionsOf(viewer, Number(pid)) : undefined;
+  if (!options) return undefined;
+  demandAccess(viewer, options, path);
+  const { stdin = emptyReader, stdout = discardWriter, stderr = discardWriter } = options;
+  return viewer.guard(Number(fd) === 0 ? { reader: stdin } : { writer: Number(fd) === 1 ? stdout : stderr });
+}
+
+/** The program can't wait for a write to a stream, so a failure ends it afterward. Output that nothing reads any more is dropped. */
+function failLater(viewer: Viewer, error: unknown): void {
+  if (error instanceof BrokenPipeError) return;
+  viewer.deliver(() => {
+    throw error;
+  });
+}
+
+/** Returns `files` as one process sees them. */
+export function withProcessFiles(files: Files, viewer: Viewer): Files {
+  /** Calls `read` with the tree that holds a path, and with the path in that tree. */
+  function at<T>(path: string, read: (tree: Files, path: string) => T, follow = true): T {
+    const match = PROCESS_PATH.exec(path);
+    if (!match) return read(files, path);
+    const [, name, rest = '/'] = match;
+    const pid = name === 'self' ? viewer.pid : Number(name);
+    const [info, options] = [processesOf(viewer).find((one) => one.pid === pid), optionsOf(viewer, pid)];
+    if (!info || !options) return read(files, path);
+    const root = options.files ?? viewer.machineRoot;
+    if (!rest.startsWith('/root/') && !(rest === '/root' && follow))
+      return read(directoryOf(info, options, root, pid === viewer.pid), rest);
+    demandAccess(viewer, options, path);
+    return read(root, rest.slice('/root'.length) || '/');
+  }
+  /** A stream can't be read without waiting, unless it's empty. `bufferStdin` reads standard input ahead for that. */
+  function isEmptyStream(path: string): boolean {
+    const stream = streamAt(path, viewer);
+    if (stream && stream.reader !== emptyReader) throw new FileError('EINVAL', path);
+    return stream !== undefined;
+  }
+  const writing =
+    (method: 'write' | 'append'): Files['write'] =>
+    (path, content, options) => {
+      const stream = streamAt(path, viewer);
+      if (stream?.writer) stream.writer.write(content).catch((error: unknown) => failLater(viewer, error));
+      else if (path === '/dev/full') throw new FileError('ENOSPC', path);
+      else if (stream || PROCESS_PATH.test(path)) throw new FileError('EACCES', path);
+      else files[method](path, content, options);
+    };
+  return {
+    ...files,
+    streamAt: (path) => streamAt(path, viewer),
+    stat: (path, options) => (streamAt(path, viewer) ? STREAM_STAT : at(path, (tree, inner) => tree.stat(inner, options), options?.follow)),
+    readText: (path) => (isEmptyStream(path) ? '' : at(path, (tree, inner) => tree.readText(inner))),
+    readBytes: (path) => (isEmptyStream(path) ? new Uint8Array() : at(path, (tree, inner) => tree.readBytes(inner))),
+    readLink: (path) => at(path, (tree, inner) => tree.readLink(inner), false),
+    list(path) {
+      const names = at(path, (tree, inner) => tree.list(inner));
+      return path === '/proc' ? [...names, 'self', ...processesOf(viewer).map(({ pid }) => String(pid))].sort() : names;
+    },
+    write: writing('write'),
+    append: writing('append'),
+  };
+}
