@@ -186,6 +186,7 @@ ln -s loop loop; PATH=loop:$PATH; cat /dev/null
 
 const BASH_IN_A_FILE = String.raw`
 let v+1
+((a[1/0]))
 (( $(echo "a  b" | wc -c) == 5 ))
 echo $(( $(missing) + $(for ((i = 0; i < 2; i++)); do printf 1; done) ))
 a=(1 2 3); i=1; let 'a[$i]++'; unset 'a[$i+1]'; x='a[@]'; echo §{!x} §{!u[@]} §{#} §{#@} §{#a[@]}

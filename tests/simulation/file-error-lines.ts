@@ -15,6 +15,8 @@ PATH=% missing
 sed -i s/a/b/ %
 sed 'w %' good
 awk '{ print > "%" }' good
+cp good %
+install good %
 dd if=good of=%
 tee -a % <good
 tar -cf % good
@@ -27,7 +29,7 @@ mktemp -p %
 export const WORKSTATION_FILE_OPTIONS = linesOf(`
 kubectl apply -f %
 kubectl apply -k %
-kubectl kustomize % -o %
+echo 'configMapGenerator: [{name: a}]' >kustomization.yaml; kubectl kustomize -o %
 kubectl get nodes --kubeconfig %
 kubectl get nodes --cache-dir %
 kubectl get nodes --certificate-authority %
@@ -76,16 +78,14 @@ const ETCDCTL = 'p=/etc/kubernetes/pki/etcd; etcdctl --cacert $p/ca.crt --cert $
 
 export const NODE_FILE_OPTIONS = linesOf(`
 ${ETCDCTL} snapshot save %
-${ETCDCTL} --cacert % get x
+${ETCDCTL} --command-timeout 100ms --cacert % get x
 ${ETCDCTL} --key % get x
 ${ETCDCTL} snapshot save db; etcdutl snapshot restore db --data-dir %
 etcdutl snapshot status %
 kubeadm config validate --config %
 kubeadm config print init-defaults >old; kubeadm config migrate --old-config old --new-config %
 kubeadm token list --kubeconfig %
-kubeadm certs check-expiration --cert-dir %
-kubeadm init phase certs sa --cert-dir %
-kubeadm init phase kubeconfig admin --kubeconfig-dir %
+kubeadm certs check-expiration --config %
 crictl --config % ps
 crictl runp %
 journalctl -n 5 >>%

@@ -8,7 +8,7 @@ import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
 import { NODE_FILE_OPTIONS, SHELL_FORMS, WORKSTATION_FILE_OPTIONS } from './file-error-lines.ts';
 
 const SEED = process.env['SEED'] ?? 'files';
-const JAVASCRIPT_ERROR = /panic:|\b(File|Type|Range|Reference)Error\b|^\s+at .*:\d+:\d+|Cannot read prop|is not a function/m;
+const JAVASCRIPT_ERROR = /panic:|\b(File|Type|Range|Reference|Syntax)Error\b|^\s+at .*:\d+:\d+|Cannot read prop|is not a function/m;
 const POWER_COMMANDS = ['halt', 'poweroff', 'reboot', 'shutdown'];
 const READ_ONLY = '/proc/self/status';
 const TARGETS = ['none/file', 'directory', '/dev/full'];
@@ -16,7 +16,8 @@ const ODD_TARGETS = ['missing', 'loop', 'good/file', "''"];
 /** `%` stands for a target. */
 const OPERANDS = ['%', 'good %', '% good', '-f %', '-o % good'];
 const REDIRECTIONS = ['>%', '>>%', '<%', '2>%', '&>>%'];
-const PREPARE = 'rm -rf /tmp/work; mkdir -p /tmp/work/directory; cd /tmp/work; echo a=1 >good; ln -s loop loop';
+const DAMAGED = `for kind in CERTIFICATE 'PRIVATE KEY'; do printf '%s\\n' "-----BEGIN $kind-----" MIIB "-----END $kind-----"; done >damaged`;
+const PREPARE = `rm -rf /tmp/work; mkdir -p /tmp/work/directory; cd /tmp/work; echo a=1 >good; ln -s loop loop; ${DAMAGED}`;
 const IMAGES = { busybox: 'busybox:1.36', debian: 'nginx:1.27', redis: 'redis:7-alpine' };
 
 let student: Student;
@@ -44,13 +45,14 @@ function linesFor(command: string, readOnly: string): string[] {
   const random = seededRandom(`${SEED} ${command}`);
   const pick = (items: readonly string[]): string => items[Math.floor(random.next() * items.length)]!;
   const targets = [...TARGETS, readOnly, pick(ODD_TARGETS)];
-  const endings = targets.map((target) => pick(OPERANDS).replace('%', target));
+  // Reading /dev/full never ends, which is slow, so it only stands where an output would.
+  const endings = targets.map((target) => (target === '/dev/full' ? '-o % good' : pick(OPERANDS)).replace('%', target));
   endings.push('>/dev/full', `good >>${readOnly}`, `good ${pick(REDIRECTIONS).replace('%', pick(targets))}`);
   return endings.map((ending) => `${command} ${ending}`);
 }
 
 const withEachTarget = (forms: readonly string[], readOnly = READ_ONLY): string[][] =>
-  forms.map((form) => [...TARGETS, readOnly, 'loop'].map((target) => form.replaceAll('%', target)));
+  forms.map((form) => [...TARGETS, readOnly, 'loop', 'damaged'].map((target) => form.replaceAll('%', target)));
 
 const programLines = (names: Iterable<string>, readOnly = READ_ONLY): string[][] =>
   [...names].map((name) => linesFor(`timeout -s KILL 0.2 ${quoteForShell(name)}`, readOnly));
@@ -66,7 +68,6 @@ async function check(shell: string, groups: readonly string[][], prepare = PREPA
   const stdin = `${groups.flatMap((lines) => [prepare, ...lines.map(guarded)]).join('\n')}\necho finished\n`;
   const { stdout, stderr } = await student.settle(student.lab.run(shell, { stdin }), 3_600_000, shell);
   const answers = stderr.split('@@ ').slice(1);
-  if (process.env['DUMP']) (await import('node:fs')).appendFileSync(process.env['DUMP'], stderr); //DUMP
   expect(answers.filter((answer) => JAVASCRIPT_ERROR.test(answer))).toEqual([]);
   expect({ stdout, count: answers.length }).toEqual({ stdout: 'finished\n', count: groups.flat().length });
   expect(stderr).toMatch(/is a directory|no space left/i);
@@ -99,9 +100,10 @@ describe('a file that is missing, read-only, full or a directory', { timeout: 12
   });
 
   it('is reported when the disk is full', async () => {
-    await student.sh(`${PREPARE}; cd; ! fallocate -l 1G /tmp/filler`);
+    await student.sh(`${PREPARE}; cd; truncate -s 120M /tmp/filler; ! cat /dev/zero >/tmp/rest`);
+    await student.sh('for size in 999 1; do while printf %${size}s >>/tmp/rest; do :; done; done; ! touch /tmp/work/new');
     await check('bash', [[...SHELL_FORMS, ...WORKSTATION_FILE_OPTIONS].map((form) => form.replaceAll('%', 'new'))], 'cd /tmp/work');
-    await student.sh('rm /tmp/filler');
+    await student.sh('rm /tmp/filler /tmp/rest');
   });
 
   // These may take their node down, so they come last, and each has its own login.

@@ -36,6 +36,7 @@ it.each<[line: string, output: string | RegExp]>([
   [INSTALL, 'hi'],
   [`ssh worker-1 '${INSTALL}; ls -d /mnt /usr/local/sbin'`, 'hi\n/mnt\n/usr/local/sbin'],
   [inBox('echo x >>/data/ca.crt; echo $?'), "sh: can't create /data/ca.crt: Read-only file system\n1"],
+  ['sort -o /tmp a', 'sort: /tmp: Is a directory'],
   ['touch -d 2020-01-01 old; : >>old; stat -c %y old', /^2020/],
 
   [inBox('grep CapEff /proc/$$/status'), 'CapEff:\t00000000a80425fb'],
@@ -43,7 +44,7 @@ it.each<[line: string, output: string | RegExp]>([
   [inBox('grep -E "CapEff|CapBnd" /proc/self/status', 'user'), 'CapEff:\t0000000000000000\nCapBnd:\t00000000a80425fb'],
   [inBox(`cat ${MAIN}/cmdline`), '/bin/sleep\u00009999\u0000'],
   [inBox(`ls ${MAIN}/root/data`, 'admin'), 'ca.crt'],
-  [inBox(`cat ${MAIN}/environ ${MAIN}/root/etc/passwd`, 'user'), /Permission denied\n.*Permission denied$/],
+  [inBox(`cat ${MAIN}/environ ${MAIN}/root/etc/passwd; true`, 'user'), /Permission denied\n.*Permission denied$/],
   [`${inBox(`echo logged >${MAIN}/fd/1`)}; kubectl logs box -c main`, 'logged'],
   [inBox('sleep 1 & ls /proc | grep -cx $!; wait; test -d /proc/$! || echo gone'), '1\ngone'],
   ["ssh worker-1 'cat /proc/$(pidof kubelet)/comm /proc/self/comm'", 'kubelet\ncat'],

@@ -1,5 +1,5 @@
 /** What the generic programs share: reading options as getopt does, opening their operands, telling failures as coreutils do. */
-import { BrokenPipeError, exhaustionText, type ByteReader, type Process, type Program } from '#host';
+import { BrokenPipeError, exhaustionText, FileError, type ByteReader, type Process, type Program } from '#host';
 import { busyboxUsage } from './busybox.ts';
 import { openForReading } from './io.ts';
 import { failureText } from './messages.ts';
@@ -22,6 +22,12 @@ function complaint({ name, isBusybox }: Tool, error: UsageError): string {
   return isBusybox ? message + busyboxUsage(name) : `${message}Try '${name} --help' for more information.\n`;
 }
 
+/** A file error names its file, as it was typed if it's an argument. */
+function describeFailure({ argv, cwd }: Process, error: unknown): string {
+  if (!(error instanceof FileError)) return failureText(error);
+  return `${argv.find((word) => resolvePath(cwd, word) === error.path) ?? error.path}: ${failureText(error)}`;
+}
+
 /** A program whose options are read for it and whose UsageErrors and file errors become messages. Endless input costs it time. */
 export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOptions) => Promise<number>, usageExitCode = 1): Program {
   return async (process: Tool) => {
@@ -38,7 +44,7 @@ export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOpti
         await process.stderr.write(complaint(process, error));
         return codeOf(error.exitCode);
       }
-      await process.stderr.write(`${process.name}: ${exhaustionText(error) ?? failureText(error)}\n`);
+      await process.stderr.write(`${process.name}: ${exhaustionText(error) ?? describeFailure(process, error)}\n`);
       return codeOf(1);
     }
   };

@@ -116,7 +116,7 @@ class Evaluation {
     const token = pattern.exec(text)![1]!;
     this.end = pattern.lastIndex;
     if (token !== '') this.start = this.end - token.length;
-    if (/^[^-+*/%&|^<>=!~?:,()\w]/.test(token)) this.fail(/^\w/.test(previous) ? 'operator' : 'operand');
+    if (/^[^-+*/%&|^<>=!~?:,()\w]/.test(token)) this.fail(/^(\w|\+\+|--)/.test(previous) ? 'operator' : 'operand');
     // Without a variable beside them, `++` and `--` are two signs.
     if ((token === '++' || token === '--') && !NAME.test(previous) && !NAME.test(text.slice(this.end))) this.end--;
     if (text[this.end] === '[' && NAME.test(token) && this.scope.dialect === 'bash') this.skipSubscript();
@@ -249,7 +249,12 @@ class Evaluation {
     const name = token.slice(0, open);
     // The subscript of `let 'a[$i]++'` hasn't been expanded yet.
     const subscript = token.slice(open + 1, -1).replace(/\$\{?(\w+)\}?/g, (_, inner: string) => this.scope.get({ name: inner }));
-    return { name, key: this.scope.isAssociative(name) ? subscript.replace(/^'(.*)'$/, '$1') : Number(this.nested(subscript)) };
+    if (this.scope.isAssociative(name)) return { name, key: subscript.replace(/^'(.*)'$/, '$1') };
+    try {
+      return { name, key: Number(this.nested(subscript)) };
+    } catch (error) {
+      throw error instanceof ArithmeticError ? new ArithmeticError(error.messages, { ends: 'outer-line' }) : error;
+    }
   }
 
   private load(reference: Reference): bigint {

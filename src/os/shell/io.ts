@@ -97,13 +97,9 @@ export function openForReading(files: Files, path: string, random?: Random): Sha
   });
 }
 
-/** /dev/full: a disk without room. */
-const fullWriter: ByteWriter = { write: () => Promise.reject(new FileError('ENOSPC', '/dev/full')), close: () => undefined };
-
 /** Opens a file for writing, emptied first unless appending; throws FileError. */
 export function openForWriting(files: Files, path: string, append: boolean): ByteWriter {
   if (path === '/dev/null' || path === '/dev/zero') return discardWriter;
-  if (path === '/dev/full') return fullWriter;
   const stream = files.streamAt?.(path)?.writer;
   if (stream) return keptOpen(stream);
   const stat = files.stat(path);

@@ -57,7 +57,9 @@ export async function arithmeticValueOf(text: string, expander: Expander, onErro
       set: (reference, value) => assignReference(state, reference, value),
     });
   } catch (error) {
-    throw error instanceof ArithmeticError && state.dialect === 'bash' ? new ArithmeticError(error.messages, onError) : error;
+    throw error instanceof ArithmeticError && state.dialect === 'bash'
+      ? new ArithmeticError(error.messages, { ...onError, ...error.options })
+      : error;
   } finally {
     for (const name of badSubscripts) await expander.complain(`${name}: bad array subscript`);
   }
@@ -68,7 +70,7 @@ export async function tryArithmetic(text: string, expander: Expander, command: s
   try {
     return await arithmeticValueOf(text, expander);
   } catch (error) {
-    if (!(error instanceof ArithmeticError || error instanceof AssignmentError)) throw error;
+    if (!(error instanceof ArithmeticError || error instanceof AssignmentError) || error.options.ends) throw error;
     await expander.complain(error.messages, error instanceof ArithmeticError ? command : undefined);
     return undefined;
   }

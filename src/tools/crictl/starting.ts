@@ -2,7 +2,7 @@
 import type { cri } from '#contracts';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import type { Flags } from '#stdlib';
+import type { Flags, errorMessage } from '#stdlib';
 import { idsOf, type CrictlAction, type CrictlCommand } from './command.ts';
 import { CrictlError, type Runtime } from './runtime-client.ts';
 
@@ -48,7 +48,7 @@ async function readConfig({ files, cwd, stderr }: Process, path: string): Promis
   try {
     config = JSON.parse(files.readText(full));
   } catch (error) {
-    throw new CrictlError(`config at ${path} is no JSON: ${String(error)}`);
+    throw new CrictlError(`config at ${path} is no JSON: ${errorMessage(error)}`);
   }
   if (!isObject(config)) throw new CrictlError(`config at ${path} is no JSON object`);
   for (const [name, value] of Object.entries(config)) {

@@ -1,6 +1,6 @@
 /** Clients of the endpoints on a command line, with the certificates it names. */
 import { createEtcdClient, type Credentials, type EtcdClient, type EtcdClientOptions } from '#etcd/client';
-import { FileError, localAddressOf, type Certificate, type Identity, type Process } from '#host';
+import { FileError, localAddressOf, PemError, type Certificate, type Identity, type Process } from '#host';
 import { resolvePath } from '#shell';
 import type { Flags } from '#stdlib';
 import { CommandError, EXIT } from './command.ts';
@@ -37,12 +37,12 @@ interface Tls {
 function readTls(process: Process, flags: Flags): Tls {
   const { crypto, files, cwd } = process;
   const [cacert, cert, key] = [flags.text('cacert'), flags.text('cert'), flags.text('key')];
-  const read = (path: string): string => {
+  const read = <T>(path: string, decode: (pem: string) => T): T => {
     try {
-      return files.readText(resolvePath(cwd, path));
+      return decode(files.readText(resolvePath(cwd, path)));
     } catch (error) {
       if (error instanceof FileError) throw new CommandError(`open ${path}: ${error.message}`, EXIT.badArgs);
-      throw error;
+      throw error instanceof PemError ? new CommandError(error.message, EXIT.badArgs) : error;
     }
   };
   if ((cert === '') !== (key === ''))
@@ -51,8 +51,8 @@ function readTls(process: Process, flags: Flags): Tls {
       EXIT.badArgs,
     );
   return {
-    ...(cacert === '' ? {} : { rootCas: crypto.certificatesFromPem(read(cacert)) }),
-    ...(cert === '' ? {} : { identity: { chain: crypto.certificatesFromPem(read(cert)), key: crypto.keyFromPem(read(key)) } }),
+    ...(cacert === '' ? {} : { rootCas: read(cacert, crypto.certificatesFromPem) }),
+    ...(cert === '' ? {} : { identity: { chain: read(cert, crypto.certificatesFromPem), key: read(key, crypto.keyFromPem) } }),
   };
 }
 

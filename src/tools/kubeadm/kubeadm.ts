@@ -2,7 +2,7 @@
  * The kubeadm command on a machine: finds the command its words name, reads its flags, and prints its last words or its error.
  * Machines of the lab are set up by provisioning; this is for looking and for doing the same by hand.
  */
-import type { Process, Program } from '#host';
+import { FileError, type Process, type Program } from '#host';
 import { resolvePath, withStdinFile } from '#shell';
 import { errorMessage, FlagError, parseFlags, quoteGo, type Flags } from '#stdlib';
 import { CommandError, type UnitControl } from './command-error.ts';
@@ -80,7 +80,7 @@ export const kubeadmWith = (units: UnitControl | undefined): Program =>
       return 0;
     } catch (error) {
       await process.stderr.write(
-        `${errorMessage(error)}\n${error instanceof CommandError || error instanceof FlagError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
+        `${error instanceof FileError ? `open ${error.path}: ` : ''}${errorMessage(error)}\n${error instanceof CommandError || error instanceof FlagError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
       );
       return 1;
     }

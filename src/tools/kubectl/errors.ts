@@ -1,6 +1,6 @@
 /** How kubectl tells a failure and which exit code it has (cmdutil.CheckErr). */
 import { RequestError } from '#client';
-import { NetworkError } from '#host';
+import { FileError, NetworkError, PemError } from '#host';
 import { StatusError } from '#apimachinery';
 import { errorMessage, quoteGo } from '#stdlib';
 
@@ -108,6 +108,7 @@ export function errorText(error: unknown): string {
     return reason ? `Error from server (${reason}): ${message}` : `Error from server: ${message}`;
   }
   if (root instanceof RequestError) return requestErrorText(root);
+  if (error instanceof FileError) return `error: ${error.code === 'ENOSPC' ? 'write' : 'open'} ${error.path}: ${error.message}`;
   if (error instanceof UsageError) return `error: ${error.message}\nSee '${error.commandPath} -h' for help and examples`;
   const message = errorMessage(error);
   return message.startsWith('error: ') ? message : `error: ${message}`;
@@ -128,6 +129,8 @@ export function isPrintableError(error: unknown): boolean {
     root instanceof StatusError ||
     root instanceof RequestError ||
     root instanceof NetworkError ||
+    root instanceof FileError ||
+    root instanceof PemError ||
     root instanceof CommandError ||
     (root instanceof Error && root.constructor === Error)
   );

@@ -88,3 +88,6 @@ export interface Crypto {
   publicKeyToPem(publicKey: Uint8Array): string;
   publicKeyFromPem(pem: string): Uint8Array;
 }
+
+/** The text of a key or a certificate is missing or damaged. */
+export class PemError extends Error {}

@@ -2,8 +2,8 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { decodeBase64, encodeBase64 } from '#stdlib';
-import type { Certificate, Crypto, PrivateKey } from './crypto.ts';
+import { decodeBase64, encodeBase64, errorMessage } from '#stdlib';
+import { PemError, type Certificate, type Crypto, type PrivateKey } from './crypto.ts';
 import { der, derBits, derInteger, derOid, readDer, TAG } from './der.ts';
 import { ecdsa, SECRET_SEED_BYTES } from './ecdsa.ts';
 import type { Random } from '../machine/random.ts';
@@ -51,6 +51,15 @@ function halvesFromPem(pem: string): readonly [secret?: Uint8Array, publicKey?: 
 
 const RSA_ENCRYPTION = '1.2.840.113549.1.1.1';
 
+/** Whatever fails while a file's text is decoded, the file is at fault. */
+function decoding<T>(decode: () => T): T {
+  try {
+    return decode();
+  } catch (cause) {
+    throw new PemError(errorMessage(cause), { cause });
+  }
+}
+
 /** Creates cryptography that draws its keys and serial numbers from `random`. */
 export function createCrypto(random: Random): Crypto {
   return {
@@ -73,7 +82,7 @@ export function createCrypto(random: Random): Crypto {
       return parseCertificateRequest(block);
     },
     certificatesToPem: (certificates) => certificates.map((certificate) => toPem('CERTIFICATE', certificate.der)).join(''),
-    certificatesFromPem: (pem): Certificate[] => fromPem(pem, 'CERTIFICATE').map(parseCertificate),
+    certificatesFromPem: (pem): Certificate[] => decoding(() => fromPem(pem, 'CERTIFICATE').map(parseCertificate)),
     keyToPem: (key) =>
       isRsa(key.secret)
         ? toPem(
@@ -96,9 +105,9 @@ export function createCrypto(random: Random): Crypto {
             ),
           ),
     keyFromPem(pem) {
-      const [secret, publicKey] = halvesFromPem(pem);
-      if (!secret) throw new Error('tls: failed to find any PEM data in key input');
-      return keyOf(secret, publicKey);
+      const [secret, publicKey] = decoding(() => halvesFromPem(pem));
+      if (!secret) throw new PemError('tls: failed to find any PEM data in key input');
+      return decoding(() => keyOf(secret, publicKey));
     },
     publicKeyToPem: (publicKey) => toPem('PUBLIC KEY', derPublicKey(publicKey)),
     publicKeyFromPem(pem) {

@@ -6,7 +6,7 @@ import { ALL_CAPABILITIES, capabilityMask } from './capabilities.ts';
 import type { ProcessInfo } from './kernel.ts';
 import { MACHINE_PROCESSES, type PidNamespaces } from './pid-namespaces.ts';
 import type { SpawnOptions } from './process.ts';
-import { BrokenPipeError, discardWriter, emptyReader } from './streams.ts';
+import { BrokenPipeError, discardWriter, emptyReader, type ByteWriter } from './streams.ts';
 
 /** The process that looks at the files. */
 export interface Viewer {
@@ -29,6 +29,9 @@ const PROCESS_PATH = /^\/proc\/(self|\d+)(\/.*)?$/;
 const STANDARD_STREAMS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 const STREAM_STAT: FileStat = { kind: 'file', sizeBytes: 0, mode: 0o666, modifiedMs: 0, uid: 0, gid: 0 };
 const NAME_LENGTH_MAX = 15;
+
+/** /dev/full: a disk without room. */
+const fullWriter: ByteWriter = { write: () => Promise.reject(new FileError('ENOSPC', '/dev/full')), close: () => undefined };
 
 /** Returns the number of the descriptor that a path such as /dev/stdin or /dev/fd/3 stands for. */
 export function descriptorOfPath(path: string): number | undefined {
@@ -83,6 +86,7 @@ function demandAccess(viewer: Viewer, { credentials = ROOT_CREDENTIALS }: SpawnO
 function streamAt(path: string, viewer: Viewer): StreamFile | undefined {
   if (!path.startsWith('/dev/') && !path.startsWith('/proc/')) return undefined;
   if (path === '/dev/null') return { reader: emptyReader, writer: discardWriter };
+  if (path === '/dev/full') return { writer: fullWriter };
   const [, pid = viewer.pid, fd = descriptorOfPath(path)] = /^\/proc\/(\d+)\/fd\/([12])$/.exec(path) ?? [];
   const options = Number(fd) <= 2 ? optionsOf(viewer, Number(pid)) : undefined;
   if (!options) return undefined;
@@ -125,8 +129,8 @@ export function withProcessFiles(files: Files, viewer: Viewer): Files {
     (method: 'write' | 'append'): Files['write'] =>
     (path, content, options) => {
       const stream = streamAt(path, viewer);
+      if (stream?.writer === fullWriter) throw new FileError('ENOSPC', path);
       if (stream?.writer) stream.writer.write(content).catch((error: unknown) => failLater(viewer, error));
-      else if (path === '/dev/full') throw new FileError('ENOSPC', path);
       else if (stream || PROCESS_PATH.test(path)) throw new FileError('EACCES', path);
       else files[method](path, content, options);
     };
@@ -140,6 +144,11 @@ export function withProcessFiles(files: Files, viewer: Viewer): Files {
     list(path) {
       const names = at(path, (tree, inner) => tree.list(inner));
       return path === '/proc' ? [...names, 'self', ...processesOf(viewer).map(({ pid }) => String(pid))].sort() : names;
+    },
+    makeDirectory(path, options) {
+      if (streamAt(path, viewer)) throw new FileError('EEXIST', path);
+      if (PROCESS_PATH.test(path)) throw new FileError('ENOENT', path);
+      files.makeDirectory(path, options);
     },
     write: writing('write'),
     append: writing('append'),

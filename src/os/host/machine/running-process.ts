@@ -16,7 +16,7 @@ import { withProcessFiles, type Viewer } from './process-files.ts';
 import type { PidNamespaces } from './pid-namespaces.ts';
 import type { CatchableSignal, Child, ExitStatus, Process, Program, Signal, SpawnOptions } from './process.ts';
 import type { MachineBody } from './machine-body.ts';
-import type { Crypto } from '../crypto/crypto.ts';
+import { PemError, type Crypto } from '../crypto/crypto.ts';
 import type { NetworkStack } from '../network/network-stack.ts';
 import type { Random } from './random.ts';
 import type { Recorder } from './recorder.ts';
@@ -160,11 +160,12 @@ class ChildProcess implements Child {
 const guardChild = (scope: ProcessScope, child: Child, pid = child.pid): Child =>
   new ChildProcess(pid, child.name, child.kill, child.killGroup, scope.guard(child.exit), child);
 
-/** What a program that threw leaves on its standard error: one line for a limit or a file error, a panic if it has a defect. */
+/** What a program that threw leaves on its standard error: one line for a limit or an unusable file, a panic if it has a defect. */
 function crashMessage(name: string, error: unknown): string {
   const exhausted = exhaustionText(error);
   if (exhausted !== undefined) return `${name}: ${exhausted}`;
   if (error instanceof FileError) return `${name}: ${error.path}: ${error.message}`;
+  if (error instanceof PemError) return `${name}: ${error.message}`;
   return `panic: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }
 
@@ -321,7 +322,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       if (!(reason instanceof BrokenPipeError || reason instanceof FileError)) recorder.fault(reason);
     });
     // In a turn of its own, so that nothing else of the program is under way.
-    queue.enqueue(() => end({ code: error instanceof FileError ? 1 : CRASH_EXIT_CODE }), { barrier: true });
+    queue.enqueue(() => end({ code: error instanceof FileError || error instanceof PemError ? 1 : CRASH_EXIT_CODE }), { barrier: true });
   };
   const scope = new ProcessScope(queue, { pid, name: options.name }, crash);
   const signal = (name: Signal): void => {

@@ -6,6 +6,7 @@ import {
   header,
   HTTP_REASONS,
   NetworkError,
+  PemError,
   readAll,
   type Certificate,
   type HttpResponse,
@@ -17,6 +18,7 @@ import {
 import { encodeBase64 } from '#stdlib';
 import { applet, UsageError, type GivenOptions } from '../../applet.ts';
 import { openForReading, openForWriting } from '../../io.ts';
+import { failureText } from '../../messages.ts';
 import { nothingOutside, pageResponse, withCause, type Outside } from '../../outside.ts';
 import { unpaced } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
@@ -37,16 +39,22 @@ const JSON_TYPE = 'application/json';
 const MAX_REDIRECTS = 50;
 const DEFAULT_TIMEOUT_MS = 300_000;
 
-function readPem(process: Process, path: string, what: string): string {
-  const absolute = resolvePath(process.cwd, path);
-  if (process.files.stat(absolute)?.kind !== 'file')
+function readPem<T>(process: Process, path: string, what: 'CAfile' | 'cert' | 'key', decode: (pem: string) => T): T {
+  try {
+    const text = process.files.readText(resolvePath(process.cwd, path));
+    if (what !== 'key' && !text.includes('BEGIN CERTIFICATE')) throw new PemError('no start line');
+    return decode(text);
+  } catch (error) {
+    if (!(error instanceof FileError || error instanceof PemError)) throw error;
+    if (what === 'CAfile') throw new CurlError(77, `error setting certificate verify locations:  CAfile: ${path} CApath: none`);
+    if (what === 'key') throw new CurlError(58, `unable to set private key file: '${path}' type PEM`);
+    const reason =
+      error instanceof FileError ? `80000002:system library::${failureText(error)}` : `0480006C:PEM routines::${error.message}`;
     throw new CurlError(
-      what === 'CAfile' ? 77 : 58,
-      what === 'CAfile'
-        ? `error setting certificate verify locations:  CAfile: ${path} CApath: none`
-        : `could not load PEM client certificate from ${path}, OpenSSL error error:80000002:system library::No such file or directory, (no key found, wrong pass phrase, or wrong file format?)`,
+      58,
+      `could not load PEM client certificate from ${path}, OpenSSL error error:${reason}, (no key found, wrong pass phrase, or wrong file format?)`,
     );
-  return process.files.readText(absolute);
+  }
 }
 
 /** Where to connect for a URL. `--connect-to` is `HOST:PORT:OTHER-HOST:OTHER-PORT`, and an empty part matches or keeps any. */
@@ -64,7 +72,7 @@ async function targetOf(process: Process, url: URL, options: GivenOptions): Prom
   if (address === undefined) throw new CurlError(6, withCause(`Could not resolve host: ${host}`, host));
   if (url.protocol !== 'https:') return { address, port };
   const rootCas: Certificate[] = options.has('cacert')
-    ? process.crypto.certificatesFromPem(readPem(process, options.value('cacert')!, 'CAfile'))
+    ? readPem(process, options.value('cacert')!, 'CAfile', process.crypto.certificatesFromPem)
     : [];
   const cert = options.value('E');
   const keyFile = options.value('key') ?? cert;
@@ -72,8 +80,8 @@ async function targetOf(process: Process, url: URL, options: GivenOptions): Prom
     cert === undefined
       ? undefined
       : {
-          chain: process.crypto.certificatesFromPem(readPem(process, cert, 'cert')),
-          key: process.crypto.keyFromPem(readPem(process, keyFile!, 'key')),
+          chain: readPem(process, cert, 'cert', process.crypto.certificatesFromPem),
+          key: readPem(process, keyFile!, 'key', process.crypto.keyFromPem),
         };
   return {
     address,

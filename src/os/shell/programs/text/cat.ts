@@ -1,6 +1,7 @@
 /** cat: files or standard input to standard output; -n, -b, -A, -e, -E, -T, -s, -v. */
 import { caretNotation } from '#host';
 import { applet, cannotOpen, forEachInput } from '../../applet.ts';
+import { tryStat } from '../../io.ts';
 import { resolvePath } from '../../paths.ts';
 
 /** Control characters as `^X`, bytes above 127 as `M-…`. */
@@ -39,6 +40,8 @@ export const cat = applet({ flags: 'nbAEeTtsuv', long: LONG }, async (process, o
     },
     1,
     (operand, isBusybox) =>
-      isBusybox && process.files.stat(resolvePath(process.cwd, operand)) ? 'read error' : cannotOpen(operand, isBusybox),
+      isBusybox && tryStat(process.files, resolvePath(process.cwd, operand))?.kind === 'directory'
+        ? 'read error'
+        : cannotOpen(operand, isBusybox),
   );
 });
