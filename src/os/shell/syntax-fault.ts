@@ -94,6 +94,8 @@ function faultOf(text: string, [first, next]: readonly ParseError[], dialect: Di
   const closing = /^expected '([^']+)'/.exec(message)?.[1]?.replace('esac', ';;');
   if (message.includes('redirect target') && /^[ \t]*\n/.test(text.slice(pos)))
     return tokenFault(pos + Number(dialect !== 'bash'), 'newline');
+  // dash and ash don't expect `do` before the word list of a `for` has ended.
+  if (start >= text.length && closing === 'do' && /\bin\b/.test(text.split(/[;\n]/).at(-1)!)) return endFault(text, undefined);
   if (start >= text.length) return endFault(text, closing ?? (message.includes('brace group') ? '}' : undefined));
   const token = /^(;;&?|;&|&&|\|\||\|&|<<-?|>>|[;&|()<>]|[^\s;&|()<>]+)/.exec(text.slice(start))![0];
   // The parser reports a wrong closing word twice: as unexpected, and then with the word that it expected.

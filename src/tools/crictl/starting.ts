@@ -2,7 +2,7 @@
 import type { cri } from '#contracts';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import type { Flags, errorMessage } from '#stdlib';
+import { errorMessage, type Flags } from '#stdlib';
 import { idsOf, type CrictlAction, type CrictlCommand } from './command.ts';
 import { CrictlError, type Runtime } from './runtime-client.ts';
 

@@ -121,9 +121,9 @@ describe('a disk that is almost full', SLOW, () => {
 
   it('has as much room as df says, and all of it again once the files are removed', async () => {
     const { stdout, stderr } = await nearlyFull(
-      `${AVAILABLE}; truncate -s 60K a; truncate -s 10K b; mv a c; ${AVAILABLE}; rm big c; ${AVAILABLE}`,
+      `${AVAILABLE}; truncate -s 53K a; truncate -s 10K b; mv a c; ${AVAILABLE}; rm big c; ${AVAILABLE}`,
     );
-    expect(stdout).toBe('131072 63\n131072 3\n131072 131064\n');
+    expect(stdout).toBe('131072 56\n131072 2\n131072 131056\n');
     expect(stderr).toBe(`truncate: cannot open 'b' for writing: ${NO_SPACE}\n`);
   });
 });
