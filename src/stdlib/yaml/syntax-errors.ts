@@ -51,7 +51,13 @@ function endsInPlainScalar(line: string): boolean {
 /** A plain scalar goes on in the next line, and there a tab may not stand where its block's indentation is. */
 function badTab(lines: readonly string[]): number | undefined {
   let above = '';
+  // In a block scalar, a tab after the indentation is text, as in a Makefile.
+  let blockIndent = Infinity;
   for (const [at, line] of lines.entries()) {
+    const spaces = line.search(/[^ ]/);
+    if (spaces < 0 || spaces >= blockIndent) continue;
+    const beginsBlock = blockIndent === Infinity && spaces > indentOf(above) && /(?:^| )[|>][-+\d]{0,2}(?: +#.*| *)$/.test(above);
+    blockIndent = beginsBlock ? spaces : Infinity;
     if (/^ *\t/.test(line) && indentOf(line) <= contentColumn(above) && endsInPlainScalar(above)) return at + 1;
     // Only the end and the indentation of the line matter, and a very long one would be scanned again for each line of tabs.
     if (line.trim() !== '') above = line.length > LINE_READ ? line.slice(0, LINE_READ / 2) + line.slice(-LINE_READ / 2) : line;
