@@ -123,6 +123,7 @@ class RunningLab implements Lab {
       events: this.#events,
       state: this.#state,
       time: this.#time,
+      switches: () => this.machines,
       isResuming: () => this.#boot.isResuming,
     });
   }

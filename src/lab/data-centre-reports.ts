@@ -1,9 +1,11 @@
 /** Passes the data center's reports to the machines' lifecycles and to the lab's listeners. */
 import type { management } from '#contracts';
+import { errorMessage } from '#stdlib';
 import { emitTelemetry, type Events } from './events.ts';
 import { factEvent } from './facts.ts';
 import type { LabState } from './lab-state.ts';
 import type { LabTime } from './lab-time.ts';
+import type { Lab } from './lab.ts';
 import type { Roster } from './roster.ts';
 
 /** The parts of a lab that receive reports. */
@@ -12,13 +14,14 @@ interface Receivers {
   readonly events: Events;
   readonly state: LabState;
   readonly time: LabTime;
+  readonly switches: () => Pick<Lab['machines'], 'powerOff' | 'restart'>;
   readonly isResuming: () => boolean;
 }
 
 /** Subscribes for the whole life of the lab. It drops the telemetry of a machine's earlier boots. */
 export function subscribeToReports(
   dataCentre: management.DataCentre,
-  { roster: { machines }, events, state, time, isResuming }: Receivers,
+  { roster: { machines }, events, state, time, switches, isResuming }: Receivers,
 ): void {
   dataCentre.onTelemetry((batch) => {
     if (state.stored.machines[batch.machine]?.incarnation !== batch.incarnation) return;
@@ -28,6 +31,10 @@ export function subscribeToReports(
     const plan = [...machines.values()].map(({ planned }) => planned);
     const spans = isResuming() ? batch.spans.filter(({ name }) => !name.startsWith('election.')) : batch.spans;
     emitTelemetry(events, { ...batch, spans }, time.baseMs, plan);
+    const { machine, powerRequest } = batch;
+    if (!powerRequest || machines.get(machine)?.power !== 'on') return;
+    const switching = powerRequest === 'reboot' ? switches().restart(machine) : switches().powerOff(machine);
+    switching.catch((error: unknown) => events.emit('error', { machine, message: errorMessage(error) }));
   });
   dataCentre.onFailure(({ machine, message, isStorageFull }) =>
     events.emit('error', { machine, ...(isStorageFull ? factEvent({ what: 'not-stored', reason: message, isStorageFull }) : { message }) }),

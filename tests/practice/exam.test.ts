@@ -135,6 +135,21 @@ describe('an exam with tasks', () => {
     expect([second.started(), device.clusters.size, second.course.practice.results.tasks.size]).toEqual([2, 0, 0]);
   });
 
+  test.each([500, 1500, 6000])('a node that was powered off %i ms before a reload can be started from the terminal', async (ms) => {
+    const device = createDevice();
+    const first = openTab(device);
+    await first.settle(first.exam.start('short'));
+    const hint = await first.run('ssh control-plane poweroff 2>&1');
+    await first.wait(ms);
+    device.onLost = undefined;
+
+    const second = openTab(device);
+    await second.settle(second.exam.resume());
+    await second.wait(5000);
+    expect(await second.run(/"(.*)"/.exec(hint)![1]!)).toContain('Starting node "control-plane"');
+    expect(await second.run('sleep 20; kubectl get --raw /readyz')).toBe('ok');
+  });
+
   test('with full storage it warns and continues from memory, and saves everything once there is room', async () => {
     const device = createDevice();
     const { exam, settle, run, until } = openTab(device);

@@ -67,7 +67,7 @@ describe('the tools of a node', () => {
     ['journalctl --rotate', "the lab doesn't support --rotate"],
     ['iptables -t nat -F', 'can only be listed'],
     ['ctr -n k8s.io containers rm ""', 'is not there'],
-    ['shutdown -c; shutdown +5; reboot --help', 'switched from outside'],
+    ['shutdown +5; shutdown -c; reboot --help', 'Shutdown scheduled for'],
   ])('%s', async (line, text) => {
     expect(await outputOf(onNode(line))).toContain(text);
     expect(await student.sh(onNode(STATE))).toBe(before);

@@ -4,7 +4,7 @@ import { type Machine, type Process, resumeNfsMounts } from '#host';
 import { sshd } from '#node-tools';
 import { certificateControl, provideMachineFiles, provision, writePlan, type PlannedCluster, type Provisioning } from '#provisioning';
 import { executableKey, executableText, type Programs } from '#shell';
-import { journalOf, startSystemd, type NodeServices, type Systemd, type Unit } from '#systemd';
+import { createShutdown, journalOf, startSystemd, type NodeServices, type Systemd, type Unit } from '#systemd';
 import type { Workstation } from '#workstation';
 import { joinUnit } from '../units/join-unit.ts';
 import { writeInstances } from './cloud-machines.ts';
@@ -44,8 +44,8 @@ function statusOf(components: ReturnType<Machine['recorder']['components']>): ma
 
 /** Everything that changed on a machine since the last call, as one telemetry batch; undefined when nothing did. */
 export function takeBatch(machine: Machine, incarnation: number, bootedMs: number): management.TelemetryBatch | undefined {
-  const { components, spans, logs, dropped, changeCount, hasChanged } = machine.takeTelemetry();
-  if (components.length + spans.length + logs.length === 0 && !hasChanged) return undefined;
+  const { components, spans, logs, dropped, changeCount, hasChanged, powerRequest } = machine.takeTelemetry();
+  if (components.length + spans.length + logs.length === 0 && !hasChanged && !powerRequest) return undefined;
   return {
     machine: machine.name,
     incarnation,
@@ -57,6 +57,7 @@ export function takeBatch(machine: Machine, incarnation: number, bootedMs: numbe
     traffic: machine.card.takeTraffic(),
     dropped,
     changeCount,
+    ...(powerRequest && { powerRequest }),
   };
 }
 
@@ -118,7 +119,11 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
   }
   const joining = joinUnit(boot, cluster, systemd);
   if (joining) systemd.add(joining);
-  const programs = kind.shellPrograms?.({ services: systemd, journal: journalOf(machine, systemd) });
+  const programs = kind.shellPrograms?.({
+    services: systemd,
+    journal: journalOf(machine, systemd),
+    shutdown: createShutdown(machine, init, systemd),
+  });
   if (programs) {
     installPrograms(machine, programs);
     systemd.add({

@@ -77,7 +77,11 @@ export interface TelemetryBatch {
   readonly dropped: number;
   /** How many changes users have made on the machine since it was switched on. */
   readonly changeCount: number;
+  /** The machine has shut down, and asks the lab to cut its power or to boot it again. */
+  readonly powerRequest?: PowerRequest;
 }
+
+export type PowerRequest = 'poweroff' | 'reboot';
 
 /** Frames that a machine sent to and received from the machine at an address. */
 export interface LinkTraffic {

@@ -1,4 +1,5 @@
 /** What the machine's service manager and its journal offer the tools; the composition hands the real ones over. */
+import type { management } from '#contracts';
 
 /** A unit as systemctl shows it. */
 export interface UnitStatus {
@@ -54,8 +55,26 @@ export interface Journal {
   entries(unit?: string): readonly JournalEntry[];
 }
 
+export interface ShutdownPlan {
+  readonly action: management.PowerRequest;
+  /** When the shutdown begins, on the machine's monotonic clock. */
+  readonly atMs: number;
+  /** Whether processes are killed without a SIGTERM first. */
+  readonly isForced: boolean;
+}
+
+/** Shuts one machine down. */
+export interface Shutdown {
+  /** The lab's name for the machine, which stays when its hostname changes. */
+  readonly machineName: string;
+  plan(): ShutdownPlan | undefined;
+  /** Replaces or cancels the plan. A shutdown that has begun can't be changed. */
+  schedule(plan: ShutdownPlan | undefined): void;
+}
+
 /** What the tools of one machine stand on. */
 export interface NodeServices {
   readonly services: ServiceManager;
   readonly journal: Journal;
+  readonly shutdown: Shutdown;
 }

@@ -44,7 +44,10 @@ export async function setPower({ askLab, print }: Invocation, { name, state }: L
 }
 
 async function switchNode(invocation: Invocation, isOn: boolean): Promise<void> {
-  const node = await namedNode(invocation, invocation.args[0]!);
+  const name = invocation.args[0]!;
+  // An etcd host isn't a node, but `poweroff` works there too, and an exam has no other power switch.
+  const machine = isOn ? (await listMachines(invocation)).find((each) => each.name === name) : undefined;
+  const node = machine ?? (await namedNode(invocation, name));
   await setPower(invocation, node, isOn);
   await invocation.print(`* Node ${node.name} is ${isOn ? 'running' : 'stopped'}.`);
 }

@@ -7,7 +7,7 @@ import { openssl } from './openssl/openssl.ts';
 import { aptGet } from './packages/apt-get.ts';
 import { aptCache, aptMark, dpkg } from './packages/holds-and-queries.ts';
 import { daemons } from './packages/packaged.ts';
-import { noPowerSwitch } from './power.ts';
+import { powerCommand, shutdownCommand } from './power.ts';
 import { ipvsadm } from './proxy-rules/ipvs-mode.ts';
 import { nft } from './proxy-rules/nftables-mode.ts';
 import { scp } from './ssh/scp.ts';
@@ -72,9 +72,9 @@ export function nodeTools(node: NodeServices): ReadonlyMap<string, Program> {
     ['iptables-save', iptablesSave],
     ['ipvsadm', ipvsadm],
     ['nft', nft],
-    ['reboot', noPowerSwitch],
-    ['poweroff', noPowerSwitch],
-    ['shutdown', noPowerSwitch],
-    ['halt', noPowerSwitch],
+    ['reboot', powerCommand(node.shutdown, 'reboot')],
+    ['poweroff', powerCommand(node.shutdown, 'poweroff')],
+    ['shutdown', shutdownCommand(node.shutdown)],
+    ['halt', powerCommand(node.shutdown, 'poweroff')],
   ]);
 }

@@ -17,6 +17,7 @@ const services: NodeServices = {
     reload: () => undefined,
     filesOf: () => [],
   },
+  shutdown: { machineName: 'worker-1', plan: () => undefined, schedule: () => undefined },
   journal: { entries: () => [] },
 };
 

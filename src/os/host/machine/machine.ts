@@ -77,6 +77,8 @@ export interface Machine {
   readonly loadModule: Process['load'];
   /** All its files as they are now, and the batches that wait to be written back. */
   pageCache(): DiskImage;
+  /** Writes those files and batches to the disk. */
+  sync(): Promise<unknown>;
   /** While a machine is held, it runs nothing and sends nothing, whatever its clock does. */
   setHeld(isHeld: boolean): void;
   readonly snapshots: { cut(isWhole: boolean): void; collect(): Promise<MachineChanges> };
@@ -324,6 +326,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     },
     loadModule: parts.load,
     pageCache: () => ({ batches: writeBack.unwritten(), records: durable.asRecords() }),
+    sync: () => Promise.all([durable.flush(), writeBack.flush()]),
     spawn: (program, spawnOptions) => spawnAs(0, program, { files: durable.files, namespace: 'host', ...spawnOptions }),
     signal(component, signal) {
       if (component === undefined) {

@@ -1,4 +1,5 @@
 /** What a machine's processes say of themselves, gathered for the management channel in bounded buffers. */
+import type { management } from '#contracts';
 import type { ComponentListener } from './component-events.ts';
 import type { ComponentFacts } from './telemetry.ts';
 
@@ -40,6 +41,7 @@ export interface TelemetryRecords {
   readonly changeCount: number;
   /** Whether that count has risen since the last `take`. */
   readonly hasChanged: boolean;
+  readonly powerRequest: management.PowerRequest | undefined;
 }
 
 /** Hears of each new record. It gets the span or the facts if the record is nothing else. */
@@ -74,6 +76,8 @@ export interface Recorder {
   /** A user has changed something that a snapshot holds. */
   readonly noteChange: () => void;
   readonly changeCount: number;
+  /** Asks the lab to switch the machine off or to restart it. */
+  requestPower(request: management.PowerRequest): void;
   /** Returns all lines of the journal, each with a number that gives their order. */
   numberedJournal(): (readonly [order: number, log: RecordedLog])[];
   /** Puts back the components and the journal of a snapshot. The lines aren't sent to the lab again. */
@@ -94,6 +98,7 @@ export function createRecorder(nowMs: () => number): Recorder {
   let dropped = 0;
   let listener: RecordListener | undefined;
   let takenChanges = 0;
+  let powerRequest: management.PowerRequest | undefined;
   const keep = <T>(buffer: T[], item: T): void => {
     if (buffer.length < BUFFER_BOUND) buffer.push(item);
     else dropped++;
@@ -119,6 +124,10 @@ export function createRecorder(nowMs: () => number): Recorder {
     changeCount: 0,
     noteChange() {
       recorder.changeCount++;
+      listener?.();
+    },
+    requestPower(request) {
+      powerRequest = request;
       listener?.();
     },
     numberedJournal: () => [...journals.values()].flat().map((log) => [orders.get(log)!, log]),
@@ -171,7 +180,9 @@ export function createRecorder(nowMs: () => number): Recorder {
         dropped,
         changeCount,
         hasChanged: changeCount > takenChanges,
+        powerRequest,
       };
+      powerRequest = undefined;
       takenChanges = changeCount;
       changed = new Set();
       spans = [];

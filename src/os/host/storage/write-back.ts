@@ -16,7 +16,7 @@ interface Cached {
 }
 
 /** A disk, and what it has acknowledged without having written it. */
-export type WriteBackDisk = Disk & { unwritten(): DiskImage['batches'] };
+export type WriteBackDisk = Disk & { unwritten(): DiskImage['batches']; flush(): Promise<unknown> };
 
 /** A disk whose logs can be had relaxed; `after` is the machine's clock. What fails while it is written back is told to the next append. */
 export function withWriteBack(disk: Disk, after: (ms: number, run: () => void) => void): WriteBackDisk {
@@ -65,6 +65,7 @@ export function withWriteBack(disk: Disk, after: (ms: number, run: () => void) =
     log: (name, durability = 'strict') => (durability === 'relaxed' ? relaxed(name) : disk.log(name)),
     records: (name) => disk.records(name),
     unwritten: () => [...cache].flatMap(([log, { underWay, waiting }]) => [...underWay, ...waiting].map((batch) => ({ log, ...batch }))),
+    flush: () => Promise.all([...cache.values()].map(writeBack)),
     async remove(name) {
       cache.delete(name);
       await disk.remove(name);

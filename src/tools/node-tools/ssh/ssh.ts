@@ -60,7 +60,9 @@ async function connect(process: Process, host: string, port: number, user: strin
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     if (error.code === 'EPROTO') throw new SshError(`${user}@${host}: Permission denied (publickey).`);
-    throw new SshError(`ssh: connect to host ${host} port ${port}: ${FAILURES[error.code] ?? error.message}`);
+    const mayBeOff = process.stderr.terminal && host !== address && (error.code === 'ETIMEDOUT' || error.code === 'EHOSTUNREACH');
+    const hint = mayBeOff ? `\nIf the machine is off, run "minikube node start ${host}" on the workstation.` : '';
+    throw new SshError(`ssh: connect to host ${host} port ${port}: ${FAILURES[error.code] ?? error.message}${hint}`);
   }
   return createRpcClient(network, clock, address, port, options);
 }
@@ -114,7 +116,8 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
     if (error.code === 'PermissionDenied') throw new SshError(`${request.user}@${host}: ${error.message}`);
-    throw new SshError(isSilent ? `Timeout, server ${host} not responding.` : `Connection to ${host} closed by remote host.`);
+    if (isSilent) throw new SshError(`Timeout, server ${host} not responding.`);
+    throw new SshError(`Connection to ${host} closed by remote host.${tty ? `\nConnection to ${host} closed.` : ''}`);
   } finally {
     stopInput?.();
     stopKeepAlive();

@@ -28,6 +28,28 @@ const SPEC: OptionSpec = {
   abbreviations: true,
 };
 
+export const HELP = `systemctl [OPTIONS...] COMMAND ...
+
+Commands:
+  list-units, list-unit-files      List the units
+  status UNIT                      Show a unit's state and its last log lines
+  start, stop, restart UNIT        Change whether a unit is running now
+  try-restart, reload UNIT         Restart a running unit, or reload a unit
+  enable, disable UNIT             Change whether a unit starts at boot
+  is-active, is-failed UNIT        Check a unit's state
+  is-enabled UNIT                  Check whether a unit starts at boot
+  cat, show, edit UNIT             Print its files or properties, or edit it
+  daemon-reload                    Read the unit files again
+  reboot, poweroff, halt           Shut the machine down
+
+Options:
+     --now             With enable or disable, also start or stop the unit
+  -n --lines=N         The number of log lines that status shows
+  -p --property=NAME   The properties that show prints
+  -q --quiet           Only set the exit code
+     --state=STATE     List only the units in this state
+`;
+
 /** Reads the options. Throws UsageError, also for a real option that the lab can't honor. */
 export function readSystemctlOptions(argv: readonly string[]): GivenOptions {
   const options = readOptions(argv, SPEC);

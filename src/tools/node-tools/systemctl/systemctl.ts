@@ -2,7 +2,8 @@
 import type { Process, Program } from '#host';
 import { genericPrograms, shell, UsageError, type GivenOptions, waitingEdit } from '#shell';
 import type { NodeServices, UnitStatus } from '#systemd';
-import { listed, readSystemctlOptions } from './options.ts';
+import { requestShutdown } from '../power.ts';
+import { HELP, listed, readSystemctlOptions } from './options.ts';
 import { listUnits } from './unit-lists.ts';
 import { propertiesOf, statusText } from './unit-text.ts';
 
@@ -132,15 +133,10 @@ const ALIASES: Readonly<Record<string, string>> = { 'reload-or-restart': 'restar
 /** Verbs that only look: they say so where systemd has older files than the disk. */
 const QUIET: readonly string[] = ['status', 'cat', 'show', 'is-active', 'is-enabled', 'is-failed', 'edit'];
 
-const GENERAL: readonly string[] = ['list-units', 'list-unit-files', 'daemon-reload'];
-
 /** Verbs that need no unit; undefined for the others. */
-async function general(process: Process, { services }: NodeServices, options: GivenOptions): Promise<number | undefined> {
+async function general(process: Process, { services, shutdown }: NodeServices, options: GivenOptions): Promise<number | undefined> {
   const [verb = 'list-units', ...names] = options.operands;
-  if (options.has('h'))
-    return process.stdout
-      .write(`systemctl [OPTIONS...] COMMAND ...\n\nCommands: ${[...GENERAL, ...Object.keys(verbs)].join(', ')}\n`)
-      .then(() => 0);
+  if (options.has('h')) return process.stdout.write(HELP).then(() => 0);
   if (options.has('version')) return process.stdout.write('systemd 252\n').then(() => 0);
   if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
     if (names.length > 0) return process.stderr.write('Too many arguments.\n').then(() => 1);
@@ -148,6 +144,10 @@ async function general(process: Process, { services }: NodeServices, options: Gi
     services.reload();
     process.kernel?.noteChange();
     return 0;
+  }
+  if (verb === 'reboot' || verb === 'poweroff' || verb === 'halt') {
+    if (names.length > 0) return process.stderr.write('Too many arguments.\n').then(() => 1);
+    return options.has('dry-run') ? 0 : requestShutdown(process, shutdown, verb === 'reboot' ? verb : 'poweroff', options);
   }
   const isList = verb === 'list-units' || verb === 'list-unit-files' || (verb === 'status' && names.length === 0);
   return isList ? listUnits(process, services.units(), options) : undefined;

@@ -3,7 +3,7 @@ import type { JournalEntry, UnitStatus } from '#systemd';
 import { journalLine } from '../journal-formats.ts';
 
 const DAYS: readonly string[] = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const stamp = (wallMs: number): string =>
+export const timestampText = (wallMs: number): string =>
   `${DAYS[new Date(wallMs).getUTCDay()]!} ${new Date(wallMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 const SPANS = [
@@ -59,7 +59,7 @@ export function statusText(unit: UnitStatus, nowMs: number, hostname: string, li
     `${dot} ${name}.service - ${description}`,
     `     Loaded: loaded (${fragmentPath}; ${isEnabled ? 'enabled' : 'disabled'}; preset: enabled)`,
     ...dropInLines(dropInPaths),
-    `     Active: ${state} (${subOf(unit)})${state === 'activating' || state === 'failed' ? ' (Result: exit-code)' : ''} since ${stamp(sinceWallMs)}; ${ago(nowMs - sinceWallMs)}`,
+    `     Active: ${state} (${subOf(unit)})${state === 'activating' || state === 'failed' ? ' (Result: exit-code)' : ''} since ${timestampText(sinceWallMs)}; ${ago(nowMs - sinceWallMs)}`,
     ...(hasEnded ? [`    Process: ${lastPid} ExecStart=${argv.join(' ')} (code=exited, status=${codeName(exitCode)})`] : []),
     ...(pid === undefined
       ? []
@@ -106,6 +106,6 @@ export function propertiesOf(unit: UnitStatus): ReadonlyMap<string, string> {
     ['UnitFileState', unit.isEnabled ? 'enabled' : 'disabled'],
     ['UnitFilePreset', 'enabled'],
     ['NeedDaemonReload', unit.needsReload ? 'yes' : 'no'],
-    ['ActiveEnterTimestamp', unit.state === 'active' ? stamp(unit.sinceWallMs) : ''],
+    ['ActiveEnterTimestamp', unit.state === 'active' ? timestampText(unit.sinceWallMs) : ''],
   ]);
 }

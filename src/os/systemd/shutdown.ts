@@ -1,0 +1,52 @@
+/** A clean shutdown: systemd stops the units and all other processes, writes everything to the disk, and then asks the lab for the power. */
+import type { Machine, Process } from '#host';
+import type { Shutdown, ShutdownPlan } from './service-manager.ts';
+import type { Systemd } from './systemd.ts';
+
+/** The command that asked for the shutdown gets this long to exit, and its output to leave the machine. */
+const NOTICE_MS = 100;
+/** The time between SIGTERM and SIGKILL. */
+const GRACE_MS = 3_000;
+/** A stalled disk or an unreachable file server doesn't keep the machine on for longer than this. */
+const SYNC_TIMEOUT_MS = 30_000;
+
+async function shutDown(
+  machine: Machine,
+  { clock, pid: initPid }: Process,
+  systemd: Systemd,
+  { action, isForced }: ShutdownPlan,
+): Promise<void> {
+  const { kernel, recorder } = machine;
+  const signalAll = (signal: 'TERM' | 'KILL'): void => {
+    for (const { name } of systemd.units()) systemd.terminate(name);
+    for (const { pid } of kernel.processes()) if (pid !== initPid) kernel.signal(pid, signal);
+  };
+  if (!isForced) {
+    signalAll('TERM');
+    await clock.sleep(GRACE_MS);
+  }
+  signalAll('KILL');
+  // As on Linux, a write that fails doesn't stop the shutdown.
+  const writes = Promise.allSettled([machine.sync(), ...[...kernel.mounts.values()].map(({ files }) => files.sync())]);
+  await Promise.race([writes, clock.sleep(SYNC_TIMEOUT_MS)]);
+  // The resets of the killed processes' connections still have to reach their peers.
+  await clock.sleep(NOTICE_MS);
+  recorder.requestPower(action);
+}
+
+/** `init` is process 1. A snapshot keeps the plan, so a restored machine finishes a shutdown that had begun. */
+export function createShutdown(machine: Machine, init: Process, systemd: Systemd): Shutdown {
+  const { clock, checkpoint } = init;
+  let planned: ShutdownPlan | undefined;
+  let cancel: (() => void) | undefined;
+  const schedule = (plan: ShutdownPlan | undefined): void => {
+    if (planned && planned.atMs <= clock.monotonicMs()) return;
+    cancel?.();
+    planned = plan;
+    if (!plan) return;
+    const begin = (): void => void shutDown(machine, init, systemd, plan).catch(machine.recorder.fault);
+    cancel = clock.after(Math.max(NOTICE_MS, plan.atMs - clock.monotonicMs()), begin);
+  };
+  schedule(checkpoint.keep('shutdown', () => planned));
+  return { machineName: machine.name, plan: () => planned, schedule };
+}
