@@ -130,4 +130,15 @@ describe.skipIf(!browserPath)('undo', () => {
     expect(await tab.page.locator('.notice').allInnerTexts()).toEqual([]);
     expect(tab.errors).toEqual([]);
   });
+
+  test('reboots a node with its files, and undoes a poweroff', async () => {
+    const up = 'until ssh worker-1 true 2>/dev/null; do sleep 1; done';
+    await type('ssh worker-1', /worker-1:\S*[$#]$/);
+    await type('yq -n .a=1 > kept; reboot', /will reboot now!.*closed by remote host.*workstation:\S*\$$/);
+    await type(`${up}; ssh worker-1 cat kept`, /a: 1 \S+\$$/);
+    await type('ssh worker-1 poweroff', /minikube node start worker-1.*\$$/);
+    await expect.poll(async () => (await tab.machine('worker-1')).power, { timeout: WAIT_MS }).toBe('off');
+    await press('Undo', 'Undone: ssh worker-1 poweroff');
+    await type('ssh worker-1 man yq | grep -c ^NAME', / 1 \S+\$$/);
+  });
 });

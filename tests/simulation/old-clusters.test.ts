@@ -51,6 +51,7 @@ describe('a cluster that bad3f7c saved', { timeout: 2 * BOOT_LIMIT_MS }, () => {
     await openLater(student, file, laterMs);
     expect(await sh('cat note.txt')).toBe('homework\n');
     await sh('cp note.txt /usr/local/bin/ && ssh worker-1 test -d /usr/local/bin');
+    expect(await sh('ssh worker-1 "/usr/bin/yq -n .a=1; ls /usr/bin/man"')).toBe('a: 1\n/usr/bin/man\n');
     expect(await sh('kubectl exec client -- wget -qO- web')).toContain('Welcome to nginx');
     const ask = `curl -sS --cacert ${ACCOUNT}/ca.crt -H "Authorization: Bearer $(cat ${ACCOUNT}/token)" https://kubernetes/api`;
     expect(await sh(`kubectl exec deployment/web -- sh -c '${ask}'`)).toContain('APIVersions');

@@ -6,7 +6,7 @@ const BUILDS = 'A ConfigMap can define an image instead of "docker build": see t
 
 const ON_WORKSTATION: Hints = [
   [
-    'systemctl journalctl crictl ctr kubelet containerd iptables iptables-save ipvsadm nft service',
+    'systemctl journalctl crictl ctr kubelet containerd iptables iptables-save ipvsadm nft service reboot poweroff shutdown halt',
     (name) => `${name} is on the nodes. Log in to one with "ssh NODE"; "kubectl get nodes" lists them.`,
   ],
   ['docker podman buildah nerdctl', () => `The lab has no Docker. ${BUILDS}. The nodes have crictl.`],
@@ -14,7 +14,6 @@ const ON_WORKSTATION: Hints = [
   ['code gedit emacs notepad', () => 'Use "edit FILE", nano or vi.'],
   ['git', () => 'The lab has no Internet access. Download the files yourself, and drop them on this page.'],
   ['kubectx kubens', () => 'Use "kubectl config use-context NAME" and "kubectl config set-context --current --namespace=NAME".'],
-  ['yq', () => 'Use "kubectl get -o json" with jq, or "kubectl get -o jsonpath".'],
 ];
 
 const ON_NODE: Hints = [

@@ -7,7 +7,7 @@ import { kubeadmWith } from '#kubeadm';
 import { completeKubectl, kubectl } from '#kubectl';
 import { kubeletFlags } from '#kubelet';
 import { nodeTools, packaged, ssh, sudo } from '#node-tools';
-import { download, genericPrograms, shell, waitingEdit, type Programs } from '#shell';
+import { download, genericPrograms, manWith, shell, waitingEdit, yq, type Programs } from '#shell';
 import type { NodeServices } from '#systemd';
 import { nodeHint } from './missing-commands.ts';
 
@@ -40,6 +40,8 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   programs.set('crictl', crictl);
   programs.set('edit', waitingEdit);
   programs.set('download', download);
+  programs.set('yq', yq);
+  programs.set('man', manWith(programs));
   programs.set('etcdctl', etcdctl(programs));
   programs.set('benchmark', benchmark);
   programs.set('kubeadm', packaged('kubeadm', kubeadmWith(node.services)));

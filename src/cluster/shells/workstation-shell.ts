@@ -5,7 +5,19 @@ import { benchmark, etcdctl } from '#etcdctl';
 import { lazyProgram } from '#host';
 import { completeKubectl, examplePage, kubectl, kustomize } from '#kubectl';
 import { commonTools, ssh, sudo } from '#node-tools';
-import { curlWith, download, edit, genericPrograms, shell, wgetWith, type Completer, type Outside, type Programs } from '#shell';
+import {
+  curlWith,
+  download,
+  edit,
+  genericPrograms,
+  manWith,
+  shell,
+  wgetWith,
+  yq,
+  type Completer,
+  type Outside,
+  type Programs,
+} from '#shell';
 import { lazyTool } from '../lazy/programs.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
 import { chartRepositoryPage, completeHelm, helm } from './helm-tools.ts';
@@ -41,6 +53,8 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
   );
   programs.set('edit', edit);
   programs.set('download', download);
+  programs.set('yq', yq);
+  programs.set('man', manWith(programs));
   programs.set('ssh', ssh);
   programs.set('etcdutl', etcdSnapshotTool);
   programs.set('sudo', sudo(programs));

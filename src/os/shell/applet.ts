@@ -30,7 +30,7 @@ function describeFailure({ argv, cwd }: Process, error: unknown): string {
 
 /** A program whose options are read for it and whose UsageErrors and file errors become messages. Endless input costs it time. */
 export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOptions) => Promise<number>, usageExitCode = 1): Program {
-  return async (process: Tool) => {
+  const program: Program = async (process: Tool) => {
     const codeOf = (code: number): number => (code !== 1 ? code : process.isBusybox ? 1 : usageExitCode);
     try {
       const stdin = pacedReader(process.stdin, createPace(process));
@@ -48,7 +48,11 @@ export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOpti
       return codeOf(1);
     }
   };
+  return Object.assign(program, { optionSpec: spec });
 }
+
+/** The options of a program that `applet` made. */
+export const optionSpecOf = (program: Program & { readonly optionSpec?: OptionSpec }): OptionSpec | undefined => program.optionSpec;
 
 /** An operand opened for reading. */
 export interface Input {

@@ -164,8 +164,10 @@ export const appletNames = (): ReadonlySet<string> => new Set([...PLAIN, ...USAG
 /** `BusyBox v1.37.0 (…) multi-call binary.` */
 export const busyboxBanner = `BusyBox v${BUSYBOX_VERSION} (2024-09-26 21:31:42 UTC) multi-call binary.`;
 
+/** An applet's name with its options and operands. */
+export const usageLine = (applet: string): string => USAGES.split('\n').find((line) => line.startsWith(`${applet} `)) ?? applet;
+
 /** The usage of an applet with busybox's head, as `APPLET --help` and a wrong option print it. */
 export function busyboxUsage(applet: string): string {
-  const usage = USAGES.split('\n').find((line) => line === applet || line.startsWith(`${applet} `)) ?? applet;
-  return `${busyboxBanner}\n\nUsage: ${usage}\n`;
+  return `${busyboxBanner}\n\nUsage: ${usageLine(applet)}\n`;
 }

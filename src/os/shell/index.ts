@@ -21,6 +21,7 @@ export { oldNslookup } from './programs/net/busybox-nslookup.ts';
 export { curlWith } from './programs/net/curl.ts';
 export { wgetWith } from './programs/net/wget.ts';
 export { download, edit, importZipWriter, waitingEdit } from './programs/page.ts';
+export { manWith, yq } from './programs/lazy.ts';
 export { genericPrograms } from './programs/index.ts';
 export { archiveOf, entriesOf, treeOf } from './programs/tar.ts';
 export { substituteVariables } from './programs/text/envsubst.ts';

@@ -18,6 +18,8 @@ const CONTROL = /(?![\t\n\r\u0085])\p{Cc}/u;
 export interface ParsedYaml {
   readonly document: Document.Parsed;
   readonly lines: LineCounter;
+  /** The text that the nodes' ranges refer to. */
+  readonly source: string;
 }
 
 function* syntaxTokens(text: string, lines: LineCounter): Generator<CST.Token> {
@@ -44,7 +46,7 @@ export function composeFirstDocument(text: string): ParsedYaml | undefined {
   if (!document) return undefined;
   // Go needs no blank between a closing quote or bracket and a comment.
   document.errors = document.errors.filter(({ message }) => !message.startsWith('Comments must be separated'));
-  return { document, lines };
+  return { document, lines, source: text };
 }
 
 /** Returns the error that Go's parser would report for the text. */

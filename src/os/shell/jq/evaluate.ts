@@ -40,7 +40,7 @@ export interface Scope {
 export const STEPS_MAX = 1_000_000;
 
 /** Counts a step. Throws JqError when there are too many. */
-export function step({ meter }: Scope, count = 1): void {
+export function step({ meter }: Pick<Scope, 'meter'>, count = 1): void {
   meter.left -= count;
   if (meter.left < 0) throw new JqError(`stopped after ${STEPS_MAX} steps without a result`);
 }

@@ -46,12 +46,14 @@ const INITIAL: readonly InstalledPackage[] = [
       ['ipvsadm', '1:1.31-1+b1', 'Linux Virtual Server support programs'],
       ['jq', '1.6-2.1+deb12u1', 'lightweight and flexible command-line JSON processor'],
       ['kubernetes-cni', '1.6.0-1.1', 'Binaries required to provision kubernetes container networking'],
+      ['man-db', '2.11.2-2', 'tools for reading manual pages'],
       ['nftables', '1.0.6-2+deb12u2', 'Program to control packet filtering rules by Netfilter project'],
       ['openssh-server', '1:9.2p1-2+deb12u6', 'secure shell (SSH) server, for secure access from remote machines'],
       ['openssl', '3.0.16-1~deb12u1', 'Secure Sockets Layer toolkit - cryptographic utility'],
       ['systemd', '252.38-1~deb12u1', 'system and service manager'],
       ['tcpdump', '4.99.3-1', 'command-line network traffic analyzer'],
       ['vim', '2:9.0.1378-2+deb12u2', 'Vi IMproved - enhanced vi editor'],
+      ['yq', '4.53.2-1', 'command-line YAML and JSON processor'],
     ] as const
   ).map(([name, version, about]) => ({ name, version, isHeld: false, about })),
 ];

@@ -1,0 +1,70 @@
+/** man, with man-db's messages and exit codes. It has `-k` and `-f`, and its pager is always less. */
+import { readerOf, type Process, type Program } from '#host';
+import { applet, UsageError } from '../applet.ts';
+import type { OptionSpec } from '../options.ts';
+import type { Programs } from '../program.ts';
+import { less } from '../programs/less.ts';
+import { compileOrRefuse, regexpsFor } from '../regular-expression.ts';
+import { findPage, pageText, summariesOf } from './pages.ts';
+
+const NOT_FOUND = 16;
+const SPEC: OptionSpec = { flags: 'kfh', values: 'P', long: { apropos: 'k', whatis: 'f', help: 'h', pager: 'P' } };
+const EXAMPLE = "For example, try 'man man'.\n";
+
+/** `-k` searches the names and summaries, and `-f` looks up whole names. */
+async function search(process: Process, programs: Programs, words: readonly string[], isExact: boolean): Promise<number> {
+  if (words.length === 0) return process.stdout.write(`${isExact ? 'whatis' : 'apropos'} what?\n`).then(() => 1);
+  const summaries = [...summariesOf(programs)].sort(([a], [b]) => (a < b ? -1 : 1));
+  let status = NOT_FOUND;
+  for (const word of words) {
+    const pattern = isExact
+      ? undefined
+      : compileOrRefuse(process, await regexpsFor(process), word, { dialect: 'extended', ignoreCase: true }, { exitCode: 2 });
+    const found = summaries.filter(([name, { about }]) => (pattern ? pattern.test(name) || pattern.test(about) : name === word));
+    if (found.length === 0) await process.stderr.write(`${word}: nothing appropriate.\n`);
+    else status = 0;
+    for (const [name, { section, about }] of found) await process.stdout.write(`${`${name} (${section})`.padEnd(20)} - ${about}\n`);
+  }
+  return status;
+}
+
+async function show(process: Process, programs: Programs, operands: readonly string[], isPaged: boolean): Promise<number> {
+  const words = [...operands];
+  const givenSection = /^[1-9]$/.test(words[0] ?? '') ? words.shift() : undefined;
+  if (words.length === 0) {
+    const question = givenSection
+      ? `No manual entry for ${givenSection}\n(Alternatively, what manual page do you want from section ${givenSection}?)`
+      : 'What manual page do you want?';
+    return process.stderr.write(`${question}\n${EXAMPLE}`).then(() => 1);
+  }
+  let status = 0;
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    const [, name = word, section = givenSection] = /^(.+)[.(]([1-9])\)?$/.exec(word) ?? [];
+    let page = await findPage(process, programs, name.toLowerCase());
+    // `man kubectl get` means kubectl-get.
+    for (; page && words.length > 0; words.shift()) {
+      const below = await findPage(process, programs, `${page.name}-${words[0]!}`);
+      if (!below) break;
+      page = below;
+    }
+    if (!page || (section && section !== page.section)) {
+      await process.stderr.write(`No manual entry for ${word}${givenSection ? ` in section ${givenSection}` : ''}\n`);
+      status = NOT_FOUND;
+    } else if (isPaged) status = (await less({ ...process, argv: [], stdin: readerOf(pageText(page)) })) || status;
+    else await process.stdout.write(pageText(page));
+  }
+  return status;
+}
+
+export function manWith(registry: Programs): Program {
+  const man: Program = applet(SPEC, (process, options) => {
+    // The registry holds only man's loader, which declares no options.
+    const programs = new Map(registry).set('man', man);
+    if (options.has('h')) return show(process, programs, ['man'], false);
+    const mode = options.last('k', 'f');
+    if (mode) return search(process, programs, options.operands, mode.name === 'f');
+    if (!['cat', 'less', 'more'].includes(options.value('P') ?? 'less')) throw new UsageError("the lab's man pages only with less or cat");
+    return show(process, programs, options.operands, (options.value('P') ?? process.env['MANPAGER'] ?? process.env['PAGER']) !== 'cat');
+  });
+  return man;
+}

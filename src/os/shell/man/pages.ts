@@ -1,0 +1,135 @@
+/**
+ * Builds manual pages from what the commands already know: their `--help`, or else their usage line and the options that they declare.
+ * Only the programs in HAS_HELP ever run. They come from the registry and not from PATH, and get only subcommands that their help lists.
+ */
+import { createPipe, readAll, type Process } from '#host';
+import { optionSpecOf } from '../applet.ts';
+import { allBuiltins } from '../builtins/index.ts';
+import { usageLine } from '../busybox.ts';
+import type { OptionSpec } from '../options.ts';
+import type { Programs } from '../program.ts';
+import { genericPrograms } from '../programs/index.ts';
+import { allSummaries, type Summary } from './summaries.ts';
+
+const HAS_SUBCOMMANDS: readonly string[] = 'kubectl k kubeadm helm etcdctl etcdutl crictl minikube benchmark'.split(' ');
+const HAS_HELP: readonly string[] = [
+  ...HAS_SUBCOMMANDS,
+  ...'kubelet kustomize systemctl journalctl yq reboot poweroff halt shutdown'.split(' '),
+];
+
+const WIDTH = 78;
+const MARGIN = ' '.repeat(7);
+
+const VIM_KEYS = `i a o       Insert before or after the cursor, or on a new line
+Esc         Return to normal mode
+:w :q       Save, or quit; :wq does both, and :q! discards the changes
+gg G :N     Go to the first line, the last line, or line N
+/TEXT n     Search, and find the next match
+dd yy p     Cut, copy and paste a line
+u           Undo
+:%s/A/B/g   Replace A with B everywhere`;
+
+export interface Page {
+  /** A subcommand's name has hyphens, as in `kubectl-create-job`. */
+  readonly name: string;
+  readonly section: string;
+  readonly about: string;
+  /** The texts by their headings. Empty ones are left out. */
+  readonly parts: Readonly<Record<string, string>>;
+}
+
+/** The summaries of this machine's programs and the shell's builtins. */
+export function summariesOf(programs: Programs): ReadonlyMap<string, Summary> {
+  const builtins = allBuiltins();
+  return new Map([...allSummaries()].filter(([name]) => programs.has(name) || builtins.has(name)));
+}
+
+function wrapped(items: readonly string[]): string {
+  const lines: string[] = [];
+  for (const item of items)
+    lines.push(lines.length > 0 && `${MARGIN}${lines.at(-1)!}, ${item},`.length <= WIDTH ? `${lines.pop()!}, ${item}` : item);
+  return lines.join(',\n');
+}
+
+function optionLines(spec: OptionSpec): string[] {
+  const { flags = '', values = '', optionalValues = '', long = {}, longFlags = [], longValues = [], longOptionalValues = [] } = spec;
+  const names = new Set([
+    ...flags,
+    ...values,
+    ...optionalValues,
+    ...[...longFlags, ...longValues, ...longOptionalValues, ...Object.keys(long)].map((name) => long[name] ?? name),
+  ]);
+  return [...names].map((name) => {
+    const forms = [...new Set([name, ...Object.keys(long).filter((other) => long[other] === name)])];
+    const takesValue = [...values, ...longValues].includes(name);
+    const mayTakeValue = [...optionalValues, ...longOptionalValues].includes(name);
+    return (
+      forms.map((form) => (form.length === 1 ? `-${form}` : `--${form}`)).join(', ') +
+      (takesValue ? ' VALUE' : mayTakeValue ? `[${forms.at(-1)!.length > 1 ? '=' : ''}VALUE]` : '')
+    );
+  });
+}
+
+function usageParts(name: string, { operands }: Summary, programs: Programs): Page['parts'] {
+  // A node wraps some of the generic programs, which hides their options.
+  const [spec = {}] = [programs, genericPrograms()].flatMap((each) => (each.has(name) && optionSpecOf(each.get(name)!)) || []);
+  const options = optionLines(spec);
+  const usage = operands === undefined ? usageLine(name).slice(name.length) : ` ${operands}`;
+  return {
+    SYNOPSIS: name + (options.length > 0 ? usage.replace(/^(?: \[(?:-[^[\]]*|OPTIONS)\](?:\.\.\.)?)*/, ' [OPTION]...') : usage),
+    DESCRIPTION: programs.has(name) ? '' : 'This command is built into the shell. See bash(1).',
+    OPTIONS: options.join('\n'),
+    KEYS: name === 'vi' || name === 'vim' ? VIM_KEYS : '',
+    'SHELL BUILTIN COMMANDS': name === 'bash' ? wrapped([...allBuiltins().keys()].sort()) : '',
+  };
+}
+
+async function helpOf(process: Process, programs: Programs, name: string, words: readonly string[]): Promise<string> {
+  const { reader, writer } = createPipe(Infinity);
+  await process.spawn(programs.get(name)!, { name, argv: [...words, '--help'], env: {}, stdout: writer, stderr: writer }).exit;
+  writer.close();
+  return readAll(reader);
+}
+
+/** The subcommands that a help text lists, with their summaries. Some tools list whole paths, such as `node add`. */
+function subcommandsIn(help: string, path: readonly string[]): Map<string, string> {
+  const found = new Map<string, string>();
+  for (const [list] of help.matchAll(/^(?=\S).*\bcommands\b.*:\n(?:[ \t].*\n)+/gim)) {
+    for (const [, names, about] of list.matchAll(/^[ \t]+([a-z][\w.-]*(?: [a-z][\w-]*)*)(.*)/gm)) {
+      const words = names!.split(' ');
+      const [word, ...deeper] =
+        words.length > path.length && path.every((part, at) => words[at] === part) ? words.slice(path.length) : words;
+      if (word !== 'help') found.set(word!, deeper.length > 0 ? '' : about!.trim());
+    }
+  }
+  return found;
+}
+
+/** Returns undefined if there is no such page. */
+export async function findPage(process: Process, programs: Programs, name: string): Promise<Page | undefined> {
+  const program = HAS_SUBCOMMANDS.find((each) => name.startsWith(`${each}-`)) ?? name;
+  const summary = summariesOf(programs).get(program);
+  if (!summary) return undefined;
+  if (!HAS_HELP.includes(program)) return { ...summary, name, parts: usageParts(name, summary, programs) };
+  const descend = async (path: readonly string[], about: string): Promise<Page | undefined> => {
+    const help = await helpOf(process, programs, program, path);
+    const below = HAS_SUBCOMMANDS.includes(program) ? [...subcommandsIn(help, path)] : [];
+    const here = [program, ...path].join('-');
+    if (here === name)
+      return { ...summary, name, about, parts: { DESCRIPTION: help, 'SEE ALSO': wrapped(below.map(([word]) => `${name}-${word}(1)`)) } };
+    for (const [word, text] of below) {
+      const page = `${name}-`.startsWith(`${here}-${word}-`) && (await descend([...path, word], text || `a command of ${program}`));
+      if (page) return page;
+    }
+    return undefined;
+  };
+  return descend([], summary.about);
+}
+
+export function pageText({ name, section, about, parts }: Page): string {
+  const title = `${name.toUpperCase()}(${section})`;
+  const texts = Object.entries({ NAME: `${name} - ${about}`, ...parts }).flatMap(([heading, text]) =>
+    text ? `\n${heading}\n${text.trimEnd().replace(/^(?=.)/gm, MARGIN)}\n` : [],
+  );
+  return `${title}${2 * title.length < WIDTH ? title.padStart(WIDTH - title.length) : ''}\n${texts.join('')}`;
+}

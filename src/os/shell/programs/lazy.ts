@@ -1,0 +1,11 @@
+/** The workstation and the nodes have these programs, and images don't. Each loads its code on first use. */
+import { lazyProgram, type Program } from '#host';
+import type { Programs } from '../program.ts';
+
+const loadYq = () => import('../yq/yq.ts');
+const loadMan = () => import('../man/man.ts');
+
+export const yq: Program = lazyProgram(loadYq, (loaded) => loaded.yq);
+
+/** Returns a `man` that has a page for each of `programs`. */
+export const manWith = (programs: Programs): Program => lazyProgram(loadMan, (loaded) => loaded.manWith(programs));

@@ -1,0 +1,183 @@
+/** Mike Farah's yq, version 4. docs/DIFFERENCES.md lists the formats and operators that it refuses. */
+import { exhaustionText, FileError, INPUT_LENGTH_MAX, MemoryExhausted, readAll, type Process, type Program } from '#host';
+import { Base64Error, errorMessage, FlagError, PatternError, type Flags } from '#stdlib';
+import { YamlError } from '#stdlib/yaml';
+import { openForReading } from '../io.ts';
+import { STEPS_MAX } from '../jq/evaluate.ts';
+import { JqError } from '../jq/values.ts';
+import { failureText } from '../messages.ts';
+import { UsageError } from '../options.ts';
+import { createPace, unitsOf } from '../pace.ts';
+import { directoryName, resolvePath } from '../paths.ts';
+import { regexpsFor } from '../regular-expression.ts';
+import { helpText, readFlags } from './command-line.ts';
+import { evaluate, query, type Nodes, type Scope } from './evaluate.ts';
+import { decode, encode, findFormat, requireFormat, type Layout } from './formats.ts';
+import { allFunctions } from './functions.ts';
+import { fromValue, isTruthy, originOf, scalar, unsupported, YqError, type Node, type Origin } from './node.ts';
+import { parseExpression } from './syntax.ts';
+import { descendantsOf } from './traverse.ts';
+
+const VERSION = 'v4.53.2';
+
+/** What a command line asks for. */
+interface Job {
+  readonly flags: Flags;
+  readonly isEvalAll: boolean;
+  readonly source: string;
+  readonly fileNames: readonly string[];
+  readonly inputFormat: string;
+  readonly outputFormat: string;
+}
+
+/** Calls `use` with a file's path, and reports a failure as Go does. */
+function withFile<Result>({ cwd }: Process, name: string, use: (path: string) => Result, prefix = ''): Result {
+  try {
+    return use(resolvePath(cwd, name));
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    throw new YqError(`${prefix}${error.code === 'EISDIR' ? 'read' : 'open'} ${name}: ${failureText(error).toLowerCase()}`);
+  }
+}
+
+function jobOf(process: Process, flags: Flags): Job {
+  const args = [...flags.args];
+  if (args[0] === 'completion') throw unsupported('completion');
+  const command = ['e', 'eval', 'ea', 'eval-all'].includes(args[0] ?? '') ? args.shift() : 'eval';
+  const isFile = (name = ''): boolean => name === '-' || process.files.stat(resolvePath(process.cwd, name))?.kind === 'file';
+  const script = flags.get('from-file') ?? (args[0]?.endsWith('.yq') && isFile(args[0]) ? args.shift() : undefined);
+  const given = script ? withFile(process, script, (path) => process.files.readText(path)) : flags.get('expression');
+  const source = given ?? (isFile(args[0]) ? '' : (args.shift() ?? ''));
+  if (flags.on('inplace') && (args[0] ?? '-') === '-')
+    throw new YqError('write in place flag only applicable when giving an expression and at least one file');
+  if (flags.on('inplace') && flags.given('split-exp')) throw new YqError('write in place cannot be used with split file');
+  if (flags.on('null-input') && args.length > 0) throw new YqError('cannot pass files in when using null-input flag');
+  if (flags.number('indent') < 0) throw new YqError('indent must not be negative');
+  if (args.length === 0 && !flags.on('null-input') && !process.stdin.terminal) args.push('-');
+  const [input, output] = [flags.text('input-format'), flags.on('tojson') ? 'json' : flags.text('output-format')].map((name) =>
+    ['', 'a', 'auto'].includes(name) ? undefined : requireFormat(name),
+  );
+  const detected = findFormat(/\.(\w+)$/.exec(args[0] ?? '')?.[1]?.toLowerCase() ?? '') ?? 'yaml';
+  const isEvalAll = command === 'ea' || command === 'eval-all';
+  return { flags, isEvalAll, source, fileNames: args, inputFormat: input ?? detected, outputFormat: output ?? (input ? 'yaml' : detected) };
+}
+
+/** Yields the lists of documents that the expression runs on. Without any document, it runs once on null. */
+async function* inputsOf(process: Process, { fileNames, inputFormat, isEvalAll }: Job): AsyncGenerator<Nodes> {
+  const pace = createPace(process);
+  const all: Node[] = [];
+  let isEmpty = true;
+  for (const [fileIndex, fileName] of fileNames.entries()) {
+    const isStdin = fileName === '-' || fileName === '/dev/stdin';
+    const text = await readAll(isStdin ? process.stdin : withFile(process, fileName, (path) => openForReading(process.files, path)));
+    let documentIndex = 0;
+    try {
+      for (const document of decode(text, inputFormat, !isEvalAll || fileIndex === 0)) {
+        isEmpty = false;
+        Object.assign(document, { origin: { documentIndex: documentIndex++, fileIndex, fileName }, isCombined: isEvalAll });
+        if (isEvalAll) all.push(document);
+        else yield [document];
+        await pace.spend(8);
+      }
+    } catch (error) {
+      throw error instanceof YamlError || error instanceof JqError ? new YqError(`bad file '${fileName}': ${error.message}`) : error;
+    }
+  }
+  if (isEmpty) yield [scalar('', '!!null')];
+  else if (isEvalAll) yield all;
+}
+
+/** Returns a function that formats one result after another, with separators between those of different documents. */
+function createPrinter({ flags, outputFormat }: Job, scope: Scope): (node: Node) => string {
+  const hasComments = outputFormat === 'yaml' || outputFormat === 'props';
+  const hasSeparators = outputFormat === 'yaml' && !flags.on('no-doc');
+  const layout: Layout = {
+    indent: flags.number('indent', 2),
+    unwrapsScalars: flags.on('unwrapScalar', hasComments),
+    hasCompactSequences: flags.on('yaml-compact-seq-indent'),
+    hasArrayBrackets: flags.on('properties-array-brackets'),
+    propertiesSeparator: flags.get('properties-separator') ?? ' = ',
+    csvSeparator: flags.get('csv-separator') ?? ',',
+  };
+  let previous: Origin | undefined;
+  return (node) => {
+    // YAML 1.1 reads these words as booleans, so they keep their quotes.
+    if (flags.on('prettyPrint'))
+      for (const each of descendantsOf(node, true)) if (!/^(?:y|yes|n|no|on|off)$/i.test(each.value)) each.style = '';
+    const origin = originOf(node);
+    const isNext = previous && (previous.documentIndex !== origin.documentIndex || previous.fileIndex !== origin.fileIndex);
+    previous = origin;
+    const header = (isNext && !node.header?.startsWith('---') ? '---\n' : '') + (hasComments ? (node.header ?? '') : '');
+    const text =
+      (hasSeparators ? header : header.replace(/^--- *\n/gm, '')).replace(/[^\n]$/, '$&\n') + encode(scope, node, outputFormat, layout);
+    return flags.on('nul-output') ? `${text.replace(/\n$/, '')}\0` : text;
+  };
+}
+
+async function run(process: Process, job: Job): Promise<void> {
+  const { files } = process;
+  const { flags, outputFormat } = job;
+  const scope: Scope = {
+    functions: allFunctions(),
+    variables: new Map(),
+    meter: { left: STEPS_MAX },
+    isReadOnly: false,
+    mergesBySpec: flags.on('yaml-fix-merge-anchor-to-spec'),
+    env: process.env,
+    wallMs: process.clock.wallMs(),
+    regexps: await regexpsFor(process),
+    readFile: (name) => withFile(process, name, (path) => files.readText(path), `failed to load ${name}: `),
+  };
+  const names = [...scope.functions.keys()];
+  const expression = parseExpression(job.source, names);
+  const splitName = flags.given('split-exp') ? parseExpression(flags.text('split-exp'), names) : undefined;
+  const [print, pace] = [createPrinter(job, scope), createPace(process)];
+  let [edited, index, hasMatch] = ['', 0, false];
+  const pay = (): Promise<void> | undefined => {
+    const steps = STEPS_MAX - scope.meter.left;
+    scope.meter.left = STEPS_MAX;
+    return pace.spend(1 + unitsOf(steps * 16));
+  };
+  for await (const documents of inputsOf(process, job)) {
+    const results = evaluate(expression, documents, scope);
+    await pay();
+    for (const node of results) {
+      hasMatch ||= isTruthy(node);
+      const text = print(node);
+      if (splitName) {
+        const name = query(splitName, [node], { ...scope, variables: new Map([['$index', fromValue(index++)]]) })[0]?.value ?? '';
+        const extension = outputFormat === 'json' ? 'json' : outputFormat === 'props' ? 'properties' : 'yml';
+        withFile(process, /\.[a-zA-Z\d]+$/.test(name) ? name : `${name}.${extension}`, (path) => {
+          files.makeDirectory(directoryName(path), { recursive: true });
+          files.write(path, text);
+        });
+      } else if (flags.on('inplace')) edited += text;
+      else await process.stdout.write(text);
+      if (edited.length > INPUT_LENGTH_MAX) throw new MemoryExhausted();
+      await pay();
+    }
+  }
+  if (flags.on('exit-status') && !hasMatch) throw new YqError('no matches found');
+  // The file is written last, so that any error leaves it as it was.
+  if (flags.on('inplace')) withFile(process, job.fileNames[0]!, (path) => files.write(path, edited));
+}
+
+const REPORTED = [YqError, JqError, YamlError, FlagError, PatternError, Base64Error, URIError, UsageError] as const;
+
+export const yq: Program = async (process) => {
+  try {
+    const flags = readFlags(process.argv);
+    if (flags.on('tojson')) await process.stderr.write('Flag --tojson has been deprecated, please use -o=json instead\n');
+    const needsHelp = flags.on('help') || flags.args[0] === 'help';
+    if (flags.on('version')) await process.stdout.write(`yq (https://github.com/mikefarah/yq/) version ${VERSION}\n`);
+    else {
+      const job = needsHelp ? undefined : jobOf(process, flags);
+      await (job && (job.fileNames.length > 0 || flags.on('null-input')) ? run(process, job) : process.stdout.write(helpText()));
+    }
+    return 0;
+  } catch (error) {
+    const message = REPORTED.some((kind) => error instanceof kind) ? errorMessage(error) : (exhaustionText(error) ?? failureText(error));
+    await process.stderr.write(`Error: ${message}\n${error instanceof FlagError ? helpText() : ''}`);
+    return 1;
+  }
+};
