@@ -269,7 +269,7 @@ export class Course implements Lessons {
       session.close();
       return lab.close({ isReplaced: true });
     }
-    this.#leave();
+    this.progress.beginAttempt(id, () => this.#leave());
     this.practice.leave();
     this.#present = { ...attempt, session, reopenings: 0 };
     this.#seenMs = realWallMs();

@@ -52,12 +52,15 @@ export function mergedProgress(here: LessonProgress | undefined, other: LessonPr
 export class Progress {
   readonly #store: ProgressStore;
   readonly #lessons = new Map<string, LessonProgress>();
+  /** What other tabs have saved since this one began its attempt. This tab may lower its own results, as Undo does, but not these. */
+  readonly #fromOtherTabs = new Map<string, LessonProgress>();
   /** Why progress lasts only as long as the page; empty while it is kept. */
   problem = '';
 
   constructor(store: ProgressStore) {
     this.#store = store;
     this.problem = problemOf(() => this.#read());
+    this.#fromOtherTabs.clear();
   }
 
   /** By the ids of the lessons that were begun. */
@@ -67,12 +70,17 @@ export class Progress {
 
   /** What cannot be read is not written over: it may be a later version's. */
   keep(id: string, progress: LessonProgress): void {
-    this.#lessons.set(id, progress);
-    this.problem = problemOf(() => {
-      this.#read();
-      this.#lessons.set(id, progress);
-      this.#write();
-    });
+    this.problem = problemOf(() => this.#read());
+    const other = this.#fromOtherTabs.get(id);
+    this.#lessons.set(id, other ? mergedProgress(progress, other) : progress);
+    if (this.problem === '') this.problem = problemOf(() => this.#write());
+  }
+
+  /** Lets a new attempt replace what this tab knew when the learner chose it. `leave` saves the lesson that was open until now. */
+  beginAttempt(id: string, leave: () => void): void {
+    const known = this.#fromOtherTabs.get(id);
+    leave();
+    if (known === this.#fromOtherTabs.get(id)) this.#fromOtherTabs.delete(id);
   }
 
   /** Combines progress from another device with what is here. */
@@ -85,6 +93,7 @@ export class Progress {
   /** Forgets every lesson, and whatever could not be read. */
   forget(): void {
     this.#lessons.clear();
+    this.#fromOtherTabs.clear();
     this.problem = problemOf(() => this.#write());
   }
 
@@ -100,7 +109,9 @@ export class Progress {
       throw new Error(`the saved progress doesn't have format ${FORMAT}`);
     for (const [id, progress] of Object.entries(kept.lessons)) {
       if (!isProgress(progress)) throw new Error(`the saved progress of the lesson "${id}" is damaged`);
-      if (progress.atMs > (this.#lessons.get(id)?.atMs ?? -1)) this.#lessons.set(id, progress);
+      if (progress.atMs <= (this.#lessons.get(id)?.atMs ?? -1)) continue;
+      this.#lessons.set(id, progress);
+      this.#fromOtherTabs.set(id, progress);
     }
   }
 }

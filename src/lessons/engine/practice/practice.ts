@@ -209,6 +209,8 @@ export class Practice implements Tasks {
     const present = this.#present;
     if (present?.session !== session || present.isExam || present.isRevealed) return;
     const { task, seed, hints, grade } = present;
+    // This reads the attempts that other tabs have graded.
+    this.results.merge([]);
     const attempts = (this.results.tasks.get(task.id)?.attempts ?? 0) + (grade ? 0 : 1);
     const atMs = this.options.realWallMs();
     this.results.merge([[task.id, { seed, attempts, first: { points, of }, best: { points, of }, hints, atMs, firstMs: atMs }]]);

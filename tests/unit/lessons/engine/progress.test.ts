@@ -1,6 +1,6 @@
 /** Progress on a device whose storage is shared, full or damaged. */
 import { expect, test } from 'vitest';
-import { Progress } from '../../../../src/lessons/engine/course/progress.ts';
+import { Progress, type LessonProgress } from '../../../../src/lessons/engine/course/progress.ts';
 
 const done = { seed: 1, passed: [], isDone: true, spentMs: 60_000, atMs: 5 };
 
@@ -14,6 +14,27 @@ test('two tabs keep each other’s lessons', () => {
   one.keep('a', done);
   other.keep('b', done);
   expect(Object.fromEntries(new Progress(store).lessons)).toEqual({ a: done, b: done });
+});
+
+test('a tab can lower its own result, but not that of another tab until it begins a new attempt', () => {
+  const step = { outcomes: [], checks: [], shown: {} } as unknown as LessonProgress['passed'][number];
+  const attempt = (steps: number, atMs: number) => ({ ...done, isDone: false, passed: Array.from({ length: steps }, () => step), atMs });
+  const store = storeWith(null);
+  const saved = () => new Progress(store).lessons.get('a');
+  const older = new Progress(store);
+  older.keep('a', attempt(2, 10));
+  older.keep('a', attempt(1, 20));
+  expect(saved()?.passed).toHaveLength(1);
+
+  const finished = { ...attempt(4, 30), isDone: true, yourTurn: { hints: 0 } } as LessonProgress;
+  new Progress(store).keep('a', finished);
+  older.beginAttempt('a', () => older.keep('b', done));
+  for (const atMs of [40, 50]) older.keep('a', attempt(2, atMs));
+  expect(saved()).toEqual({ ...finished, atMs: 51 });
+
+  older.beginAttempt('a', () => undefined);
+  older.keep('a', attempt(1, 60));
+  expect(saved()?.passed).toHaveLength(1);
 });
 
 test('what cannot be stored is said, and lasts as long as the page', () => {
