@@ -181,3 +181,7 @@ export async function openLab(query: string | null = SMALL, options: LaunchOptio
   if (query !== null) await labPage.open(query);
   return labPage;
 }
+
+/** Whether the page would make the browser ask before it closes the tab. */
+export const asksBeforeClosing = (page: Page): Promise<boolean> =>
+  page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));

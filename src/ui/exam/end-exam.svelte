@@ -1,12 +1,15 @@
-<!-- The button that ends the exam, and its question, which lists what is still flagged or untouched. -->
+<!-- The button that ends the exam, and its question, which lists what is still flagged, untouched or unsaved. -->
 <script lang="ts">
   import { getViews } from '../context.ts';
   import QuestionDialog from '../files/question-dialog.svelte';
   import { examTexts } from '../language/en/exam.ts';
+  import { openFilesOf } from '../workspace/open-files.svelte.ts';
   import { ExamView } from './exam-view.svelte.ts';
 
   const { isMain = false }: { isMain?: boolean } = $props();
-  const view = new ExamView(getViews());
+  const views = getViews();
+  const view = new ExamView(views);
+  const files = openFilesOf(views);
   const texts = $derived(examTexts().sitting);
   let isAsking = $state(false);
 
@@ -21,6 +24,7 @@
       texts.endMeans,
       ...line('isBegun', false, view.running?.kind === 'architecture' ? texts.endUnanswered : texts.endUnvisited),
       ...line('isFlagged', true, texts.endFlagged),
+      ...files.examDrafts.map(({ name, task }) => texts.endUnsaved(name, task)),
     ],
     answers: [{ id: 'end', label: texts.confirmEnd, isDestructive: true }],
   });

@@ -20,6 +20,9 @@ function absolutePath(path: string): string {
   return `/${parts.join('/')}`;
 }
 
+/** An exam's task gets a new session at each visit, so its tabs belong to this key instead. */
+const examTaskKey = (startedMs: number, id: string): string => `${startedMs}/${id}`;
+
 /** The tabs of one page. */
 export class OpenFiles {
   #all = $state.raw<readonly Tab[]>([]);
@@ -34,12 +37,17 @@ export class OpenFiles {
 
   constructor(views: Views) {
     this.#views = views;
-    const { lab, page } = views;
+    // Even a root's effects stop with the component that creates it, and a microtask runs outside of any component.
+    queueMicrotask(() => this.#startEffects());
+  }
+
+  #startEffects(): void {
+    const { lab, page } = this.#views;
     $effect.root(() => {
       $effect(() => (lab.lab && this.#all.length > 0 ? this.#follow(lab.lab) : undefined));
       $effect(() => {
-        const current = this.#lesson;
-        untrack(() => this.#all.filter(({ lesson }) => lesson && lesson !== current).forEach((tab) => this.detach(tab)));
+        const alive = [this.#lesson, ...this.#examTasks];
+        untrack(() => this.#all.filter(({ lesson }) => lesson && !alive.includes(lesson)).forEach((tab) => this.detach(tab)));
       });
       $effect(() => void (page.editorTabs = this.tabs.length));
       $effect(() => {
@@ -51,9 +59,9 @@ export class OpenFiles {
     });
   }
 
-  /** The tabs of the user's own cluster are out of sight during a lesson. It's no `$derived`, which would end with its first component. */
+  /** The tabs of the cluster in front, and drafts that have no cluster. It's no `$derived`, which would end with its first component. */
   get tabs(): readonly Tab[] {
-    return this.#all.filter(({ lesson, source }) => !source || lesson === this.#lesson);
+    return this.#all.filter(({ lesson, source }) => (!source && !lesson) || lesson === this.#lesson);
   }
 
   get active(): Tab | undefined {
@@ -61,8 +69,25 @@ export class OpenFiles {
     return tabs.find((tab) => tab === this.#chosen) ?? tabs.at(-1);
   }
 
-  get #lesson(): object | undefined {
-    return this.#views.page.session;
+  /** The files with unsaved changes in the running exam. Tasks count from 1. */
+  get examDrafts(): readonly { readonly name: string; readonly task: number }[] {
+    return this.#examTasks.flatMap((key, at) =>
+      this.#all.filter(({ lesson, isDirty }) => lesson === key && isDirty).map(({ name }) => ({ name, task: at + 1 })),
+    );
+  }
+
+  get #lesson(): Tab['lesson'] {
+    const { task, session, course } = this.#views.page;
+    const exam = task?.isExam && course?.exam.running;
+    return exam ? examTaskKey(exam.startedMs, task.task.id) : session;
+  }
+
+  /** The keys of the tasks that the user can still return to. */
+  get #examTasks(): readonly Tab['lesson'][] {
+    const { page } = this.#views;
+    void page.courseChanges;
+    const exam = page.course?.exam.running;
+    return exam && exam.endedMs === undefined ? exam.items.map(({ id }) => examTaskKey(exam.startedMs, id)) : [];
   }
 
   get #files(): Lab['files'] {
@@ -142,7 +167,8 @@ export class OpenFiles {
   /** The tab's file is out of reach. The tab stays if it has unsaved changes, and a waiting program fails. */
   detach(tab: Tab): void {
     tab.source?.release?.(workspaceTexts().terminal.interrupted);
-    [tab.source, tab.lesson] = [undefined, undefined];
+    tab.source = undefined;
+    if (!this.#examTasks.includes(tab.lesson)) tab.lesson = undefined;
     if (!tab.isDirty) this.discard(tab);
   }
 

@@ -26,8 +26,8 @@ export class Tab {
   text = $state('');
   /** It's undefined once the program or the lesson behind the tab has ended. The tab stays only if it has unsaved changes. */
   source = $state.raw<FileSource>();
-  /** The lesson whose cluster has the file. It's undefined for the user's own cluster. */
-  lesson = $state.raw<object>();
+  /** The lesson or task whose cluster has the file. It's undefined for the user's own cluster. */
+  lesson = $state.raw<object | string>();
   /** The user is being asked what to do with unsaved changes. */
   isClosing = $state(false);
   /** The file existed while the tab was open, and doesn't now. */

@@ -48,6 +48,7 @@ export const exam: Catalogue['exam'] = {
     endUnvisited: (places) => `Noch nicht besucht: ${places}`,
     endUnanswered: (places) => `Noch nicht beantwortet: ${places}`,
     endFlagged: (places) => `Markiert: ${places}`,
+    endUnsaved: (file, task) => `Nicht gespeichert in Aufgabe ${task}: ${file}`,
     confirmEnd: 'Beenden und bewerten',
     notKept: (reason) => `Deine Arbeit wird nicht gespeichert. Lade diesen Tab also nicht neu und schließe ihn nicht. Der Grund: ${reason}`,
     lost: 'Der gespeicherte Cluster dieser Aufgabe ist nicht mehr im Speicher des Browsers. Die Aufgabe beginnt deshalb von vorn.',

@@ -48,6 +48,7 @@ export const english = {
     endUnvisited: (places: string) => `Not visited yet: ${places}`,
     endUnanswered: (places: string) => `Not answered yet: ${places}`,
     endFlagged: (places: string) => `Flagged: ${places}`,
+    endUnsaved: (file: string, task: number) => `Not saved in task ${task}: ${file}`,
     confirmEnd: 'End and grade',
     notKept: (reason: string) => `Your work isn’t being saved, so don’t reload or close this tab. The reason: ${reason}`,
     lost: 'This task’s saved cluster is no longer in the browser’s storage, so the task starts over.',
