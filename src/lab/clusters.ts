@@ -85,8 +85,11 @@ export class Clusters {
 
   async restore(id: string): Promise<void> {
     await this.#inTurn(async () => {
-      const snapshot = await this.store.read(id);
-      await this.#switchTo(snapshot);
+      const snapshot = await this.parts.terminals.holdInput(async () => {
+        const stored = await this.store.read(id);
+        await this.#switchTo(stored);
+        return stored;
+      });
       this.parts.events.emit('restore', this.store.infoOf(id));
       this.#announce();
       await this.#resume(snapshot);

@@ -11,6 +11,8 @@ const unanswered = (call: Promise<void>): void => {
 export interface Terminals {
   readonly run: Lab['run'];
   readonly open: Lab['terminal'];
+  /** Keeps what is typed during `work`, which may `detach`. The old shell would take the start of a line with it. */
+  holdInput<T>(work: () => Promise<T>): Promise<T>;
   /** The cluster is about to be replaced by a snapshot. The open terminals wait for `reopen`, and keep what is typed meanwhile. */
   detach(): void;
   /** Connects those terminals to the workstation, where each shell continues as it was in the snapshot. */
@@ -25,19 +27,23 @@ interface OpenTerminal {
   readonly hasMarks: boolean;
   readonly onRequest: page.RequestHandler | undefined;
   machine: workstation.WorkstationManagement;
-  /** It's set while the terminal is detached. */
-  typed?: string[] | undefined;
+  isDetached: boolean;
+  /** The keys that haven't been sent to the shell yet. */
+  typed: string;
 }
 
-const sessionOf = (terminal: OpenTerminal, forget: () => void): TerminalSession => ({
-  write: (data) => (terminal.typed ? void terminal.typed.push(data) : unanswered(terminal.machine.terminalInput(terminal.id, data))),
+const sessionOf = (terminal: OpenTerminal, flush: () => void, forget: () => void): TerminalSession => ({
+  write(data) {
+    terminal.typed += data;
+    flush();
+  },
   resize(columns, rows) {
     terminal.size = { columns, rows };
-    if (!terminal.typed) unanswered(terminal.machine.terminalResize(terminal.id, terminal.size));
+    if (!terminal.isDetached) unanswered(terminal.machine.terminalResize(terminal.id, terminal.size));
   },
   close() {
     forget();
-    if (terminal.typed) terminal.onExit(0);
+    if (terminal.isDetached) terminal.onExit(0);
     else unanswered(terminal.machine.closeTerminal(terminal.id));
   },
 });
@@ -76,23 +82,42 @@ export function createTerminals(
       terminal.hasMarks,
       terminal.onRequest,
     );
+  let isHeld = false;
+  const flush = (terminal: OpenTerminal): void => {
+    if (isHeld || terminal.isDetached || terminal.typed === '') return;
+    const { typed } = terminal;
+    terminal.typed = '';
+    unanswered(terminal.machine.terminalInput(terminal.id, typed));
+  };
   const reconnect = async (terminal: OpenTerminal): Promise<void> => {
-    terminal.machine = current();
+    const machine = (terminal.machine = current());
+    const { size } = terminal;
     await terminal.onOutput('\r\n');
     await connect(terminal);
-    const typed = terminal.typed?.join('');
-    terminal.typed = undefined;
-    if (typed) await terminal.machine.terminalInput(terminal.id, typed);
+    // Another restore has begun, and it reconnects the terminal again.
+    if (machine !== running()) return;
+    terminal.isDetached = false;
+    if (size !== terminal.size) unanswered(machine.terminalResize(terminal.id, terminal.size));
+    flush(terminal);
   };
   return {
+    async holdInput(work) {
+      isHeld = true;
+      try {
+        return await work();
+      } finally {
+        isHeld = false;
+        terminals.forEach(flush);
+      }
+    },
     detach() {
       for (const terminal of terminals) {
-        if (terminal.machine === running()) terminal.typed ??= [];
-        else if (!terminal.typed) terminals.delete(terminal);
+        if (terminal.machine === running()) terminal.isDetached = true;
+        else if (!terminal.isDetached) terminals.delete(terminal);
       }
     },
     reopen() {
-      for (const terminal of terminals) if (terminal.typed) unanswered(reconnect(terminal));
+      for (const terminal of terminals) if (terminal.isDetached) unanswered(reconnect(terminal));
     },
     async run(line, options = {}): Promise<RunOutput> {
       const id = `run-${nextId++}`;
@@ -116,10 +141,15 @@ export function createTerminals(
       }
     },
     async open(size, onOutput, onExit, { marks: hasMarks = false, onRequest } = {}): Promise<TerminalSession> {
-      const terminal: OpenTerminal = { id: `terminal-${nextTerminal++}`, size, onOutput, onExit, hasMarks, onRequest, machine: current() };
+      const id = `terminal-${nextTerminal++}`;
+      const terminal: OpenTerminal = { id, size, onOutput, onExit, hasMarks, onRequest, machine: current(), isDetached: false, typed: '' };
       await connect(terminal);
       terminals.add(terminal);
-      return sessionOf(terminal, () => terminals.delete(terminal));
+      return sessionOf(
+        terminal,
+        () => flush(terminal),
+        () => terminals.delete(terminal),
+      );
     },
   };
 }

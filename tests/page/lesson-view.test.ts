@@ -99,6 +99,16 @@ describe.skipIf(!browserPath)('the lesson view', () => {
     await textOf(part('.verb.main')).toBe('▶ Run');
   });
 
+  test('runs a waiting command after the lines that were typed ahead, and not into an unfinished one', async () => {
+    await lesson.type('until [ -e /tmp/go ]; do sleep 0.2; done');
+    await open.page.keyboard.type('GREETING=ahead\necho half');
+    await run(0).click();
+    await waits('busy').waitFor();
+    await open.sh('touch /tmp/go');
+    await waits('typed').getByRole('button').click({ timeout: 15_000 });
+    await textOf(command(0).locator('mark')).toContain('ahead in /tmp');
+  });
+
   test('tells the coach of a command that fails in a login, but not of the exit code that the login passes on', async () => {
     const advice = lesson.part('[data-coach=failed]');
     await lesson.type('ssh worker-1');
@@ -160,6 +170,22 @@ describe.skipIf(!browserPath)('the lesson view', () => {
     await press('Escape');
     await part('.xterm').waitFor();
     await hasFocus(kubelet);
+  });
+
+  test('Ctrl+C interrupts a command after a click on Run, unless text is selected', async () => {
+    await run(1).click();
+    await textOf(command(1).locator('[data-output]')).toContain('configmap/first');
+    await lesson.part('.lesson-title').click({ clickCount: 3 });
+    await press('Control+c');
+    await open.sh('kubectl create configmap passing; kubectl delete configmap passing');
+    await textOf(command(1).locator('[data-output]')).toContain('configmap/passing');
+    await command(1).locator('[data-output]').click();
+    await press('Control+c');
+    await textOf(run(1)).toBe('↻ Run');
+    await run(1).click();
+    await textOf(command(1).locator('[data-output]')).toBe('configmap/first configmap/kube-root-ca.crt');
+    await press('Control+c');
+    await textOf(run(1)).toBe('↻ Run');
   });
 
   test('holds a command until it’s ready, streams a watch until Stop, and forgets both when the step is reset', async () => {

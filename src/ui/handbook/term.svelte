@@ -46,7 +46,8 @@
 
   function closeOnEscape(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
-    event.stopPropagation();
+    // The pointer may rest on a term while the reader types in vim.
+    if (!document.activeElement?.closest('.xterm')) event.stopPropagation();
     if (anchor?.contains(document.activeElement)) button.focus();
     close();
   }

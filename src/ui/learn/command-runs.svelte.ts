@@ -1,5 +1,6 @@
 /** Runs a lesson's commands in the learner's shell, one after the other, and matches hand-typed commands with the lesson's. */
 import { untrack } from 'svelte';
+import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
 import type { Command, LessonSession } from '#lessons';
 import type { Views } from '../context.ts';
@@ -38,6 +39,14 @@ const normalized = (line: string): string =>
     .replace(/\s+/g, ' ')
     .trim();
 
+/** Ctrl+C still copies selected text. Text fields, the editor and the terminal handle it themselves. */
+function isInterruptKey(event: KeyboardEvent): boolean {
+  const { key, ctrlKey, shiftKey, altKey, metaKey } = event;
+  const [target] = event.composedPath();
+  if (key.toLowerCase() !== 'c' || !ctrlKey || shiftKey || altKey || metaKey) return false;
+  return !getSelection()?.toString() && !(target instanceof Element && target.closest('input,textarea,[contenteditable]'));
+}
+
 export class CommandRuns {
   readonly #views: Views;
   readonly #session: LessonSession;
@@ -65,6 +74,7 @@ export class CommandRuns {
         if (views.terminals.listener === listener) views.terminals.listener = undefined;
       };
     });
+    $effect(() => on(document, 'keydown', (event) => isInterruptKey(event) && this.#interrupt()));
     $effect(() => views.lab.lab?.on('restore', ({ wallMs }) => this.#forgetSince(wallMs)));
     $effect(() => {
       const [first] = this.#queue;
@@ -98,6 +108,14 @@ export class CommandRuns {
   stop(key: string): void {
     if (this.#queue.includes(key)) this.#queue = this.#queue.filter((each) => each !== key);
     else if (this.isBusy(key)) this.#runs.get(key)?.shell?.interrupt();
+  }
+
+  /** A click on Run leaves the focus outside the terminal, so Ctrl+C has to work from there too. */
+  #interrupt(): void {
+    const { front } = this.#views.terminals;
+    if (this.latest !== undefined && this.isBusy(this.latest)) this.stop(this.latest);
+    else if (front?.tracker?.status === 'running') front.interrupt();
+    else this.#queue = [];
   }
 
   /** The learner is leaving the step. Its watches would keep the shell from running the next step's commands. */

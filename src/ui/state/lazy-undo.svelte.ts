@@ -18,6 +18,10 @@ export class LazyUndo {
     );
   }
 
+  get restoring(): Promise<unknown> | undefined {
+    return this.loaded?.history.restoring;
+  }
+
   /** Takes the snapshot for an action that the caller starts and ends. */
   async begin(label: Translatable): Promise<Action | undefined> {
     return (await this.#loading)?.history.begin(label);

@@ -23,6 +23,9 @@ const SHOWN_PX = 200;
 const BELOW_EDITOR_PX = 140;
 /** A lesson points at parts of the map, which need their room. */
 const GROWN_IN_LESSON = 0.28;
+/** A full-screen program gets this share of the page, and at least about twelve rows. */
+const FOR_PROGRAM = 0.6;
+const PROGRAM_MIN_PX = 270;
 
 /** How high the terminal may be in a page of `pagePx`. */
 export const mostPx = (pagePx: number): number => Math.round(pagePx * MOST);
@@ -78,6 +81,16 @@ export class Terminals {
   fitBelowEditor(): void {
     this.makeRoom();
     if (!this.#isHeightChosen) [this.heightPx, this.#mayGrow] = [BELOW_EDITOR_PX, true];
+  }
+
+  /** Makes room for a full-screen program. The returned function gives the room back, unless the height has been changed since. */
+  fitProgram(pagePx: number): () => void {
+    const beforePx = this.heightPx;
+    const neededPx = Math.max(PROGRAM_MIN_PX, this.#isHeightChosen ? 0 : Math.round(pagePx * FOR_PROGRAM));
+    const fittedPx = (this.heightPx = Math.max(beforePx ?? 0, neededPx));
+    return () => {
+      if (this.heightPx === fittedPx) this.heightPx = beforePx;
+    };
   }
 
   /** Returns to its first height, unless the reader has chosen one. */

@@ -114,7 +114,7 @@ export class CommandTracker {
       this.#finish();
       this.status = 'ready';
       this.#isFirstLine = true;
-    } else if (kind === 'P' && this.#isFirstLine && !this.#expected) this.status = value === 'typed=0' ? 'ready' : 'typed';
+    } else if (mark.startsWith('P;typed=') && this.#isFirstLine && !this.#expected) this.status = value === 'typed=0' ? 'ready' : 'typed';
     else if (kind === 'C') this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
     else if (kind === 'D') this.#finish(Number(value));
     else if (kind === 'c' && this.#outer && this.current === this.#outer) this.#start(new ShellCommand(lineOf(value)));
@@ -133,6 +133,8 @@ export class CommandTracker {
 
   #onMode(mode: string): void {
     if (mode.startsWith('1049') && this.current) this.current.isFullScreen = mode === '1049h';
+    // Editors use bracketed paste too.
+    else if (this.current?.isFullScreen) return;
     else if (mode === '2004l') {
       this.#isFirstLine = false;
       if (!this.#outer) return;

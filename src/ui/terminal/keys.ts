@@ -1,6 +1,6 @@
 /**
  * Copy, paste and the ways out of a terminal, as people know them from Linux terminals in a browser. Pure: says what a key means;
- * the terminal does it. Esc then Tab, Shift-Tab and F6 always leave; nothing that runs in the terminal can take them.
+ * the terminal does it. Shift+Tab and F6 always leave. So does Escape and then Tab, except in a full-screen program.
  */
 
 /** The part of a KeyboardEvent that is looked at. */
@@ -18,8 +18,13 @@ export interface Key {
  */
 type KeyMeaning = { readonly kind: 'terminal' | 'copy' | 'browser' } | { readonly kind: 'send'; readonly data: string };
 
-/** What a key pressed in the terminal means. `wasEscape`: the key before it was Escape. */
-export function meaningOf({ key, ctrlKey, shiftKey, altKey, metaKey }: Key, hasSelection: boolean, wasEscape: boolean): KeyMeaning {
+/** What a key pressed in the terminal means. `wasEscape` says that the key before it was Escape, outside a full-screen program. */
+export function meaningOf(
+  { key, ctrlKey, shiftKey, altKey, metaKey }: Key,
+  hasSelection: boolean,
+  wasEscape: boolean,
+  wantsControlV = false,
+): KeyMeaning {
   const letter = key.toLowerCase();
   if (key === 'F6') return { kind: 'browser' };
   if (key === 'Tab') return { kind: shiftKey || wasEscape ? 'browser' : 'terminal' };
@@ -30,7 +35,7 @@ export function meaningOf({ key, ctrlKey, shiftKey, altKey, metaKey }: Key, hasS
   if (metaKey && !ctrlKey && letter === 'c') return { kind: hasSelection ? 'copy' : 'browser' };
   if (metaKey && !ctrlKey && letter === 'v') return { kind: 'browser' };
   if (ctrlKey && !altKey && letter === 'c' && hasSelection) return { kind: 'copy' };
-  if (ctrlKey && !altKey && letter === 'v') return { kind: 'browser' };
+  if (ctrlKey && !altKey && letter === 'v') return { kind: wantsControlV ? 'terminal' : 'browser' };
   // Ctrl-W closes the browser's tab and cannot be caught: a word is deleted by Ctrl-Alt-W or Esc Backspace.
   if (ctrlKey && altKey && letter === 'w') return { kind: 'send', data: '\u0017' };
   return { kind: 'terminal' };
@@ -50,6 +55,7 @@ export const HELPER_KEYS = [
   { label: '↑', name: 'up', data: '\u001b[A' },
   { label: '↓', name: 'down', data: '\u001b[B' },
   { label: '→', name: 'right', data: '\u001b[C' },
+  { label: ':', name: 'colon', data: ':' },
   { label: '|', name: 'pipe', data: '|' },
   { label: '/', name: 'slash', data: '/' },
   { label: '-', name: 'hyphen', data: '-' },

@@ -1,5 +1,6 @@
 /** Follows a shell's prompts on the screen. A shell turns bracketed paste on when it waits for a line, and off when it has taken one. */
 import type { IMarker, Terminal } from '@xterm/xterm';
+import type { ProgramState } from './program-state.ts';
 
 const BRACKETED_PASTE = 2004;
 const PROMPT = /^.*?[$#>](?: |$)/;
@@ -24,11 +25,15 @@ export function linesOf({ buffer: { active } }: Terminal, from: number, to: numb
   return lines;
 }
 
-export function followPrompts(terminal: Terminal, listener: PromptListener): void {
+export function followPrompts(terminal: Terminal, program: ProgramState, listener: PromptListener): void {
   let start: IMarker | undefined;
+  /** Output without a final newline stays in the prompt's row. */
+  let outputBefore = '';
   const onPrompt = (): void => {
     start?.dispose();
     start = terminal.registerMarker();
+    const { active } = terminal.buffer;
+    outputBefore = active.getLine(active.baseY + active.cursorY)?.translateToString(false, 0, active.cursorX) ?? '';
     listener.onPrompt();
   };
   const onLine = (): void => {
@@ -36,6 +41,7 @@ export function followPrompts(terminal: Terminal, listener: PromptListener): voi
     // Ctrl-L moves the prompt to the top of the screen.
     const from = start && start.line >= 0 && start.line < baseY + cursorY ? start.line : baseY;
     const lines = linesOf(terminal, from, baseY + cursorY);
+    if (lines[0]?.startsWith(outputBefore)) lines[0] = lines[0].slice(outputBefore.length);
     const prompt = lines.map((line) => PROMPT.exec(line)?.[0]).find(Boolean) ?? '';
     // A list of completions is followed by the prompt again.
     const text = lines
@@ -47,7 +53,8 @@ export function followPrompts(terminal: Terminal, listener: PromptListener): voi
   };
   for (const [final, notify] of [['h', onPrompt] as const, ['l', onLine] as const])
     terminal.parser.registerCsiHandler({ prefix: '?', final }, (modes) => {
-      if (modes.includes(BRACKETED_PASTE)) notify();
+      // Editors use bracketed paste too.
+      if (modes.includes(BRACKETED_PASTE) && !program.isFullScreen) notify();
       return false;
     });
 }

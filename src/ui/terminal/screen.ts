@@ -1,10 +1,12 @@
 /** One xterm.js screen, loaded after first paint: its theme from the page's palette, its size from its panel, its text for the transcript. */
 import { FitAddon } from '@xterm/addon-fit';
+import { Unicode11Addon } from '@xterm/addon-unicode11';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import { createFrameBatch } from '../state/frame-batch.ts';
 import { APPEARANCE_CHANGED } from '../frame/appearance.ts';
 import { meaningOf } from './keys.ts';
+import { ProgramState } from './program-state.ts';
 import { followPrompts, linesOf, type PromptListener } from './prompts.ts';
 import { observeVisibility } from './visibility.ts';
 import { adoptRefusedStyles } from './refused-styles.ts';
@@ -13,6 +15,8 @@ const SCROLLBACK_LINES = 5_000;
 const FONT_PX = 13;
 /** Lines that the transcript shows. */
 const TRANSCRIPT_LINES = 500;
+/** Leaves the alternate screen, and does a soft reset. Leaving restores the cursor even on the normal screen, so it's saved first. */
+const RESET_MODES = '\x1b7\x1b[?1049l\x1b[!p';
 
 /** A screen in the page. */
 export interface Screen {
@@ -21,7 +25,7 @@ export interface Screen {
   write(data: string): Promise<void>;
   /** Takes the size of its element and shows its last line; calls back when it has. */
   showEnd(then: () => void): void;
-  /** The program on the screen has been ended from outside. */
+  /** Resets the modes of programs that have been ended from outside, and prints a dim note. The scrollback stays. */
   interrupt(note: string): void;
   focus(): void;
   setScreenReaderMode(isOn: boolean): void;
@@ -36,8 +40,10 @@ interface ScreenListener extends PromptListener {
   onInput(data: string): void;
   onResize(columns: number, rows: number): void;
   onCopyFailed(): void;
-  /** There is more than fits, or a program such as nano has taken the whole screen. */
-  onFull(isFullScreen: boolean): void;
+  /** There is more output than fits. */
+  onFull(): void;
+  /** A program such as vim has taken the whole screen, or given it back. */
+  onFullScreen(isFullScreen: boolean): void;
 }
 
 function themeFrom(element: HTMLElement): ITheme {
@@ -79,12 +85,12 @@ function textOf(terminal: Terminal): string[] {
 }
 
 /** Keys that mean something to the page come first. */
-function attachKeys(terminal: Terminal, listener: ScreenListener): void {
+function attachKeys(terminal: Terminal, program: ProgramState, listener: ScreenListener): void {
   let wasEscape = false;
   terminal.attachCustomKeyEventHandler((event) => {
     if (event.type !== 'keydown') return true;
-    const meaning = meaningOf(event, terminal.hasSelection(), wasEscape);
-    if (!['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) wasEscape = event.key === 'Escape';
+    const meaning = meaningOf(event, terminal.hasSelection(), wasEscape, program.wantsControlV);
+    if (!['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) wasEscape = event.key === 'Escape' && !program.isFullScreen;
     if (meaning.kind === 'terminal') return true;
     if (meaning.kind === 'copy') {
       // Ctrl-Shift-C would open the developer tools.
@@ -99,14 +105,18 @@ function attachKeys(terminal: Terminal, listener: ScreenListener): void {
   });
 }
 
-/** Ends whatever a program had set up on the screen, and prints a dim note. The scrollback stays. */
-function interrupt(terminal: Terminal, note: string): void {
-  // What has been written before decides which screen is the active one.
-  terminal.write('', () => {
-    const leave = terminal.buffer.active.type === 'alternate' ? '\x1b[?1049l' : '';
-    const line = note === '' ? '' : `\r\n\x1b[90m${note.replace(/\p{Cc}/gu, ' ')}\x1b[0m`;
-    terminal.write(`${leave}\x1b[0m\x1b[?25h${line}`);
-  });
+/**
+ * Makes the browser ask before it closes the tab over an editor's unsaved text, or by Ctrl+W in the terminal. People press that to erase a
+ * word, and a page sees only the Ctrl key of it. Returns a function that removes the guard.
+ */
+function guardTab(element: HTMLElement, program: ProgramState): () => void {
+  const listeners = new AbortController();
+  const options = { capture: true, signal: listeners.signal };
+  let isControlDown = false;
+  for (const type of ['keydown', 'keyup'] as const) element.addEventListener(type, ({ ctrlKey }) => (isControlDown = ctrlKey), options);
+  element.addEventListener('focusout', () => (isControlDown = false), options);
+  addEventListener('beforeunload', (event) => void ((isControlDown || program.hasUnsavedText) && event.preventDefault()), options);
+  return () => listeners.abort();
 }
 
 /** Opens a terminal in an element. */
@@ -120,13 +130,18 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     theme: themeFrom(element),
     minimumContrastRatio: 4.5,
     macOptionIsMeta: true,
+    // The choice of a Unicode version is a proposed API.
+    allowProposedApi: true,
   });
+  terminal.loadAddon(new Unicode11Addon());
+  terminal.unicode.activeVersion = '11';
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(element);
   const dropStyles = adoptRefusedStyles(element);
-  attachKeys(terminal, listener);
-  followPrompts(terminal, listener);
+  const program = new ProgramState(terminal.parser, listener.onFullScreen);
+  attachKeys(terminal, program, listener);
+  followPrompts(terminal, program, listener);
   terminal.onData((data) => listener.onInput(data));
   terminal.onResize(({ cols, rows }) => listener.onResize(cols, rows));
   const fitNow = (): void => {
@@ -142,10 +157,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     resize.request();
   };
   document.addEventListener(APPEARANCE_CHANGED, follow);
-  const isFullScreen = (): boolean => terminal.buffer.active.type === 'alternate';
-  // Ctrl+W searches in nano, but it also closes the browser's tab, and a page can't intercept it.
-  const confirmLeaving = (event: Event): void => void (isFullScreen() && event.preventDefault());
-  addEventListener('beforeunload', confirmLeaving);
+  const removeGuard = guardTab(element, program);
   fitNow();
   return {
     showEnd(then) {
@@ -161,11 +173,14 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     write: (data) =>
       new Promise((resolve) =>
         terminal.write(data, () => {
-          if (terminal.buffer.active.baseY > 0 || isFullScreen()) listener.onFull(isFullScreen());
+          if (terminal.buffer.active.baseY > 0) listener.onFull();
           resolve();
         }),
       ),
-    interrupt: (note) => interrupt(terminal, note),
+    interrupt(note) {
+      const line = note === '' ? '' : `\r\n\x1b[90m${note.replace(/\p{Cc}/gu, ' ')}\x1b[0m`;
+      terminal.write(RESET_MODES + line, () => program.reset());
+    },
     focus: () => terminal.focus(),
     setScreenReaderMode: (isOn) => void (terminal.options.screenReaderMode = isOn),
     setReadonly: (isReadonly) => void (terminal.options.disableStdin = isReadonly),
@@ -175,7 +190,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
       visibility.close();
       resize.cancel();
       document.removeEventListener(APPEARANCE_CHANGED, follow);
-      removeEventListener('beforeunload', confirmLeaving);
+      removeGuard();
       dropStyles();
       terminal.dispose();
     },

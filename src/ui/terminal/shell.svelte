@@ -48,8 +48,8 @@
     void session.load(element, parameters.readonly, {
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
       // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
-      onFull: (isFullScreen) =>
-        (isFullScreen || page.current !== 'files') &&
+      onFull: () =>
+        page.current !== 'files' &&
         (terminals.aside.length === 0 || shell?.matches(':focus-within')) &&
         terminals.grow(element.closest('#page')?.clientHeight ?? 0),
       onStart: (command) => isAside || terminals.listener?.onStart(command),
@@ -93,6 +93,9 @@
   });
   $effect(() => {
     if (isShown) terminals.front = session;
+  });
+  $effect(() => {
+    if (isShown && session.isFullScreen) return untrack(() => terminals.fitProgram(shell?.closest('#page')?.clientHeight ?? 0));
   });
   $effect(() => lab.lab?.on('restore', (snapshot) => isAside || session.noteRestore(lab.undo.loaded?.restoreText(snapshot) ?? '')));
   onDestroy(() => session.close());

@@ -10,8 +10,8 @@ import type { CommandListener, CommandTracker, ShellCommand } from './command-tr
 import { withControl } from './keys.ts';
 import type { Screen } from './screen.ts';
 
-/** Letters that wait for a tab's first shell, as many as a Linux terminal holds. */
-const TYPED_AHEAD_MAX = 4_096;
+/** Once this many characters are waiting for a shell to open, further keys are dropped. */
+const TYPED_AHEAD_MAX = 1_000_000;
 
 /** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
@@ -24,6 +24,8 @@ export class ShellSession {
   lines = $state.raw<readonly string[]>([]);
   /** The helper row's Ctrl waits for its letter. */
   isControlHeld = $state(false);
+  /** A program such as vim has the whole screen. */
+  isFullScreen = $state(false);
   /** It's loaded with the screen. */
   tracker = $state.raw<CommandTracker>();
   #screen: Screen | undefined;
@@ -51,7 +53,7 @@ export class ShellSession {
   async load(
     element: HTMLElement,
     isReadonly: boolean,
-    listener: CommandListener & { onCopyFailed(): void; onFull(isFullScreen: boolean): void },
+    listener: CommandListener & { onCopyFailed(): void; onFull(): void },
   ): Promise<void> {
     try {
       const [{ openScreen }, { TypedCommands }, { CommandTracker }] = await Promise.all([
@@ -71,6 +73,7 @@ export class ShellSession {
         onResize: (columns, rows) => this.#terminal?.resize(columns, rows),
         onCopyFailed: listener.onCopyFailed,
         onFull: listener.onFull,
+        onFullScreen: (isFullScreen) => (this.isFullScreen = isFullScreen),
       });
       if (this.#isClosed) return screen.close();
       screen.setReadonly(isReadonly);
@@ -119,6 +122,7 @@ export class ShellSession {
     this.#endCommand();
     this.#commands?.interrupt();
     this.tracker?.reset();
+    this.#screen?.interrupt('');
     this.state = 'ended';
     this.problem = reason;
   }
@@ -134,9 +138,13 @@ export class ShellSession {
   type(data: string): void {
     const held = this.isControlHeld;
     this.isControlHeld = false;
-    const letters = held ? withControl(data) : data;
-    if (this.#terminal) this.#commands?.type(letters);
-    else if (this.#opening <= 1 && this.#typedAhead.length + letters.length <= TYPED_AHEAD_MAX) this.#typedAhead += letters;
+    this.#send(held ? withControl(data) : data);
+  }
+
+  #send(keys: string): void {
+    const isOpening = this.#opening <= 1 || this.state === 'open';
+    if (this.#terminal) this.#commands?.type(keys);
+    else if (isOpening && this.#typedAhead.length < TYPED_AHEAD_MAX) this.#typedAhead += keys;
   }
 
   /** Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. */
@@ -144,7 +152,7 @@ export class ShellSession {
     const cut = this.tracker?.status === 'ready' ? '' : '\x05\x15';
     const command = this.tracker?.expect(line);
     // The screen may have just come into view, and the shell wraps by the width that it knows.
-    this.#screen?.showEnd(() => this.#commands?.type(`${cut}\x1b[200~${line.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`));
+    this.#screen?.showEnd(() => this.#send(`${cut}\x1b[200~${line.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`));
     return command;
   }
 

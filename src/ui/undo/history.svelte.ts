@@ -79,6 +79,11 @@ export class History {
     this.#options = options;
   }
 
+  /** It's set during an Undo or a Redo, and resolves when that is over. */
+  get restoring(): Promise<unknown> | undefined {
+    return this.#restoring;
+  }
+
   /** Resolves when the action may go ahead. It never rejects. */
   async begin(label: Translatable): Promise<Action> {
     await this.#restoring;

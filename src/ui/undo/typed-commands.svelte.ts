@@ -24,7 +24,7 @@ class Commands {
 
 /** The keys of one terminal, on their way to its shell. */
 export class TypedCommands {
-  readonly #undo: Pick<LazyUndo, 'begin'>;
+  readonly #undo: Pick<LazyUndo, 'begin' | 'restoring'>;
   readonly #send: (keys: string) => void;
   /** It's also true before a shell's first prompt, which will take whatever is typed. */
   #isAtPrompt = true;
@@ -32,16 +32,17 @@ export class TypedCommands {
   /** The first line of the latest command. */
   #firstLine = '';
   #commands: Commands | undefined;
-  /** It's set while a snapshot is being taken. */
+  /** It's set while a snapshot is being taken or restored. */
   #waiting: string[] | undefined;
 
-  constructor(undo: Pick<LazyUndo, 'begin'>, send: (keys: string) => void) {
+  constructor(undo: Pick<LazyUndo, 'begin' | 'restoring'>, send: (keys: string) => void) {
     this.#undo = undo;
     this.#send = send;
   }
 
   type(keys: string): void {
     if (this.#waiting) return void this.#waiting.push(keys);
+    if (this.#undo.restoring) return void this.#typeAfterRestore(keys);
     const hasEnter = /[\r\n]/.test(keys.replace(PASTE, ''));
     const hasText = this.#hasText || /[^\r\n]/.test(keys);
     this.#hasText = hasText && !/[\r\n]$/.test(keys);
@@ -73,6 +74,14 @@ export class TypedCommands {
     this.#commands?.action?.end();
     this.#commands = undefined;
     this.#isAtPrompt = true;
+  }
+
+  /** Undo takes a snapshot for Redo before it restores. Keys that were sent meanwhile would end with the old shell. */
+  async #typeAfterRestore(keys: string): Promise<void> {
+    const waiting = (this.#waiting = [keys]);
+    await this.#undo.restoring;
+    this.#waiting = undefined;
+    for (const later of waiting) this.type(later);
   }
 
   async #sendAfterSnapshot(keys: string): Promise<void> {

@@ -15,8 +15,11 @@ export const help: Catalogue['help'] = {
     enter: { key: 'Enter', does: 'Öffnet die Details des Elements' },
     escape: { key: 'Escape', does: 'Hebt die Auswahl auf' },
     zoom: { key: '+, −, 0', does: 'Karte vergrößern, verkleinern, einpassen' },
-    tab: { key: 'Tab im Terminal', does: 'Vervollständigt den Befehl. Mit Escape und dann Tab verlässt du das Terminal' },
+    tab: { key: 'Tab im Terminal', does: 'Vervollständigt den Befehl. Mit Umschalt+Tab oder F6 verlässt du das Terminal' },
     copy: { key: 'Strg+C im Terminal', does: 'Kopiert die Auswahl oder bricht den Befehl ab, wenn nichts markiert ist' },
+    paste: { key: 'Strg+V im Terminal', does: 'Fügt ein. Im Normal- und Visual-Modus von vim markiert es stattdessen einen Block' },
+    alwaysPaste: { key: 'Strg+Umschalt+V, Umschalt+Einfg, ⌘V', does: 'Fügen im Terminal immer ein' },
+    eraseWord: { key: 'Strg+Alt+W im Terminal', does: 'Löscht ein Wort, denn Strg+W schließt den Browser-Tab' },
     editor: {
       key: 'Strg+Leertaste, F8 im Editor',
       does: 'Felder vorschlagen, zum nächsten Fehler springen. Mit Escape und dann Tab verlässt du den Editor',

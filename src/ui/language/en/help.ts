@@ -15,8 +15,11 @@ export const english = {
     enter: { key: 'Enter', does: 'Opens the item’s details' },
     escape: { key: 'Escape', does: 'Clears the selection' },
     zoom: { key: '+, −, 0', does: 'Zoom in, zoom out, fit the map' },
-    tab: { key: 'Tab in the terminal', does: 'Completes the command. To leave the terminal, press Escape and then Tab' },
+    tab: { key: 'Tab in the terminal', does: 'Completes the command. To leave the terminal, press Shift+Tab or F6' },
     copy: { key: 'Ctrl+C in the terminal', does: 'Copies the selection, or interrupts the command if nothing is selected' },
+    paste: { key: 'Ctrl+V in the terminal', does: 'Pastes. In vim’s normal and visual modes, it selects a block instead' },
+    alwaysPaste: { key: 'Ctrl+Shift+V, Shift+Insert, ⌘V', does: 'Always paste in the terminal' },
+    eraseWord: { key: 'Ctrl+Alt+W in the terminal', does: 'Erases a word, because Ctrl+W closes the browser tab' },
     editor: {
       key: 'Ctrl+Space, F8 in the editor',
       does: 'Suggest fields, go to the next error. To leave the editor, press Escape and then Tab',

@@ -1,0 +1,67 @@
+/** Follows the full-screen programs of one terminal by the marks in their output (src/os/shell/command-marks.ts). */
+import type { Terminal } from '@xterm/xterm';
+
+const SHELL_MARKS = 133;
+const ALTERNATE_SCREEN = 1049;
+/** The exit codes of a job that SIGSTOP or SIGTSTP has stopped. */
+const STOPPED = ['147', '148'];
+
+export class ProgramState {
+  /** A killed program can leave the alternate screen on, so this isn't the same as the terminal's mode. */
+  isFullScreen = false;
+  /** The program uses Ctrl+V as a command, as vim does in normal mode. */
+  wantsControlV = false;
+  /** How many editors hold unsaved text, including stopped ones. */
+  #unsavedEditors = 0;
+  /** One of them belongs to the command that is running. */
+  #isCommandUnsaved = false;
+  readonly #onFullScreen: (isFullScreen: boolean) => void;
+
+  constructor(parser: Terminal['parser'], onFullScreen: (isFullScreen: boolean) => void) {
+    this.#onFullScreen = onFullScreen;
+    parser.registerOscHandler(SHELL_MARKS, (mark) => {
+      this.#onMark(mark);
+      return false;
+    });
+    for (const final of ['h', 'l'])
+      parser.registerCsiHandler({ prefix: '?', final }, (modes) => {
+        if (modes.includes(ALTERNATE_SCREEN)) this.#setFullScreen(final === 'h');
+        return false;
+      });
+  }
+
+  get hasUnsavedText(): boolean {
+    return this.#unsavedEditors > 0;
+  }
+
+  /** Every program of the terminal has ended. */
+  reset(): void {
+    this.#unsavedEditors = 0;
+    this.#isCommandUnsaved = false;
+    this.#setFullScreen(false);
+  }
+
+  #onMark(mark: string): void {
+    const [kind, value = ''] = mark.split(';', 2);
+    if (kind === 'P' && value.startsWith('ctrl-v=')) this.wantsControlV = value === 'ctrl-v=1';
+    else if (kind === 'P' && value.startsWith('unsaved=')) this.#setUnsaved(value === 'unsaved=1');
+    else if (kind === 'D' || kind === 'd') {
+      // A killed editor can't take its mark back.
+      if (this.#isCommandUnsaved && !STOPPED.includes(value)) this.#setUnsaved(false);
+      this.#isCommandUnsaved = false;
+      this.#setFullScreen(false);
+    }
+  }
+
+  #setUnsaved(isUnsaved: boolean): void {
+    if (isUnsaved && this.#isCommandUnsaved) return;
+    this.#isCommandUnsaved = isUnsaved;
+    this.#unsavedEditors = Math.max(0, this.#unsavedEditors + (isUnsaved ? 1 : -1));
+  }
+
+  #setFullScreen(isFullScreen: boolean): void {
+    this.isFullScreen = isFullScreen;
+    this.wantsControlV &&= isFullScreen;
+    this.#onFullScreen(isFullScreen);
+  }
+}
