@@ -72,7 +72,8 @@ describe.skipIf(!browserPath)('the learner’s work', () => {
     await button('Start over').click();
     await says('.workspace').toContain('task that has ended');
     await working();
-    await button(/Leave the task/).click();
+    await part('nav.rail').getByRole('button', { name: 'Practice' }).click();
+    await button('Leave the task').click();
     await button('Files').click();
     await says('.cm-content').toBe('mine');
     expect(await asksBeforeClosing(open.page)).toBe(true);

@@ -128,7 +128,7 @@ describe.skipIf(!browserPath)('the terminal', () => {
     await asks().toBe(false);
   });
 
-  test('asks about nano in a hidden terminal until it’s killed', async () => {
+  test('asks about nano in a hidden terminal until the workstation loses power', async () => {
     await type('ssh worker-1\nnano killed\n');
     await screen().toContain('Exit');
     await type('draft');

@@ -112,9 +112,11 @@ export class CommandTracker {
     const [kind, value] = [mark[0], mark.slice(2)];
     if (kind === 'A') {
       this.#finish();
-      this.status = 'ready';
+      // Keys that were typed ahead come first. The line editor writes `typed` once it has read them all.
+      if (this.status !== 'starting') this.status = 'running';
       this.#isFirstLine = true;
-    } else if (mark.startsWith('P;typed=') && this.#isFirstLine && !this.#expected) this.status = value === 'typed=0' ? 'ready' : 'typed';
+    } else if (mark.startsWith('P;typed=') && !this.#outer && !this.#expected)
+      this.status = this.#isFirstLine && value === 'typed=0' ? 'ready' : 'typed';
     else if (kind === 'C') this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
     else if (kind === 'D') this.#finish(Number(value));
     else if (kind === 'c' && this.#outer && this.current === this.#outer) this.#start(new ShellCommand(lineOf(value)));

@@ -11,7 +11,7 @@ export class ProgramState {
   isFullScreen = false;
   /** The program uses Ctrl+V as a command, as vim does in normal mode. */
   wantsControlV = false;
-  /** How many editors hold unsaved text, including stopped ones. */
+  /** How many editors hold unsaved text, including stopped ones. Each writes its mark only when that changes. */
   #unsavedEditors = 0;
   /** One of them belongs to the command that is running. */
   #isCommandUnsaved = false;
@@ -54,7 +54,6 @@ export class ProgramState {
   }
 
   #setUnsaved(isUnsaved: boolean): void {
-    if (isUnsaved && this.#isCommandUnsaved) return;
     this.#isCommandUnsaved = isUnsaved;
     this.#unsavedEditors = Math.max(0, this.#unsavedEditors + (isUnsaved ? 1 : -1));
   }

@@ -31,6 +31,7 @@
   );
   const texts = $derived(terminalTexts());
   let shell = $state<HTMLElement>();
+  const pagePx = (): number => shell?.closest('#page')?.clientHeight ?? 0;
   const station = $derived(machineOfRole(lab.machines.values(), 'workstation'));
   const isReachable = $derived(station?.state === 'running' || station?.state === 'frozen' || station?.state === 'stuck');
   const waiting = $derived.by(() => {
@@ -49,9 +50,7 @@
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
       // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
       onFull: () =>
-        page.current !== 'files' &&
-        (terminals.aside.length === 0 || shell?.matches(':focus-within')) &&
-        terminals.grow(element.closest('#page')?.clientHeight ?? 0),
+        page.current !== 'files' && (terminals.aside.length === 0 || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
       onStart: (command) => isAside || terminals.listener?.onStart(command),
       onEnd: (command) => isAside || terminals.listener?.onEnd(command),
     });
@@ -84,7 +83,6 @@
   $effect(() => session.read(terminals.isTranscript && isShown));
   $effect(() => {
     if (isFirst && session.state === 'open' && lab.phase === 'ready' && terminals.waitingLines.length > 0) {
-      // In one piece, which the prompt keeps: a line that came while a command runs would be that command's input.
       session.type(`${terminals.takeLines().join('\r')}\r`);
     }
   });
@@ -94,9 +92,7 @@
   $effect(() => {
     if (isShown) terminals.front = session;
   });
-  $effect(() => {
-    if (isShown && session.isFullScreen) return untrack(() => terminals.fitProgram(shell?.closest('#page')?.clientHeight ?? 0));
-  });
+  $effect(() => (isShown && session.isFullScreen ? untrack(() => terminals.fitProgram(pagePx())) : undefined));
   $effect(() => lab.lab?.on('restore', (snapshot) => isAside || session.noteRestore(lab.undo.loaded?.restoreText(snapshot) ?? '')));
   onDestroy(() => session.close());
 </script>
