@@ -112,7 +112,7 @@ export class CommandTracker {
     const [kind, value] = [mark[0], mark.slice(2)];
     if (kind === 'A') {
       this.#finish();
-      // Keys that were typed ahead come first. The line editor writes `typed` once it has read them all.
+      // Keys that were typed ahead come first. The line editor writes `typed=0` once it has read them all.
       if (this.status !== 'starting') this.status = 'running';
       this.#isFirstLine = true;
     } else if (mark.startsWith('P;typed=') && !this.#outer && !this.#expected)

@@ -62,6 +62,8 @@ export type TerminalSignal = 'INT' | 'QUIT' | 'STOP' | 'HUP' | 'TTIN';
 export interface Terminal extends TerminalSize, TerminalAbilities {
   readonly input: ByteReader & { unread(bytes: Uint8Array): void };
   readonly output: ByteWriter;
+  /** Keys have been typed that no program has read yet. */
+  readonly hasInput: boolean;
   readonly cursorColumn: number;
   readonly mode: TerminalMode;
   /** These two are `input` as text. */

@@ -39,6 +39,10 @@ export class LineDiscipline {
 
   constructor(private readonly host: DisciplineHost) {}
 
+  get hasInput(): boolean {
+    return this.#returned.length + this.#unedited.length + this.#linesLength + this.#line.length > 0;
+  }
+
   receive(text: string): void {
     const mode = this.host.mode();
     const isFull = this.#unedited.length + this.#linesLength + this.#line.length > TEXT_LENGTH_MAX;

@@ -137,6 +137,10 @@ class OpenTerminal implements Terminal {
     return this.device.size.rows;
   }
 
+  get hasInput(): boolean {
+    return this.device.discipline.hasInput;
+  }
+
   get cursorColumn(): number {
     return this.device.cursor.column;
   }

@@ -112,7 +112,7 @@ export class LineEditor {
   /** `prompt` replaces the prompt while the editor waits for this key. */
   #readKey(style: 'plain' | 'meta' | 'literal' = 'meta', prompt?: string): Promise<Input | undefined> {
     return this.#keys.read(() => {
-      const mark = this.options.marks?.edited(this.#line.text !== '' || prompt !== undefined) ?? '';
+      const mark = this.options.marks?.edited(this.#line.text !== '' || prompt !== undefined || this.terminal.hasInput) ?? '';
       return this.#write(this.#display.update({ ...this.#content, ...(prompt && { prompt }) }) + mark);
     }, style);
   }
