@@ -5,6 +5,15 @@ import { asksBeforeClosing, openLab, SMALL, type LabPage } from './lab-page.ts';
 
 const WAIT = { timeout: 15_000 };
 
+/** The contrast ratio of two `rgb()` colors, as WCAG defines it. */
+function contrastOf(colors: readonly string[]): number {
+  const linear = (value: number): number => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4);
+  const levels = colors.map((color) =>
+    [0.2126, 0.7152, 0.0722].reduce((sum, weight, at) => sum + weight * linear(Number(color.match(/\d+/g)![at]) / 255), 0.05),
+  );
+  return Math.max(...levels) / Math.min(...levels);
+}
+
 describe.skipIf(!browserPath)('the terminal', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
@@ -165,6 +174,30 @@ describe.skipIf(!browserPath)('the terminal', () => {
     await open.sh('cat > wide', '🚀ab\x1b[3GX\n');
     await type('cat wide\n');
     await screen().toContain('🚀Xb');
+  });
+
+  test.each([
+    { colorScheme: 'dark', contrast: 'more' },
+    { colorScheme: 'dark', contrast: 'no-preference' },
+    { colorScheme: 'light', contrast: 'no-preference' },
+  ] as const)('has readable colors, also inverted, with %o', async (media) => {
+    await open.page.emulateMedia(media);
+    await open.sh('cat > colors', [31, 32, 33, 34, 35, 36, 39].map((code) => `\x1b[${code}mQ\x1b[7mQ\x1b[m`).join(''));
+    await type('cat colors\n');
+    await screen().toMatch(/Q{14}\S+\$$/);
+    const pairs = await part('.xterm-rows').evaluate((screen) =>
+      [...screen.querySelectorAll('span')]
+        .filter((span) => span.textContent === 'Q')
+        .map((span) => {
+          const { color, backgroundColor } = getComputedStyle(span);
+          return [
+            color,
+            backgroundColor.startsWith('rgba') ? getComputedStyle(screen.closest('section')!).backgroundColor : backgroundColor,
+          ];
+        }),
+    );
+    expect(pairs).toHaveLength(14);
+    expect(pairs.filter((pair) => contrastOf(pair) < 4.5)).toEqual([]);
   });
 
   test('has the keys that vim needs on a phone', async () => {

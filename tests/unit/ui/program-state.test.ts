@@ -1,13 +1,13 @@
 /** What the page knows about the editors in a terminal. */
 import xterm from '@xterm/headless';
 import { expect, test } from 'vitest';
-import { COMMAND_MARKS, LOGIN_MARKS, unsavedMark } from '../../../src/os/shell/command-marks.ts';
+import { COMMAND_MARKS, editorMark, LOGIN_MARKS } from '../../../src/os/shell/command-marks.ts';
 import { ProgramState } from '../../../src/ui/terminal/program-state.ts';
 
-const [ENTER, LEAVE, CONTROL_V] = ['\x1b[?1049h', '\x1b[?1049l', '\x1b]133;P;ctrl-v=1\x07'];
-const EDIT = ENTER + unsavedMark(true);
+const [ENTER, LEAVE, CONTROL_V] = ['\x1b[?1049h', '\x1b[?1049l', editorMark('ctrl-v', true)];
+const EDIT = ENTER + editorMark('unsaved', true);
 const STOP = LEAVE + COMMAND_MARKS.end(148);
-const QUIT = unsavedMark(false) + LEAVE + COMMAND_MARKS.end(0);
+const QUIT = editorMark('unsaved', false) + LEAVE + COMMAND_MARKS.end(0);
 
 async function stateAfter(output: string): Promise<ProgramState> {
   const terminal = new xterm.Terminal({ allowProposedApi: true });
