@@ -38,6 +38,9 @@ describe.skipIf(!browserPath)('the learner’s work', () => {
     await start(`${SMALL}#practice`);
     await part('[data-exam=short] button').click();
     await working();
+    await part('.workspace').waitFor();
+    await goToTask(2);
+    await goToTask(1);
     await draft('a.txt', 'first');
     await goToTask(2);
     await says('.workspace').not.toContain('a.txt');

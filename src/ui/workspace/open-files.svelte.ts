@@ -38,7 +38,7 @@ export class OpenFiles {
   constructor(views: Views) {
     this.#views = views;
     // Even a root's effects stop with the component that creates it, and a microtask runs outside of any component.
-    queueMicrotask(() => this.#startEffects());
+    void Promise.resolve().then(() => this.#startEffects());
   }
 
   #startEffects(): void {

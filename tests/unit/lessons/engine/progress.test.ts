@@ -26,7 +26,7 @@ test('a tab can lower its own result, but not that of another tab until it begin
   older.keep('a', attempt(1, 20));
   expect(saved()?.passed).toHaveLength(1);
 
-  const finished = { ...attempt(4, 30), isDone: true, yourTurn: { hints: 0 } } as LessonProgress;
+  const finished = { ...attempt(4, 30), isDone: true, yourTurn: { hints: 0, seconds: 9 } };
   new Progress(store).keep('a', finished);
   older.beginAttempt('a', () => older.keep('b', done));
   for (const atMs of [40, 50]) older.keep('a', attempt(2, atMs));
