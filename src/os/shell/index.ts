@@ -28,6 +28,6 @@ export { substituteVariables } from './programs/text/envsubst.ts';
 export { createShellSession, type ShellSession } from './session.ts';
 export { promptedLines, readPassword } from './terminal/prompts.ts';
 export { shell } from './shell.ts';
-export { applySysctlFiles } from './programs/system/sysctl.ts';
+export { applySysctlFiles } from './programs/system/sysctl-files.ts';
 export { keepShellState } from './saved-state.ts';
 export { RESUME_COMMAND } from './interactive.ts';

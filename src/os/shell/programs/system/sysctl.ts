@@ -1,46 +1,9 @@
-/** sysctl: kernel parameters, which are files below /proc/sys, and the files that set them at a boot. After sysctl(8) of procps. */
-import { KERNEL_PARAMETERS, type Files, type Process } from '#host';
+/** sysctl shows and sets kernel parameters, as the one of procps does. */
+import { KERNEL_PARAMETERS, type Process } from '#host';
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
 import { resolvePath } from '../../paths.ts';
-
-const ROOT = '/proc/sys';
-const MAIN_FILE = '/etc/sysctl.conf';
-/** Where packages and administrators put settings; of two files with one name the later directory's counts. */
-const DIRECTORIES: readonly string[] = ['/usr/lib/sysctl.d', '/run/sysctl.d', '/etc/sysctl.d'];
-
-/** `net.ipv4.ip_forward` or `net/ipv4/ip_forward`. */
-const pathOf = (name: string): string => `${ROOT}/${name.includes('/') ? name : name.replaceAll('.', '/')}`;
-const nameOf = (path: string): string => path.slice(ROOT.length + 1).replaceAll('/', '.');
-
-/** The files that `sysctl --system` and a boot read, in their order. */
-function systemFiles(files: Files): string[] {
-  const byName = new Map<string, string>();
-  for (const directory of DIRECTORIES)
-    if (files.stat(directory))
-      for (const name of files.list(directory)) if (name.endsWith('.conf')) byName.set(name, `${directory}/${name}`);
-  const found = [...byName.keys()].sort().map((name) => byName.get(name)!);
-  return files.stat(MAIN_FILE) ? [...found, MAIN_FILE] : found;
-}
-
-/** `name = value` lines of a settings file; `-name`: whoever cannot set it says nothing. */
-function settingsIn(text: string): { readonly name: string; readonly value: string; readonly isOptional: boolean }[] {
-  return text.split('\n').flatMap((line) => {
-    const [, dash, name = '', value = ''] = /^\s*(-?)([^#;\s=]+)\s*=\s*(.*?)\s*$/.exec(line) ?? [];
-    return name === '' ? [] : [{ name, value, isOptional: dash === '-' }];
-  });
-}
-
-/** A parameter that holds a number takes only numbers. */
-const fits = (before: string, value: string): boolean => !/^-?\d+$/.test(before) || /^\s*-?\d+(\s|$)/.test(value);
-
-/** Sets what the machine's files say, as systemd-sysctl does at each boot. */
-export function applySysctlFiles(files: Files): void {
-  for (const file of systemFiles(files).filter((path) => files.stat(path)?.kind === 'file'))
-    for (const { name, value } of settingsIn(files.readText(file)))
-      if (files.stat(pathOf(name))?.kind === 'file' && fits(files.readText(pathOf(name)).trim(), value))
-        files.write(pathOf(name), `${value}\n`);
-}
+import { fits, MAIN_FILE, nameOf, pathOf, ROOT, settingsIn, systemFiles } from './sysctl-files.ts';
 
 const missing = (name: string): string => `sysctl: cannot stat ${pathOf(name)}: No such file or directory\n`;
 
