@@ -18,7 +18,8 @@ describe.skipIf(!browserPath)('the page over a real cluster', () => {
     profile = await createProfile();
     ({ context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } }));
     errors = collectErrors(page);
-    await page.goto(`${served.url}?run=${lines('echo typed by the address', 'kubectl get nodes')}`);
+    // `read` would take the last line if the page typed them all at once.
+    await page.goto(`${served.url}?run=${lines('cat <<END', 'typed by the address', 'END', 'read -t 0.2', 'kubectl get nodes')}`);
     await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await page.evaluate(() => window.lab?.ready);
   });

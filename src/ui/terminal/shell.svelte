@@ -83,7 +83,7 @@
   $effect(() => session.read(terminals.isTranscript && isShown));
   $effect(() => {
     if (isFirst && session.state === 'open' && lab.phase === 'ready' && terminals.waitingLines.length > 0) {
-      session.type(`${terminals.takeLines().join('\r')}\r`);
+      session.typeLines(terminals.takeLines());
     }
   });
   $effect(() => {

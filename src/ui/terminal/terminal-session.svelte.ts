@@ -12,6 +12,8 @@ import type { Screen } from './screen.ts';
 
 /** Once this many characters are waiting for a shell to open, further keys are dropped. */
 const TYPED_AHEAD_MAX = 1_000_000;
+/** A shell turns bracketed paste on at each prompt. */
+const PROMPT_START = '\x1b[?2004h';
 
 /** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
@@ -38,6 +40,8 @@ export class ShellSession {
   #isClosed = false;
   #isRead = false;
   #typedAhead = '';
+  #waitingLines: string[] = [];
+  #hasPrompted = false;
   /** Counts openings: what an older shell still says is nobody's business. */
   #opening = 0;
   readonly #batch = createFrameBatch(() => {
@@ -97,6 +101,7 @@ export class ShellSession {
       if (this.#isClosed || opening !== this.#opening) return;
       await screen.write(data);
       this.tracker?.read(data);
+      if (data.includes(PROMPT_START) && !this.tracker?.current) this.#typeNextLine();
       this.#batch.request();
     };
     try {
@@ -119,6 +124,7 @@ export class ShellSession {
     if (opening !== this.#opening || this.state !== 'open') return;
     this.#opening++;
     this.#terminal = undefined;
+    this.#waitingLines = [];
     this.#endCommand();
     this.#commands?.interrupt();
     this.tracker?.reset();
@@ -129,6 +135,7 @@ export class ShellSession {
 
   /** A restore has ended whatever ran here. The lab reconnects the shell by itself. */
   noteRestore(note: string): void {
+    this.#waitingLines = [];
     this.#endCommand();
     this.#commands?.interrupt();
     this.#screen?.interrupt(note);
@@ -139,6 +146,19 @@ export class ShellSession {
     const held = this.isControlHeld;
     this.isControlHeld = false;
     this.#send(held ? withControl(data) : data);
+  }
+
+  /** Types one line at each of the shell's prompts, so that a command that reads its input doesn't take the next lines. */
+  typeLines(lines: readonly string[]): void {
+    const isIdle = this.#hasPrompted && this.#waitingLines.length === 0;
+    this.#waitingLines.push(...lines);
+    if (isIdle) this.#typeNextLine();
+  }
+
+  #typeNextLine(): void {
+    this.#hasPrompted = true;
+    const line = this.#waitingLines.shift();
+    if (line !== undefined) this.#send(`${line}\r`);
   }
 
   #send(keys: string): void {
