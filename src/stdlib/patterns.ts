@@ -7,10 +7,10 @@
  * The syntax of a pattern.
  * - `go`: RE2, as Go's `regexp` package reads it.
  * - `basic`, `extended`, `fixed`: POSIX with GNU's extensions. The leftmost-longest match wins.
- * - `awk`: extended, with escapes inside brackets. `emacs`: the default of `find -regex`. `vim`: its "magic" syntax.
+ * - `awk`: extended, with escapes inside brackets. `emacs`: the default of `find -regex`.
  * - `pcre` (`grep -P`, nginx) and `oniguruma` (jq): Perl's syntax.
  */
-export type Dialect = 'go' | 'basic' | 'extended' | 'fixed' | 'awk' | 'emacs' | 'vim' | 'pcre' | 'oniguruma';
+export type Dialect = 'go' | 'basic' | 'extended' | 'fixed' | 'awk' | 'emacs' | 'pcre' | 'oniguruma';
 
 /** How to read and match a pattern. The `go` dialect takes only `anchor: 'whole'` and `acceptsPerl`; its flags are part of the pattern. */
 export interface PatternOptions {

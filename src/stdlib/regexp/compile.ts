@@ -89,7 +89,7 @@ export function compilePattern(source: string | readonly string[], options: Patt
   const isPerl = dialect === 'pcre' || dialect === 'oniguruma';
   const collected: Collected = { names: [undefined], warnings: [] };
   const trees = sources.map((each) => (isPerl ? readPerl : readPosix)(each, options, collected));
-  const isLongest = options.longest ?? (!isPerl && dialect !== 'vim');
+  const isLongest = options.longest ?? !isPerl;
   try {
     return patternOf(matcherOf(trees, collected.names.length, isLongest, options), collected, isPerl);
   } catch (error) {

@@ -1,4 +1,4 @@
-/** Reads POSIX regular expressions with GNU's extensions, and their relatives in awk, find and vim. The error texts are glibc's. */
+/** Reads POSIX regular expressions with GNU's extensions, and their relatives in awk and find. The error texts are glibc's. */
 import { PatternError } from '../pattern-error.ts';
 import type { PatternOptions } from '../patterns.ts';
 import { NESTING_MAX, REPEAT_MAX, tooBig } from './limits.ts';
@@ -16,7 +16,6 @@ const ASSERTIONS: Readonly<Record<string, Assertion>> = {
 /** The classes that a backslash and a letter stand for. The capital letter is the complement. */
 const GNU_CLASSES: Readonly<Record<string, string>> = { w: '\\w', s: '[:space:]' };
 const MUSL_CLASSES: Readonly<Record<string, string>> = { ...GNU_CLASSES, d: '0-9' };
-const VIM_CLASSES: Readonly<Record<string, string>> = { ...MUSL_CLASSES, a: 'A-Za-z', l: 'a-z', u: 'A-Z', x: '0-9A-Fa-f', h: 'A-Za-z_' };
 
 const UNMATCHED_BRACKET = 'Unmatched [, [^, [:, [., or [=';
 const NOTHING_TO_REPEAT = 'Invalid preceding regular expression';
@@ -30,7 +29,7 @@ interface Count {
   readonly max: number;
   readonly isLazy: boolean;
 }
-const count = (min: number, max: number, isLazy = false): Count => ({ min, max, isLazy });
+const count = (min: number, max: number): Count => ({ min, max, isLazy: false });
 
 class PosixReader extends Cursor {
   private readonly isExtended: boolean;
@@ -104,7 +103,7 @@ class PosixReader extends Cursor {
     const prefix = dialect === 'emacs' ? '' : this.prefix;
     if (this.take('*')) return count(0, Infinity);
     if (this.take(`${prefix}+`)) return count(1, Infinity);
-    if (this.take(`${prefix}?`) || (dialect === 'vim' && this.take('\\='))) return count(0, 1);
+    if (this.take(`${prefix}?`)) return count(0, 1);
     return dialect !== 'emacs' && this.sees(`${prefix}{`) ? this.interval() : undefined;
   }
 
@@ -116,23 +115,21 @@ class PosixReader extends Cursor {
 
   /** Reads `{n,m}`. */
   private interval(): Count | undefined {
-    const { dialect } = this.options;
-    const vim = dialect === 'vim' ? this.match(/\\\{(-?)(\d*)(,?)(\d*)\\?\}/y) : undefined;
-    const found = vim ?? this.match(this.isExtended ? /\{()(\d*)(,?)(\d*)\}/y : /\\\{()(\d*)(,?)(\d*)\\\}/y);
+    const found = this.match(this.isExtended ? /\{(\d*)(,?)(\d*)\}/y : /\\\{(\d*)(,?)(\d*)\\\}/y);
     if (!found) {
       if (this.isExtended && this.allowsLiteralBrace) return undefined;
       fail(this.source.includes(`${this.prefix}}`, this.at) ? 'Invalid content of \\{\\}' : 'Unmatched \\{');
     }
-    const [, lazy, from, comma, to] = found;
-    if (!from && !comma && dialect === 'awk') {
+    const [, from, comma, to] = found;
+    if (!from && !comma && this.options.dialect === 'awk') {
       this.at = found.index;
       return undefined;
     }
     const min = Number(from);
     const max = to ? Number(to) : from && !comma ? min : Infinity;
-    if (min > max || (!from && !comma && !vim)) fail('Invalid content of \\{\\}');
+    if (min > max || (!from && !comma)) fail('Invalid content of \\{\\}');
     if (Number(to || from) > REPEAT_MAX) throw tooBig();
-    return count(min, max, lazy === '-');
+    return count(min, max);
   }
 
   private atom(depth: number, isFirst: boolean): Node {
@@ -155,10 +152,9 @@ class PosixReader extends Cursor {
     return { type: 'group', index, body };
   }
 
-  /** Reads what follows a backslash if it is one of the character escapes of sed, awk or vim. */
+  /** Reads what follows a backslash if it is one of the character escapes of sed or awk. */
   private escapedCode(): number | undefined {
     const { dialect, program, isMusl } = this.options;
-    if (dialect === 'vim') return CONTROL_ESCAPES[this.match(/[nrt]/y)?.[0] ?? ''];
     if (program !== 'sed' && dialect !== 'awk') return undefined;
     const control = this.match(/[afnrtv]/y);
     if (control) return CONTROL_ESCAPES[control[0]];
@@ -179,7 +175,7 @@ class PosixReader extends Cursor {
     const letter = String.fromCodePoint(code);
     const kind = ASSERTIONS[letter];
     if (kind) return assertion(kind);
-    const members = (dialect === 'vim' ? VIM_CLASSES : isMusl ? MUSL_CLASSES : GNU_CLASSES)[letter.toLowerCase()];
+    const members = (isMusl ? MUSL_CLASSES : GNU_CLASSES)[letter.toLowerCase()];
     if (members) return this.characterClass(`[${letter < 'a' ? '^' : ''}${members}]`);
     if (isMusl && (letter === 't' || letter === 'r')) return this.character(CONTROL_ESCAPES[letter]!);
     if (letter < '1' || letter > '9' || dialect === 'awk') return this.character(code);
@@ -203,7 +199,7 @@ class PosixReader extends Cursor {
     if (!this.take('\\')) return this.code();
     const { dialect, program } = this.options;
     if (program === 'sed' && this.take('\\')) return 92;
-    const quotesNext = dialect === 'awk' ? !this.isDone : dialect === 'vim' && /[\]\\^-]/.test(this.source[this.at] ?? '');
+    const quotesNext = dialect === 'awk' && !this.isDone;
     return this.escapedCode() ?? (quotesNext ? this.code() : 92);
   }
 

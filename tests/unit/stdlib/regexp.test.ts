@@ -35,7 +35,6 @@ describe('a pattern', () => {
     ['fixed', 'a.*', 'ab a.*', 'ab <a.*>'],
     ['awk', '[\\t\\]]{', 'a\t{]{', 'a<\t{><]{>'],
     ['emacs', '\\(a\\|b\\)+{', 'ab{', '<ab{|b>'],
-    ['vim', '\\d\\{-1,}x\\=', '12x', '<1><2x>'],
     ['pcre', '(?<=: )\\S+(?!\\S)', 'a: b c', 'a: <b> c'],
     ['pcre', 'name=\\K\\w+', 'name=web', 'name=<web>'],
     ['pcre', '(?i)(?<x>a)\\k<x>', 'aA', '<aA|a>'],
@@ -132,7 +131,7 @@ describe('for any pattern', () => {
   ];
   const anyText = fc.string({ unit: fc.constantFrom(...'ab1 \n😀'), maxLength: 12 });
 
-  test.each<Dialect>(['go', 'basic', 'extended', 'fixed', 'awk', 'emacs', 'vim', 'pcre', 'oniguruma'])(
+  test.each<Dialect>(['go', 'basic', 'extended', 'fixed', 'awk', 'emacs', 'pcre', 'oniguruma'])(
     '%s throws nothing but PatternError, and its matches are in order',
     (dialect) => {
       const options = fc.record(

@@ -24,7 +24,7 @@ const SEARCH = 1;
 const STICKY = 0o1000;
 
 /** Whether the bits of a file or directory let a user do something. */
-function isPermitted(who: Credentials, { uid, gid, mode, kind }: FileStat, wanted: number): boolean {
+export function isPermitted(who: Credentials, { uid, gid, mode, kind }: FileStat, wanted: number): boolean {
   if (isCapable(who, 'DAC_OVERRIDE')) return kind === 'directory' || (wanted & SEARCH) === 0 || (mode & 0o111) !== 0;
   const shift = who.uid === uid ? 6 : who.gid === gid || who.groups.includes(gid) ? 3 : 0;
   return ((mode >> shift) & wanted) === wanted;

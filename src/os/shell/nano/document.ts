@@ -1,5 +1,5 @@
 /** The text that nano edits, and the edits that need no prompt. As in nano, the text always ends with an empty line. */
-import { Buffer } from '../vi/buffer.ts';
+import { Buffer } from './buffer.ts';
 
 const BYTE_ORDER_MARK = '\uFEFF';
 

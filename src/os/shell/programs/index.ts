@@ -61,12 +61,11 @@ export function genericPrograms(registry?: Programs): Map<string, Program> {
     ['bc', bc],
     ['less', less],
     ['more', less],
-    ['vi', vi],
-    ['vim', vi],
     ['nano', nano],
   ]);
   const found = registry ?? programs;
   programs.set('find', find(found));
+  for (const name of ['vi', 'vim']) programs.set(name, vi(found));
   for (const [name, program] of [...netPrograms(found), ...systemPrograms(found), ...runningPrograms(found)]) programs.set(name, program);
   return programs;
 }

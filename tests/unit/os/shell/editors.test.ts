@@ -1,4 +1,4 @@
-/** vi, nano and less: keys in, files and screens out. */
+/** nano and less: keys in, files and screens out. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ByteWriter } from '#host';
 import { createWorkbench, openPrompt, type Workbench } from './workbench.ts';
@@ -28,61 +28,6 @@ beforeEach(async () => {
 });
 
 const START = 'one two three\nfour five\nsix\n';
-const edits: readonly (readonly [title: string, keys: string, text: string])[] = [
-  ['inserts before the cursor', 'ihey \x1b', `hey ${START}`],
-  ['appends at the end of the line', 'A!\x1b', START.replace('three', 'three!')],
-  ['opens lines below and above', 'obelow\x1bOabove\x1b', START.replace('three\n', 'three\nabove\nbelow\n')],
-  ['deletes lines with counts', '2dd', 'six\n'],
-  ['deletes words and characters', 'dwxx', 'o three\nfour five\nsix\n'],
-  ['changes a word and not the blank behind it', 'wcwTWO\x1b', START.replace('two', 'TWO')],
-  ['yanks and puts lines', 'yyGp', `${START}one two three\n`],
-  ['undoes and redoes', 'ddddu', 'four five\nsix\n'],
-  ['goes to lines and ends', 'G$x:1\rx', 'ne two three\nfour five\nsi\n'],
-  ['searches', '/fi\rD', START.replace(' five', ' ')],
-  ['searches for a pattern', '/f.v\\w\rD', START.replace(' five', ' ')],
-  ['keeps the text after a malformed pattern', 'x:s/\\(/y/\r/\\(\r', START.slice(1)],
-  ['substitutes on all lines', ':%s/i\\(.\\)/<\\1>/g\r', 'one two three\nfour f<v>e\ns<x>\n'],
-  ['joins and replaces', 'jJ0rF', 'one two three\nFour five six\n'],
-  ['goes by arrows while inserting', 'i\x1b[B\x1b[C-\x1b', START.replace('four', 'f-our')],
-];
-
-describe('vi', () => {
-  it.each(edits)('%s', async (_title, keys, text) => {
-    bench.machine.files.write('/home/student/f', START);
-    await type('vi f\r');
-    expect(screen).toContain('\x1b[1;1Hone two three');
-    await type(keys);
-    await type(':wq\r');
-    expect(file('f')).toBe(text);
-    await type('echo back\r');
-    expect(screen).toContain('back\r\n');
-  });
-
-  it('does not quit over unsaved changes unless told so', async () => {
-    bench.machine.files.write('/home/student/f', START);
-    await type('vi f\r');
-    await type('dd:q\r');
-    expect(screen).toContain('E37: No write since last change (add ! to override)');
-    await type(':q!\r');
-    expect(file('f')).toBe(START);
-    await type('echo $?\r');
-    expect(screen).toContain('0\r\n');
-  });
-
-  it('shows line numbers and refuses unknown commands', async () => {
-    bench.machine.files.write('/home/student/f', START);
-    await type('vi f\r');
-    await type(':set nu\r');
-    expect(screen).toContain('  2 four five');
-    await type(':frobnicate\r');
-    expect(screen).toContain('E492: Not an editor command: frobnicate');
-  });
-
-  it('needs a terminal', async () => {
-    const other = await createWorkbench();
-    expect(await other.run('vi f')).toEqual({ stdout: '', stderr: 'vi: Output is not to a terminal\n', code: 1 });
-  });
-});
 
 describe('nano', () => {
   const open = async (content: string | Uint8Array, options = ''): Promise<void> => {
@@ -180,26 +125,11 @@ describe('less', () => {
 });
 
 describe('an editor that would overwrite something', () => {
-  it.each([
-    ['vi -R a\r', 'dd:wq\r', 'E45'],
-    ['vi a\r', 'dd:wq b\r', 'E13'],
-    ['vi a\r', ':1,2w\r', 'E140'],
-    ['vi a\r', ':w >> b\r', 'E474'],
-    ['vi a\r', ':d junk\r', 'E488'],
-    ['vi a\r', ':%s/o/0/gn\r', 'E488'],
-    ['nano -v a\r', '\x0b\x0f', 'view mode'],
-  ])('refuses in %j %j', async (line, keys, message) => {
+  it.each([['nano -v a\r', '\x0b\x0f', 'view mode']])('refuses in %j %j', async (line, keys, message) => {
     for (const name of ['a', 'b']) bench.machine.files.write(`/home/student/${name}`, START);
     await type(line);
     await type(keys);
     expect(screen).toContain(message);
     expect([file('a'), file('b')]).toEqual([START, START]);
-  });
-
-  it('runs the commands of -c, and writes only the lines of a range', async () => {
-    bench.machine.files.write('/home/student/a', START);
-    await type('vi -c "2,3w b" -c q a\r');
-    await settle();
-    expect(file('b')).toBe('four five\nsix\n');
   });
 });

@@ -1,0 +1,78 @@
+/** These Ex commands run a shell command, on the terminal or as a filter. */
+import { BrokenPipeError, readerOf, type ByteWriter } from '#host';
+import { concatBytes } from '#stdlib';
+import { runProgram, type ChildOptions } from '../../launch.ts';
+import type { Editor } from '../editor.ts';
+import { reportLines } from '../edits.ts';
+import { fail } from '../errors.ts';
+import { contentOfLines, decode, encode, expandFileName } from '../files.ts';
+import { continueWith, PRESS_ENTER } from '../prompts.ts';
+import { CHARACTERS_MAX, checkSize } from '../text.ts';
+import type { Call, ExCommand } from './command.ts';
+
+const INTERRUPTED = 130;
+
+/** Expands `%` and `#` to file names, and `!` to the previous command. */
+function expandCommand(editor: Editor, text: string): string {
+  return (editor.lastShellCommand = text.replace(/\\?[%#!]/g, (sign) =>
+    sign === '!' ? (editor.lastShellCommand ?? fail('E34: No previous command')) : expandFileName(editor, sign),
+  ));
+}
+
+function runShell({ environment: { process, programs } }: Editor, args: readonly string[], options: ChildOptions): Promise<number> {
+  // Ctrl+C ends the command, but not the editor.
+  process.onSignal('INT', () => undefined);
+  return runProgram(process, programs, [process.env['SHELL'] || 'sh', ...args], { ...options, isOneOfMany: true });
+}
+
+/** Shows a command's output on the normal screen, until a key is pressed. */
+export async function runOnTerminal(editor: Editor, text: string, input?: Uint8Array): Promise<void> {
+  const { process, screen } = editor.environment;
+  const command = expandCommand(editor, text);
+  const key = await screen.suspend(async () => {
+    await process.stdout.write(editor.buffer.isModified && !input ? '\n[No write since last change]\n' : '\n');
+    const code = await runShell(editor, ['-c', command], input ? { stdin: readerOf(input) } : {});
+    await process.stdout.write(`${code === 0 ? '' : `\nshell returned ${code}\n`}\n${PRESS_ENTER}`);
+    const pressed = editor.keyboard.isReplaying ? await editor.keyboard.input() : await screen.key();
+    await process.stdout.write('\n');
+    return pressed;
+  });
+  continueWith(editor, key ?? 'enter');
+}
+
+/** Returns a command's lines, which include its error messages, as in Vim. */
+export async function outputOf(editor: Editor, text: string, input?: Uint8Array): Promise<string[]> {
+  const command = expandCommand(editor, text);
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  const stdout: ByteWriter = {
+    write(chunk) {
+      if ((size += chunk.length) > CHARACTERS_MAX) return Promise.reject(new BrokenPipeError());
+      chunks.push(typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
+      return Promise.resolve();
+    },
+    close: () => undefined,
+  };
+  const code = await editor.environment.screen.suspend(() =>
+    runShell(editor, ['-c', `exec 2>&1; ${command}`], { stdin: readerOf(input ?? ''), stdout }),
+  );
+  checkSize(size);
+  if (code === INTERRUPTED) fail('Interrupted');
+  if (code !== 0) editor.show(`shell returned ${code}`, 'error');
+  return decode(concatBytes(chunks)).lines;
+}
+
+async function bang(editor: Editor, { first, last, addressCount, argument }: Call): Promise<void> {
+  if (addressCount === 0) return runOnTerminal(editor, argument);
+  if (argument === '') fail('E471: Argument required');
+  const lines = await outputOf(editor, argument, encode(contentOfLines(editor, first, last)));
+  editor.buffer.splice(first, last - first + 1, lines);
+  editor.goToLine(first);
+  reportLines(editor, last - first + 1, 'lines filtered');
+}
+
+export const SHELL_COMMANDS: readonly ExCommand[] = [
+  { names: '!', range: 'line', takes: 'rest', run: bang },
+  { names: 'sh[ell]', run: (editor) => editor.environment.screen.suspend(() => runShell(editor, [], {})) },
+  { names: 'st[op] sus[pend]', run: ({ environment }) => environment.screen.stop() },
+];

@@ -1,0 +1,226 @@
+/** This class applies the text keys of Insert and Replace mode, with the indentation options. */
+import type { Editor } from './editor.ts';
+import { indentWidth, shiftedWidth, whitespace, withIndent, yamlIndent } from './indent.ts';
+import { shiftWidth } from './options.ts';
+import { Scanner, unmatchedBracket } from './scanner.ts';
+import { blanksBefore, columnOf, compare, indentOf, isBlank, spaces, withoutIndent, wordStartBefore, type Position } from './text.ts';
+
+export class Typing {
+  /** Ctrl+W and Ctrl+U stop once where the typing started. */
+  start: Position;
+  /** The editor has indented this line, and removes that again if nothing is typed. */
+  hasAutoIndent = false;
+  /** Backspace restores these characters in Replace mode. */
+  overwritten: string[] = [];
+  /** Backspace erases typed spaces one by one, even with 'softtabstop'. */
+  #hasTypedSpace = false;
+  /** Once a line is indented by hand, keys such as `:` no longer indent it again. */
+  #isIndentedByHand = false;
+
+  constructor(private readonly editor: Editor) {
+    this.start = editor.cursor;
+  }
+
+  get #before(): string {
+    return this.editor.line.slice(0, this.editor.cursor.column);
+  }
+
+  get #isSmart(): boolean {
+    const { smartindent, indentexpr, paste } = this.editor.options;
+    return smartindent && !indentexpr && !paste;
+  }
+
+  /** Tab and Backspace move by this many cells, unless it's 0. */
+  get #softTab(): number {
+    const { options } = this.editor;
+    return (options.smarttab && withoutIndent(this.#before) === '') || options.softtabstop < 0 ? shiftWidth(options) : options.softtabstop;
+  }
+
+  /** Inserts text exactly as it is. */
+  literal(text: string): void {
+    const { editor } = this;
+    let end = editor.cursor;
+    for (const character of editor.mode === 'replace' ? text : '') {
+      const next = character === '\n' ? end : editor.after(end);
+      this.overwritten.push(editor.line.slice(end.column, next.column));
+      end = next;
+    }
+    if (text) editor.cursor = editor.buffer.replace(editor.cursor, end, text);
+    this.hasAutoIndent = false;
+  }
+
+  character(character: string): void {
+    const { buffer, cursor, options } = this.editor;
+    const isFirst = '#}]-'.includes(character) && withoutIndent(this.#before) === '';
+    if (this.#isSmart && this.hasAutoIndent && isFirst && character === '#') this.#setIndent(0);
+    const open = this.#isSmart && this.hasAutoIndent && isFirst && character === '}' && unmatchedBracket(buffer, cursor, '{}', -1);
+    if (open) this.#setIndent(indentWidth(buffer.line(open.row), options));
+    if (character === ' ') this.#noteIndenting();
+    this.literal(character);
+    this.#hasTypedSpace ||= character === ' ';
+    if ((isFirst || character === ':') && !this.#isIndentedByHand) this.reindent();
+  }
+
+  tab(): void {
+    this.#noteIndenting();
+    this.#hasTypedSpace = false;
+    const { editor } = this;
+    const { options, cursor } = editor;
+    if (!options.expandtab && !this.#softTab) return this.literal('\t');
+    const step = this.#softTab || options.tabstop;
+    const cell = editor.cellOf(cursor);
+    const from =
+      options.expandtab || editor.mode === 'replace' ? cursor : { row: cursor.row, column: blanksBefore(editor.line, cursor.column) };
+    const text = whitespace(editor.cellOf(from), cell + step - (cell % step), options);
+    this.literal(' ');
+    editor.cursor = editor.buffer.replace(from, editor.cursor, text);
+    this.#noteAdded(text.length - 1);
+    if (compare(from, this.start) < 0) this.start = from;
+  }
+
+  lineBreak(): void {
+    this.#hasTypedSpace = false;
+    const { editor } = this;
+    const { cursor, line, options } = editor;
+    const before = this.#before;
+    const lead = this.#leadAfter(before, 'r');
+    const rest = options.autoindent || this.#isSmart ? withoutIndent(line.slice(cursor.column)) : line.slice(cursor.column);
+    editor.buffer.splice(cursor.row, 1, [this.hasAutoIndent ? before.slice(0, blanksBefore(before, before.length)) : before, lead + rest]);
+    this.#enterLine(cursor.row + 1, lead);
+    this.#noteAdded(1 + editor.cursor.column);
+  }
+
+  openLine(isAbove: boolean): void {
+    const { editor } = this;
+    const row = editor.cursor.row + (isAbove ? 0 : 1);
+    const lead = this.#leadAfter(editor.line, 'o', isAbove);
+    editor.buffer.splice(row, 0, [lead]);
+    this.#enterLine(row, lead);
+    this.start = { row, column: 0 };
+  }
+
+  /** Applies the file type's indentation to the current line. */
+  reindent(): void {
+    const { editor } = this;
+    if (!editor.options.indentexpr || editor.options.paste) return;
+    const width = yamlIndent(editor, editor.cursor.row);
+    if (width >= 0) this.#setIndent(width);
+    this.hasAutoIndent ||= withoutIndent(editor.line) === '';
+  }
+
+  shift(levels: number): void {
+    this.#isIndentedByHand = true;
+    this.#setIndent(shiftedWidth(this.editor.line, levels, this.editor.options, true));
+    this.hasAutoIndent &&= withoutIndent(this.editor.line) === '';
+  }
+
+  /** `0` and Ctrl+D remove the `0` and all indentation. */
+  clearIndent(): void {
+    this.erase('character');
+    this.shift(-Infinity);
+  }
+
+  erase(unit: 'character' | 'word' | 'line'): void {
+    this.#noteIndenting();
+    const { editor } = this;
+    const { buffer, cursor, line, options } = editor;
+    if (cursor.column === 0) {
+      if (cursor.row > 0) this.#eraseTo(buffer.endOf(cursor.row - 1));
+      this.hasAutoIndent = false;
+      return;
+    }
+    const { row } = cursor;
+    const step = this.#softTab;
+    if (unit !== 'character') {
+      const indent =
+        (options.autoindent || (options.indentexpr && !options.paste)) && indentOf(line).length < cursor.column ? indentOf(line).length : 0;
+      const stop = this.start.row === row && this.start.column < cursor.column ? this.start.column : 0;
+      this.#eraseTo({ row, column: Math.max(stop, unit === 'word' ? wordStartBefore(line, cursor.column) : indent) });
+      if (unit === 'line' && withoutIndent(line.slice(0, cursor.column))) this.reindent();
+    } else if (
+      step &&
+      isBlank(line[cursor.column - 1]) &&
+      (!this.#hasTypedSpace || line[cursor.column - 1] === '\t' || (options.smarttab && !withoutIndent(this.#before)))
+    ) {
+      const cell = Math.floor((editor.cellOf(cursor) - 1) / step) * step;
+      this.#eraseTo({ row, column: Math.max(blanksBefore(line, cursor.column), columnOf(line, cell, options.tabstop)) });
+      editor.cursor = buffer.replace(editor.cursor, editor.cursor, spaces(cell - editor.cellOf(editor.cursor)));
+    } else this.#eraseTo(editor.before(cursor));
+    this.hasAutoIndent &&= editor.cursor.column > 1;
+  }
+
+  deleteForward(): void {
+    const { buffer, cursor } = this.editor;
+    const scanner = new Scanner(buffer, cursor);
+    if (scanner.step(1)) buffer.replace(cursor, scanner.position, '');
+    this.hasAutoIndent = false;
+  }
+
+  dropAutoIndent(): void {
+    const { editor } = this;
+    const { cursor, line } = editor;
+    const end = cursor.column + indentOf(line.slice(cursor.column)).length;
+    const start = end === line.length ? blanksBefore(line, end) : cursor.column;
+    if (this.hasAutoIndent && start < end)
+      editor.cursor = editor.buffer.replace({ ...cursor, column: start }, { ...cursor, column: end }, '');
+    this.hasAutoIndent = false;
+  }
+
+  /** These characters have overwritten nothing. */
+  #noteAdded(count: number): void {
+    if (this.editor.mode === 'replace') for (let done = 0; done < count; done++) this.overwritten.push('');
+  }
+
+  #noteIndenting(): void {
+    this.#isIndentedByHand ||= withoutIndent(this.#before) === '';
+  }
+
+  #eraseTo(target: Position): void {
+    const { editor } = this;
+    if (editor.mode === 'insert') editor.buffer.replace(target, editor.cursor, '');
+    else
+      for (
+        const scanner = new Scanner(editor.buffer, editor.cursor);
+        compare(scanner.position, target) > 0 && this.overwritten.length > 0;
+      ) {
+        const end = scanner.position;
+        scanner.step(-1);
+        editor.buffer.replace(scanner.position, end, this.overwritten.pop()!);
+      }
+    editor.cursor = target;
+    if (target.row < this.start.row) this.start = target;
+  }
+
+  /** Returns what a new line starts with: its neighbor's indentation, and a comment sign if 'formatoptions' has the flag. */
+  #leadAfter(line: string, flag: 'r' | 'o', isAbove = false): string {
+    const { options, buffer, cursor } = this.editor;
+    const comment = options.formatoptions.includes(flag) && !options.paste ? /^[ \t]*#[ \t]*/.exec(line)?.[0] : undefined;
+    if (comment) return comment;
+    if (!this.#isSmart) return options.autoindent ? whitespace(0, indentWidth(line, options), options) : '';
+    for (let row = cursor.row; !isAbove && line.startsWith('#') && row > 0;) line = buffer.line(--row);
+    const isDeeper = isAbove ? /^\s*\}/.test(line) : /\{$|^\s*(if|else|while|do|for|switch)\b(?!.*[;}]$)/.test(line.trimEnd());
+    return whitespace(0, indentWidth(line, options) + (isDeeper ? shiftWidth(options) : 0), options);
+  }
+
+  #enterLine(row: number, lead: string): void {
+    this.#isIndentedByHand = false;
+    this.editor.cursor = { row, column: lead.length };
+    this.hasAutoIndent = lead !== '' || this.editor.options.autoindent;
+    this.reindent();
+  }
+
+  #setIndent(width: number): void {
+    const { editor } = this;
+    const { cursor, line, options } = editor;
+    const { row } = cursor;
+    const indented = withIndent(line, width, options);
+    const cell = editor.cellOf(cursor) + width - indentWidth(line, options);
+    const growth = indented.length - line.length;
+    editor.buffer.setLine(row, indented);
+    editor.cursor = {
+      row,
+      column: cursor.column < indentOf(line).length ? columnOf(indented, cell, options.tabstop) : cursor.column + growth,
+    };
+    if (this.start.row === row && this.start.column > 0) this.start = { row, column: Math.max(0, this.start.column + growth) };
+  }
+}
