@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 import { errorMessage } from '#stdlib';
 import { baseNames } from './bases.ts';
+import { BASH_PROGRAMS, recordBash, reportBash } from './bash.ts';
 import { describeCase } from './cases.ts';
 import { reportScenarios, runScenarios, writeEndings, type Ending } from './controllers.ts';
 import { describeOnReal, reportDescriptions, writeDescriptions } from './describe.ts';
@@ -21,17 +22,21 @@ import { listDifferences, replaySample, writeDifferences, writeSample } from './
 import { findProgram } from './sandbox.ts';
 import { RECORDED_SCENARIOS, SCENARIOS } from './scenarios.ts';
 import { fetchBody, type Server } from './server.ts';
+import { recordShellErrors, reportShellErrors } from './shell-errors.ts';
+import { recordVim, reportVim } from './vim.ts';
+import { recordYq, reportYq } from './yq.ts';
 
 const USAGE = `Usage: npm run test:real -- [options]
-  --seed TEXT    the seed of the generated requests (default 1)
-  --cases N      how many requests to generate (default 4000)
-  --only REGEXP  the parts (requests, controllers, describe, etcdctl, charts, packages, releases, flags), bases or scenarios to run
+  --seed TEXT    the seed of the generated requests and keys (default 1)
+  --cases N      how many requests to generate (default 4000), and how many edits (default 300)
+  --only REGEXP  the parts (requests, controllers, describe, etcdctl, charts, packages, releases, flags,
+                 bash, vim, yq, shell-errors), bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
   --replay       compare with the recorded sample, which needs no binaries
   --update       like --replay, and rewrite the list of the sample's differences
   --record       record the sample again, and rewrite that list
-                 (with --only controllers, describe, etcdctl, charts or releases: record that part instead)`;
+                 (with --only and any part but requests, packages and flags: record that part instead)`;
 
 const KUBERNETES_VERSION = 'v1.33.';
 const SAMPLE = { seed: 'sample', count: 800 };
@@ -113,7 +118,7 @@ async function reportFlags(): Promise<Report> {
   return { isPassed: differences.length === 0, lines: [...differences, `${differences.length} commands and flags differ.`] };
 }
 
-function selectParts(only: RegExp, seed: string, count: number, options: Options): Part[] {
+function selectParts(only: RegExp, seed: string, count: number | undefined, options: Options): Part[] {
   const select = (part: string, names: string[]): string[] => names.filter((name) => only.test(part) || only.test(name));
   const bases = select('requests', baseNames());
   const scenarios = select('controllers', Object.keys(SCENARIOS));
@@ -122,7 +127,8 @@ function selectParts(only: RegExp, seed: string, count: number, options: Options
     parts.push({
       name: 'requests',
       programs: API_SERVER_PROGRAMS,
-      run: () => withRealServer(false, options, (real) => compareRequests(real, { seed, count, baseNames: bases }, options.show)),
+      run: () =>
+        withRealServer(false, options, (real) => compareRequests(real, { seed, count: count ?? 4_000, baseNames: bases }, options.show)),
     });
   }
   if (scenarios.length > 0) {
@@ -139,6 +145,11 @@ function selectParts(only: RegExp, seed: string, count: number, options: Options
   if (only.test('flags')) parts.push({ name: 'flags', programs: ['kubectl', 'kubeadm'], run: reportFlags });
   if (only.test('charts'))
     parts.push({ name: 'charts', programs: ['helm'], run: () => withBothHelms((student) => compareOwnCharts(student, options.show)) });
+  const keys = { seed, count: count ?? 300, show: options.show };
+  if (only.test('bash')) parts.push({ name: 'bash', programs: BASH_PROGRAMS, run: () => reportBash(keys) });
+  if (only.test('vim')) parts.push({ name: 'vim', programs: ['vim'], run: () => reportVim(keys) });
+  if (only.test('yq')) parts.push({ name: 'yq', programs: ['yq'], run: () => reportYq(options.show) });
+  if (only.test('shell-errors')) parts.push({ name: 'shell-errors', programs: ['bash', 'dash', 'busybox'], run: reportShellErrors });
   if (parts.length === 0) throw new Error(`No part, base or scenario matches ${only}.`);
   return parts;
 }
@@ -163,14 +174,20 @@ async function recordSample(options: Options): Promise<void> {
 }
 
 async function recordPart(name: string, options: Options): Promise<boolean> {
-  if (!['controllers', 'describe', 'etcdctl', 'charts', 'releases'].includes(name))
-    throw new Error('With --record, --only takes controllers, describe, etcdctl, charts or releases.');
+  const recorders: Record<string, () => unknown> = {
+    controllers: async () => writeEndings(RECORDED_SCENARIOS, await runRealScenarios(RECORDED_SCENARIOS, options)),
+    describe: async () => writeDescriptions(await withRealServer(false, options, describeOnReal)),
+    etcdctl: recordEtcdctl,
+    charts: recordHelmCases,
+    releases: recordReleases,
+    bash: recordBash,
+    vim: recordVim,
+    yq: recordYq,
+    'shell-errors': recordShellErrors,
+  };
+  if (!Object.hasOwn(recorders, name)) throw new Error(`With --record, --only takes one of ${Object.keys(recorders).join(', ')}.`);
   requirePrograms(selectParts(new RegExp(`^${name}$`), '', 0, options).flatMap(({ programs }) => programs));
-  if (name === 'controllers') writeEndings(RECORDED_SCENARIOS, await runRealScenarios(RECORDED_SCENARIOS, options));
-  else if (name === 'describe') writeDescriptions(await withRealServer(false, options, describeOnReal));
-  else if (name === 'charts') recordHelmCases();
-  else if (name === 'releases') await recordReleases();
-  else await recordEtcdctl();
+  await recorders[name]!();
   console.log('The recording is written. Read its diff before you commit it.');
   return true;
 }
@@ -184,10 +201,10 @@ async function main(): Promise<boolean> {
     console.log(USAGE);
     return true;
   }
-  const { seed = '1', cases = '4000', only = '', show = '20', port } = values;
+  const { seed = '1', cases, only = '', show = '20', port } = values;
   const options = { show: parseInteger('show', show, 0), port: port === undefined ? undefined : parseInteger('port', port, 1, PORT_MAX) };
   if (!values.replay && !values.update && !values.record)
-    return runParts(selectParts(new RegExp(only), seed, parseInteger('cases', cases, 1), options));
+    return runParts(selectParts(new RegExp(only), seed, cases === undefined ? undefined : parseInteger('cases', cases, 1), options));
 
   if (values.record && values.only !== undefined && (values.seed ?? values.cases) === undefined) return recordPart(only, options);
   if ((values.seed ?? values.cases ?? values.only) !== undefined)

@@ -19,6 +19,9 @@ const SEQUENCE_KEYS: Readonly<Record<string, string>> = {
   F: 'end',
   H: 'home',
   P: 'f1',
+  Q: 'f2',
+  R: 'f3',
+  S: 'f4',
   Z: 'shift-tab',
   1: 'home',
   2: 'insert',
@@ -28,6 +31,7 @@ const SEQUENCE_KEYS: Readonly<Record<string, string>> = {
   6: 'page-down',
   7: 'home',
   8: 'end',
+  ...Object.fromEntries([15, 17, 18, 19, 20, 21, 23, 24].map((number, index) => [number, `f${index + 5}`])),
 };
 const NAMED: Readonly<Record<string, string>> = {
   '\r': 'enter',
