@@ -1,6 +1,7 @@
 /** hostnamectl, timedatectl and whereis. */
 import { KERNEL_PARAMETERS, type Process, type Program } from '#host';
 import { applet, UsageError } from '#shell';
+import { HOSTNAME_FILE, isHostname, staticHostname } from './static-hostname.ts';
 
 const PROGRAM_DIRECTORIES: readonly string[] = ['/usr/bin', '/usr/sbin', '/usr/local/bin', '/usr/local/sbin'];
 
@@ -18,15 +19,6 @@ const factsOf = async (process: Process): Promise<Process['kernel']> => {
   if (!process.kernel) await process.stderr.write('Failed to connect to bus: Permission denied\n');
   return process.kernel;
 };
-
-const HOSTNAME_FILE = '/etc/hostname';
-const isHostname = (name: string): boolean => name.length <= 64 && /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i.test(name);
-
-/** The name in /etc/hostname, which the machine takes at its boot. */
-export function staticHostname(files: Process['files']): string | undefined {
-  const name = files.stat(HOSTNAME_FILE)?.kind === 'file' ? files.readText(HOSTNAME_FILE).trim() : '';
-  return isHostname(name) ? name : undefined;
-}
 
 /** hostnamectl [status], hostname [NAME], set-hostname NAME. */
 export const hostnamectl: Program = applet({ longFlags: ['static', 'transient', 'no-ask-password'] }, async (process, options) => {
