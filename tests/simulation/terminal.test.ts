@@ -41,6 +41,7 @@ describe('a command with a remote terminal', () => {
     await lab.run('kubectl run kept -it --attach=false --image=busybox; kubectl wait --for=condition=Ready pod/kept');
     await type('timeout 2 kubectl attach -it kept\r', 500, 'a=first\r', 2_000);
     expect(await type('kubectl attach -it kept\r', 500, 'echo $a; stty size\r')).toContain('\nfirst\n24 80\n/ #');
+    expect(await type('exit 3\r', 1_000, 'echo $?\r')).toMatch(/Session ended[^]*\n0\n/);
   });
 
   it('knows the window size at once, and ignores Ctrl+Z without a shell', async () => {

@@ -268,7 +268,6 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     return pid;
   };
   const ends: (() => void)[] = [];
-  const current = (): TaskState => state;
 
   const exec = async (wanted: TaskExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void> => {
     if (state.state !== 'running')
@@ -346,8 +345,6 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     );
     await Promise.race([ended, left, detached]);
     listeners.delete(listener);
-    const last = current();
-    if (last.state === 'stopped') await stream.send({ exitCode: last.exitCode });
   };
 
   const { limitMemory } = accounting;

@@ -3,7 +3,7 @@ import type { Pod } from '#api';
 import { errorMessage } from '#stdlib';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { CommandError, isPrintableError, SilentExit, UsageError } from '../errors.ts';
+import { CommandError, isPrintableError, UsageError } from '../errors.ts';
 import { containerOf, podOf, podTimeoutMs } from '../pods.ts';
 import type { Session } from '../session.ts';
 import { runRemote, terminalFor } from './exec.ts';
@@ -16,8 +16,8 @@ export interface AttachOptions {
   readonly quiet: boolean;
 }
 
-/** Joins a running container's process; gives its exit code where that is told. */
-async function attachTo(session: Session, pod: Pod, { container, stdin, tty, quiet }: AttachOptions): Promise<number> {
+/** Joins a running container's process. Unlike exec, attach never learns the exit code. */
+async function attachTo(session: Session, pod: Pod, { container, stdin, tty, quiet }: AttachOptions): Promise<void> {
   if (stdin && !quiet) await session.err("If you don't see a command prompt, try pressing enter.\n");
   const query: [string, string][] = [
     ['container', container],
@@ -27,7 +27,7 @@ async function attachTo(session: Session, pod: Pod, { container, stdin, tty, qui
     ...(tty ? [['tty', 'true'] as [string, string]] : []),
   ];
   const path = `/api/v1/namespaces/${pod.metadata.namespace ?? session.namespace}/pods/${pod.metadata.name}/attach`;
-  const code = await runRemote(session, path, query, { stdin, tty });
+  await runRemote(session, path, query, { stdin, tty });
   const again = `'kubectl attach ${pod.metadata.name} -c ${container} -i -t'`;
   if (tty && stdin && !quiet)
     await session.out(
@@ -35,7 +35,6 @@ async function attachTo(session: Session, pod: Pod, { container, stdin, tty, qui
         ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${again} if it is still running\n`
         : `Session ended, resume using ${again} command when the pod is running\n`,
     );
-  return code;
 }
 
 async function printLog(session: Session, { metadata }: Pod, container: string): Promise<void> {
@@ -78,8 +77,7 @@ async function run(invocation: Invocation): Promise<void> {
     await session.err(`error: Unable to use a TTY - container ${container} did not allocate one\n`);
   // A container that has a terminal is spoken to as one, whether -t was given or not.
   const tty = await terminalFor(session, { stdin, tty: spec?.tty === true, quiet });
-  const code = await attachTo(session, pod, { container, stdin, tty, quiet });
-  if (code !== 0) throw new SilentExit(code);
+  await attachTo(session, pod, { container, stdin, tty, quiet });
 }
 
 /** kubectl attach */
