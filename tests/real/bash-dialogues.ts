@@ -8,6 +8,7 @@ const ctrl = (letter: string): string => String.fromCharCode(letter.toUpperCase(
 const alt = (key: string): string => `\x1b${key}`;
 const [INTERRUPT, EOF, SUSPEND, ERASE] = [ctrl('c'), ctrl('d'), ctrl('z'), '\x7f'] as const;
 const HISTORY = ['echo alpha beta\r', 'echo gamma "a b"\r', 'echo /tmp/alpine.yaml\r'];
+const WIDE = 'printf "Pod-%s %099d\\n" $(seq 80)';
 const LONG = `echo ${'0123456789 '.repeat(7)}`;
 
 export const DIALOGUES: Readonly<Record<string, readonly Step[]>> = {
@@ -82,6 +83,54 @@ export const DIALOGUES: Readonly<Record<string, readonly Step[]>> = {
   'mistakes with stty and tput': ['stty nothing; stty rows; echo | stty; tput nothing; echo $?\r'],
   tput: ['tput clear; tput cup 3 10; tput bold setaf 1 sgr0 | cat -v\r'],
   reset: ['stty -echo\r', 'reset\r', 1500, 'echo shown\r'],
+  'a trap during wait': [`timeout 0.5 sh -c 'trap "echo got; exit" TERM; sleep 9 & wait'\r`, 900],
+  'the status of an interrupted wait': [`bash -c 'trap "echo got" INT; sleep 9 & wait $!; echo $?'\r`, INTERRUPT],
+  'a trap during read': [`bash -c 'trap "echo got; exit 3" INT; read a; echo never'\r`, INTERRUPT, 'echo $?\r'],
+  'a read that continues after a trap': [`bash -c 'trap "echo got" INT; read a; echo "<$a>"'\r`, INTERRUPT, 'x\r'],
+  'an EXIT trap after Ctrl+C': [`bash -c 'trap "printf cleanup" EXIT; sleep 9'\r`, INTERRUPT, 'echo $?\r'],
+  'a trap at the prompt': ['trap "echo got" INT\r', 'sleep 9\r', INTERRUPT, 'trap - INT\r', 'sleep 9\r', INTERRUPT],
+  'a killed job': ['sleep 9 & sleep 8 & clear\r', 'kill %1; sleep 0.1\r', 200, 'kill -9 $!; sleep 0.1\r', 200, 'jobs\r'],
+  'finished jobs': ['sleep 0.4 & sh -c "sleep 0.4; exit 3" & clear\r', 700, '\r', 'jobs\r'],
+  'Ctrl+C during wait': ['sleep 9 & clear\r', 'wait\r', INTERRUPT, 'echo $?; jobs\r'],
+  'two stopped jobs': ['sleep 9\r', SUSPEND, 'cat\r', SUSPEND, 'jobs\r', 'fg 1\r', SUSPEND, 'jobs\r', 'fg %cat\r', EOF],
+  'no job': ['fg\r', 'bg\r', 'kill %3\r'],
+  'Ctrl+D in a here-document': ["PS1='in$ ' bash --norc\r", 'cat <<END\r', 'a\r', EOF, 'echo $?\r'],
+  'Ctrl+C in a here-document': ['cat <<END\r', 'a\r', INTERRUPT, 'echo $?\r'],
+  'a command in the prompt': ['ns() { echo $n; }; n=dev\r', `PS1='[$(ns) \${n:-none} $?]> '\r`, 'n=prod; false\r', 'echo $?\r'],
+  'a colored prompt': [`PS1='\\[\\033[01;32m\\]k8s\\[\\e[0m\\] \\W> '; cd /tmp\r`, LONG, ctrl('a')],
+  PROMPT_COMMAND: [`PROMPT_COMMAND='echo "<$?>"'\r`, 'false\r', 'echo $?\r'],
+  select: ['select a in dev prod; do echo "<$a>"; done\r', '2\r', '\r', '7\r', EOF, 'echo $?\r'],
+  'an interrupted select': ['PS3="Pick: "; select a in x y; do break; done\r', INTERRUPT, 'echo $?\r'],
+  '/dev/tty as an operand': ['cat /dev/tty\r', 'a\r', EOF, 'echo b | tee /dev/tty | wc -l\r'],
+  'an alias in a paste': [bracketed("alias g='echo get'\rg pods"), '\r'],
+  'an alias in a sourced file': [`printf 'alias g="echo get"\\ng pods\\n' >rc; . ./rc\r`, 'g nodes; eval g svc\r'],
+  'a paste with a mistake': [bracketed('echo one\rmissing\r# a comment\recho $((1/0))\recho two'), '\r'],
+  'a pasted placeholder': ['echo logs <pod-name>\r', 'echo <pod> -n x\r', '$ echo a\r'],
+  'a paste into cat': ['cat >pasted\r', 'a:\r  - b\r\tc\r', EOF, 'cat -A pasted\r'],
+  'an exclamation mark': ['echo "Hello!"\r', 'echo "pass!word"\r', 'echo a!=b ! x\r'],
+  'a comment that ends in a backslash': ['echo a # b \\\r', "echo c # it's\r"],
+  'the history command': ['echo a\r', ' echo hidden\r', 'echo b\r', 'history\r', '!1\r', 'history 2\r'],
+  'set -e at a prompt': ["PS1='in$ ' bash --norc\r", 'set -e\r', 'false\r', 'echo $?\r'],
+  'exec at a prompt': ['exec 3>log\r', 'echo a >&3; cat log\r'],
+  'a replaced shell': ["PS1='in$ ' exec bash --norc\r", 'sleep 9\r', INTERRUPT, 'echo $?\r'],
+  'Ctrl+C in a substitution': ['a=$(sleep 9); echo never\r', INTERRUPT, 'echo $?\r'],
+  'Ctrl+C in a busy loop': ['while :; do :; done\r', INTERRUPT, 'echo $?\r'],
+  'following a file': ['echo a >log; tail -f log\r', '\r', INTERRUPT],
+  'a question': ['echo a >old; rm -i old\r', 'n\r', UP, '\r', 'y\r', 'ls old\r'],
+  'a loop that reads': ['while read -p "> " a; do echo "<$a>"; done\r', 'x y\r', '\r', EOF],
+  'an interrupted mapfile': ['mapfile a\r', 'x\r', INTERRUPT, 'echo $?\r'],
+  'completion of directories and variables': ['mkdir -p zd/sub; MY_NAME=a\r', 'echo zd\t', '\t', ' $MY_N\t', '\r', 'histor\t'],
+  'jobs in a subshell': ['sleep 9 & clear\r', 'jobs | cat; kill $(jobs -p); sleep 0.1\r', 300],
+  'a directory with a dollar sign in the prompt': [`mkdir -p '$(id)'; cd '$(id)'; PS1='$? \\W> '\r`],
+  'long lines in less': [`${WIDE} | less\r`, 300, 'j', ' ', 'k'],
+  'the end in less': [`${WIDE} | less -N\r`, 300, 'G', 'k'],
+  'chopped lines in less': [`${WIDE} | less -S\r`, 300, '\x1bOC', '\x1bOC', '\x1bOD'],
+  'a search in less': [`${WIDE} | less -i\r`, 300, '/pod-2\r', 'n', 'n', 'N'],
+  'colors in less': ['printf "\\e[31ma\\tb\\e[m %s\\r\\n" $(seq 30) | less -R\r', 300],
+  'escapes in less': ['printf "\\e[31ma\\tb\\e[m %s\\n" $(seq 30) | less\r', 300],
+  'long lines in watch': [`watch -t '${WIDE}'\r`, 300],
+  'leaving watch': ['watch date\r', 300, INTERRUPT, 'echo $?\r', 'watch -gn 0.1 "echo a >>grows; wc -l grows"; echo $?\r', 600],
+  'Ctrl+C in an EXIT trap': [`bash -c 'trap "read a" EXIT'\r`, INTERRUPT, 'echo $?\r'],
 };
 
 const LINES = [

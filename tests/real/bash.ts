@@ -11,7 +11,7 @@ import { openTypist, type Step } from '../terminal/typist.ts';
 import { DIALOGUES, generateLineEdits } from './bash-dialogues.ts';
 import type { Report } from './report.ts';
 
-export const BASH_PROGRAMS = ['bash', 'script', 'stty'];
+export const BASH_PROGRAMS = ['bash', 'less', 'script', 'stty', 'watch'];
 export const RECORDED_EDITS = generateLineEdits('recorded', 150);
 
 const RECORDING = 'tests/real/recorded/bash.json';
@@ -73,7 +73,8 @@ export async function startShellLab(): Promise<Lab> {
   const lab = await createLab({ controlPlanes: 1, workers: 1, seed: 7 });
   await lab.ready;
   const { exitCode, stderr } = await lab.run(
-    'kubectl run shell --image=debian -- sleep 1d && kubectl wait --for=condition=Ready pod/shell',
+    'kubectl run shell --image=debian -- sleep 1d && kubectl wait --for=condition=Ready pod/shell && ' +
+      'kubectl exec shell -- sh -c "apt-get update && apt-get install -y less procps"',
   );
   if (exitCode !== 0) throw new Error(stderr);
   return lab;

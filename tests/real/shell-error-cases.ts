@@ -182,6 +182,15 @@ ln -s loop loop; [ -f loop ]; echo $? loop/*
 ln -s loop loop; cd loop
 ln -s loop loop; PATH=loop:$PATH; cat /dev/null
 [ -f /dev/null ]; echo $?; [ -c /dev/null ]; echo $?; [ -e /dev/stdin ]
+g() { local -; set -e; }; g; false
+mkdir b; echo 'echo found' >b/lib; PATH=b:$PATH; . lib
+trap : 6 13 14
+trap 'echo never' EXIT; exec cat /dev/null
+(exec >f; echo hidden); echo shown
+alias g='echo get'⏎g pods
+sh -c 'trap "echo got; exit 3" TERM; sleep 0.6 & wait; echo never' & sleep 0.3; kill $!; wait $!
+sleep 0.6 | timeout 0.3 sh -c 'trap "echo got" TERM; read a; echo $?' || :
+timeout 0.2 sh -c 'trap : TERM; trap - TERM; sleep 0.6; echo never' & sleep 0.7
 `;
 
 const BASH_IN_A_FILE = String.raw`
@@ -241,6 +250,11 @@ x=$(<none)
 exit 1 2
 for 1x in a; do :; done
 set -eo pipefail; false | true
+declare -A m=([a]=1); unset "m['a']"; echo §{#m[@]}
+sleep 0.5 & (exit 3) & wait -n
+timeout 0.3 bash -c 'trap "echo cleanup" EXIT; sleep 1 & wait; echo never'
+cat <<END⏎text⏎  END
+shopt -s expand_aliases; alias g='cat -n'⏎g <<END⏎g⏎END⏎g </dev/null; missing⏎fi
 shopt -s inherit_errexit; set -e; x=$(false; echo y)
 shopt -s failglob; echo none*
 trap 'echo ERR $LINENO' ERR; { false; }

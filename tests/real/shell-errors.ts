@@ -69,17 +69,14 @@ async function runInLab(bench: Workbench, shell: ShellName, one: ShellCase): Pro
 const realAnswers = (shell: ShellName): Answers =>
   Object.fromEntries([...casesOf(shell)].map(([name, one]) => [name, runOnReal(shell, one)]));
 
-/** `set -e` never closes the lab's terminal. */
-const AT_THE_PROMPT = ['prompt: set -e; false', 'source at the prompt: set -e; false'];
 /** The message lacks its ending, `(expecting ";;")`. */
 const UNENDED_CASE = 'file: case a in⏎a) echo a⏎b) echo b;;⏎esac';
 
 /** The cases in which the lab is known to differ. The other ones of ash are oddities of BusyBox 1.35. */
 export const KNOWN_DIFFERENCES: Readonly<Record<ShellName, readonly string[]>> = {
-  bash: AT_THE_PROMPT,
-  dash: [...AT_THE_PROMPT, UNENDED_CASE],
+  bash: [],
+  dash: [UNENDED_CASE],
   ash: [
-    ...AT_THE_PROMPT,
     UNENDED_CASE,
     'trap: echo ${u u}',
     "file: x='(1'; echo $(($x))",

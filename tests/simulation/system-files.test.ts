@@ -29,6 +29,7 @@ beforeAll(async () => {
   student = await bootedCluster('system-files', { controlPlanes: 1, workers: 1 });
   await student.sh(hereDocument('objects.yaml', OBJECTS));
   await student.sh('kubectl apply -f objects.yaml; kubectl run web --image nginx --port 80 --expose');
+  await student.sh('kubectl run rocky --image rockylinux:9 -- sleep 1d');
   await student.sh('kubectl wait --for=condition=Ready pods --all; sleep 5; echo a >a');
 }, BOOT_LIMIT_MS);
 
@@ -36,6 +37,13 @@ it.each<[line: string, output: string | RegExp]>([
   [INSTALL, 'hi'],
   [`ssh worker-1 '${INSTALL}; ls -d /mnt /usr/local/sbin'`, 'hi\n/mnt\n/usr/local/sbin'],
   [inBox('echo x >>/data/ca.crt; echo $?'), "sh: can't create /data/ca.crt: Read-only file system\n1"],
+  ["kubectl exec rocky -- sh -c 'a=b b=c; . /etc/bashrc 2>&-; false | true; echo ${PIPESTATUS[0]} ${!a}'", '1 c'],
+  ["kubectl exec web -- sh -c '. /etc/profile; . ~/.bashrc; echo a'", 'a'],
+  [inBox('. /etc/profile; echo a', 'user'), 'a'],
+  ['kubectl exec web -- tail --help', /^Usage: tail \[OPTION\].*\nPrint the last lines[^]*-n, --lines VALUE/],
+  ['rm a --help >/dev/null && cat a', 'a'],
+  ['touch /dev/null /dev/stdout && cp -p a /dev/null && chmod 666 /dev/null; echo $?', '0'],
+  [inBox('touch /dev/null; echo $?', 'user'), '0'],
   ['sort -o /tmp a', 'sort: /tmp: Is a directory'],
   ['touch -d 2020-01-01 old; : >>old; stat -c %y old', /^2020/],
 
@@ -100,18 +108,7 @@ it.each(['', 'ssh worker-1', 'kubectl exec -it web -- sh', 'kubectl exec -it box
   async (login) => {
     const typist = await openTypist(student.lab, (ms) => student.sh(`sleep ${ms / 1000}`));
     await typist.type(`${login}\r`, 1_000, 'readonly r=kept\r');
-    const errors = [
-      'echo $((1/0))',
-      'echo ${u:?}',
-      'r=2',
-      'fi',
-      ': >/none/f',
-      '. /none',
-      'exec missing',
-      'shift 9',
-      'set -u; echo $u',
-      'set -e; false',
-    ];
+    const errors = ['echo $((1/0))', 'echo ${u:?}', 'r=2', 'fi', ': >/none/f', '. /none', 'exec missing', 'shift 9', 'set -u; echo $u'];
     for (const [at, error] of errors.entries())
       expect(await typist.type(`${error}\r`, `echo $r-${at}\r`), error).toContain(`\nkept-${at}\n`);
     typist.close();

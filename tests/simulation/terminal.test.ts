@@ -112,6 +112,49 @@ describe('a program that changes the mode', () => {
   });
 });
 
+describe('signals at a prompt', () => {
+  it('reports a killed command, and takes the terminal back from a killed shell', async () => {
+    expect(await type('ssh worker-1\r', 500, "kill $$; sh -c 'kill $$; sleep 1'\r")).toMatch(/\nTerminated\nroot@worker-1/);
+    expect(await type('bash; read a; echo "<$a>"\r', 'kill -9 $$\r', 'x\r')).toContain('Killed\nx\n<x>\n');
+  });
+
+  it('runs a trap for Ctrl+C', async () => {
+    expect(await type('trap "echo got" INT\r', 'abc', '\x03', 'echo $?\r')).toMatch(/abc\^C\ngot\n.*\n130\n/);
+  });
+
+  it('lets a script under sudo clean up', async () => {
+    expect(await type(`sudo bash -c 'trap "sleep 0.1; echo clean" EXIT; sleep 9'\r`, '\x03', 300)).toContain('^Cclean\n');
+  });
+
+  it('interrupts a slow completion, and otherwise keeps the keys', async () => {
+    expect(await type('f() { sleep 2; COMPREPLY=(one); }; complete -F f echo\r', 'echo \t', 'two\r', 2_500)).toContain('\none two\n');
+    expect(await type('echo o\t', '\x03', 'echo back\r')).toMatch(/echo o\^C\n.*\nback\n/);
+  });
+});
+
+it('passes a long paste to a program without delay', async () => {
+  expect(await type('wc -l\r', 'line\r'.repeat(3_000), '\x04')).toContain('\n3000\n');
+});
+
+it('sends the password that curl has asked for', async () => {
+  await type('curl -ksvo /dev/null -u me https://control-plane:6443/livez 2>&1 | grep Basic\r', 'secret\r', 500);
+  expect(typist.screen.text).toContain(`Enter host password for user 'me':\n> Authorization: Basic ${btoa('me:secret')}\n`);
+});
+
+it("pages a remote terminal's output, and forces a terminal with ssh -tt", async () => {
+  expect(await type('kubectl exec -it box -- seq 50 | less\r', 500, ' ')).toMatch(/^24\n25\n/);
+  expect(await type('q', 'echo | ssh -tt worker-1 tty\r', 500)).toContain('\n/dev/pts/0\n');
+});
+
+it("follows watch's and less's options", async () => {
+  expect(await type('watch -d "echo >>n; wc -l n"\r', 2_200)).toMatch(/^Every 2.0s: echo >>n; wc -l n +workstation: .*\n\n2 n$/);
+  expect([0, 2].map((column) => typist.screen.xterm.buffer.active.getLine(2)!.getCell(column)!.isBgDefault())).toEqual([false, true]);
+  expect(await type('\x1a')).toMatch(/Stopped +watch/);
+  expect(await type('fg\r', '\x03', 'watch -ex ls "a b"; echo $?\r')).toMatch(/'a b'[^]*press a key to exit$/);
+  expect(await type('x')).toContain('\n8\n');
+  expect(await type('seq 30 | less -EX\r', 300, ' ')).toContain(`29\n30\n${PROMPT}`);
+});
+
 describe('the line editor', () => {
   it('edits a wrapped line after a prompt in the middle of a row', async () => {
     const words = 'word '.repeat(9);

@@ -66,7 +66,7 @@ export function withShell(image: CatalogImage, tools: Readonly<Record<string, Pr
   const byName = new Map<string, Program>();
   const programs: Record<string, Program> = { ...executablesOf(image.programs), ...tools };
   for (const [path, program] of Object.entries(programs)) byName.set(path.slice(path.lastIndexOf('/') + 1), program);
-  const sh = lazyTool(({ shell }) => shell({ programs: byName }));
+  const sh = lazyTool(({ shell }) => shell({ programs: byName, isLenient: true }));
   byName.set('sh', sh);
   return { ...image, programs: { ...programs, '/bin/sh': sh } };
 }

@@ -20,6 +20,9 @@ const BUSYBOX: FilesByPath = {
     'root:x:0:\ndaemon:x:1:\nbin:x:2:\nsys:x:3:\nadm:x:4:\ntty:x:5:\ndisk:x:6:\nlp:x:7:\nmail:x:8:\nkmem:x:9:\nwheel:x:10:root\ncdrom:x:11:\ndialout:x:18:\nfloppy:x:19:\nvideo:x:28:\naudio:x:29:\ntape:x:32:\nwww-data:x:33:\noperator:x:37:\nutmp:x:43:\nplugdev:x:46:\nstaff:x:50:\nlock:x:54:\nnetdev:x:82:\nusers:x:100:\nnobody:x:65534:\n',
 };
 
+/** Scripts source this file, and sh exits if it's missing. */
+const PROFILE = 'for part in /etc/profile.d/*.sh; do [ ! -r "$part" ] || . "$part"; done\nunset part\n';
+
 const alpine = (version: string): FilesByPath => ({
   ...directories(
     'bin dev etc/apk home lib media/cdrom media/floppy media/usb mnt opt proc root run sbin srv sys tmp usr/bin usr/sbin usr/lib usr/local/bin usr/share var/cache/apk var/lib var/log var/run var/tmp',
@@ -28,6 +31,7 @@ const alpine = (version: string): FilesByPath => ({
     'root:x:0:0:root:/root:/bin/sh\nbin:x:1:1:bin:/bin:/sbin/nologin\ndaemon:x:2:2:daemon:/sbin:/sbin/nologin\nlp:x:4:7:lp:/var/spool/lpd:/sbin/nologin\nsync:x:5:0:sync:/sbin:/bin/sync\nshutdown:x:6:0:shutdown:/sbin:/sbin/shutdown\nhalt:x:7:0:halt:/sbin:/sbin/halt\nmail:x:8:12:mail:/var/mail:/sbin/nologin\nnews:x:9:13:news:/usr/lib/news:/sbin/nologin\nuucp:x:10:14:uucp:/var/spool/uucppublic:/sbin/nologin\ncron:x:16:16:cron:/var/spool/cron:/sbin/nologin\nftp:x:21:21::/var/lib/ftp:/sbin/nologin\nsshd:x:22:22:sshd:/dev/null:/sbin/nologin\ngames:x:35:35:games:/usr/games:/sbin/nologin\nntp:x:123:123:NTP:/var/empty:/sbin/nologin\nguest:x:405:100:guest:/dev/null:/sbin/nologin\nnobody:x:65534:65534:nobody:/:/sbin/nologin\n',
   '/etc/group':
     'root:x:0:root\nbin:x:1:root,bin,daemon\ndaemon:x:2:root,bin,daemon\nsys:x:3:root,bin\nadm:x:4:root,daemon\ntty:x:5:\ndisk:x:6:root\nlp:x:7:lp\nkmem:x:9:\nwheel:x:10:root\nfloppy:x:11:root\nmail:x:12:mail\nnews:x:13:news\nuucp:x:14:uucp\ncron:x:16:cron\naudio:x:18:\ncdrom:x:19:\ndialout:x:20:root\nftp:x:21:\nsshd:x:22:\ninput:x:23:\ntape:x:26:root\nvideo:x:27:root\nnetdev:x:28:\nkvm:x:34:kvm\ngames:x:35:\nshadow:x:42:\nwww-data:x:82:\nusers:x:100:games\nntp:x:123:\nabuild:x:300:\nutmp:x:406:\nping:x:999:\nnogroup:x:65533:\nnobody:x:65534:\n',
+  '/etc/profile': PROFILE,
   '/etc/alpine-release': `${version}\n`,
   '/etc/os-release': `NAME="Alpine Linux"\nID=alpine\nVERSION_ID=${version}\nPRETTY_NAME="Alpine Linux v${version.split('.').slice(0, 2).join('.')}"\nHOME_URL="https://alpinelinux.org/"\nBUG_REPORT_URL="https://gitlab.alpinelinux.org/alpine/aports/-/issues"\n`,
 });
@@ -87,6 +91,9 @@ function debian(isUbuntu: boolean, version: string): FilesByPath {
     '/var/run': { link: '/run' },
     '/etc/passwd': DEBIAN_USERS,
     '/etc/group': DEBIAN_GROUPS,
+    '/etc/profile': PROFILE,
+    '/root/.profile': '',
+    '/root/.bashrc': '',
     '/etc/debian_version': isUbuntu ? `${codename}/sid\n` : `${version}\n`,
     '/etc/os-release': isUbuntu
       ? debianRelease('ubuntu', 'Ubuntu', version, `Ubuntu ${version}${isLongTerm ? ' LTS' : ''}`, codename)

@@ -87,7 +87,11 @@ function assemble({ system, own = {}, with: extra = [], unknownCommand }: Userla
     const path = pathOf(system, name, extra);
     if (path !== undefined) programs[path] = program;
   }
-  const plain = shell({ programs: byFile, sh: system === 'busybox' || system === 'alpine' || system === 'tools' ? 'ash' : 'dash' });
+  const plain = shell({
+    programs: byFile,
+    sh: system === 'busybox' || system === 'alpine' || system === 'tools' ? 'ash' : 'dash',
+    isLenient: system === 'tools',
+  });
   const sh = unknownCommand ? withUnknownScripts(plain, unknownCommand) : plain;
   for (const name of ['sh', 'ash', 'bash', 'dash', 'zsh']) programs[name] = sh;
   for (const name of SHELLS[system]) programs[`/bin/${name}`] = sh;

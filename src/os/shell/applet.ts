@@ -3,7 +3,7 @@ import { BrokenPipeError, exhaustionText, FileError, type ByteReader, type Proce
 import { busyboxUsage } from './busybox.ts';
 import { openForReading } from './io.ts';
 import { failureText } from './messages.ts';
-import { MisuseError, readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
+import { HelpRequest, MisuseError, readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 import { createPace, pacedReader } from './pace.ts';
 import { resolvePath } from './paths.ts';
 import { bufferStdin } from './stdin-file.ts';
@@ -21,6 +21,8 @@ function complaint({ name, isBusybox }: Tool, error: UsageError): string {
   if (!(error instanceof MisuseError)) return message;
   return isBusybox ? message + busyboxUsage(name) : `${message}Try '${name} --help' for more information.\n`;
 }
+
+const loadUsage = () => import('./man/usage.ts');
 
 /** A file error names its file, as it was typed if it's an argument. */
 function describeFailure({ argv, cwd }: Process, error: unknown): string {
@@ -40,6 +42,10 @@ export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOpti
       return await run(await bufferStdin({ ...process, stdin }, values), options);
     } catch (error) {
       if (error instanceof BrokenPipeError) throw error;
+      if (error instanceof HelpRequest && !process.isBusybox) {
+        await process.stdout.write((await process.load(loadUsage)).helpText(process.name, spec));
+        return 0;
+      }
       if (error instanceof UsageError) {
         await process.stderr.write(complaint(process, error));
         return codeOf(error.exitCode);

@@ -62,7 +62,12 @@ function commandNames(session: ShellSession, prefix: string): string[] {
 }
 
 /** What a function or a word list of `complete` offers; undefined: nothing was said of this command, or its function does not exist. */
-async function programmed(session: ShellSession, words: readonly string[], line: string): Promise<readonly string[] | undefined> {
+async function programmed(
+  session: ShellSession,
+  words: readonly string[],
+  line: string,
+  signal: AbortSignal,
+): Promise<readonly string[] | undefined> {
   const { state } = session;
   const spec = state.completions.get(words[0]!);
   if (!spec) return undefined;
@@ -75,8 +80,8 @@ async function programmed(session: ShellSession, words: readonly string[], line:
   state.variables.delete('COMPREPLY');
   state.openCompletion = { noSpace: spec.options.includes('nospace') };
   const { status } = state;
-  await session.run([spec.function, words[0]!, words.at(-1)!, words.at(-2)!].map(quoteForShell).join(' '));
-  state.status = status;
+  await session.run([spec.function, words[0]!, words.at(-1)!, words.at(-2)!].map(quoteForShell).join(' '), { signal });
+  if (!signal.aborted) state.status = status;
   const reply = state.variables.get('COMPREPLY')?.value;
   for (const name of ['COMP_WORDS', 'COMP_CWORD', 'COMP_LINE', 'COMP_POINT', 'COMPREPLY']) state.variables.delete(name);
   const found = reply instanceof Map ? [...reply.values()] : reply === undefined ? [] : [reply];
@@ -88,6 +93,7 @@ async function candidates(
   words: readonly string[],
   line: string,
   completer: Completer | undefined,
+  signal: AbortSignal,
 ): Promise<readonly string[]> {
   const word = words.at(-1) ?? '';
   const { state } = session;
@@ -99,7 +105,7 @@ async function candidates(
       .sort();
   if (words.length === 1) return word.includes('/') ? paths(session, word) : commandNames(session, word);
   if (words.at(-2) === '<' || words.at(-2) === '>') return paths(session, word);
-  const own = await programmed(session, words, line);
+  const own = await programmed(session, words, line, signal);
   if (own) return own;
   const alias = state.aliases.get(words[0]!)?.trim().split(/\s+/) ?? [words[0]!];
   const offered = await completer?.({
@@ -118,11 +124,16 @@ function commonPrefix(texts: readonly string[]): string {
 }
 
 /** Completes the word before the cursor. Nothing happens where nothing is typed yet on the line. */
-export async function completeLine(session: ShellSession, before: string, completer: Completer | undefined): Promise<Completion> {
+export async function completeLine(
+  session: ShellSession,
+  before: string,
+  completer: Completer | undefined,
+  signal: AbortSignal,
+): Promise<Completion> {
   if (before.trim() === '') return { insert: '', choices: [] };
   const { words, quote } = wordsBefore(before);
   const word = words.at(-1)!;
-  const choices = [...new Set((await candidates(session, words, before, completer)).filter((choice) => choice.startsWith(word)))];
+  const choices = [...new Set((await candidates(session, words, before, completer, signal)).filter((choice) => choice.startsWith(word)))];
   if (choices.length === 0) return { insert: '', choices };
   const [only] = choices;
   const escape = (text: string): string => (quote ? text : text.replace(/[\s'"\\|&;()<>*?]/g, '\\$&'));

@@ -49,7 +49,10 @@ async function runSelect(node: Select, shell: RunningShell): Promise<number> {
   for (let isAsked = false; ;) {
     await shell.writer(2).write(`${isAsked ? '' : menu}${variableText(state, 'PS3') ?? '#? '}`);
     isAsked = true;
-    if ((await read.run(['REPLY'], shell)) !== 0) return 1;
+    if ((await read.run(['REPLY'], shell)) !== 0) {
+      await shell.writer(1).write('\n');
+      return 1;
+    }
     const answer = variableText(state, 'REPLY') ?? '';
     if (answer === '') {
       isAsked = false;

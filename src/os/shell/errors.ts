@@ -9,11 +9,8 @@ const SPECIAL_BUILTINS: ReadonlySet<string> = new Set(
 );
 
 /** In dash and ash, an error of one of POSIX's special builtins ends the script. */
-export const isSpecialBuiltin = (state: ShellState, name: string): boolean => state.dialect !== 'bash' && SPECIAL_BUILTINS.has(name);
-
-/** What `set -e` throws. A real shell exits at a prompt too, but the lab keeps the terminal open. */
-export const exitOnError = (state: ShellState, status: number): Error =>
-  state.isInteractive ? new Abort(status, 'input') : new ShellExit(status);
+export const isSpecialBuiltin = (state: ShellState, name: string): boolean =>
+  state.dialect !== 'bash' && !state.isLenient && SPECIAL_BUILTINS.has(name);
 
 /** Prints a shell error, and returns what to throw in its place. It returns anything else unchanged. `builtin` is the one that failed. */
 export async function reportError(shell: RunningShell, thrown: unknown, builtin?: string): Promise<unknown> {
@@ -23,7 +20,7 @@ export async function reportError(shell: RunningShell, thrown: unknown, builtin?
   const { status = 1, ends = 'line', command = builtin } = error.options;
   await shell.complain(error.messages, command);
   if (state.dialect !== 'bash') return new Abort(2, 'input');
-  if (state.options.errexit && !(error instanceof ArithmeticError)) return exitOnError(state, status);
+  if (state.options.errexit && !(error instanceof ArithmeticError)) return new ShellExit(status);
   if (ends !== 'shell') return new Abort(status, ends);
   return new Abort(state.mode === 'argument' && !state.isSubshell ? 127 : status, state.isInteractive ? 'line' : 'input');
 }

@@ -55,15 +55,18 @@ function wordOf(text: string): Word {
   return word?.type === 'Word' ? word : { type: 'Word', text, value: text, pos: 0, end: text.length };
 }
 
-/** Expands an arithmetic expression as a here-document is expanded, and removes its double quotes. */
-export async function expandArithmetic(source: string, expander: Expander): Promise<string> {
-  const unquote = (text: string): string => text.replace(/"|\\\n/g, '');
+/** Expands a text as a here-document is expanded. `changeLiteral` gets the text between the expansions. */
+export async function expandAsHereDocument(source: string, expander: Expander, changeLiteral = (text: string) => text): Promise<string> {
   const command = /[$`]/.test(source) ? parse(`<<@\n${source}`).commands[0]?.command : undefined;
   const document = command?.type === 'Command' ? command.redirects[0] : undefined;
-  if (document?.type !== 'HereDoc' || !document.body.parts) return unquote(source);
-  const parts = document.body.parts.map((part) => (part.type === 'Literal' ? { ...part, value: unquote(part.value) } : part));
+  if (document?.type !== 'HereDoc' || !document.body.parts) return changeLiteral(source);
+  const parts = document.body.parts.map((part) => (part.type === 'Literal' ? { ...part, value: changeLiteral(part.value) } : part));
   return joinPieces(await expandParts(parts, expander, true));
 }
+
+/** Expands an arithmetic expression, and removes its double quotes. */
+export const expandArithmetic = (source: string, expander: Expander): Promise<string> =>
+  expandAsHereDocument(source, expander, (text) => text.replace(/"|\\\n/g, ''));
 
 async function expandDoubleQuoted(parts: readonly DoubleQuotedChild[], expander: Expander): Promise<Piece[]> {
   const pieces = await expandParts(parts, expander, true);

@@ -54,7 +54,7 @@ export function expandHistory(typed: string, before: string, history: readonly s
   };
   let text = '';
   for (const line of (before === '' && /^\^[^^]+\^/.test(typed) ? `!!:s${typed}` : typed).split('\n')) {
-    const isLiteral = !line.includes('!') || ['quote', 'here-document'].includes(unfinishedPart(before + text) ?? '');
+    const isLiteral = !/![^\s=]/.test(line) || ['quote', 'here-document'].includes(unfinishedPart(before + text) ?? '');
     text += `${isLiteral ? line : expandLine(line)}\n`;
   }
   return { text: text.slice(0, -1), isOnlyPrinted };

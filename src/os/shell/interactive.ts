@@ -3,15 +3,16 @@ import { emptyReader, keptOpen, type ByteWriter, type Terminal } from '#host';
 import type { CommandMarks } from './command-marks.ts';
 import { completeLine } from './complete-line.ts';
 import type { Completer } from './completion.ts';
+import { expandAsHereDocument } from './expand.ts';
 import { expandHistory, HistoryError } from './history-expansion.ts';
 import { addToHistory, continuedEntry, loadHistory } from './history.ts';
-import { standardDescriptors } from './io.ts';
+import { standardDescriptors, type Descriptors } from './io.ts';
 import { jobLine, terminalForJob, waitInForeground } from './job-control.ts';
 import type { Job } from './jobs.ts';
 import { quoteForShell } from './parameter.ts';
-import { promptText } from './prompt.ts';
+import { promptNeedsExpansion, promptText } from './prompt.ts';
 import { keepShellState } from './saved-state.ts';
-import type { ShellSession } from './session.ts';
+import type { ShellSession, Work } from './session.ts';
 import { variableText } from './state.ts';
 import { LineEditor } from './terminal/line-editor.ts';
 import { unfinishedPart } from './unfinished.ts';
@@ -23,6 +24,7 @@ export interface InteractiveOptions {
   /** Commands write here if the shell's output is redirected, as in `bash | tee log`. */
   readonly stdout?: ByteWriter | undefined;
   readonly isLogin?: boolean;
+  readonly skipsStartFile?: boolean;
 }
 
 /** A program keeps its command line under this name in the checkpoint if its shell should run it again after a resume. */
@@ -32,6 +34,7 @@ const INTERRUPTED_EXIT_CODE = 130;
 
 class InteractiveShell {
   readonly #editor: LineEditor;
+  #lastIo: Descriptors = new Map();
   #hasWarnedOfStoppedJobs = false;
 
   constructor(
@@ -41,7 +44,7 @@ class InteractiveShell {
   ) {
     this.#editor = new LineEditor(terminal, {
       history: session.state.history,
-      complete: (before) => completeLine(session, before, options.completer),
+      complete: (before, signal) => completeLine(session, before, options.completer, signal),
       hasBracketedPaste: true,
       marks: options.marks,
     });
@@ -52,13 +55,37 @@ class InteractiveShell {
     if (text) this.terminal.print(text);
   }
 
-  async runJob(text: string): Promise<number> {
+  async runJob(text: string, work?: Work): Promise<number> {
     const { state } = this.session;
     const terminal = terminalForJob(this.terminal, () => job);
-    const io = standardDescriptors(terminal.input, keptOpen(this.options.stdout ?? terminal.output), terminal.output);
-    const job: Job = this.session.start(text, io).job;
+    const io = new Map(standardDescriptors(terminal.input, keptOpen(this.options.stdout ?? terminal.output), terminal.output));
+    // What `exec 3>file` has opened stays open. Each job reads the terminal as its own.
+    for (const [fd, open] of this.#lastIo) if (fd > 2) io.set(fd, open.reader?.terminal ? { ...open, reader: terminal.input } : open);
+    this.#lastIo = io;
+    const job: Job = this.session.start(text, io, work).job;
     job.terminal = terminal;
     return (state.status = await waitInForeground(job, state.jobs, this.terminal));
+  }
+
+  /** Runs something that wasn't typed, and keeps `$?` and `$_`. It's a job, so that Ctrl+C can end it. */
+  async #runHook(text: string, work: Work = (shell) => shell.runText(text, { kind: 'trap', name: 'trap' })): Promise<void> {
+    const { state } = this.session;
+    const { status, lastArgument } = state;
+    await this.runJob(text, work);
+    Object.assign(state, { status, lastArgument });
+  }
+
+  async #prompt(): Promise<string> {
+    const { state, process } = this.session;
+    const command = state.dialect === 'bash' && variableText(state, 'PROMPT_COMMAND');
+    if (command) await this.#runHook(command);
+    let prompt = promptText(state, process);
+    if (promptNeedsExpansion(state))
+      await this.#runHook(prompt, async (shell) => {
+        prompt = await expandAsHereDocument(promptText(state, process, true), shell);
+        return 0;
+      });
+    return prompt;
   }
 
   async runCommand(text: string): Promise<void> {
@@ -101,13 +128,17 @@ class InteractiveShell {
   async #readCommand(): Promise<string | undefined> {
     const { state, process } = this.session;
     const { marks } = this.options;
-    this.#print(this.#reapJobs() + (marks?.prompt ?? ''));
+    this.#print(this.#reapJobs());
+    const prompt = await this.#prompt();
+    if (this.session.hasExited) return '';
+    this.#print(marks?.prompt);
     let [text, entry] = ['', ''];
     let open: ReturnType<typeof unfinishedPart>;
     let isOnlyPrinted = false;
     do {
-      const result = await this.#editor.read(open ? (variableText(state, 'PS2') ?? '> ') : promptText(state, process));
+      const result = await this.#editor.read(open ? (variableText(state, 'PS2') ?? '> ') : prompt);
       if (result.kind === 'interrupt') state.status = INTERRUPTED_EXIT_CODE;
+      if (result.kind === 'interrupt' && state.traps.get('INT')) await this.#runHook(state.traps.get('INT')!);
       if (result.kind === 'end' && open) {
         this.#print('\n');
         break;
@@ -143,11 +174,13 @@ export async function runInteractive(session: ShellSession, given: Terminal, opt
   const terminal = given.forJob(() => undefined);
   terminal.toForeground();
   state.isInteractive = true;
+  process.onSignal('TERM', () => undefined);
   const isResumed = await keepShellState(session);
   if (!isResumed) state.history.push(...loadHistory(process));
   const shell = new InteractiveShell(session, terminal, options);
   const startFile = `${variableText(state, 'HOME') ?? '/root'}/.bashrc`;
-  if (!isResumed && process.files.stat(startFile)?.kind === 'file') await shell.runJob(process.files.readText(startFile));
+  if (!isResumed && !options.skipsStartFile && process.files.stat(startFile)?.kind === 'file')
+    await shell.runJob(process.files.readText(startFile));
   const interrupted = process.checkpoint.keep<readonly string[]>(RESUME_COMMAND, () => undefined);
   if (interrupted) await shell.runCommand(interrupted.map(quoteForShell).join(' '));
   await shell.loop();

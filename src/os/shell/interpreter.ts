@@ -21,6 +21,7 @@ import { headOf } from './complaint.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
 import { reportError } from './errors.ts';
 import { writerOf, type Descriptors } from './io.ts';
+import { SIGNAL_TEXTS } from './job-control.ts';
 import { JobSignalled, type Job } from './jobs.ts';
 import { unlessUnwritable } from './limits.ts';
 import { runPipeline } from './pipeline.ts';
@@ -213,7 +214,9 @@ export class Interpreter implements RunningShell {
     // As in bash, the line continues if its program has dealt with Ctrl+C, as ping does. A loop always ends.
     const isHandled = this.job.signal === 'INT' && exit.code < 128 && this.state.loops === 0 && !this.state.isSubshell;
     if (isHandled && this.job.terminal) this.job.signal = undefined;
-    if (this.host.pendingTraps.length > 0) await betweenCommands(this);
+    const notice = exit.signal && exit.signal !== 'INT' && !this.job.signal && SIGNAL_TEXTS[exit.signal];
+    if (notice && !this.state.isSubshell) this.job.terminal?.print(`${notice}\n`);
+    if (this.host.pendingTraps.size > 0) await betweenCommands(this);
     return exit.code;
   }
 }

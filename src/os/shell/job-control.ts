@@ -3,7 +3,7 @@ import type { Terminal } from '#host';
 import { nextJobId, type Job } from './jobs.ts';
 
 const STOPPED_EXIT_CODE = 148;
-const SIGNAL_TEXTS: Readonly<Record<string, string>> = {
+export const SIGNAL_TEXTS: Readonly<Record<string, string>> = {
   HUP: 'Hangup',
   INT: 'Interrupt',
   QUIT: 'Quit',

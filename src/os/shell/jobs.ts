@@ -49,6 +49,8 @@ export interface Job {
   adopt(child: Child): void;
   /** Sends a signal to all its processes; TERM, INT, HUP and KILL also stop the shell's own work for it. */
   send(signal: Signal): void;
+  /** Stops only the shell's own work for it. */
+  abort(signal: Signal): void;
   /** Rejects with JobSignalled when the job is signalled, else settles as `work` does. */
   untilSignalled<T>(work: Promise<T>): Promise<T>;
   /** Calls back when the job is stopped (Ctrl-Z). */
@@ -102,28 +104,21 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
       } else if (signal === 'CONT') {
         if (job.state === 'stopped') job.state = 'running';
       } else if (signal !== 'USR1') {
-        job.signal ??= signal;
-        const error = new JobSignalled(job.signal);
-        for (const reject of waiting) reject(error);
-        waiting.clear();
+        job.abort(signal);
         // A stopped process has to run to handle the signal.
         if (job.state === 'stopped') job.send('CONT');
       }
+    },
+    abort(signal) {
+      const error = new JobSignalled((job.signal ??= signal));
+      for (const reject of waiting) reject(error);
+      waiting.clear();
     },
     untilSignalled(work) {
       if (job.signal) return Promise.reject(new JobSignalled(job.signal));
       return new Promise((resolve, reject) => {
         waiting.add(reject);
-        work.then(
-          (value) => {
-            waiting.delete(reject);
-            resolve(value);
-          },
-          (error: unknown) => {
-            waiting.delete(reject);
-            reject(error);
-          },
-        );
+        void work.then(resolve, reject).finally(() => waiting.delete(reject));
       });
     },
     onStop(listener) {

@@ -13,6 +13,9 @@ export class UsageError extends Error {
 /** Options or operands that make no sense. The program prints the message, if there is one, and how it is used. */
 export class MisuseError extends UsageError {}
 
+/** The command line has `--help`, and the program has no help of its own. */
+export class HelpRequest extends MisuseError {}
+
 /** Options a program takes: letters without a value, letters with one, and the long names of both. */
 export interface OptionSpec {
   readonly flags?: string;
@@ -90,7 +93,7 @@ function readLong(word: string, spec: OptionSpec, takeNext: () => string | undef
   const longName = findLongName(typed, spec);
   if (longName === undefined) {
     if (spec.allowUnknown) return { name: typed, value: attached ?? '' };
-    throw new MisuseError(`unrecognized option '${word}'`);
+    throw new (word === '--help' ? HelpRequest : MisuseError)(`unrecognized option '${word}'`);
   }
   const name = spec.long?.[longName] ?? longName;
   const isLetter = name.length === 1;

@@ -61,7 +61,8 @@ export const pacedReader = (reader: ByteReader, pace: Pace): ByteReader & { read
   source: reader,
   terminal: reader.terminal,
   async read() {
-    await pace.spend(UNITS_PER_CHUNK);
+    // A terminal delivers a paste one line at a time.
+    await pace.spend(reader.terminal ? 1 : UNITS_PER_CHUNK);
     return reader.read();
   },
   cancel: () => reader.cancel(),

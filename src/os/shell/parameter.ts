@@ -26,7 +26,8 @@ const badSubstitution = (text: string, ends?: 'shell'): ShellError =>
 export function checkSubstitution(part: ParameterExpansionPart, word: readonly WordPart[], state: ShellState): void {
   const type = part.operation?.type;
   const needsBash = part.index !== undefined || part.prefix === '!' || type === 'CaseModification' || type === 'Transform';
-  const isForeign = (needsBash && state.dialect !== 'bash') || (state.dialect === 'dash' && (type === 'Slice' || type === 'Replace'));
+  const dialect = state.isLenient ? 'bash' : state.dialect;
+  const isForeign = (needsBash && dialect !== 'bash') || (dialect === 'dash' && (type === 'Slice' || type === 'Replace'));
   if (!isForeign && type !== 'Unknown' && part.index?.text !== '' && PARAMETER.test(part.parameter)) return;
   // ash names the line that it would read next.
   if (state.dialect === 'ash') state.position = state.script.text.indexOf('\n', state.outerPosition) + 1 || state.outerPosition;

@@ -14,8 +14,11 @@ function directory(state: ShellState): string {
   return state.cwd;
 }
 
-/** The text of the prompt for a session as it stands. */
-export function promptText(state: ShellState, process: Process): string {
+/** Returns whether PS1 has variables or commands in it. */
+export const promptNeedsExpansion = (state: ShellState): boolean => /(?<!\\)(\$[\w({?$]|`)/.test(variableText(state, 'PS1') ?? '');
+
+/** Returns PS1 with its escapes replaced. `isQuoted` protects their values from a later expansion, since a directory may be named `$(…)`. */
+export function promptText(state: ShellState, process: Process, isQuoted = false): string {
   const source = variableText(state, 'PS1') ?? (process.peers || state.dialect !== 'bash' ? PLAIN_PS1[state.dialect] : DEFAULT_PS1);
   const user = variableText(state, 'USER') ?? 'root';
   const path = directory(state);
@@ -41,6 +44,8 @@ export function promptText(state: ShellState, process: Process): string {
     '\\': '\\',
   };
   return source.replace(/\\(0\d{2}|.)/g, (match, letter: string) =>
-    /^0\d{2}$/.test(letter) ? String.fromCharCode(parseInt(letter, 8)) : (meanings[letter] ?? match),
+    /^0\d{2}$/.test(letter)
+      ? String.fromCharCode(parseInt(letter, 8))
+      : (meanings[letter]?.replace(/[\\$`]/g, isQuoted ? '\\$&' : '$&') ?? match),
   );
 }

@@ -1,6 +1,7 @@
 /** Redirections: >, >|, >>, <, <>, 2>&1, &>, here-documents and here-strings. */
 import { descriptorOfPath, FileError, readerOf as textReader } from '#host';
 import type { HereDoc, Redirection } from 'unbash';
+import { lineOf } from './complaint.ts';
 import { ShellError } from './control-flow.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
 import { expandParts, expandToFields, expandToText, joinPieces } from './expand.ts';
@@ -42,6 +43,15 @@ async function hereDocument(node: HereDoc, expander: Expander): Promise<string> 
     throw error instanceof ShellError && expander.state.dialect !== 'bash' ? new RedirectionError(error.messages) : error;
   });
   return joinPieces(pieces);
+}
+
+async function warnOfMissingDelimiter({ delimiter }: HereDoc, expander: Expander): Promise<void> {
+  const { state } = expander;
+  const { position } = state;
+  const warning = `warning: here-document at line ${lineOf(state)} delimited by end-of-file (wanted \`${delimiter?.value}')`;
+  state.position = state.script.text.length - 1;
+  await expander.complain(warning);
+  state.position = position;
 }
 
 async function targetPath(node: Extract<Redirection, { type: 'Redirect' }>, expander: Expander): Promise<string> {
@@ -116,7 +126,12 @@ async function redirectInPlace(redirections: readonly Redirection[], next: Map<n
     if (node.descriptor?.type === 'FileDescriptorVariable') throw new ShellError(`${node.descriptor.name}: cannot assign fd to variable`);
     const given = node.descriptor?.value;
     if (node.type === 'HereDoc') {
-      next.set(given ?? 0, { reader: shareReader(textReader(await hereDocument(node, expander))) });
+      let text = await hereDocument(node, expander);
+      if (!node.closing && expander.state.dialect === 'bash') {
+        await warnOfMissingDelimiter(node, expander);
+        if (text && !text.endsWith('\n')) text += '\n';
+      }
+      next.set(given ?? 0, { reader: shareReader(textReader(text)) });
       continue;
     }
     if (node.type === 'HereString') {

@@ -43,7 +43,7 @@ export async function arithmeticValueOf(text: string, expander: Expander, onErro
   const badSubscripts: string[] = [];
   try {
     return evaluateArithmetic(text, {
-      dialect: state.dialect,
+      dialect: state.isLenient ? 'bash' : state.dialect,
       isAssociative: (name) => state.variables.get(name)?.isAssociative === true,
       get(reference) {
         const { name } = reference;

@@ -60,8 +60,10 @@ export interface ShellHost {
   readonly pace: Pace;
   /** Subshells and background jobs that run now, process substitutions there were, and when a fork was last refused. */
   readonly counts: { subshells: number; jobs: number; substitutions: number; refusedAtMs: number };
-  /** Signals that came for traps and were not yet served. */
-  readonly pendingTraps: string[];
+  /** These signals have arrived, and their traps haven't run yet. */
+  readonly pendingTraps: Set<string>;
+  /** Builtins that are waiting hear of such a signal here. */
+  readonly trapListeners: Set<() => void>;
 }
 
 /** What changes from one part of a script to another. */

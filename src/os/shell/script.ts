@@ -1,5 +1,6 @@
 /** Parses the text of a script, and runs it line by line. */
 import { parse, type Statement } from 'unbash';
+import { expandAliases } from './aliases.ts';
 import { lineOf } from './complaint.ts';
 import { Abort } from './control-flow.ts';
 import type { Origin, RunningShell } from './running-shell.ts';
@@ -34,7 +35,50 @@ function continuesAfter({ ends }: Abort, state: ShellState, origin: Origin): boo
   return ends === 'line' || (ends === 'outer-line' && origin.kind === 'input' && state.mode !== 'argument');
 }
 
-/** Runs a text and returns its status. The lines before a syntax error still run, because a real shell hasn't read the error yet. */
+const usesAliases = ({ aliases, dialect, mode, shopt }: ShellState): boolean =>
+  aliases.size > 0 && (dialect !== 'bash' || mode === 'prompt' || mode === 'stdin' || shopt.has('expand_aliases'));
+
+/** Runs a part of the current script with its aliases replaced. If it has none, this runs nothing and returns undefined. */
+function runWithAliases(shell: RunningShell, origin: Origin, start: number, end?: number): Promise<number> | undefined {
+  const { state } = shell;
+  const { script } = state;
+  const source = script.text.slice(start, end);
+  const text = usesAliases(state) ? expandAliases(source, state.aliases) : source;
+  if (text === source) return undefined;
+  state.script = { ...script, text, firstLine: lineOf({ ...state, position: start }) };
+  return runLines(shell, origin, true).finally(() => (state.script = script));
+}
+
+/** A real shell reads one line at a time. So the lines before a syntax error still run, and an alias works from the next line on. */
+async function runLines(shell: RunningShell, origin: Origin, isExpanded = false): Promise<number> {
+  const { state } = shell;
+  const { text } = state.script;
+  const parsed = parse(text);
+  const fault = findSyntaxFault(parsed, text, state.dialect);
+  // An alias may hold the keyword that seems to be missing.
+  const repaired = fault && !isExpanded ? runWithAliases(shell, origin, 0) : undefined;
+  if (repaired) return repaired;
+  if (parsed.commands.length === 0 && origin.kind !== 'input') state.status = 0;
+  const lines = fault ? linesBefore(text, fault.position) : groupByLine(parsed.commands, text);
+  for (const [at, line] of lines.entries()) {
+    state.outerPosition = line.at(-1)!.end;
+    try {
+      const expanded = isExpanded ? undefined : runWithAliases(shell, origin, line[0]!.pos, lines[at + 1]?.[0]!.pos);
+      await (expanded ?? shell.runStatements(line, text));
+      // That part reached to the end of the text, so it has reported any syntax error.
+      if (expanded && at === lines.length - 1) return state.status;
+    } catch (error) {
+      if (!(error instanceof Abort && continuesAfter(error, state, origin))) throw error;
+      state.status = error.status;
+    }
+  }
+  if (!fault) return state.status;
+  await shell.writer(2).write(syntaxComplaint(shell, fault, origin));
+  if (state.dialect !== 'bash' || origin.kind === 'input') throw new Abort(2, 'input');
+  return (state.status = 2);
+}
+
+/** Runs a text and returns its status. */
 export async function runScript(shell: RunningShell, text: string, origin: Origin): Promise<number> {
   const { state } = shell;
   const { script, position, outerPosition, runBy } = state;
@@ -42,22 +86,7 @@ export async function runScript(shell: RunningShell, text: string, origin: Origi
   if (origin.kind === 'eval' || origin.kind === 'source') state.runBy = origin.name;
   if (origin.kind === 'input' && (state.mode === 'stdin' || state.isInteractive)) state.linesRead += text.split('\n').length;
   try {
-    const parsed = parse(text);
-    const fault = findSyntaxFault(parsed, text, state.dialect);
-    if (parsed.commands.length === 0 && origin.kind !== 'input') state.status = 0;
-    for (const line of fault ? linesBefore(text, fault.position) : groupByLine(parsed.commands, text)) {
-      state.outerPosition = line.at(-1)!.end;
-      try {
-        await shell.runStatements(line, text);
-      } catch (error) {
-        if (!(error instanceof Abort && continuesAfter(error, state, origin))) throw error;
-        state.status = error.status;
-      }
-    }
-    if (!fault) return state.status;
-    await shell.writer(2).write(syntaxComplaint(shell, fault, origin));
-    if (state.dialect !== 'bash' || origin.kind === 'input') throw new Abort(2, 'input');
-    return (state.status = 2);
+    return await runLines(shell, origin);
   } finally {
     if (origin.kind !== 'input') Object.assign(state, { script, position, outerPosition, runBy });
   }

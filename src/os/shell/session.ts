@@ -1,6 +1,5 @@
 /** A shell session: lines run one after the other on one state (directory, variables, functions, aliases), as in one terminal tab. */
 import { discardWriter, emptyReader, keptOpen, type ByteReader, type ByteWriter, type Process } from '#host';
-import { expandAliases } from './aliases.ts';
 import { ShellExit } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
 import { allBuiltins } from './builtins/index.ts';
@@ -9,9 +8,12 @@ import { standardDescriptors, type Descriptors } from './io.ts';
 import { createJob, JobSignalled, signalExitCode, type Job } from './jobs.ts';
 import { createPace } from './pace.ts';
 import type { Programs } from './program.ts';
-import type { Builtin, ShellHost } from './running-shell.ts';
+import type { Builtin, RunningShell, ShellHost } from './running-shell.ts';
 import { createShellState, type ShellState } from './state.ts';
 import { runExitTrap, runUntilExit } from './subshell.ts';
+
+/** A job can do this instead of running its line as input. */
+export type Work = (shell: RunningShell) => Promise<number>;
 
 /** Standard streams of one line; what is left out is empty or thrown away. Aborting `signal` is Ctrl-C. */
 export interface RunOptions {
@@ -43,7 +45,7 @@ export interface ShellSession {
   /** Runs a line (or several) and gives its exit code. Never rejects for a failing command. */
   run(line: string, options?: RunOptions): Promise<number>;
   /** Starts a line and gives its job, for job control. */
-  start(line: string, io: Descriptors): RunningLine;
+  start(line: string, io: Descriptors, work?: Work): RunningLine;
   /** Runs the EXIT trap; call it once when the session ends. */
   end(io: Descriptors): Promise<number>;
   /** True once `exit` was run. */
@@ -73,15 +75,16 @@ export function createShellSession(process: Process, options: SessionOptions): S
     startedMs: process.clock.monotonicMs(),
     pace: createPace(process),
     counts: { subshells: 0, jobs: 0, substitutions: 0, refusedAtMs: -Infinity },
-    pendingTraps: [],
+    pendingTraps: new Set(),
+    trapListeners: new Set(),
   };
   let hasExited = false;
-  const runIn = async (line: string, io: Descriptors, job: Job): Promise<number> => {
+  const runIn = async (work: Work, io: Descriptors, job: Job): Promise<number> => {
     const shell = new Interpreter(host, { state, io, job, tested: false });
     try {
       const code = await runUntilExit(shell, async () => {
         try {
-          return await shell.runText(expandAliases(line, state.aliases), { kind: 'input' });
+          return await work(shell);
         } catch (error) {
           if (error instanceof ShellExit || state.mode !== 'prompt') hasExited = true;
           throw error;
@@ -93,10 +96,10 @@ export function createShellSession(process: Process, options: SessionOptions): S
       throw error;
     }
   };
-  const start = (line: string, io: Descriptors): RunningLine => {
+  const start = (line: string, io: Descriptors, work: Work = (shell) => shell.runText(line, { kind: 'input' })): RunningLine => {
     const job = createJob(0, line.trim(), async (self) => {
       await Promise.resolve();
-      return runIn(line, io, self);
+      return runIn(work, io, self);
     });
     return { job, done: job.done };
   };

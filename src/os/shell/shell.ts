@@ -21,6 +21,8 @@ export interface ShellOptions {
   readonly completer?: Completer;
   /** The shell that `sh` is here; default Debian's dash. */
   readonly sh?: 'dash' | 'ash';
+  /** See `ShellState.isLenient`. */
+  readonly isLenient?: boolean;
 }
 
 /** Which shell a name starts. */
@@ -35,7 +37,7 @@ interface Invocation {
   readonly settings: string[];
 }
 
-/** Long options of bash that change nothing here. */
+/** These long options of bash aren't passed on to `set`. */
 const STARTUP_OPTIONS: readonly string[] = ['--login', '--norc', '--noprofile', '--noediting', '--posix', '--verbose'];
 
 function readInvocation(argv: readonly string[]): Invocation {
@@ -125,6 +127,7 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
   const invocation = readInvocation(process.argv);
   const name = ['sh', 'ash', 'dash'].includes(process.name) ? process.name : 'bash';
   state.scriptName = name;
+  state.isLenient = options.isLenient;
   if (invocation.unknownOption !== undefined) {
     await process.stderr.write(`${name}: ${invocation.unknownOption}: invalid option\n`);
     return USAGE_FAILURE;
@@ -162,6 +165,7 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
       completer: options.completer,
       marks: terminal.wantsMarks ? LOGIN_MARKS : undefined,
       stdout: process.stdin.terminal && !process.stdout.terminal ? process.stdout : undefined,
+      skipsStartFile: process.argv.includes('--norc'),
       isLogin: process.argv.includes('-l') || process.argv.includes('--login'),
     });
   }

@@ -118,7 +118,8 @@ async function withAssignments(shell: RunningShell, assignments: readonly Assign
 async function callFunction(fn: ShellFunction, args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
   demandNesting('function', fn.name, shell.depth + 1);
-  const { positional, script, position, outerPosition, calls, loops } = state;
+  const { positional, script, position, outerPosition, calls, loops, optionsAtReturn } = state;
+  state.optionsAtReturn = undefined;
   const hiddenTrap = state.options.errtrace ? undefined : state.traps.get('ERR');
   if (hiddenTrap !== undefined) state.traps.delete('ERR');
   if (state.dialect === 'bash') state.outerPosition = fn.body.pos;
@@ -134,8 +135,9 @@ async function callFunction(fn: ShellFunction, args: readonly string[], shell: R
     throw error;
   } finally {
     leaveScope(state);
+    Object.assign(state.options, state.optionsAtReturn);
     if (hiddenTrap !== undefined && !state.traps.has('ERR')) state.traps.set('ERR', hiddenTrap);
-    Object.assign(state, { positional, script, position, outerPosition, calls, loops });
+    Object.assign(state, { positional, script, position, outerPosition, calls, loops, optionsAtReturn });
   }
 }
 

@@ -61,6 +61,12 @@ export interface ShellOptions {
 /** Everything a session keeps. A subshell works on a copy. */
 export interface ShellState {
   dialect: Dialect;
+  /** In a stand-in image, the real `sh` may be bash and find files that the lab lacks. It then accepts more, and survives more errors. */
+  isLenient?: boolean | undefined;
+  /** `local -` has saved these options in the current function. */
+  optionsAtReturn?: ShellOptions | undefined;
+  /** `jobs` lists these in a subshell, as in `kill $(jobs -p)`. */
+  parentJobs?: readonly Job[];
   /** Where its commands come from: a prompt (or a line on its own), `-c`, a file, or standard input. */
   mode: 'prompt' | 'argument' | 'script' | 'stdin';
   /** How many lines it has read from its prompt or its standard input. */
@@ -192,6 +198,7 @@ export function copyState(state: ShellState): ShellState {
     traps: new Map([...state.traps].filter(([name]) => name === 'ERR' && state.options.errtrace)),
     positional: [...state.positional],
     jobs: [],
+    parentJobs: state.jobs.length > 0 ? state.jobs : state.parentJobs,
     history: state.history,
     isSubshell: true,
   };

@@ -6,6 +6,7 @@ import { demandFork } from './limits.ts';
 import { BROKEN_PIPE_EXIT_CODE } from './program.ts';
 import type { RunningShell, Surroundings } from './running-shell.ts';
 import { copyState } from './state.ts';
+import { updateSignalHandlers } from './traps.ts';
 
 /** Turns `exit`, a stray `return` or an error into a status. */
 export async function runUntilExit(shell: RunningShell, work: () => Promise<number>): Promise<number> {
@@ -27,6 +28,7 @@ export async function runExitTrap(shell: RunningShell, status: number): Promise<
   const trap = state.traps.get('EXIT');
   if (!trap) return status;
   state.traps.delete('EXIT');
+  updateSignalHandlers(shell, 'EXIT');
   state.status = status;
   return runUntilExit(shell, async () => {
     try {
@@ -49,7 +51,7 @@ export async function runInSubshell(
   counts.subshells++;
   try {
     demandFork(parent, false);
-    const shell = parent.with({ state: copyState(parent.state), ...change });
+    const shell = parent.with({ state: copyState(parent.state), ...change, io: new Map(change.io ?? parent.io) });
     return await runExitTrap(shell, await runUntilExit(shell, () => work(shell)));
   } finally {
     counts.subshells--;

@@ -20,7 +20,8 @@ async function runSubstitution(shell: RunningShell, { script, text, pos }: Subst
   const first = only?.type === 'Command' && !only.name && only.prefix.length === 1 ? only.prefix[0] : undefined;
   if (first?.type !== 'Redirect' || first.operator !== '<') return shell.runStatements(script.commands);
   try {
-    await shell.writer(1).write(await readAll(readerOf(await shell.redirect([first]), 0)));
+    const reader = readerOf(await shell.redirect([first]), 0);
+    await shell.writer(1).write(await shell.job.untilSignalled(readAll(reader)));
     return 0;
   } catch (error) {
     if (!(error instanceof RedirectionError)) throw error;

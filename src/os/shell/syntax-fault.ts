@@ -92,7 +92,7 @@ function faultOf(text: string, [first, next]: readonly ParseError[], dialect: Di
   }
   const start = unexpectedTokenAt(text, { message, pos });
   const closing = /^expected '([^']+)'/.exec(message)?.[1]?.replace('esac', ';;');
-  if (message.includes('redirect target') && /^[ \t]*\n/.test(text.slice(pos)))
+  if (message.includes('redirect target') && /^[ \t]*\n/.test(text.slice(pos) + (dialect === 'bash' ? '\n' : '')))
     return tokenFault(pos + Number(dialect !== 'bash'), 'newline');
   // dash and ash don't expect `do` before the word list of a `for` has ended.
   if (start >= text.length && closing === 'do' && /\bin\b/.test(text.split(/[;\n]/).at(-1)!)) return endFault(text, undefined);
@@ -141,7 +141,7 @@ export function syntaxComplaint({ state, tested }: Surroundings, fault: SyntaxFa
   const { text } = state.script;
   const message = messageFor(fault.messages, state.dialect);
   // bash counts an end as on the line after the last one.
-  const isEnd = fault.position >= text.length && state.dialect === 'bash' && !text.endsWith('\n');
+  const isEnd = !fault.isToken && fault.position >= text.length && state.dialect === 'bash' && !text.endsWith('\n');
   const at = { ...state, script: { ...state.script, text: `${text}\n` }, position: fault.position + (isEnd ? 1 : 0) };
   if (state.dialect !== 'bash' || (state.mode === 'prompt' && state.sources === 0)) return `${headOf(at, undefined)}${message}\n`;
   const source = state.mode === 'prompt' ? state.scriptName : bashSourceOf(state);

@@ -1,19 +1,68 @@
 /** What a shell does between two commands: it handles signals, runs traps, and applies `set -e`. */
-import { exitOnError } from './errors.ts';
+import { ShellExit } from './control-flow.ts';
 import { JobSignalled } from './jobs.ts';
 import type { RunningShell } from './running-shell.ts';
 
-/** Handles pending signals and traps, and lets the machine's other processes run if this shell has been busy for long. */
-export async function betweenCommands(shell: RunningShell): Promise<void> {
-  const { state, job } = shell;
-  if (job.signal) throw new JobSignalled(job.signal);
-  const { pace, pendingTraps } = shell.host;
-  for (let trap = pendingTraps.shift(); trap !== undefined; trap = pendingTraps.shift()) {
+const CATCHABLE = ['HUP', 'INT', 'QUIT', 'USR1', 'TERM'] as const;
+
+/** Updates the process's signal handlers after the trap of this name was set or removed. */
+export function updateSignalHandlers({ state, host, job }: RunningShell, name: string): void {
+  if (!state.isSubshell) host.pendingTraps.delete(name);
+  // bash runs a script's EXIT trap even if a signal ends the script.
+  const cleansUp = state.dialect === 'bash' && (state.mode === 'script' || state.mode === 'argument');
+  for (const signal of CATCHABLE) {
+    if (signal !== name && !(name === 'EXIT' && cleansUp)) continue;
+    const onTrapped = (): void => {
+      host.pendingTraps.add(signal);
+      for (const listener of host.trapListeners) listener();
+    };
+    // Ctrl+C has already reached the children.
+    const endScript = (): void => (signal === 'INT' || signal === 'USR1' ? job.abort(signal) : job.send(signal));
+    if (state.traps.has(signal)) host.process.onSignal(signal, onTrapped);
+    else if (!state.isSubshell && !state.isInteractive)
+      host.process.onSignal(signal, cleansUp && state.traps.has('EXIT') ? endScript : undefined);
+  }
+}
+
+/** Subshells share their shell's process, so each takes only the signals that it has a trap for. */
+const nextTrap = ({ host: { pendingTraps }, state }: RunningShell): string | undefined =>
+  pendingTraps.size === 0 ? undefined : [...pendingTraps].find((signal) => state.traps.get(signal));
+
+/** Runs the traps of the signals that have arrived. */
+async function runPendingTraps(shell: RunningShell): Promise<void> {
+  const { state } = shell;
+  for (let signal = nextTrap(shell); signal !== undefined; signal = nextTrap(shell)) {
     const { status } = state;
-    await shell.runText(state.traps.get(trap) ?? '', { kind: 'trap', name: 'trap' });
+    shell.host.pendingTraps.delete(signal);
+    await shell.runText(state.traps.get(signal)!, { kind: 'trap', name: 'trap' });
     state.status = status;
   }
-  const turn = pace.spend();
+}
+
+/** Waits for a builtin's status. If a trapped signal comes first, it runs the trap and returns the signal's name. */
+export async function waitUnlessTrapped(shell: RunningShell, work: Promise<number>): Promise<number | string> {
+  if (shell.state.traps.size === 0) return shell.job.untilSignalled(work);
+  const { trapListeners } = shell.host;
+  let listener = (): void => undefined;
+  const trapped = new Promise<string>((resolve) => {
+    listener = () => {
+      const signal = nextTrap(shell);
+      if (signal !== undefined) resolve(signal);
+    };
+  });
+  trapListeners.add(listener);
+  listener();
+  const result = await shell.job.untilSignalled(Promise.race([trapped, work])).finally(() => trapListeners.delete(listener));
+  await runPendingTraps(shell);
+  return result;
+}
+
+/** Handles pending signals and traps, and lets the machine's other processes run if this shell has been busy for long. */
+export async function betweenCommands(shell: RunningShell): Promise<void> {
+  const { host, job } = shell;
+  if (job.signal) throw new JobSignalled(job.signal);
+  if (host.pendingTraps.size > 0) await runPendingTraps(shell);
+  const turn = host.pace.spend();
   // A busy job that starts no process must not keep its shell waiting for one.
   if (turn) job.markStarted();
   await turn;
@@ -29,6 +78,6 @@ export async function checkExitStatus(shell: RunningShell, status: number): Prom
     await shell.with({ tested: true }).runText(trap, { kind: 'trap', name: 'error trap' });
     state.status = status;
   }
-  if (state.options.errexit) throw exitOnError(state, status);
+  if (state.options.errexit) throw new ShellExit(status);
   return status;
 }

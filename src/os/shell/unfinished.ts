@@ -8,13 +8,17 @@ function hasOpenHereDocument(node: unknown): boolean {
   return type === 'HereDoc' ? delimiter !== undefined && !closing : Object.values(node).some(hasOpenHereDocument);
 }
 
+/** Only in a comment does a quote open nothing. */
+const endsInComment = (text: string): boolean => unfinishedPart(`${text} "`) !== 'quote';
+
 /** Returns what the next line would continue, or undefined if the command is whole. */
 export function unfinishedPart(text: string): 'here-document' | 'quote' | 'backslash' | 'command' | undefined {
   try {
     const { commands, errors = [] } = parse(text);
     if (text.includes('<<') && hasOpenHereDocument(commands)) return 'here-document';
     if (errors.some(({ message }) => message.startsWith('unterminated'))) return 'quote';
-    if (/(^|[^\\])(\\\\)*\\$/.test(text)) return 'backslash';
+    if (text.endsWith('\\') && /(^|[^\\])(\\\\)*\\$/.test(text) && !endsInComment(text)) return 'backslash';
+    if (errors[0]?.message.includes('redirect target')) return undefined;
     return errors.some(({ message, pos }) => /^(expected|missing)/.test(message) && pos >= text.trimEnd().length) ? 'command' : undefined;
   } catch (error) {
     // Running a command that is nested too deeply reports that.

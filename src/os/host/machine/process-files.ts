@@ -87,6 +87,8 @@ function streamAt(path: string, viewer: Viewer): StreamFile | undefined {
   if (!path.startsWith('/dev/') && !path.startsWith('/proc/')) return undefined;
   if (path === '/dev/null') return { reader: emptyReader, writer: discardWriter };
   if (path === '/dev/full') return { writer: fullWriter };
+  const { terminal } = viewer.options;
+  if (path === '/dev/tty' && terminal) return viewer.guard({ reader: terminal.input, writer: terminal.output });
   const [, pid = viewer.pid, fd = descriptorOfPath(path)] = /^\/proc\/(\d+)\/fd\/([12])$/.exec(path) ?? [];
   const options = Number(fd) <= 2 ? optionsOf(viewer, Number(pid)) : undefined;
   if (!options) return undefined;
@@ -150,6 +152,10 @@ export function withProcessFiles(files: Files, viewer: Viewer): Files {
       if (PROCESS_PATH.test(path)) throw new FileError('ENOENT', path);
       files.makeDirectory(path, options);
     },
+    // A stream has no attributes to keep, but `touch "$LOG"` has to work for /dev/null too.
+    changeMode: (path, mode) => void (streamAt(path, viewer) ?? files.changeMode(path, mode)),
+    changeOwner: (path, owner, options) => void (streamAt(path, viewer) ?? files.changeOwner(path, owner, options)),
+    changeTime: (path, modifiedMs) => void (streamAt(path, viewer) ?? files.changeTime(path, modifiedMs)),
     write: writing('write'),
     append: writing('append'),
   };

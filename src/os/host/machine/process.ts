@@ -155,7 +155,8 @@ export interface Process {
   declareUsage(usage: ResourceUsage): void;
   /** Says that a piece of work took that much processor time; it counts on top of what is declared. */
   spendCpu(ms: number): void;
-  onSignal(signal: CatchableSignal, handler: () => void): void;
+  /** Without a handler, the signal has its default effect again. */
+  onSignal(signal: CatchableSignal, handler: (() => void) | undefined): void;
   /** Throws ProcessLimitError where there is no room for another process. */
   spawn(program: Program, options: SpawnOptions): Child;
   /** Becomes another program (`exec`): the same process under another name. Settles as that program does. */

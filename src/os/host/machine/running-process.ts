@@ -261,7 +261,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
     checkpoint: parts.checkpoints ? new ProcessCheckpoint(parts.checkpoints, scope, '') : NO_CHECKPOINT,
     kernel: options.privileged ? guardKernel(scope, parts.kernel) : undefined,
     ...processUsage(clock, (usage) => options.accounting?.used(pid, usage)),
-    onSignal: (name, handler) => void handlers.set(name, handler),
+    onSignal: (name, handler) => void (handler ? handlers.set(name, handler) : handlers.delete(name)),
     spawn(program, childOptions) {
       const inherited = { env: process.env, cwd: process.cwd, ...surroundingsOf(parts) };
       const child = parts.spawnAs(pid, program, { ...inherited, ...childOptions });

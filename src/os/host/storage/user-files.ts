@@ -136,6 +136,7 @@ export function filesOf(files: Files, who: Credentials): Files {
       files.changeOwner(path, wanted, options);
     },
     changeTime(path, modifiedMs) {
+      if (files.streamAt?.(path)) return;
       const stat = need(path, 0);
       if (stat && stat.uid !== who.uid && !isCapable(who, 'FOWNER')) throw new FileError('EPERM', path);
       files.changeTime(path, modifiedMs);

@@ -21,7 +21,7 @@ export interface DisciplineHost {
 
 const WORD_CHARACTER = /[\p{L}\p{N}_]/u;
 // eslint-disable-next-line no-control-regex -- control characters are the language of a terminal
-const PASTE_BRACKETS = /\x1b\[20[01]~/g;
+const PASTE_BRACKET = /^\x1b\[20[01]~/;
 
 /** A line that is being typed remembers how many cells each character's echo took. */
 type Line = { readonly character: string; readonly width: number }[];
@@ -74,11 +74,11 @@ export class LineDiscipline {
       return keys || undefined;
     }
     const early: Line = [];
-    const keys = this.#unedited.replace(PASTE_BRACKETS, '');
-    this.#unedited = keys;
-    for (const key of keys) {
+    while (this.#unedited !== '') {
+      const bracket = PASTE_BRACKET.exec(this.#unedited);
+      const [key = ''] = bracket ?? this.#unedited;
       this.#unedited = this.#unedited.slice(key.length);
-      const finished = this.#edit(early, key);
+      const finished = bracket ? undefined : this.#edit(early, key);
       if (finished !== undefined) return finished;
     }
     const next = this.#lines.shift();

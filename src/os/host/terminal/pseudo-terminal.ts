@@ -21,6 +21,8 @@ const [LF, CR] = [10, 13];
 interface Job {
   mode: TerminalMode;
   readonly onSignal: (signal: TerminalSignal) => void;
+  /** This is the shell that created the job, and that shell's own job. */
+  readonly creator?: { readonly scope: ProcessScope | undefined; readonly job: Job };
 }
 
 function withCarriageReturns(chunk: Uint8Array | string): Uint8Array | string {
@@ -54,8 +56,18 @@ class Device {
   constructor(
     private readonly screen: ByteWriter,
     readonly abilities: TerminalAbilities,
-    public foreground: Job,
+    private job: Job,
   ) {}
+
+  /** A shell that was killed couldn't hand the terminal back. */
+  get foreground(): Job {
+    while (this.job.creator?.scope?.state === 'dead') this.job = this.job.creator.job;
+    return this.job;
+  }
+
+  set foreground(job: Job) {
+    this.job = job;
+  }
 
   #process(chunk: Uint8Array | string): Uint8Array | string {
     const { opost, onlcr } = this.foreground.mode;
@@ -232,7 +244,7 @@ class OpenTerminal implements Terminal {
   }
 
   forJob(onSignal: Job['onSignal']): Terminal {
-    return new OpenTerminal(this.device, { mode: this.mode, onSignal }, this.scope);
+    return new OpenTerminal(this.device, { mode: this.mode, onSignal, creator: { scope: this.scope, job: this.job } }, this.scope);
   }
 
   forProcess(scope: ProcessScope): Terminal {

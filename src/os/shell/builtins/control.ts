@@ -1,7 +1,7 @@
 /** Builtins that steer the shell: break, continue, return, exit, eval, source, exec, trap, and the ones that do nothing. */
 import { descriptorOfPath, FileError, readAll } from '#host';
 import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control-flow.ts';
-import { openForReading, readerOf } from '../io.ts';
+import { openForReading, readerOf, tryStat } from '../io.ts';
 import { prepareLaunch } from '../launch.ts';
 import { demandNesting } from '../limits.ts';
 import { fileErrorText } from '../messages.ts';
@@ -10,6 +10,7 @@ import { executableKey } from '../program.ts';
 import { runNamed } from '../simple-command.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import { refuse } from './builtin.ts';
+import { updateSignalHandlers } from '../traps.ts';
 
 /** What an image brings for its scripts to read in. Where unknown commands are stood in for, so are the functions of these. */
 const SCRIPT_LIBRARY = /^\/(opt|usr)\/|\/bin\/activate$/;
@@ -61,6 +62,13 @@ async function refuseSource(name: string, path: string, { code }: FileError, she
   );
 }
 
+/** A name without a slash is looked up in PATH first. The lab's programs have no text to read. */
+function findSourced(name: string, { place: { files, cwd, path = '' } }: RunningShell): string {
+  const candidates = name.includes('/') ? [] : path.split(':').map((directory) => resolvePath(cwd, `${directory || '.'}/${name}`));
+  const isScript = (file: string): boolean => tryStat(files, file)?.kind === 'file' && executableKey(files.readText(file)) === undefined;
+  return candidates.find(isScript) ?? resolvePath(cwd, name);
+}
+
 async function source(name: string, args: readonly string[], shell: RunningShell): Promise<number> {
   const [path, ...rest] = args;
   const { state } = shell;
@@ -77,8 +85,8 @@ async function source(name: string, args: readonly string[], shell: RunningShell
     // A well-known image's own scripts are programs in the lab, so there is nothing to read.
     const isProgram = (): boolean => executableKey(shell.host.process.files.readText(path)) !== undefined;
     if (shell.host.programs.unknownCommand && SCRIPT_LIBRARY.test(path) && path.startsWith('/') && isProgram()) return 0;
-    const reader = descriptorOfPath(path) === 0 ? readerOf(shell.io, 0) : openForReading(shell.files, resolvePath(state.cwd, path));
-    const text = await readAll(reader);
+    const reader = descriptorOfPath(path) === 0 ? readerOf(shell.io, 0) : openForReading(shell.files, findSourced(path, shell));
+    const text = await shell.job.untilSignalled(readAll(reader));
     return await shell.runText(text, { kind: 'source', name: path });
   } catch (error) {
     if (error instanceof FunctionReturn) return error.status;
@@ -102,12 +110,13 @@ async function evaluate(args: readonly string[], shell: RunningShell): Promise<n
   }
 }
 
-const SIGNALS: Readonly<Record<string, string>> = { '0': 'EXIT', '1': 'HUP', '2': 'INT', '3': 'QUIT', '10': 'USR1', '15': 'TERM' };
-const TRAPPED =
-  /^(EXIT|ERR|DEBUG|RETURN|HUP|INT|QUIT|ILL|TRAP|ABRT|BUS|FPE|KILL|USR1|SEGV|USR2|PIPE|ALRM|TERM|CHLD|CONT|STOP|TSTP|TTIN|TTOU|WINCH)$/;
+/** A signal's index is its number on Linux. */
+const SIGNALS: readonly string[] =
+  'EXIT HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU'.split(' ');
+const TRAPPED: readonly string[] = [...SIGNALS, 'WINCH', 'ERR', 'DEBUG', 'RETURN'];
 
 async function trap(args: readonly string[], shell: RunningShell): Promise<number> {
-  const { state, host } = shell;
+  const { state } = shell;
   const words = args[0] === '--' ? args.slice(1) : args;
   if (words.length === 0 || words[0] === '-p') {
     for (const [name, action] of state.traps) await shell.writer(1).write(`trap -- '${action}' ${name === 'EXIT' ? name : `SIG${name}`}\n`);
@@ -116,22 +125,16 @@ async function trap(args: readonly string[], shell: RunningShell): Promise<numbe
   let status = 0;
   const [action = '', ...names] = words.length === 1 ? ['-', ...words] : words;
   for (const given of names) {
-    const name = SIGNALS[given] ?? given.toUpperCase().replace(/^SIG/, '');
-    if (!TRAPPED.test(name)) {
+    const name = SIGNALS[Number(given || NaN)] ?? given.toUpperCase().replace(/^SIG/, '');
+    if (!TRAPPED.includes(name)) {
       status = 1;
       if (state.dialect === 'dash') await shell.writer(2).write(`trap: ${given}: bad trap\n`);
       else await shell.complain(`${given}: invalid signal specification`, 'trap');
       continue;
     }
-    if (action === '-') {
-      state.traps.delete(name);
-      continue;
-    }
-    state.traps.set(name, action);
-    if (name !== 'TERM' && name !== 'INT' && name !== 'HUP' && name !== 'USR1') continue;
-    host.process.onSignal(name, () => {
-      if (!host.pendingTraps.includes(name)) host.pendingTraps.push(name);
-    });
+    if (action === '-') state.traps.delete(name);
+    else state.traps.set(name, action);
+    updateSignalHandlers(shell, name);
   }
   return status;
 }
@@ -148,6 +151,7 @@ async function exec(args: readonly string[], shell: RunningShell): Promise<numbe
     if (state.isInteractive && !state.isSubshell) return status;
     throw new ShellExit(status);
   }
+  if (shell.state.traps.delete('EXIT')) updateSignalHandlers(shell, 'EXIT');
   // The program is a child here. A server hears TERM as if it had taken the shell's place.
   if (shell.host.programs.unknownCommand && name !== 'sleep' && name !== 'tail')
     shell.host.process.onSignal('TERM', () => shell.job.children.forEach((child) => child.kill('TERM')));

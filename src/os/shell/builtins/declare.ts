@@ -1,5 +1,5 @@
 /** Builtins that declare variables: export, readonly, local, declare and typeset. */
-import { exitOnError } from '../errors.ts';
+import { ShellExit } from '../control-flow.ts';
 import { arithmeticValueOf } from '../references.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import { demandWritable, makeLocal, setVariable, variableText, type Variable } from '../state.ts';
@@ -69,6 +69,10 @@ async function declare(mode: DeclareMode, args: readonly string[], shell: Runnin
     return refuse(shell, 'local', { bash: 'can only be used in a function', dash: 'not in a function' });
   let status = 0;
   for (const word of words) {
+    if (word === '-' && mode.name === 'local') {
+      state.optionsAtReturn ??= { ...state.options };
+      continue;
+    }
     const [, name, append, text] = /^([^=+]*)(\+)?(?:=([^]*))?$/.exec(word) ?? [undefined, word, undefined, undefined];
     if (!isName(name!)) {
       status = await refuse(shell, mode.name, { bash: `\`${word}': not a valid identifier`, dash: `${name}: bad variable name` });
@@ -77,7 +81,7 @@ async function declare(mode: DeclareMode, args: readonly string[], shell: Runnin
     if (text !== undefined && state.variables.get(name!)?.readonly && !hidesLocal(mode, name!, shell)) {
       if (state.dialect !== 'bash') demandWritable(state, name!);
       await shell.complain(`${name}: readonly variable`, mode.local ? mode.name : undefined);
-      if (state.options.errexit && !mode.local) throw exitOnError(state, 1);
+      if (state.options.errexit && !mode.local) throw new ShellExit(1);
       status = 1;
       continue;
     }
@@ -96,7 +100,7 @@ async function declare(mode: DeclareMode, args: readonly string[], shell: Runnin
     const variable = state.variables.get(name!)!;
     if (becomes) {
       variable.becomes = becomes;
-      // What it holds becomes so as well.
+      // The attribute also applies to the current value.
       if (typeof variable.value === 'string') setVariable(state, name!, variable.value);
     }
     if (exported !== undefined) variable.exported = exported;

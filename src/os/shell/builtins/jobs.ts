@@ -4,6 +4,7 @@ import { parseSignal, SIGNAL_NUMBERS, type Job } from '../jobs.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import type { DialectMessage } from '../dialect.ts';
 import { refuse } from './builtin.ts';
+import { waitUnlessTrapped } from '../traps.ts';
 
 function findJob(shell: RunningShell, word: string | undefined): Job | undefined {
   const { jobs } = shell.state;
@@ -14,14 +15,20 @@ function findJob(shell: RunningShell, word: string | undefined): Job | undefined
   return jobs.find((job) => job.pid === Number(word));
 }
 
+/** For fg and bg, the percent sign is optional. */
+const asJobSpec = (word = ''): string => word.replace(/^%?/, '%');
+
 function forget(shell: RunningShell, job: Job): void {
   const at = shell.state.jobs.indexOf(job);
   if (at >= 0) shell.state.jobs.splice(at, 1);
 }
 
 async function listJobs(args: readonly string[], shell: RunningShell): Promise<number> {
-  for (const job of [...shell.state.jobs]) {
-    const line = jobLine(job, shell.state.jobs);
+  const { jobs: own, parentJobs = [] } = shell.state;
+  const jobs = own.length > 0 ? [...own] : parentJobs.filter(({ state }) => state !== 'done');
+  for (const job of [...jobs].sort((a, b) => a.id - b.id)) {
+    if ((args.includes('-r') && job.state !== 'running') || (args.includes('-s') && job.state !== 'stopped')) continue;
+    const line = jobLine(job, jobs);
     await shell
       .writer(1)
       .write(args.includes('-p') ? `${job.pid ?? ''}\n` : args.includes('-l') ? line.replace(/^(\[\d+\].) /, `$1 ${job.pid ?? ''}`) : line);
@@ -38,7 +45,7 @@ function noJob(shell: RunningShell, command: 'fg' | 'bg', word: string | undefin
 }
 
 async function foreground(args: readonly string[], shell: RunningShell): Promise<number> {
-  const job = findJob(shell, args[0]);
+  const job = findJob(shell, asJobSpec(args[0]));
   if (!job) return noJob(shell, 'fg', args[0]);
   await shell.writer(1).write(`${job.text}\n`);
   job.send('CONT');
@@ -54,22 +61,30 @@ async function foreground(args: readonly string[], shell: RunningShell): Promise
 }
 
 async function background(args: readonly string[], shell: RunningShell): Promise<number> {
-  const job = findJob(shell, args[0]);
+  const job = findJob(shell, asJobSpec(args[0]));
   if (!job) return noJob(shell, 'bg', args[0]);
   job.send('CONT');
   await shell.writer(1).write(`[${job.id}]+ ${job.text} &\n`);
   return 0;
 }
 
-async function wait(args: readonly string[], shell: RunningShell): Promise<number> {
-  let status = 0;
-  for (const word of args.length ? args : [undefined]) {
-    if (word === undefined) {
-      await shell.job.untilSignalled(Promise.all(shell.state.jobs.map((job) => job.done)));
-      shell.state.jobs.length = 0;
-      continue;
-    }
-    if (word === '-n') continue;
+/** Waits for all of these jobs or for the first to end, and returns that one's status. A trapped signal ends the wait. */
+async function waitForJobs(shell: RunningShell, jobs: readonly Job[], until: 'all' | 'first'): Promise<number | string> {
+  const ends = jobs.map(({ done }) => done);
+  const result = await waitUnlessTrapped(shell, until === 'all' ? Promise.all(ends).then(() => 0) : Promise.race(ends));
+  const ended = typeof result === 'string' ? [] : jobs.filter(({ state }) => state === 'done');
+  for (const job of until === 'all' ? ended : ended.slice(0, 1)) forget(shell, job);
+  return result;
+}
+
+async function waitForOperands(args: readonly string[], shell: RunningShell): Promise<number | string> {
+  if (args.length === 0) return waitForJobs(shell, shell.state.jobs, 'all');
+  if (args[0] === '-n') {
+    const jobs = args.length === 1 ? shell.state.jobs : args.slice(1).flatMap((word) => findJob(shell, word) ?? []);
+    return jobs.length === 0 ? 127 : waitForJobs(shell, jobs, 'first');
+  }
+  let status: number | string = 0;
+  for (const word of args) {
     const job = findJob(shell, word);
     if (!job) {
       status = 127;
@@ -77,10 +92,15 @@ async function wait(args: readonly string[], shell: RunningShell): Promise<numbe
         await refuse(shell, 'wait', word.startsWith('%') ? `${word}: no such job` : `pid ${word} is not a child of this shell`);
       continue;
     }
-    status = await shell.job.untilSignalled(job.done);
-    forget(shell, job);
+    status = await waitForJobs(shell, [job], 'first');
+    if (typeof status === 'string') break;
   }
   return status;
+}
+
+async function wait(args: readonly string[], shell: RunningShell): Promise<number> {
+  const result = await waitForOperands(args, shell);
+  return typeof result === 'string' ? 128 + SIGNAL_NUMBERS[result]! : result;
 }
 
 async function kill(args: readonly string[], shell: RunningShell): Promise<number> {

@@ -8,6 +8,7 @@ import type { RunningShell } from '../running-shell.ts';
 import { setVariable, variableText } from '../state.ts';
 import { LineEditor } from '../terminal/line-editor.ts';
 import { isName, refuse } from './builtin.ts';
+import { waitUnlessTrapped } from '../traps.ts';
 
 const [NEWLINE, BACKSLASH] = [10, 92];
 const TIMED_OUT = 142;
@@ -50,12 +51,13 @@ async function readRecord(shell: RunningShell, reader: SharedReader, options: Gi
   let stopTimer: Stop | undefined;
   try {
     if (terminal && options.has('p')) await shell.writer(2).write(options.value('p')!);
-    const status = await shell.job.untilSignalled(
-      new Promise<number>((resolve, reject) => {
-        if (options.has('t')) stopTimer = shell.host.process.clock.after(Number(options.value('t')) * 1000, () => resolve(TIMED_OUT));
-        readInto(bytes, reader, options, finished.signal).then(resolve, reject);
-      }),
-    );
+    const reading = new Promise<number>((resolve, reject) => {
+      if (options.has('t')) stopTimer = shell.host.process.clock.after(Number(options.value('t')) * 1000, () => resolve(TIMED_OUT));
+      readInto(bytes, reader, options, finished.signal).then(resolve, reject);
+    });
+    let status = await waitUnlessTrapped(shell, reading);
+    // Only bash keeps reading after a trap.
+    while (typeof status === 'string') status = shell.state.dialect === 'bash' ? await waitUnlessTrapped(shell, reading) : 1;
     return { text: new TextDecoder().decode(new Uint8Array(bytes)), status };
   } finally {
     if (terminal) finished.abort();

@@ -3,7 +3,7 @@ import type { Builtin, RunningShell } from '../running-shell.ts';
 import { refuse } from './builtin.ts';
 
 /** Options of shopt that change something here; the others of bash are taken and forgotten. */
-const SHOPT = ['dotglob', 'failglob', 'inherit_errexit', 'nullglob'];
+const SHOPT = ['dotglob', 'expand_aliases', 'failglob', 'inherit_errexit', 'nullglob'];
 
 async function shopt(args: readonly string[], shell: RunningShell): Promise<number> {
   const { shopt: set } = shell.state;

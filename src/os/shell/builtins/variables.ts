@@ -26,7 +26,10 @@ async function unset(args: readonly string[], shell: RunningShell): Promise<numb
       status = await refuse(shell, 'unset', { bash: `${name}: cannot unset: readonly variable`, dash: `${name}: is read only` });
     else if (value instanceof Map && (subscript === '@' || subscript === '*')) value.clear();
     else if (value instanceof Map && subscript !== undefined) {
-      const key = resolveKey(state, { name, key: await keyOf(name, await expandArithmetic(subscript, shell), shell) });
+      const key = resolveKey(state, {
+        name,
+        key: await keyOf(name, /^'(.*)'$/.exec(subscript)?.[1] ?? (await expandArithmetic(subscript, shell)), shell),
+      });
       if (key === undefined) status = await refuse(shell, 'unset', `[${subscript}]: bad array subscript`);
       else value.delete(key);
     } else if (functionsOnly || (!state.variables.delete(word) && args[0] !== '-v')) state.functions.delete(word);
@@ -178,7 +181,7 @@ async function mapfile(args: readonly string[], shell: RunningShell): Promise<nu
   const strip = args.includes('-t');
   const name = args.find((arg) => !arg.startsWith('-')) ?? 'MAPFILE';
   demandWritable(shell.state, name);
-  const lines = (await readText(readerOf(shell.io, 0))).match(/[^\n]*\n|[^\n]+$/g) ?? [];
+  const lines = (await shell.job.untilSignalled(readText(readerOf(shell.io, 0)))).match(/[^\n]*\n|[^\n]+$/g) ?? [];
   shell.state.variables.set(name, {
     value: new Map(lines.map((line, index) => [index, strip ? line.replace(/\n$/, '') : line])),
     exported: false,

@@ -5,11 +5,10 @@
 import { createPipe, readAll, type Process } from '#host';
 import { optionSpecOf } from '../applet.ts';
 import { allBuiltins } from '../builtins/index.ts';
-import { usageLine } from '../busybox.ts';
-import type { OptionSpec } from '../options.ts';
 import type { Programs } from '../program.ts';
 import { genericPrograms } from '../programs/index.ts';
 import { allSummaries, type Summary } from './summaries.ts';
+import { optionLines, synopsisOf } from './usage.ts';
 
 const HAS_SUBCOMMANDS: readonly string[] = 'kubectl k kubeadm helm etcdctl etcdutl crictl minikube benchmark'.split(' ');
 const HAS_HELP: readonly string[] = [
@@ -51,32 +50,12 @@ function wrapped(items: readonly string[]): string {
   return lines.join(',\n');
 }
 
-function optionLines(spec: OptionSpec): string[] {
-  const { flags = '', values = '', optionalValues = '', long = {}, longFlags = [], longValues = [], longOptionalValues = [] } = spec;
-  const names = new Set([
-    ...flags,
-    ...values,
-    ...optionalValues,
-    ...[...longFlags, ...longValues, ...longOptionalValues, ...Object.keys(long)].map((name) => long[name] ?? name),
-  ]);
-  return [...names].map((name) => {
-    const forms = [...new Set([name, ...Object.keys(long).filter((other) => long[other] === name)])];
-    const takesValue = [...values, ...longValues].includes(name);
-    const mayTakeValue = [...optionalValues, ...longOptionalValues].includes(name);
-    return (
-      forms.map((form) => (form.length === 1 ? `-${form}` : `--${form}`)).join(', ') +
-      (takesValue ? ' VALUE' : mayTakeValue ? `[${forms.at(-1)!.length > 1 ? '=' : ''}VALUE]` : '')
-    );
-  });
-}
-
-function usageParts(name: string, { operands }: Summary, programs: Programs): Page['parts'] {
+function usageParts(name: string, summary: Summary, programs: Programs): Page['parts'] {
   // A node wraps some of the generic programs, which hides their options.
   const [spec = {}] = [programs, genericPrograms()].flatMap((each) => (each.has(name) && optionSpecOf(each.get(name)!)) || []);
   const options = optionLines(spec);
-  const usage = operands === undefined ? usageLine(name).slice(name.length) : ` ${operands}`;
   return {
-    SYNOPSIS: name + (options.length > 0 ? usage.replace(/^(?: \[(?:-[^[\]]*|OPTIONS)\](?:\.\.\.)?)*/, ' [OPTION]...') : usage),
+    SYNOPSIS: synopsisOf(name, summary, options.length > 0),
     DESCRIPTION: programs.has(name) ? '' : 'This command is built into the shell. See bash(1).',
     OPTIONS: options.join('\n'),
     KEYS: name === 'vi' || name === 'vim' ? VIM_KEYS : '',

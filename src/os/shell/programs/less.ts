@@ -1,66 +1,47 @@
 /** less and more: a text page by page on a terminal; without one (a pipe, a script) they pass it through like cat. */
-import type { Process } from '#host';
 import { PatternError, type Regexps } from '#stdlib';
-import { applet, forEachInput, UsageError } from '../applet.ts';
+import { applet, forEachInput, UsageError, type GivenOptions } from '../applet.ts';
 import { regexpsFor } from '../regular-expression.ts';
 import { readText } from '../input.ts';
-import { withScreen, type Screen } from '../terminal/screen.ts';
+import { isCharacter } from '../terminal/keys.ts';
+import { withScreen, type Screen, type Span } from '../terminal/screen.ts';
+import { withoutColors } from '../terminal/wrap.ts';
+import { LessView } from './less-view.ts';
 
-interface View {
-  readonly lines: readonly string[];
-  readonly regexps: Regexps;
-  top: number;
-  search: string;
-  message: string;
+function draw(view: LessView, screen: Screen, status: Span): Promise<void> {
+  const rows = view.page();
+  const filled = Array.from({ length: view.height }, (_, at) => rows[at] ?? '~');
+  return screen.draw([...filled, [status]], { row: view.height, column: status.text.length });
 }
 
-const ESCAPE = '\x1b[7m';
-const PLAIN = '\x1b[m';
-
-function lastTop(view: View, screen: Screen): number {
-  return Math.max(0, view.lines.length - (screen.rows - 1));
-}
-
-function draw(view: View, screen: Screen, prompt?: string): Promise<void> {
-  const page = view.lines.slice(view.top, view.top + screen.rows - 1);
-  const filled = [...page, ...Array.from({ length: Math.max(0, screen.rows - 1 - page.length) }, () => '~')];
-  const atEnd = view.top >= lastTop(view, screen);
-  const status = prompt ?? (view.message ? `${ESCAPE}${view.message}${PLAIN}` : atEnd ? `${ESCAPE}(END)${PLAIN}` : ':');
-  return screen.draw([...filled, status], { row: screen.rows - 1, column: prompt?.length ?? (atEnd ? 5 : 1) });
-}
-
-/** Goes to the next line that matches the search. */
-function find(view: View, from: number, step: 1 | -1): void {
+/** Goes to the next line that matches, and returns a message if it can't. */
+function find(view: LessView, compile: () => ReturnType<Regexps['compile']>, from: number, step: number): string {
   try {
-    const pattern = view.regexps.compile(view.search, { dialect: 'extended' });
+    const pattern = compile();
     for (let at = from; at >= 0 && at < view.lines.length; at += step) {
-      if (!pattern.test(view.lines[at]!)) continue;
-      view.top = at;
-      return;
+      if (!pattern.test(withoutColors(view.lines[at]!))) continue;
+      view.goTo(at);
+      return '';
     }
-    view.message = 'Pattern not found  (press RETURN)';
+    return 'Pattern not found  (press RETURN)';
   } catch (error) {
     if (!(error instanceof PatternError)) throw error;
-    view.message = `${error.kind === 'syntax' ? 'Invalid pattern' : error.message}  (press RETURN)`;
+    return `${error.kind === 'syntax' ? 'Invalid pattern' : error.message}  (press RETURN)`;
   }
 }
 
-async function readSearch(view: View, screen: Screen): Promise<void> {
+async function readSearch(view: LessView, screen: Screen, prompt: string): Promise<string | undefined> {
   let text = '';
   for (;;) {
-    await draw(view, screen, `/${text}`);
-    const key = await screen.key();
-    if (key === undefined || key === 'escape' || key === 'ctrl-c') return;
-    if (key === 'enter') break;
-    text = key === 'backspace' ? text.slice(0, -1) : key.length === 1 ? text + key : text;
+    const key = await screen.drawAndRead(() => draw(view, screen, { text: prompt + text }));
+    if (key === undefined || key === 'escape' || key === 'ctrl-c') return undefined;
+    if (key === 'enter') return text;
+    text = key === 'backspace' ? text.slice(0, -1) : isCharacter(key) ? text + key : text;
   }
-  if (text) view.search = text;
-  if (view.search) find(view, view.top + (text ? 0 : 1), 1);
 }
 
 /** What a key moves by; undefined for keys that do not move. */
-function movement(key: string, view: View, screen: Screen): number | undefined {
-  const page = screen.rows - 1;
+function movement(key: string, page: number): number | undefined {
   const steps: Readonly<Record<string, number>> = {
     ' ': page,
     f: page,
@@ -81,33 +62,43 @@ function movement(key: string, view: View, screen: Screen): number | undefined {
     k: -1,
     y: -1,
     up: -1,
-    g: -view.top,
-    '<': -view.top,
-    home: -view.top,
-    G: view.lines.length,
-    '>': view.lines.length,
-    end: view.lines.length,
   };
   return steps[key];
 }
 
-async function page(process: Process, text: string): Promise<boolean> {
-  const lines = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n').map((line) => line.replaceAll('\t', '        '));
-  const done = await withScreen(process, async (screen) => {
-    const view: View = { lines, regexps: await regexpsFor(process), top: 0, search: '', message: '' };
-    for (;;) {
-      const key = await screen.drawAndRead(() => draw(view, screen));
-      view.message = '';
-      if (key === undefined || key === 'q' || key === 'Q' || key === 'ctrl-c') return true;
-      const step = movement(key, view, screen);
-      if (step !== undefined) view.top = Math.max(0, Math.min(lastTop(view, screen), view.top + step));
-      else if (key === '/') await readSearch(view, screen);
-      else if (key === 'n' && view.search) find(view, view.top + 1, 1);
-      else if (key === 'N' && view.search) find(view, view.top - 1, -1);
+async function page(view: LessView, screen: Screen, regexps: Regexps, options: GivenOptions): Promise<void> {
+  let [search, direction, message] = ['', 1, ''];
+  const compile = () => regexps.compile(search, { dialect: 'extended', ignoreCase: options.has('i') && search === search.toLowerCase() });
+  while (!(options.has('E') && view.isAtEnd)) {
+    const key = await screen.drawAndRead(() => {
+      const text = message || (view.isAtEnd ? '(END)' : ':');
+      return draw(view, screen, { text, isInverse: text !== ':' });
+    });
+    if (key === undefined || key === 'q' || key === 'Q' || key === 'ctrl-c') return;
+    const step = message && key === 'enter' ? 0 : movement(key, view.height);
+    message = '';
+    if (step !== undefined) view.scroll(step);
+    else if (['g', '<', 'home'].includes(key)) view.goTo(0);
+    else if (['G', '>', 'end'].includes(key)) view.goToEnd();
+    else if (key === 'ctrl-z') await screen.stop();
+    else if (key === 'left' || key === 'right') {
+      view.shift = Math.max(0, view.shift + Math.floor(screen.columns / 2) * (key === 'left' ? -1 : 1));
+      view.goTo(view.top);
+    } else if (key === '/' || key === '?') {
+      const text = await readSearch(view, screen, key);
+      if (text === undefined) continue;
+      [search, direction] = [text || search, key === '/' ? 1 : -1];
+      const first = key === '/' ? view.top : Math.min(view.lines.length, view.top + view.height) - 1;
+      if (search) message = find(view, compile, text ? first : view.top + direction, direction);
+    } else if ((key === 'n' || key === 'N') && search) {
+      const toward = key === 'n' ? direction : -direction;
+      message = find(view, compile, view.top + toward, toward);
     }
-  });
-  return done === true;
+  }
 }
+
+const printed = (row: readonly Span[]): string =>
+  `${row.map(({ text, style }) => (style ? `\x1b[${style}m${text}\x1b[m` : text)).join('')}\n`;
 
 /** less */
 export const less = applet({ flags: 'NSRFXEinr' }, async (process, options) => {
@@ -120,7 +111,13 @@ export const less = applet({ flags: 'NSRFXEinr' }, async (process, options) => {
   let text = '';
   const status = await forEachInput(process, options.operands, async ({ reader }) => void (text += await readText(reader)));
   if (status !== 0) return status;
-  if (options.has('F') && text.split('\n').length <= terminal.rows) await process.stdout.write(text);
-  else await page(process, text);
+  const view = new LessView(text, terminal, {
+    hasNumbers: options.last('N', 'n')?.name === 'N',
+    hasColors: options.has('R') || options.has('r') || process.name === 'more',
+    chopsLines: options.has('S'),
+  });
+  const fits = options.has('F') && view.isAtEnd;
+  if (!fits) await withScreen(process, async (screen) => page(view, screen, await regexpsFor(process), options));
+  if (text && (fits || options.has('X'))) await process.stdout.write(view.page().map(printed).join(''));
   return 0;
 });

@@ -1,4 +1,4 @@
-/** Programs that run others: env, printenv, xargs, timeout, watch, time, nice, nohup, setsid, which. They find them as the shell does. */
+/** Programs that run others: env, printenv, xargs, timeout, time, nice, nohup, setsid, which. They find them as the shell does. */
 import type { Program } from '#host';
 import { applet, forEachInput, MisuseError, UsageError, wholeNumber, type GivenOptions, type Tool } from '../applet.ts';
 import { readText } from '../input.ts';
@@ -8,6 +8,7 @@ import { fileErrorText } from '../messages.ts';
 import { resolvePath } from '../paths.ts';
 import { findExecutable, type Programs } from '../program.ts';
 import { createConfirm } from '../confirm.ts';
+import { watch } from './watch.ts';
 
 /** What to start for some words; undefined where it was told that there is nothing. */
 async function launchOf(
@@ -211,50 +212,6 @@ const timeout = (programs: Programs): Program =>
       return isTimedOut && !options.has('preserve') && !process.isBusybox ? 124 : code;
     },
     125,
-  );
-
-const WATCH_SECONDS_MIN = 0.1;
-/** watch shows one screen, so it keeps no more of a command's output than this. */
-const WATCH_SCREEN_MAX = 1024 ** 2;
-
-/** watch: -n, -t, -d; runs a shell line again and again. */
-const watch = (programs: Programs): Program =>
-  applet(
-    {
-      flags: 'tdegxbc',
-      values: 'n',
-      stopAtOperand: true,
-      long: { interval: 'n', 'no-title': 't', differences: 'd' },
-      longOptionalValues: ['differences'],
-    },
-    async (process, options) => {
-      const seconds = Math.max(WATCH_SECONDS_MIN, Number(options.value('n') ?? 2));
-      if (Number.isNaN(seconds)) throw new UsageError(`failed to parse argument: '${options.value('n')!}'`);
-      const line = options.operands.join(' ');
-      if (line === '') throw new MisuseError('');
-      for (;;) {
-        let text = '';
-        const decoder = new TextDecoder();
-        const collect = {
-          write: (chunk: Uint8Array | string): Promise<void> => {
-            if (text.length < WATCH_SCREEN_MAX) text += typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true });
-            return Promise.resolve();
-          },
-          close: () => undefined,
-        };
-        const launch = await launchOf(process, programs, ['sh', '-c', line]);
-        if (!launch) return 127;
-        await spawnChild({ ...process, stderr: collect }, launch, { stdin: undefined, stdout: collect, isOneOfMany: true }).exit;
-        const time = new Date(process.clock.wallMs()).toUTCString().replace(/^(\w+), (\d+) (\w+) (\d+) (.*) GMT$/, '$1 $3 $2 $5 $4');
-        const title = options.has('t') ? '' : `Every ${seconds.toFixed(1)}s: ${line}    ${process.hostname}: ${time}\n\n`;
-        const shown = text
-          .split('\n')
-          .slice(0, (process.terminal?.rows ?? Infinity) - 3)
-          .join('\n');
-        await process.stdout.write(`\x1b[H\x1b[2J${title}${shown}`);
-        await process.clock.sleep(seconds * 1000);
-      }
-    },
   );
 
 /** time, nice, nohup, setsid, ionice, stdbuf: the command itself, whose surroundings the lab does not change. */

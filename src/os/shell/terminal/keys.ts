@@ -110,6 +110,21 @@ export class KeyReader {
     }
   }
 
+  /** Waits for work, and keeps what is typed meanwhile. Ctrl+C aborts the work and becomes the next key. */
+  async unlessInterrupted<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
+    const over = new AbortController();
+    const working = work(over.signal);
+    const watchKeys = async (): Promise<T | undefined> => {
+      for (let text; (text = await this.terminal.read(over.signal)) !== undefined;) {
+        const at = text.indexOf('\x03');
+        this.#buffer = at < 0 ? this.#buffer + text : text.slice(at);
+        if (at >= 0) return undefined;
+      }
+      return working;
+    };
+    return Promise.race([working, watchKeys()]).finally(() => over.abort());
+  }
+
   /** Gives the keys that were typed ahead back to the terminal, for the next program. */
   release(): void {
     this.terminal.unread(this.#buffer);

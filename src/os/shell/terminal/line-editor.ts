@@ -16,7 +16,7 @@ export interface Completion {
 
 export interface EditorOptions {
   readonly history: readonly string[];
-  readonly complete?: (before: string) => Promise<Completion>;
+  readonly complete?: (before: string, signal: AbortSignal) => Promise<Completion>;
   /** Only shells turn this on, because the page recognizes their prompts by it. */
   readonly hasBracketedPaste?: boolean;
   readonly marks?: CommandMarks | undefined;
@@ -128,8 +128,7 @@ export class LineEditor {
     this.#lastKey = key;
     if (line.edit(key)) return undefined;
     if (typeof pressed === 'object') line.insert(pressed.paste);
-    else if (key === '\t' && this.options.complete)
-      await this.#complete(await this.options.complete(line.text.slice(0, line.cursor)), isRepeated);
+    else if (key === '\t' && this.options.complete) await this.#complete(this.options.complete, isRepeated);
     else if (isCharacter(key)) line.insert(key);
     else if (key === 'up' || key === 'down') this.#goTo(this.#index + (key === 'up' ? -1 : 1));
     else if (key === 'alt-<' || key === 'alt->') this.#goTo(key === 'alt-<' ? 0 : this.options.history.length);
@@ -196,7 +195,10 @@ export class LineEditor {
     }
   }
 
-  async #complete({ insert, choices }: Completion, isRepeated: boolean): Promise<void> {
+  async #complete(complete: NonNullable<EditorOptions['complete']>, isRepeated: boolean): Promise<void> {
+    const before = this.#line.text.slice(0, this.#line.cursor);
+    await this.#write(this.#display.update(this.#content));
+    const { insert = '', choices = [] } = (await this.#keys.unlessInterrupted((signal) => complete(before, signal))) ?? {};
     this.#line.insert(insert);
     if (insert) this.#lastKey = '';
     if (insert || !isRepeated || choices.length < 2) return;

@@ -164,11 +164,13 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
   try {
     const command = words.length > 0 ? words.join(' ') : undefined;
     const asksForTerminal = !options.has('T') && (command === undefined || options.has('t'));
-    const wantsTerminal = asksForTerminal && process.stdin.terminal !== undefined && !options.has('n');
+    const wantsTerminal =
+      asksForTerminal && (options.values('t').length > 1 || (process.stdin.terminal !== undefined && !options.has('n')));
+    const { columns = 0, rows = 0 } = process.stdin.terminal ?? {};
     if (asksForTerminal && !wantsTerminal && process.terminal && !options.has('q'))
       await process.stderr.write('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
     // After a resume, the shell logs in again and finds its remote shell as it was.
-    const isLogin = wantsTerminal && command === undefined && process.checkpoint.key !== '';
+    const isLogin = wantsTerminal && process.stdin.terminal !== undefined && command === undefined && process.checkpoint.key !== '';
     if (isLogin) process.checkpoint.keep(RESUME_COMMAND, () => [process.name, ...process.argv]);
     const abilities = {
       ...(process.terminal?.wantsMarks && { wantsMarks: true }),
@@ -178,7 +180,7 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
       ...(isLogin ? { login: `${process.hostname}/${process.checkpoint.key}` } : {}),
       user,
       ...(command === undefined ? {} : { command }),
-      ...(wantsTerminal ? { terminal: { columns: process.stdin.terminal.columns, rows: process.stdin.terminal.rows, ...abilities } } : {}),
+      ...(wantsTerminal ? { terminal: { columns, rows, ...abilities } } : {}),
       env: { TERM: process.env['TERM'] ?? 'dumb' },
     };
     return await session(process, client, request, host, !options.has('n'));

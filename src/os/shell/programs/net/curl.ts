@@ -24,6 +24,7 @@ import { unpaced } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
 import { traceFetch, type Traced } from './tracing.ts';
+import { readPassword } from '../../terminal/prompts.ts';
 
 /** A failure curl tells as `curl: (code) text`. */
 class CurlError extends Error {
@@ -236,6 +237,14 @@ function outputOf({ sequence }: GivenOptions, position: number, url: URL): strin
   return name === '-' ? undefined : name;
 }
 
+/** Asks for the password if `-u` has only a user. Without a terminal, the password is empty. */
+async function withPassword({ terminal }: Process, options: GivenOptions): Promise<GivenOptions> {
+  const user = options.value('u');
+  if (user === undefined || user.includes(':')) return options;
+  const password = terminal ? await readPassword(terminal, `Enter host password for user '${user}':`) : '';
+  return { ...options, value: (name) => (name === 'u' ? `${user}:${password}` : options.value(name)) };
+}
+
 /** How far a transfer has come. `-w` prints it, also after a failure. */
 interface Progress {
   readonly startMs: number;
@@ -367,8 +376,9 @@ export const curlWith = (outside: Outside): Program =>
       long: LONG,
       longValues: ['data-raw', 'data-binary', 'json', 'cacert', 'key', 'connect-timeout', 'connect-to', 'resolve'],
     },
-    async (process, options) => {
-      if (options.operands.length === 0) throw new UsageError("(2) no URL specified\ncurl: try 'curl --help' for more information", 2);
+    async (process, given) => {
+      if (given.operands.length === 0) throw new UsageError("(2) no URL specified\ncurl: try 'curl --help' for more information", 2);
+      const options = await withPassword(process, given);
       let status = 0;
       for (const [position, url] of options.operands.entries()) {
         const progress: Progress = { startMs: process.clock.monotonicMs(), url, bytes: 0 };

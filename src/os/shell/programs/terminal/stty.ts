@@ -116,4 +116,5 @@ async function run(process: Tool, words: string[]): Promise<number> {
 }
 
 /** Settings such as `-echo` look like options, so they bypass the option parser. */
-export const stty: Program = (process) => applet({}, (tool) => run(tool, [...process.argv]))({ ...process, argv: [] });
+export const stty: Program = (process) =>
+  applet({}, (tool) => run(tool, [...process.argv]))({ ...process, argv: process.argv.filter((word) => word === '--help') });

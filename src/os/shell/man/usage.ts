@@ -1,0 +1,37 @@
+/** Describes how a command is used, for its manual page and its `--help`. */
+import { usageLine } from '../busybox.ts';
+import type { OptionSpec } from '../options.ts';
+import { allSummaries, type Summary } from './summaries.ts';
+
+export function optionLines(spec: OptionSpec): string[] {
+  const { flags = '', values = '', optionalValues = '', long = {}, longFlags = [], longValues = [], longOptionalValues = [] } = spec;
+  const names = new Set([
+    ...flags,
+    ...values,
+    ...optionalValues,
+    ...[...longFlags, ...longValues, ...longOptionalValues, ...Object.keys(long)].map((name) => long[name] ?? name),
+  ]);
+  return [...names].map((name) => {
+    const forms = [...new Set([name, ...Object.keys(long).filter((other) => long[other] === name)])];
+    const takesValue = [...values, ...longValues].includes(name);
+    const mayTakeValue = [...optionalValues, ...longOptionalValues].includes(name);
+    return (
+      forms.map((form) => (form.length === 1 ? `-${form}` : `--${form}`)).join(', ') +
+      (takesValue ? ' VALUE' : mayTakeValue ? `[${forms.at(-1)!.length > 1 ? '=' : ''}VALUE]` : '')
+    );
+  });
+}
+
+export function synopsisOf(name: string, summary: Summary | undefined, hasOptions: boolean): string {
+  const usage = summary?.operands === undefined ? usageLine(name).slice(name.length) : ` ${summary.operands}`;
+  return name + (hasOptions ? usage.replace(/^(?: \[(?:-[^[\]]*|OPTIONS)\](?:\.\.\.)?)*/, ' [OPTION]...') : usage);
+}
+
+export function helpText(name: string, spec: OptionSpec): string {
+  const summary = allSummaries().get(name);
+  const options = optionLines(spec)
+    .map((line) => `  ${line}\n`)
+    .join('');
+  const about = summary ? `${summary.about[0]!.toUpperCase()}${summary.about.slice(1)}.\n` : '';
+  return `Usage: ${synopsisOf(name, summary, options !== '')}\n${about}${options && `\nOptions:\n${options}`}`;
+}
