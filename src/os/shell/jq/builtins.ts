@@ -305,8 +305,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
       while (!inputs.isEmpty) yield { value: inputs.next() };
     },
   ],
-  ['env/0', (_item, _args, { variables }) => [{ value: variables.get('ENV') }]],
-  ['now/0', (_item, _args, { variables }) => [{ value: variables.get('__now') }]],
+  ['env/0', (_item, _args, { variables }) => [{ value: variables.get('ENV')?.value }]],
+  ['now/0', (_item, _args, { variables }) => [{ value: variables.get('__now')?.value }]],
   ['format/1', over((value, name) => format(textOf(name), value))],
   ['tosorted/0', plain((value) => sortedKeys(value) as Fields)],
 ]);

@@ -4,7 +4,7 @@ import { demandLength } from '../input.ts';
 import { unitsOf } from '../pace.ts';
 import { changeAt, valueAt, type Path } from './paths.ts';
 import { JqSyntaxError, parseFilter, type Filter } from './syntax.ts';
-import { format, isFields, isTrue, JqError, operate, shown, textOf, typeOf, type Fields } from './values.ts';
+import { format, isFields, isTrue, JqError, operate, shown, textOf, typeOf } from './values.ts';
 
 /** A value and the path to it; without a path when nobody asked for one. */
 export interface Item {
@@ -22,12 +22,24 @@ interface Closure {
 /** A function of jq's own: from an input and filters to results. */
 export type Builtin = (input: Item, args: readonly Filter[], scope: Scope) => Iterable<Item>;
 
+type Pair = readonly [key: Item, value: Item];
+
+/** How filters take data apart and put it together. yq has its own model, whose items also have comments and styles. */
+export interface DataModel {
+  index(of: Item, key: Item): Iterable<Item>;
+  iterate(of: Item): Iterable<Item>;
+  array(items: readonly Item[], input: Item): Item;
+  object(pairs: readonly Pair[], input: Item): Item;
+  operate(operator: string, a: Item, b: Item, scope: Scope): Iterable<Item>;
+}
+
 /** Names in scope. */
 export interface Scope {
   /** By name and number of arguments: `map/1`. */
   readonly builtins: ReadonlyMap<string, Builtin>;
-  readonly variables: ReadonlyMap<string, unknown>;
-  readonly functions: ReadonlyMap<string, Closure>;
+  readonly variables: ReadonlyMap<string, Item>;
+  readonly findFunction: (signature: string) => Closure | undefined;
+  readonly model: DataModel;
   /** What `input` and `inputs` read. */
   readonly inputs: { next(): unknown; readonly isEmpty: boolean };
   /** Steps that are left until the next result: filters run in one go, and one without end must not hold the machine. */
@@ -45,10 +57,19 @@ export function step({ meter }: Pick<Scope, 'meter'>, count = 1): void {
   if (meter.left < 0) throw new JqError(`stopped after ${STEPS_MAX} steps without a result`);
 }
 
-const withVariable = (scope: Scope, name: string, value: unknown): Scope => ({
+const withVariable = (scope: Scope, name: string, value: Item): Scope => ({
   ...scope,
   variables: new Map(scope.variables).set(name, value),
 });
+
+const withClosure = (scope: Scope, signature: string, closure: Closure): Scope => ({
+  ...scope,
+  findFunction: (wanted) => (wanted === signature ? closure : scope.findFunction(wanted)),
+});
+
+/** Runs a filter whose results need no paths. */
+const operands = (filter: Filter, item: Item, scope: Scope): Generator<Item> =>
+  run(filter, item.path ? { value: item.value } : item, scope);
 
 /** All results of a filter on a value, without paths. */
 export function* results(filter: Filter, value: unknown, scope: Scope): Generator<unknown> {
@@ -81,17 +102,28 @@ function* recurse(item: Item, scope: Scope): Generator<Item> {
   if (typeof item.value === 'object' && item.value !== null) for (const child of iterate(item)) yield* recurse(child, scope);
 }
 
+const JSON_MODEL: DataModel = {
+  index: (of, key) => [below(of, key.value)],
+  iterate,
+  array: (items) => ({ value: items.map(({ value }) => value) }),
+  object(pairs) {
+    if (pairs.some(([key]) => typeof key.value !== 'string')) throw new JqError('Object keys must be strings');
+    return { value: Object.fromEntries(pairs.map(([key, { value }]) => [key.value as string, value])) };
+  },
+  operate(operator, a, b, scope) {
+    const value = operate(operator, a.value, b.value);
+    if (Array.isArray(value)) step(scope, unitsOf(value.length));
+    return [{ value }];
+  },
+};
+
 /** Every combination of an object's keys and values. */
-function* objects(entries: readonly (readonly [Filter, Filter])[], value: unknown, scope: Scope, sofar: Fields): Generator<Item> {
-  const [first, ...rest] = entries;
-  if (!first) {
-    yield { value: sofar };
-    return;
-  }
-  for (const key of results(first[0], value, scope)) {
-    if (typeof key !== 'string') throw new JqError(`Object keys must be strings`);
-    for (const one of results(first[1], value, scope)) yield* objects(rest, value, scope, { ...sofar, [key]: one });
-  }
+function* objects(entries: readonly (readonly [Filter, Filter])[], item: Item, scope: Scope, sofar: readonly Pair[]): Generator<Item> {
+  const next = entries[sofar.length];
+  if (!next) yield scope.model.object(sofar, item);
+  else
+    for (const key of operands(next[0], item, scope))
+      for (const value of operands(next[1], item, scope)) yield* objects(entries, item, scope, [...sofar, [key, value]]);
 }
 
 function* assign(operator: string, left: Filter, right: Filter, { value }: Item, scope: Scope): Generator<Item> {
@@ -137,18 +169,14 @@ function* binary(filter: Filter & { type: 'binary' }, item: Item, scope: Scope):
     yield* run(right, item, scope);
   } else if (operator === '//') yield* alternative(left, right, item, scope);
   else if (operator === 'and' || operator === 'or') {
-    for (const a of results(left, item.value, scope)) {
+    for (const { value: a } of operands(left, item, scope)) {
       if (isTrue(a) === (operator === 'or')) yield { value: operator === 'or' };
-      else for (const b of results(right, item.value, scope)) yield { value: isTrue(b) };
+      else for (const { value: b } of operands(right, item, scope)) yield { value: isTrue(b) };
     }
   } else if (/[^=!<>]=$|^=$|^\|=$/.test(operator)) yield* assign(operator, left, right, item, scope);
   else
-    for (const b of results(right, item.value, scope))
-      for (const a of results(left, item.value, scope)) {
-        const value = operate(operator, a, b);
-        if (Array.isArray(value)) step(scope, unitsOf(value.length));
-        yield { value };
-      }
+    for (const b of operands(right, item, scope))
+      for (const a of operands(left, item, scope)) yield* scope.model.operate(operator, a, b, scope);
 }
 
 function* attempt(filter: Filter & { type: 'try' }, item: Item, scope: Scope): Generator<Item> {
@@ -161,18 +189,18 @@ function* attempt(filter: Filter & { type: 'try' }, item: Item, scope: Scope): G
 }
 
 function* fold(filter: Filter & { type: 'reduce' | 'foreach' }, item: Item, scope: Scope): Generator<Item> {
-  for (const initial of results(filter.initial, item.value, scope)) {
+  for (const initial of operands(filter.initial, item, scope)) {
     let state = initial;
-    for (const value of results(filter.source, item.value, scope)) {
+    for (const value of operands(filter.source, item, scope)) {
       const inner = withVariable(scope, filter.name, value);
-      let last: unknown = null;
-      for (const next of results(filter.update, state, inner)) {
+      let last: Item = { value: null };
+      for (const next of run(filter.update, state, inner)) {
         last = next;
-        if (filter.type === 'foreach') yield* filter.extract ? run(filter.extract, { value: next }, inner) : [{ value: next }];
+        if (filter.type === 'foreach') yield* filter.extract ? run(filter.extract, next, inner) : [next];
       }
       state = last;
     }
-    if (filter.type === 'reduce') yield { value: state };
+    if (filter.type === 'reduce') yield state;
   }
 }
 
@@ -182,12 +210,12 @@ function* text(filter: Filter & { type: 'text' }, item: Item, scope: Scope, at =
   if (part === undefined) yield { value: sofar };
   else if (typeof part === 'string') yield* text(filter, item, scope, at + 1, sofar + part);
   else
-    for (const value of results(part, item.value, scope))
+    for (const { value } of operands(part, item, scope))
       yield* text(filter, item, scope, at + 1, sofar + (filter.format ? format(filter.format, value) : textOf(value)));
 }
 
 function* call(name: string, args: readonly Filter[], item: Item, scope: Scope): Generator<Item> {
-  const known = scope.functions.get(`${name}/${args.length}`);
+  const known = scope.findFunction(`${name}/${args.length}`);
   if (!known) {
     const builtin = scope.builtins.get(`${name}/${args.length}`);
     if (!builtin) throw new JqSyntaxError(`${name}/${args.length} is not defined`);
@@ -198,12 +226,8 @@ function* call(name: string, args: readonly Filter[], item: Item, scope: Scope):
     const parameter = known.parameters[at];
     if (parameter === undefined) yield* run(known.body, item, inner);
     else if (parameter.startsWith('$'))
-      for (const value of results(args[at]!, item.value, scope)) yield* bind(at + 1, withVariable(inner, parameter.slice(1), value));
-    else
-      yield* bind(at + 1, {
-        ...inner,
-        functions: new Map(inner.functions).set(`${parameter}/0`, { parameters: [], body: args[at]!, scope }),
-      });
+      for (const value of operands(args[at]!, item, scope)) yield* bind(at + 1, withVariable(inner, parameter.slice(1), value));
+    else yield* bind(at + 1, withClosure(inner, `${parameter}/0`, { parameters: [], body: args[at]!, scope }));
   };
   yield* bind(0, known.scope);
 }
@@ -211,14 +235,13 @@ function* call(name: string, args: readonly Filter[], item: Item, scope: Scope):
 /** The scope with a definition in it; the function can call itself. */
 function withFunction(scope: Scope, { name, parameters, body }: Filter & { type: 'define' }): Scope {
   const closure: Closure = { parameters, body, scope };
-  const inner: Scope = { ...scope, functions: new Map(scope.functions).set(`${name}/${parameters.length}`, closure) };
-  closure.scope = inner;
-  return inner;
+  closure.scope = withClosure(scope, `${name}/${parameters.length}`, closure);
+  return closure.scope;
 }
 
-function variable(name: string, scope: Scope): unknown {
+function variable(name: string, scope: Scope): Item {
   if (!scope.variables.has(name)) throw new JqSyntaxError(`$${name} is not defined`);
-  return scope.variables.get(name);
+  return scope.variables.get(name)!;
 }
 
 /** Yields the results of a filter on an item. */
@@ -241,26 +264,26 @@ export function* run(filter: Filter, item: Item, scope: Scope): Generator<Item> 
       yield { value: format(filter.name, item.value) };
       break;
     case 'index':
-      for (const of of run(filter.of, item, scope)) for (const key of results(filter.key, item.value, scope)) yield below(of, key);
+      for (const of of run(filter.of, item, scope)) for (const key of operands(filter.key, item, scope)) yield* scope.model.index(of, key);
       break;
     case 'slice':
       for (const of of run(filter.of, item, scope)) {
-        const [start] = filter.from ? results(filter.from, item.value, scope) : [null];
-        const [end] = filter.to ? results(filter.to, item.value, scope) : [null];
-        yield below(of, { start: start ?? null, end: end ?? null });
+        const [start] = filter.from ? operands(filter.from, item, scope) : [];
+        const [end] = filter.to ? operands(filter.to, item, scope) : [];
+        yield* scope.model.index(of, { value: { start: start?.value ?? null, end: end?.value ?? null } });
       }
       break;
     case 'iterate':
-      for (const of of run(filter.of, item, scope)) yield* iterate(of);
+      for (const of of run(filter.of, item, scope)) yield* scope.model.iterate(of);
       break;
     case 'try':
       yield* attempt(filter, item, scope);
       break;
     case 'array':
-      yield { value: filter.body ? [...results(filter.body, item.value, scope)] : [] };
+      yield scope.model.array(filter.body ? [...operands(filter.body, item, scope)] : [], item);
       break;
     case 'object':
-      yield* objects(filter.entries, item.value, scope, {});
+      yield* objects(filter.entries, item, scope, []);
       break;
     case 'binary':
       yield* binary(filter, item, scope);
@@ -280,7 +303,7 @@ function* runNamed(filter: Filter, item: Item, scope: Scope): Generator<Item> {
       }
       break;
     case 'if':
-      for (const value of results(filter.condition, item.value, scope)) {
+      for (const { value } of operands(filter.condition, item, scope)) {
         if (isTrue(value)) yield* run(filter.then, item, scope);
         else if (filter.otherwise) yield* run(filter.otherwise, item, scope);
         else yield item;
@@ -291,10 +314,10 @@ function* runNamed(filter: Filter, item: Item, scope: Scope): Generator<Item> {
       yield* fold(filter, item, scope);
       break;
     case 'bind':
-      for (const value of results(filter.source, item.value, scope)) yield* run(filter.body, item, withVariable(scope, filter.name, value));
+      for (const value of operands(filter.source, item, scope)) yield* run(filter.body, item, withVariable(scope, filter.name, value));
       break;
     case 'variable':
-      yield { value: variable(filter.name, scope) };
+      yield variable(filter.name, scope);
       break;
     case 'call':
       yield* call(filter.name, filter.args, item, scope);
@@ -330,11 +353,22 @@ def min_by(f): sort_by(f) | first; def max_by(f): sort_by(f) | last; def min: so
 def pick(f): . as $top | reduce path(f) as $p (null; setpath($p; $top | getpath($p))); def todate(f): strftime(f); def error(m): m | error;
 def index($s): indices($s) | .[0]; def rindex($s): indices($s) | .[-1]; def ascii: [.] | implode; def debug(f): .; def abs: if . < 0 then -. else . end;
 def splits($re): splits($re; ""); def splits($re; $flags): split($re; $flags) | .[]; def isvalid(f): try (f | true) catch false; def objects_or_arrays: iterables;
-.`;
+`;
+
+/** What a language adds to the engine. The definitions in `prelude` may call each other in any order. */
+type Dialect = Partial<Pick<Scope, 'model' | 'meter' | 'regexps'>> & { readonly prelude?: string };
 
 /** The scope programs start in. */
-export function baseScope(builtins: Scope['builtins'], variables: ReadonlyMap<string, unknown>, inputs: Scope['inputs']): Scope {
-  let scope: Scope = { builtins, variables, functions: new Map(), inputs, meter: { left: STEPS_MAX } };
-  for (let filter = parseFilter(PRELUDE); filter.type === 'define'; filter = filter.rest) scope = withFunction(scope, filter);
+export function baseScope(
+  builtins: Scope['builtins'],
+  values: ReadonlyMap<string, unknown>,
+  inputs: Scope['inputs'],
+  { prelude = '', model = JSON_MODEL, meter = { left: STEPS_MAX }, regexps }: Dialect = {},
+): Scope {
+  const functions = new Map<string, Closure>();
+  const variables = new Map([...values].map(([name, value]) => [name, { value }]));
+  const scope: Scope = { builtins, variables, findFunction: (signature) => functions.get(signature), model, inputs, meter, regexps };
+  for (let filter = parseFilter(PRELUDE + prelude); filter.type === 'define'; filter = filter.rest)
+    functions.set(`${filter.name}/${filter.parameters.length}`, { parameters: filter.parameters, body: filter.body, scope });
   return scope;
 }

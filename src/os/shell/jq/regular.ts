@@ -38,7 +38,7 @@ function search({ regexps }: Scope, text: unknown, pattern: unknown, flags: unkn
   }
 }
 
-export const captured = (names: Pattern['names'], { groups }: Match): Fields =>
+const captured = (names: Pattern['names'], { groups }: Match): Fields =>
   Object.fromEntries(names.flatMap((name, group) => (name === undefined ? [] : [[name, groups[group] ?? null]])));
 
 /** The objects that `match` returns. Their offsets and lengths count code points. */

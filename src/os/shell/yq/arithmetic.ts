@@ -1,6 +1,6 @@
-/** The operators that combine two nodes: arithmetic, merging and comparisons. jq's engine computes the values of scalars. */
+/** The operators where they differ from jq's: they keep comments and styles, integers have 64 bits, and `==` matches wildcards. */
 import { step } from '../jq/evaluate.ts';
-import { compare, operate } from '../jq/values.ts';
+import { operate } from '../jq/values.ts';
 import {
   append,
   copy,
@@ -8,12 +8,12 @@ import {
   integerOf,
   isNull,
   isNumber,
-  isTruthy,
   numberOf,
   overwrite,
   pathText,
   placed,
   takeAttributes,
+  toValue,
   typeOf,
   unsupported,
   YqError,
@@ -70,19 +70,6 @@ function add(scope: Metered, left: Node, right: Node): Node {
   return { ...left, tag: text.tag, value: operate('+', left.value, isNull(right) ? '' : right.value) as string };
 }
 
-function subtract(scope: Metered, left: Node, right: Node): Node {
-  if (left.kind === 'map') throw new YqError('maps not yet supported for subtraction');
-  if (left.kind !== right.kind) throw new YqError(`${described(right)} cannot be subtracted from ${left.tag}`);
-  if (left.kind !== 'seq')
-    throw new YqError(left.tag === '!!str' ? 'strings cannot be subtracted' : `${left.tag} cannot be added to ${right.tag}`);
-  const unwanted = new Set(right.children.map((child) => fingerprint(scope, child)));
-  return copy(
-    scope,
-    left,
-    left.children.filter((child) => !unwanted.has(fingerprint(scope, child))),
-  );
-}
-
 /** The flags: `+` appends sequences, `d` merges them by index, `?` takes only existing keys, `n` only new ones, and `c` replaces tags. */
 function merge(scope: Metered, target: Node, source: Node, flags: string): void {
   const mayWrite = !flags.includes('n') || isNull(target);
@@ -101,64 +88,50 @@ function merge(scope: Metered, target: Node, source: Node, flags: string): void 
     const found = existing.get(child.key!.value);
     if (found && !flags.includes('n')) takeAttributes(found.key!, child.key!);
     if (found || !flags.includes('?') || source.kind === 'seq')
-      merge(scope, found ?? append(target, fromValue(null), child.key), child, flags);
+      merge(scope, found ?? append(target, fromValue(scope, null), child.key), child, flags);
   }
 }
 
-function multiply(scope: Metered, left: Node, right: Node, flags: string): Node {
-  const result = copy(scope, left);
-  if (isNull(right)) return result;
-  if ((right.kind === 'map' || right.kind === 'seq') && (isNull(left) || left.kind === right.kind)) {
-    result.header ||= right.header;
-    merge(scope, result, right, flags);
+function arithmetic(scope: Metered, operator: string, left: Node, right: Node, flags: string): Node {
+  if (isNumber(left) && isNumber(right)) return calculate(operator, left, right);
+  if (left.tag === '!!timestamp') throw unsupported('arithmetic on dates');
+  if (isNull(left) && '+-'.includes(operator)) return placed(copy(scope, right), left);
+  if (operator === '+') return add(scope, left, right);
+  if (operator === '-' && left.kind === 'seq' && right.kind === 'seq') {
+    const unwanted = new Set(right.children.map((child) => fingerprint(scope, child)));
+    const kept = left.children.filter((child) => !unwanted.has(fingerprint(scope, child)));
+    return copy(scope, left, kept);
+  }
+  if (operator === '*' && (isNull(right) || (right.kind !== 'scalar' && (isNull(left) || left.kind === right.kind)))) {
+    const result = copy(scope, { ...left, header: left.header || right.header });
+    if (!isNull(right)) merge(scope, result, right, flags);
     return result;
   }
-  const [text, count] = left.tag === '!!str' ? [left, right] : [right, left];
-  if (text.tag !== '!!str' || count.tag !== '!!int') throw new YqError(`cannot multiply ${left.tag} with ${right.tag}`);
-  if (numberOf(count) < 0) throw new YqError(`cannot repeat string by a negative number (${count.value})`);
-  return { ...result, tag: '!!str', value: (operate('*', text.value, numberOf(count)) as string | null) ?? '' };
+  return placed(fromValue(scope, operate(operator, toValue(scope, left), toValue(scope, right)) ?? ''), left);
 }
 
-/** `+`, `-`, `*`, `/` and `%`. */
-export function arithmetic(scope: Metered, operator: string, left: Node, right: Node, flags: string): Node {
-  if (isNumber(left) && isNumber(right)) return calculate(operator, left, right);
-  if (operator === '*') return multiply(scope, left, right, flags);
-  if (left.tag === '!!timestamp') throw unsupported('arithmetic on dates');
-  if (operator === '+' || operator === '-')
-    return isNull(left) ? placed(copy(scope, right), left) : (operator === '+' ? add : subtract)(scope, left, right);
-  if (operator === '/' && typeOf(left) === '!!str' && typeOf(right) === '!!str') return placed(split(scope, left.value, right.value), left);
-  throw new YqError(`${left.tag} cannot ${operator === '/' ? 'be divided' : 'modulo'} by ${right.tag}`);
+/** The value by which a scalar is ordered. Times are converted to UTC. */
+export function sortKey(scope: Metered, node: Node): unknown {
+  if (/^\d{4}-\d\d-\d\d(?:$|T.*(?:Z|[-+]\d\d:\d\d)$)/.test(node.value)) return new Date(node.value).toJSON() || node.value;
+  return node.kind === 'scalar' ? toValue(scope, node) : node.value;
 }
 
-export function split(scope: Metered, text: string, separator: string): Node {
-  const parts = text && separator ? text.split(separator) : [...text];
-  step(scope, parts.length);
-  return fromValue(parts);
-}
-
-/** `==` compares the text of scalars whatever their types are, and no collection equals another. */
-export function isEqual(left: Node | undefined, right: Node | undefined): boolean {
-  if (!left || !right || isNull(left)) return isNull(left) && isNull(right);
-  return left.kind === 'scalar' && right.kind === 'scalar' && wildcard(right.value)(left.value);
-}
-
-const valueOf = (node: Node): unknown =>
-  isNull(node) ? null : isNumber(node) ? numberOf(node) : node.tag === '!!bool' ? isTruthy(node) : node.value;
-
-/** The milliseconds of an RFC 3339 date, or NaN for anything else. */
-export const timeOf = ({ value }: Node): number => (/^\d{4}-\d\d-\d\d(?:$|T.*(?:Z|[-+]\d\d:\d\d)$)/.test(value) ? Date.parse(value) : NaN);
-
-export function compareNodes(left: Node, right: Node): number {
-  const elapsedMs = timeOf(left) - timeOf(right);
-  return Number.isNaN(elapsedMs) ? compare(valueOf(left), valueOf(right)) : elapsedMs;
-}
-
-/** `<`, `<=`, `>` and `>=`. */
-export function isOrdered(operator: string, left: Node | undefined, right: Node | undefined): boolean {
-  if (!left || !right) return left === right && operator.endsWith('=');
+function holds(scope: Metered, operator: string, left: Node | undefined, right: Node | undefined): boolean {
+  if (operator === '!=') return !holds(scope, '==', left, right);
+  if (!left || !right || isNull(left)) return isNull(left) && isNull(right) && operator.endsWith('=');
+  if (operator === '==') return left.kind === 'scalar' && right.kind === 'scalar' && wildcard(right.value)(left.value);
   if (left.kind !== 'scalar') throw new YqError(`${left.kind === 'map' ? 'maps' : 'arrays'} not yet supported for comparison`);
-  if (isNull(left) || isNull(right)) return isNull(left) && isNull(right) && operator.endsWith('=');
-  if (right.kind !== 'scalar' || left.tag === '!!bool' || typeof valueOf(left) !== typeof valueOf(right))
+  if (isNull(right)) return false;
+  const [a, b] = [sortKey(scope, left), sortKey(scope, right)];
+  if (right.kind !== 'scalar' || left.tag === '!!bool' || typeof a !== typeof b)
     throw new YqError(`${left.tag} not yet supported for comparison`);
-  return operate(operator, compareNodes(left, right), 0) as boolean;
+  return operate(operator, a, b) as boolean;
+}
+
+/** `operator` includes the flags of a merge. A side without results is undefined. */
+export function combine(scope: Metered, operator: string, left: Node | undefined, right: Node | undefined): Node[] {
+  if (/^[=!<>]/.test(operator)) return [placed(fromValue(scope, holds(scope, operator, left, right)), left)];
+  if (left && right) return [arithmetic(scope, operator[0]!, left, right, operator.slice(1))];
+  const only = left ?? right;
+  return operator === '+' && only ? [copy(scope, only)] : [];
 }

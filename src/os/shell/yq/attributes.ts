@@ -6,7 +6,7 @@ const commentText = (comment = ''): string => comment.replace(/^---\n|^# /gm, ''
 
 export const ATTRIBUTE_READERS: Readonly<Record<string, (node: Node) => string>> = {
   style: ({ style }) => style,
-  'tag type': ({ tag }) => tag,
+  tag: ({ tag }) => tag,
   kind: ({ kind }) => kind,
   anchor: ({ anchor }) => anchor ?? '',
   alias: ({ value }) => value,

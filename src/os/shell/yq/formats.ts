@@ -4,20 +4,7 @@ import { decodeBase64Text } from '#stdlib';
 import { step } from '../jq/evaluate.ts';
 import { readValues } from '../jq/json-input.ts';
 import { DEPTH_MAX, format as jqFormat } from '../jq/values.ts';
-import {
-  append,
-  collection,
-  copy,
-  fromValue,
-  integerOf,
-  isTruthy,
-  numberOf,
-  scalar,
-  typeOf,
-  unsupported,
-  YqError,
-  type Node,
-} from './node.ts';
+import { append, collection, copy, integerOf, plainTag, scalar, toValue, typeOf, unsupported, YqError, type Node } from './node.ts';
 import { readYamlNodes } from './read-yaml.ts';
 import { explode, type Traversal } from './traverse.ts';
 import { writeYamlNode, type YamlLayout } from './write-yaml.ts';
@@ -30,22 +17,7 @@ export interface Layout extends YamlLayout {
   readonly csvSeparator?: string;
 }
 
-const NAMES: readonly string[] = [
-  'yaml|y',
-  'kyaml|ky',
-  'json|j',
-  'props|p',
-  'csv|c',
-  'tsv|t',
-  'xml|x',
-  'base64',
-  'uri',
-  'toml',
-  'hcl|h',
-  'shell|s',
-  'lua|l',
-  'ini|i',
-];
+const NAMES: readonly string[] = 'yaml|y kyaml|ky json|j props|p csv|c tsv|t xml|x base64 uri toml hcl|h shell|s lua|l ini|i'.split(' ');
 
 /** The full name of a format that the real yq knows. */
 export const findFormat = (name: string): string | undefined =>
@@ -57,20 +29,14 @@ export function requireFormat(name: string): string {
   return format;
 }
 
-function jsonScalar(node: Node): string {
-  const type = typeOf(node);
-  if (type === '!!null') return 'null';
-  if (type === '!!bool') return String(isTruthy(node));
-  if (type === '!!int') return String(integerOf(node));
-  if (type !== '!!float') return JSON.stringify(node.value);
-  if (!Number.isFinite(numberOf(node))) throw new YqError(`json: unsupported value: ${node.value}`);
-  return String(numberOf(node));
-}
-
-function json(node: Node, indent: string, margin: string): string {
-  if (node.kind !== 'map' && node.kind !== 'seq') return jsonScalar(node);
+function json(scope: Traversal, node: Node, indent: string, margin: string): string {
+  if (node.kind !== 'map' && node.kind !== 'seq') {
+    const value = toValue(scope, node);
+    if (typeof value === 'number' && !Number.isFinite(value)) throw new YqError(`json: unsupported value: ${node.value}`);
+    return typeOf(node) === '!!int' ? String(integerOf(node)) : JSON.stringify(value);
+  }
   const keyOf = ({ key }: Node): string => (node.kind === 'map' ? `${JSON.stringify(key!.value)}:${indent && ' '}` : '');
-  const items = node.children.map((child) => margin + indent + keyOf(child) + json(child, indent, margin + indent)).join(',');
+  const items = node.children.map((child) => margin + indent + keyOf(child) + json(scope, child, indent, margin + indent)).join(',');
   return node.kind === 'map' ? `{${items && items + margin}}` : `[${items && items + margin}]`;
 }
 
@@ -94,15 +60,8 @@ function properties(node: Node, { propertiesSeparator = ' = ', hasArrayBrackets,
 
 function shellVariables(node: Node): string {
   const quote = (text: string): string => (/\W/.test(text) ? `'${text.replaceAll("'", `'"'"'`)}'` : text);
-  const leaves = leavesOf(
-    node,
-    (name, { key }) =>
-      (name && `${name}_`) +
-      key!.value
-        .normalize('NFKD')
-        .replace(/[^ -~]/g, '')
-        .replace(/\W/g, '_'),
-  );
+  const ascii = (text: string): string => text.normalize('NFKD').replace(/[^ -~]/g, '');
+  const leaves = leavesOf(node, (name, { key }) => (name && `${name}_`) + ascii(key!.value).replace(/\W/g, '_'));
   return leaves.map(([name, { value }]) => `${name.replace(/^\d/, '_$&') || 'value'}=${quote(value)}\n`).join('');
 }
 
@@ -145,7 +104,7 @@ export function encode(scope: Traversal, given: Node, format: string, layout: La
     case 'yaml':
       return node.header && unwrapped === '\n' ? '' : (unwrapped ?? writeYamlNode(node, layout));
     case 'json':
-      return unwrapped ?? `${json(node, ' '.repeat(layout.indent), layout.indent > 0 ? '\n' : '')}\n`;
+      return unwrapped ?? `${json(scope, node, ' '.repeat(layout.indent), layout.indent > 0 ? '\n' : '')}\n`;
     case 'props':
       return properties(node, layout);
     case 'shell':
@@ -175,7 +134,8 @@ function readJsonNodes(text: string): Node[] {
     }
     const parent = open.at(-1);
     const kind = token === '[' ? 'seq' : token === '{' ? 'map' : undefined;
-    const node = kind ? collection(kind) : /^-?\d+$/.test(token) ? scalar(token, '!!int') : fromValue(JSON.parse(token));
+    const value = kind || /^-?\d+$/.test(token) ? token : String(JSON.parse(token));
+    const node = kind ? collection(kind) : scalar(value, token.startsWith('"') ? '!!str' : plainTag(value));
     const isKey: boolean = parent?.kind === 'map' && !key;
     if (!parent) documents.push(node);
     else if (!isKey) append(parent, node, key);

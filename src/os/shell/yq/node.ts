@@ -1,7 +1,6 @@
-/** yq's data: a tree that expressions change in place. Unlike jq's values, a node has comments, a style, an anchor and a parent. */
+/** A YAML document as a tree that assignments change in place. A node has its spelling, comments, style, anchor and parent. */
 import { step, type Scope } from '../jq/evaluate.ts';
-import { isFields } from '../jq/values.ts';
-import { demandLength } from '../input.ts';
+import { demandItems, demandLength } from '../input.ts';
 
 /** yq prints the message after `Error: ` and exits with 1. */
 export class YqError extends Error {}
@@ -97,18 +96,16 @@ export function copy(scope: Metered, node: Node, children: readonly Node[] = nod
   );
 }
 
-/** A new sequence with copies of the items. */
-export const sequenceOf = (scope: Metered, items: readonly Node[]): Node => copy(scope, collection('seq'), items);
-
 /** Gives a result the position of the node that it was computed from. */
-export const placed = (result: Node, { parent, key }: Node): Node => Object.assign(result, { parent, key });
+export const placed = (result: Node, from: Node | undefined): Node => Object.assign(result, { parent: from?.parent, key: from?.key });
 
-export function fromValue(value: unknown): Node {
-  if (Array.isArray(value)) return collection('seq', value.map(fromValue));
-  if (!isFields(value)) return typeof value === 'string' ? scalar(value) : scalar(String(value), plainTag(String(value)));
-  const map = collection('map');
-  for (const [key, item] of Object.entries(value)) append(map, fromValue(item), scalar(key));
-  return map;
+export function fromValue(scope: Metered, value: unknown): Node {
+  step(scope);
+  if (typeof value !== 'object' || !value) return scalar(String(value), typeof value === 'string' ? '!!str' : plainTag(String(value)));
+  if (Array.isArray(value)) demandItems(value.length);
+  const node = collection(Array.isArray(value) ? 'seq' : 'map');
+  for (const [key, item] of Object.entries(value)) append(node, fromValue(scope, item), scalar(key));
+  return node;
 }
 
 export const resolved = (node: Node): Node => (node.kind === 'alias' && node.target ? resolved(node.target) : node);
@@ -129,6 +126,14 @@ export function integerOf({ value }: Node): bigint {
 
 export const numberOf = (node: Node): number =>
   Number(typeOf(node) === '!!int' ? integerOf(node) : node.value.replaceAll('_', '').replace(/\.?inf/i, 'Infinity'));
+
+/** The value that jq's functions see. */
+export function toValue(scope: Metered, node: Node): unknown {
+  step(scope, node.children.length + (node.value.length >> 8));
+  if (node.kind === 'seq') return node.children.map((child) => toValue(scope, child));
+  if (node.kind === 'map') return Object.fromEntries(node.children.map((child) => [child.key!.value, toValue(scope, child)]));
+  return isNull(node) ? null : isNumber(node) ? numberOf(node) : node.tag === '!!bool' ? isTruthy(node) : node.value;
+}
 
 /** The parent first, and the document last. */
 export const ancestorsOf = ({ parent }: Node): Node[] => (parent ? [parent, ...ancestorsOf(parent)] : []);

@@ -68,7 +68,7 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f
 
 const text = (value: string): Expression => ({ type: 'literal', value, tag: '!!str' });
 const binary = (operator: string, left: Expression, right: Expression): Binary => ({ type: 'binary', operator, flags: '', left, right });
-const badExpression = (): YqError => new YqError('bad expression, please check expression syntax');
+export const badExpression = (): YqError => new YqError('bad expression, please check expression syntax');
 const isClosing = (token: string | undefined): boolean => token === undefined || /^[)\]}]/.test(token);
 const operatorOf = (token: string): string => /^\*=?|^\|?=(?!=)/.exec(token)?.[0] ?? token;
 const precedenceOf = (token: string): number => PRECEDENCE.findIndex((level) => level.split(' ').includes(operatorOf(token)));
@@ -146,7 +146,7 @@ class Parser {
     const [, name, bare] = /^(\w+)\(([^]*)\)$/.exec(token) ?? [];
     if (name) return { type: 'call', name, argument: text(bare!) };
     if (precedenceOf(token) >= 0) throw new YqError(`'${token}' expects 2 args but there is ${this.#peek() ? 1 : 0}`);
-    if (!this.functionNames.includes(token)) throw badExpression();
+    if (token !== '.' && !this.functionNames.includes(token)) throw badExpression();
     if (this.#peek() === '(' && this.#tokens.lastIndexOf(')') < 0)
       throw new YqError(`bad expression - probably missing close bracket on ${token.toUpperCase()}`);
     return { type: 'call', name: token, argument: this.#peek() === '(' ? this.#primary() : undefined };

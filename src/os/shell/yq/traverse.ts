@@ -1,10 +1,11 @@
 /** Finds the nodes below a node, through aliases and merge keys. Outside a condition, yq creates the keys that it doesn't find. */
 import { compileGlob } from '#stdlib';
 import { step } from '../jq/evaluate.ts';
+import { JqError } from '../jq/values.ts';
 import { append, copy, isNull, nullNode, resolved, scalar, setChildren, YqError, type Metered, type Node } from './node.ts';
 
 export interface Traversal extends Metered {
-  readonly isReadOnly: boolean;
+  isReadOnly: boolean;
   /** By the YAML specification, a map's own keys win over merged ones. By yq's default, the later ones win. */
   readonly mergesBySpec: boolean;
 }
@@ -62,8 +63,8 @@ function addNull(scope: Metered, parent: Node, key?: Node): Node {
   return append(parent, nullNode(), key);
 }
 
-/** The results of `.key` and `.[key]`. */
-export function childrenAt(scope: Traversal, given: Node, key: Node, isOptional = false): readonly Node[] {
+/** The results of `.key` and `.[key]`. A `?` suppresses only the JqError. */
+export function childrenAt(scope: Traversal, given: Node, key: Node): readonly Node[] {
   const node = resolved(given);
   if (isNull(node) && !scope.isReadOnly) become(node, key.tag === '!!int' ? 'seq' : 'map');
   if (node.kind === 'map') {
@@ -72,10 +73,8 @@ export function childrenAt(scope: Traversal, given: Node, key: Node, isOptional 
     return found.length > 0 || scope.isReadOnly ? found : [addNull(scope, node, key.value === '<<' ? scalar('<<', '!!merge') : key)];
   }
   if (node.kind !== 'seq') return [];
-  if (!/^-?\d+$/.test(key.value)) {
-    if (isOptional) return [];
-    throw new YqError(`cannot index array with '${key.value}' (strconv.ParseInt: parsing "${key.value}": invalid syntax)`);
-  }
+  if (!/^-?\d+$/.test(key.value))
+    throw new JqError(`cannot index array with '${key.value}' (strconv.ParseInt: parsing "${key.value}": invalid syntax)`);
   const index = Number(key.value);
   while (node.children.length <= index) addNull(scope, node);
   const item = node.children.at(index);

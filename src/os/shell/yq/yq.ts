@@ -10,12 +10,12 @@ import { UsageError } from '../options.ts';
 import { createPace, unitsOf } from '../pace.ts';
 import { directoryName, resolvePath } from '../paths.ts';
 import { regexpsFor } from '../regular-expression.ts';
+import { withStdinFile } from '../stdin-file.ts';
 import { helpText, readFlags } from './command-line.ts';
-import { evaluate, query, type Nodes, type Scope } from './evaluate.ts';
+import { createEngine } from './engine.ts';
 import { decode, encode, findFormat, requireFormat, type Layout } from './formats.ts';
-import { allFunctions } from './functions.ts';
-import { fromValue, isTruthy, originOf, scalar, unsupported, YqError, type Node, type Origin } from './node.ts';
-import { parseExpression } from './syntax.ts';
+import type { Context, Nodes } from './model.ts';
+import { isTruthy, originOf, scalar, unsupported, YqError, type Node, type Origin } from './node.ts';
 import { descendantsOf } from './traverse.ts';
 
 const VERSION = 'v4.53.2';
@@ -68,8 +68,9 @@ async function* inputsOf(process: Process, { fileNames, inputFormat, isEvalAll }
   const all: Node[] = [];
   let isEmpty = true;
   for (const [fileIndex, fileName] of fileNames.entries()) {
-    const isStdin = fileName === '-' || fileName === '/dev/stdin';
-    const text = await readAll(isStdin ? process.stdin : withFile(process, fileName, (path) => openForReading(process.files, path)));
+    const text = await readAll(
+      fileName === '-' ? process.stdin : withFile(process, fileName, (path) => openForReading(process.files, path)),
+    );
     let documentIndex = 0;
     try {
       for (const document of decode(text, inputFormat, !isEvalAll || fileIndex === 0)) {
@@ -88,7 +89,7 @@ async function* inputsOf(process: Process, { fileNames, inputFormat, isEvalAll }
 }
 
 /** Returns a function that formats one result after another, with separators between those of different documents. */
-function createPrinter({ flags, outputFormat }: Job, scope: Scope): (node: Node) => string {
+function createPrinter({ flags, outputFormat }: Job, context: Context): (node: Node) => string {
   const hasComments = outputFormat === 'yaml' || outputFormat === 'props';
   const hasSeparators = outputFormat === 'yaml' && !flags.on('no-doc');
   const layout: Layout = {
@@ -109,7 +110,7 @@ function createPrinter({ flags, outputFormat }: Job, scope: Scope): (node: Node)
     previous = origin;
     const header = (isNext && !node.header?.startsWith('---') ? '---\n' : '') + (hasComments ? (node.header ?? '') : '');
     const text =
-      (hasSeparators ? header : header.replace(/^--- *\n/gm, '')).replace(/[^\n]$/, '$&\n') + encode(scope, node, outputFormat, layout);
+      (hasSeparators ? header : header.replace(/^--- *\n/gm, '')).replace(/[^\n]$/, '$&\n') + encode(context, node, outputFormat, layout);
     return flags.on('nul-output') ? `${text.replace(/\n$/, '')}\0` : text;
   };
 }
@@ -117,9 +118,7 @@ function createPrinter({ flags, outputFormat }: Job, scope: Scope): (node: Node)
 async function run(process: Process, job: Job): Promise<void> {
   const { files } = process;
   const { flags, outputFormat } = job;
-  const scope: Scope = {
-    functions: allFunctions(),
-    variables: new Map(),
+  const context: Context = {
     meter: { left: STEPS_MAX },
     isReadOnly: false,
     mergesBySpec: flags.on('yaml-fix-merge-anchor-to-spec'),
@@ -128,24 +127,24 @@ async function run(process: Process, job: Job): Promise<void> {
     regexps: await regexpsFor(process),
     readFile: (name) => withFile(process, name, (path) => files.readText(path), `failed to load ${name}: `),
   };
-  const names = [...scope.functions.keys()];
-  const expression = parseExpression(job.source, names);
-  const splitName = flags.given('split-exp') ? parseExpression(flags.text('split-exp'), names) : undefined;
-  const [print, pace] = [createPrinter(job, scope), createPace(process)];
+  const prepare = createEngine(context);
+  const expression = prepare(job.source);
+  const splitName = flags.given('split-exp') ? prepare(flags.text('split-exp')) : undefined;
+  const [print, pace] = [createPrinter(job, context), createPace(process)];
   let [edited, index, hasMatch] = ['', 0, false];
   const pay = (): Promise<void> | undefined => {
-    const steps = STEPS_MAX - scope.meter.left;
-    scope.meter.left = STEPS_MAX;
+    const steps = STEPS_MAX - context.meter.left;
+    context.meter.left = STEPS_MAX;
     return pace.spend(1 + unitsOf(steps * 16));
   };
   for await (const documents of inputsOf(process, job)) {
-    const results = evaluate(expression, documents, scope);
+    const results = expression(documents);
     await pay();
     for (const node of results) {
       hasMatch ||= isTruthy(node);
       const text = print(node);
       if (splitName) {
-        const name = query(splitName, [node], { ...scope, variables: new Map([['$index', fromValue(index++)]]) })[0]?.value ?? '';
+        const name = splitName([node], { $index: index++ })[0]?.value ?? '';
         const extension = outputFormat === 'json' ? 'json' : outputFormat === 'props' ? 'properties' : 'yml';
         withFile(process, /\.[a-zA-Z\d]+$/.test(name) ? name : `${name}.${extension}`, (path) => {
           files.makeDirectory(directoryName(path), { recursive: true });
@@ -164,7 +163,7 @@ async function run(process: Process, job: Job): Promise<void> {
 
 const REPORTED = [YqError, JqError, YamlError, FlagError, PatternError, Base64Error, URIError, UsageError] as const;
 
-export const yq: Program = async (process) => {
+export const yq: Program = withStdinFile(async (process) => {
   try {
     const flags = readFlags(process.argv);
     if (flags.on('tojson')) await process.stderr.write('Flag --tojson has been deprecated, please use -o=json instead\n');
@@ -177,7 +176,7 @@ export const yq: Program = async (process) => {
     return 0;
   } catch (error) {
     const message = REPORTED.some((kind) => error instanceof kind) ? errorMessage(error) : (exhaustionText(error) ?? failureText(error));
-    await process.stderr.write(`Error: ${message}\n${error instanceof FlagError ? helpText() : ''}`);
+    await process.stderr.write(`Error: ${message.replace(/^Regex failure: /, '')}\n${error instanceof FlagError ? helpText() : ''}`);
     return 1;
   }
-};
+});

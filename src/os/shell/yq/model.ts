@@ -1,0 +1,69 @@
+/** Lets jq's engine work on YAML. An item has a plain value for jq's functions, and remembers the nodes that it stands for. */
+import type { Regexps } from '#stdlib';
+import { step, type DataModel, type Item } from '../jq/evaluate.ts';
+import { valueAt } from '../jq/paths.ts';
+import { isFields } from '../jq/values.ts';
+import { combine } from './arithmetic.ts';
+import { collection, copy, fromValue, originOf, placed, resolved, scalar, toValue, YqError, type Metered, type Node } from './node.ts';
+import { childrenAt, childrenOf, type Traversal } from './traverse.ts';
+
+export type Nodes = readonly Node[];
+
+/** The state of one run of yq. */
+export interface Context extends Traversal {
+  readonly env: Readonly<Record<string, string>>;
+  readonly wallMs: number;
+  readonly regexps: Regexps;
+  readFile(name: string): string;
+}
+
+/** A selection usually has one node. The input of an expression can have any number, because yq's pipe passes on all results at once. */
+export class Selection implements Item {
+  constructor(
+    readonly context: Metered,
+    readonly nodes: Nodes,
+  ) {}
+
+  get value(): unknown {
+    return this.nodes[0] ? toValue(this.context, this.nodes[0]) : null;
+  }
+}
+
+/** A plain value becomes a new node, at the position of `from`. */
+export const nodesOf = (context: Metered, item: Item, from?: Node): Nodes =>
+  item instanceof Selection ? item.nodes : [placed(fromValue(context, item.value), from)];
+
+export function itemsOf(context: Metered, nodes: Nodes): Item[] {
+  step(context, nodes.length >> 1);
+  for (const { value } of nodes) step(context, value.length >> 10);
+  return nodes.map((node) => new Selection(context, [node]));
+}
+
+export function yamlModel(context: Context): DataModel {
+  const nodes = (item: Item): Nodes => nodesOf(context, item);
+  const flatMap = (of: Item, find: (node: Node) => Node | Nodes): Item[] =>
+    nodes(of).flatMap((node) => itemsOf(context, [find(node)].flat()));
+  const iterate = (of: Item): Item[] => flatMap(of, (node) => childrenOf(context, node));
+  const slice = (node: Node, range: Readonly<Record<string, unknown>>): Node => {
+    if (node.kind === 'map') throw new YqError('cannot slice a !!map');
+    if (!Object.values(range).every(Number.isInteger)) throw new YqError('the limits of a slice must be integers');
+    if (node.tag === '!!str') return scalar((valueAt([...node.value], range) as string[]).join(''));
+    return copy(context, collection('seq'), valueAt(node.children, range) as Nodes);
+  };
+  return {
+    iterate,
+    index(of, key) {
+      const range = key instanceof Selection ? undefined : key.value;
+      if (isFields(range)) return flatMap(of, (node) => placed(slice(resolved(node), range), node));
+      const [name] = nodes(key);
+      return name ? flatMap(of, (node) => childrenAt(context, node, name)) : iterate(of);
+    },
+    array: (items, input) => new Selection(context, [placed(copy(context, collection('seq'), items.flatMap(nodes)), nodes(input)[0])]),
+    object(pairs, input) {
+      const [from] = pairs.length > 0 ? nodes(input) : [];
+      const entries = pairs.map(([key, value]) => ({ ...nodes(value)[0]!, key: nodes(key)[0] }));
+      return new Selection(context, [copy(context, { ...collection('map'), ...(from && { origin: originOf(from) }) }, entries)]);
+    },
+    operate: (operator, a, b) => itemsOf(context, combine(context, operator, nodes(a)[0], nodes(b)[0])),
+  };
+}
