@@ -92,6 +92,44 @@ files:
     g: # empty
     h: !Ref x
     # end
+  k.yaml: |
+    apiVersion: v1
+    kind: List
+    items:
+    - metadata:
+        name: api-1
+        namespace: prod
+        creationTimestamp: "2026-03-02T08:00:00Z"
+        labels: {app: api, version: 1.10}
+        annotations:
+          kubectl.kubernetes.io/last-applied-configuration: |
+            {"kind":"Pod","spec":{"priority":1}}
+      spec:
+        nodeName: w2
+        containers:
+        - name: api
+          image: ghcr.io/acme/api:2.0 # pinned
+          command:
+          - server
+          - --port=8080 # the default
+          - '--v=2'
+          ports:
+          - containerPort: 8080
+        volumes:
+        - name: keys
+          secret: {secretName: keys, defaultMode: 0400}
+      status: {phase: Running, uid: 9007199254740993, mask: 0x1F}
+    # Not scheduled yet
+    - metadata:
+        name: cache
+        namespace: dev
+        creationTimestamp: "2026-03-01T08:00:00Z"
+        labels:
+      spec:
+        containers:
+        - name: redis
+          image: redis
+      status: {phase: Pending, reason: ~}
 lines: |
   # Reading
   yq d.yaml; yq . all.yaml; yq <c.yaml; yq e . - <a.yaml; yq l.json
@@ -172,6 +210,87 @@ lines: |
   : | yq .a; : | yq '.a = 1'; echo '# only' | yq; printf 'a: 1\n---\n---\nb: 2\n---\n' | yq; printf 'a: 1\r\nb: 2\r\n' | yq
   printf "a: 'x\n\n  y'\n" | yq; yq -n '{"a": 1, "b": .c[], "d": (1, 2)}'
   printf 'conf: |\n  server {\n  \tlisten 80;\n  }\n' | yq
+  # Everyday work on manifests
+  yq '.items[] | select(.status.phase != "Running") | .metadata.name' k.yaml
+  yq '.items[] | [.metadata.namespace, .metadata.name, .spec.nodeName // "none"] | join(" ")' k.yaml
+  yq '.items[] | {"name": .metadata.name, "images": [.spec.containers[].image]}' k.yaml
+  yq '.items | map({"name": .metadata.name, "node": .spec.nodeName})' k.yaml
+  yq '.items[] | (.metadata.name, .status.phase)' k.yaml
+  yq -i '.items |= sort_by(.metadata.creationTimestamp)' k.yaml; cat k.yaml
+  yq -i 'del(.items[].status, .items[].metadata.creationTimestamp)' k.yaml; cat k.yaml
+  yq -i '.items[].metadata.labels.team = "core"' k.yaml; cat k.yaml
+  yq '.items[0].spec.containers[0] | .command += ["--audit-log-path=/var/log/a.log"]' k.yaml
+  yq '.items[0].spec.containers[0] | (.command[] | select(test("^--port"))) = "--port=9090"' k.yaml
+  yq '.items[0].spec.containers[0] | .command |= map(select(. != "--v=*"))' k.yaml
+  yq '.items[0].spec.containers[0].command | .[:1] + ["-x"] + .[1:]' k.yaml
+  yq -P '.items[0].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"] | fromjson' k.yaml
+  yq '.items[] | select(.spec | has("volumes") | not) | .metadata' k.yaml
+  yq '[.items[].spec.containers[].image | select(contains(":") | not)] | length' k.yaml
+  yq '.items[0].metadata.labels | to_entries | map("\(.key)=\(.value)") | join(",")' k.yaml
+  yq '.items[] as $p ireduce ({}; .[$p.metadata.name] = $p.status)' k.yaml
+  yq '.items | group_by(.metadata.namespace) | .[] | .[0].metadata.namespace + ": " + length' k.yaml
+  yq 'del(.. | select(tag == "!!null")) | .items[1]' k.yaml
+  yq '.items[0] | (.. | select(tag == "!!int")) |= to_string | .status' k.yaml
+  yq -s '.metadata.name' '.items[]' k.yaml; cat cache.yml
+  yq -oj -I0 '.items[0] | [.status, .metadata.labels, .spec.volumes]' k.yaml
+  yq '.items[] | select(.spec.containers[].ports[].containerPort >= 1024) | path' k.yaml
+  yq '.items | to_entries | .[] | select(.value.metadata.name == "cache") | .key' k.yaml
+  yq '.. | select(key == "image") | sub("^ghcr.io/"; "mirror/")' k.yaml
+  yq '.items[1].spec.volumes = .items[0].spec.volumes | .items[1].spec' k.yaml
+  yq -e '.items | all_c(.status.phase == "Running")' k.yaml
+  NS=prod yq -i '.metadata.namespace = strenv(NS)' all.yaml; cat all.yaml
+  yq -i 'select(.kind == "ConfigMap").data.80 = "http"' all.yaml; tail -8 all.yaml
+  yq 'select(.kind == "Service") |= (.spec.type = "NodePort" | .spec.ports[0].nodePort = 30080)' all.yaml
+  yq 'with(select(.kind == "Secret"); .stringData = (.data | with_entries(.value |= @base64d)) | del(.data))' all.yaml
+  yq 'select(.kind == "Secret") | .data.password = ("s3cret" | @base64)' all.yaml
+  yq 'select(.kind == "Service") | {"name": .metadata.name, "ports": [.spec.ports[].port]}' all.yaml
+  yq 'select(.kind == "Service") | "\(.metadata.name):\(.spec.ports[0].port)"' all.yaml
+  yq 'select(.data) | .data | keys | .[]' all.yaml
+  yq 'has("data")' all.yaml; yq '.metadata | length' all.yaml; yq '.data and .kind' all.yaml
+  yq 'select(.kind | test("(?i)^se")) | .kind | downcase' all.yaml
+  yq ea '[.] | {"apiVersion": "v1", "kind": "List", "items": .}' all.yaml
+  yq ea '[.metadata.name] | sort | unique' all.yaml d.yaml
+  yq ea -oj -I0 '[select(.kind != "Secret") | pick(["kind", "metadata"])]' all.yaml
+  yq ea '. as $d ireduce ({}; . *+ $d) | ... comments=""' d.yaml p.yaml
+  yq ea 'select(fi == 1).spec.replicas as $n | select(fi == 0) | .spec.replicas = $n' d.yaml p.yaml
+  cat p.yaml | yq ea 'select(fileIndex == 0) * select(fileIndex == 1) | .metadata' d.yaml /dev/stdin
+  cat p.yaml | yq /dev/stdin; echo .kind | yq --from-file /dev/stdin d.yaml
+  echo 'a: 1' | yq '.metadata.labels *= load("/dev/stdin") | .metadata' d.yaml
+  yq '.spec.template.spec.containers += load("k.yaml").items[1].spec.containers | .spec' d.yaml
+  yq 'with(.spec.template.spec.containers[]; .imagePullPolicy = "Always" | .securityContext.runAsUser = 1000) | .spec' d.yaml
+  yq '.spec.template.spec.containers[] |= . * {"resources": {"limits": {"memory": "1Gi"}}} | .spec' d.yaml
+  TAG=1.30 yq '.spec.template.spec.containers[0] | .image = "nginx:" + env(TAG) | .tag = env(TAG)' d.yaml
+  K=app yq '.metadata.labels[strenv(K)], (.metadata.labels | has(env(K)))' d.yaml
+  yq '.spec.selector.matchLabels = .metadata.labels | .spec.replicas |= . * 2 | del(.spec.template)' d.yaml
+  yq '.metadata.labels |= with_entries(select(.key | test("kubernetes.io") | not)) | .metadata' d.yaml
+  yq '.spec.template.spec.containers[0].env | map({"key": .name, "value": .value}) | from_entries' d.yaml
+  yq '.spec.template.spec.containers[0].env |= ([{"name": "DEBUG", "value": "yes"}] + . | unique_by(.name)) | .spec' d.yaml
+  yq 'pick((["kind", "metadata"] + keys) | unique) | omit(["spec"])' d.yaml
+  yq -P 'sort_keys(..) | .items[0]' k.yaml
+  echo 'a: "${X}-1" # c' | X=web yq '(.. | select(tag == "!!str")) |= envsubst(nu)'
+  yq -i '.web.memory = "1Gi" | .base.mode = 0600' a.yaml; cat a.yaml; yq 'explode(.) | del(.base)' a.yaml
+  echo '{"v": 1.0, "w": 1.10, "e": 1e3, "s": "<a&b>"}' >v.json; yq -i '.n = 1' v.json; cat v.json
+  yq '.items[0].spec.containers[0] | .command style="" | .ports style="flow" | .name style="single"' k.yaml
+  # Where jq's own rules would give another result
+  yq -n '[1, null, 3] | (array_to_map, omit([1]), pick([2, 0]), has(1), join("-"), contains([1]), sort)'
+  yq '.kind | capture("(?P<a>.)")' all.yaml; yq '.kind | match("(?P<a>e)(x)?")' all.yaml
+  yq -n '1700000000 | from_unix | (., tag, to_unix)'; yq -n 'now | tag'
+  yq -n '"x" | to_number'; yq -n '"1.50" | to_number'; yq -n '"é😀" | split("")'
+  yq -n '3 * "a"'
+  yq -n '"a" * -1'
+  yq '.nope * 2' d.yaml; yq '.nope += 1 | .nope' d.yaml;  yq '.nope *= 2 | .nope' d.yaml
+  yq '.a = .nope | .b = $x | .c |= .d | .kind |= select(false) | del(.spec)' d.yaml
+  yq '.metadata ref $m | $m.x = 1 | .metadata' d.yaml; yq '.metadata as $m | $m.x = 1 | .metadata' d.yaml
+  yq '.kind as $k | eval("$k")' d.yaml; yq '.metadata["name", "x"]' d.yaml
+  yq '.a.c |= flatten | .a.c |= reverse | .a' c.yaml; yq '.a.c | flatten' c.yaml
+  echo 'a: 2020-01-01' | yq '.a | sub("-"; "/")'
+  printf 'a: 1\na: 2\nb: 0\n' | yq 'sort_by(.)'
+  printf 'a: 1\na: 2\nb: 0\n' | yq 'omit(["b"])'
+  echo '{__proto__: 1, "*": 2, start: 1}' | yq 'with_entries(.) | sort | .constructor = 1'
+  yq -n '.a = load("all.yaml") | .a | length'; : >e; yq -n '.a = load("e")'; yq -n 'load("p.yaml")'
+  yq 'select(.kind == "x") | (.a = 1, [.a], 1 + 1, .a or true, length, {})' d.yaml
+  yq -n '[1,2,3] | (.[-2:], .[1:9], .["a"]?, del(.[0, 2]))'
+  yq '.metadata | with_entries(.value = (path | join(".")))' d.yaml
   # Errors
   yq -e .nope d.yaml; echo $?; yq -e 'select(.kind == "Pod")' all.yaml; echo $?; yq -e .kind d.yaml
   yq . nope.yaml; yq . /tmp; yq -i .a; yq -n . d.yaml; yq -o foo . d.yaml; yq 'load("nope")' d.yaml

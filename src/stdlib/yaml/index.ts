@@ -3,4 +3,4 @@ export { YamlError } from './error.ts';
 export { outlineYaml, type YamlField, type YamlNode, type YamlOutline, type YamlRange } from './outline.ts';
 export { parseFirstDocument, type ParsedYaml } from './parse.ts';
 export { readYaml, readYamlDocuments, readYamlStrict, readYamlWithDuplicates } from './read.ts';
-export { writePrettyYaml, writeYaml } from './write.ts';
+export { doubleQuoted, numberScalar, plainAllowed, UNPRINTABLE, writePrettyYaml, writeYaml } from './write.ts';

@@ -9,14 +9,14 @@ const TIMESTAMP =
   /^\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\d|3[01])(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[-+]\d\d:\d\d)| +\d\d?:\d\d?:\d\d?(?:\.\d+)?)?$/;
 
 /** What libyaml doesn't print as it is. That includes everything beyond U+FFFF, such as emoji. */
-const UNPRINTABLE = /[^\n -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
+export const UNPRINTABLE: RegExp = /[^\n -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
 /** A longer key is written after `? `, on a line of its own. */
 const SIMPLE_KEY_LENGTH_MAX = 128;
 
 /** A float that overflows, such as the commit hash `1234e567`, is text to Go. */
 const isNumber = (text: string): boolean => NUMBER.test(text) && Math.abs(Number(text)) !== Infinity;
 
-function plainAllowed(text: string): boolean {
+export function plainAllowed(text: string): boolean {
   if (text === '' || /^ | $/.test(text) || text.includes('\n')) return false;
   if (/^[,[\]{}#&*!|>'"%@`]/.test(text) || /^[-?:]( |$)/.test(text) || /^(---|\.\.\.)/.test(text)) return false;
   return !/: |:$| #/.test(text);
@@ -82,7 +82,7 @@ function folded(parts: readonly string[], { column, continuation }: Place, style
   return result;
 }
 
-function doubleQuoted(text: string, place?: Place): string {
+export function doubleQuoted(text: string, place?: Place): string {
   const parts = escapedParts(text);
   return `"${place ? folded(parts, { ...place, column: place.column + 1 }, 'double') : parts.join('')}"`;
 }
@@ -105,7 +105,7 @@ function textScalar(text: string, indent: string, column?: number, isPretty = fa
 }
 
 /** A whole number that has passed through JSON is an integer to Go. Any other has an exponent from 1e+06 on, and below 0.0001. */
-function numberScalar(value: number, isPretty: boolean): string {
+export function numberScalar(value: number, isPretty: boolean): string {
   const size = Math.abs(value);
   const isInteger = Number.isInteger(value) && !isPretty && value < 2 ** 64 && value >= -(2 ** 63);
   return isInteger || size === 0 || (size >= 1e-4 && size < 1e6) ? String(value) : value.toExponential().replace(/(?<=e[-+])\d$/, '0$&');

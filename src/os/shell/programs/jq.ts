@@ -112,7 +112,7 @@ function printed(value: unknown, { letters, indent }: Options): string {
 async function runFilter(process: Process, filter: Filter, options: Options): Promise<number> {
   let waiting: unknown[] = [];
   const regexps = usesRegexps(options.filter) ? await regexpsFor(process) : undefined;
-  const base = baseScope(builtins, options.variables, {
+  const inputs = {
     next() {
       if (waiting.length === 0) throw new JqError('No more inputs');
       return waiting.pop();
@@ -120,8 +120,8 @@ async function runFilter(process: Process, filter: Filter, options: Options): Pr
     get isEmpty() {
       return waiting.length === 0;
     },
-  });
-  const scope = { ...base, regexps };
+  };
+  const scope = baseScope(builtins, options.variables, inputs, { regexps });
   const pace = createPace(process);
   /** Pays for the steps since the last result or input, and allows as many again. */
   const pay = (units: number): Promise<void> | undefined => {

@@ -1,4 +1,5 @@
 /** The operators where they differ from jq's: they keep comments and styles, integers have 64 bits, and `==` matches wildcards. */
+import { numberScalar } from '#stdlib/yaml';
 import { step } from '../jq/evaluate.ts';
 import { operate } from '../jq/values.ts';
 import {
@@ -34,11 +35,7 @@ export function fingerprint(scope: Metered, node: Node): string {
 }
 
 /** Go's `%v`. */
-function floatText(value: number): string {
-  if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
-  const isPlain = value === 0 || (Math.abs(value) >= 1e-4 && Math.abs(value) < 1e6);
-  return isPlain ? String(value) : value.toExponential().replace(/(?<=e[-+])\d$/, '0$&');
-}
+const floatText = (value: number): string => (value === Infinity ? '+Inf' : value === -Infinity ? '-Inf' : numberScalar(value, true));
 
 function calculate(operator: string, left: Node, right: Node): Node {
   if (operator === '/' || typeOf(left) !== '!!int' || typeOf(right) !== '!!int') {
@@ -107,7 +104,10 @@ function arithmetic(scope: Metered, operator: string, left: Node, right: Node, f
     if (!isNull(right)) merge(scope, result, right, flags);
     return result;
   }
-  return placed(fromValue(scope, operate(operator, toValue(scope, left), toValue(scope, right)) ?? ''), left);
+  const [a, b] = operator === '*' && isNumber(left) ? [right, left] : [left, right];
+  if (operator === '*' && (a.tag !== '!!str' || b.tag !== '!!int')) throw new YqError(`cannot multiply ${left.tag} with ${right.tag}`);
+  if (operator === '*' && numberOf(b) < 0) throw new YqError(`cannot repeat string by a negative number (${b.value})`);
+  return placed(fromValue(scope, operate(operator, toValue(scope, a), toValue(scope, b)) ?? ''), left);
 }
 
 /** The value by which a scalar is ordered. Times are converted to UTC. */

@@ -19,6 +19,7 @@ import {
   placed,
   plainTag,
   scalar,
+  typeOf,
   type Node,
 } from './node.ts';
 import { expandVariables, substitute, variable } from './substitution.ts';
@@ -36,6 +37,7 @@ const valueFunctions = (context: Context): Functions<unknown> => ({
   'yq::file_index/0': (node) => originOf(node).fileIndex,
   'yq::filename/0': (node) => originOf(node).fileName,
   'text/0': ({ value }) => value,
+  'is_string/0': (node) => typeOf(node) === '!!str',
   'path_text/0': pathText,
   'has_key/1': ({ children }, { value }) => children.some(({ key }) => key!.value === value),
   'sort_key/0': (node) => sortKey(context, node),
@@ -61,6 +63,7 @@ const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> =>
   'yq::key/0': ({ key }) => key ?? [],
   'yq::parent/1': (node, level) => [node, ...ancestorsOf(node)].at(Number(integerOf(level))) ?? [],
   'children/0': ({ children }) => children,
+  'child_at/1': ({ children }, { value }) => children[Number(value)] ?? [],
   'copy/0': (node) => copy(context, node),
   'detach/0': (node) => placed(node, undefined),
   'retag/0': (node) => placed(scalar(node.value, plainTag(node.value)), node),
@@ -68,6 +71,8 @@ const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> =>
   'with_header/1': ({ header }, result) => Object.assign(result, { header }),
   'put/2': (node, value, flags) => void overwrite(context, node, value, flags.value.includes('c')),
   'put_attribute/2': (node, name, { value }) => void setAttribute(node, name.value, value),
+  // jq's `contains` may compare every pair of values, and doesn't count its steps.
+  'count_pairs/1': (node, other) => void step(context, (descendantsOf(node, false).length * descendantsOf(other, false).length) >> 4),
   'explode_aliases/0': (node) => explode(context, node),
   'order_keys/0': ({ kind, children }) => (kind === 'map' ? children.sort((a, b) => (a.key!.value < b.key!.value ? -1 : 1)) : []),
   'pick_keys/1': (node, keys) => {
@@ -94,7 +99,8 @@ const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> =>
 function selectionBuiltins(context: Context): Readonly<Record<string, Builtin>> {
   const nodes = (item: Item): Nodes => nodesOf(context, item);
   const items = (found: Nodes): Item[] => itemsOf(context, found);
-  const orNone = (found: Nodes): Item[] => (found.length > 0 ? items(found) : [new Selection(context, [])]);
+  const none = new Selection(context, []);
+  const orNone = (found: Nodes): Item[] => (found.length > 0 ? items(found) : [none]);
   const isCombined = (item: Item): boolean => nodes(item).every((node) => node.isCombined);
   const gather = (item: Item, [filter]: readonly Filter[], scope: Scope, from?: Node): Nodes =>
     [...run(filter!, item, scope)].flatMap((result) => nodesOf(context, result, from));
@@ -114,6 +120,8 @@ function selectionBuiltins(context: Context): Readonly<Record<string, Builtin>> 
     'each/1': (item, args, scope) => items(nodes(item).flatMap((node) => gather(new Selection(context, [node]), args, scope, node))),
     // In a query, a missing key has no result. Elsewhere, it's created.
     'query/1': (...args) => items(query(...args)),
+    'text/1': (...args) => [{ value: query(...args)[0]?.value ?? '' }],
+    'with_children/1': (item, ...rest) => items([copy(context, nodes(item)[0]!, gather(item, ...rest))]),
     // An empty selection stands in for missing results. or_missing does that only if there's an input.
     'or_none/1': (...args) => orNone(gather(...args)),
     'or_missing/1': (item, ...rest) => (nodes(item).length > 0 ? orNone : items)(gather(item, ...rest)),
@@ -121,8 +129,7 @@ function selectionBuiltins(context: Context): Readonly<Record<string, Builtin>> 
     // The documents of eval-all are one group, and any other node is a group of its own.
     'groups/0': (item) => (isCombined(item) ? [item] : items(nodes(item))),
     'is_combined/0': (item) => [{ value: isCombined(item) }],
-    'variable/1': (item, args, scope) =>
-      [scope.variables.get(gather(item, args, scope)[0]!.value) ?? []].flat().flatMap((found) => items(nodes(found))),
+    'variable/1': (item, args, scope) => items(nodes(scope.variables.get(gather(item, args, scope)[0]!.value) ?? none)),
     'yq::split_doc/0': (item) =>
       items(
         nodes(item).map((node, documentIndex) => Object.assign(node, { origin: { ...originOf(node), documentIndex }, parent: undefined })),
@@ -150,7 +157,7 @@ export function yamlBuiltins(context: Context): (readonly [string, Builtin])[] {
     ]);
   return [
     ...wrap(valueFunctions(context), (value) => [{ value }]),
-    ...wrap(nodeFunctions(context), (found, input) => itemsOf(context, [found ?? input].flat())),
+    ...wrap(nodeFunctions(context), (found, input) => itemsOf(context, found ?? input)),
     ...Object.entries(selectionBuiltins(context)),
   ];
 }

@@ -33,7 +33,8 @@ export class Selection implements Item {
 export const nodesOf = (context: Metered, item: Item, from?: Node): Nodes =>
   item instanceof Selection ? item.nodes : [placed(fromValue(context, item.value), from)];
 
-export function itemsOf(context: Metered, nodes: Nodes): Item[] {
+export function itemsOf(context: Metered, found: Node | Nodes): Item[] {
+  const nodes = 'kind' in found ? [found] : found;
   step(context, nodes.length >> 1);
   for (const { value } of nodes) step(context, value.length >> 10);
   return nodes.map((node) => new Selection(context, [node]));
@@ -41,12 +42,12 @@ export function itemsOf(context: Metered, nodes: Nodes): Item[] {
 
 export function yamlModel(context: Context): DataModel {
   const nodes = (item: Item): Nodes => nodesOf(context, item);
-  const flatMap = (of: Item, find: (node: Node) => Node | Nodes): Item[] =>
-    nodes(of).flatMap((node) => itemsOf(context, [find(node)].flat()));
+  const flatMap = (of: Item, find: (node: Node) => Node | Nodes): Item[] => nodes(of).flatMap((node) => itemsOf(context, find(node)));
   const iterate = (of: Item): Item[] => flatMap(of, (node) => childrenOf(context, node));
   const slice = (node: Node, range: Readonly<Record<string, unknown>>): Node => {
     if (node.kind === 'map') throw new YqError('cannot slice a !!map');
     if (!Object.values(range).every(Number.isInteger)) throw new YqError('the limits of a slice must be integers');
+    step(context, node.value.length >> 5);
     if (node.tag === '!!str') return scalar((valueAt([...node.value], range) as string[]).join(''));
     return copy(context, collection('seq'), valueAt(node.children, range) as Nodes);
   };

@@ -1,4 +1,5 @@
 /** Writes yq's tree as YAML, with the layout and the quotes of Go's emitter. Lines are never wrapped. */
+import { doubleQuoted, plainAllowed, UNPRINTABLE } from '#stdlib/yaml';
 import { COMMENTS, plainTag, type Node } from './node.ts';
 
 export interface YamlLayout {
@@ -7,39 +8,16 @@ export interface YamlLayout {
   readonly hasCompactSequences?: boolean;
 }
 
-const UNPRINTABLE = /[^\t\n -~\u00a0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u;
-const NEEDS_QUOTES = /^(?:[ #,[\]{}&*!|>'"%@`]|[-?](?: |$)|---|\.\.\.)|:(?: |$)| #| $/;
-const ESCAPES: Readonly<Record<string, string>> = {
-  '\0': '0',
-  '\x07': 'a',
-  '\b': 'b',
-  '\t': 't',
-  '\n': 'n',
-  '\v': 'v',
-  '\f': 'f',
-  '\r': 'r',
-  '\x1b': 'e',
-  '"': '"',
-  '\\': '\\',
-};
-
-function escape(char: string): string {
-  if (ESCAPES[char]) return `\\${ESCAPES[char]}`;
-  if (!UNPRINTABLE.test(char)) return char;
-  const hex = char.codePointAt(0)!.toString(16).toUpperCase();
-  return hex.length <= 2 ? `\\x${hex.padStart(2, '0')}` : hex.length <= 4 ? `\\u${hex.padStart(4, '0')}` : `\\U${hex.padStart(8, '0')}`;
-}
-
 /** The scalar's own style if its text can be written that way, or else the simplest one that works. */
 function styleOf({ value, style, tag, isKey }: Node, isInFlow: boolean): Node['style'] {
-  if (style === 'double' || UNPRINTABLE.test(value)) return 'double';
+  if (style === 'double' || UNPRINTABLE.test(value.replaceAll('\t', ''))) return 'double';
   if (style === 'single' && !isInFlow && !isKey && !/\t| \n|\n /.test(value)) return style;
   if (style === 'literal' || style === 'folded' || value.includes('\n'))
     return isInFlow || isKey || /^\s*$|^\s*\t| \n| $/.test(value) ? 'double' : style === 'folded' ? style : 'literal';
   if (value.includes('\t')) return 'double';
   if (style === 'single') return style;
   if (tag === '!!str' && style !== 'tagged' && plainTag(value) !== tag) return 'double';
-  return NEEDS_QUOTES.test(value) || (isInFlow && /[,?[\]{}:]/.test(value)) ? 'single' : '';
+  return (value && !plainAllowed(value)) || (isInFlow && /[,?[\]{}:]/.test(value)) ? 'single' : '';
 }
 
 const words = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' ');
@@ -55,7 +33,7 @@ function inlineText(node: Node, isInFlow = false): string {
   if (kind === 'alias') return `*${value}`;
   if (kind === 'scalar') {
     const style = styleOf(node, isInFlow);
-    const text = style === 'double' ? `"${value.replace(/[^ -~]|["\\]/gu, escape)}"` : style ? `'${value.replaceAll("'", "''")}'` : value;
+    const text = style === 'double' ? doubleQuoted(value) : style ? `'${value.replaceAll("'", "''")}'` : value;
     return words(propertiesOf(node), text || (isInFlow ? 'null' : ''));
   }
   const items = children.map((child) => (kind === 'map' ? `${inlineText(child.key!, true)}: ` : '') + inlineText(child, true)).join(', ');

@@ -10,7 +10,7 @@ import { UsageError } from '../options.ts';
 import { createPace, unitsOf } from '../pace.ts';
 import { directoryName, resolvePath } from '../paths.ts';
 import { regexpsFor } from '../regular-expression.ts';
-import { withStdinFile } from '../stdin-file.ts';
+import { bufferStdin, withStdinFile } from '../stdin-file.ts';
 import { helpText, readFlags } from './command-line.ts';
 import { createEngine } from './engine.ts';
 import { decode, encode, findFormat, requireFormat, type Layout } from './formats.ts';
@@ -116,7 +116,7 @@ function createPrinter({ flags, outputFormat }: Job, context: Context): (node: N
 }
 
 async function run(process: Process, job: Job): Promise<void> {
-  const { files } = process;
+  const { files } = await bufferStdin(process, job.source.match(/(?<=load\w{0,7}\(")[^"]+/g) ?? []);
   const { flags, outputFormat } = job;
   const context: Context = {
     meter: { left: STEPS_MAX },

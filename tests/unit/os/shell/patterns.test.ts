@@ -48,6 +48,7 @@ describe('a bad pattern', () => {
     ["pkill '(a'", 'pkill: regex error: Unmatched ( or \\(\n2'],
     ["touch a.yaml; find . -regex '*.yaml'", '0'],
     ["find . -regex '\\(a'", "find: failed to compile regular expression '\\(a': Unmatched ( or \\(\n1"],
+    [`echo '"a  b"' | jq -c '[splits(" +")]'`, '["a","b"]\n0'],
     [`echo '"a"' | jq 'try test("(a") catch .'`, '"Regex failure: end pattern with unmatched parenthesis"\n0'],
     ["p='(a'; [[ a =~ $p ]] 2>/dev/null; echo $?", '2\n0'],
     ['case b in [z-a]) echo yes;; esac', '0'],
