@@ -50,6 +50,7 @@ export interface CompletionSpec {
 export interface ShellOptions {
   errexit: boolean;
   errtrace: boolean;
+  allexport: boolean;
   nounset: boolean;
   xtrace: boolean;
   noglob: boolean;
@@ -151,6 +152,7 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
     options: {
       errexit: false,
       errtrace: false,
+      allexport: false,
       nounset: false,
       xtrace: false,
       noglob: false,
@@ -247,7 +249,12 @@ export function demandWritable(state: ShellState, name: string): void {
 }
 
 /** Sets a variable, keeping whether it is exported. Throws AssignmentError for a read-only one. */
-export function setVariable(state: ShellState, name: string, value: string | ArrayValue, exported?: boolean): void {
+export function setVariable(
+  state: ShellState,
+  name: string,
+  value: string | ArrayValue,
+  exported: boolean | undefined = state.options.allexport || undefined,
+): void {
   const known = state.variables.get(name);
   demandWritable(state, name);
   if (typeof value === 'string') chargeAssignment(state, value);

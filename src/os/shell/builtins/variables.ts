@@ -50,6 +50,7 @@ async function shift(args: readonly string[], shell: RunningShell): Promise<numb
 }
 
 const LETTER_OPTIONS: Readonly<Record<string, keyof ShellOptions>> = {
+  a: 'allexport',
   e: 'errexit',
   E: 'errtrace',
   u: 'nounset',
@@ -59,6 +60,7 @@ const LETTER_OPTIONS: Readonly<Record<string, keyof ShellOptions>> = {
   C: 'noclobber',
 };
 const NAMED_OPTIONS: readonly (keyof ShellOptions)[] = [
+  'allexport',
   'errexit',
   'errtrace',
   'noclobber',
@@ -71,19 +73,19 @@ const NAMED_OPTIONS: readonly (keyof ShellOptions)[] = [
 /** Options of bash that change nothing here. */
 const ACCEPTED_OPTIONS = [
   'emacs',
-  'vi',
   'history',
   'monitor',
   'posix',
   'braceexpand',
   'hashall',
-  'allexport',
   'verbose',
   'functrace',
   'histexpand',
   'ignoreeof',
   'notify',
 ];
+/** Turning one of these on prints a warning. An error would end a script that the real shell runs. */
+const MISSING_OPTIONS = ['vi', 'nolog', 'debug', 'privileged', 'physical', 'keyword', 'onecmd'];
 
 async function refuseOption(shell: RunningShell, name: string | undefined, given: string): Promise<number> {
   if (name !== undefined && shell.state.dialect === 'ash') {
@@ -125,8 +127,10 @@ async function set(args: readonly string[], shell: RunningShell): Promise<number
           for (const known of NAMED_OPTIONS) await shell.writer(1).write(`${known.padEnd(15)}\t${state.options[known] ? 'on' : 'off'}\n`);
         else if ((NAMED_OPTIONS as readonly string[]).includes(name) && !(name === 'pipefail' && state.dialect === 'dash'))
           state.options[name as keyof ShellOptions] = on;
-        else if (!ACCEPTED_OPTIONS.includes(name)) return refuseOption(shell, name, `${arg} ${name}`);
-      } else if (!'abhkmptvBHPT'.includes(letter)) return refuseOption(shell, undefined, arg);
+        else if (MISSING_OPTIONS.includes(name)) {
+          if (on) await shell.complain(`warning: ${name} has no effect in this lab`, 'set');
+        } else if (!ACCEPTED_OPTIONS.includes(name)) return refuseOption(shell, name, `${arg} ${name}`);
+      } else if (!'bhkmptvBHPT'.includes(letter)) return refuseOption(shell, undefined, arg);
     }
   }
   return 0;

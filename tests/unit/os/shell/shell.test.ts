@@ -81,6 +81,12 @@ const cases: readonly (readonly [title: string, line: string, stdout: string, co
     'set -- -a -b v x; while getopts ab: o; do echo $o $OPTARG; done; shift $((OPTIND-1)); echo $1',
     'a\nb v\nx\n',
   ],
+  ['exports assignments under set -a', 'sh -c "set -a; A=1; set +a; B=2; printenv A B; echo"', '1\n\n'],
+  [
+    'continues after an option that the lab lacks',
+    'sh -c "set -o nolog; echo a" 2>&1',
+    'sh: 1: set: warning: nolog has no effect in this lab\na\n',
+  ],
   ['ends at set -e', 'sh -c "set -e; false; echo no"; echo $?', '1\n'],
   ['does not end at a tested failure under set -e', 'sh -c "set -e; if false; then :; fi; false || true; echo ok"', 'ok\n'],
   ['runs the EXIT trap', 'sh -c "trap \'echo bye\' EXIT; echo hi"', 'hi\nbye\n'],
