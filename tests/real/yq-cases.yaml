@@ -291,7 +291,12 @@ lines: |
   yq 'select(.kind == "x") | (.a = 1, [.a], 1 + 1, .a or true, length, {})' d.yaml
   yq -n '[1,2,3] | (.[-2:], .[1:9], .["a"]?, del(.[0, 2]))'
   yq '.metadata | with_entries(.value = (path | join(".")))' d.yaml
+  printf 'a: 1\r# c\rb: 2\r' >f; yq -i '.z = 1' f; cat f
+  { echo 77u/ | base64 -d; printf '# BOM\r\na: |\r\n  x\r\n'; } >f; yq -i '.z = 1' f; cat f
+  printf 'a: 1\n...\n# end\n' | yq
+  yq -n -oc --csv-separator '\t' '[1, 2]'; yq -s '' .kind d.yaml; yq --expression '' .kind d.yaml
   # Errors
+  yq -i '.base anchor = "x y"' a.yaml; cat a.yaml; echo '["Infinity", 1e999]' | yq -pj
   yq -e .nope d.yaml; echo $?; yq -e 'select(.kind == "Pod")' all.yaml; echo $?; yq -e .kind d.yaml
   yq . nope.yaml; yq . /tmp; yq -i .a; yq -n . d.yaml; yq -o foo . d.yaml; yq 'load("nope")' d.yaml
   yq '.a |' d.yaml; yq '.a = nginx' d.yaml; yq 'if .a then 1 else 2 end' d.yaml; yq '{name: .a}' d.yaml; yq 'select(.a' d.yaml; yq '.a[' d.yaml

@@ -109,6 +109,7 @@ const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 
 
 function strftime(value: unknown, layout: unknown): string {
   const date = new Date(numberFrom(value) * 1000);
+  if (Number.isNaN(date.getTime())) throw new JqError('error converting number of seconds since epoch to datetime');
   const two = (part: number): string => String(part).padStart(2, '0');
   const parts: Readonly<Record<string, string>> = {
     Y: String(date.getUTCFullYear()),

@@ -3,7 +3,7 @@ import { INPUT_LENGTH_MAX, MemoryExhausted } from '#host';
 import { decodeBase64Text } from '#stdlib';
 import { step } from '../jq/evaluate.ts';
 import { readValues } from '../jq/json-input.ts';
-import { DEPTH_MAX, format as jqFormat } from '../jq/values.ts';
+import { DEPTH_MAX, format as jqFormat, JqError } from '../jq/values.ts';
 import { append, collection, copy, integerOf, plainTag, scalar, toValue, typeOf, unsupported, YqError, type Node } from './node.ts';
 import { readYamlNodes } from './read-yaml.ts';
 import { explode, type Traversal } from './traverse.ts';
@@ -102,6 +102,8 @@ export function encode(scope: Traversal, given: Node, format: string, layout: La
   const unwrapped = node.kind === 'scalar' && layout.unwrapsScalars ? `${node.value}\n` : undefined;
   switch (format) {
     case 'yaml':
+      // A document that is commented out has nothing but a foot comment.
+      if (!node.parent && node.footComment && unwrapped === '\n') return `${node.footComment.trimEnd()}\n`;
       return node.header && unwrapped === '\n' ? '' : (unwrapped ?? writeYamlNode(node, layout));
     case 'json':
       return unwrapped ?? `${json(scope, node, ' '.repeat(layout.indent), layout.indent > 0 ? '\n' : '')}\n`;
@@ -135,6 +137,7 @@ function readJsonNodes(text: string): Node[] {
     const parent = open.at(-1);
     const kind = token === '[' ? 'seq' : token === '{' ? 'map' : undefined;
     const value = kind || /^-?\d+$/.test(token) ? token : String(JSON.parse(token));
+    if (/^[-\d]/.test(token) && value.endsWith('Infinity')) throw new JqError(`strconv.ParseFloat: parsing "${token}": value out of range`);
     const node = kind ? collection(kind) : scalar(value, token.startsWith('"') ? '!!str' : plainTag(value));
     const isKey: boolean = parent?.kind === 'map' && !key;
     if (!parent) documents.push(node);

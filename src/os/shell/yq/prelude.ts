@@ -6,6 +6,7 @@ export const ALIASES: string = `..=recurse ...=recursekeys type=tag di=documenti
 
 export const PRELUDE: string = String.raw`
 def edit(f): (f | empty), nodes;
+# Turns a selection into a plain jq value, which has no styles or position.
 def plain: getpath([]);
 def one(f): first(query(f));
 def at($node; f): f as $value | first(($node | each($value)), $value);
@@ -129,7 +130,7 @@ def yq::envsubst: yq::envsubst("");
 def yq::load_str(name): text(name) | expect(. != ""; "filename expression returned nil") | read_file | detach;
 def yq::load_base64(name): yq::load_str(name) | decode("base64");
 def yq::load(name): [yq::load_str(name) | documents] | if yq::length > 1 then . else first(children, ("" | retag)) end | detach;
-def yq::from_unix: expect(type == "number" and length < 8e12; "from_unix only works on numbers, found \(yq::tag) instead")
+def yq::from_unix: expect(type == "number"; "from_unix only works on numbers, found \(yq::tag) instead")
   | each(todate) | retag;
 def yq::to_unix: expect(text | test("^\\d{4}-\\d\\d-\\d\\d($|T.*(Z|[-+]\\d\\d:\\d\\d)$)"); "could not parse datetime of [\(path_text)]") | fromdate;
 def yq::now: now | yq::from_unix;

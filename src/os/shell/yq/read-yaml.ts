@@ -131,7 +131,7 @@ class TreeBuilder {
 export function* readYamlNodes(text: string, keepsHeader = true): Generator<Node> {
   const lines = text
     .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n')
+    .replace(/\r\n?/g, '\n')
     .split(/(?<=\n)/);
   const first = lines.findIndex((line) => !/^(?:#|%YAML|---$|--- +#|$)/.test(line.trim()));
   const header = lines
@@ -141,7 +141,11 @@ export function* readYamlNodes(text: string, keepsHeader = true): Generator<Node
   if (first < 0 && header) yield { ...scalar('', '!!null'), header };
   const anchors = new Map<string, Node>();
   for (let start = first, end = first + 1; first >= 0 && start < lines.length; start = end++) {
-    while (end < lines.length && !/^---(?:\s|$)/.test(lines[end]!) && !(/^\.\.\.\s/.test(lines[end - 1]!) && lines[end]!.trim())) end++;
+    // A document ends before `---`, or after `...` and the comments that follow it.
+    for (let hasEnded = false; end < lines.length; end++) {
+      hasEnded ||= /^\.\.\.\s/.test(lines[end - 1]!);
+      if ((hasEnded ? /^\s*[^\s#]/ : /^---(?:\s|$)/).test(lines[end]!)) break;
+    }
     try {
       const parsed = parseFirstDocument(lines.slice(start, end).join(''));
       if (!parsed) continue;

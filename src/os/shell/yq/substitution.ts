@@ -22,7 +22,7 @@ export const variable = ({ env }: Context, name: string): string | undefined => 
 /** The option `nu` refuses unset variables, and `ne` empty ones. */
 export function expandVariables(text: string, context: Context, options: string): string {
   return text.replace(
-    /\$(?:\$|(\w+)|\{(\w+)(:?[-=+])?([^{}]*)\})/g,
+    /\$(?:\$|(\w+)|\{(\w+)\b(:?[-=+])?([^{}]*)\})/g,
     (whole, bare?: string, braced?: string, operator?: string, word = '') => {
       const name = bare ?? braced;
       if (name === undefined) return '$';

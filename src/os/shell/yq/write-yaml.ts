@@ -1,6 +1,6 @@
 /** Writes yq's tree as YAML, with the layout and the quotes of Go's emitter. Lines are never wrapped. */
 import { doubleQuoted, plainAllowed, UNPRINTABLE } from '#stdlib/yaml';
-import { COMMENTS, plainTag, type Node } from './node.ts';
+import { COMMENTS, plainTag, YqError, type Node } from './node.ts';
 
 export interface YamlLayout {
   readonly indent: number;
@@ -24,6 +24,7 @@ const words = (...parts: readonly (string | undefined)[]): string => parts.filte
 
 /** The anchor, and the tag unless a reader would infer it. */
 function propertiesOf({ kind, tag, value, style, anchor }: Node): string {
+  if (anchor && /[\s,[\]{}]/.test(anchor)) throw new YqError('yaml: yaml: anchor value must contain valid characters only');
   const isImplied = kind === 'scalar' ? tag === '!!str' || (tag === plainTag(value) && tag !== '!!merge') : tag === `!!${kind}`;
   return words(anchor && `&${anchor}`, isImplied && style !== 'tagged' ? '' : /^[^!]/.test(tag) ? `!<${tag}>` : tag);
 }

@@ -1,7 +1,8 @@
 /** Mike Farah's yq, version 4. docs/DIFFERENCES.md lists the formats and operators that it refuses. */
-import { exhaustionText, FileError, INPUT_LENGTH_MAX, MemoryExhausted, readAll, type Process, type Program } from '#host';
+import { exhaustionText, FileError, INPUT_LENGTH_MAX, MemoryExhausted, type Process, type Program } from '#host';
 import { Base64Error, errorMessage, FlagError, PatternError, type Flags } from '#stdlib';
 import { YamlError } from '#stdlib/yaml';
+import { readBytes } from '../input.ts';
 import { openForReading } from '../io.ts';
 import { STEPS_MAX } from '../jq/evaluate.ts';
 import { JqError } from '../jq/values.ts';
@@ -47,10 +48,10 @@ function jobOf(process: Process, flags: Flags): Job {
   const isFile = (name = ''): boolean => name === '-' || process.files.stat(resolvePath(process.cwd, name))?.kind === 'file';
   const script = flags.get('from-file') ?? (args[0]?.endsWith('.yq') && isFile(args[0]) ? args.shift() : undefined);
   const given = script ? withFile(process, script, (path) => process.files.readText(path)) : flags.get('expression');
-  const source = given ?? (isFile(args[0]) ? '' : (args.shift() ?? ''));
+  const source = given || (script || isFile(args[0]) ? '' : (args.shift() ?? ''));
   if (flags.on('inplace') && (args[0] ?? '-') === '-')
     throw new YqError('write in place flag only applicable when giving an expression and at least one file');
-  if (flags.on('inplace') && flags.given('split-exp')) throw new YqError('write in place cannot be used with split file');
+  if (flags.on('inplace') && flags.text('split-exp')) throw new YqError('write in place cannot be used with split file');
   if (flags.on('null-input') && args.length > 0) throw new YqError('cannot pass files in when using null-input flag');
   if (flags.number('indent') < 0) throw new YqError('indent must not be negative');
   if (args.length === 0 && !flags.on('null-input') && !process.stdin.terminal) args.push('-');
@@ -62,18 +63,28 @@ function jobOf(process: Process, flags: Flags): Job {
   return { flags, isEvalAll, source, fileNames: args, inputFormat: input ?? detected, outputFormat: output ?? (input ? 'yaml' : detected) };
 }
 
+/** Refuses other encodings, because `-i` would replace their characters with U+FFFD. */
+function textOf(bytes: Uint8Array): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    throw new YamlError('invalid UTF-8');
+  }
+}
+
 /** Yields the lists of documents that the expression runs on. Without any document, it runs once on null. */
 async function* inputsOf(process: Process, { fileNames, inputFormat, isEvalAll }: Job): AsyncGenerator<Nodes> {
   const pace = createPace(process);
   const all: Node[] = [];
   let isEmpty = true;
   for (const [fileIndex, fileName] of fileNames.entries()) {
-    const text = await readAll(
+    const bytes = await readBytes(
       fileName === '-' ? process.stdin : withFile(process, fileName, (path) => openForReading(process.files, path)),
+      INPUT_LENGTH_MAX,
     );
     let documentIndex = 0;
     try {
-      for (const document of decode(text, inputFormat, !isEvalAll || fileIndex === 0)) {
+      for (const document of decode(textOf(bytes), inputFormat, !isEvalAll || fileIndex === 0)) {
         isEmpty = false;
         Object.assign(document, { origin: { documentIndex: documentIndex++, fileIndex, fileName }, isCombined: isEvalAll });
         if (isEvalAll) all.push(document);
@@ -92,13 +103,15 @@ async function* inputsOf(process: Process, { fileNames, inputFormat, isEvalAll }
 function createPrinter({ flags, outputFormat }: Job, context: Context): (node: Node) => string {
   const hasComments = outputFormat === 'yaml' || outputFormat === 'props';
   const hasSeparators = outputFormat === 'yaml' && !flags.on('no-doc');
+  const csvSeparator = (flags.get('csv-separator') ?? ',').replace('\\t', '\t');
+  if (csvSeparator.length !== 1) throw new YqError('--csv-separator must be one character');
   const layout: Layout = {
     indent: flags.number('indent', 2),
     unwrapsScalars: flags.on('unwrapScalar', hasComments),
     hasCompactSequences: flags.on('yaml-compact-seq-indent'),
     hasArrayBrackets: flags.on('properties-array-brackets'),
     propertiesSeparator: flags.get('properties-separator') ?? ' = ',
-    csvSeparator: flags.get('csv-separator') ?? ',',
+    csvSeparator,
   };
   let previous: Origin | undefined;
   return (node) => {
@@ -129,7 +142,7 @@ async function run(process: Process, job: Job): Promise<void> {
   };
   const prepare = createEngine(context);
   const expression = prepare(job.source);
-  const splitName = flags.given('split-exp') ? prepare(flags.text('split-exp')) : undefined;
+  const splitName = flags.text('split-exp') ? prepare(flags.text('split-exp')) : undefined;
   const [print, pace] = [createPrinter(job, context), createPace(process)];
   let [edited, index, hasMatch] = ['', 0, false];
   const pay = (): Promise<void> | undefined => {

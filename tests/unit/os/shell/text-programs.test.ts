@@ -125,6 +125,11 @@ describe('jq', () => {
     ['tells by exit code whether it holds', `echo '{"a":false}' | jq -e .a`, 'false\n', 1],
     ['catches errors', `echo '[1]' | jq -c '[.[] | try error("x") catch .], (.a? // "none")'`, '["x"]\n"none"\n'],
     ['tells what went wrong', `echo '{"a":1}' | jq '.a.b'`, '', 5, 'jq: error (at <stdin>:0): Cannot index number with "b"\n'],
+    [
+      'refuses a time that is out of range',
+      `jq -nr '1e30 | try strftime("%Y") catch .'`,
+      'error converting number of seconds since epoch to datetime\n',
+    ],
     ['limits and ranges', `jq -n -c '[limit(2; range(5))], [range(0; 6; 2)], (["a","b"] | join("-"))'`, '[0,1]\n[0,2,4]\n"a-b"\n'],
   ]);
 });

@@ -11,6 +11,7 @@ test.each(YQ_LINES.map((line) => ({ line })))('the output equals the recording: 
 test.each([
   ['-o xml .', "doesn't support xml output"],
   [`'"/w==" | @base64d'`, "doesn't support binary data"],
+  ['--csv-separator ab .', 'must be one character'],
   ['-p toml .', "doesn't support toml input"],
   ['--front-matter=process .', "doesn't support --front-matter"],
   [`'now | tz("UTC")'`, "doesn't support the tz operator"],
@@ -19,7 +20,7 @@ test.each([
   [`'.kind${' | . + .'.repeat(40)}'`, 'memory exhausted'],
   [`'"a" * 20000 | match("a"; "g")'`, 'stopped after 1000000 steps'],
   [`'"a" * 5000 | split("") | contains(.)'`, 'stopped after 1000000 steps'],
-  [`'1e30 | from_unix'`, 'from_unix only works on numbers'],
+  [`'1e30 | from_unix'`, 'error converting number of seconds'],
   [`'getpath(["kind"])'`, 'lexer: invalid input text'],
   [`'"eval(.)" | eval(.)'`, 'stack overflow'],
   [`'"&a [*a]" | from_yaml | explode(.)'`, 'stack overflow'],
@@ -31,6 +32,21 @@ test.each([
   expect(stdout).toBe('1\n');
   expect(stderr).toMatch(/^Error: .*\n$/);
   expect(stderr).toContain(message);
+});
+
+test('yq -i keeps documents that are commented out', async () => {
+  const rest = '---\n# b: 1\n\n# c: 1\n---\nd: 1\n---\n# e: 1\n';
+  const { stdout } = await runWithLabYq(`printf 'a: 1\n${rest}' >f; yq -i 'select(.a).a = 2' f; cat f`);
+  expect(stdout).toBe(`a: 2\n${rest}`);
+});
+
+test('yq -i leaves a Latin-1 file as it was', async () => {
+  const ran = await runWithLabYq('echo YTog6Qo= | base64 -d >f; yq -i . f; base64 f');
+  expect(ran).toMatchObject({ stdout: 'YTog6Qo=\n', stderr: "Error: bad file 'f': invalid UTF-8\n" });
+});
+
+test('envsubst does not freeze on a long name without a closing brace', async () => {
+  expect((await runWithLabYq(`yq -n '"\${" + ("a" * 300000) | envsubst | length'`)).stdout).toBe('300002\n');
 });
 
 test('comments inside a flow collection and between items are kept', async () => {
