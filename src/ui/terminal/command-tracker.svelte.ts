@@ -13,10 +13,15 @@ const SIGNALS = /(\x1b\]133;[^\x07]*\x07|\x1b\[\?(?:2004|1049)[hl])/;
 const UNFINISHED = /\x1b(?:\[[0-9;?]*|\][^\x07]*)?$/;
 const OTHER_SEQUENCES = /\x1b(?:\[[0-9;?]*[ -/]*[@-~]|\][^\x07]*\x07|[=>78])/g;
 const CLEAR_SCREEN = '\x1b[2J';
+/** A full-screen program begins each row with this. */
+const ROW_START = /\x1b\[(\d+);1H/g;
+/** watch takes the whole screen too, but a lesson shows its output and stops it like any other command. */
+const WATCH = /(?:^|[;&|]|\s)watch\s/;
 
 /** Returns the text that a terminal of unlimited width would show since it was last cleared. */
 export function plainText(written: string): string {
-  const shown = written.slice(Math.max(0, written.lastIndexOf(CLEAR_SCREEN))).replace(OTHER_SEQUENCES, '');
+  const text = written.replace(ROW_START, (_, row: string) => (row === '1' ? CLEAR_SCREEN : '\n'));
+  const shown = text.slice(Math.max(0, text.lastIndexOf(CLEAR_SCREEN))).replace(OTHER_SEQUENCES, '');
   const overwrite = (line: string): string => line.split('\r').reduce((below, above) => above + below.slice(above.length));
   return shown
     .split('\n')
@@ -72,6 +77,8 @@ export class CommandTracker {
   #expected: ShellCommand | undefined;
   /** Only a command's first line can be empty: the editor starts every further line without text. */
   #isFirstLine = false;
+  /** This command is on the alternate screen. */
+  #screenOwner: ShellCommand | undefined;
   #unfinished = '';
   #unpublished = '';
 
@@ -134,9 +141,12 @@ export class CommandTracker {
   }
 
   #onMode(mode: string): void {
-    if (mode.startsWith('1049') && this.current) this.current.isFullScreen = mode === '1049h';
-    // Editors use bracketed paste too.
-    else if (this.current?.isFullScreen) return;
+    if (mode.startsWith('1049')) {
+      this.#screenOwner = mode === '1049h' ? this.current : undefined;
+      if (this.current) this.current.isFullScreen = mode === '1049h' && !WATCH.test(this.current.line);
+    }
+    // Full-screen programs use bracketed paste too.
+    else if (this.#screenOwner?.isRunning) return;
     else if (mode === '2004l') {
       this.#isFirstLine = false;
       if (!this.#outer) return;

@@ -55,6 +55,14 @@ describe('the command tracker', () => {
     ]);
   });
 
+  test('reports the latest screen of watch as its output', async () => {
+    const type = await openShell(true);
+    await type('watch -t seq 2\r');
+    expect([tracker.status, tracker.current?.isFullScreen]).toEqual(['running', false]);
+    await type('\x03');
+    expect(ended).toEqual([['watch -t seq 2', '1\n2', 0]]);
+  });
+
   test('knows when the prompt holds text or an unfinished command', async () => {
     const type = await openShell(true);
     for (const [keys, status] of [
