@@ -91,12 +91,23 @@ const EX_COMMANDS = keys`d d␣a d␣2 y > >> < j j! m0 m$ m+1 m-2 t. t0 co$ pu 
   s/\w\+\ze:/k/ s/[0-9]\{2}/N/g s/a.\{-}e/~/ s/:\n\s*/:␣/ s/x*/-/g s/name\|web//g s/[^a-m␣]//g s/\V./!/
   g/^$/d v/a/d g/name/s/e/E/ g/a/m0 g/web/t. g/:/norm␣I#  g/name/j g/image/.,+1>`;
 
+const sessions = (part: VimCase['part'], document: VimCase['document'], all: readonly string[]): VimCase[] =>
+  all.map((typed) => ({ part, document, steps: [typed, `${ESC}i@`] }));
+
+/** The recording includes these sessions, because a small sample rarely reaches their rules. */
+export const RARE_CASES: readonly VimCase[] = [
+  ...sessions('wide', 'pod', keys`GG⌃O :set␣sw=2⏎:%<⏎ g~h jgUh x⌃A4G⌃XGu GVi{s1⎋ GVgeg⌃A o⎋ggVipd $R⎋OAa⎋ Rab⌃T⌃H⎋ aab⎋OD⌃U⎋ ⌃Vjlc1⎋2$.`),
+  ...sessions('wide', 'code', keys`9Gc⌃H1⎋ :%j!⏎{ :2,3d⏎⌃VjI#⎋ 2D⌃V2j$I#⎋ 5j2D⌃V2bp 2G0i⌃T⎋ da(g*j⌃V2j$c1⎋`),
+  ...sessions('wide', 'unicode', keys`3w:.,+1pu⏎ c?web⏎1⎋]p 2wR⌃Wa⎋u`),
+  ...sessions('yaml', 'config', keys`:sort␣n⏎ G3ia:␣1⎋ A⌃W-␣a⌃U⌃T⎋ ?web⏎ia⎋OA#␣a⌃U⎋ ?web⏎O␣␣⎋OD⌃H⌃H⎋ R⌃T⌃Wa⎋ }O⌃O$⎋OD⎋OA⎋`),
+  ...sessions('yaml', 'pod', keys`R⏎⌃U⎋ }S⌃V⌃I⌃W⌃I⎋ o⌃I⌃V⌃I⎋ODa:⎋ }/name⏎C⌃U⌃Wa⎋ o⎋[200~a:⏎␣␣b⎋[201~⎋. o⎋[200~a⏎b␣c⎋[201~⌃H⎋`),
+];
+
 export function generateCases(seed: string, count: number): VimCase[] {
   const random = seededRandom(seed);
   const pick = <T>(list: readonly T[]): T => list[random.below(list.length)]!;
   const typing = (): string => {
     const text = Array.from({ length: 1 + random.below(4) }, () => pick(TEXTS)).join('');
-    // A paste gets no count, because Vim indents the repetitions and the lab deliberately doesn't.
     return pick(text.includes('[200~') ? INSERTS : [...INSERTS, '3i', '2o']) + text + ESC;
   };
   const target = (): string => pick(pick([MOTIONS, MOTIONS, OBJECTS]));

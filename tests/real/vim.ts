@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import type { Lab } from '#lab';
 import { createLab } from '../../src/lab/library/simulated.ts';
 import type { Report } from './report.ts';
-import { DOCUMENTS, generateCases, PARTS, type VimCase } from './vim-cases.ts';
+import { DOCUMENTS, generateCases, PARTS, RARE_CASES, type VimCase } from './vim-cases.ts';
 
 type Answer = VimCase & { readonly saved: string };
 
 const PARALLEL_VIMS = 6;
 const RECORDING = 'tests/real/recorded/vim.jsonl';
 const RECORDED_COUNT = 100;
-const TARGETS = { basic: 0.98, wide: 0.95, yaml: 0.95 };
+const TARGET = 0.98;
 const SIZE = { columns: 80, rows: 24 };
 
 const nameOf = ({ part }: VimCase): string => (part === 'yaml' ? 'case.yaml' : 'case.txt');
@@ -99,14 +99,14 @@ export async function reportVim({ seed, count, show }: { seed: string; count: nu
     for (const one of different.slice(0, show)) lines.push(await describeDifference(lab, one));
     const alike = PARTS.map((part) => count - different.filter((one) => one.part === part).length);
     lines.push(`vim: ${PARTS.map((part, at) => `${part} ${alike[at]}/${count}`).join(', ')}`);
-    return { lines, isPassed: PARTS.every((part, at) => alike[at]! >= TARGETS[part] * count) };
+    return { lines, isPassed: alike.every((same) => same >= TARGET * count) };
   } finally {
     await lab.close();
   }
 }
 
 export async function recordVim(): Promise<void> {
-  const answers = await answersOf(generateCases('recorded', RECORDED_COUNT));
+  const answers = await answersOf([...generateCases('recorded', RECORDED_COUNT), ...RARE_CASES]);
   writeFileSync(RECORDING, answers.map((one) => `${JSON.stringify(one)}\n`).join(''));
 }
 

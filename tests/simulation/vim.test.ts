@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import type { Lab } from '#lab';
 import { createLab } from '../../src/lab/library/simulated.ts';
 import { editorMark } from '../../src/os/shell/command-marks.ts';
-import { openTypist, type Step, type Typist } from '../terminal/typist.ts';
+import { bracketed, openTypist, type Step, type Typist } from '../terminal/typist.ts';
 
 const ESC = '\x1b';
 const START = 'one two three\nfour five\nsix\n';
@@ -57,6 +57,12 @@ describe('editing', () => {
     ['reloads the file', 'dd:e!\r', START],
     ['edits and recalls a command line', ':s/o/junk\x170\r:set nu\r:s/\x1b[A\x7f1\r', START.replace('one two', '0ne tw1')],
     ['selects a block with Ctrl+Q', '\x11jI# \x1b', '# one two three\n# four five\nsix\n'],
+    ['restores a line with U', 'xjxxU', START.slice(1)],
+    ['reverts U with U', 'xxUU', START.slice(2)],
+    ['maps a function key', ':map <F5> dd\r\x1b[15~', 'four five\nsix\n'],
+    ['toggles paste with a function key', ':set ai pt=<F2>\rcG a\x1bOQ\r  b\x1bOQ\rc\x1b', ' a\n  b\n  c\n'],
+    ["follows 'indentkeys'", ':setf yaml\r:set indentkeys-=<:>\rcGa: 1\rb: 2\x06\rc: 3\x1b', 'a: 1\nb: 2\n  c: 3\n'],
+    ['pastes lines over lines', `Vj${bracketed('a\r')}`, 'a\nsix\n'],
     ['completes a word', 'Goth\x0e\x1b', `${START}three\n`],
     ['ends a recursive macro at the last line', 'qaA!\x1bj@aq@a', START.replaceAll('\n', '!\n')],
   ])('%s', async (_title, keys, text) => {
@@ -65,7 +71,7 @@ describe('editing', () => {
     expect(await file()).toBe(text);
   });
 
-  it.each(['', 'i', 'R', 'v', 'V', 'd', 'f', '3"', 'gq', 'i\x12', ':set all\r', ':set paste\ri'])(
+  it.each(['', 'i', 'R', 'v', 'V', 'd', 'f', '3"', 'gq', 'i\x12', ':set all\r', ':!true\r', ':set paste\ri'])(
     'keeps a paste unchanged after %j',
     async (keys) => {
       await type('vim f.yaml\r', ':set ai si\r', keys);
@@ -107,6 +113,13 @@ describe('editing', () => {
     await open(START);
     expect(await type(keys, 3_000)).toContain(message);
     expect(await type(':q!\r')).toMatch(/\$$/);
+  });
+
+  it('interrupts a macro with Ctrl+C, and undoes it as a whole', async () => {
+    await open(START);
+    expect(await type('qa0@aq:map Q rx@a\rQ', 'dd\x03')).toMatch(/^xne[^]*\nInterrupted +1,1/);
+    await type('u:wq\r');
+    expect(await file()).toBe(START);
   });
 
   it('edits each of 10,000 lines within the limits', async () => {
@@ -158,6 +171,10 @@ describe('the screen', () => {
     expect(await type(':%!sleep 99\r', '\x03')).toMatch(/^four five/);
     expect(await type('\x1a')).toContain('Stopped');
     expect(await type('fg\r')).toMatch(/^four five/);
+    expect(await type(':!rev\r', '\x1a')).toMatch(/Stopped.*\n.*\$$/);
+    expect(await type('fg\r', 'abc\r', '\x04')).toContain('cba\n\nPress ENTER');
+    expect(await type(':sh\r', 'echo $((6*7))\r')).toContain('\n42\n');
+    expect(await type('exit\r')).toMatch(/^four five/);
   });
 });
 
@@ -175,6 +192,7 @@ describe('files', () => {
     ['vi -M f', 'dd', 'E21'],
     ['vi f', 'dd:wq g\r', 'E13'],
     ['vi f', ':1,2w\r', 'E140'],
+    ['vi f', 'x:2wq part\r', 'E37'],
     ['vi f', ':d junk\r', 'E488'],
     ['vi f', ':wq missing/f\r', 'E212'],
     ['vi f g', ':q\r', 'E173'],
@@ -239,6 +257,12 @@ describe('other places', () => {
     await lab.run('kubectl create configmap c --from-literal=a=old');
     await type('kubectl edit configmap c\r', 1_000, '/old\r', 'cwnew\rb: two', ESC, ':r !echo "  c: three"\r', 'ZZ', 1_000);
     expect((await lab.run('kubectl get configmap c -o jsonpath={.data}')).stdout).toBe('{"a":"new","b":"two","c":"three"}');
+  });
+
+  it('keeps kubectl edit running when Ctrl+C ends a shell command', async () => {
+    await lab.run('kubectl create configmap d --from-literal=a=old');
+    await type('kubectl edit configmap d\r', 1_000, ':%s/old/new\r', ':!sleep 99\r', '\x03', '\r', 'ZZ', 1_000);
+    expect((await lab.run('kubectl get configmap d -o jsonpath={.data.a}')).stdout).toBe('new');
   });
 
   it('runs on a node', async () => {

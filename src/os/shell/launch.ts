@@ -49,6 +49,7 @@ export interface ChildOptions {
   readonly cwd?: string;
   readonly stdin?: ByteReader | undefined;
   readonly stdout?: ByteWriter;
+  readonly terminal?: Process['terminal'];
   readonly credentials?: Credentials;
   readonly files?: Files;
   /** The parent runs one child after another, so a signal ends the parent itself instead of being passed on to this child. */
@@ -65,7 +66,7 @@ export function spawnChild(process: Process, launch: Launch & { program: Program
     stdout: keptOpen(options.stdout ?? process.stdout),
     stderr: keptOpen(process.stderr),
     ...('stdin' in options ? (options.stdin ? { stdin: options.stdin } : {}) : { stdin: process.stdin }),
-    ...(process.terminal ? { terminal: process.terminal } : {}),
+    ...(process.terminal ? { terminal: options.terminal ?? process.terminal } : {}),
     ...(process.kernel ? { privileged: true } : {}),
     ...(options.credentials ? { credentials: options.credentials } : {}),
     ...(options.files ? { files: options.files } : {}),

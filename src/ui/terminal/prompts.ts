@@ -53,8 +53,8 @@ export function followPrompts(terminal: Terminal, program: ProgramState, listene
   };
   for (const [final, notify] of [['h', onPrompt] as const, ['l', onLine] as const])
     terminal.parser.registerCsiHandler({ prefix: '?', final }, (modes) => {
-      // Editors use bracketed paste too.
-      if (modes.includes(BRACKETED_PASTE) && !program.isFullScreen) notify();
+      // Editors use bracketed paste too. On the normal screen, they set it together with another mode.
+      if (modes.length === 1 && modes[0] === BRACKETED_PASTE && !program.isFullScreen) notify();
       return false;
     });
 }

@@ -63,6 +63,14 @@ describe('the command tracker', () => {
     expect(ended).toEqual([['watch -t seq 2', '1\n2', 0]]);
   });
 
+  test("doesn't take vim's prompt after a shell command for a login", async () => {
+    const type = await openShell(true);
+    await type('vi\r');
+    await expect.poll(() => type(''), { timeout: 20_000 }).toContain('?1049h');
+    expect(await type(':!true\r')).toContain('Press ENTER');
+    expect(tracker.status).toBe('running');
+  });
+
   test('knows when the prompt holds text or an unfinished command', async () => {
     const type = await openShell(true);
     for (const [keys, status] of [

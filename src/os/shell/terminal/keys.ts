@@ -5,7 +5,8 @@ import { caretNotation, TEXT_LENGTH_MAX, type Terminal } from '#host';
 /** A character, the name of a special key such as `enter`, `up` or `ctrl-d`, or pasted text whose lines end in LF. */
 export type Input = string | { readonly paste: string };
 
-const [PASTE_START, PASTE_END] = ['\x1b[200~', '\x1b[201~'];
+export const PASTE_START = '\x1b[200~';
+const PASTE_END = '\x1b[201~';
 export const [BRACKETED_PASTE_ON, BRACKETED_PASTE_OFF] = ['\x1b[?2004h', '\x1b[?2004l'];
 
 const SEQUENCE = /^\x1b(?:\[([\d;?>]*)([A-Za-z~])|O([A-DFHP-S]))/;

@@ -2,9 +2,12 @@
 import { RAW_INPUT, type Process, type Stop, type Terminal } from '#host';
 import { textWidth, truncateToWidth } from '#stdlib';
 import { editorMark, type EditorProperty } from '../command-marks.ts';
-import { BRACKETED_PASTE_ON, keyName, KeyReader, type Input } from './keys.ts';
+import { BRACKETED_PASTE_ON, keyName, KeyReader, PASTE_START, type Input } from './keys.ts';
 
 export type { Input };
+
+/** The page would take `BRACKETED_PASTE_ON` on the normal screen for a shell's prompt. It ignores this combined sequence. */
+const CURSOR_AND_BRACKETED_PASTE_ON = '\x1b[?25;2004h';
 
 /** `style` holds SGR parameters, such as `36` for cyan. */
 export interface Span {
@@ -29,6 +32,10 @@ export interface Screen {
   readInput(draw: () => Promise<void>): Promise<Input | undefined>;
   /** Returns to the normal screen and the normal terminal mode while `work` runs, as for `:!ls`. */
   suspend<T>(work: () => Promise<T>): Promise<T>;
+  /** Reads a key or a paste on the normal screen, as the last step inside `suspend`. */
+  readSuspended(): Promise<Input | undefined>;
+  /** Returns whether Ctrl+C has been typed ahead, without waiting. If so, it drops the keys up to there. */
+  takeInterrupt(): Promise<boolean>;
   /** Stops the program as Ctrl+Z does, and returns after `fg`. */
   stop(): Promise<void>;
   /** Reports whether there is unsaved text, so that the page can ask before it closes. */
@@ -85,9 +92,8 @@ class FullScreen implements Screen {
     this.#reported['ctrl-v'] = false;
   }
 
-  async key(): Promise<string | undefined> {
-    const giveBack = this.#giveBack ? undefined : this.terminal.borrow(RAW_INPUT);
-    return this.drawAndRead(() => Promise.resolve()).finally(giveBack);
+  key(): Promise<string | undefined> {
+    return this.drawAndRead(() => Promise.resolve());
   }
 
   async drawAndRead(draw: () => Promise<void>): Promise<string | undefined> {
@@ -107,6 +113,22 @@ class FullScreen implements Screen {
   async suspend<T>(work: () => Promise<T>): Promise<T> {
     this.leave();
     return work().finally(() => this.enter());
+  }
+
+  async readSuspended(): Promise<Input | undefined> {
+    const giveBack = this.terminal.borrow(RAW_INPUT);
+    await this.terminal.output.write(CURSOR_AND_BRACKETED_PASTE_ON);
+    return this.readInput(() => Promise.resolve()).finally(giveBack);
+  }
+
+  async takeInterrupt(): Promise<boolean> {
+    if (!this.#giveBack || !this.terminal.hasInput) return false;
+    this.#keys.release();
+    const keys = (await this.terminal.read()) ?? '';
+    // A paste is never dropped, and a Ctrl+C inside it is text.
+    const at = keys.split(PASTE_START, 1)[0]!.indexOf('\x03');
+    this.terminal.unread(keys.slice(at + 1));
+    return at >= 0;
   }
 
   stop(): Promise<void> {

@@ -70,13 +70,12 @@ const setMark: Action = async (editor) => {
 
 const followJumps: Action = (editor, { count = 1 }, key) => {
   const { jumps } = editor;
-  if (key === 'ctrl-o' && jumps.index === jumps.marks.length) {
-    editor.recordJump();
-    jumps.index--;
-  }
-  const index = jumps.index + (key === 'ctrl-o' ? -count : count);
-  editor.cursor = editor.mark(jumps.marks[index] ?? fail());
-  jumps.index = index;
+  const name = jumps.marks[jumps.index + (key === 'ctrl-o' ? -count : count)] ?? fail();
+  const target = editor.mark(name);
+  if (jumps.index === jumps.marks.length) editor.recordJump();
+  editor.cursor = target;
+  // The new entry has replaced the target's if both are in the same line.
+  jumps.index = jumps.marks.includes(name) ? jumps.marks.indexOf(name) : jumps.marks.length - 1;
 };
 
 const placeCursor: Action = (editor, { count }, key) => {
@@ -104,6 +103,7 @@ export const ACTIONS = keyTable<Action>([
   [[':'], commandLine],
   [['.'], repeatChange],
   [['u', 'ctrl-r'], (editor, { count = 1 }, key) => (editor.visual ? fail() : undo(editor, key === 'u' ? 'undo' : 'redo', count))],
+  [['U'], ({ buffer }) => buffer.restoreLine()],
   [['v'], (editor, { count = 1 }) => toggleVisual(editor, 'characters', count)],
   [['V'], (editor, { count = 1 }) => toggleVisual(editor, 'lines', count)],
   [['ctrl-v', 'ctrl-q'], (editor, { count = 1 }) => toggleVisual(editor, 'block', count)],

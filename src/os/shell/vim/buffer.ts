@@ -43,6 +43,8 @@ export class Buffer {
   savedVersion = 0;
   /** `:global` flags the lines that it has yet to visit. None of them is above `first`. */
   flagged: { rows: boolean[]; first: number } | undefined;
+  /** `U` restores this text of the line that was edited last. */
+  #original: { readonly row: number; readonly line: string; readonly column: number } | undefined;
   #lines: string[];
   #size: number;
   #lastVersion = 0;
@@ -102,6 +104,8 @@ export class Buffer {
     const isEmptied = lines.length === 0 && count > this.lastRow;
     const edit = this.#apply(row, count, isEmptied ? [''] : lines, isEmptied);
     if (!this.#openStep) this.#beginStep(step);
+    if (count === 1 && lines.length === 1 && this.#original?.row !== row)
+      this.#original = { row, line: edit.removed[0]!, column: this.cursor.column };
     const previous = step.edits.at(-1);
     const isCovered = previous && count === 1 && edit.count === 1 && row >= previous.row && row < previous.row + previous.count;
     if (!isCovered) {
@@ -135,6 +139,14 @@ export class Buffer {
   /** The next edit starts a new undo step. */
   endStep(): void {
     this.#openStep = undefined;
+  }
+
+  /** Reverts the latest edits within one line. That is an edit too, so a second call brings them back. */
+  restoreLine(): void {
+    const { row, line, column } = this.#original ?? fail();
+    this.#original = undefined;
+    this.setLine(row, line);
+    this.cursor = { row, column };
   }
 
   /** Returns false if there is nothing to undo or redo. */
@@ -181,6 +193,7 @@ export class Buffer {
     checkSize(size, this.#lines.length + growth);
     this.#lines = spliced(this.#lines, row, count, lines);
     this.#size = size;
+    if (count !== 1 || growth !== 0) this.#original = undefined;
     this.isEmpty = isEmpty;
     this.work += 16 + lines.length + count + (added >> 3);
     if (isEmpty) this.#moveMarks(0, -count);

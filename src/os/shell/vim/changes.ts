@@ -58,9 +58,13 @@ const putRegister: Command = (editor, { key, count, register }) => {
   editor.buffer.startStep();
   let content = editor.registers.get(register);
   const isAfter = key.endsWith('p') && key !== '[p';
-  if (/[[\]]/.test(key) && content.shape === 'lines') {
-    const extra = indentWidth(editor.line, options) - indentWidth(content.lines.find(Boolean) ?? '', options);
-    content = { ...content, lines: content.lines.map((line) => line && withIndent(line, indentWidth(line, options) + extra, options)) };
+  if (/[[\]]/.test(key) && content.shape !== 'block') {
+    const kept = content.shape === 'lines' ? 0 : 1;
+    const extra = indentWidth(editor.line, options) - indentWidth(content.lines.slice(kept).find(Boolean) ?? '', options);
+    content = {
+      ...content,
+      lines: content.lines.map((line, at) => (at < kept ? line : line && withIndent(line, indentWidth(line, options) + extra, options))),
+    };
   }
   const end = put(
     editor,
@@ -79,6 +83,7 @@ const joinLines: Command = (editor, { key, count }) => {
 
 const addToNumber: Command = (editor, { key, count }) => {
   const { row, column } = editor.cursor;
+  editor.buffer.startStep();
   const { from, to, text } = incremented(editor.line, column, key === 'ctrl-a' ? count : -count, editor.options) ?? fail();
   editor.cursor = editor.before(editor.buffer.replace({ row, column: from }, { row, column: to }, text));
 };

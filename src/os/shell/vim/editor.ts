@@ -64,6 +64,8 @@ export interface OpenFile {
 
 /** Work is counted as in `Buffer.work`. One typed key may cause `WORK_MAX`, which ends a macro that would never stop. */
 const WORK_MAX = 30_000_000;
+/** Ctrl+C is an ordinary key if it's typed during a shorter command than this. */
+const WORK_BEFORE_INTERRUPT = 100_000;
 const WORK_PER_STEP = 32;
 const WORK_PER_PACE_UNIT = 512;
 const NESTING_MAX = 100;
@@ -187,6 +189,14 @@ export class Editor {
     this.buffer.cursor = this.atCell(clamp(row, 0, this.buffer.lastRow), this.wantedCell);
   }
 
+  /** Moves to another row, and keeps the offset in UTF-8 bytes, as Ex commands do. */
+  goToSameByte(row: number): void {
+    this.wantedCell ??= this.cursorCell;
+    const encoder = new TextEncoder();
+    const { read } = encoder.encodeInto(this.buffer.line(row), encoder.encode(this.line.slice(0, this.cursor.column)));
+    this.buffer.cursor = this.clamped({ row, column: read });
+  }
+
   /** Remembers the cursor for `''` and Ctrl+O. */
   recordJump(hasMoved = true): void {
     const { jumps, buffer, cursor } = this;
@@ -241,13 +251,16 @@ export class Editor {
     }
   }
 
-  /** Long loops call this in each round, so that other processes get a turn. */
+  /** Long loops call this in each round, so that other processes get a turn and Ctrl+C works. */
   pace(): Promise<void> | undefined {
     const work = WORK_PER_STEP + this.buffer.work;
     this.buffer.work = 0;
     if (this.#work > WORK_MAX) throw new LimitError('Interrupted: the command ran too long (u undoes it)');
     this.#work += work;
-    return this.#pace.spend(work / WORK_PER_PACE_UNIT);
+    return this.#pace.spend(work / WORK_PER_PACE_UNIT)?.then(async () => {
+      if (this.#work > WORK_BEFORE_INTERRUPT && !this.#reading && (await this.environment.screen.takeInterrupt()))
+        throw new LimitError('Interrupted');
+    });
   }
 
   /** Runs a command that may run other commands. */
@@ -273,8 +286,8 @@ export class Editor {
     const input = await this.#startReading();
     this.#reading = undefined;
     if (input === undefined) throw new Exit(1);
-    this.#work = 0;
-    await this.pace();
+    await this.#pace.spend((WORK_PER_STEP + this.buffer.work) / WORK_PER_PACE_UNIT);
+    this.#work = this.buffer.work = 0;
     return input;
   }
 

@@ -3,7 +3,7 @@
 /** A command has failed. The message is empty where Vim only beeps. */
 export class VimError extends Error {}
 
-/** A command has reached a limit. Unlike other errors, this one also ends an enclosing `:normal` or `:silent!`. */
+/** A command has reached a limit or was interrupted. Unlike other errors, this one also ends an enclosing `:normal` or `:silent!`. */
 export class LimitError extends VimError {}
 
 /** Vim would read more keys after this unsupported one, so they must not run as commands. */

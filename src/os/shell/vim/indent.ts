@@ -24,14 +24,15 @@ const isItem = (line: string): boolean => /^\s*-( |$)/.test(line);
 const hasKey = (line: string): boolean => !isComment(line) && /:( |$)/.test(line);
 const dashWidth = (line: string): number => (/^\s*- /.test(line) ? 2 : 0);
 
-/** Returns the indentation that Vim 9.0 gives a line of YAML. It's negative if the line keeps its own. */
+/** Returns the indentation that Vim 9.0 gives a line of YAML. */
 export function yamlIndent({ buffer, options }: Editor, row: number): number {
-  const widthOf = (text: string | undefined): number => (text === undefined ? -1 : indentWidth(text, options));
+  const line = buffer.line(row);
+  /** Without a line to follow, the line keeps its own indentation. */
+  const widthOf = (text: string | undefined): number => indentWidth(text ?? line, options);
   const above = (test: (text: string) => boolean): string | undefined => {
     for (let at = row - 1; at >= 0; at--) if (withoutIndent(buffer.line(at)) && test(buffer.line(at))) return buffer.line(at);
     return undefined;
   };
-  const line = buffer.line(row);
   /** Finds a sibling or an ancestor of the line. */
   const outward = (test: (text: string) => boolean, limit = widthOf(line) + 1): string | undefined =>
     above((text) => {

@@ -29,6 +29,7 @@ const EDITING_KEYS: Readonly<Record<string, (typing: Typing) => void>> = {
   'ctrl-w': (typing) => typing.erase('word'),
   'ctrl-u': (typing) => typing.erase('line'),
   delete: (typing) => typing.deleteForward(),
+  'ctrl-f': (typing) => typing.reindent('!^F'),
   'ctrl-t': (typing) => typing.shift(1),
   'ctrl-d': (typing) => typing.shift(-1),
 };
@@ -36,8 +37,8 @@ const EDITING_KEYS: Readonly<Record<string, (typing: Typing) => void>> = {
 const MOVING_KEYS: Readonly<Record<string, (editor: Editor) => unknown>> = {
   left: (editor) => (editor.cursor = editor.before(editor.cursor)),
   right: (editor) => (editor.cursor = editor.after(editor.cursor)),
-  up: (editor) => editor.goToRow(editor.cursor.row - 1),
-  down: (editor) => editor.goToRow(editor.cursor.row + 1),
+  up: (editor) => editor.cursor.row > 0 && editor.goToRow(editor.cursor.row - 1),
+  down: (editor) => editor.cursor.row < editor.buffer.lastRow && editor.goToRow(editor.cursor.row + 1),
   home: (editor) => (editor.cursor = { row: editor.cursor.row, column: 0 }),
   end(editor) {
     editor.wantedCell = Infinity;
@@ -54,8 +55,12 @@ export function togglePaste({ options }: Editor, key: string): boolean {
   return true;
 }
 
+/** As in Vim, `.` and a count repeat a paste of several lines as if it were typed, except for its control characters. */
+export const keysOfPaste = (paste: string): Input[] =>
+  paste.includes('\n') ? Array.from(paste, (one) => (one === '\n' ? 'enter' : one < ' ' ? { paste: one } : one)) : [{ paste }];
+
 class Insertion {
-  typing: Typing;
+  readonly typing: Typing;
   /** The cursor has moved, which cancels the count. */
   hasMoved: boolean;
   #keys: Input[] = [];
@@ -96,7 +101,7 @@ class Insertion {
   async repeat(times: number, repeatsLines: boolean): Promise<void> {
     const keys = repeatsLines ? ['enter', ...this.#keys] : this.#keys;
     if (times === 0 || this.hasMoved || keys.length === 0) return;
-    if (keys.every((key) => typeof key === 'string' && isCharacter(key) && key !== '\t'))
+    if (keys.every((key) => typeof key === 'string' && isCharacter(key) && key !== '\t' && key !== ':'))
       return this.typing.literal(repeat(keys.join(''), times));
     for (let done = 0; done < times; done++)
       for (const key of keys) {
@@ -124,10 +129,12 @@ class Insertion {
     const { row, column } = this.editor.cursor;
     if (row === 0 && column === 0 && (key === 'backspace' || key === 'ctrl-w' || key === 'ctrl-u')) return;
     this.#apply(key);
-    this.#keys.push(key);
+    for (const one of typeof key === 'object' ? keysOfPaste(key.paste) : [key]) this.#keys.push(one);
   }
 
   #apply(key: Input): void {
+    this.typing.beginEdit();
+    if (typeof key === 'object' && key.paste === '\t') this.typing.forgetTypedSpace();
     if (typeof key === 'object') this.typing.literal(key.paste);
     else if (key === 'ctrl-d' && this.#previousKey === '0') this.typing.clearIndent();
     else if (EDITING_KEYS[key]) EDITING_KEYS[key](this.typing);
@@ -144,6 +151,7 @@ class Insertion {
     else if (key === 'ctrl-r' || key === 'ctrl-a') {
       const name = key === 'ctrl-a' ? '.' : await keyboard.character();
       if (name === '=' || name < ' ') unsupportedPrefix(`<C-R>${name}`);
+      this.typing.forgetTypedSpace();
       keyboard.replay(
         keysOfText(textOf(editor.registers.get(name))).map((one) =>
           typeof one === 'object' || isCharacter(one) || EDITING_KEYS[one] ? one : { paste: textOfKeys([one]) },
@@ -155,7 +163,7 @@ class Insertion {
       this.#type({ paste: characterOf(next) ?? fail() });
     } else if (key === 'ctrl-g') {
       if ((await keyboard.character()) !== 'u') unsupportedPrefix('this <C-G> command');
-      buffer.endStep();
+      this.typing.breakUndo();
     } else if (key === 'ctrl-y' || key === 'ctrl-e') {
       const row = cursor.row + (key === 'ctrl-y' ? -1 : 1);
       this.#type({ paste: characterAt(buffer.line(row), editor.atCell(row, editor.cursorCell).column) || fail() });
@@ -164,10 +172,13 @@ class Insertion {
 
   #move(key: string): void {
     const { editor } = this;
-    const from = editor.cursor;
+    const { cursor: from, wantedCell: oldCell } = editor;
     MOVING_KEYS[key]!(editor);
     const { cursor, wantedCell } = editor;
-    if (compare(from, cursor) === 0 && key !== 'home' && key !== 'end') return;
+    if (compare(from, cursor) === 0 && key !== 'home' && key !== 'end') {
+      editor.wantedCell = oldCell;
+      return;
+    }
     editor.cursor = from;
     if (cursor.row !== from.row) this.typing.dropAutoIndent();
     this.record();
@@ -176,7 +187,7 @@ class Insertion {
     editor.wantedCell = wantedCell;
     this.hasMoved = true;
     this.#previousKey = undefined;
-    this.typing = new Typing(editor);
+    this.typing.noteMove(cursor.row !== from.row);
   }
 
   #complete(direction: Direction): void {

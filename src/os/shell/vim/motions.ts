@@ -74,7 +74,7 @@ const horizontal: Motion = (editor, { key, count, operator }) => {
     if (!(visitsLineEnd ? scanner.step(direction) : scanner.stepToCharacter(direction))) break;
   }
   if (!operator && compare(editor.clamped(scanner.position), editor.cursor) === 0) fail();
-  return { to: scanner.position, reach: takesLineBreak ? 'exact' : 'exclusive' };
+  return { to: scanner.position, reach: takesLineBreak && editor.buffer.line(scanner.row) ? 'exact' : 'exclusive' };
 };
 
 const wordForward: Motion = (editor, { key, count, operator }) => {
@@ -132,7 +132,7 @@ const paragraph: Motion = (editor, { key, count }) => {
     while (row !== edge && buffer.line(row) !== '') row += direction;
     if (left > 1 && (row === textRow || buffer.line(row) !== '')) fail();
   }
-  if (direction > 0 && buffer.line(row) !== '') return { to: editor.before(buffer.endOf(row)), reach: 'inclusive', isJump: true };
+  if (row === buffer.lastRow && buffer.line(row) !== '') return { to: editor.before(buffer.endOf(row)), reach: 'inclusive', isJump: true };
   return { to: { row, column: 0 }, reach: 'exclusive', isJump: true };
 };
 
@@ -203,6 +203,7 @@ const searchWord: Motion = (editor, { key, count }) => {
 
 const nextMatch: Motion = async (editor, { count }) => {
   const source = usePattern(editor, '');
+  editor.search.usesSmartCase = true;
   let found = await findNext(editor, source, { ...editor.cursor, column: editor.cursor.column - (editor.visual ? 0 : 1) }, 1, true);
   for (let done = 1; done < count; done++) found = await findNext(editor, source, found.start, 1);
   return {

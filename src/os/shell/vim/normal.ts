@@ -4,7 +4,7 @@ import { CHANGES } from './changes.ts';
 import type { Editor, Prefix } from './editor.ts';
 import { remove } from './edits.ts';
 import { fail, PasteInterruption, unsupported, unsupportedPrefix } from './errors.ts';
-import { insert, togglePaste } from './insert.ts';
+import { insert, keysOfPaste, togglePaste } from './insert.ts';
 import { characterOf, isCancel, labelOf } from './key-names.ts';
 import type { MapMode } from './keyboard.ts';
 import { MOTIONS, type Target } from './motions.ts';
@@ -170,13 +170,13 @@ async function dispatch(editor: Editor, command: Command): Promise<unknown> {
 function paste(editor: Editor, text: string): void {
   const { buffer } = editor;
   let at = editor.cursor.column === 0 ? editor.cursor : editor.after(editor.cursor);
-  editor.lastChange = { keys: ['a', { paste: text }, 'escape'] };
+  editor.lastChange = { keys: ['a', ...keysOfPaste(text), 'escape'] };
   if (editor.visual) {
     const region = selectedRegion(editor);
     endVisual(editor);
     remove(editor, region, undefined);
     at = region.shape === 'lines' ? { row: region.start.row, column: 0 } : region.start;
-    if (region.shape === 'lines' && !buffer.isEmpty) buffer.splice(at.row, 0, ['']);
+    if (region.shape === 'lines' && !buffer.isEmpty && (at.row > buffer.lastRow || !text.endsWith('\n'))) buffer.splice(at.row, 0, ['']);
   }
   editor.cursor = at;
   editor.cursor = editor.before(buffer.replace(at, at, text));

@@ -37,15 +37,22 @@ async function insertInBlock(editor: Editor, region: Region, cell: number, count
   const { lastRow } = buffer;
   if (pads && cell < Infinity && editor.cellOf(buffer.endOf(first)) < cell) buffer.setLine(first, partsOf(first)![0]);
   const old = buffer.line(first);
-  const column = columnOf(old, cell, editor.options.tabstop);
+  const edge = columnOf(old, cell, editor.options.tabstop);
+  // If `c` has split a tab and deleted the rest of the line, the cursor is on the last blank.
+  const isOnSplitTab = !pads && edge === old.length && edge > region.start.column;
+  const column = isOnSplitTab ? edge - 1 : edge;
   editor.cursor = { row: first, column };
   if (!(await insert(editor, { count })) || editor.cursor.row !== first || buffer.lastRow !== lastRow) return false;
   const growth = editor.line.length - old.length;
   if (growth <= 0) return false;
-  const text = editor.line.slice(column, column + growth);
+  // Text that was typed in front of a tab can lie left of the block, and isn't copied.
+  const text = editor.line.slice(
+    pads || isOnSplitTab || region.block?.isRagged ? column : columnOf(editor.line, cell, editor.options.tabstop),
+    column + growth,
+  );
   for (const row of rowsOf(region).slice(1)) {
     const parts = partsOf(row);
-    if (parts) buffer.setLine(row, parts.join(text));
+    if (parts && text) buffer.setLine(row, parts.join(text));
   }
   return true;
 }
@@ -68,8 +75,8 @@ const change: Operator = (editor, region, { register }) => {
   return insert(editor, {
     prepare(typing) {
       typing.hasAutoIndent = options.autoindent;
-      typing.start = { row: start.row, column: 0 };
       typing.reindent();
+      typing.start = editor.cursor;
     },
   });
 };
@@ -85,7 +92,7 @@ const insertAtSelection: Operator = async (editor, region, { key, count }) => {
 
 const replaceSelection: Operator = (editor, region, { key, count, register }) => {
   const { buffer } = editor;
-  const { shape, start, end } = region;
+  const { shape, start } = region;
   const content = editor.registers.find(register);
   remove(editor, region, key === 'P' ? '_' : undefined);
   if (!content) fail(`E353: Nothing in register ${register ?? '"'}`);
@@ -95,7 +102,12 @@ const replaceSelection: Operator = (editor, region, { key, count, register }) =>
     if (isEmpty) buffer.splice(buffer.lastRow, 1, []);
   } else if (content.shape === 'lines') {
     if (shape === 'characters') buffer.replace(start, start, '\n');
-    put(editor, content, { row: shape === 'characters' ? start.row + 1 : key === 'p' ? end.row + 1 : start.row, column: 0 }, count);
+    put(
+      editor,
+      content,
+      { row: shape === 'characters' ? start.row + 1 : key === 'p' ? buffer.marks.get('>')!.row + 1 : start.row, column: 0 },
+      count,
+    );
   } else if (region.block && content.shape === 'characters' && content.lines.length === 1) {
     for (const row of rowsOf(region).reverse()) {
       const { before, width } = cutAtCells(editor, row, region.block.left);
@@ -105,9 +117,16 @@ const replaceSelection: Operator = (editor, region, { key, count, register }) =>
   buffer.marks.set('<', buffer.marks.get('[') ?? start).set('>', buffer.marks.get(']') ?? start);
 };
 
+/** Opens an undo step, and then moves to the first column if the region has whole lines. */
+function startInFirstColumn(editor: Editor, { shape, start }: Region): void {
+  editor.buffer.startStep();
+  if (shape === 'lines') editor.cursor = { row: start.row, column: 0 };
+}
+
 const fill: Operator = (editor, region, { character = '' }) => {
   const { block } = region;
   if (/[\r\n]/.test(character)) unsupported('r<Enter> in Visual mode');
+  startInFirstColumn(editor, region);
   if (!block) return convert(editor, region, (text) => text.replace(/\P{M}\p{M}*/gu, () => character));
   for (const row of rowsOf(region)) {
     const { before, after, width } = cutAtCells(editor, row, block.left, block.right);
@@ -121,6 +140,7 @@ const fill: Operator = (editor, region, { character = '' }) => {
 const addToNumbers: Operator = (editor, region, { key, count }) => {
   const step = key.endsWith('a') ? count : -count;
   let amount = step;
+  startInFirstColumn(editor, region);
   for (const row of rowsOf(region)) {
     const [from, to] = columnsIn(editor, region, row);
     const number = incremented(editor.buffer.line(row).slice(from, to), 0, amount, editor.options);
@@ -137,7 +157,7 @@ const reindent: Operator = async (editor, region) => {
   for (const row of rowsOf(region)) {
     const line = buffer.line(row);
     const width = withoutIndent(line) ? yamlIndent(editor, row) : 0;
-    if (width >= 0 && line) buffer.setLine(row, withIndent(line, width, options));
+    if (line) buffer.setLine(row, withIndent(line, width, options));
     await editor.pace();
   }
   editor.goToLine(region.start.row);

@@ -1,7 +1,7 @@
 /** This file lists the options, and implements one argument of `:set`. */
 import { fail, unsupported } from './errors.ts';
 
-/** These are Debian's values before a vimrc or defaults.vim is read. */
+/** These are Debian's values before a vimrc or defaults.vim is read. 'indentkeys' has its value for YAML. */
 const DEFAULTS = {
   autoindent: false,
   backspace: 'indent,eol,start',
@@ -19,6 +19,7 @@ const DEFAULTS = {
   ignorecase: false,
   incsearch: false,
   indentexpr: '',
+  indentkeys: '!^F,o,O,0#,0},0],<:>,0-',
   joinspaces: true,
   laststatus: 1,
   list: false,
@@ -96,6 +97,7 @@ const SHORT_NAMES: Readonly<Record<string, Name>> = {
   hls: 'hlsearch',
   ic: 'ignorecase',
   inde: 'indentexpr',
+  indk: 'indentkeys',
   is: 'incsearch',
   js: 'joinspaces',
   lcs: 'listchars',
@@ -130,6 +132,7 @@ const SUPPORTED_VALUES: Partial<Record<Name, RegExp>> = {
   fileformat: /^(unix|dos)$/,
   formatoptions: /^[tcqlro]*$/,
   indentexpr: /^(GetYAMLIndent\(v:lnum\))?$/,
+  indentkeys: /^((!\^F|[oO]|0[-#}\]]|<:>)(,|$))*$/,
   listchars: /^((tab:\P{C}|(eol|trail|space|nbsp):)\P{C}(,|$))*$/u,
   nrformats: /^((bin|octal|hex)(,|$))*$/,
   syntax: /^(yaml|json|text|off|OFF)?$/,

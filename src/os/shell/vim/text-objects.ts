@@ -53,9 +53,10 @@ function paragraphs({ buffer, cursor, visual }: Editor, count: number, isAround:
     while (row + step >= 0 && row + step <= buffer.lastRow && isGap(row + step) === isGap(row)) row += step;
     return row;
   };
-  const anchor = visual && visual.anchor.row !== cursor.row ? visual.anchor : undefined;
-  const [direction, edge] = anchor && anchor.row > cursor.row ? [-1, 0] : [1, buffer.lastRow];
   let first = edgeOfRun(cursor.row, -1);
+  const isExtended = visual && (visual.anchor.row !== cursor.row || (visual.shape === 'lines' && first === cursor.row));
+  const anchor = isExtended ? visual.anchor : undefined;
+  const [direction, edge] = anchor && anchor.row > cursor.row ? [-1, 0] : [1, buffer.lastRow];
   let last = anchor ? cursor.row : first - 1;
   for (let done = 0; done < count; done++) {
     if (last === edge) fail();

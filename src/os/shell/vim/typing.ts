@@ -6,8 +6,13 @@ import { Scanner, unmatchedBracket } from './scanner.ts';
 import { blanksBefore, columnOf, compare, indentOf, isBlank, spaces, withoutIndent, wordStartBefore, type Position } from './text.ts';
 
 export class Typing {
-  /** Ctrl+W and Ctrl+U stop once where the typing started. */
+  /** The current change began here. */
   start: Position;
+  /** Ctrl+W and Ctrl+U stop here once. It follows `start`, until Ctrl+G u or a move to the right pins it. */
+  #stop: Position;
+  #isStopPinned = false;
+  #hasMoved = false;
+  #hasEdited = false;
   /** The editor has indented this line, and removes that again if nothing is typed. */
   hasAutoIndent = false;
   /** Backspace restores these characters in Replace mode. */
@@ -18,7 +23,7 @@ export class Typing {
   #isIndentedByHand = false;
 
   constructor(private readonly editor: Editor) {
-    this.start = editor.cursor;
+    this.start = this.#stop = editor.cursor;
   }
 
   get #before(): string {
@@ -36,6 +41,38 @@ export class Typing {
     return (options.smarttab && withoutIndent(this.#before) === '') || options.softtabstop < 0 ? shiftWidth(options) : options.softtabstop;
   }
 
+  /** Insert mode calls this before each key that edits. Such a key takes an undo step even if it changes nothing. */
+  beginEdit(): void {
+    this.#followStart();
+    if (this.#hasMoved) {
+      this.start = this.editor.cursor;
+      this.#isStopPinned ||= this.#hasEdited && this.start.column > this.#stop.column;
+    }
+    this.#hasMoved = false;
+    this.#hasEdited = true;
+    this.editor.buffer.startStep();
+  }
+
+  /** This is Ctrl+G u. */
+  breakUndo(): void {
+    this.#followStart();
+    this.#isStopPinned = true;
+    this.start = this.editor.cursor;
+    this.editor.buffer.endStep();
+  }
+
+  noteMove(isVertical: boolean): void {
+    this.#hasMoved = true;
+    this.hasAutoIndent = this.#hasTypedSpace = false;
+    this.overwritten = [];
+    if (isVertical) this.#isIndentedByHand = false;
+  }
+
+  /** Ctrl+V and Ctrl+R let Backspace erase a whole soft tab again. */
+  forgetTypedSpace(): void {
+    this.#hasTypedSpace = false;
+  }
+
   /** Inserts text exactly as it is. */
   literal(text: string): void {
     const { editor } = this;
@@ -46,7 +83,9 @@ export class Typing {
       end = next;
     }
     if (text) editor.cursor = editor.buffer.replace(editor.cursor, end, text);
-    this.hasAutoIndent = false;
+    if (text.includes('\n')) this.#isIndentedByHand = false;
+    // A paste doesn't count as typing, unless blanks at its end would be lost.
+    this.hasAutoIndent &&= text.includes('\n') && !isBlank(text.at(-1)) && !isBlank(editor.line[editor.cursor.column]);
   }
 
   character(character: string): void {
@@ -58,7 +97,7 @@ export class Typing {
     if (character === ' ') this.#noteIndenting();
     this.literal(character);
     this.#hasTypedSpace ||= character === ' ';
-    if ((isFirst || character === ':') && !this.#isIndentedByHand) this.reindent();
+    if ((isFirst || character === ':') && !this.#isIndentedByHand) this.reindent(isFirst ? `0${character}` : '<:>');
   }
 
   tab(): void {
@@ -75,7 +114,7 @@ export class Typing {
     this.literal(' ');
     editor.cursor = editor.buffer.replace(from, editor.cursor, text);
     this.#noteAdded(text.length - 1);
-    if (compare(from, this.start) < 0) this.start = from;
+    if (!options.expandtab && compare(from, this.start) < 0) this.start = from;
   }
 
   lineBreak(): void {
@@ -86,8 +125,8 @@ export class Typing {
     const lead = this.#leadAfter(before, 'r');
     const rest = options.autoindent || this.#isSmart ? withoutIndent(line.slice(cursor.column)) : line.slice(cursor.column);
     editor.buffer.splice(cursor.row, 1, [this.hasAutoIndent ? before.slice(0, blanksBefore(before, before.length)) : before, lead + rest]);
-    this.#enterLine(cursor.row + 1, lead);
-    this.#noteAdded(1 + editor.cursor.column);
+    this.#noteAdded(1 + lead.length);
+    this.#enterLine(cursor.row + 1, lead, 'o');
   }
 
   openLine(isAbove: boolean): void {
@@ -95,21 +134,21 @@ export class Typing {
     const row = editor.cursor.row + (isAbove ? 0 : 1);
     const lead = this.#leadAfter(editor.line, 'o', isAbove);
     editor.buffer.splice(row, 0, [lead]);
-    this.#enterLine(row, lead);
+    this.#enterLine(row, lead, isAbove ? 'O' : 'o');
     this.start = { row, column: 0 };
   }
 
-  /** Applies the file type's indentation to the current line. */
-  reindent(): void {
+  /** Applies the file type's indentation to the current line, unless the key that asks for it isn't in 'indentkeys'. */
+  reindent(key?: string): void {
     const { editor } = this;
-    if (!editor.options.indentexpr || editor.options.paste) return;
-    const width = yamlIndent(editor, editor.cursor.row);
-    if (width >= 0) this.#setIndent(width);
+    if (!editor.options.indentexpr || editor.options.paste || (key && !editor.options.indentkeys.split(',').includes(key))) return;
+    this.#setIndent(yamlIndent(editor, editor.cursor.row));
     this.hasAutoIndent ||= withoutIndent(editor.line) === '';
   }
 
   shift(levels: number): void {
     this.#isIndentedByHand = true;
+    this.#hasTypedSpace = false;
     this.#setIndent(shiftedWidth(this.editor.line, levels, this.editor.options, true));
     this.hasAutoIndent &&= withoutIndent(this.editor.line) === '';
   }
@@ -124,6 +163,7 @@ export class Typing {
     this.#noteIndenting();
     const { editor } = this;
     const { buffer, cursor, line, options } = editor;
+    if (unit === 'line') this.#hasTypedSpace = false;
     if (cursor.column === 0) {
       if (cursor.row > 0) this.#eraseTo(buffer.endOf(cursor.row - 1));
       this.hasAutoIndent = false;
@@ -134,19 +174,21 @@ export class Typing {
     if (unit !== 'character') {
       const indent =
         (options.autoindent || (options.indentexpr && !options.paste)) && indentOf(line).length < cursor.column ? indentOf(line).length : 0;
-      const stop = this.start.row === row && this.start.column < cursor.column ? this.start.column : 0;
+      const stop = this.#stop.row === row && this.#stop.column < cursor.column ? this.#stop.column : 0;
       this.#eraseTo({ row, column: Math.max(stop, unit === 'word' ? wordStartBefore(line, cursor.column) : indent) });
-      if (unit === 'line' && withoutIndent(line.slice(0, cursor.column))) this.reindent();
     } else if (
       step &&
       isBlank(line[cursor.column - 1]) &&
       (!this.#hasTypedSpace || line[cursor.column - 1] === '\t' || (options.smarttab && !withoutIndent(this.#before)))
     ) {
+      this.#hasTypedSpace = false;
       const cell = Math.floor((editor.cellOf(cursor) - 1) / step) * step;
       this.#eraseTo({ row, column: Math.max(blanksBefore(line, cursor.column), columnOf(line, cell, options.tabstop)) });
-      editor.cursor = buffer.replace(editor.cursor, editor.cursor, spaces(cell - editor.cellOf(editor.cursor)));
+      this.#noteAdded(this.#padTo(cell));
     } else this.#eraseTo(editor.before(cursor));
     this.hasAutoIndent &&= editor.cursor.column > 1;
+    if (unit === 'line' && withoutIndent(line.slice(0, cursor.column))) this.reindent();
+    if (row === this.#stop.row && editor.cursor.column < this.#stop.column) this.#stop = editor.cursor;
   }
 
   deleteForward(): void {
@@ -161,14 +203,27 @@ export class Typing {
     const { cursor, line } = editor;
     const end = cursor.column + indentOf(line.slice(cursor.column)).length;
     const start = end === line.length ? blanksBefore(line, end) : cursor.column;
-    if (this.hasAutoIndent && start < end)
-      editor.cursor = editor.buffer.replace({ ...cursor, column: start }, { ...cursor, column: end }, '');
+    if (!this.hasAutoIndent) return;
+    if (start < end) editor.cursor = editor.buffer.replace({ ...cursor, column: start }, { ...cursor, column: end }, '');
+    if (end === line.length - 1) editor.cursor = editor.after(editor.cursor);
     this.hasAutoIndent = false;
+  }
+
+  #followStart(): void {
+    if (!this.#isStopPinned) this.#stop = this.start;
   }
 
   /** These characters have overwritten nothing. */
   #noteAdded(count: number): void {
     if (this.editor.mode === 'replace') for (let done = 0; done < count; done++) this.overwritten.push('');
+  }
+
+  /** Inserts spaces until the cursor is in a cell, and returns their number. */
+  #padTo(cell: number): number {
+    const { editor } = this;
+    const padding = spaces(cell - editor.cellOf(editor.cursor));
+    if (padding) editor.cursor = editor.buffer.replace(editor.cursor, editor.cursor, padding);
+    return padding.length;
   }
 
   #noteIndenting(): void {
@@ -178,6 +233,7 @@ export class Typing {
   #eraseTo(target: Position): void {
     const { editor } = this;
     if (editor.mode === 'insert') editor.buffer.replace(target, editor.cursor, '');
+    else if (target.row < this.start.row) this.overwritten.pop();
     else
       for (
         const scanner = new Scanner(editor.buffer, editor.cursor);
@@ -202,11 +258,11 @@ export class Typing {
     return whitespace(0, indentWidth(line, options) + (isDeeper ? shiftWidth(options) : 0), options);
   }
 
-  #enterLine(row: number, lead: string): void {
+  #enterLine(row: number, lead: string, key: 'o' | 'O'): void {
     this.#isIndentedByHand = false;
     this.editor.cursor = { row, column: lead.length };
     this.hasAutoIndent = lead !== '' || this.editor.options.autoindent;
-    this.reindent();
+    this.reindent(key);
   }
 
   #setIndent(width: number): void {
@@ -221,6 +277,12 @@ export class Typing {
       row,
       column: cursor.column < indentOf(line).length ? columnOf(indented, cell, options.tabstop) : cursor.column + growth,
     };
-    if (this.start.row === row && this.start.column > 0) this.start = { row, column: Math.max(0, this.start.column + growth) };
+    if (cursor.column < indentOf(line).length) this.#padTo(cell);
+    if (cursor.column <= indentOf(line).length) {
+      if (growth < 0) this.overwritten.splice(growth);
+      else this.#noteAdded(growth);
+    }
+    if (this.start.row === row && this.start.column > 0)
+      this.start = { row, column: cursor.column > indentOf(line).length ? Math.max(0, this.start.column + growth) : 0 };
   }
 }

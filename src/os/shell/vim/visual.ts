@@ -49,7 +49,7 @@ export function swapEnds(editor: Editor, staysInRow: boolean): void {
 
 export function selectObject(editor: Editor, { from = editor.cursor, to, reach }: Target): void {
   const scanner = new Scanner(editor.buffer, to);
-  if (reach === 'exclusive' && compare(from, to) < 0) scanner.step(-1);
+  if (reach === 'exclusive' && compare(from, to) <= 0) scanner.step(-1);
   editor.visual = { shape: reach === 'lines' ? 'lines' : editor.visual?.shape === 'block' ? 'block' : 'characters', anchor: from };
   editor.cursor = scanner.position;
 }
@@ -68,6 +68,6 @@ export function selectSize(editor: Editor, { shape, rows, cells }: Size): void {
   const { cursor, buffer } = editor;
   const left = shape === 'block' || rows === 1 ? editor.cellOf(cursor) : 0;
   editor.visual = { shape, anchor: cursor, repeatedCells: cells };
-  editor.wantedCell = left + cells - 1;
+  if (shape !== 'block' || editor.wantedCell !== Infinity) editor.wantedCell = left + cells - 1;
   editor.goToRow(Math.min(buffer.lastRow, cursor.row + rows - 1));
 }

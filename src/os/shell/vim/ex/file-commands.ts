@@ -136,7 +136,9 @@ function quit(editor: Editor, call: Call): void {
 }
 
 async function writeAndQuit(editor: Editor, call: Call): Promise<void> {
+  const isPartial = call.first > 0 || call.last < editor.buffer.lastRow;
   if (call.name === 'wq' || editor.buffer.isModified) await write(editor, call);
+  if (isPartial) requireSaved(editor, call);
   exit(editor, call);
 }
 

@@ -7,7 +7,7 @@ import { setOption } from '../options.ts';
 import { splitPattern } from '../pattern.ts';
 import { linesRegion } from '../region.ts';
 import { matcherFor } from '../search.ts';
-import { widthAt } from '../text.ts';
+import { indentOf, widthAt } from '../text.ts';
 import type { Call, ExCommand } from './command.ts';
 import { readAddress } from './range.ts';
 
@@ -38,7 +38,7 @@ function putBelow(editor: Editor, row: number, lines: readonly string[]): void {
 
 function putRegister(editor: Editor, { last, hasBang, argument }: Call): void {
   if (!/^[\w.:%/-]?$/.test(argument)) unsupported(`put ${argument}`);
-  editor.buffer.cursor = editor.clamped({ ...editor.cursor, row: last });
+  editor.goToSameByte(last);
   editor.buffer.startStep();
   putBelow(editor, hasBang ? Math.max(-1, last - 1) : last, editor.registers.get(argument || undefined).lines);
 }
@@ -62,7 +62,10 @@ async function sort(editor: Editor, { first, last, hasBang, argument }: Call): P
   for (const [at, line] of editor.buffer.lines(first, last).entries()) {
     const found = matcher?.(first + at, line)[0];
     const text = !matcher ? line : !found ? '' : flags.includes('r') ? found.groups[0]! : line.slice(found.end.column);
-    entries.push({ line, key: flags.includes('n') ? Number(/-?\d+/.exec(text)?.[0] ?? -Infinity) : folded(text) });
+    entries.push({
+      line,
+      key: flags.includes('n') ? Number(/-?\d+/.exec(text)?.[0] ?? (text.endsWith('-') ? 0 : -Infinity)) : folded(text),
+    });
     if (matcher) await editor.pace();
   }
   entries.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
@@ -109,8 +112,11 @@ function deleteLines(editor: Editor, { first, last, register }: Call): void {
 function shiftLines(editor: Editor, { first, last, name }: Call): void {
   editor.recordJump();
   editor.goToLine(first);
+  const before = editor.buffer.lines(first, last);
   shift(editor, linesRegion(editor, first, last), name[0] === '>' ? name.length : -name.length);
-  editor.goToLine(last);
+  // The cursor's column comes from the last line that has moved or is empty.
+  const moved = editor.buffer.lines(first, last).findLast((line, at) => line === '' || line !== before[at]);
+  editor.cursor = { row: last, column: indentOf(moved ?? '').length };
 }
 
 function setMark({ buffer }: Editor, { last, argument }: Call): void {

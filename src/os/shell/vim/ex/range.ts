@@ -49,7 +49,7 @@ export async function readRange(editor: Editor, text: string): Promise<Range & {
     const hasMore = /^[,;]/.test(rest);
     if (row !== undefined || hasMore || rows.length > 0) rows.push(row ?? current);
     if (!hasMore) return { first: rows.at(-2) ?? rows[0] ?? current, last: rows.at(-1) ?? current, addressCount: rows.length, rest };
-    if (rest[0] === ';') editor.buffer.cursor = editor.clamped({ ...editor.cursor, row: (current = rows.at(-1)!) });
+    if (rest[0] === ';') editor.goToSameByte((current = rows.at(-1)!));
     unread = rest.slice(1);
   }
 }

@@ -1,7 +1,7 @@
 /** These Ex commands run a shell command, on the terminal or as a filter. */
 import { BrokenPipeError, readerOf, type ByteWriter } from '#host';
 import { concatBytes } from '#stdlib';
-import { runProgram, type ChildOptions } from '../../launch.ts';
+import { prepareLaunch, spawnChild, type ChildOptions } from '../../launch.ts';
 import type { Editor } from '../editor.ts';
 import { reportLines } from '../edits.ts';
 import { fail } from '../errors.ts';
@@ -19,10 +19,29 @@ function expandCommand(editor: Editor, text: string): string {
   ));
 }
 
-function runShell({ environment: { process, programs } }: Editor, args: readonly string[], options: ChildOptions): Promise<number> {
-  // Ctrl+C ends the command, but not the editor.
-  process.onSignal('INT', () => undefined);
-  return runProgram(process, programs, [process.env['SHELL'] || 'sh', ...args], { ...options, isOneOfMany: true });
+/** The shell runs as a job of its own, so Ctrl+C reaches neither the editor nor a `kubectl edit` that's waiting for it. */
+async function runShell({ environment: { process, programs } }: Editor, args: readonly string[], options: ChildOptions): Promise<number> {
+  const name = process.env['SHELL'] || 'sh';
+  const launch = prepareLaunch(name, args, programs, { files: process.files, cwd: process.cwd, path: process.env['PATH'] });
+  if (!launch?.program) fail(`Cannot execute shell ${name}`);
+  const own = process.terminal!;
+  let onStop: () => void;
+  const terminal = own.forJob((signal) => {
+    if (signal === 'STOP') onStop();
+    else if (signal !== 'TTIN') child.killGroup(signal);
+  });
+  const child = spawnChild(process, launch, { stdin: terminal.input, stdout: terminal.output, ...options, terminal, isOneOfMany: true });
+  for (;;) {
+    const stopped = new Promise<void>((resolve) => (onStop = resolve));
+    terminal.toForeground();
+    const exit = await Promise.race([child.exit, stopped]);
+    own.toForeground();
+    if (exit) return exit.code;
+    // Ctrl+Z stops the editor together with the command, until `fg`.
+    own.stopJob();
+    await process.yield();
+    await own.untilForeground();
+  }
 }
 
 /** Shows a command's output on the normal screen, until a key is pressed. */
@@ -33,7 +52,7 @@ export async function runOnTerminal(editor: Editor, text: string, input?: Uint8A
     await process.stdout.write(editor.buffer.isModified && !input ? '\n[No write since last change]\n' : '\n');
     const code = await runShell(editor, ['-c', command], input ? { stdin: readerOf(input) } : {});
     await process.stdout.write(`${code === 0 ? '' : `\nshell returned ${code}\n`}\n${PRESS_ENTER}`);
-    const pressed = editor.keyboard.isReplaying ? await editor.keyboard.input() : await screen.key();
+    const pressed = await (editor.keyboard.isReplaying ? editor.keyboard.input() : screen.readSuspended());
     await process.stdout.write('\n');
     return pressed;
   });
