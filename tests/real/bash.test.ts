@@ -16,5 +16,6 @@ describe.each(Object.entries(ROUTES))('the terminal (%s)', (_route, login) => {
 });
 
 it('edits lines as Readline does', async () => {
-  for (const [index, steps] of RECORDED_EDITS.entries()) expect.soft(await typeInLab(lab, steps), JSON.stringify(steps)).toBe(recorded.edits[index]);
+  for (const [index, steps] of RECORDED_EDITS.entries())
+    expect.soft(await typeInLab(lab, steps), JSON.stringify(steps)).toBe(recorded.edits[index]);
 });

@@ -19,7 +19,8 @@ export async function passwd(process: Process, words: readonly string[]): Promis
   if (unsupported) throw new OpensslError(`passwd: the lab doesn't support -${unsupported}; use -apr1 or -1`);
   const isFromFile = options.has('stdin') || options.has('in');
   const given = isFromFile || options.operands.length > 0 || !process.terminal ? options.operands : [await askTwice(process.terminal)];
-  if (isFromFile === given.length > 0) throw new OpensslError('passwd: give the password either at the prompt, as an argument, with -stdin or with -in');
+  if (isFromFile === given.length > 0)
+    throw new OpensslError('passwd: give the password either at the prompt, as an argument, with -stdin or with -in');
   const lines = isFromFile ? (await readInput(process, options.value('in'), 'passwords')).match(/.*\n|.+/g) : given;
   for (const line of lines ?? []) {
     const password = binaryString(new TextEncoder().encode(line.replace(/\n$/, '')).subarray(0, PASSWORD_BYTES_MAX));
