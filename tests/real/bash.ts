@@ -37,6 +37,7 @@ async function typeInBash(steps: readonly Step[]): Promise<string> {
     LANG: 'C.UTF-8',
     INPUTRC: '/dev/null',
     HISTFILE: '',
+    LESSHISTFILE: '-',
     HISTCONTROL: 'ignoreboth',
   };
   const command = `tty > .tty; ulimit -c 0; stty iutf8 cols ${SIZE.columns} rows ${SIZE.rows}; PS1='${PROMPT}' exec bash --norc --noprofile`;
@@ -57,7 +58,7 @@ async function typeInBash(steps: readonly Step[]): Promise<string> {
     return pictureOf(screen);
   } finally {
     child.kill('SIGKILL');
-    rmSync(folder, { recursive: true });
+    rmSync(folder, { recursive: true, maxRetries: 5 });
   }
 }
 
