@@ -72,3 +72,8 @@ test('a terminal shows the page in less, also through ssh', async () => {
     expect(await type('man cd | grep DIR\r', 500)).toMatch(/grep DIR\n +cd \[DIR \| -\]\n.*$/);
   }
 });
+
+test('a page breaks its lines between words on a narrow terminal', async () => {
+  const { type } = await openTypist(student.lab, (ms) => student.simulation.run(ms), { columns: 40 });
+  expect(await type('man kubectl get\r', 1000)).toMatch(/^KUBECTL-GET\(1\) +KUBECTL-GET\(1\)\n[^]* the most\n {8}important/);
+});

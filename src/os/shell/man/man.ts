@@ -50,8 +50,9 @@ async function show(process: Process, programs: Programs, operands: readonly str
     if (!page || (section && section !== page.section)) {
       await process.stderr.write(`No manual entry for ${word}${givenSection ? ` in section ${givenSection}` : ''}\n`);
       status = NOT_FOUND;
-    } else if (isPaged) status = (await less({ ...process, argv: [], stdin: readerOf(pageText(page)) })) || status;
-    else await process.stdout.write(pageText(page));
+    } else if (isPaged)
+      status = (await less({ ...process, argv: [], stdin: readerOf(pageText(page, process.stdout.terminal?.columns)) })) || status;
+    else await process.stdout.write(pageText(page, process.stdout.terminal?.columns));
   }
   return status;
 }

@@ -2,7 +2,7 @@
  * Builds manual pages from what the commands already know: their `--help`, or else their usage line and the options that they declare.
  * Only the programs in HAS_HELP ever run. They come from the registry and not from PATH, and get only subcommands that their help lists.
  */
-import { createPipe, readAll, type Process } from '#host';
+import { createPipe, readAll, TAB_COLUMNS, type Process } from '#host';
 import { optionSpecOf } from '../applet.ts';
 import { allBuiltins } from '../builtins/index.ts';
 import type { Programs } from '../program.ts';
@@ -43,11 +43,11 @@ export function summariesOf(programs: Programs): ReadonlyMap<string, Summary> {
   return new Map([...allSummaries()].filter(([name]) => programs.has(name) || builtins.has(name)));
 }
 
-function wrapped(items: readonly string[]): string {
-  const lines: string[] = [];
-  for (const item of items)
-    lines.push(lines.length > 0 && `${MARGIN}${lines.at(-1)!}, ${item},`.length <= WIDTH ? `${lines.pop()!}, ${item}` : item);
-  return lines.join(',\n');
+/** Breaks a line between words, and repeats its indentation in each row. */
+function wrapped(line: string, columns: number): string {
+  const indent = (MARGIN + /^\s*/.exec(line)![0].replaceAll('\t', ' '.repeat(TAB_COLUMNS))).slice(0, columns / 3);
+  const rows = line.match(new RegExp(`\\S.{0,${columns - indent.length - 1}}(?!\\S)|\\S+`, 'g')) ?? [];
+  return rows.map((row) => indent + row.trimEnd()).join('\n');
 }
 
 function usageParts(name: string, summary: Summary, programs: Programs): Page['parts'] {
@@ -59,7 +59,7 @@ function usageParts(name: string, summary: Summary, programs: Programs): Page['p
     DESCRIPTION: programs.has(name) ? '' : 'This command is built into the shell. See bash(1).',
     OPTIONS: options.join('\n'),
     KEYS: name === 'vi' || name === 'vim' ? VIM_KEYS : '',
-    'SHELL BUILTIN COMMANDS': name === 'bash' ? wrapped([...allBuiltins().keys()].sort()) : '',
+    'SHELL BUILTIN COMMANDS': name === 'bash' ? [...allBuiltins().keys()].sort().join(', ') : '',
   };
 }
 
@@ -95,7 +95,7 @@ export async function findPage(process: Process, programs: Programs, name: strin
     const below = HAS_SUBCOMMANDS.includes(program) ? [...subcommandsIn(help, path)] : [];
     const here = [program, ...path].join('-');
     if (here === name)
-      return { ...summary, name, about, parts: { DESCRIPTION: help, 'SEE ALSO': wrapped(below.map(([word]) => `${name}-${word}(1)`)) } };
+      return { ...summary, name, about, parts: { DESCRIPTION: help, 'SEE ALSO': below.map(([word]) => `${name}-${word}(1)`).join(', ') } };
     for (const [word, text] of below) {
       const page = `${name}-`.startsWith(`${here}-${word}-`) && (await descend([...path, word], text || `a command of ${program}`));
       if (page) return page;
@@ -105,10 +105,12 @@ export async function findPage(process: Process, programs: Programs, name: strin
   return descend([], summary.about);
 }
 
-export function pageText({ name, section, about, parts }: Page): string {
+/** Without `columns`, the lines stay whole, so that grep finds a phrase. */
+export function pageText({ name, section, about, parts }: Page, columns?: number): string {
+  const width = columns ?? WIDTH;
   const title = `${name.toUpperCase()}(${section})`;
   const texts = Object.entries({ NAME: `${name} - ${about}`, ...parts }).flatMap(([heading, text]) =>
-    text ? `\n${heading}\n${text.trimEnd().replace(/^(?=.)/gm, MARGIN)}\n` : [],
+    text ? `\n${heading}\n${text.trimEnd().replace(/.+/g, (line) => (columns ? wrapped(line, columns) : MARGIN + line))}\n` : [],
   );
-  return `${title}${2 * title.length < WIDTH ? title.padStart(WIDTH - title.length) : ''}\n${texts.join('')}`;
+  return `${title}${2 * title.length < width ? title.padStart(width - title.length) : ''}\n${texts.join('')}`;
 }
