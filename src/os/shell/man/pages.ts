@@ -46,7 +46,11 @@ export function summariesOf(programs: Programs): ReadonlyMap<string, Summary> {
 /** Breaks a line between words, and repeats its indentation in each row. */
 function wrapped(line: string, columns: number): string {
   const indent = (MARGIN + /^\s*/.exec(line)![0].replaceAll('\t', ' '.repeat(TAB_COLUMNS))).slice(0, columns / 3);
-  const rows = line.match(new RegExp(`\\S.{0,${columns - indent.length - 1}}(?!\\S)|\\S+`, 'g')) ?? [];
+  const rows: string[] = [];
+  for (const word of line.match(/\S+\s*/g) ?? []) {
+    if (rows.length > 0 && (indent + rows.at(-1)! + word.trimEnd()).length <= columns) rows[rows.length - 1] += word;
+    else rows.push(word);
+  }
   return rows.map((row) => indent + row.trimEnd()).join('\n');
 }
 
