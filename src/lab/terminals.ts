@@ -28,6 +28,8 @@ interface OpenTerminal {
   readonly onRequest: page.RequestHandler | undefined;
   machine: workstation.WorkstationManagement;
   isDetached: boolean;
+  /** It grows whenever the terminal leaves a shell, whose last output may still be on its way. */
+  generation: number;
   /** The keys that haven't been sent to the shell yet. */
   typed: string;
 }
@@ -47,6 +49,22 @@ const sessionOf = (terminal: OpenTerminal, flush: () => void, forget: () => void
     else unanswered(terminal.machine.closeTerminal(terminal.id));
   },
 });
+
+function connect(terminal: OpenTerminal, terminals: Set<OpenTerminal>): Promise<void> {
+  const { generation } = terminal;
+  return terminal.machine.openTerminal(
+    terminal.id,
+    terminal.size,
+    (data) => (generation === terminal.generation ? terminal.onOutput(data) : Promise.resolve()),
+    (exitCode) => {
+      if (generation !== terminal.generation) return;
+      terminals.delete(terminal);
+      terminal.onExit(exitCode);
+    },
+    terminal.hasMarks,
+    terminal.onRequest,
+  );
+}
 
 /** Wraps `current` so that it connects each boot of the workstation to the lab once. */
 function connecting(current: () => workstation.WorkstationManagement, askLab: workstation.AskLab): typeof current {
@@ -70,18 +88,6 @@ export function createTerminals(
   // Terminals have numbers of their own, so that a page's first terminal is the same one after a reload.
   let nextTerminal = 1;
   const terminals = new Set<OpenTerminal>();
-  const connect = (terminal: OpenTerminal): Promise<void> =>
-    terminal.machine.openTerminal(
-      terminal.id,
-      terminal.size,
-      terminal.onOutput,
-      (exitCode) => {
-        terminals.delete(terminal);
-        terminal.onExit(exitCode);
-      },
-      terminal.hasMarks,
-      terminal.onRequest,
-    );
   let isHeld = false;
   const flush = (terminal: OpenTerminal): void => {
     if (isHeld || terminal.isDetached || terminal.typed === '') return;
@@ -93,7 +99,7 @@ export function createTerminals(
     const machine = (terminal.machine = current());
     const { size } = terminal;
     await terminal.onOutput('\r\n');
-    await connect(terminal);
+    await connect(terminal, terminals);
     // Another restore has begun, and it reconnects the terminal again.
     if (machine !== running()) return;
     terminal.isDetached = false;
@@ -112,6 +118,7 @@ export function createTerminals(
     },
     detach() {
       for (const terminal of terminals) {
+        terminal.generation++;
         if (terminal.machine === running()) terminal.isDetached = true;
         else if (!terminal.isDetached) terminals.delete(terminal);
       }
@@ -142,8 +149,19 @@ export function createTerminals(
     },
     async open(size, onOutput, onExit, { marks: hasMarks = false, onRequest } = {}): Promise<TerminalSession> {
       const id = `terminal-${nextTerminal++}`;
-      const terminal: OpenTerminal = { id, size, onOutput, onExit, hasMarks, onRequest, machine: current(), isDetached: false, typed: '' };
-      await connect(terminal);
+      const terminal: OpenTerminal = {
+        id,
+        size,
+        onOutput,
+        onExit,
+        hasMarks,
+        onRequest,
+        machine: current(),
+        isDetached: false,
+        generation: 0,
+        typed: '',
+      };
+      await connect(terminal, terminals);
       terminals.add(terminal);
       return sessionOf(
         terminal,

@@ -131,6 +131,20 @@ describe.skipIf(!browserPath)('undo', () => {
     expect(tab.errors).toEqual([]);
   });
 
+  test('opens a shell again if a restore has overtaken the last try', async () => {
+    await tab.page.evaluate(() => {
+      const { terminal } = lab;
+      const overtaken = () => new Promise((_resolve, reject) => lab.on('restore', () => reject(new Error('switched off'))));
+      Object.assign(lab, { terminal: () => (Object.assign(lab, { terminal }), overtaken()) });
+    });
+    await type('touch overtaken', /overtaken \S+\$$/);
+    await tab.page.keyboard.press('Control+d');
+    await tab.page.getByRole('button', { name: 'Open a new shell' }).click();
+    await press('Undo', 'Undone: touch overtaken');
+    await rows().toMatch(/Undone: touch overtaken \S+\$$/);
+    await type('ls overtaken', /No such file or directory \S+\$$/);
+  });
+
   test('reboots a node with its files, and undoes a poweroff', async () => {
     const up = 'until ssh worker-1 true 2>/dev/null; do sleep 1; done';
     await type('ssh worker-1', /worker-1:\S*[$#]$/);

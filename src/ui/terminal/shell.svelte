@@ -67,11 +67,11 @@
   $effect(() => {
     if (isAside) otherSpec = lab.spec;
     isAway = isAside || (isAway && (lab.spec === otherSpec || !station || station.state === 'booting'));
-    if (isAway) return;
+    // During a restore, the view still shows the old workstation.
+    if (isAway || lab.isRestoring) return;
     if (isReachable && session.state === 'waiting' && lab.lab) void session.open(lab.lab);
     if (!isReachable && session.state === 'open') session.end(() => terminalTexts().station.gone);
-    // A machine that comes back brings a fresh shell.
-    if (!isReachable && session.state === 'ended') session.state = 'waiting';
+    if (!isReachable) session.awaitWorkstation();
   });
   $effect(() => {
     if (!isShown || isCovered || session.state === 'loading' || !terminals.isKeyboardWanted) return;

@@ -133,8 +133,16 @@ export class ShellSession {
     this.problem = reason;
   }
 
-  /** A restore has ended whatever ran here. The lab reconnects the shell by itself. */
+  /** A shell that has ended, has failed or is still opening gets a new try when the workstation is back. */
+  awaitWorkstation(): void {
+    if (!this.#screen || this.#terminal || this.state === 'waiting') return;
+    this.#opening++;
+    this.state = 'waiting';
+  }
+
+  /** A restore has ended whatever ran here. The lab reconnects an open shell by itself. */
   noteRestore(note: string): void {
+    if (this.state !== 'ended') this.awaitWorkstation();
     this.#waitingLines = [];
     this.#endCommand();
     this.#commands?.interrupt();

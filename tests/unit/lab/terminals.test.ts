@@ -1,0 +1,23 @@
+/** A terminal outlives the workstation that a restore replaces. */
+import { setImmediate } from 'node:timers/promises';
+import { expect, test, vi } from 'vitest';
+import type { workstation } from '#contracts';
+import { createTerminals } from '../../../src/lab/terminals.ts';
+
+test('the old shell can neither draw on the screen nor end the terminal after a restore', async () => {
+  const openTerminal = vi.fn<workstation.WorkstationManagement['openTerminal']>(async () => undefined);
+  const machine = { openTerminal, connectLab: async () => undefined } as unknown as workstation.WorkstationManagement;
+  const current = () => machine;
+  const terminals = createTerminals(current, current, vi.fn());
+  const [onOutput, onExit] = [vi.fn(), vi.fn()];
+  await terminals.open({ columns: 80, rows: 24 }, onOutput, onExit);
+  terminals.detach();
+  terminals.reopen();
+  await setImmediate();
+  for (const [at, [, , write, exit]] of openTerminal.mock.calls.entries()) {
+    await write(`shell ${at}`);
+    exit(at);
+  }
+  expect(onOutput.mock.calls).toEqual([['\r\n'], ['shell 1']]);
+  expect(onExit.mock.calls).toEqual([[1]]);
+});
