@@ -16,6 +16,8 @@ import { worksOffline } from './scripts/offline.mjs';
 import { preparedClusters } from './scripts/prepared/plugin.ts';
 import { scormKit } from './scripts/scorm/kit.mjs';
 import { stillHeads } from './scripts/still-heads.ts';
+import { CORES } from './scripts/testing/cores.mjs';
+import { PROJECTS } from './scripts/testing/selection.mjs';
 import { workersInOneBuild } from './scripts/workers.mjs';
 
 /**
@@ -23,6 +25,8 @@ import { workersInOneBuild } from './scripts/workers.mjs';
  * thirds of the time of units, and two fifths of that of simulations.
  */
 const inNode = { environment: 'node', isolate: true } as const;
+
+const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].map((folder) => `tests/${folder}/**/*.test.ts`);
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG = /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|learn-path|package|one-file|failover|crashes)\.test\.ts$/;
@@ -82,7 +86,10 @@ export default defineConfig({
   },
   test: {
     passWithNoTests: true,
-    maxWorkers: 2,
+    maxWorkers: CORES,
+    // A failure's message is all that the runner's summary shows, so it has to hold the values.
+    chaiConfig: { truncateThreshold: 1_000 },
+    coverage: { include: ['src/**/*.ts'], exclude: ['**/*.d.ts'], reporter: ['text-summary', 'html', 'json'], reportOnFailure: true },
     sequence: { sequencer: LongFirst },
     projects: [
       {
@@ -91,11 +98,11 @@ export default defineConfig({
           ...inNode,
           isolate: false,
           name: 'node',
-          include: ['tests/unit/**/*.test.ts', 'tests/tidy.test.ts', 'tests/gates/**/*.test.ts'],
+          include: [...filesOf('node'), 'tests/tidy.test.ts'],
           testTimeout: 60_000,
         },
       },
-      { extends: true, test: { ...inNode, name: 'vectors', include: ['tests/vectors/**/*.test.ts'], testTimeout: 60_000 } },
+      { extends: true, test: { ...inNode, name: 'vectors', include: filesOf('vectors'), testTimeout: 60_000 } },
       {
         extends: true,
         plugins: [compiledSources()],
@@ -105,14 +112,7 @@ export default defineConfig({
           name: 'simulation',
           // Most of what a cluster allocates dies young, if it is given the time.
           execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
-          include: [
-            'tests/simulation/**/*.test.ts',
-            'tests/lessons/**/*.test.ts',
-            'tests/practice/**/*.test.ts',
-            'tests/scenarios/**/*.test.ts',
-            'tests/conformance/**/*.test.ts',
-            'tests/real/**/*.test.ts',
-          ],
+          include: filesOf('simulation'),
           // Bounds for what hangs: beside two browsers a simulation has a third of a core.
           testTimeout: 360_000,
           hookTimeout: 360_000,
@@ -122,7 +122,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'browser',
-          include: ['tests/browser/**/*.test.ts'],
+          include: filesOf('browser'),
           testTimeout: 60_000,
           browser: {
             enabled: true,
@@ -140,11 +140,12 @@ export default defineConfig({
           isolate: false,
           name: 'page',
           globalSetup: 'tests/page/ui/setup.ts',
-          include: ['tests/page/**/*.test.ts'],
+          include: filesOf('page'),
           testTimeout: 360_000,
           hookTimeout: 360_000,
           // Most of their time they wait for the lab's, so two at a time fit on two cores.
-          maxWorkers: 2,
+          maxWorkers: Math.max(2, Math.floor(CORES / 2)),
+          sequence: { groupOrder: 1 },
           expect: { poll: { timeout: 90_000, interval: 100 } },
         },
       },

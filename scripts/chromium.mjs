@@ -1,8 +1,7 @@
 /**
- * Finds the browsers that tests and the headless lab drive: a Chromium, a Firefox and a WebKitGTK that are already on this machine, or Debian's
- * packages of them. Nothing is ever downloaded from a browser vendor.
+ * Finds the browsers that tests and the headless lab drive: a Chromium, a Firefox and a WebKitGTK that are already on this machine.
+ * Nothing is ever downloaded from a browser vendor.
  */
-import { spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
@@ -75,48 +74,3 @@ export function findWebKit() {
 
 const findWebKitDriver = () => named('WEBKIT_DRIVER_PATH') ?? find(['WebKitWebDriver'], []);
 const findXvfb = () => find(['Xvfb'], []);
-
-/** What a person has to do when no Chromium was found. */
-export const chromiumAdvice = [
-  'No Chromium was found, so the tests that need a real browser are skipped.',
-  'Install one (Debian: apt-get install chromium; macOS: brew install --cask chromium; or Google Chrome or Edge),',
-  'or set CHROME_PATH to the program of one, and run the tests again.',
-].join('\n');
-
-function debianCanInstall() {
-  const isRoot = typeof process.getuid === 'function' && process.getuid() === 0;
-  return isRoot && find(['apt-get'], []) !== undefined;
-}
-
-/** What `find` finds; where that is nothing, the user is root and apt-get exists, Debian's package is installed first. */
-function ensure(find, name, debianPackage, say) {
-  const found = find();
-  if (found || !debianCanInstall()) return found;
-  say(`No ${name} found; installing the package "${debianPackage}" with apt-get …`);
-  const options = { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } };
-  const steps = [
-    ['apt-get', ['-qq', 'update']],
-    ['apt-get', ['-qq', '-y', 'install', '--no-install-recommends', debianPackage]],
-  ];
-  for (const [program, args] of steps) {
-    const { status } = spawnSync(program, args, options);
-    if (status !== 0) say(`${program} ${args.join(' ')} ended with ${status}.`);
-  }
-  return find();
-}
-
-/** Like findChromium, but installs Debian's package where there is none and it can. Returns undefined when there is still none; `say` is told what happens. */
-export const ensureChromium = (say = console.log) => ensure(findChromium, 'Chromium', 'chromium', say);
-
-/** The same for the headless shell. */
-export const ensureHeadlessShell = (say = console.log) =>
-  named('CHROME_PATH') ? undefined : ensure(findHeadlessShell, 'headless shell', 'chromium-headless-shell', say);
-
-/** The same for Firefox, in Debian's long-lived edition. */
-export const ensureFirefox = (say = console.log) => ensure(findFirefox, 'Firefox', 'firefox-esr', say);
-
-/** The same for WebKitGTK and its X server. */
-export function ensureWebKit(say = console.log) {
-  if (ensure(findWebKitDriver, 'WebKitWebDriver', 'webkit2gtk-driver', say)) ensure(findXvfb, 'Xvfb', 'xvfb', say);
-  return findWebKit();
-}

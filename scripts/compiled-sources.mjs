@@ -41,7 +41,7 @@ export function compiledSources() {
     name: 'compiled-sources',
     enforce: 'pre',
     configureVitest({ vitest }) {
-      if (vitest.config.watch) return;
+      if (vitest.config.watch || vitest.config.coverage.enabled) return;
       names = readdirSync(sources, { recursive: true })
         .map(normalizePath)
         .filter((name) => name.endsWith('.ts') && !OF_THE_PAGE.test(name));

@@ -1,54 +1,105 @@
-/** The test runner's own sums, proven: whatever goes wrong in a runner reaches the last line. */
+/** The test runner runs every file once, and whatever goes wrong reaches its last lines. */
+import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { countTests, failuresIn, sentence, sumAll, sumReport, type VitestReport } from '../../scripts/tally.mjs';
+import { installMissing, resultOfMissing } from '../../scripts/testing/programs.mjs';
+import { countsOf, resultOfReport, sumOf, summaryOf } from '../../scripts/testing/results.mjs';
+import { StepRun } from '../../scripts/testing/run-step.mjs';
+import { filesIn } from '../../scripts/testing/selection.mjs';
+import { chooseSteps } from '../../scripts/testing/steps.mjs';
 
-const green: VitestReport = { numPassedTests: 3, numFailedTests: 0, numPendingTests: 1, numTodoTests: 1, testResults: [] };
+type Choice = Parameters<typeof chooseSteps>;
+const filesOf = (...choice: Choice) => chooseSteps(...choice).flatMap(({ files = [] }) => files);
+const namesOf = (...choice: Choice) => chooseSteps(...choice).map(({ name }) => name);
+
+describe('the selection', () => {
+  test('of the full suite has every test file once, also in shards', () => {
+    const shards = [1, 2, 3, 4].map((number) => ({ full: true, shard: `${number}/4` }));
+    expect(filesOf({ full: true }).sort()).toEqual(filesIn('.'));
+    expect(shards.flatMap((shard) => filesOf(shard)).sort()).toEqual(filesIn('.'));
+    expect(new Set(shards.flatMap((shard) => namesOf(shard)))).toEqual(new Set(namesOf({ full: true })));
+  });
+
+  test('of npm test needs one browser', () => {
+    expect(chooseSteps({}).flatMap(({ needs = [] }) => needs.map(({ name }) => name))).toEqual(['Chromium']);
+  });
+
+  test('takes steps, files and folders, and builds for page tests', () => {
+    expect(namesOf({ only: 'page' })).toEqual(['build', 'journey', 'page', 'real-time']);
+    expect(namesOf({}, ['./tests/page/time.test.ts'])).toEqual(['build', 'real-time']);
+    expect(filesOf({}, ['tests/lessons/']).sort()).toEqual(filesIn('lessons'));
+  });
+
+  test('refuses what would run nothing, or not what was asked for', () => {
+    expect(() => chooseSteps({ only: 'unit' })).toThrow('no step "unit"');
+    expect(() => chooseSteps({}, ['tests/less'])).toThrow('no test file at tests/less');
+    expect(() => chooseSteps({ shard: '5/4' })).toThrow('such as 2/4');
+    expect(() => chooseSteps({ quick: true, only: 'lint' })).toThrow('only one of');
+    expect(() => chooseSteps({ quick: true, full: true })).toThrow("can't be combined");
+  });
+});
 
 describe('a report', () => {
-  test('is summed with what was skipped', () => {
-    expect(sumReport(green, 0)).toEqual({ passed: 3, failed: 0, skipped: 2 });
-    expect(sumReport({ ...green, numFailedTests: 2 }, 1)).toEqual({ passed: 3, failed: 2, skipped: 2 });
+  const crash = { name: 'node', message: 'crashed', command: 'npm test -- --only node' };
+  const file = (path: string, status: string, ...tests: string[]) => ({
+    name: resolve(path),
+    status,
+    message: 'no such module',
+    assertionResults: tests.map((status) => ({ status, ancestorTitles: ['a-pod'], title: 'boots', failureMessages: ['no answer'] })),
+  });
+  const green = { testResults: [file('a.ts', 'passed', 'passed', 'skipped', 'todo')] };
+
+  test('is counted, with skipped tests only where there are any', () => {
+    const result = resultOfReport(green, true, crash);
+    expect(countsOf(sumOf([result, result]))).toBe('2 passed, 0 failed, 4 skipped');
+    expect(countsOf({ ...result, skipped: [] })).toBe('1 passed, 0 failed');
   });
 
-  test('without failed tests from a run that failed counts as one failure', () => {
-    expect(sumReport(green, 1).failed).toBe(1);
-    expect(sumReport(green, null).failed).toBe(1);
+  test('is a failure if it was never written, or if Vitest failed outside of any test', () => {
+    expect(resultOfReport(undefined, true, crash).failed).toEqual([crash]);
+    expect(resultOfReport(green, false, crash).failed).toEqual([crash]);
   });
 
-  test('counts a file that could not be loaded', () => {
-    const testResults = [
-      { status: 'failed', assertionResults: [] },
-      { status: 'failed', assertionResults: [{}] },
-      { status: 'passed', assertionResults: [] },
-    ];
-    expect(sumReport({ ...green, numFailedTests: 1, testResults }, 1).failed).toBe(2);
-  });
+  test('ends with each failed test or file, and the command that repeats it', () => {
+    const testResults = [file('tests/lessons/a.ts', 'failed', 'passed', 'failed'), file('b.ts', 'failed', 'skipped')];
+    expect(summaryOf(sumOf([resultOfReport({ testResults }, false, crash)]), 61)).toBe(`Skipped:
+    b.ts > a-pod > boots
 
-  test('names each failed test, and each file that failed outside of a test', () => {
-    const failed = { status: 'failed', fullName: 'boots', failureMessages: ['no answer\nat line 3'] };
-    const testResults = [
-      { name: 'a.ts', status: 'failed', assertionResults: [{ status: 'passed' }, failed] },
-      { name: 'b.ts', status: 'failed', message: 'no such module', assertionResults: [] },
-      { name: 'c.ts', status: 'passed', assertionResults: [] },
-    ];
-    expect(failuresIn({ ...green, testResults })).toEqual(['a.ts > boots\n  no answer\n  at line 3', 'b.ts\n  no such module']);
-  });
+FAIL tests/lessons/a.ts > a-pod > boots
+    no answer
+    Repeat it with: npm test -- tests/lessons/a.ts -t a-pod
 
-  test('that was never written is a failure', () => {
-    expect(sumReport(undefined, 0)).toEqual({ passed: 0, failed: 1, skipped: 0 });
+FAIL b.ts
+    no such module
+    Repeat it with: npm test -- b.ts
+
+Total time: 1 min 1 s
+1 passed, 2 failed, 1 skipped`);
   });
 });
 
-test('the last line adds everything up and names skipped tests only where there are any', () => {
-  const one = { passed: 1, failed: 0, skipped: 0 };
-  expect(sentence(sumAll([one, one]))).toBe('2 passed, 0 failed');
-  expect(sentence(sumAll([one, { passed: 0, failed: 1, skipped: 4 }]))).toBe('1 passed, 1 failed, 4 skipped');
+test('a step fails with the first of its commands that fails', async () => {
+  const run = (...codes: number[]) =>
+    new StepRun({ name: 'example', suite: 'test', commands: () => codes.map((code) => ['-e', `process.exit(${code})`]) }).run();
+  expect(await run(0, 0)).toMatchObject({ passed: 1, failed: [] });
+  expect(await run(0, 1, 0)).toMatchObject({ passed: 0, failed: [{ command: 'npm test -- --only example' }] });
 });
 
-test('tests are counted by their text', () => {
-  expect(
-    countTests(
-      `test('a', f);\n  it.skip('b', f);\n  test.each([1])('c', f);\n  test.skipIf(x)('d', f);\n// test\nconst test2 = latest('e');`,
-    ),
-  ).toBe(4);
+describe('a missing browser', () => {
+  function install(isAvailable: boolean, events: string[] = []) {
+    const firefox = { name: 'Firefox', find: () => events.includes('firefox-esr'), packages: ['firefox-esr'], advice: 'install it' };
+    const installer = { isAvailable: () => isAvailable, install: (packages: string[]) => void events.push(...packages) };
+    return { events, missing: installMissing([firefox], (line) => events.push(line), installer) };
+  }
+
+  test('is announced and then installed, but only once', () => {
+    expect(install(true)).toEqual({ events: [expect.stringContaining('Installing firefox-esr'), 'firefox-esr'], missing: [] });
+    expect(install(true, ['firefox-esr'])).toEqual({ events: ['firefox-esr'], missing: [] });
+  });
+
+  test("that can't be installed gets advice, and fails in CI", () => {
+    const { events, missing } = install(false);
+    expect(events).toEqual([]);
+    expect(resultOfMissing(missing, false, '')).toMatchObject({ failed: [], advice: [expect.stringContaining('install it')] });
+    expect(resultOfMissing(missing, true, '').failed).toMatchObject([{ name: 'Firefox is missing' }]);
+  });
 });

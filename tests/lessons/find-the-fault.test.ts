@@ -1,11 +1,7 @@
-/**
- * The faults of the capstone, one after the other on one cluster: each repair has to leave it fit for the next. `npm test` plays a fixed
- * sample, and `npm run test:full` plays them all.
- */
+/** Plays the capstone's faults one after the other on one cluster, so each repair has to leave it fit for the next. */
 import { lessonOf, LessonSession } from '#lessons';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import type { Student } from '../simulation/student.ts';
-import { lessonCluster } from './player.ts';
+import { resumedCluster, type Student } from '../simulation/student.ts';
 
 const ID = 'find-the-fault';
 const LIMIT_MS = 10 * 60_000;
@@ -19,16 +15,13 @@ const APPLICATION_PARTS = ['service', 'deployment', 'rules'];
 /** They also look healthy with these faults. */
 const QUIET_FAULTS = `expired-certificate ip-forward forward-drop bridge-netfilter kubelet-dns kubelet-serving sandbox-image cni-binary
   cni-bridge-down`.split(/\s+/);
-/** One fault in each part. */
-const SAMPLE = `apiserver-port etcd-manifest scheduler-flag controllers-path kubelet-eviction sandbox-image ip-forward cni-binary
-  proxy-selector dns-corefile service-port memory-limit quota`.split(/\s+/);
 
 const { cluster, variant } = (await lessonOf(ID))!;
 const { ids } = variant!;
 let student: Student;
 
 beforeAll(async () => {
-  student = await lessonCluster(ID, cluster);
+  student = await resumedCluster(ID, cluster);
 });
 afterAll(() => student.lab.close());
 
@@ -61,31 +54,28 @@ async function beginAt(id: string, step: number): Promise<LessonSession> {
 
 it('has as many faults as its text says', () => expect(ids).toHaveLength(40));
 
-it.for(process.env['TABERNETES_FULL'] ? ids : SAMPLE)(
-  `${ID}: %s shows, wants evidence and the right answers, and can be repaired`,
-  async (id) => {
-    const session = await beginAt(id, 0);
-    const value = (name: string): string => String(session.lesson.variant!.values[name]);
+it.for(ids)(`${ID}: %s shows, wants evidence and the right answers, and can be repaired`, async (id) => {
+  const session = await beginAt(id, 0);
+  const value = (name: string): string => String(session.lesson.variant!.values[name]);
 
-    const tried = await student.attempt('kubectl exec customer-0 -- wget -qO- -T 2 shop', LOOK_MS);
-    expect(tried?.exitCode, 'the symptom').not.toBe(0);
-    await student.attempt('ssh worker-1 cat /etc/os-release; kubectl get namespaces', LOOK_MS);
-    await expectOpen(session, 0);
-    await student.sh(value(`look-${value('sign')}`));
-    await student.simulation.run(1_000);
-    expect(session.state.step, 'one piece of evidence is too few').toBe(0);
-    const { stdout, stderr } = await student.run(value(`look-${value('proof')}`));
-    expect(stdout + stderr).toContain(value('shows'));
-    await student.eventually('the evidence counts', LOOK_MS, () => session.state.step === 1);
+  const tried = await student.attempt('kubectl exec customer-0 -- wget -qO- -T 2 shop', LOOK_MS);
+  expect(tried?.exitCode, 'the symptom').not.toBe(0);
+  await student.attempt('ssh worker-1 cat /etc/os-release; kubectl get namespaces', LOOK_MS);
+  await expectOpen(session, 0);
+  await student.sh(value(`look-${value('sign')}`));
+  await student.simulation.run(1_000);
+  expect(session.state.step, 'one piece of evidence is too few').toBe(0);
+  const { stdout, stderr } = await student.run(value(`look-${value('proof')}`));
+  expect(stdout + stderr).toContain(value('shows'));
+  await student.eventually('the evidence counts', LOOK_MS, () => session.state.step === 1);
 
-    await answerWronglyThenRightly(session, 1);
-    await answerWronglyThenRightly(session, 2);
-    const isClusterHealthy = APPLICATION_PARTS.includes(value('component')) || QUIET_FAULTS.includes(id);
-    await expectOpen(session, REPAIR_STEP, isClusterHealthy ? ['healthy'] : []);
-    await student.settle(session.solve(), LIMIT_MS, 'it is repaired');
-    expect(session.state.phase).toBe('finished');
-  },
-);
+  await answerWronglyThenRightly(session, 1);
+  await answerWronglyThenRightly(session, 2);
+  const isClusterHealthy = APPLICATION_PARTS.includes(value('component')) || QUIET_FAULTS.includes(id);
+  await expectOpen(session, REPAIR_STEP, isClusterHealthy ? ['healthy'] : []);
+  await student.settle(session.solve(), LIMIT_MS, 'it is repaired');
+  expect(session.state.phase).toBe('finished');
+});
 
 it('accepts the process list as evidence of a stopped kubelet', async () => {
   const session = await beginAt('kubelet-stopped', 0);

@@ -1,6 +1,6 @@
 /**
  * Makes ordinary mistakes in a lesson's steps. After each, the coach must speak or the step must still pass, and "Reset this step"
- * followed by the solution must pass. `npm test` plays one mistake in each core lesson, and `npm run test:full` plays them all.
+ * followed by the solution must pass.
  */
 import { stepAt, type Lesson, type LessonSession } from '#lessons';
 import { expect, it } from 'vitest';
@@ -13,7 +13,7 @@ import { visit, type Visit } from './visit.ts';
 const NOTICE_MS = 6_000;
 const PATIENCE_MS = 40_000;
 const SOLVED_MS = 20 * 60_000;
-const FULL_TIMEOUT_MS = 30 * 60_000;
+const TIMEOUT_MS = 30 * 60_000;
 
 const sessionOf = ({ course }: Visit): LessonSession => course().present!.session;
 
@@ -91,14 +91,14 @@ async function recover(learner: Visit, lesson: Lesson, at: number, mistake: stri
   expect(hasPassed(sessionOf(learner), at), where).toBe(true);
 }
 
-async function play(lesson: Lesson, mistakesIn: (at: number) => readonly string[], lastStep: number): Promise<void> {
+async function play(lesson: Lesson): Promise<void> {
   const learner = await visit({ kept: null, nowMs: 0 }, undefined, false);
   const { lab, settle } = learner;
   try {
     await settle(lab.lessons.open(lesson.id));
-    for (let at = 0; at <= lastStep; at++) {
+    for (let at = 0; at < allSteps(lesson).length; at++) {
       if (at === lesson.steps.length) await settle(lab.lessons.yourTurn());
-      for (const mistake of mistakesIn(at)) {
+      for (const mistake of Object.keys(MISTAKES)) {
         if (hasPassed(sessionOf(learner), at)) await settle(lab.lessons.resetStep(at + 1));
         await recover(learner, lesson, at, mistake);
       }
@@ -110,11 +110,5 @@ async function play(lesson: Lesson, mistakesIn: (at: number) => readonly string[
 }
 
 export function testMistakes(lesson: Lesson): void {
-  const names = Object.keys(MISTAKES);
-  const { length } = allSteps(lesson);
-  const [step, mistake] = [lesson.number % length, names[(lesson.core ?? 0) % names.length]!];
-  if (process.env['TABERNETES_FULL'])
-    it('recovers from each mistake in each step', () => play(lesson, () => names, length - 1), FULL_TIMEOUT_MS);
-  else if (lesson.core)
-    it(`recovers from ${mistake} in step ${step + 1}`, () => play(lesson, (at) => (at === step ? [mistake] : []), step));
+  it('recovers from each mistake in each step', () => play(lesson), TIMEOUT_MS);
 }

@@ -1,23 +1,12 @@
 /** Plays a lesson as a learner would, on a simulated cluster of its own. */
-import type { ClusterSpec, Lab } from '#lab';
-import { createPreparedClusters, simulatedLab } from '#lab/simulated';
+import type { Lab } from '#lab';
 import { LessonSession, type Lesson } from '#lessons';
-import { atTheKeyboard, READY_LIMIT_MS, type Student } from '../simulation/student.ts';
+import { resumedCluster, type Student } from '../simulation/student.ts';
 
 /** Lab time that the cluster of a lesson and its first state may take. */
 const BEGIN_LIMIT_MS = 10 * 60_000;
 /** Lab time that a step may take: nodes that go silent need six minutes. */
 const STEP_LIMIT_MS = 30 * 60_000;
-
-/** The test files of one process share this module, so each shape boots once. */
-export const prepared = createPreparedClusters();
-
-/** Starts a cluster as the page does for a lesson: from a prepared one, unless the spec names a seed. `wallMs` is the device's date. */
-export async function lessonCluster(seed: string, spec: Partial<ClusterSpec>, wallMs?: number): Promise<Student> {
-  const site = await simulatedLab(seed, spec, undefined, { prepared, ...(wallMs === undefined ? {} : { wallMs }) });
-  await site.settle(site.lab.ready, READY_LIMIT_MS, 'the cluster is ready');
-  return atTheKeyboard(site);
-}
 
 /** Somebody in a lesson. */
 export interface Learner {
@@ -34,7 +23,7 @@ export async function beginLesson(
   seenAs = ({ lab }: Student): Lab => lab,
   wallMs?: number,
 ): Promise<Learner> {
-  const student = await lessonCluster(seed, lesson.cluster, wallMs);
+  const student = await resumedCluster(seed, lesson.cluster, wallMs);
   const session = new LessonSession({ lab: seenAs(student), lesson, schedule: queueMicrotask, onChange: () => undefined });
   const settle = async (promise: Promise<unknown>, what: string): Promise<void> =>
     void (await student.settle(promise, STEP_LIMIT_MS, what));

@@ -1,19 +1,16 @@
 /** What is tested of every lesson: it can be passed in each way that its file names, its checks are open before, and a trick does not pass. */
-import { lessonOf, trackOf, type Lesson } from '#lessons';
-import { expect, it } from 'vitest';
+import { lessonOf, type Lesson } from '#lessons';
+import { afterAll, describe, expect, it } from 'vitest';
 import { allSteps } from '../../src/lessons/engine/file/lesson.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
 import { beginLesson, leave, passedChecks, solveUntil, type Learner } from './player.ts';
 import { testMistakes } from './mistakes.ts';
 import { followText } from './run-buttons.ts';
-import { isPlayed } from './sample.ts';
 
 /** Lab time in which a check that is true by itself would tick. */
 const LOOK_MS = 5_000;
 /** Lab time after a trick. */
 const TRICK_MS = 15_000;
-/** `npm test` plays more than the model solutions for the Architecture track's core lessons, and for one in so many of the others. */
-const SAMPLED = 8;
 
 /** Passes every step, and checks that none passes by itself. */
 export async function playThrough(learner: Learner): Promise<void> {
@@ -72,10 +69,42 @@ async function withLearner(lesson: Lesson, step: number, play: (learner: Learner
   }
 }
 
+/** The tricks go from the last step to the first, so that each can start from the snapshot that the solution has left of its step. */
+function testSolutionAndTricks(lesson: Lesson): void {
+  let learner: Learner | undefined;
+  afterAll(() => {
+    if (learner) leave(learner);
+    learner = undefined;
+  });
+
+  /** Replays the lesson if the step has no snapshot, as when a trick's test runs by itself. */
+  async function learnerAt(step: number): Promise<Learner> {
+    if (learner && (await learner.student.settle(learner.session.reopen(step)))) return learner;
+    if (learner) leave(learner);
+    learner = await beginLesson(lesson);
+    await solveUntil(learner, step);
+    return learner;
+  }
+
+  it('can be passed, and not without doing anything', async () => playThrough(await learnerAt(0)));
+  for (const [at, { title, tricks }] of [...allSteps(lesson).entries()].reverse())
+    for (const [index, trick] of tricks.entries())
+      it(`"${title}" does not take trick ${index + 1}`, async () => {
+        const { session, student, settle } = await learnerAt(at);
+        await student.simulation.run(LOOK_MS);
+        if (at === lesson.steps.length) expect(session.state.yourTurn).toBe('open');
+        else expect(session.state).toMatchObject({ phase: 'working', step: at });
+        await settle(session.play(trick), 'the trick');
+        await student.simulation.run(TRICK_MS);
+        expect(session.state.passed).toHaveLength(at);
+        expect(session.state.yourTurn).not.toBe('passed');
+      });
+}
+
 /** The tests of one lesson. */
 export async function testLesson(id: string): Promise<void> {
   const lesson = (await lessonOf(id))!;
-  it('can be passed, and not without doing anything', () => withLearner(lesson, 0, playThrough));
+  describe('on one cluster', () => testSolutionAndTricks(lesson));
   it('can be passed with the typed model solution, and shows its output', async () => {
     const typed = new TypedSolution();
     const learner = await beginLesson(lesson, id, typed.labOf);
@@ -83,7 +112,6 @@ export async function testLesson(id: string): Promise<void> {
     const hasCommands = allSteps(lesson).some(({ solutions }) => solutions[0]?.some((play) => play.do === 'run'));
     if (hasCommands) expect(await typed.problems()).toEqual([]);
   });
-  if (!(lesson.core && trackOf(lesson.part) === 'architecture') && !isPlayed(id, SAMPLED)) return;
   // A lesson with variants leaves the commands to the learner, so its text alone doesn't pass it.
   if (!lesson.variant) it('shows each proof line to a learner who follows its text', () => withLearner(lesson, 0, followLesson));
   testMistakes(lesson);
@@ -99,15 +127,4 @@ export async function testLesson(id: string): Promise<void> {
         if (lesson.yourTurn?.solutions[way]) await solveYourTurn(learner, way);
       }));
   }
-  allSteps(lesson).forEach((step, at) => {
-    step.tricks.forEach((trick, index) => {
-      it(`"${step.title}" does not take trick ${index + 1}`, () =>
-        withLearner(lesson, at, async ({ session, student, settle }) => {
-          await settle(session.play(trick), 'the trick');
-          await student.simulation.run(TRICK_MS);
-          expect(session.state.passed).toHaveLength(at);
-          expect(session.state.yourTurn).not.toBe('passed');
-        }));
-    });
-  });
 }

@@ -4,7 +4,7 @@ import { catchUpClock, type ClusterSpec, type LessonOptions } from '#lab';
 import { Course } from '#lessons';
 import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
 import { openFake } from '../unit/lab/fake-data-centre.ts';
-import { prepared } from './player.ts';
+import { prepared } from '../simulation/student.ts';
 
 const LIMIT_MS = 60 * 60_000;
 

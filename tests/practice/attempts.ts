@@ -3,8 +3,7 @@ import type { Lab } from '#lab';
 import { taskOf, type Grade, type Task } from '#lessons';
 import type { Play } from '../../src/lessons/engine/file/lesson.ts';
 import { TaskSession } from '../../src/lessons/engine/practice/task-session.ts';
-import { lessonCluster } from '../lessons/player.ts';
-import type { Student } from '../simulation/student.ts';
+import { resumedCluster, type Student } from '../simulation/student.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
 
 /** Lab time that a setup, a solution or a grading may take. */
@@ -22,7 +21,7 @@ export async function withAttempt<T>(
   work: (attempt: Attempt) => Promise<T>,
   seenAs = ({ lab }: Student): Lab => lab,
 ): Promise<T> {
-  const student = await lessonCluster(task.id, task.cluster);
+  const student = await resumedCluster(task.id, task.cluster);
   const session = new TaskSession(seenAs(student), task);
   try {
     await student.settle(session.setUp(), LIMIT_MS, 'the setup');

@@ -5,7 +5,7 @@ import type { Classroom, Lab } from '#lab';
 import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
 import { Course, examScore } from '#lessons';
 import type { ExamDevice } from '../../src/lessons/engine/exam/exam-device.ts';
-import { prepared } from '../lessons/player.ts';
+import { prepared } from '../simulation/student.ts';
 
 const STEP_MS = 100;
 const STEPS_MAX = 10_000;

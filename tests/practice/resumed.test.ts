@@ -1,16 +1,14 @@
 /**
  * An exam hands a task's cluster back from a snapshot, and grades it from another. Neither may repair the task's fault or undo the
- * learner's work. `npm test` plays a fixed sample of the tasks, and `npm run test:full` plays all of them.
+ * learner's work.
  */
 import { expect, test } from 'vitest';
 import { decodeSnapshot, encodeSnapshot } from '#lab';
 import { simulatedLab } from '#lab/simulated';
 import { taskHeads, taskOf, type Grade, type Task, type TaskHead } from '#lessons';
-import { isPlayed } from '../lessons/sample.ts';
 import { TaskSession } from '../../src/lessons/engine/practice/task-session.ts';
-import { prepared } from '../lessons/player.ts';
+import { prepared } from '../simulation/student.ts';
 
-const SAMPLED = 30;
 const LIMIT_MS = 20 * 60_000;
 
 const failed = ({ checks, damage }: Grade): string[] => [
@@ -26,7 +24,7 @@ async function variantsOf({ id, domain }: TaskHead): Promise<Task[]> {
 
 for (const task of (await Promise.all((await taskHeads()).map(variantsOf))).flat()) {
   const id = `${task.id} (${task.variant?.id})`;
-  test.runIf(isPlayed(id, SAMPLED))(`${id} is graded the same after a resume`, async () => {
+  test(`${id} is graded the same after a resume`, async () => {
     let site = await simulatedLab(id, task.cluster, undefined, { prepared });
     let session = new TaskSession(site.lab, task);
     const settle = <T>(promise: Promise<T>): Promise<T> => site.settle(promise, LIMIT_MS);

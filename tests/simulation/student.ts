@@ -1,5 +1,6 @@
 /** A student at the workstation of a simulated cluster: runs lines, reads objects through the API, waits in lab time for what should become true. */
 import type { ClusterSpec, LabStore, RunOutput } from '#lab';
+import { createPreparedClusters } from '#lab/simulated';
 import { simulatedLab, type SimulatedLab } from './data-centre.ts';
 
 /** The parts of an API object that tests look at. */
@@ -119,7 +120,17 @@ export const BOOT_LIMIT_MS = 120_000;
 /** Lab time within which a cluster has to become ready. */
 export const READY_LIMIT_MS = 120_000;
 
-/** Boots a cluster from a seed and gives the student who waited for it. */
+/** The test files of one process share this module, so each shape boots once. */
+export const prepared = createPreparedClusters();
+
+/** Starts a cluster as the page does: from a prepared one, unless the spec names a seed. `wallMs` is the device's date. */
+export async function resumedCluster(seed: string, spec: Partial<ClusterSpec> = {}, wallMs?: number): Promise<Student> {
+  const site = await simulatedLab(seed, spec, undefined, { prepared, ...(wallMs === undefined ? {} : { wallMs }) });
+  await site.settle(site.lab.ready, READY_LIMIT_MS, 'the cluster is ready');
+  return atTheKeyboard(site);
+}
+
+/** Boots a cluster from a seed. That takes about five times as long as `resumedCluster`, so it's for tests that need a new cluster. */
 export async function bootedCluster(seed: string, spec: Partial<ClusterSpec> = {}, store?: LabStore): Promise<Student> {
   const site = await simulatedLab(seed, spec, store);
   await site.settle(site.lab.ready, READY_LIMIT_MS, 'the cluster is ready');

@@ -99,18 +99,19 @@ describe.each(KINDS)('$kind', ({ kind, apiVersion, plural, body, status }) => {
     watching.cancel();
   });
 
-  it.runIf(status !== undefined)('has a status that is read, patched and replaced apart from the rest', async () => {
-    await create('default', 'one', 'x');
-    const path = at('default', '/one/status');
-    const patched = await ask({ method: 'PATCH', path, headers: merge, body: { metadata: { annotations: { by: 'patch' } }, status } });
-    expect(patched.json).toMatchObject({ metadata: { annotations: { by: 'patch' } }, status: status! });
-    const conditions = [
-      { type: 'Seen', status: 'True', reason: 'E2E', message: 'Set from a test', lastTransitionTime: '2026-01-02T03:04:05Z' },
-    ];
-    const replaced = kind === 'CronJob' ? { lastScheduleTime: '2026-01-02T03:04:05Z' } : { conditions };
-    await ask({ method: 'PUT', path, body: { ...patched.json, spec: {}, status: { ...patched.json.status, ...replaced } } });
-    expect((await ask({ path })).json).toMatchObject({ spec: patched.json.spec, status: replaced });
-  });
+  if (status !== undefined)
+    it('has a status that is read, patched and replaced apart from the rest', async () => {
+      await create('default', 'one', 'x');
+      const path = at('default', '/one/status');
+      const patched = await ask({ method: 'PATCH', path, headers: merge, body: { metadata: { annotations: { by: 'patch' } }, status } });
+      expect(patched.json).toMatchObject({ metadata: { annotations: { by: 'patch' } }, status: status! });
+      const conditions = [
+        { type: 'Seen', status: 'True', reason: 'E2E', message: 'Set from a test', lastTransitionTime: '2026-01-02T03:04:05Z' },
+      ];
+      const replaced = kind === 'CronJob' ? { lastScheduleTime: '2026-01-02T03:04:05Z' } : { conditions };
+      await ask({ method: 'PUT', path, body: { ...patched.json, spec: {}, status: { ...patched.json.status, ...replaced } } });
+      expect((await ask({ path })).json).toMatchObject({ spec: patched.json.spec, status: replaced });
+    });
 });
 
 describe.each(KINDS.filter(({ isScaled }) => isScaled))('the scale of a $kind', ({ kind, apiVersion, plural, body }) => {

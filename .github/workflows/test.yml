@@ -1,0 +1,52 @@
+# Runs the full suite in shards on Debian, and the README's test command on Windows and macOS.
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  full:
+    runs-on: ubuntu-latest
+    # The runner installs Debian's browsers here. Ubuntu has them only as snaps.
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size=2g
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      # The checkout and the home directory belong to another user, which git and Firefox refuse.
+      - run: chown -R root . "$HOME"
+      - run: npm ci
+      - run: npm run test:full -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+
+  test:
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: lts/*
+      - run: npm cit

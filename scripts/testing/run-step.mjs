@@ -1,0 +1,107 @@
+// @ts-check
+/** Runs one step in child processes. Their output goes to `test-results/STEP.log` as it comes. */
+import { spawn } from 'node:child_process';
+import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { constants, getPriority, setPriority } from 'node:os';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
+import { NOTHING, resultOfReport } from './results.mjs';
+
+/** @import { Result } from './results.mjs' */
+/** @import { Step } from './steps.mjs' */
+
+export const RESULTS_FOLDER = join(root, 'test-results');
+const DEADLINE_MINUTES = 75;
+/** Linters and compilers make many short-lived objects, which a small space would copy again and again. */
+const YOUNG_SPACE = '--max-semi-space-size=64';
+const FINISHED_FILE = /^ [✓❯↓] \|/gm;
+
+export class StepRun {
+  output = '';
+
+  /**
+   * @param {Step} step
+   * @param {string} [namePattern] Only the tests whose names match it run.
+   */
+  constructor(step, namePattern) {
+    this.step = step;
+    this.namePattern = namePattern;
+    this.command = `npm test -- --only ${step.name}`;
+    this.log = join(RESULTS_FOLDER, `${step.name}.log`);
+  }
+
+  /** @returns {string} */
+  get progress() {
+    const { name, files } = this.step;
+    return files ? `${name} (${this.output.match(FINISHED_FILE)?.length ?? 0} of ${files.length} files)` : name;
+  }
+
+  /** @returns {Promise<Result>} */
+  async run() {
+    const { commands, deletes } = this.step;
+    rmSync(this.log, { force: true });
+    if (deletes) rmSync(join(root, deletes), { recursive: true, force: true });
+    if (!commands) return this.#vitest();
+    for (const args of commands()) if (!(await this.#node(args))) return { ...NOTHING, failed: [this.#failure(this.output.trim())] };
+    return { ...NOTHING, passed: 1 };
+  }
+
+  /** @returns {Result} */
+  skip() {
+    return { ...NOTHING, skipped: this.step.files ?? [] };
+  }
+
+  /** @type {(message: string) => import('./results.mjs').Failure} */
+  #failure = (message) => ({ name: this.step.name, message, command: this.command });
+
+  /** @returns {Promise<Result>} */
+  async #vitest() {
+    const { name, project, files = [], runsAlone, env } = this.step;
+    const file = join(RESULTS_FOLDER, `${name}.json`);
+    rmSync(file, { force: true });
+    const hasSucceeded = await this.#node([
+      ...['node_modules/vitest/vitest.mjs', 'run', `--project=${project}`, ...files],
+      ...['--reporter=default', '--reporter=json', `--outputFile.json=${file}`],
+      ...(runsAlone ? ['--no-file-parallelism'] : []),
+      ...(this.namePattern === undefined ? [] : ['-t', this.namePattern]),
+    ]);
+    const report = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
+    const reason = this.output.split(/⎯+ (?:Unhandled|Uncaught|Startup) \w+ ⎯+/).at(-1) ?? '';
+    const { passed, failed, skipped } = resultOfReport(report, hasSucceeded, this.#failure(reason.trim()));
+    return {
+      passed,
+      // The file alone would run without the step's variables.
+      failed: env ? failed.map((failure) => ({ ...failure, command: this.command })) : failed,
+      // Vitest reports the tests with other names as skipped.
+      skipped: this.namePattern === undefined ? skipped : [],
+    };
+  }
+
+  /**
+   * @param {string[]} args
+   * @returns {Promise<boolean>} Whether the program has succeeded.
+   */
+  #node(args) {
+    const env = { ...process.env, NO_COLOR: '1', ...this.step.env };
+    const child = spawn(process.execPath, [YOUNG_SPACE, ...args], { cwd: root, env });
+    // A cluster in a browser uses the CPU for as long as its test lasts, so browsers go first and simulations fill the gaps.
+    const low = constants.priority.PRIORITY_BELOW_NORMAL;
+    if (this.step.name === 'simulation' && child.pid && getPriority() < low) setPriority(child.pid, low);
+    /** @type {(text: string) => void} */
+    const collect = (text) => {
+      this.output += text;
+      appendFileSync(this.log, text);
+    };
+    for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', collect);
+    return new Promise((resolve, reject) => {
+      const deadline = setTimeout(() => {
+        this.output = `The step was stopped after ${DEADLINE_MINUTES} minutes.\n${this.output}`;
+        child.kill('SIGKILL');
+      }, DEADLINE_MINUTES * 60_000).unref();
+      child.on('error', reject).on('close', (code) => {
+        clearTimeout(deadline);
+        resolve(code === 0);
+      });
+    });
+  }
+}

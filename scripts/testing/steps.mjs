@@ -1,0 +1,144 @@
+// @ts-check
+/** Describes the runner's steps, and chooses among them. */
+import { relative, resolve } from 'node:path';
+import { changedFiles } from '../changed-files.mjs';
+import { root } from '../paths.mjs';
+import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
+import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SMOKE } from './selection.mjs';
+
+/**
+ * A step runs either `commands`, which count as one test, or the `files` of a Vitest `project`.
+ *
+ * @typedef {object} Step
+ * @property {string} name
+ * @property {'test' | 'full' | 'long' | 'bench' | 'quick'} suite
+ * @property {() => string[][]} [commands] Each is a list of Node's arguments.
+ * @property {keyof typeof PROJECTS} [project]
+ * @property {string[]} [files]
+ * @property {string} [partOf] `--only` with that name selects this step too.
+ * @property {import('./programs.mjs').Program[]} [needs]
+ * @property {Record<string, string>} [env]
+ * @property {string} [deletes] This folder is deleted first.
+ * @property {boolean} [runsAlone]
+ * @property {boolean} [showsOutput]
+ */
+
+const ESLINT = ['node_modules/eslint/bin/eslint.js', '--max-warnings', '0', '--config'];
+const LINT = [...ESLINT, 'config/eslint.config.js', '--cache', '--cache-location', 'node_modules/.cache/eslint/', '--no-warn-ignored'];
+const FORMAT = ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '--ignore-unknown'];
+const SVELTE = ['node_modules/svelte-check/bin/svelte-check', '--tsconfig', 'config/tsconfig.ui.json', '--tsgo', '--fail-on-warnings'];
+
+/** Above this number, the command line could get too long for Windows, so the whole tree is checked. */
+const MAX_CHANGED_FILES = 200;
+const LONG_SEEDS = { etcd: 20_000, stacked: 120, external: 120 };
+const QUICK = ['types', 'svelte', 'tidy', 'vectors', 'node'];
+
+/** @returns {string[][]} */
+function checkChangedFiles() {
+  const changed = changedFiles(root);
+  const files = changed === undefined || changed.length > MAX_CHANGED_FILES ? ['.'] : changed;
+  return files.length === 0 ? [] : [FORMAT, LINT].map((tool) => [...tool, '--', ...files]);
+}
+
+/** @type {(project: keyof typeof PROJECTS, ...taken: string[]) => Pick<Step, 'project' | 'files'>} */
+const restOf = (project, ...taken) => ({ project, files: filesIn(...PROJECTS[project]).filter((file) => !taken.includes(file)) });
+
+/**
+ * The steps start in this order. The last ones of a suite use every core, so that none idles at the end.
+ *
+ * @type {Step[]}
+ */
+const STEPS = [
+  { name: 'types', suite: 'test', commands: () => [['scripts/check-types.mjs']] },
+  { name: 'build', suite: 'test', commands: () => [['scripts/build.mjs']], showsOutput: true },
+  // svelte-check would still report a deleted component from its folder.
+  { name: 'svelte', suite: 'test', commands: () => [[...SVELTE, '--output', 'human']], deletes: '.svelte-check' },
+  { name: 'lint', suite: 'test', commands: () => [[...LINT, '.']] },
+  { name: 'promises', suite: 'test', commands: () => [[...ESLINT, 'config/eslint.promises.config.js', 'src']] },
+  { name: 'format', suite: 'test', commands: () => [[...FORMAT, '.']] },
+  { name: 'changed', suite: 'quick', commands: checkChangedFiles },
+  { name: 'end-to-end', suite: 'quick', project: 'simulation', files: END_TO_END },
+  { name: 'journey', suite: 'test', project: 'page', files: JOURNEY, partOf: 'page', needs: [CHROMIUM] },
+  { name: 'tidy', suite: 'test', project: 'node', files: ['tests/tidy.test.ts', ...filesIn('gates')], partOf: 'node' },
+  { name: 'vectors', suite: 'test', ...restOf('vectors') },
+  { name: 'node', suite: 'test', project: 'node', files: filesIn('unit') },
+  { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
+  { name: 'page', suite: 'full', ...restOf('page', ...JOURNEY, ...REAL_TIME), needs: FULL_SUITE_PROGRAMS },
+  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE) },
+  { name: 'browser', suite: 'full', ...restOf('browser'), needs: [CHROMIUM], runsAlone: true },
+  { name: 'real-time', suite: 'full', project: 'page', files: REAL_TIME, partOf: 'page', needs: [CHROMIUM], runsAlone: true },
+  {
+    name: 'sim',
+    suite: 'long',
+    commands: () =>
+      Object.entries(LONG_SEEDS).map(([name, seeds]) => [
+        'scripts/run.mjs',
+        'tests/simulation/run.ts',
+        '--topology',
+        name,
+        '--seeds',
+        `${seeds}`,
+      ]),
+  },
+  { name: 'lessons', suite: 'long', project: 'simulation', files: EVERY_LESSON.simulation, env: { EVERY_LESSON: '1' } },
+  { name: 'page-lessons', suite: 'long', project: 'page', files: EVERY_LESSON.page, env: { DEEPER: '1' }, needs: [CHROMIUM] },
+  { name: 'bench', suite: 'bench', commands: () => [['scripts/run.mjs', 'bench/run.ts']], runsAlone: true, showsOutput: true },
+];
+
+/** @type {(...suites: Step['suite'][]) => Step[]} */
+const stepsOf = (...suites) => STEPS.filter(({ suite }) => suites.includes(suite));
+
+/** @type {(names: string[]) => Step[]} */
+function namedSteps(names) {
+  const known = STEPS.map(({ name }) => name);
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new Error(`There is no step "${unknown}". The steps are ${known.join(', ')}.`);
+  return STEPS.filter(({ name, partOf = name }) => names.includes(name) || names.includes(partOf));
+}
+
+/** @type {(paths: string[]) => Step[]} */
+function stepsWithFiles(paths) {
+  const all = filesIn('.');
+  const wanted = paths.flatMap((path) => {
+    const prefix = `${relative(root, resolve(root, path)).replaceAll('\\', '/')}/`;
+    const files = all.filter((file) => `${file}/`.startsWith(prefix));
+    if (files.length === 0) throw new Error(`There is no test file at ${path}.`);
+    return files;
+  });
+  return stepsOf('test', 'full').map((step) => ({ ...step, files: step.files?.filter((file) => wanted.includes(file)) ?? [] }));
+}
+
+/**
+ * Deals the commands and the files to the shards in turn.
+ *
+ * @type {(steps: Step[], shard: string) => Step[]}
+ */
+function shardOf(steps, shard) {
+  const [, number = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(shard)?.map(Number) ?? [];
+  if (number < 1 || number > count) throw new Error(`--shard takes a value such as 2/4, not "${shard}".`);
+  let turn = 0;
+  const isMine = () => turn++ % count === number - 1;
+  return steps.flatMap((step) => (step.files ? [{ ...step, files: step.files.filter(isMine) }] : isMine() ? [step] : []));
+}
+
+/**
+ * Throws if the options make no sense.
+ *
+ * @param {{ only?: string, quick?: boolean, full?: boolean, long?: boolean, all?: boolean, shard?: string }} options
+ * @param {string[]} paths
+ * @returns {Step[]}
+ */
+export function chooseSteps({ only, quick, full, long, all, shard = '1/1' }, paths = []) {
+  const choices = [
+    only !== undefined && namedSteps(only.split(',')),
+    paths.length > 0 && stepsWithFiles(paths),
+    quick && STEPS.filter(({ name, suite }) => suite === 'quick' || QUICK.includes(name)),
+    long && stepsOf('long'),
+  ].filter((choice) => Array.isArray(choice));
+  if (choices.length > 1) throw new Error('Give only one of --only, --quick, --long and a list of files.');
+  if ((quick || long) && (full || all)) throw new Error("--quick and --long can't be combined with --full or --all.");
+  const chosen = choices[0] ?? (all ? stepsOf('test', 'full', 'long', 'bench') : full ? stepsOf('test', 'full') : stepsOf('test'));
+  const steps = shardOf(chosen, shard).filter(({ files }) => files?.length !== 0);
+  const lacksBuild = steps.some(({ project }) => project === 'page') && !steps.some(({ name }) => name === 'build');
+  return lacksBuild ? [...namedSteps(['build']), ...steps] : steps;
+}
