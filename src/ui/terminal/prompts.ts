@@ -37,7 +37,9 @@ export function followPrompts(terminal: Terminal, program: ProgramState, listene
     listener.onPrompt();
   };
   const onLine = (): void => {
-    const { baseY, cursorY } = terminal.buffer.active;
+    const { baseY, cursorX, cursorY } = terminal.buffer.active;
+    // Ctrl+D ends the prompt without a line.
+    if (cursorX > 0) return listener.onLine('', false);
     // Ctrl-L moves the prompt to the top of the screen.
     const from = start && start.line >= 0 && start.line < baseY + cursorY ? start.line : baseY;
     const lines = linesOf(terminal, from, baseY + cursorY);
