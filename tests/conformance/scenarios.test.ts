@@ -3,14 +3,17 @@
  * After you edit that file, run `npm run conformance -- --print` to update docs/CONFORMANCE.md.
  */
 import { describe, expect, it } from 'vitest';
+import { simulatedLab } from '../simulation/data-centre.ts';
 import { play } from './play.ts';
 import { agreeing, differencesOf, loadFloors, loadScenarios, oneLine } from './scenarios.ts';
 import { workstationShell, type LabRun } from './shells.ts';
-import { resumedCluster } from '../simulation/student.ts';
+
+const BOOT_LIMIT_MS = 180_000;
 
 describe.each(loadScenarios((process.env['SCENARIOS'] ?? '').split(',').filter(Boolean)))('$name', ({ name, scenario, steps, text }) => {
   it('agrees with a real cluster except in the listed steps', { timeout: 600_000 }, async () => {
-    const { lab, simulation, settle } = await resumedCluster(`conformance ${name}`, { topology: 'stacked', controlPlanes: 1, workers: 2 });
+    const { lab, simulation, settle } = await simulatedLab(`conformance ${name}`, { topology: 'stacked', controlPlanes: 1, workers: 2 });
+    await settle(lab.ready, BOOT_LIMIT_MS, 'the cluster is ready');
     const run: LabRun = async (line, { stdin, session, timeoutMs }) => {
       const aborter = new AbortController();
       const running = lab.run(line, { session, signal: aborter.signal, ...(stdin === undefined ? {} : { stdin }) });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { LabEvents } from '#lab';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from './student.ts';
 
 /** Who calls whom in the real applications. */
 const CALLS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -76,7 +76,7 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
   }
 
   beforeAll(async () => {
-    student = await bootedCluster('applications', { controlPlanes: 1, workers: 2 });
+    student = await resumedCluster('applications', { controlPlanes: 1, workers: 2 });
   }, BOOT_LIMIT_MS);
 
   it('include the shop of the home directory', async () => {

@@ -1,10 +1,10 @@
 /** The command lines of a node's Go programs: daemons read flags as Go does, and crictl and etcdutl change only what was asked for. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 let student: Student;
 beforeAll(async () => {
-  student = await bootedCluster('command lines', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('command lines', { controlPlanes: 1, workers: 1 });
 }, BOOT_LIMIT_MS);
 
 const on = (machine: string, line: string): Promise<string> => student.sh(`ssh ${machine} '${line}' 2>&1; echo exit=$?`);

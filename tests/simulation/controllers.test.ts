@@ -1,6 +1,6 @@
 /** What controllers do with objects that come back under their old names, go together, or can never be what they ask for. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from './student.ts';
 
 const workload = (kind: string, name: string, namespace: string, spec: string, podSpec = ''): string => `
 apiVersion: apps/v1
@@ -114,7 +114,7 @@ describe('controllers', () => {
   };
 
   beforeAll(async () => {
-    student = await bootedCluster('controllers', { controlPlanes: 1, workers: 2 });
+    student = await resumedCluster('controllers', { controlPlanes: 1, workers: 2 });
   }, BOOT_LIMIT_MS);
 
   it('bring a StatefulSet up that is deleted and applied again, or replaced by force, while its pods still end', async () => {

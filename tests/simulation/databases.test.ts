@@ -1,7 +1,7 @@
 /** The small databases and brokers, typed at as the tutorials of Kubernetes do it. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 /** A StatefulSet with its headless Service, a claim at `data`, and a probe. */
 const set = (name: string, image: string, data: string, probe: string, more = '', replicas = 1): string => `---
@@ -71,7 +71,7 @@ describe('small databases', () => {
   const inPod = (pod: string, ...lines: string[]): Promise<string> => typed(...lines.map((line) => `kubectl exec ${pod} -- ${line}`));
 
   beforeAll(async () => {
-    student = await bootedCluster('databases', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('databases', { controlPlanes: 1, workers: 1 });
     await student.sh(`kubectl apply -f - <<'E'\n${MANIFESTS}E`);
     await student.sh(
       'for i in mariadb rabbitmq memcached apache/kafka bitnami/redis; do kubectl run ${i#*/} --image $i --env REDIS_PASSWORD=pw --restart Never; done',

@@ -2,7 +2,7 @@
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import type { pageRequests, TerminalSession } from '#lab';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 let student: Student;
 let terminal: TerminalSession;
@@ -38,7 +38,7 @@ async function openTerminal(options: { onRequest?: typeof onRequest }): Promise<
 }
 
 beforeAll(async () => {
-  student = await bootedCluster('edit', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('edit', { controlPlanes: 1, workers: 1 });
 }, BOOT_LIMIT_MS);
 beforeEach(() => {
   requests = [];

@@ -8,7 +8,7 @@ import { suggestionsAt } from '../../src/ui/editor/schema/suggestions.ts';
 import { english } from '../../src/ui/language/en/editor.ts';
 import { formatMessage } from '../../src/ui/language/message-ref.ts';
 import { listFiles, readText } from '../gates/source.ts';
-import { bootedCluster, type Student } from './student.ts';
+import { resumedCluster, type Student } from './student.ts';
 
 const OBJECTS_PER_KIND = 8;
 
@@ -47,7 +47,7 @@ const object = (apiVersion: string, kind: string, rest = ''): string =>
 const pod = (rest: string): string => object('v1', 'Pod', `spec:\n  containers:\n  - name: a\n    image: nginx\n${rest}`);
 
 beforeAll(async () => {
-  student = await bootedCluster('editor', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('editor', { controlPlanes: 1, workers: 1 });
   catalog = new SchemaCatalog(
     (path, { headers } = {}) => student.lab.fetch(path, { headers }),
     () => undefined,

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyApiServerReady, machinesOf } from './control-plane.ts';
 import { clientsOn, etcdctlOn } from './members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Student } from './student.ts';
 
 /** A pod that tries etcd's port again and again, and writes a text that stands in no manifest: to its log and into its volume. */
 const CURIOUS = `
@@ -40,7 +40,7 @@ describe('the client port of etcd', () => {
   };
 
   beforeAll(async () => {
-    student = await bootedCluster('port', { controlPlanes: 3, workers: 1 });
+    student = await resumedCluster('port', { controlPlanes: 3, workers: 1 });
     hosts = await machinesOf(student, 'control-plane');
     await student.sh(hereDocument('curious.yaml', CURIOUS));
     await student.sh('kubectl apply -f curious.yaml');

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyApiServerReady, etcdLeaders, machinesOf, processesOf } from './control-plane.ts';
 import { etcdctlOn, voterNames } from './members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 const BACKUP = '/root/backup.db';
@@ -20,7 +20,7 @@ describe('a snapshot of a single member', () => {
   let student: Student;
 
   beforeAll(async () => {
-    student = await bootedCluster('restore one', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('restore one', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl create configmap before');
   }, BOOT_LIMIT_MS);
 
@@ -77,7 +77,7 @@ describe('a Deployment that was deleted after the snapshot', () => {
   const pods = async (): Promise<number> => (await student.list('/api/v1/namespaces/default/pods')).length;
 
   beforeAll(async () => {
-    student = await bootedCluster('restore workload', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('restore workload', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl create configmap before');
     await student.sh('kubectl create deployment kept --image=nginx --replicas=2');
     await student.sh('kubectl rollout status deployment kept');
@@ -123,7 +123,7 @@ describe('a snapshot restored on three members', () => {
   let hosts: string[];
 
   beforeAll(async () => {
-    student = await bootedCluster('restore three', { controlPlanes: 3, workers: 1 });
+    student = await resumedCluster('restore three', { controlPlanes: 3, workers: 1 });
     hosts = await machinesOf(student, 'control-plane');
     await student.sh('kubectl create configmap before');
     await student.sh(etcdctlOn(hosts[0]!, `snapshot save ${BACKUP}`));

@@ -4,7 +4,7 @@ import { seededRandom } from '#host';
 import { busyboxPrograms, quoteForShell } from '#shell';
 import { workstationPrograms } from '../../src/cluster/shells/workstation-shell.ts';
 import { allBuiltins } from '../../src/os/shell/builtins/index.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 import { NODE_FILE_OPTIONS, SHELL_FORMS, WORKSTATION_FILE_OPTIONS } from './file-error-lines.ts';
 
 const SEED = process.env['SEED'] ?? 'files';
@@ -34,7 +34,7 @@ const podOf = (name: string, image: string): object => ({
 });
 
 beforeAll(async () => {
-  student = await bootedCluster('file-errors', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('file-errors', { controlPlanes: 1, workers: 1 });
   await student.sh('kubectl create configmap config --from-literal a=b; helm create /tmp/chart; openssl genrsa -out /tmp/key 2048');
   for (const [name, image] of Object.entries(IMAGES)) await student.sh(`echo '${JSON.stringify(podOf(name, image))}' | kubectl apply -f -`);
   await student.sh('kubectl wait --for=condition=Ready pods --all');

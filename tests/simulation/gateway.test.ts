@@ -1,6 +1,6 @@
 /** The gateway add-on from the workstation: its CRDs, routing, filters, TLS, ReferenceGrants and status conditions. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const RELEASES = 'https://github.com/kubernetes-sigs/gateway-api/releases';
 const HTTP = '{name: http, protocol: HTTP, port: 80}';
@@ -86,7 +86,7 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
   const listener = (name: string): string => `.status.listeners[?(@.name=="${name}")]`;
 
   beforeAll(async () => {
-    student = await bootedCluster('gateway', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('gateway', { controlPlanes: 1, workers: 1 });
     for (const line of [
       `kubectl apply --server-side -f ${RELEASES}/download/v1.3.0/standard-install.yaml`,
       'kubectl apply -f addons/gateway.yaml && kubectl apply -f applications/gateway-demo.yaml && kubectl create namespace other',

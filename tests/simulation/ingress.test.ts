@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TEN_YEARS_MS } from '../fixtures/old-clusters/index.ts';
 import { openLater } from './open-later.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const PUBLISHED = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml';
 const K = 'kubectl -n ingress-nginx';
@@ -27,7 +27,7 @@ describe('the ingress add-on', { timeout: BOOT_LIMIT_MS }, () => {
   };
 
   beforeAll(async () => {
-    student = await bootedCluster('ingress', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('ingress', { controlPlanes: 1, workers: 1 });
     for (const line of [
       `kubectl apply -f ${PUBLISHED}`,
       'for p in a b; do kubectl run $p --image=kicbase/echo-server:1.0 -l app=both,run=$p; kubectl expose pod $p --port=80 --target-port=8080; done',

@@ -1,6 +1,6 @@
 /** A cluster keeps answering while its users run into the limits on files, processes, logs and output. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 describe('limits', { timeout: BOOT_LIMIT_MS }, () => {
   let student: Student;
@@ -11,7 +11,7 @@ describe('limits', { timeout: BOOT_LIMIT_MS }, () => {
   const availableKibibytes = async (): Promise<number> => Number(await student.sh(`ssh worker-1 df -k / | awk 'NR == 2 {print $4}'`));
 
   beforeAll(async () => {
-    student = await bootedCluster('limits', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('limits', { controlPlanes: 1, workers: 1 });
   }, BOOT_LIMIT_MS);
 
   it('throttles the log of a pod that runs yes', async () => {

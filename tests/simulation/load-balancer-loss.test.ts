@@ -1,7 +1,7 @@
 /** The load balancer is a single point of failure: however it fails, the workers lose the API server until it is back. */
 import { beforeAll, expect, it } from 'vitest';
 import type { Lab } from '#lab';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const BALANCER = 'load-balancer';
 let student: Student;
@@ -13,7 +13,7 @@ async function notReady(): Promise<string[]> {
 }
 
 beforeAll(async () => {
-  student = await bootedCluster('load-balancer-loss', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('load-balancer-loss', { controlPlanes: 1, workers: 1 });
 }, BOOT_LIMIT_MS);
 
 type Act = (lab: Lab) => Promise<unknown>;

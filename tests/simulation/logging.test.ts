@@ -1,6 +1,6 @@
 /** The logging add-on as a student meets it: last words found, agent and store killed and healed, and each loss said. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const STORE = '/api/v1/namespaces/logging/services/log-store/proxy';
 
@@ -17,7 +17,7 @@ describe('the logging add-on', { timeout: BOOT_LIMIT_MS }, () => {
   const signal = (name: string, program: string): Promise<string> => student.sh(`ssh worker-1 sudo pkill -${name} ${program}`);
 
   beforeAll(async () => {
-    student = await bootedCluster('logging', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('logging', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl apply -f addons/logging.yaml');
   }, BOOT_LIMIT_MS);
 

@@ -1,6 +1,6 @@
 /** The add-on `monitoring` from its installation to its removal: what Prometheus says is what the test did to the cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const API = '/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1';
 const FSYNC = 'histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m]))';
@@ -36,7 +36,7 @@ const disk = (machine: string, fault: 'slow' | 'full' | 'none') => student.settl
 describe('monitoring', { timeout: BOOT_LIMIT_MS }, () => {
   let before: string;
   beforeAll(async () => {
-    student = await bootedCluster('monitoring', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('monitoring', { controlPlanes: 1, workers: 1 });
     before = await student.sh(EVERYTHING);
     await student.sh('kubectl apply -f addons/monitoring.yaml');
     await pass(60);

@@ -1,6 +1,6 @@
 /** NetworkPolicies as courses practise them: who reaches whom, typed at the workstation of one shared cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from './student.ts';
 
 const SILENCE = 28;
 
@@ -18,7 +18,7 @@ describe('pods under network policies', () => {
   };
 
   beforeAll(async () => {
-    student = await bootedCluster('network policies', { controlPlanes: 1, workers: 2 });
+    student = await resumedCluster('network policies', { controlPlanes: 1, workers: 2 });
     await student.sh('kubectl run db --image=nginx -l app=db --expose --port=80 && kubectl create namespace far');
     for (const name of ['friend', 'stranger'])
       await student.sh(`kubectl run ${name} --image=nicolaka/netshoot -l app=${name} -- sleep 36000`);

@@ -6,7 +6,7 @@ import { chooseNode, choosePod } from '../../src/ui/scenes/node/choices.ts';
 import { nodeHeadline } from '../../src/ui/scenes/node/node-headline.ts';
 import { nodePods } from '../../src/ui/scenes/node/node-pods.ts';
 import { readNode, type SpecifiedPod } from '../../src/ui/scenes/node/node-reading.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const SHOP = `kubectl apply -f - <<'EOF'
 apiVersion: v1
@@ -41,7 +41,7 @@ describe('the Node scene', () => {
   const stateOf = async (pod: string, at = 0) => (await look(worker, pod)).shown?.containers[at]?.state;
 
   beforeAll(async () => {
-    student = await bootedCluster('node-scene', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('node-scene', { controlPlanes: 1, workers: 1 });
     await student.sh(`${SHOP}\nkubectl run sleeper --image=busybox -- sleep 9999`);
     await student.eventually('shop is crash-looping', 60_000, async () => (await student.sh('kubectl get pod shop')).includes('CrashLoop'));
     worker = (await student.read('/api/v1/namespaces/default/pods/shop'))!.spec.nodeName;

@@ -1,6 +1,6 @@
 /** Settings that an administrator changes on a node, each with its symptom and its cure. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 describe('a node', { timeout: BOOT_LIMIT_MS }, () => {
   let student: Student;
@@ -13,7 +13,7 @@ describe('a node', { timeout: BOOT_LIMIT_MS }, () => {
     student.eventually(`${line} shows ${pattern}`, 90_000, async () => pattern.test(await output(line)));
 
   beforeAll(async () => {
-    student = await bootedCluster('node settings', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('node settings', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
   }, BOOT_LIMIT_MS);
 

@@ -1,7 +1,7 @@
 /** The tools of a node change nothing when they are asked for a dry run, or meet a word that they don't understand. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 /** Everything that the lines below could change. */
 const STATE =
@@ -14,7 +14,7 @@ describe('the tools of a node', () => {
   const outputOf = async (line: string): Promise<string> => student.sh(`{ ${line}; } 2>&1; true`);
 
   beforeAll(async () => {
-    student = await bootedCluster('node-tool-guards', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('node-tool-guards', { controlPlanes: 1, workers: 1 });
     await student.sh(
       `echo 1 > a; echo 2 > b; ${onNode('mkdir /root/keep; echo kept > /root/keep/a; apt-mark hold kubectl; apt-mark unhold kubeadm')}`,
     );

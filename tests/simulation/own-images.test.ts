@@ -1,6 +1,6 @@
 /** Images that ConfigMaps define: the five examples of the home directory, the other keys, and what is said of a bad definition. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, isRunningAndReady, type Seen, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type Seen, type Student } from './student.ts';
 
 describe('an own image', () => {
   let student: Student;
@@ -14,7 +14,7 @@ describe('an own image', () => {
     student.sh(`kubectl run ${name} -l app=${name} --image=lab.local/${image} && sleep 3`);
 
   beforeAll(async () => {
-    student = await bootedCluster('own images', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('own images', { controlPlanes: 1, workers: 1 });
     await student.sh('kubectl apply -f images && sleep 9');
   }, BOOT_LIMIT_MS);
 

@@ -1,10 +1,10 @@
 /** Patterns that users give to the cluster's programs: Go's syntax, linear time, and the same answers after a restart. */
 import { beforeAll, expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 let student: Student;
 beforeAll(async () => {
-  student = await bootedCluster('patterns', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('patterns', { controlPlanes: 1, workers: 1 });
 }, BOOT_LIMIT_MS);
 
 const outputOf = (line: string): Promise<string> => student.sh(`{ ${line}\n} 2>&1; echo exit=$?`);

@@ -1,6 +1,6 @@
 /** Commands of a course against a pod: what they print and how they end, typed at the workstation of one shared cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Seen, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Seen, type Student } from './student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
@@ -13,7 +13,7 @@ describe('at the workstation', () => {
   let student: Student;
 
   beforeAll(async () => {
-    student = await bootedCluster('pod commands', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('pod commands', { controlPlanes: 1, workers: 1 });
     await student.sh(
       'kubectl run nginx --image=nginx && kubectl run redis --image=redis && kubectl wait --for=condition=Ready pod/nginx pod/redis',
     );

@@ -1,6 +1,6 @@
 /** Probes, restarts and init containers: pods run beside each other for some minutes, then each is looked at. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Seen } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Seen } from './student.ts';
 
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -163,7 +163,7 @@ describe('a pod after two minutes', () => {
   let events: readonly Seen[] = [];
 
   beforeAll(async () => {
-    const student = await bootedCluster('pod probes', { controlPlanes: 1, workers: 1 });
+    const student = await resumedCluster('pod probes', { controlPlanes: 1, workers: 1 });
     const items = WATCHED.map(({ container, spec }, at) => ({
       apiVersion: 'v1',
       kind: 'Pod',

@@ -1,7 +1,7 @@
 /** What a container is started with: its command, environment, user, kernel parameters, names, and what it leaves behind at its end. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runToEnd, type OneShot, type Outcome } from './one-shot-pods.ts';
-import { BOOT_LIMIT_MS, bootedCluster } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster } from './student.ts';
 
 const PRINT = ['sh', '-c', 'env | sort'];
 const field = (name: string, fieldPath: string): object => ({ name, valueFrom: { fieldRef: { fieldPath } } });
@@ -191,7 +191,7 @@ describe('a container', () => {
   let outcomes: Map<string, Outcome>;
 
   beforeAll(async () => {
-    const student = await bootedCluster('pod surroundings', { controlPlanes: 1, workers: 1 });
+    const student = await resumedCluster('pod surroundings', { controlPlanes: 1, workers: 1 });
     outcomes = await runToEnd(student, [...PRINTING, ...USERS, ...ENDING], OBJECTS);
   }, BOOT_LIMIT_MS);
 

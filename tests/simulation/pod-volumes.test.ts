@@ -1,7 +1,7 @@
 /** What containers find in their volumes: content, modes and owners of ConfigMaps, Secrets, the downward API, projections and emptyDirs. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runToEnd, type OneShot, type Outcome } from './one-shot-pods.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const MOUNT = { name: 'v', mountPath: '/v' };
 const items = [{ key: 'data-1', path: 'path/to/data' }];
@@ -208,7 +208,7 @@ describe('a container finds in its volume what its pod says', () => {
   let student: Student;
 
   beforeAll(async () => {
-    student = await bootedCluster('pod volumes', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('pod volumes', { controlPlanes: 1, workers: 1 });
     outcomes = await runToEnd(student, SHOTS, OBJECTS);
   }, BOOT_LIMIT_MS);
 

@@ -1,6 +1,6 @@
 /** The image of Prometheus under a configuration of one's own: discovery, scraping and reloading. */
 import { beforeAll, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from './student.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 const job = (role: string, label: string, regex: string): string => `
@@ -29,7 +29,7 @@ async function configure(text: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  student = await bootedCluster('prometheus', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('prometheus', { controlPlanes: 1, workers: 1 });
   await student.sh(
     'kubectl run p --image=prom/prometheus --port=9090 --expose -- --web.enable-lifecycle && kubectl wait --for=condition=Ready pod/p',
   );

@@ -1,7 +1,7 @@
 /** Two of three control plane nodes are off: the stages in which a cluster that has lost its quorum fails, and how it comes back. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, everyApiServerReady, holderOf, pidsOf } from './control-plane.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 describe('a cluster of three control plane nodes that loses two', () => {
   let student: Student;
@@ -12,7 +12,7 @@ describe('a cluster of three control plane nodes that loses two', () => {
   const pids = new Map<string, number>();
 
   beforeAll(async () => {
-    student = await bootedCluster('quorum', { controlPlanes: 3, workers: 1 });
+    student = await resumedCluster('quorum', { controlPlanes: 3, workers: 1 });
     await student.sh('kubectl create configmap kept --from-literal=a=b');
     // The one that stays is the one whose scheduler is active, so that its Lease can be lost.
     survivor = await holderOf(student, 'kube-scheduler');

@@ -9,7 +9,7 @@ import type { KernelRule } from '../../src/ui/scenes/service/service-objects.ts'
 import type { Span } from '../../src/ui/trace/followed-request.ts';
 import { followRequest } from '../../src/ui/trace/hops.ts';
 import { etcdctlOn, memberOf } from './members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const MEMBERS = ['control-plane-1', 'control-plane-2', 'control-plane-3'];
 const WIRE_TYPES: Readonly<Record<string, string>> = {
@@ -72,7 +72,7 @@ function replayRequest(): Recording {
 }
 
 beforeAll(async () => {
-  student = await bootedCluster('recordings', { controlPlanes: 3, workers: 1 });
+  student = await resumedCluster('recordings', { controlPlanes: 3, workers: 1 });
   for (const { name, address } of await student.settle(student.lab.machines.list())) machines.set(address, name);
   await student.simulation.run(5_000);
   student.lab.on('span', (span) => spans.push(span));

@@ -1,6 +1,6 @@
 /** Where pods go in a cluster that is full or does not suit them, and who has to leave for whom. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Seen, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Seen, type Student } from './student.ts';
 import { apply, conditionOf, pod, podsOf, workload } from './workload.ts';
 
 const cpu = (amount: string): object => ({ resources: { requests: { cpu: amount } } });
@@ -24,7 +24,7 @@ describe('scheduling', () => {
     student.eventually(`${name} fits nowhere`, 20_000, async () => conditionOf(await read(name), 'PodScheduled') === 'False Unschedulable');
 
   beforeAll(async () => {
-    student = await bootedCluster('scheduling', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('scheduling', { controlPlanes: 1, workers: 1 });
     await apply(student, ...[1, 2, 3, 4].map((value) => priorityClass(`p${value}`, value)));
   }, BOOT_LIMIT_MS);
 

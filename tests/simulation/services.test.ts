@@ -1,6 +1,6 @@
 /** Names and addresses of Services as courses practise them, and what is seen when a part of the network is missing. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from './student.ts';
 
 const HEADLESS = {
   apiVersion: 'v1',
@@ -28,7 +28,7 @@ describe('in the network of a cluster', () => {
   };
 
   beforeAll(async () => {
-    student = await bootedCluster('services', { controlPlanes: 1, workers: 2 });
+    student = await resumedCluster('services', { controlPlanes: 1, workers: 2 });
     await student.sh(hereDocument('s.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [HEADLESS, ALIAS] })));
     await student.sh('kubectl apply -f s.json && kubectl create deployment web --image=nginx');
     await student.sh(

@@ -1,6 +1,6 @@
 /** Stand-ins as manifests meet them: commands, probes and ports, and a chain of services that breaks and heals. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const pod = (name: string, container: string, spec = ''): string =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}-0, labels: {app: ${name}}}\nspec: {${spec} containers: [{name: ${name}, image: acme/${name}, ${container}}]}`;
@@ -38,7 +38,7 @@ describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
     student.eventually(`${line}: ${pattern}`, 90_000, async () => pattern.test(await student.sh(`sleep 2; ${line} 2>&1 || true`)));
 
   beforeAll(async () => {
-    student = await bootedCluster('stand-ins', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('stand-ins', { controlPlanes: 1, workers: 1 });
     await student.sh(`kubectl apply -f - <<'END'\n${MANIFESTS.join('\n---\n')}\nEND`);
     await student.sh('kubectl wait --for=condition=Ready pod --all --timeout=50s || { kubectl get pods >&2; false; }');
   }, BOOT_LIMIT_MS);

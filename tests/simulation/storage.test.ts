@@ -1,6 +1,6 @@
 /** Storage as a student meets it: provisioners, ephemeral and local volumes, and the add-on's shares through growth, outage and power cut. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const DRIVER = 'files.csi.tabernetes.example';
 const object = (kind: string, name: string, spec: object) => ({ apiVersion: 'v1', kind, metadata: { name }, spec });
@@ -45,7 +45,7 @@ describe('storage', { timeout: BOOT_LIMIT_MS }, () => {
   };
 
   beforeAll(async () => {
-    student = await bootedCluster('storage', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('storage', { controlPlanes: 1, workers: 1 });
   }, BOOT_LIMIT_MS);
 
   it('binds a claim to the volume that it names only if that is free and fits', async () => {

@@ -6,7 +6,7 @@ import { resourceOf, watchPath } from '../../src/ui/dashboard/resources.ts';
 import { causesOf } from '../../src/ui/dashboard/why.ts';
 import type { EventObject, PodObject } from '../../src/ui/state/objects.ts';
 import { FAILURES, PREREQUISITES } from './failing-objects.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from './student.ts';
 
 describe('“Why?”', () => {
   let student: Student;
@@ -34,7 +34,7 @@ describe('“Why?”', () => {
   }
 
   beforeAll(async () => {
-    student = await bootedCluster('why', { controlPlanes: 1, workers: 1 });
+    student = await resumedCluster('why', { controlPlanes: 1, workers: 1 });
     await apply(PREREQUISITES);
     await advance(10_000);
     await apply(FAILURES);

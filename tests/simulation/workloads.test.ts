@@ -1,6 +1,6 @@
 /** Deployments, ReplicaSets, ReplicationControllers, DaemonSets and StatefulSets as a cluster runs them: whose pods are whose, and how new ones replace old. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, isRunningAndReady, type Seen, type Student } from './student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type Seen, type Student } from './student.ts';
 import { apply, conditionOf, pod, podsOf, template, workload } from './workload.ts';
 
 /** Ready while a file is there that each container has at first. */
@@ -28,7 +28,7 @@ describe('workloads', () => {
   const mendPod = (name: string): Promise<string> => student.sh(`kubectl exec ${name} -- mv /tmp/index.html /usr/share/nginx/html/`);
 
   beforeAll(async () => {
-    student = await bootedCluster('workloads', { controlPlanes: 1, workers: 2 });
+    student = await resumedCluster('workloads', { controlPlanes: 1, workers: 2 });
   }, BOOT_LIMIT_MS);
 
   it.each(['ReplicaSet', 'ReplicationController'])('a %s adopts the pods it selects, lets others go, and serves', async (kind) => {
