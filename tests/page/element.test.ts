@@ -1,5 +1,5 @@
 /** Two `<tabernetes-lab>` in a page of another site that embed.json lists: attributes, methods and events. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LabElement } from '../../src/lab/embedding/element.ts';
 import { browserPath } from './chromium.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
@@ -46,10 +46,10 @@ That is all.
 It is short.
 `;
 
+const SECOND_LAB = '<tabernetes-lab id="two" panels="map" controlPlanes="1" workers="0" height="300" readonly></tabernetes-lab>';
 const PAGE = `<script src="https://lab.example.org/tabernetes-lab.js"></script>
 <script src="https://lab.example.org/tabernetes-lab.js"></script>
 <tabernetes-lab id="one" panels="map,lesson" control-planes="1" workers="0"></tabernetes-lab>
-<tabernetes-lab id="two" panels="map" controlPlanes="1" workers="0" height="300" readonly></tabernetes-lab>
 <button>Elsewhere</button>
 <script>
   var early = one.call('spec');
@@ -69,17 +69,26 @@ const [one, two] = [callOf('#one'), callOf('#two')];
 const heard = (name: string) => expect.poll(() => site.page.evaluate(`heard.${name}`));
 const inside = (selector: string) => site.page.frameLocator('#one iframe').locator(selector);
 
+async function open(html = PAGE): Promise<void> {
+  await site.paste(html);
+  await one('ready');
+}
+
 describe.skipIf(!browserPath)('the element', () => {
-  beforeAll(async () => {
+  beforeEach(async () => {
     site = await openCourseSite();
     site.texts.set('/dist/embed.json', JSON.stringify({ allowedOrigins: [site.origin] }));
     site.texts.set('/dist/short.md', LESSON).set('/dist/private.md', '---\nsecret: 1\n---');
-    await site.paste(PAGE);
-    await Promise.all([one('ready'), two('ready')]);
   });
-  afterAll(() => site.close());
+  afterEach(async () => {
+    const errors = [...site.errors];
+    await site.close();
+    expect(errors).toEqual([]);
+  });
 
   test('runs twice in a page, each with its own cluster, events and height', async () => {
+    await open(PAGE + SECOND_LAB);
+    await two('ready');
     expect([await one('cluster'), await two('cluster')]).toEqual(['lab-1', 'lab-2']);
     expect(await site.page.evaluate('early')).toMatchObject({ controlPlanes: 1, workers: 0 });
     await heard('ready').toEqual([{ version: await one('version'), protocol: 1 }]);
@@ -89,6 +98,7 @@ describe.skipIf(!browserPath)('the element', () => {
   });
 
   test('follows theme and language without starting anew, and tells of a wrong one', async () => {
+    await open();
     await site.page.evaluate(`one.setAttribute('theme', 'dark'); one.lang = 'de'`);
     await inside('html[lang=de][data-theme=dark]').waitFor();
     await site.page.evaluate(`one.setAttribute('theme', 'pink'); one.lang = 'en'`);
@@ -97,13 +107,15 @@ describe.skipIf(!browserPath)('the element', () => {
   });
 
   test('opens no script as its lab', async () => {
-    await site.page.evaluate(`two.setAttribute('src', 'javascript:parent.document.title="ran"')`);
+    await open();
+    await site.page.evaluate(`one.setAttribute('src', 'javascript:parent.document.title="ran"')`);
     await site.page.getByText('src is not an http').waitFor();
-    await expect(two('version')).rejects.toThrow('not in the page');
+    await expect(one('version')).rejects.toThrow('not in the page');
     expect(await site.page.title()).toBe('Course');
   });
 
-  test('steers time and sight', async () => {
+  test('sets the speed, pauses, steps and focuses a component', async () => {
+    await open();
     await one('setSpeed', 2);
     await one('pause');
     expect(await one('time.rate')).toBe(0);
@@ -116,6 +128,8 @@ describe.skipIf(!browserPath)('the element', () => {
   });
 
   test('tells of a fault, and brings back the state from before it', async () => {
+    await open();
+    await heard('leaderChanged').toHaveLength(1);
     await one('run', 'kubectl create configmap kept');
     await site.page.evaluate(`one.call('getState').then((state) => void (window.state = state))`);
     await heard('stateSnapshot').toHaveLength(1);
@@ -133,6 +147,7 @@ describe.skipIf(!browserPath)('the element', () => {
   });
 
   test('tells of a lesson from its first step to its end', async () => {
+    await open();
     const lesson = 'short.md';
     await expect(one('load', 'private.md')).rejects.toThrow('the lab shows why');
     await site.page.evaluate(`one.setAttribute('lesson', '${lesson}')`);
@@ -148,7 +163,7 @@ describe.skipIf(!browserPath)('the element', () => {
   });
 
   test('leaves no call waiting when it leaves the page', async () => {
+    await open();
     await expect(site.page.evaluate(`Promise.all([one.call('run', 'sleep 999'), one.remove()])`)).rejects.toThrow('has left the page');
-    expect(site.errors).toEqual([]);
   });
 });

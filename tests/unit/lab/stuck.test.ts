@@ -1,7 +1,8 @@
 /** What the lab does with a machine that the watchdog reports. */
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Lab } from '#lab';
 import { openFake } from './fake-data-centre.ts';
+import { eventually } from '../eventually.ts';
 
 const stateOf = async (lab: Lab, name: string) => (await lab.machines.list()).find((machine) => machine.name === name)?.state;
 
@@ -41,7 +42,7 @@ test('a save that waits for a stuck machine is refused, time continues, and it w
   const { lab, dataCentre } = await ready();
   dataCentre.blocked.add('worker-1');
   const saving = lab.save();
-  await vi.waitFor(() => expect(dataCentre.isHeld).toBe(true));
+  await eventually(() => expect(dataCentre.isHeld).toBe(true));
   dataCentre.report('worker-1', true);
   await expect(saving).rejects.toThrow("worker-1 isn't responding: restart it first");
   expect(dataCentre.isHeld).toBe(false);
@@ -61,7 +62,7 @@ test('a save and a load do not wait for a step that a stuck machine holds up', a
   dataCentre.report('worker-1', true);
   await expect(lab.save()).rejects.toThrow("isn't responding");
   await lab.load(file);
-  await vi.waitFor(async () => expect(await stateOf(lab, 'worker-1')).toBe('running'));
+  await eventually(async () => expect(await stateOf(lab, 'worker-1')).toBe('running'));
 });
 
 test('faults, power switches and the restart of another machine do not wait for a stuck one', async () => {
@@ -80,7 +81,7 @@ test('faults, power switches and the restart of another machine do not wait for 
 
 test.each(['held', 'blocked'] as const)('the cluster still becomes ready when a restart interrupts its boot (%s)', async (how) => {
   const { lab, dataCentre, errors } = await openFake({ prepare: (centre) => centre[how].add('workstation') });
-  await vi.waitFor(async () => expect(await stateOf(lab, 'worker-1')).toBe('running'));
+  await eventually(async () => expect(await stateOf(lab, 'worker-1')).toBe('running'));
   dataCentre.report('workstation', true);
   expect(await stateOf(lab, 'workstation')).toBe('stuck');
   dataCentre[how].clear();

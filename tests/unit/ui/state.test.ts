@@ -14,6 +14,7 @@ import {
 } from '../../../src/ui/state/objects.ts';
 import { Terminals, TERMINALS_MAX } from '../../../src/ui/state/terminals.svelte.ts';
 import { WatchedList } from '../../../src/ui/state/watched-list.svelte.ts';
+import { eventually } from '../eventually.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const bodyOf = (...chunks: Uint8Array[]): ReadableStream<Uint8Array> =>
@@ -241,26 +242,26 @@ describe('a watched list', () => {
     };
     const pods = new WatchedList('/api/v1/pods', { batched: (flush) => createPacedBatch(new UpdateScheduler(), flush) });
     pods.start(fetch);
-    await vi.waitFor(() => expect(asked.at(-1)).toContain('resourceVersion=5'));
+    await eventually(() => expect(asked.at(-1)).toContain('resourceVersion=5'));
     const tell = (type: string, object: unknown): void => watching.at(-1)?.enqueue(bytes(`${JSON.stringify({ type, object })}\n`));
     tell('ADDED', item('c', '6'));
     tell('DELETED', item('b', '7'));
     tell('BOOKMARK', { metadata: { resourceVersion: '8' } });
-    await vi.waitFor(() => expect([...pods.items.keys()]).toEqual(['default/a', 'default/c']));
+    await eventually(() => expect([...pods.items.keys()]).toEqual(['default/a', 'default/c']));
     watching.at(-1)?.close();
-    await vi.waitFor(() => expect(asked.at(-1)).toContain('resourceVersion=8'));
+    await eventually(() => expect(asked.at(-1)).toContain('resourceVersion=8'));
     tell('ERROR', { code: 410, message: 'too old resource version', metadata: {} });
-    await vi.waitFor(() => expect(asked.at(-1)).toContain('resourceVersion=9'));
-    await vi.waitFor(() => expect([...pods.items.keys()]).toEqual(['default/b']));
+    await eventually(() => expect(asked.at(-1)).toContain('resourceVersion=9'));
+    await eventually(() => expect([...pods.items.keys()]).toEqual(['default/b']));
     isAway = true;
     watching.at(-1)?.error(new TypeError('connection reset'));
-    await vi.waitFor(() => expect(pods.state).toBe('broken'));
+    await eventually(() => expect(pods.state).toBe('broken'));
     expect(pods.problem).toBe('connection reset');
     expect([...pods.items.keys()]).toEqual(['default/b']);
     isAway = false;
     const before = asked.length;
     pods.nudge(true);
-    await vi.waitFor(() => expect(pods.state).toBe('watching'));
+    await eventually(() => expect(pods.state).toBe('watching'));
     expect(asked.length).toBeGreaterThan(before);
     pods.stop();
   });

@@ -47,7 +47,7 @@ describe('applying', () => {
         expect(encodeState(other)).toBe(encodeState(one));
         expect(other.store.hashAt()).toBe(one.store.hashAt());
       }),
-      { numRuns: 200 },
+      { seed: 20250401, numRuns: 200 },
     );
   });
 

@@ -39,7 +39,7 @@ describe('the sorted keys', () => {
         expect(sorted.count(from, end)).toBe(wanted.length);
         expect(sorted.size).toBe(model.size);
       }),
-      { numRuns: 20 },
+      { seed: 20250401, numRuns: 20 },
     );
   });
 
@@ -137,7 +137,7 @@ describe('the store', () => {
           }
         }
       }),
-      { numRuns: 150 },
+      { seed: 20250401, numRuns: 150 },
     );
   });
 

@@ -5,7 +5,7 @@ import { RaftLog } from '../../../../src/control-plane/raft/log.ts';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-fc.configureGlobal({ seed: 20250401, numRuns: 300 });
+const SEEDED = { seed: 20250401, numRuns: 300 };
 
 function entries(first: number, ...terms: readonly number[]): Entry[] {
   return terms.map((term, i) => ({ index: first + i, term, kind: 'normal', data: `e${first + i}` }));
@@ -84,6 +84,7 @@ describe('the log of a member', () => {
           expect(log.unstable.offset).toBe(log.unstable.offsetInProgress);
         }
       }),
+      SEEDED,
     );
   });
 

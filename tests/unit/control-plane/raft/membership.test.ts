@@ -13,7 +13,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TestCluster } from './cluster.ts';
 
-fc.configureGlobal({ seed: 20250401, numRuns: 300 });
+const SEEDED = { seed: 20250401, numRuns: 300 };
 
 const window = { maxInflight: 4, maxInflightBytes: 0 };
 const change: fc.Arbitrary<MemberChange> = fc.record({
@@ -51,6 +51,7 @@ describe('the membership', () => {
           expect(restoreMembership(now, 5, window).ids).toEqual(now.ids);
         }
       }),
+      SEEDED,
     );
   });
 
@@ -61,6 +62,7 @@ describe('the membership', () => {
         const whole: ConfChange = context === undefined ? made : { ...made, context };
         expect(decodeConfChange(encodeConfChange(whole))).toEqual(whole);
       }),
+      SEEDED,
     );
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Inflights } from '../../../../src/control-plane/raft/inflights.ts';
 import { Progress } from '../../../../src/control-plane/raft/progress.ts';
 
-fc.configureGlobal({ seed: 20250401, numRuns: 300 });
+const SEEDED = { seed: 20250401, numRuns: 300 };
 
 const steps = fc.array(
   fc.oneof(
@@ -55,6 +55,7 @@ describe('the progress of a peer', () => {
           ({ match } = progress);
         }
       }),
+      SEEDED,
     );
   });
 
@@ -104,6 +105,7 @@ describe('the window of appends under way', () => {
           expect(window.bytes).toBe(model.reduce((sum, [, size]) => sum + size, 0));
         }
       }),
+      SEEDED,
     );
   });
 

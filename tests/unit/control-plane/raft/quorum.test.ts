@@ -2,7 +2,7 @@ import { committedIndex, voteOutcome, type Quorum } from '../../../../src/contro
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-fc.configureGlobal({ seed: 20250401, numRuns: 300 });
+const SEEDED = { seed: 20250401, numRuns: 300 };
 
 const ids = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { maxLength: 7 });
 const quorums: fc.Arbitrary<Quorum> = fc.record({ voters: ids, outgoing: ids });
@@ -27,6 +27,7 @@ describe('a quorum', () => {
         const best = Math.max(...Array.from({ length: 21 }, (_, i) => (halves.every((half) => majorityHas(half, acked, i)) ? i : 0)));
         expect(index).toBe(best);
       }),
+      SEEDED,
     );
   });
 
@@ -42,6 +43,7 @@ describe('a quorum', () => {
         const expected = outcomes.includes('lost') ? 'lost' : outcomes.includes('pending') ? 'pending' : 'won';
         expect(voteOutcome(quorum, (id) => cast[id])).toBe(expected);
       }),
+      SEEDED,
     );
   });
 
@@ -53,6 +55,7 @@ describe('a quorum', () => {
         const right = voteOutcome({ voters, outgoing }, (id) => (side[id] === true ? undefined : true));
         expect(left === 'won' && right === 'won').toBe(false);
       }),
+      SEEDED,
     );
   });
 
@@ -63,6 +66,7 @@ describe('a quorum', () => {
         expect(committedIndex(swapped, (id) => acked[id])).toBe(committedIndex({ voters, outgoing }, (id) => acked[id]));
         expect(voteOutcome(swapped, (id) => cast[id])).toBe(voteOutcome({ voters, outgoing }, (id) => cast[id]));
       }),
+      SEEDED,
     );
   });
 });

@@ -95,7 +95,7 @@ describe('service rules', () => {
 
 describe('kube-proxy', () => {
   it('keeps the rules of its kernel equal to the Services, at most once a second, and answers on its health port', async () => {
-    const { simulation, machine, api, start } = await fakeCluster('proxy');
+    const { simulation, api, start } = await fakeCluster('proxy');
     api.put(nodeOf('m'));
     api.put(serviceOf({}));
     api.put(sliceOf([endpoint('10.244.1.2', 'm')]));
@@ -121,6 +121,16 @@ describe('kube-proxy', () => {
     api.remove('services', 'default/web');
     await simulation.run(2_000);
     expect(rules().map(({ address }) => address)).toEqual(['10.96.0.8']);
+    const writtenAtMs: number[] = [];
+    for (let change = 0; change < 35; change++) {
+      const before = rules()[0]?.address;
+      api.put(serviceOf({ clusterIP: `10.96.1.${change}` }, 'other'));
+      await simulation.run(100);
+      if (rules()[0]?.address !== before) writtenAtMs.push(change * 100);
+    }
+    expect(writtenAtMs).toEqual([0, 1_000, 2_000, 3_000]);
+    await simulation.run(1_000);
+    expect(rules().map(({ address }) => address)).toEqual(['10.96.1.34']);
     const health = createHttpClient(process!.network, process!.clock, { address: '127.0.0.1', port: 10256 });
     const answer = await simulation.settle(health.request({ method: 'GET', path: '/healthz', headers: [] }), 1_000, 'health');
     expect([answer.status, JSON.parse(await simulation.settle(answer.text(), 1_000, 'body')).nodeEligible]).toEqual([200, true]);
@@ -134,6 +144,5 @@ describe('kube-proxy', () => {
     child.kill('TERM');
     await simulation.until(() => child.state === 'dead', 1_000, 'it ends');
     expect((await child.exit).code).toBe(0);
-    expect(machine).toBeDefined();
   });
 });
