@@ -53,7 +53,7 @@ export async function createProfile(): Promise<Profile> {
       motion = !isTest,
       viewport = { width: 1280, height: 800 },
       colorScheme,
-      locale,
+      locale = 'en-US',
       serviceWorkers = 'block',
     }: LaunchOptions = {}) {
       const context = await chromium.launchPersistentContext(folder, {

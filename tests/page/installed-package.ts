@@ -2,7 +2,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../gates/source.ts';
 
@@ -10,6 +10,13 @@ import { root } from '../gates/source.ts';
 const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(npm_(?!config_)|npm_config_local_prefix|GIT_|VITEST|NODE_ENV)/.test(name)),
 );
+
+export const isWindows = process.platform === 'win32';
+
+/** On Windows, `npm` is a batch file that only a shell can start, so Node runs the script behind it. */
+const NPM: readonly [string, ...string[]] = isWindows
+  ? [process.execPath, process.env['npm_execpath'] ?? join(dirname(process.execPath), 'node_modules/npm/bin/npm-cli.js')]
+  : ['npm'];
 
 /** Runs a program in a folder and gives its standard output; rejects with all that it printed. */
 export function run(cwd: string, program: string, ...args: string[]): Promise<string> {
@@ -24,17 +31,22 @@ export async function installPackage(scratch: string): Promise<string> {
   await run(scratch, 'git', 'init', '--bare', repository);
   const git = ['--git-dir', repository, '--work-tree', root, '-c', 'user.name=Test', '-c', 'user.email=test@example.com'];
   await run(root, 'git', ...git, 'add', '--all');
-  await run(root, 'git', ...git, 'commit', '--quiet', '--no-gpg-sign', '--message', 'The sources');
-  const packed = await run(scratch, 'npm', 'pack', '--prefer-offline', '--loglevel=error', `git+${pathToFileURL(repository).href}`);
+  await run(root, 'git', ...git, 'commit', '--quiet', '--no-gpg-sign', '--no-verify', '--message', 'The sources');
+  const packed = await run(scratch, ...NPM, 'pack', '--prefer-offline', '--loglevel=error', `git+${pathToFileURL(repository).href}`);
   await mkdir(project);
   await writeFile(join(project, 'package.json'), '{ "type": "module" }');
-  await run(project, 'npm', 'install', '--offline', '--no-audit', join(scratch, packed.trim().split('\n').at(-1)!));
+  await run(project, ...NPM, 'install', '--offline', '--no-audit', join(scratch, packed.trim().split('\n').at(-1)!));
   return project;
 }
 
 /** `npx tabernetes …`. `address` is the first that it prints; `interrupt()` is Ctrl-C, which reaches its whole process group. */
 export function startCommand(cwd: string, args: readonly string[], more: Readonly<Record<string, string>> = {}) {
-  const child = spawn('npx', ['--offline', 'tabernetes', ...args], { cwd, env: { ...env, ...more }, detached: true });
+  const [program, ...script] = NPM;
+  const child = spawn(program, [...script, 'exec', '--offline', '--', 'tabernetes', ...args], {
+    cwd,
+    env: { ...env, ...more },
+    detached: !isWindows,
+  });
   const closed = once(child, 'close');
   let errors = '';
   child.stderr.on('data', (data) => (errors += data));
@@ -44,7 +56,11 @@ export function startCommand(cwd: string, args: readonly string[], more: Readonl
       child.on('close', (code) => reject(new Error(`ended with ${code}: ${errors}`)));
     }),
     async interrupt(): Promise<void> {
-      if (child.exitCode === null && child.signalCode === null) process.kill(-child.pid!, 'SIGINT');
+      if (child.exitCode === null && child.signalCode === null) {
+        // Node can't send Ctrl-C on Windows, so the processes are killed there.
+        if (isWindows) await run(cwd, 'taskkill', '/pid', String(child.pid), '/t', '/f');
+        else process.kill(-child.pid!, 'SIGINT');
+      }
       await closed;
     },
   };

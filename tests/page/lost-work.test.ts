@@ -55,7 +55,7 @@ describe.skipIf(!browserPath)('the learner’s work', () => {
     await goToTask(1);
     await says('.cm-content').toBe('first');
     await says('.notice-line').toBe('');
-    await part('.cm-content').press('Control+s');
+    await part('.cm-content').press('ControlOrMeta+s');
     await says('.workspace').toContain('· saved');
     expect(await open.sh('cat a.txt')).toMatch(/^first\n?$/);
 

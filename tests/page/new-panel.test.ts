@@ -1,11 +1,11 @@
 /** What CONTRIBUTING.md promises: a new panel is one file and one line. Both are added here while the page is built. */
 import { fileURLToPath } from 'node:url';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 import { browserPath, createProfile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
-const path = fileURLToPath(new URL('../../src/ui/panel/zones.svelte', import.meta.url));
+const path = normalizePath(fileURLToPath(new URL('../../src/ui/panel/zones.svelte', import.meta.url)));
 const file = `<script>import { getViews } from '../context.ts'; const { lab } = getViews();</script><h2>{lab.spec?.zones} zones</h2>`;
 const line = `{ name: 'zones', title: { en: 'Zones', de: 'Zonen' }, load: () => import('./zones.svelte') },`;
 
@@ -13,7 +13,7 @@ const onePanelMore: Plugin = {
   name: 'one-panel-more',
   enforce: 'pre',
   resolveId: (id) => (id === './zones.svelte' ? path : undefined),
-  load: (id) => (id === path ? file : undefined),
+  load: (id) => (normalizePath(id) === path ? file : undefined),
   transform: (code, id) => (id.endsWith('src/ui/panel/index.ts') ? code.replace(/\];\s*$/, `${line}];`) : undefined),
 };
 

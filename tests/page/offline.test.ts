@@ -140,7 +140,7 @@ describe.skipIf(!browserPath || !hasPython)('the site from its zip', () => {
     writeFileSync(join(site, 'index.html'), '<h1>newest</h1>');
     await page.reload();
     expect(await page.locator('h1').innerText()).toBe('newest');
-    server.freeze();
+    await server.freeze();
     await page.reload({ waitUntil: 'domcontentloaded' });
     expect(await script()).toContain('/new-');
   });

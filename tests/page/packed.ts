@@ -1,6 +1,7 @@
 /** The zips of the built lab, made by their commands, and opened by another library than the one that wrote them: Python's. */
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { promisify } from 'node:util';
 import { until } from './lab-page.ts';
 
@@ -19,14 +20,23 @@ export async function servedByPython(folder: string, port = '0') {
   const ended = once(child, 'close');
   let log = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (log += chunk));
+  const actualPort = await until('python serves', () => / port (\d+) /.exec(log)?.[1]);
+  const silent = createServer();
+  async function stopPython(): Promise<void> {
+    child.kill('SIGKILL');
+    await ended;
+  }
   return {
-    port: await until('python serves', () => / port (\d+) /.exec(log)?.[1]),
+    port: actualPort,
     log: () => log,
-    /** Connections are accepted, and never answered. */
-    freeze: () => child.kill('SIGSTOP'),
+    /** Replaces Python with a server that accepts connections and never responds. */
+    async freeze() {
+      await stopPython();
+      await once(silent.listen(Number(actualPort), '127.0.0.1'), 'listening');
+    },
     async close() {
-      child.kill('SIGKILL');
-      await ended;
+      silent.close().closeAllConnections();
+      await stopPython();
     },
   };
 }

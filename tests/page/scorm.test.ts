@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import type { BrowserContext, Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { solutionText, taskOf } from '#lessons';
@@ -79,7 +79,7 @@ describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
     const { edition, files } = await manifestOf(version);
     const held = readdirSync(join(folder, version), { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('.'));
     expect(edition?.split(' ')[0]).toBe(version);
-    expect([...files, 'imsmanifest.xml'].sort()).toEqual(held.sort());
+    expect([...files, 'imsmanifest.xml'].sort()).toEqual(held.map((name) => name.replaceAll(sep, '/')).sort());
   });
 
   test('of one lesson reports each step, and says so while the platform takes none', async () => {

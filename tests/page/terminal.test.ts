@@ -14,6 +14,8 @@ function contrastOf(colors: readonly string[]): number {
   return Math.max(...levels) / Math.min(...levels);
 }
 
+const isMac = process.platform === 'darwin';
+
 describe.skipIf(!browserPath)('the terminal', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
@@ -149,7 +151,8 @@ describe.skipIf(!browserPath)('the terminal', () => {
     await open.page.evaluate(() => lab.machines.powerOn('workstation'));
   });
 
-  test('gives vim its keys, and pastes with Ctrl+V wherever vim doesn’t need it', async () => {
+  // Browsers on macOS don't paste with these keys.
+  test.skipIf(isMac)('gives vim its keys, and pastes with Ctrl+V wherever vim doesn’t need it', async () => {
     await open.sh(String.raw`printf 'ab\ncd\n' > keys`);
     await open.page.evaluate(() => navigator.clipboard.writeText('P'));
     await vim('keys');

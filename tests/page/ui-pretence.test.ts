@@ -80,9 +80,9 @@ describe.skipIf(!browserPath)('the page', () => {
     const word = page.locator('.xterm-rows').getByText('hello');
     await word.waitFor();
     await page.locator('.xterm-screen').dblclick({ position: { x: 215, y: 10 } });
-    await page.keyboard.press('Control+c');
+    await page.keyboard.press('ControlOrMeta+c');
     await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe('hello');
-    await page.keyboard.press('Control+v');
+    await page.keyboard.press('ControlOrMeta+v');
     await page.locator('.xterm-rows').getByText('hellohello').waitFor();
   });
 

@@ -30,7 +30,7 @@ async function edit(line: string): Promise<void> {
 }
 
 async function append(text: string): Promise<void> {
-  await editor().press('Control+End');
+  await editor().press('ControlOrMeta+End');
   await it.page.keyboard.insertText(text);
 }
 
@@ -60,7 +60,7 @@ test('a learner drops a folder of manifests, fixes an error, applies the file an
   await workspace().getByRole('alert').filter({ hasText: 'unknown field "datas"' }).waitFor();
   expect(await seriousViolations(page)).toEqual([]);
 
-  await editor().press('Control+End');
+  await editor().press('ControlOrMeta+End');
   for (const key of ['ArrowUp', 'ArrowUp', 'End', 'ArrowLeft', 'Backspace']) await page.keyboard.press(key);
   await shows('not saved');
   await button('Apply…').click();
@@ -114,7 +114,7 @@ test("unsaved changes to a node's file survive an undo and a power cut", async (
   await prints('Undone');
   await it.ready();
   await edit('ssh -t worker-1 sudo edit /etc/motd');
-  await editor().press('Control+s');
+  await editor().press('ControlOrMeta+s');
   await shows('worker-1:/etc/motd · saved');
   expect(await it.sh('ssh worker-1 cat /etc/motd')).toBe('first');
   await append(' second');
