@@ -2,6 +2,7 @@
  * What the built lab costs in a real Chromium: boots, reloads, bytes, round trips, idle processor time, writes, failovers, crashes.
  * Each run opens a browser of its own. Needs a build (`npm run build`).
  */
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -296,6 +297,9 @@ const besideLab = (replicas: number, nodes: number): Promise<Figures> =>
 
 const beside = (pods: number, nodes: number): Benchmark => ({
   name: `browser beside webernetes, ${nodes} nodes, ${pods} pods`,
+  skipReason: existsSync('bench/node_modules/@ngrok/webernetes')
+    ? undefined
+    : "@ngrok/webernetes isn't installed. Run: npm ci --prefix bench",
   run: async () => ({
     ...(await besideLab(pods, nodes)),
     ...(await onBenchPage('beside', (page) =>

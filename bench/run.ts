@@ -83,8 +83,12 @@ const other = against === undefined ? undefined : otherBuild(against);
 
 console.log(`Node ${process.version}, ${process.platform} ${process.arch}; medians of ${runs} (least to most)`);
 if (other) console.log(`Columns: today, ${against}, the first divided by the second`);
-for (const { name, run, runBuild } of benchmarks) {
+for (const { name, run, runBuild, skipReason } of benchmarks) {
   if (!filters.some((filter) => name.includes(filter))) continue;
+  if (skipReason) {
+    console.log(`${name}\n  Skipped: ${skipReason}`);
+    continue;
+  }
   const [todays, others]: [Figures[], Figures[]] = [[], []];
   for (let at = 0; at < runs; at++) {
     const turns = [async () => todays.push(await run(at))];

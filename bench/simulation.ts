@@ -1,5 +1,5 @@
 /** How fast whole clusters, etcd alone and the consensus core are simulated, and what a fresh boot takes. */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '../src/lab/index.ts';
 import { simulatedLab } from '../tests/simulation/data-centre.ts';
 import { runEtcdCore } from '../tests/simulation/etcd-core/etcd-simulation.ts';
 import { runEtcd } from '../tests/simulation/etcd-run.ts';
@@ -12,6 +12,8 @@ export type Figures = Readonly<Record<string, number>>;
 /** A benchmark: one run of it; `at` counts the runs and seeds them. */
 export interface Benchmark {
   readonly name: string;
+  /** If this is set, it's printed and the benchmark doesn't run. */
+  readonly skipReason?: string;
   run(at: number): Promise<Figures> | Figures;
   /** The same of the build in another folder, where that can be measured. */
   readonly runBuild?: (folder: string) => Promise<Figures>;

@@ -9,10 +9,14 @@ import { root, isMain } from './paths.mjs';
 
 /** Each project with the folders or files that make it worth a run. The page itself is checked by svelte-check. */
 export const projects = [
-  { name: 'core', config: 'tsconfig.core.json', needs: ['src'] },
-  { name: 'host/browser, lab/fetch, lab/watch, lessons', config: 'tsconfig.page.json', needs: ['src/os/host/browser', 'src/lab/fetch.ts'] },
-  { name: 'workers', config: 'tsconfig.workers.json', needs: ['workers'] },
-  { name: 'bridge', config: 'tsconfig.bridge.json', needs: ['src/lab/bridge'] },
+  { name: 'core', config: 'config/tsconfig.core.json', needs: ['src'] },
+  {
+    name: 'host/browser, lab/fetch, lab/watch, lessons',
+    config: 'config/tsconfig.page.json',
+    needs: ['src/os/host/browser', 'src/lab/fetch.ts'],
+  },
+  { name: 'workers', config: 'config/tsconfig.workers.json', needs: ['workers'] },
+  { name: 'bridge', config: 'config/tsconfig.bridge.json', needs: ['src/lab/bridge'] },
   { name: 'tests, benchmarks and all the rest', config: 'tsconfig.json', needs: ['src'] },
 ];
 

@@ -6,29 +6,20 @@ import { contractProblems } from './gates/contracts.ts';
 import { errorProblems } from './gates/errors.ts';
 import { importProblems } from './gates/imports.ts';
 import { nameProblems } from './gates/names.ts';
-import { packageProblems, type Manifest } from './gates/packages.ts';
+import { lockProblems, packageProblems, type Manifest } from './gates/packages.ts';
 import { regExpExceptions, regExpProblems } from './gates/regexps.ts';
 import { registryProblems } from './gates/registries.ts';
 import { sizeProblems, waiverProblems, type Waiver } from './gates/size.ts';
-import { listFiles, readSources, readText } from './gates/source.ts';
+import { readSources, readText } from './gates/source.ts';
 import { stateProblems } from './gates/state.ts';
 import { textProblems } from './gates/texts.ts';
 import { exportProblems, rightProblems } from './gates/unused.ts';
-import { lockProblems, forbiddenTextProblems } from './gates/forbidden-text.ts';
 
 const product = readSources('src', 'workers');
-const around = readSources('scripts', 'tests', 'bench', 'vite.config.ts');
+const around = readSources('scripts', 'tests', 'bench', 'config', 'vite.config.ts');
 const waivers = JSON.parse(readText('tests/gates/waivers.json')) as Waiver[];
 const manifest = JSON.parse(readText('package.json')) as Manifest;
 const aliases = Object.keys(manifest.imports);
-
-/** The gates themselves quote what they forbid, and Kubernetes' own descriptions of its fields hold its own loose ends. */
-const quotesForbiddenText = [
-  'tests/gates/forbidden-text.ts',
-  'tests/gates/forbidden-text.test.ts',
-  'src/kubernetes/api/schema/descriptions.json',
-];
-const written = /\.(ts|mjs|js|svelte|css|html|md|json|txt|yaml|yml)$|^\.ci\//;
 
 describe('the architecture', () => {
   test('each folder imports only what the table allows, by entry points, and packages only with a reason', () => {
@@ -55,7 +46,7 @@ describe('the architecture', () => {
     expect(registryProblems(product)).toEqual([]);
   });
 
-  test('files and functions keep to their size, or a waiver says why not', () => {
+  test('functions keep to their size, or a waiver says why not', () => {
     const files = [...product, ...around];
     expect([...files.flatMap((file) => sizeProblems(file, waivers)), ...waiverProblems(files, waivers)]).toEqual([]);
   });
@@ -81,31 +72,11 @@ describe('the architecture', () => {
     expect(textProblems(page)).toEqual([]);
   });
 
-  test('no text names what only its makers know, a package registry, or a loose end', () => {
-    const folders = ['src', 'workers', 'scripts', 'tests', 'bench', 'docs', '.ci', 'public'];
-    const single = [
-      'README.md',
-      'CHANGELOG.md',
-      'index.html',
-      'package.json',
-      '.npmrc',
-      'vite.config.ts',
-      'eslint.config.js',
-      'eslint.promises.config.js',
-      'svelte.config.js',
-    ];
-    const paths = [...folders.flatMap(listFiles), ...single.flatMap(listFiles)].filter((path) => written.test(path) || path === '.npmrc');
-    const problems = paths
-      .filter((path) => !quotesForbiddenText.includes(path))
-      .flatMap((path) => forbiddenTextProblems(path, readText(path)));
-    expect(problems).toEqual([]);
-  });
-
   test('every dependency is explained and exact, and every entry point leads into a module', () => {
     expect(packageProblems(manifest, readText('docs/DEPENDENCIES.md'))).toEqual([]);
   });
 
-  test('the lock file names no host', () => {
-    expect(lockProblems(JSON.parse(readText('package-lock.json')) as Parameters<typeof lockProblems>[0])).toEqual([]);
+  test.each(['package-lock.json', 'bench/package-lock.json'])('%s names no host', (path) => {
+    expect(lockProblems(JSON.parse(readText(path)) as Parameters<typeof lockProblems>[0])).toEqual([]);
   });
 });

@@ -2,12 +2,6 @@
 import { BaseImage, Cluster, type ProcessContext } from '@ngrok/webernetes';
 
 type ClusterApplyResource = Parameters<Cluster['apply']>[0][number];
-type Figures = Record<string, number>;
-declare global {
-  interface Window {
-    measureWebernetes(nodes: number, pods: number, requests: number): Promise<Figures>;
-  }
-}
 
 const NODE_PORT = 31_000;
 const labels = { app: 'bench' };

@@ -1,7 +1,7 @@
 /** A worker with one machine and nothing of Kubernetes: it serves an echo over the lab's network, and measures another's. */
 import * as Comlink from 'comlink';
-import { createRpcClient, serveRpc, type Connection, type Message } from '#host';
-import type { BrowserMachine } from '#host/browser';
+import { createRpcClient, serveRpc, type Connection, type Message } from '../../src/os/host/index.ts';
+import type { BrowserMachine } from '../../src/os/host/browser/index.ts';
 import { createBareMachine, letRun, processOf } from '../../tests/browser/bare-machines.ts';
 
 /** An echo by calls, and one by bare messages of a connection. */

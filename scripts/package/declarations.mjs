@@ -35,7 +35,7 @@ function copyReached(entries, from, to) {
 export async function writeDeclarations(entries, folder) {
   const all = mkdtempSync(join(tmpdir(), 'tabernetes-types-'));
   try {
-    await promisify(execFile)(process.execPath, [compiler, '-p', 'tsconfig.library.json', '--outDir', all], { cwd: root });
+    await promisify(execFile)(process.execPath, [compiler, '-p', 'config/tsconfig.library.json', '--outDir', all], { cwd: root });
     copyReached(entries, all, folder);
   } finally {
     rmSync(all, { recursive: true, force: true });

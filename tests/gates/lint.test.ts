@@ -5,7 +5,7 @@ import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { root } from './source.ts';
 
-const eslint = new ESLint({ cwd: root });
+const eslint = new ESLint({ cwd: root, overrideConfigFile: 'config/eslint.config.js' });
 
 async function rulesBroken(path: string, code: string): Promise<(string | null)[]> {
   const [result] = await eslint.lintText(code, { filePath: `${root}/${path}` });
@@ -60,6 +60,8 @@ describe('lint refuses', () => {
     ['@typescript-eslint/no-explicit-any', 'src/control-plane/etcd/planted.ts', 'export const a = (b: any) => b;'],
     ['@typescript-eslint/consistent-type-imports', 'src/control-plane/etcd/planted.ts', "import { A } from './a.ts';\nexport type B = A;"],
     ['no-restricted-globals', 'tests/unit/etcd/planted.test.ts', 'setTimeout(() => 1, 5);'],
+    ['no-restricted-syntax', 'tests/unit/etcd/planted.test.ts', 'fc.configureGlobal({ seed: 1 });'],
+    ['no-restricted-syntax', 'tests/unit/etcd/planted.test.ts', 'fc.assert(property);'],
     ['svelte/require-each-key', 'src/ui/Planted.svelte', '<script lang="ts">\n  const a = [1];\n</script>\n{#each a as b}{b}{/each}'],
     ['svelte/no-at-html-tags', 'src/ui/Planted.svelte', '<script lang="ts">\n  const a = "";\n</script>\n{@html a}'],
     ['no-restricted-syntax', 'src/ui/Planted.svelte', '<script lang="ts">\n  const a = Date.now();\n</script>\n{a}'],
@@ -85,7 +87,7 @@ describe('lint with types refuses', () => {
     ['@typescript-eslint/switch-exhaustiveness-check', "export function f(a: 'x' | 'y'): void {\n  switch (a) {\n    case 'x':\n  }\n}"],
   ])('%s', async (rule, code) => {
     const overrideConfig = { languageOptions: { parserOptions: { project: null, programs: [programOf(code)] } } };
-    const typed = new ESLint({ cwd: root, overrideConfigFile: 'eslint.promises.config.js', overrideConfig });
+    const typed = new ESLint({ cwd: root, overrideConfigFile: 'config/eslint.promises.config.js', overrideConfig });
     const [result] = await typed.lintText(code, { filePath: path });
     expect((result?.messages ?? []).map(({ ruleId }) => ruleId)).toEqual([rule]);
   });

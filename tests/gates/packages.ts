@@ -23,3 +23,10 @@ export function packageProblems(manifest: Manifest, explained: string): string[]
     ...unknown.map(({ name }) => `tests/gates/architecture.ts has a rule about ${name}, which is not installed`),
   ];
 }
+
+/** The lock file names packages and hashes, never where they were fetched from. */
+export function lockProblems(lock: { readonly packages?: Readonly<Record<string, { readonly resolved?: string }>> }): string[] {
+  return Object.entries(lock.packages ?? {})
+    .filter(([, { resolved }]) => resolved !== undefined && /^https?:/.test(resolved))
+    .map(([name]) => `package-lock.json: ${name} names the host it came from`);
+}

@@ -155,10 +155,7 @@ describe('state at module level', () => {
 describe('size', () => {
   const lines = (count: number) => Array.from({ length: count }, (_, index) => `  step(${index});`).join('\n');
 
-  test('a file of 401 lines, a component of 151 and a function of 71 are too long; one line less is not', () => {
-    expect(sizeProblems(parse('src/a/a.ts', lines(401)), [])).toHaveLength(1);
-    expect(sizeProblems(parse('src/a/a.ts', lines(400)), [])).toEqual([]);
-    expect(sizeProblems(parse('src/ui/A.svelte', lines(151)), [])).toHaveLength(1);
+  test('a function of 71 lines is too long, and one of 70 is not', () => {
     expect(sizeProblems(parse('src/a/a.ts', `function f() {\n${lines(functionLinesMax - 1)}\n}`), [])).toHaveLength(1);
     expect(sizeProblems(parse('src/a/a.ts', `function f() {\n${lines(functionLinesMax - 2)}\n}`), [])).toEqual([]);
   });

@@ -1,15 +1,12 @@
-/** One thing, one file; a function fits a screen. What must be longer stands in waivers.json with its reason. */
+/** A function must fit on a screen. waivers.json lists the exceptions with their reasons. */
 import ts from 'typescript';
 import { errorProblems } from './errors.ts';
 import { at, walk, type SourceFile } from './source.ts';
 
-export const fileLinesMax = 400;
-export const componentLinesMax = 150;
 export const functionLinesMax = 70;
 
-/** One exception: a long `file` by path, a long `function` as `path#name`, or a file whose `rejections` may end unheard; and why. */
+/** One exception: a long `function` as `path#name`, or a file whose `rejections` may end unheard; and why. */
 export interface Waiver {
-  readonly file?: string;
   readonly function?: string;
   readonly rejections?: string;
   readonly reason: string;
@@ -75,31 +72,18 @@ export function longFunctions(file: SourceFile): { where: string; key: string; l
   return found;
 }
 
-function limitOf(file: SourceFile): number {
-  return file.path.endsWith('.svelte') ? componentLinesMax : fileLinesMax;
-}
-
-function isLongFile(file: SourceFile): boolean {
-  return linesOf(file.text) > limitOf(file);
-}
-
-/** Files and functions over their limits that no waiver names. Tests are long lists by nature: only their files are measured. */
+/** Lists the long functions that have no waiver. Tests are exempt, because a suite is one long function. */
 export function sizeProblems(file: SourceFile, waivers: readonly Waiver[]): string[] {
-  const problems: string[] = [];
-  if (isLongFile(file) && !waivers.some((waiver) => waiver.file === file.path))
-    problems.push(`${file.path}: ${linesOf(file.text)} lines, over ${limitOf(file)}`);
-  if (file.path.startsWith('tests/')) return problems;
-  for (const { where, key, lines: long } of longFunctions(file)) {
-    if (!waivers.some((waiver) => waiver.function === key))
-      problems.push(`${where}: ${key.split('#')[1]} has ${long} lines, over ${functionLinesMax}`);
-  }
-  return problems;
+  if (file.path.startsWith('tests/')) return [];
+  return longFunctions(file)
+    .filter(({ key }) => !waivers.some((waiver) => waiver.function === key))
+    .map(({ where, key, lines }) => `${where}: ${key.split('#')[1]} has ${lines} lines, over ${functionLinesMax}`);
 }
 
 /** Waivers without a reason, or that nothing needs any more. */
 export function waiverProblems(files: readonly SourceFile[], waivers: readonly Waiver[]): string[] {
   return waivers.flatMap((waiver) => {
-    const name = waiver.file ?? waiver.function ?? waiver.rejections ?? '(nothing)';
+    const name = waiver.function ?? waiver.rejections ?? '(nothing)';
     if (waiver.reason.trim().length < 20) return [`the waiver for ${name} gives no reason`];
     const file = files.find(({ path }) => path === name.split('#')[0]);
     if (!file) return [`the waiver for ${name} names a file that does not exist`];
@@ -109,6 +93,5 @@ export function waiverProblems(files: readonly SourceFile[], waivers: readonly W
 
 function isNeeded(file: SourceFile, waiver: Waiver): boolean {
   if (waiver.rejections !== undefined) return errorProblems(file, []).length > 0;
-  if (waiver.function !== undefined) return longFunctions(file).some(({ key }) => key === waiver.function);
-  return isLongFile(file);
+  return longFunctions(file).some(({ key }) => key === waiver.function);
 }

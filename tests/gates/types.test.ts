@@ -1,8 +1,8 @@
 /** The compiler gate, proven: core code that touches the platform, and a component with a wrong type, do not compile. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import ts from 'typescript';
 import { root } from './source.ts';
@@ -13,11 +13,10 @@ function errorsOf(config: string, code: string, ambient: readonly string[] = [])
   const { options } = ts.parseJsonConfigFileContent(
     { ...(read.config as object), include: [], files: ['planted.ts'] },
     ts.sys,
-    root,
-    undefined,
-    config,
+    dirname(join(root, config)),
   );
-  const planted = join(root, 'src/control-plane/raft/planted.ts');
+  // The compiler asks for paths with forward slashes, on Windows too.
+  const planted = join(root, 'src/control-plane/raft/planted.ts').replaceAll('\\', '/');
   const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists } = host;
   host.getSourceFile = (path, ...rest) =>
@@ -45,29 +44,31 @@ describe('the core project', () => {
     'MessageChannel',
     'self',
   ])('does not know %s', (name) => {
-    expect(errorsOf('tsconfig.core.json', `export const planted = ${name};`, platform).join('\n')).toContain(`Cannot find name '${name}'`);
+    expect(errorsOf('config/tsconfig.core.json', `export const planted = ${name};`, platform).join('\n')).toContain(
+      `Cannot find name '${name}'`,
+    );
   });
 
   test('knows the pure part of the platform, and nothing else is wrong with it', () => {
     const code = `export const a = new TextEncoder().encode('a'); export const b = structuredClone(new URL('http://a/')); export const c = new AbortController();`;
-    expect(errorsOf('tsconfig.core.json', code, platform)).toEqual([]);
+    expect(errorsOf('config/tsconfig.core.json', code, platform)).toEqual([]);
   });
 
   test('is strict about what an index may miss', () => {
-    expect(errorsOf('tsconfig.core.json', `export const a: string = ['x'][0];`, platform)).toHaveLength(1);
+    expect(errorsOf('config/tsconfig.core.json', `export const a: string = ['x'][0];`, platform)).toHaveLength(1);
   });
 });
 
 describe('the workers’ project', () => {
   test('knows a worker and no document', () => {
-    expect(errorsOf('tsconfig.workers.json', 'export const a = self.postMessage;')).toEqual([]);
-    expect(errorsOf('tsconfig.workers.json', 'export const a = document;').join('\n')).toContain("Cannot find name 'document'");
+    expect(errorsOf('config/tsconfig.workers.json', 'export const a = self.postMessage;')).toEqual([]);
+    expect(errorsOf('config/tsconfig.workers.json', 'export const a = document;').join('\n')).toContain("Cannot find name 'document'");
   });
 });
 
 describe('svelte-check', () => {
   // Outside the repository, where the check of the real components, which may run at the same time, would come across it.
-  const folder = mkdtempSync(join(tmpdir(), 'tabernetes-planted-'));
+  const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-planted-')));
   symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

@@ -12,9 +12,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { bootedCluster, Student } from './student.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const copy = realpathSync(mkdtempSync(join(tmpdir(), 'tabernetes-recipes-')));
+const copy = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-recipes-')));
 const ENTRY = 'tests/simulation/student.ts';
-const COPIED = ['src', 'scripts/api-facts.mjs', 'package.json', 'tsconfig.core.json', ENTRY, 'tests/simulation/data-centre.ts'];
+const COPIED = ['src', 'scripts/api-facts.mjs', 'package.json', 'config/tsconfig.core.json', ENTRY, 'tests/simulation/data-centre.ts'];
 /** Controllers get this much lab time to act on each command. */
 const PAUSE_MS = 3_000;
 
@@ -95,7 +95,7 @@ afterAll(() => {
 
 test('the code of the recipes compiles', () => {
   const edited = [...kindRecipe, ...controllerRecipe].filter(({ language }) => ['ts', 'diff'].includes(language)).map(({ path }) => path);
-  const config = { extends: './tsconfig.core.json', include: [...edited, 'src/os/host/platform.d.ts'] };
+  const config = { extends: './config/tsconfig.core.json', include: [...edited, 'src/os/host/platform.d.ts'] };
   writeFileSync(join(copy, 'tsconfig.recipes.json'), JSON.stringify(config));
   runNode(join(root, 'node_modules/@typescript/native/bin/tsc'), '-p', 'tsconfig.recipes.json');
 });

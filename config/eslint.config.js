@@ -6,7 +6,7 @@ import js from '@eslint/js';
 import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
-import svelteConfig from './svelte.config.js';
+import svelteConfig from '../svelte.config.js';
 
 const viaProcess = 'Take it from the process: time, chance, disk, network, crypto and telemetry come from the host.';
 const closedGlobals = [
@@ -44,6 +44,11 @@ const always = [
   {
     selector: "CallExpression[callee.property.name='catch'] > ArrowFunctionExpression.arguments > BlockStatement[body.length=0]",
     message: 'A swallowed rejection. Handle it, or let it go up.',
+  },
+  {
+    selector:
+      "CallExpression[callee.property.name='configureGlobal'], CallExpression[callee.object.name='fc'][callee.property.name='assert'][arguments.length=1]",
+    message: 'Pass a seed to each fc.assert. Test files share their modules, so a global setting would affect other files.',
   },
   { selector: 'TSEnumDeclaration', message: 'Use a union of string literals.' },
 ];
@@ -95,5 +100,5 @@ export default ts.config(
       'no-restricted-syntax': ['error', ...always, ...closedSyntax.slice(0, 4)],
     },
   },
-  { files: ['scripts/**', '*.config.*'], languageOptions: { globals: globals.node } },
+  { files: ['scripts/**', 'config/**', '*.config.*'], languageOptions: { globals: globals.node } },
 );

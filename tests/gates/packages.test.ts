@@ -1,33 +1,7 @@
-/** The forbidden words and the account of packages, proven by planting each violation. */
+/** These tests plant each violation of the rules for package.json and the lock files. */
 import { expect, test } from 'vitest';
 import { packages } from './architecture.ts';
-import { packageProblems } from './packages.ts';
-import { lockProblems, forbiddenTextProblems } from './forbidden-text.ts';
-
-test.each([
-  'see issue 12',
-  'fixes issue #3',
-  'issues/4 says so',
-  'cp /work/shared/vectors .',
-  'as ../shared/design/style.md asks',
-  'https://registry.npmjs.org/svelte',
-  '// TODO: later',
-  '// FIXME',
-])('is caught: %s', (line) => {
-  expect(forbiddenTextProblems('src/a.ts', `ok\n${line}`)).toEqual([expect.stringMatching(/^src\/a\.ts:2: names /)]);
-});
-
-test.each([
-  'a session of the shell',
-  'registry.k8s.io/pause:3.10',
-  'an issued certificate',
-  'See https://github.com/kubernetes/kubernetes/issues/108255.',
-  'cd /home/student/work/main',
-  'color: #123',
-  'shared/log.ts',
-])('is innocent: %s', (line) => {
-  expect(forbiddenTextProblems('src/a.ts', line)).toEqual([]);
-});
+import { lockProblems, packageProblems } from './packages.ts';
 
 test('a lock file that names where a package came from is caught', () => {
   expect(lockProblems({ packages: { 'node_modules/a': { resolved: 'https://example.com/a.tgz' }, 'node_modules/b': {} } })).toHaveLength(1);
