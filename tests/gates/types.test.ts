@@ -1,6 +1,6 @@
 /** The compiler gate, proven: core code that touches the platform, and a component with a wrong type, do not compile. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -73,27 +73,23 @@ describe('svelte-check', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   test('finds a planted error in a component and one in a script beside it', () => {
-    writeFileSync(join(folder, 'Planted.svelte'), '<script lang="ts">\n  const planted: number = "text";\n</script>\n{planted}\n');
-    writeFileSync(join(folder, 'planted.ts'), 'export const beside: number = "text";\n');
-    const compilerOptions = { lib: ['es2023', 'dom'], types: ['svelte'], strict: true, noEmit: true, skipLibCheck: true };
-    const modules = { module: 'esnext', moduleResolution: 'bundler', target: 'es2023', verbatimModuleSyntax: true };
-    writeFileSync(
-      join(folder, 'tsconfig.json'),
-      JSON.stringify({ compilerOptions: { ...compilerOptions, ...modules }, include: ['*.ts', '*.svelte'] }),
-    );
+    cpSync(join(root, 'config'), join(folder, 'config'), { recursive: true });
+    mkdirSync(join(folder, 'src/ui'), { recursive: true });
+    writeFileSync(join(folder, 'src/ui/Planted.svelte'), '<script lang="ts">\n  const planted: number = "text";\n</script>\n{planted}\n');
+    writeFileSync(join(folder, 'src/ui/planted.ts'), 'export const beside: number = "text";\n');
     const args = [
       join(root, 'node_modules/svelte-check/bin/svelte-check'),
       '--workspace',
       folder,
       '--tsconfig',
-      './tsconfig.json',
+      'config/tsconfig.ui.json',
       '--tsgo',
       '--output',
       'machine',
     ];
     const { stdout, status } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
     expect(status).toBe(1);
-    expect(stdout).toMatch(/ERROR "Planted\.svelte" 2:/);
-    expect(stdout).toMatch(/ERROR "planted\.ts" 1:/);
+    expect(stdout).toMatch(/ERROR "\S+Planted\.svelte" 2:/);
+    expect(stdout).toMatch(/ERROR "\S+planted\.ts" 1:/);
   }, 60_000);
 });
