@@ -16,7 +16,7 @@ export function createStreamOpener(): (id: number, headers: Record<string, strin
     const texts = Object.entries(headers).flat();
     deflate.write(Buffer.concat([uint32(texts.length / 2), ...texts.flatMap((text) => [uint32(text.length), Buffer.from(text)])]));
     await new Promise<void>((resolve) => deflate.flush(constants.Z_SYNC_FLUSH, resolve));
-    return frame(0x80030001, 0, Buffer.concat([uint32(id), Buffer.alloc(6), deflate.read() as Buffer]));
+    return frame(0x80030001, 0, Buffer.concat([uint32(id), Buffer.alloc(6), deflate.read(deflate.readableLength) as Buffer]));
   };
 }
 

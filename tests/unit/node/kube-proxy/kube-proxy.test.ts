@@ -122,11 +122,13 @@ describe('kube-proxy', () => {
     await simulation.run(2_000);
     expect(rules().map(({ address }) => address)).toEqual(['10.96.0.8']);
     const writtenAtMs: number[] = [];
+    let before = rules()[0]?.address;
     for (let change = 0; change < 35; change++) {
-      const before = rules()[0]?.address;
       api.put(serviceOf({ clusterIP: `10.96.1.${change}` }, 'other'));
-      await simulation.run(100);
+      await simulation.run(50);
       if (rules()[0]?.address !== before) writtenAtMs.push(change * 100);
+      before = rules()[0]?.address;
+      await simulation.run(50);
     }
     expect(writtenAtMs).toEqual([0, 1_000, 2_000, 3_000]);
     await simulation.run(1_000);
