@@ -1,5 +1,5 @@
 /** Contracts are types: nothing in them may leave a trace at run time. */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { typesOnly } from './architecture.ts';
 import { moduleOf } from './imports.ts';
 import { at, type SourceFile } from './source.ts';

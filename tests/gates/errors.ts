@@ -1,5 +1,5 @@
 /** No error is swallowed: an empty catch, or a rejection answered with nothing, hides exactly what a lab has to show. */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import type { Waiver } from './size.ts';
 import { at, walk, type SourceFile } from './source.ts';
 

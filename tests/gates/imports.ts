@@ -1,6 +1,6 @@
 /** Who imports whom: the table of architecture.ts, entry points only, packages only where they have a reason. */
 import { posix } from 'node:path';
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { groups, nestedModules, isStandardLibrary, allowedImports, packages } from './architecture.ts';
 import { at, walk, type SourceFile } from './source.ts';
 

@@ -1,5 +1,5 @@
 /** This gate keeps vague words out of exported names and file names, so that an engineer finds things by the usual terms. */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { at, type SourceFile } from './source.ts';
 
 const VAGUE_WORD = /^(tells?|told|says?|said|hears?|heard|late|words|looks?|hurry|deeds?|errands?|wish|wishes|hands|doors?)$/;

@@ -2,7 +2,7 @@
  * JavaScript's RegExp backtracks, so a pattern that a user wrote can freeze a machine. Outside of the standard library, a RegExp is
  * built only from text that is fixed in its own file. Any other use is a named exception with a reason.
  */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { at, scriptsOf, walk, type SourceFile } from './source.ts';
 
 /** One permitted use: its file, the start of its argument as it is written, and why no user can choose the pattern. */

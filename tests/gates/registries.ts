@@ -1,6 +1,6 @@
 /** Every member of a registry folder stands in its index: a kind, a verb, a controller, a plugin, an image, a fault, a lesson. */
 import { posix } from 'node:path';
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { registries, type Registry } from './architecture.ts';
 import type { SourceFile } from './source.ts';
 

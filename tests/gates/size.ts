@@ -1,5 +1,5 @@
 /** A function must fit on a screen. waivers.json lists the exceptions with their reasons. */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { errorProblems } from './errors.ts';
 import { at, walk, type SourceFile } from './source.ts';
 

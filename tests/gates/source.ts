@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import ts from './typescript.ts';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url)).replace(/[\\/]$/, '');
 
@@ -51,10 +51,11 @@ export function scriptsOf(component: string, moduleOnly = false): string {
 /** Parses a text as if it stood at `path`; also how planted violations are made. */
 export function parse(path: string, text: string): SourceFile {
   const code = path.endsWith('.svelte') ? scriptsOf(text) : text;
+  const options = { languageVersion: ts.ScriptTarget.ESNext, jsDocParsingMode: ts.JSDocParsingMode.ParseNone };
   return {
     path,
     text,
-    tree: ts.createSourceFile(path, code, ts.ScriptTarget.ESNext, true, path.endsWith('.mjs') ? ts.ScriptKind.JS : ts.ScriptKind.TS),
+    tree: ts.createSourceFile(path, code, options, true, path.endsWith('.mjs') ? ts.ScriptKind.JS : ts.ScriptKind.TS),
   };
 }
 

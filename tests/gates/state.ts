@@ -3,7 +3,7 @@
  * Constant tables are fine when they say so by their type (`readonly`, ReadonlyMap, ReadonlySet, `as const`, Object.freeze) or when
  * nothing in the module changes them.
  */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { at, parse, scriptsOf, walk, type SourceFile } from './source.ts';
 
 /** Classes whose instances hold nothing that could change, or nothing that matters. */

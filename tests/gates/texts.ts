@@ -3,7 +3,7 @@
  * attributes that are shown or read aloud, and whole phrases in scripts.
  */
 import { parse as parseComponent } from 'svelte/compiler';
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { at, type SourceFile } from './source.ts';
 
 /** Names of real things and units, which are the same in every language. */

@@ -1,5 +1,5 @@
 /** This gate finds unused entries of the import table, and exports that the product doesn't use. Tests and benchmarks aren't users. */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { allowedImports, packages } from './architecture.ts';
 import { importsOf, moduleOf, targetOf } from './imports.ts';
 import { at, walk, type SourceFile } from './source.ts';

@@ -1,5 +1,5 @@
 /** Finds the prose in catalogs, lessons and the handbook, and checks it against the rules in voice-rules.ts. Commands and code aren't prose. */
-import ts from 'typescript';
+import ts from './typescript.ts';
 import { parse as parseYaml } from 'yaml';
 import { parse, walk } from './source.ts';
 import { BANS } from './voice-rules.ts';
