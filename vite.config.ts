@@ -10,11 +10,11 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs';
 import { bridgePlugin } from './src/lab/bridge/vite-plugin.ts';
 import { scriptsInAscii } from './scripts/ascii.mjs';
+import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
 import { worksOffline } from './scripts/offline.mjs';
 import { preparedClusters } from './scripts/prepared/plugin.ts';
-import { scormKit } from './scripts/scorm/kit.mjs';
 import { stillHeads } from './scripts/still-heads.ts';
 import { CORES } from './scripts/testing/cores.mjs';
 import { PROJECTS } from './scripts/testing/selection.mjs';
@@ -48,14 +48,16 @@ export default defineConfig({
     scriptsInAscii(),
     bridgePlugin(),
     worksOffline(),
-    scormKit(),
   ],
   build: {
     target: 'es2023',
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
+    // In kB. The largest chunks are the lessons' texts, which load on first use.
+    chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
+checks: BUNDLER_CHECKS,
       output: {
         entryFileNames: 'page/[name]-[hash].js',
         chunkFileNames: 'page/[name]-[hash].js',

@@ -3,16 +3,19 @@
  * and `import()`, and size budgets counted in the gzip bytes that are really fetched (the static import graph of each entry).
  * A file that several workers share is fetched once, so of a worker what counts is the part that no other worker fetches.
  */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import ts from 'typescript';
+import { parseSync } from 'vite';
 import { isMain, root } from './paths.mjs';
-import { isLinkPreview, SCORM_KIT } from './site-files.mjs';
+import { ELEMENT_SCRIPT, isLinkPreview, SCORM_KIT } from './site-files.mjs';
+import { isWholeBuild } from './whole-build.mjs';
 
 const kib = 1024;
 /** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
 export const budgets = { pageBytes: 130 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 5 * kib * kib };
+/** The budget of the element's script is in uncompressed bytes. */
+const ELEMENT_BYTES = 5 * kib;
 
 /** Hosts that may be named in the built files, because nothing is fetched from them. */
 const namedHosts = [
@@ -31,20 +34,16 @@ const namedHosts = [
 
 /** What one built script imports and uses. Asset workers found by `new URL(…, import.meta.url)` are entries of their own. */
 export function readScript(code) {
-  const source = ts.createSourceFile('built.js', code, ts.ScriptTarget.ESNext, true, ts.ScriptKind.JS);
-  const facts = { imports: [], lateImports: [], usesImportMeta: false, usesDynamicImport: false };
-  const visit = (node) => {
-    if ((ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) && node.moduleSpecifier)
-      facts.imports.push(node.moduleSpecifier.text);
-    if (ts.isMetaProperty(node) && node.keywordToken === ts.SyntaxKind.ImportKeyword) facts.usesImportMeta = true;
-    if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) {
-      facts.usesDynamicImport = true;
-      if (node.arguments[0] && ts.isStringLiteralLike(node.arguments[0])) facts.lateImports.push(node.arguments[0].text);
-    }
-    ts.forEachChild(node, visit);
+  const { module, errors } = parseSync('built.js', code, { sourceType: 'module' });
+  if (errors.length > 0) throw new Error(`A built script can't be parsed: ${errors[0].message}`);
+  const declarations = [...module.staticImports, ...module.staticExports.flatMap(({ entries }) => entries)];
+  const expressions = module.dynamicImports.map(({ moduleRequest: { start, end } }) => code.slice(start, end));
+  return {
+    imports: declarations.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []),
+    lateImports: expressions.flatMap((expression) => /^["'`]([^"'`{]*)["'`]$/.exec(expression)?.[1] ?? []),
+    usesImportMeta: module.importMetas.length > 0,
+    usesDynamicImport: expressions.length > 0,
   };
-  visit(source);
-  return facts;
 }
 
 /** Every rule that the text of one built file breaks, whatever kind of file it is. */
@@ -53,6 +52,8 @@ export function textProblems(name, text) {
   if (/\bWebAssembly\s*\.\s*(instantiate|compile|Module|validate)/.test(text)) problems.push(`${name} uses WebAssembly`);
   if (name.endsWith('.js') && /[^\0-\x7f]/.test(text))
     problems.push(`${name} is not in ASCII, so that each of its characters takes two bytes`);
+  if (name === ELEMENT_SCRIPT && text.length > ELEMENT_BYTES)
+    problems.push(`${name} has ${text.length} bytes, over its budget of ${ELEMENT_BYTES}`);
   // A lesson's page names its own site to those who make previews; a browser fetches nothing of that.
   const forBrowsers = name.startsWith('lessons/') ? text.replace(/<(meta property="og:|link rel="alternate" )[^>]*>/g, '') : text;
   for (const [, host] of forBrowsers.matchAll(/\b(?:https?|wss?):\/\/([a-z0-9.-]+|\[[0-9a-f:]+\])/gi)) {
@@ -152,8 +153,8 @@ function budgetProblems(sizes, workerFiles, sizeOf) {
  * everything until a cluster runs: the page with what it imports late, and all workers, each file once. Never throws for a broken rule.
  */
 export function checkBuild(folder = join(root, 'dist')) {
-  if (!existsSync(join(folder, 'index.html')))
-    return { sizes: [], readyBytes: 0, totalBytes: 0, problems: [`${relative(root, folder)}/index.html does not exist: build first`] };
+  if (!isWholeBuild(folder))
+    return { sizes: [], readyBytes: 0, totalBytes: 0, problems: [`${relative(root, folder)} has no whole build: build first`] };
   const names = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) =>

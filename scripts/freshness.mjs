@@ -2,20 +2,10 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './paths.mjs';
+import { isWholeBuild } from './whole-build.mjs';
 
-/** Everything the built lab is made from. */
-const sources = [
-  'index.html',
-  'src',
-  'workers',
-  'public',
-  'vite.config.ts',
-  'scripts/workers.mjs',
-  'scripts/offline.mjs',
-  'scripts/prepared',
-  'svelte.config.js',
-  'package-lock.json',
-];
+/** Everything in the checkout counts as a source except these, so a new or moved file can't be forgotten. */
+const NOT_A_SOURCE = /^(\..*|node_modules|dist|lib|release|coverage|test-results|playwright-report|tests|bench|.*\.(log|out|txt|tgz))$/;
 
 function changedMs(path) {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
@@ -35,8 +25,13 @@ export function needsInstall() {
   return !existsSync(installed) || changedMs(join(root, 'package-lock.json')) > changedMs(installed);
 }
 
-/** True when the lab has to be built: nothing built, or a source is newer than the build. */
-export function needsBuild() {
-  const built = changedMs(join(root, 'dist/index.html'));
-  return built === 0 || sources.some((source) => newestMs(join(root, source)) > built);
+/** True when dist/ has no page, or a source is newer than it. */
+export function isOutdated(checkout = root) {
+  const built = changedMs(join(checkout, 'dist/index.html'));
+  return built === 0 || readdirSync(checkout).some((name) => !NOT_A_SOURCE.test(name) && newestMs(join(checkout, name)) > built);
+}
+
+/** True unless dist/ has a whole build of the current sources. */
+export function needsBuild(checkout = root) {
+  return !isWholeBuild(join(checkout, 'dist')) || isOutdated(checkout);
 }

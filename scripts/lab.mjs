@@ -17,7 +17,13 @@ import { needsBuild } from './freshness.mjs';
 import { labOptions, runLab } from './lab-command.mjs';
 import { loadBridge } from './load.mjs';
 import { root } from './paths.mjs';
+import { isWholeBuild } from './whole-build.mjs';
 
 const { values } = parseArgs({ options: { ...labOptions, folder: { type: 'string' } } });
 if (values.folder === undefined && needsBuild()) await build({ root, logLevel: 'error' });
-await runLab({ ...values, folder: resolve(values.folder ?? join(root, 'dist')), bridge: await loadBridge(), isBridged: true });
+const folder = resolve(values.folder ?? join(root, 'dist'));
+if (!isWholeBuild(folder)) {
+  console.error(`There is no finished build in ${folder}.`);
+  process.exit(1);
+}
+await runLab({ ...values, folder, bridge: await loadBridge(), isBridged: true });

@@ -1,30 +1,32 @@
 /** Loads a TypeScript module of this repository into a script: bundled once (no type check), then imported. */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { root } from './paths.mjs';
 
-/** The exports of the module at `path`, a path from the repository's root. */
-export async function loadModule(path) {
-  const outDir = join(root, 'node_modules/.cache/tabernetes', `${path.replace(/[^a-z0-9]+/gi, '-')}-${process.pid}`);
-  mkdirSync(outDir, { recursive: true });
-  await build({
+/** Returns the module at `path`, a path from the repository's root, as one script for Node. It imports packages from node_modules. */
+export async function bundleModule(path) {
+  const { output } = await build({
     root,
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    build: {
-      ssr: join(root, path),
-      outDir,
-      target: 'node20',
-      rolldownOptions: { output: { entryFileNames: 'main.mjs', codeSplitting: false } },
-    },
+    build: { ssr: join(root, path), write: false, target: 'node20', rolldownOptions: { output: { codeSplitting: false } } },
   });
+  return output[0].code;
+}
+
+/** The exports of the module at `path`, a path from the repository's root. */
+export async function loadModule(path) {
+  const folder = join(root, 'node_modules/.cache/tabernetes');
+  const file = join(folder, `${path.replace(/[^a-z0-9]+/gi, '-')}-${process.pid}.mjs`);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(file, await bundleModule(path));
   try {
-    return await import(pathToFileURL(join(outDir, 'main.mjs')).href);
+    return await import(pathToFileURL(file).href);
   } finally {
-    rmSync(outDir, { recursive: true, force: true });
+    rmSync(file, { force: true });
   }
 }
 

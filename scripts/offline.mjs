@@ -4,9 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inAscii } from './ascii.mjs';
 import { plainScript } from './plain-script.mjs';
-import { filesOf, isLinkPreview, SCORM_KIT } from './site-files.mjs';
-
-const WORKER = 'service-worker.js';
+import { filesOf, isLinkPreview, SCORM_KIT, SERVICE_WORKER } from './site-files.mjs';
 
 /** A teacher may delete these, and servers hide what begins with a dot: no install may depend on them. */
 const mayBeMissing = /^embed\.json$|\.md$|(^|\/)\./i;
@@ -15,28 +13,21 @@ const mayBeMissing = /^embed\.json$|\.md$|(^|\/)\./i;
 export async function writeServiceWorker(folder) {
   const site = filesOf(folder);
   const files = Object.keys(site).filter(
-    (name) => name !== WORKER && name !== SCORM_KIT && !mayBeMissing.test(name) && !isLinkPreview(name),
+    (name) => name !== SERVICE_WORKER && name !== SCORM_KIT && !mayBeMissing.test(name) && !isLinkPreview(name),
   );
   const hash = createHash('sha256');
   for (const name of files) hash.update(name).update(site[name]);
   const entry = files.find((name) => /^page\/.*\.js$/.test(name) && site['index.html'].includes(name));
   if (!entry) throw new Error('index.html names no script of the build');
   const build = inAscii(JSON.stringify({ version: hash.digest('hex').slice(0, 16), entry, files }));
-  writeFileSync(join(folder, WORKER), `const BUILD=${build};\n${await plainScript('workers/offline/service-worker.ts')}`);
+  writeFileSync(join(folder, SERVICE_WORKER), `const BUILD=${build};\n${await plainScript('workers/offline/service-worker.ts')}`);
 }
 
-/** Links the manifest, by which a page knows that it has a worker, and writes the worker when all else is written. */
+/** Links the manifest, by which a page knows that it has a worker. */
 export function worksOffline() {
   return {
     name: 'works-offline',
     apply: (config, { command }) => command === 'build' && config.build?.write !== false,
     transformIndexHtml: () => [{ tag: 'link', attrs: { rel: 'manifest', href: './manifest.webmanifest' }, injectTo: 'head' }],
-    writeBundle: {
-      order: 'post',
-      sequential: true,
-      async handler({ dir }, bundle) {
-        if ('index.html' in bundle) await writeServiceWorker(dir);
-      },
-    },
   };
 }

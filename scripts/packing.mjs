@@ -1,16 +1,16 @@
 /** What the commands that pack the built site have in common: their options, the build, and a sentence for what goes wrong. */
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { needsBuild } from './freshness.mjs';
 import { root } from './paths.mjs';
 import { filesOf } from './site-files.mjs';
+import { isWholeBuild } from './whole-build.mjs';
 
 function siteIn(from) {
   if (from === undefined && needsBuild()) execFileSync(process.execPath, [join(root, 'scripts/build.mjs')], { stdio: 'inherit' });
   const folder = from ?? join(root, 'dist');
-  if (!existsSync(join(folder, 'index.html'))) throw new Error(`There is no built lab in ${folder}.`);
+  if (!isWholeBuild(folder)) throw new Error(`There is no built lab in ${folder}, or its build isn't finished.`);
   return filesOf(folder);
 }
 

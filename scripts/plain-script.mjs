@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { build } from 'vite';
 import { inAscii } from './ascii.mjs';
+import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { root } from './paths.mjs';
 
 /** The text of the script for `entry`, a path from the repository's root. */
@@ -11,7 +12,7 @@ export async function plainScript(entry) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    build: { write: false, target: 'es2023', rolldownOptions: { input: join(root, entry), output: { format: 'iife' } } },
+    build: { write: false, target: 'es2023', rolldownOptions: {checks: BUNDLER_CHECKS, input: join(root, entry), output: { format: 'iife' } } },
   });
   return inAscii(output[0].code);
 }

@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { root } from './paths.mjs';
 
 const [entry, ...args] = process.argv.slice(2);
@@ -25,7 +26,7 @@ await build({
     target: 'node20',
     sourcemap: 'inline',
     emptyOutDir: true,
-    rolldownOptions: { output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' } },
+    rolldownOptions: {checks: BUNDLER_CHECKS, output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' } },
   },
 });
 // The page's half of the bridge needs WebSocket, which Node 20 only has behind a flag.

@@ -3,7 +3,7 @@
  * tour says. Needs a build. `--only name` takes one picture again. `--screens` takes every screen in four sizes, light and dark,
  * into test-results/screens instead.
  */
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -13,6 +13,7 @@ import { root } from './paths.mjs';
 import { screens, SIZES } from './pictures/screens.mjs';
 import { tour } from './pictures/tour.mjs';
 import { serveFolder } from './static-server.mjs';
+import { isWholeBuild } from './whole-build.mjs';
 
 const { values } = parseArgs({ options: { only: { type: 'string' }, out: { type: 'string' }, screens: { type: 'boolean' } } });
 const out = values.out ?? join(root, values.screens ? 'test-results/screens' : 'docs/pictures');
@@ -35,7 +36,7 @@ async function takeEverySize(page, name) {
 const take = (page, name) => (values.screens ? takeEverySize(page, name) : page.screenshot({ path: join(out, `${name}.png`) }));
 
 async function main() {
-  if (!existsSync(join(root, 'dist/index.html'))) throw new Error('nothing is built yet: run "npm run build" first');
+  if (!isWholeBuild(join(root, 'dist'))) throw new Error('nothing is built yet: run "npm run build" first');
   const executablePath = findChromium();
   if (!executablePath) throw new Error('no Chromium was found; set CHROME_PATH');
   mkdirSync(out, { recursive: true });

@@ -1,16 +1,16 @@
 /** `npm run preview`: serves what was built last, without building. `--port N` and `--base /path/` may be given. */
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { loadBridge } from './load.mjs';
 import { root } from './paths.mjs';
 import { serveFolder } from './static-server.mjs';
+import { isWholeBuild } from './whole-build.mjs';
 
 const { values } = parseArgs({ options: { port: { type: 'string', default: '4173' }, base: { type: 'string', default: '/' } } });
 const folder = join(root, 'dist');
 
-if (!existsSync(join(folder, 'index.html'))) {
-  console.error('Nothing is built yet: run "npm run build" first, or "npm start", which builds and serves.');
+if (!isWholeBuild(folder)) {
+  console.error('There is no finished build: run "npm run build" first, or "npm start", which builds and serves.');
   process.exit(1);
 }
 const { url } = await serveFolder({ folder, port: Number(values.port), orNext: true, basePath: values.base, bridge: await loadBridge() });

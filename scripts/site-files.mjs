@@ -17,6 +17,9 @@ export function writeZip(path, files) {
   console.log(`${path}: ${Object.keys(files).length} files, ${Math.round(zip.length / 1024)} KiB`);
 }
 
+export const ELEMENT_SCRIPT = 'tabernetes-lab.js';
+export const SERVICE_WORKER = 'service-worker.js';
+
 /** Only a teacher who makes a SCORM package in the page fetches this file, so the lab doesn't keep it for offline use. */
 export const SCORM_KIT = 'scorm-kit.json';
 

@@ -1,13 +1,17 @@
 /**
  * `npm start`: from a fresh clone to a running lab. Installs what is missing, builds what is out of date, serves the built lab
  * and prints its address. Uses nothing but Node until the packages are there.
+ * It serves as soon as the first screen can work, and finishes the build meanwhile. A request for a file that is still to come waits.
  */
-import { spawnSync } from 'node:child_process';
+import { fork, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { needsBuild, needsInstall } from './freshness.mjs';
+import { isOutdated, needsInstall } from './freshness.mjs';
 import { root } from './paths.mjs';
 import { serveFolder } from './static-server.mjs';
+import { isWholeBuild, pendingPlan } from './whole-build.mjs';
 
 const floor = [20, 19];
 const { port: portOption, ...otherOptions } = parseArgs({ options: { port: { type: 'string' } }, strict: false }).values;
@@ -27,7 +31,7 @@ function requireNode() {
 }
 
 function npm(...args) {
-  const { status } = spawnSync('npm', args, { cwd: root, stdio: 'inherit', shell: process.platform === 'win32' });
+  const { status } = spawnSync(`npm ${args.join(' ')}`, { cwd: root, stdio: 'inherit', shell: true });
   if (status !== 0) {
     console.error(`"npm ${args.join(' ')}" failed, so the lab cannot start.`);
     process.exit(status ?? 1);
@@ -39,15 +43,32 @@ if (needsInstall()) {
   console.log('Installing the packages of the lock file (once) …');
   npm('ci', '--no-audit', '--no-fund');
 }
-if (needsBuild()) {
+const folder = join(root, 'dist');
+let bundled;
+if (isOutdated() || !(isWholeBuild(folder) || pendingPlan(folder))) {
   console.log('Building the lab …');
-  npm('run', '--silent', 'build');
+  bundled = once(fork(join(root, 'scripts/start-bundle.mjs')), 'exit');
 }
 // The packages may have come only just now, so what needs them is loaded here.
 const { loadBridge } = await import('./load.mjs');
+const { finishBuild } = await import('./finish-build.mjs');
+const { openPreparation } = await import('./prepared/preparation.mjs');
 const bridge = await loadBridge();
-const { url, port } = await serveFolder({ folder: join(root, 'dist'), port: wantedPort, orNext: true, bridge });
-if (port !== wantedPort) console.log(`Port ${wantedPort} is taken; using ${port}.`);
-console.log(
-  `\n  Tabernetes is at ${url}\n\n  Everything runs in your browser; this only serves files. Ctrl-C ends it.\n\n  With ${url}?bridge open, a kubectl of this machine works on the cluster: kubectl --server ${url.slice(0, -1)} get nodes\n  Pages that change something through the bridge send X-Lab-Token: ${bridge.token}\n`,
-);
+if (bundled && (await bundled)[0] !== 0) {
+  console.error("The build failed, so the lab can't start.");
+  process.exit(1);
+}
+
+const plan = pendingPlan(folder);
+// One core is left for the browser.
+const rest = plan && finishBuild(folder, await openPreparation(availableParallelism() - 1, plan));
+rest?.finished.catch((error) => console.error("The build couldn't be finished. Lessons may start slowly, and won't work offline.", error));
+
+const { url, port } = await serveFolder({ folder, port: wantedPort, orNext: true, bridge, whenWritten: rest?.whenWritten });
+if (wantedPort !== 0 && port !== wantedPort) console.log(`Port ${wantedPort} is taken; using ${port}.`);
+console.log(`
+  Everything runs in your browser; this only serves files. Press Ctrl+C to stop.
+  To use your own kubectl, add ?bridge to the URL and run: kubectl --server ${url.slice(0, -1)} get nodes
+  Pages that change something through the bridge send X-Lab-Token: ${bridge.token}
+
+  Tabernetes is at ${url}`);

@@ -15,5 +15,6 @@ export declare function serveFolder(options: {
   orNext?: boolean;
   basePath?: string;
   onServed?: (file: ServedFile) => void;
+  whenWritten?: (path: string) => Promise<unknown>;
   bridge?: import('../src/lab/bridge/server.ts').BridgeServer;
 }): Promise<FileServer>;

@@ -26,22 +26,24 @@ const compressed = new Set(['.html', '.js', '.css', '.json', '.svg', '.txt', '.y
 /** Names of built files with a hash of their content: under one name there is never another content. */
 const hashed = /[\\/](page|workers|assets)[\\/].*-[\w-]{8}\.\w+$/;
 
-function fileFor(folder, basePath, url) {
+async function fileFor(folder, basePath, url, whenWritten) {
   const path = decodeURIComponent(new URL(url, 'http://lab.invalid').pathname);
   if (!path.startsWith(basePath)) return undefined;
   const inside = path.slice(basePath.length);
   const full = normalize(join(folder, inside === '' || inside.endsWith('/') ? `${inside}index.html` : inside));
   if (!full.startsWith(folder + sep)) return undefined;
+  await whenWritten?.(inside);
   return statSync(full, { throwIfNoEntry: false })?.isFile() ? full : undefined;
 }
 
-function answer(request, response, { folder, basePath, onServed }) {
+async function answer(request, response, { folder, basePath, onServed, whenWritten }) {
   let file;
   try {
-    file = fileFor(folder, basePath, request.url);
+    file = await fileFor(folder, basePath, request.url, whenWritten);
   } catch (error) {
     if (!(error instanceof URIError)) throw error;
   }
+  if (response.destroyed) return;
   if (!file) {
     response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
     return;
@@ -74,11 +76,11 @@ function listen(server, host, port) {
 /**
  * Serves `folder` on `host`. `port` 0 takes any free one; when `orNext` is true and the port is taken, the next free of twenty is used.
  * Resolves to `{ url, port, close() }`, where `url` ends with the base path. `onServed({ path, bytes })` is told of each file sent.
- * A `bridge` (src/lab/bridge/server.ts) answers before the files do.
+ * A `bridge` (src/lab/bridge/server.ts) answers before the files do. A request waits for `whenWritten(path)`, if a build is under way.
  */
-export async function serveFolder({ folder, host = '127.0.0.1', port = 0, orNext = false, basePath = '/', onServed, bridge }) {
+export async function serveFolder({ folder, host = '127.0.0.1', port = 0, orNext = false, basePath = '/', onServed, bridge, whenWritten }) {
   const server = createServer((request, response) => {
-    if (!bridge?.handle(request, response)) answer(request, response, { folder, basePath, onServed });
+    if (!bridge?.handle(request, response)) void answer(request, response, { folder, basePath, onServed, whenWritten });
   });
   if (bridge)
     server.on('upgrade', (request, socket, head) => {

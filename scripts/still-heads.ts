@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
 
-const LIST = '/src/ui/embed/still-heads.ts';
+const LIST = /\/src\/ui\/embed\/still-heads\.ts$/;
 const DRAWN = ['topology', 'controlPlanes', 'workers', 'etcdMembers'];
 
 /** Reads one field by itself, because others may have placeholders that aren't valid YAML yet. */
@@ -39,8 +39,11 @@ export function stillHeads(): Plugin {
   return {
     name: 'still-heads',
     enforce: 'pre',
-    load(id) {
-      return id.endsWith(LIST) ? `export const STILL_HEADS = ${JSON.stringify(stillHeadsIn(this.environment.config.root))};` : undefined;
+    load: {
+      filter: { id: LIST },
+      handler() {
+        return `export const STILL_HEADS = ${JSON.stringify(stillHeadsIn(this.environment.config.root))};`;
+      },
     },
   };
 }

@@ -7,6 +7,7 @@ import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build } from 'vite';
 import { scriptsInAscii } from './ascii.mjs';
+import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
 import { graphOf, withEntries } from './worker-entries.mjs';
@@ -36,6 +37,7 @@ async function bundle(entries, output) {
       modulePreload: false,
       reportCompressedSize: false,
       rolldownOptions: {
+checks: BUNDLER_CHECKS,
         input: Object.fromEntries(entries.map((name) => [name, join(root, `workers/${name}.ts`)])),
         preserveEntrySignatures: false,
         output: {

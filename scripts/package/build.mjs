@@ -2,6 +2,7 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build } from 'vite';
+import { BUNDLER_CHECKS } from '../bundler-checks.mjs';
 import { root } from '../paths.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { collectLicences } from '../licences.mjs';
@@ -41,7 +42,7 @@ function bundle(entry, outDir, plugins, target = 'node') {
       outDir,
       emptyOutDir: false,
       target: 'es2023',
-      rolldownOptions: { output: { entryFileNames: '[name].js', codeSplitting: false } },
+      rolldownOptions: {checks: BUNDLER_CHECKS, output: { entryFileNames: '[name].js', codeSplitting: false } },
     },
   });
 }

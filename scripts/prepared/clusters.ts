@@ -1,13 +1,14 @@
 /** Prepares the clusters that the build ships: the page's first one, and those of the lessons. It runs in Node, in the simulator. */
-import { gzipSync } from 'node:zlib';
+import { createHash } from 'node:crypto';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { completeSpec, encodeSnapshot, shapeKey, type ClusterSpec } from '#lab';
 import { lessonHeads, lessonOf } from '#lessons';
 import { prepareCluster } from '../../src/lab/simulated/prepared-clusters.ts';
-import { removeRepeats } from '../../src/lab/snapshots/repeats.ts';
+import { removeRepeats, restoreRepeats } from '../../src/lab/snapshots/repeats.ts';
 import { FIRST_CLUSTER } from '../../src/ui/first-cluster.ts';
 
 /** Returns each shape once, by its key. A lesson that names a seed boots. */
-export async function shapes(): Promise<Map<string, ClusterSpec>> {
+async function shapes(): Promise<Map<string, ClusterSpec>> {
   const lessons = await Promise.all((await lessonHeads()).map(({ id }) => lessonOf(id)));
   const specs = [FIRST_CLUSTER, ...lessons.map((lesson) => lesson!.cluster)].filter(({ seed }) => seed === undefined);
   return new Map(specs.map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
@@ -26,29 +27,48 @@ async function clusterJson(spec: ClusterSpec, wallMs: number): Promise<Uint8Arra
 
 const PLAIN_SHAPES = [1, 2].map((workers) => shapeKey(completeSpec({ controlPlanes: 1, workers })));
 
-/** The file of a prepared cluster, as `src/lab/browser/prepared-clusters.ts` reads it. `base` is the index of the file that it builds on. */
-export interface ClusterFile {
+export interface PlannedFile {
   readonly key: string;
-  readonly bytes: Uint8Array;
-  readonly base: number | undefined;
+  readonly spec: ClusterSpec;
+  readonly name: string;
+  /** The name of the file that this one builds on. A base has no base itself. */
+  readonly base?: string | undefined;
 }
+
+/**
+ * The simulator is deterministic, so the sources and the clock decide every byte of a cluster. Their hash can therefore name a file, and
+ * the page can be bundled before the file exists. The first screen's cluster comes first.
+ */
+export interface Plan {
+  readonly sources: string;
+  readonly wallMs: number;
+  readonly files: readonly PlannedFile[];
+}
+
+/** Estimates a cluster's size. A control plane node stores much more than a worker node. */
+const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec): number =>
+  4 * controlPlanes + workers + (topology === 'stacked' ? 0 : etcdMembers);
 
 /**
  * Clusters have most of their bytes in common, so most build on another: the one of their topology that is nearest in size. The first
  * one and the plain small ones, which most lessons use, stand alone, because a second file would slow their start noticeably. So does
  * the smallest of any other topology.
  */
-export async function clusterFiles(nowMs: () => number): Promise<ClusterFile[]> {
-  const clusters: { key: string; topology: string; json: Uint8Array }[] = [];
-  for (const [key, spec] of await shapes()) clusters.push({ key, topology: spec.topology, json: await clusterJson(spec, nowMs()) });
+export async function planClusters(sources: string, wallMs: number): Promise<Plan> {
+  const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
+  const clusters = [...(await shapes())].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin` }));
   const bases = clusters.filter(({ key }, at) => at === 0 || PLAIN_SHAPES.includes(key));
-  for (const cluster of clusters.toSorted((one, other) => one.json.length - other.json.length))
-    if (!bases.some(({ topology }) => topology === cluster.topology)) bases.push(cluster);
-  return clusters.map((cluster) => {
-    const distance = ({ json }: typeof cluster): number => Math.abs(json.length - cluster.json.length);
-    const alike = bases.includes(cluster) ? [] : bases.filter(({ topology }) => topology === cluster.topology);
-    const [base] = alike.sort((one, other) => distance(one) - distance(other));
-    const bytes = gzipSync(removeRepeats(cluster.json, base?.json), { level: 9 });
-    return { key: cluster.key, base: base && clusters.indexOf(base), bytes };
+  for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))
+    if (!bases.some(({ spec }) => spec.topology === cluster.spec.topology)) bases.push(cluster);
+  const files = clusters.map((cluster) => {
+    const distance = ({ spec }: typeof cluster): number => Math.abs(sizeOf(spec) - sizeOf(cluster.spec));
+    const alike = bases.includes(cluster) ? [] : bases.filter(({ spec }) => spec.topology === cluster.spec.topology);
+    return { ...cluster, base: alike.sort((one, other) => distance(one) - distance(other))[0]?.name };
   });
+  return { sources, wallMs, files };
+}
+
+/** Returns the file of a prepared cluster, as `src/lab/browser/prepared-clusters.ts` reads it. */
+export async function clusterFile(spec: ClusterSpec, wallMs: number, baseFile?: Uint8Array): Promise<Uint8Array> {
+  return gzipSync(removeRepeats(await clusterJson(spec, wallMs), baseFile && restoreRepeats(gunzipSync(baseFile))), { level: 9 });
 }

@@ -1,2 +1,2 @@
-/** Types of kit.mjs, for the build's configuration. */
-export declare function scormKit(): import('vite').Plugin;
+/** Types of kit.mjs, for finish-build.mjs. */
+export declare function writeScormKit(folder: string): Promise<void>;

@@ -14,7 +14,7 @@ export async function packageFiles({ 'service-worker.js': _worker, 'manifest.web
   return { ...site, 'index.html': page, 'scorm.js': await plainScript('scripts/scorm/launch.mjs') };
 }
 
-async function writeKit(folder) {
+export async function writeScormKit(folder) {
   // The teacher may change or delete embed.json, so the kit has its own.
   const { 'index.html': page, 'scorm.js': script, 'embed.json': embedding, ...others } = await packageFiles(filesOf(folder));
   const texts = { 'index.html': page, 'scorm.js': script, 'embed.json': String(embedding), 'scorm.html': launchPage('Tabernetes', null) };
@@ -24,18 +24,4 @@ async function writeKit(folder) {
     manifest(version, 'tabernetes-assignment', 'Tabernetes', [...copied, ...Object.keys(texts)]),
   ]);
   writeFileSync(join(folder, SCORM_KIT), JSON.stringify({ copied, texts, manifests: Object.fromEntries(manifests) }));
-}
-
-export function scormKit() {
-  return {
-    name: 'scorm-kit',
-    apply: (config, { command }) => command === 'build' && config.build?.write !== false,
-    writeBundle: {
-      order: 'post',
-      sequential: true,
-      async handler({ dir }, bundle) {
-        if ('index.html' in bundle) await writeKit(dir);
-      },
-    },
-  };
 }

@@ -1,7 +1,7 @@
 /** Serves the built lab for a page test, from a sub-path of a plain file server as a course's web space would. */
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { serveFolder, type FileServer, type ServedFile } from '../../scripts/static-server.mjs';
+import { isWholeBuild } from '../../scripts/whole-build.mjs';
 import type { BridgeServer } from '../../src/lab/bridge/server.ts';
 
 /** The built lab; another build of it than the one in dist where LAB_DIST names its folder. */
@@ -13,7 +13,7 @@ export async function serveLab(
   folder = built,
   handle?: BridgeServer['handle'],
 ): Promise<FileServer & { served: ServedFile[] }> {
-  if (!existsSync(`${folder}/index.html`)) throw new Error('Nothing is built: run "npm run build" before the page tests.');
+  if (!isWholeBuild(folder)) throw new Error('Nothing is built: run "npm run build" before the page tests.');
   const served: ServedFile[] = [];
   const server = await serveFolder({
     folder,

@@ -1,0 +1,25 @@
+/** The build names the files of the prepared clusters before it makes them, and browsers keep a file of one name forever. */
+import { expect, test } from 'vitest';
+import { completeSpec } from '#lab';
+import { clusterFile, planClusters } from '../../../scripts/prepared/clusters.ts';
+import { FIRST_CLUSTER } from '../../../src/ui/first-cluster.ts';
+
+const WALL_MS = Date.UTC(2026, 0, 1);
+
+test('the same shape and clock give the same bytes', async () => {
+  const file = () => clusterFile(completeSpec({ controlPlanes: 1, workers: 0 }), WALL_MS);
+  expect(Buffer.compare(await file(), await file())).toBe(0);
+});
+
+test('other sources or another clock give other names', async () => {
+  const plans = [await planClusters('a', WALL_MS), await planClusters('b', WALL_MS), await planClusters('a', WALL_MS + 1)];
+  const names = plans.flatMap(({ files }) => files.map(({ name }) => name));
+  expect(new Set(names).size).toBe(names.length);
+});
+
+test("the first screen's cluster comes first, and it and every base stand alone", async () => {
+  const { files } = await planClusters('a', WALL_MS);
+  expect(files[0]).toMatchObject({ spec: FIRST_CLUSTER, base: undefined });
+  const bases = files.filter(({ name }) => files.some(({ base }) => base === name));
+  expect(new Set(bases.map(({ base }) => base))).toEqual(new Set([undefined]));
+});
