@@ -1,3 +1,2 @@
-import { vitePreprocess } from '@sveltejs/vite-plugin-svelte';
-
-export default { preprocess: vitePreprocess() };
+// Svelte reads TypeScript itself and the styles are plain CSS, so there is no preprocessor.
+export default {};

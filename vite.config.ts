@@ -57,7 +57,7 @@ export default defineConfig({
     // In kB. The largest chunks are the lessons' texts, which load on first use.
     chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
-checks: BUNDLER_CHECKS,
+      checks: BUNDLER_CHECKS,
       output: {
         entryFileNames: 'page/[name]-[hash].js',
         chunkFileNames: 'page/[name]-[hash].js',

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { checkBuild, printReport } from './check-build.mjs';
+import { disableInlining } from './engine-flags.mjs';
 import { writeServiceWorker } from './offline.mjs';
 import { root } from './paths.mjs';
 import { readSite, writeLessonPages } from './site.mjs';
@@ -21,6 +22,7 @@ function askedSite() {
 }
 
 const site = askedSite();
+disableInlining();
 await build({ root, logLevel: 'warn' });
 if (site) console.log(`${await writeLessonPages(join(root, 'dist'), site)} pages to share, as ${site}lessons/ID/`);
 // A shared link has to open without a network, too.

@@ -4,15 +4,17 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { root } from './paths.mjs';
+import { scriptsOnly } from './scripts-only.mjs';
 
-/** Returns the module at `path`, a path from the repository's root, as one script for Node. It imports packages from node_modules. */
+/** Returns the module at `path`, a path from the repository's root, as one script for Node. */
 export async function bundleModule(path) {
   const { output } = await build({
     root,
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    build: { ssr: join(root, path), write: false, target: 'node20', rolldownOptions: { output: { codeSplitting: false } } },
+    plugins: [scriptsOnly()],
+    build: { ssr: join(root, path), write: false, target: 'node20', rolldownOptions: { output: { codeSplitting: false, minify: false } } },
   });
   return output[0].code;
 }

@@ -12,7 +12,11 @@ export async function plainScript(entry) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    build: { write: false, target: 'es2023', rolldownOptions: {checks: BUNDLER_CHECKS, input: join(root, entry), output: { format: 'iife' } } },
+    build: {
+      write: false,
+      target: 'es2023',
+      rolldownOptions: { checks: BUNDLER_CHECKS, input: join(root, entry), output: { format: 'iife' } },
+    },
   });
   return inAscii(output[0].code);
 }

@@ -26,7 +26,7 @@ await build({
     target: 'node20',
     sourcemap: 'inline',
     emptyOutDir: true,
-    rolldownOptions: {checks: BUNDLER_CHECKS, output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' } },
+    rolldownOptions: { checks: BUNDLER_CHECKS, output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' } },
   },
 });
 // The page's half of the bridge needs WebSocket, which Node 20 only has behind a flag.

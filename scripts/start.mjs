@@ -1,13 +1,14 @@
 /**
  * `npm start`: from a fresh clone to a running lab. Installs what is missing, builds what is out of date, serves the built lab
  * and prints its address. Uses nothing but Node until the packages are there.
- * It serves as soon as the first screen can work, and finishes the build meanwhile. A request for a file that is still to come waits.
+ * It serves as soon as the page is bundled, and finishes the build meanwhile. A request for a file that is still to come waits.
  */
 import { fork, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { disableInlining, HEAP_FLAGS } from './engine-flags.mjs';
 import { isOutdated, needsInstall } from './freshness.mjs';
 import { root } from './paths.mjs';
 import { serveFolder } from './static-server.mjs';
@@ -47,7 +48,7 @@ const folder = join(root, 'dist');
 let bundled;
 if (isOutdated() || !(isWholeBuild(folder) || pendingPlan(folder))) {
   console.log('Building the lab …');
-  bundled = once(fork(join(root, 'scripts/start-bundle.mjs')), 'exit');
+  bundled = once(fork(join(root, 'scripts/start-bundle.mjs'), { execArgv: HEAP_FLAGS }), 'exit');
 }
 // The packages may have come only just now, so what needs them is loaded here.
 const { loadBridge } = await import('./load.mjs');
@@ -59,6 +60,7 @@ if (bundled && (await bundled)[0] !== 0) {
   process.exit(1);
 }
 
+disableInlining();
 const plan = pendingPlan(folder);
 // One core is left for the browser.
 const rest = plan && finishBuild(folder, await openPreparation(availableParallelism() - 1, plan));

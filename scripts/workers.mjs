@@ -1,15 +1,16 @@
 /**
  * The workers in one build. Vite bundles each `new Worker(new URL(…))` for itself, so that every worker would carry the same
  * libraries, API and host again; here all entries are built together, and what they share is a file of its own, fetched once.
- * Pages are built after their workers: the URL of an entry's source becomes that of its built file. The dev server needs nothing of it.
+ * In the page, the URL of an entry's source becomes that of its built file. The dev server needs nothing of it.
  */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { build } from 'vite';
+import { build, minifySync } from 'vite';
 import { scriptsInAscii } from './ascii.mjs';
 import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
+import { scriptsOnly } from './scripts-only.mjs';
 import { graphOf, withEntries } from './worker-entries.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
@@ -26,7 +27,7 @@ async function bundle(entries, output) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: [scriptsInAscii()],
+    plugins: [scriptsOnly(), scriptsInAscii()],
     // As for a server, because Vite then leaves `import()` as it is written.
     ssr: { noExternal: true, target: 'webworker' },
     build: {
@@ -37,7 +38,7 @@ async function bundle(entries, output) {
       modulePreload: false,
       reportCompressedSize: false,
       rolldownOptions: {
-checks: BUNDLER_CHECKS,
+        checks: BUNDLER_CHECKS,
         input: Object.fromEntries(entries.map((name) => [name, join(root, `workers/${name}.ts`)])),
         preserveEntrySignatures: false,
         output: {
@@ -57,6 +58,13 @@ const ALONE = ['clock', 'memory-disks'];
 /** A request costs a worker as much as reading several times so much. */
 const SMALL_BYTES = 4_000;
 
+/** Minifying is slow, so the trial bundle isn't minified, and this does it only for a chunk that may turn out small. */
+const isSmall = ({ isEntry, isDynamicEntry, fileName, code }) =>
+  !isEntry &&
+  !isDynamicEntry &&
+  code.length < 5 * SMALL_BYTES &&
+  minifySync(fileName, code, { mangle: { toplevel: true } }).code.length < SMALL_BYTES;
+
 /** The bundler divides code by who uses it, late code too. What all machines or all nodes boot from is better one file each. */
 function groupsOf(chunks) {
   const graph = (entry) =>
@@ -66,9 +74,9 @@ function groupsOf(chunks) {
     ).slice(1);
   const [ofNode, ofWorkstation] = [graph('worker-host'), graph('workstation')];
   const common = ofNode.filter((chunk) => ofWorkstation.includes(chunk));
-  const isSmall = (chunk) => !chunk.isEntry && !chunk.isDynamicEntry && chunk.code.length < SMALL_BYTES;
+  const small = chunks.filter(isSmall);
   const group = (name, parts) => {
-    const fits = (chunk) => graphOf(chunk, chunks).every((each) => parts.includes(each) || isSmall(each));
+    const fits = (chunk) => graphOf(chunk, chunks).every((each) => parts.includes(each) || small.includes(each));
     const modules = new Set(chunks.filter(fits).flatMap(({ moduleIds }) => moduleIds));
     return { name, test: (id) => modules.has(id) };
   };
@@ -78,29 +86,35 @@ function groupsOf(chunks) {
 /** The chunks of all workers, as modules of a format; nothing is written. */
 export async function buildWorkers(format = 'es') {
   const machines = workerEntries.filter((name) => !ALONE.includes(name));
-  const codeSplitting = groupsOf(await bundle(machines, { format }));
+  const codeSplitting = groupsOf(await bundle(machines, { format, minify: false }));
   return (await Promise.all([bundle(machines, { format, codeSplitting }), ...ALONE.map((name) => bundle([name], { format }))])).flat();
 }
 
-/** Builds the workers before the page, hands their files to the page's build, and puts their built URLs into the page. */
+/** Builds the workers beside the page, hands their files to the page's build, and puts their built URLs into the page. */
 export function workersInOneBuild() {
   let chunks = [];
   let files = {};
+  let built;
   let isSingle = false;
   return {
     name: 'workers-in-one-build',
     apply: 'build',
     enforce: 'pre',
-    async buildStart() {
+    buildStart() {
       // The lab in one file packs its workers itself, and uses none of their addresses.
       isSingle = this.environment.config.mode === 'single';
       if (isSingle) return;
-      chunks = await buildWorkers();
-      files = await withEntries(chunks);
+      built = buildWorkers().then(async (all) => {
+        chunks = all;
+        files = await withEntries(chunks);
+      });
+      // The hooks below report a failure.
+      void Promise.allSettled([built]);
     },
     transform: {
       filter: { code: /new Worker\(/ },
-      handler(code) {
+      async handler(code) {
+        await built;
         return code.replace(
           /(new Worker\()?new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g,
           (written, starting = '', entry) => {
@@ -112,7 +126,8 @@ export function workersInOneBuild() {
         );
       },
     },
-    generateBundle(_options, page) {
+    async generateBundle(_options, page) {
+      await built;
       this.emitFile({ type: 'asset', fileName: 'licences.txt', source: licencesOf([...Object.values(page), ...chunks]) });
       for (const file of Object.values(files).flat()) this.emitFile({ type: 'asset', fileName: file.fileName, source: file.code });
     },

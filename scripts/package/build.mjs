@@ -42,7 +42,7 @@ function bundle(entry, outDir, plugins, target = 'node') {
       outDir,
       emptyOutDir: false,
       target: 'es2023',
-      rolldownOptions: {checks: BUNDLER_CHECKS, output: { entryFileNames: '[name].js', codeSplitting: false } },
+      rolldownOptions: { checks: BUNDLER_CHECKS, output: { entryFileNames: '[name].js', codeSplitting: false } },
     },
   });
 }

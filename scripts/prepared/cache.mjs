@@ -9,7 +9,7 @@ const CACHE = join(root, 'node_modules/.cache/tabernetes-prepared');
 /** Another build may still be using a folder that changed within this time. */
 const IN_USE_MS = 10 * 60 * 1_000;
 /** These sources don't affect a cluster or its shape. */
-const WITHOUT_EFFECT = /^(?:ui.(?!first-cluster)|lessons.(?!engine.file.cluster|.*lesson\.md)|(?:lab|os.host).browser|main)/;
+const WITHOUT_EFFECT = /^(?:ui.(?!first-cluster)|lessons.(?!engine.file.cluster|content.path|.*lesson\.md)|(?:lab|os.host).browser|main)/;
 const OTHER_SOURCES = ['scripts/prepared/clusters.ts', 'scripts/prepared/thread.ts', 'package-lock.json'];
 
 /** Of a lesson, only the `cluster` fields matter. */
@@ -38,6 +38,7 @@ export function cacheFolder(sources) {
   mkdirSync(folder, { recursive: true });
   utimesSync(folder, new Date(), new Date());
   for (const other of readdirSync(CACHE).map((name) => join(CACHE, name)))
-    if (Date.now() - (statSync(other, { throwIfNoEntry: false })?.mtimeMs ?? 0) > IN_USE_MS) rmSync(other, { recursive: true, force: true });
+    if (Date.now() - (statSync(other, { throwIfNoEntry: false })?.mtimeMs ?? 0) > IN_USE_MS)
+      rmSync(other, { recursive: true, force: true });
   return folder;
 }

@@ -2,15 +2,17 @@
 import { createHash } from 'node:crypto';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { completeSpec, encodeSnapshot, shapeKey, type ClusterSpec } from '#lab';
-import { lessonHeads, lessonOf } from '#lessons';
 import { prepareCluster } from '../../src/lab/simulated/prepared-clusters.ts';
 import { removeRepeats, restoreRepeats } from '../../src/lab/snapshots/repeats.ts';
+import { english } from '../../src/lessons/content/english.ts';
+import { PATH } from '../../src/lessons/content/path.ts';
+import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
 import { FIRST_CLUSTER } from '../../src/ui/first-cluster.ts';
 
 /** Returns each shape once, by its key. A lesson that names a seed boots. */
-async function shapes(): Promise<Map<string, ClusterSpec>> {
-  const lessons = await Promise.all((await lessonHeads()).map(({ id }) => lessonOf(id)));
-  const specs = [FIRST_CLUSTER, ...lessons.map((lesson) => lesson!.cluster)].filter(({ seed }) => seed === undefined);
+function shapes(): Map<string, ClusterSpec> {
+  const ofLessons = PATH.map((id) => readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`));
+  const specs = [FIRST_CLUSTER, ...ofLessons].filter(({ seed }) => seed === undefined);
   return new Map(specs.map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
 }
 
@@ -54,9 +56,9 @@ const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec):
  * one and the plain small ones, which most lessons use, stand alone, because a second file would slow their start noticeably. So does
  * the smallest of any other topology.
  */
-export async function planClusters(sources: string, wallMs: number): Promise<Plan> {
+export function planClusters(sources: string, wallMs: number): Plan {
   const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
-  const clusters = [...(await shapes())].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin` }));
+  const clusters = [...shapes()].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin` }));
   const bases = clusters.filter(({ key }, at) => at === 0 || PLAIN_SHAPES.includes(key));
   for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))
     if (!bases.some(({ spec }) => spec.topology === cluster.spec.topology)) bases.push(cluster);

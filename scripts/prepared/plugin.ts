@@ -1,6 +1,6 @@
 /**
  * Prepares the clusters while the page is bundled, lists their addresses in `src/lab/browser/prepared-addresses.ts`, and finishes the
- * build. In the mode `start` it prepares only the first screen's cluster, and leaves the build for `npm start` to finish.
+ * build. In the mode `start` it only plans them, and leaves the build for `npm start` to finish.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -20,14 +20,15 @@ async function addressesModule({ plan, file }: Preparation, isInlined: boolean):
       ? `import ${variable(name)} from ${JSON.stringify(`${normalizePath(await file(name))}?url`)};`
       : `const ${variable(name)} = new URL(/* @vite-ignore */ '../assets/${name}', import.meta.url).href;`,
   );
-  const entries = plan.files.map(({ key, name, base }) => `${JSON.stringify(key)}: [${(base ? [base, name] : [name]).map(variable).join()}]`);
+  const entries = plan.files.map(
+    ({ key, name, base }) => `${JSON.stringify(key)}: [${(base ? [base, name] : [name]).map(variable).join()}]`,
+  );
   return `${(await Promise.all(declarations)).join('\n')}\nexport const addresses = { ${entries.join(', ')} };`;
 }
 
 export function preparedClusters(): Plugin {
   let config: ResolvedConfig;
   let opened: Promise<Preparation>;
-  let prepared: Promise<unknown>;
   const inBuild = (name = ''): string => join(resolve(config.root, config.build.outDir), name);
   return {
     name: 'prepared-clusters',
@@ -36,11 +37,9 @@ export function preparedClusters(): Plugin {
     configResolved(resolved) {
       config = resolved;
       opened = openPreparation(availableParallelism());
-      prepared = opened.then(({ plan: { files }, file }) =>
-        Promise.all((config.mode === 'start' ? files.slice(0, 1) : files).map(({ name }) => file(name))),
-      );
-      // The hooks below report a failure.
-      void Promise.allSettled([prepared]);
+      const prepareAll = ({ plan, file }: Preparation) => Promise.all(plan.files.map(({ name }) => file(name)));
+      // The hooks below wait for the same promises, and report a failure.
+      void Promise.allSettled([config.mode === 'start' ? opened : opened.then(prepareAll)]);
     },
     load: { filter: { id: LIST }, handler: async () => addressesModule(await opened, config.mode === 'single') },
     renderStart: {
@@ -57,7 +56,6 @@ export function preparedClusters(): Plugin {
     },
     async writeBundle() {
       const preparation = await opened;
-      await prepared;
       writeAtomically(inBuild(UNFINISHED), JSON.stringify(preparation.plan));
       if (config.mode !== 'start') await finishBuild(inBuild(), preparation).finished;
     },

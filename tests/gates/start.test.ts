@@ -17,7 +17,12 @@ import { pendingPlan, UNFINISHED } from '../../scripts/whole-build.mjs';
 const plan: Plan = {
   sources: 'hash',
   wallMs: 0,
-  files: [0, 1, 2, 3].map((at) => ({ key: `${at}`, name: `${at}.bin`, spec: { workers: at } as ClusterSpec, base: at === 3 ? '2.bin' : undefined })),
+  files: [0, 1, 2, 3].map((at) => ({
+    key: `${at}`,
+    name: `${at}.bin`,
+    spec: { workers: at } as ClusterSpec,
+    base: at === 3 ? '2.bin' : undefined,
+  })),
 };
 
 let checkout: string;
@@ -44,7 +49,10 @@ async function start(concurrency: number) {
     });
   const folder = join(checkout, 'dist');
   const threads = { run, close: () => Promise.resolve() };
-  const build = finishBuild(folder, createPreparation({ plan: pendingPlan(folder)!, folder: join(checkout, '.cache'), threads, concurrency }));
+  const build = finishBuild(
+    folder,
+    createPreparation({ plan: pendingPlan(folder)!, folder: join(checkout, '.cache'), threads, concurrency }),
+  );
   const whenWritten = vi.fn(build.whenWritten);
   const server = await serveFolder({ folder, whenWritten });
   onTestFinished(() => server.close());

@@ -12,12 +12,9 @@ const TABLE_BITS = 22;
 /** How many earlier places with the same hash are compared. */
 const CANDIDATES_MAX = 64;
 const HEAD_BYTES = 8;
-
-function hashAt(bytes: Uint8Array, at: number): number {
-  let hash = 0;
-  for (let end = at + HASHED; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
-  return hash >>> (32 - TABLE_BITS);
-}
+const MULTIPLIER = 0x9e3779b1;
+/** A byte has this weight in the rolling hash when it leaves the hashed window. */
+const OLDEST_WEIGHT = Number(BigInt.asIntN(32, BigInt(MULTIPLIER) ** BigInt(HASHED)));
 
 export function removeRepeats(own: Uint8Array, base: Uint8Array = new Uint8Array()): Uint8Array {
   const bytes = concatBytes([base, own]);
@@ -25,15 +22,21 @@ export function removeRepeats(own: Uint8Array, base: Uint8Array = new Uint8Array
   const instructions: [literal: number, distance: number, length: number][] = [];
   const literals: Uint8Array[] = [];
   let copied = base.length;
+  let rolling = bytes.subarray(0, HASHED - 1).reduce((sum, byte) => Math.imul(sum + byte, MULTIPLIER), 0);
   for (let at = 0; at + HASHED <= bytes.length; at++) {
-    const hash = hashAt(bytes, at);
-    let [best, bestLength] = [0, REPEAT_MIN - 1];
+    rolling = Math.imul(rolling + bytes[at + HASHED - 1]!, MULTIPLIER);
+    const hash = rolling >>> (32 - TABLE_BITS);
+    rolling = (rolling - Math.imul(bytes[at]!, OLDEST_WEIGHT)) | 0;
+    let best = 0;
+    let bestLength = REPEAT_MIN - 1;
     for (let from = latest[hash]!, tries = 0; at >= copied && from >= 0 && tries < CANDIDATES_MAX; from = earlier[from]!, tries++) {
+      if (bytes[from + bestLength] !== bytes[at + bestLength]) continue;
       let length = 0;
       while (from + length < at && at + length < bytes.length && bytes[from + length] === bytes[at + length]) length++;
       if (length > bestLength) [best, bestLength] = [from, length];
     }
-    [earlier[at], latest[hash]] = [latest[hash]!, at];
+    earlier[at] = latest[hash]!;
+    latest[hash] = at;
     if (bestLength < REPEAT_MIN) continue;
     instructions.push([at - copied, at - best, bestLength]);
     literals.push(bytes.subarray(copied, at));

@@ -11,14 +11,14 @@ test('the same shape and clock give the same bytes', async () => {
   expect(Buffer.compare(await file(), await file())).toBe(0);
 });
 
-test('other sources or another clock give other names', async () => {
-  const plans = [await planClusters('a', WALL_MS), await planClusters('b', WALL_MS), await planClusters('a', WALL_MS + 1)];
+test('other sources or another clock give other names', () => {
+  const plans = [planClusters('a', WALL_MS), planClusters('b', WALL_MS), planClusters('a', WALL_MS + 1)];
   const names = plans.flatMap(({ files }) => files.map(({ name }) => name));
   expect(new Set(names).size).toBe(names.length);
 });
 
-test("the first screen's cluster comes first, and it and every base stand alone", async () => {
-  const { files } = await planClusters('a', WALL_MS);
+test("the first screen's cluster comes first, and it and every base stand alone", () => {
+  const { files } = planClusters('a', WALL_MS);
   expect(files[0]).toMatchObject({ spec: FIRST_CLUSTER, base: undefined });
   const bases = files.filter(({ name }) => files.some(({ base }) => base === name));
   expect(new Set(bases.map(({ base }) => base))).toEqual(new Set([undefined]));

@@ -132,6 +132,12 @@ function demandUniqueChecks(steps: readonly Section[]): void {
 /** What the path shows of a lesson; cheap, for only the head of the file is read. Throws LessonError. */
 export const readLessonHead = (text: string, file: string): LessonHead => headOf(readHead(text, file));
 
+/** Reads only the shape of a lesson's cluster, which is much quicker than reading the lesson. Throws LessonError. */
+export function readLessonCluster(text: string, file: string): Lesson['cluster'] {
+  const { cluster } = readHead(text, file).fields(...HEAD);
+  return cluster ? readCluster(cluster) : {};
+}
+
 /** The whole lesson; of a file with variants, the one of this seed. Throws LessonError with file, line and a sentence. */
 export function readLesson(text: string, file: string, seed = 0): Lesson {
   const lesson = readVariant(text, file, seed, (plain) => readPlain(plain, file));
