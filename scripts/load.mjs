@@ -14,7 +14,12 @@ export async function bundleModule(path) {
     logLevel: 'error',
     publicDir: false,
     plugins: [scriptsOnly()],
-    build: { ssr: join(root, path), write: false, target: 'node20', rolldownOptions: { output: { codeSplitting: false, minify: false } } },
+    build: {
+      ssr: join(root, path),
+      write: false,
+      target: 'node20',
+      rolldownOptions: { experimental: { lazyBarrel: true }, output: { codeSplitting: false, minify: false } },
+    },
   });
   return output[0].code;
 }

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { disableInlining, HEAP_FLAGS } from './engine-flags.mjs';
+import { disableInlining, STARTUP_FLAGS } from './engine-flags.mjs';
 import { isOutdated, needsInstall } from './freshness.mjs';
 import { root } from './paths.mjs';
 import { serveFolder } from './static-server.mjs';
@@ -48,7 +48,7 @@ const folder = join(root, 'dist');
 let bundled;
 if (isOutdated() || !(isWholeBuild(folder) || pendingPlan(folder))) {
   console.log('Building the lab …');
-  bundled = once(fork(join(root, 'scripts/start-bundle.mjs'), { execArgv: HEAP_FLAGS }), 'exit');
+  bundled = once(fork(join(root, 'scripts/start-bundle.mjs'), { execArgv: STARTUP_FLAGS }), 'exit');
 }
 // The packages may have come only just now, so what needs them is loaded here.
 const { loadBridge } = await import('./load.mjs');

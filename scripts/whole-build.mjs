@@ -12,7 +12,7 @@ export const isWholeBuild = (folder) => existsSync(join(folder, 'index.html')) &
 /**
  * Returns the plan of a build that has its bundle but isn't finished.
  * @param {string} folder
- * @returns {import('./prepared/clusters.ts').Plan | undefined}
+ * @returns {import('./prepared/plan.ts').Plan | undefined}
  */
 export function pendingPlan(folder) {
   const text = existsSync(join(folder, UNFINISHED)) && readFileSync(join(folder, UNFINISHED), 'utf8');

@@ -3,7 +3,9 @@
  * libraries, API and host again; here all entries are built together, and what they share is a file of its own, fetched once.
  * In the page, the URL of an entry's source becomes that of its built file. The dev server needs nothing of it.
  */
+import { fork } from 'node:child_process';
 import { readdirSync } from 'node:fs';
+import { getPriority, setPriority } from 'node:os';
 import { basename, join } from 'node:path';
 import { build, minifySync } from 'vite';
 import { scriptsInAscii } from './ascii.mjs';
@@ -11,7 +13,7 @@ import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
 import { scriptsOnly } from './scripts-only.mjs';
-import { graphOf, withEntries } from './worker-entries.mjs';
+import { graphOf } from './worker-entries.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
 export const workerEntries = readdirSync(join(root, 'workers'))
@@ -90,6 +92,20 @@ export async function buildWorkers(format = 'es') {
   return (await Promise.all([bundle(machines, { format, codeSplitting }), ...ALONE.map((name) => bundle([name], { format }))])).flat();
 }
 
+/** Resolves to what workers-bundle.mjs sends. That process prints its own warnings and errors, and ends when it's disconnected. */
+function buildWorkersAside() {
+  return new Promise((resolve, reject) => {
+    const child = fork(join(root, 'scripts/workers-bundle.mjs'), { execArgv: [], serialization: 'advanced' });
+    // The Svelte compiler takes longest and has only one thread, so this process's many threads yield to it.
+    if (child.pid) setPriority(child.pid, Math.max(getPriority(), 5));
+    child.on('error', reject).on('exit', () => reject(new Error("The workers couldn't be bundled.")));
+    child.once('message', (result) => {
+      resolve(result);
+      child.disconnect();
+    });
+  });
+}
+
 /** Builds the workers beside the page, hands their files to the page's build, and puts their built URLs into the page. */
 export function workersInOneBuild() {
   let chunks = [];
@@ -104,10 +120,7 @@ export function workersInOneBuild() {
       // The lab in one file packs its workers itself, and uses none of their addresses.
       isSingle = this.environment.config.mode === 'single';
       if (isSingle) return;
-      built = buildWorkers().then(async (all) => {
-        chunks = all;
-        files = await withEntries(chunks);
-      });
+      built = buildWorkersAside().then((result) => ({ chunks, files } = result));
       // The hooks below report a failure.
       void Promise.allSettled([built]);
     },

@@ -41,6 +41,10 @@ export function preparedClusters(): Plugin {
       // The hooks below wait for the same promises, and report a failure.
       void Promise.allSettled([config.mode === 'start' ? opened : opened.then(prepareAll)]);
     },
+    async buildStart() {
+      // Planning would be slow once the Svelte compiler keeps this thread busy.
+      await opened;
+    },
     load: { filter: { id: LIST }, handler: async () => addressesModule(await opened, config.mode === 'single') },
     renderStart: {
       // Vite is about to empty the folder, and a half-deleted build must not look whole either.

@@ -2,11 +2,12 @@
 /** Decides which cluster is prepared when: several at once, each after its base, and first the one that a learner is waiting for. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { loadModule } from '../load.mjs';
 import { writeAtomically } from '../whole-build.mjs';
 import { cacheFolder, sourceHash } from './cache.mjs';
 import { createThreads } from './threads.mjs';
 
-/** @import { Plan, PlannedFile } from './clusters.ts' */
+/** @import { Plan, PlannedFile } from './plan.ts' */
 /** @import { Threads } from './threads.mjs' */
 
 const KEPT_MS = 7 * 24 * 60 * 60 * 1_000;
@@ -39,7 +40,7 @@ export function createPreparation({ plan, folder, threads, concurrency }) {
     running++;
     try {
       const baseFile = base === undefined ? undefined : readFileSync(join(folder, base));
-      writeAtomically(join(folder, name), await threads.run({ file: [spec, plan.wallMs, baseFile] }));
+      writeAtomically(join(folder, name), await threads.run([spec, plan.wallMs, baseFile]));
       return join(folder, name);
     } finally {
       running--;
@@ -89,13 +90,13 @@ export function createPreparation({ plan, folder, threads, concurrency }) {
 /**
  * @param {string} path
  * @param {string} sources
- * @param {Threads} threads
  * @returns {Promise<Plan>}
  */
-async function cachedPlan(path, sources, threads) {
+async function cachedPlan(path, sources) {
   const cached = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : undefined;
   if (cached && Date.now() - cached.wallMs < KEPT_MS) return cached;
-  const plan = await threads.run({ plan: [sources, Date.now() - AGE_MS] });
+  const { planClusters } = /** @type {typeof import('./plan.ts')} */ (await loadModule('scripts/prepared/plan.ts'));
+  const plan = planClusters(sources, Date.now() - AGE_MS);
   writeAtomically(path, JSON.stringify(plan));
   return plan;
 }
@@ -107,7 +108,7 @@ async function cachedPlan(path, sources, threads) {
 export async function openPreparation(cores, plan) {
   const sources = plan?.sources ?? sourceHash();
   const folder = cacheFolder(sources);
-  const threads = await createThreads(folder);
-  plan ??= await cachedPlan(join(folder, 'plan.json'), sources, threads);
+  const threads = createThreads(folder);
+  plan ??= await cachedPlan(join(folder, 'plan.json'), sources);
   return createPreparation({ plan, folder, threads, concurrency: Math.max(1, Math.min(cores, THREADS_MAX)) });
 }

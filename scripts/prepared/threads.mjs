@@ -12,23 +12,30 @@ const resourceLimits = { maxYoungGenerationSizeMb: 192 };
 
 /**
  * @typedef {object} Threads
- * @property {(request: import('./thread.ts').Request) => Promise<any>} run Uses an idle thread, or starts another.
+ * @property {(request: import('./thread.ts').Request) => Promise<Uint8Array>} run Uses an idle thread, or starts another.
  * @property {() => Promise<unknown>} close
  */
 
 /**
  * @param {string} folder The bundled script is kept here.
- * @returns {Promise<Threads>}
+ * @returns {Threads}
  */
-export async function createThreads(folder) {
+export function createThreads(folder) {
   const script = join(folder, 'thread.mjs');
-  if (!existsSync(script)) writeAtomically(script, await bundleModule('scripts/prepared/thread.ts'));
+  async function bundle() {
+    if (!existsSync(script)) writeAtomically(script, await bundleModule('scripts/prepared/thread.ts'));
+  }
+  /** @type {Promise<void> | undefined} */
+  let bundled;
+  let isClosed = false;
   /** @type {Set<Worker>} */
   const all = new Set();
   /** @type {Worker[]} */
   const idle = [];
   return {
     async run(request) {
+      await (bundled ??= bundle());
+      if (isClosed) throw new Error('The build has ended.');
       const worker = idle.pop() ?? new Worker(script, { resourceLimits });
       all.add(worker);
       worker.postMessage(request);
@@ -36,6 +43,9 @@ export async function createThreads(folder) {
       idle.push(worker);
       return result;
     },
-    close: () => Promise.all([...all].map((worker) => worker.terminate())),
+    close() {
+      isClosed = true;
+      return Promise.all([...all].map((worker) => worker.terminate()));
+    },
   };
 }

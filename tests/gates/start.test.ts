@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import type { ClusterSpec } from '#lab';
 import { finishBuild } from '../../scripts/finish-build.mjs';
 import { needsBuild } from '../../scripts/freshness.mjs';
-import type { Plan } from '../../scripts/prepared/clusters.ts';
+import type { Plan } from '../../scripts/prepared/plan.ts';
 import { createPreparation } from '../../scripts/prepared/preparation.mjs';
 import type { Request } from '../../scripts/prepared/thread.ts';
 import { serveFolder } from '../../scripts/static-server.mjs';
@@ -42,10 +42,9 @@ afterEach(() => rmSync(checkout, { recursive: true, force: true }));
 async function start(concurrency: number) {
   const running = new Map<number, (error?: Error) => void>();
   const run = (request: Request) =>
-    new Promise((resolve, reject) => {
-      if (!('file' in request)) throw new Error('The build already has a plan.');
-      const [{ workers }, , base] = request.file;
-      running.set(workers, (error) => (error ? reject(error) : resolve(`cluster ${workers} on ${base ?? 'nothing'}`)));
+    new Promise<Uint8Array>((resolve, reject) => {
+      const [{ workers }, , base] = request;
+      running.set(workers, (error) => (error ? reject(error) : resolve(Buffer.from(`cluster ${workers} on ${base ?? 'nothing'}`))));
     });
   const folder = join(checkout, 'dist');
   const threads = { run, close: () => Promise.resolve() };

@@ -1,7 +1,8 @@
 /** The build names the files of the prepared clusters before it makes them, and browsers keep a file of one name forever. */
 import { expect, test } from 'vitest';
 import { completeSpec } from '#lab';
-import { clusterFile, planClusters } from '../../../scripts/prepared/clusters.ts';
+import { clusterFile } from '../../../scripts/prepared/clusters.ts';
+import { planClusters } from '../../../scripts/prepared/plan.ts';
 import { FIRST_CLUSTER } from '../../../src/ui/first-cluster.ts';
 
 const WALL_MS = Date.UTC(2026, 0, 1);

@@ -1,0 +1,57 @@
+/** Lists the clusters that the build ships: the page's first one, and those of the lessons. It doesn't load the simulator. */
+import { createHash } from 'node:crypto';
+import { completeSpec, shapeKey, type ClusterSpec } from '#lab';
+import { english } from '../../src/lessons/content/english.ts';
+import { PATH } from '../../src/lessons/content/path.ts';
+import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
+import { FIRST_CLUSTER } from '../../src/ui/first-cluster.ts';
+
+/** Returns each shape once, by its key. A lesson that names a seed boots. */
+function shapes(): Map<string, ClusterSpec> {
+  const ofLessons = PATH.map((id) => readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`));
+  const specs = [FIRST_CLUSTER, ...ofLessons].filter(({ seed }) => seed === undefined);
+  return new Map(specs.map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
+}
+
+const PLAIN_SHAPES = [1, 2].map((workers) => shapeKey(completeSpec({ controlPlanes: 1, workers })));
+
+export interface PlannedFile {
+  readonly key: string;
+  readonly spec: ClusterSpec;
+  readonly name: string;
+  /** The name of the file that this one builds on. A base has no base itself. */
+  readonly base?: string | undefined;
+}
+
+/**
+ * The simulator is deterministic, so the sources and the clock decide every byte of a cluster. Their hash can therefore name a file, and
+ * the page can be bundled before the file exists. The first screen's cluster comes first.
+ */
+export interface Plan {
+  readonly sources: string;
+  readonly wallMs: number;
+  readonly files: readonly PlannedFile[];
+}
+
+/** Estimates a cluster's size. A control plane node stores much more than a worker node. */
+const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec): number =>
+  4 * controlPlanes + workers + (topology === 'stacked' ? 0 : etcdMembers);
+
+/**
+ * Clusters have most of their bytes in common, so most build on another: the one of their topology that is nearest in size. The first
+ * one and the plain small ones, which most lessons use, stand alone, because a second file would slow their start noticeably. So does
+ * the smallest of any other topology.
+ */
+export function planClusters(sources: string, wallMs: number): Plan {
+  const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
+  const clusters = [...shapes()].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin` }));
+  const bases = clusters.filter(({ key }, at) => at === 0 || PLAIN_SHAPES.includes(key));
+  for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))
+    if (!bases.some(({ spec }) => spec.topology === cluster.spec.topology)) bases.push(cluster);
+  const files = clusters.map((cluster) => {
+    const distance = ({ spec }: typeof cluster): number => Math.abs(sizeOf(spec) - sizeOf(cluster.spec));
+    const alike = bases.includes(cluster) ? [] : bases.filter(({ spec }) => spec.topology === cluster.spec.topology);
+    return { ...cluster, base: alike.sort((one, other) => distance(one) - distance(other))[0]?.name };
+  });
+  return { sources, wallMs, files };
+}
