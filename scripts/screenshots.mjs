@@ -1,5 +1,5 @@
 /**
- * `npm run screenshots`: the pictures of docs/TOUR.md and README.md, taken from the built lab in a headless Chromium by doing what the
+ * `npm run screenshots`: the pictures of docs/learn/TOUR.md and README.md, taken from the built lab in a headless Chromium by doing what the
  * tour says. Needs a build. `--only name` takes one picture again. `--screens` takes every screen in four sizes, light and dark,
  * into test-results/screens instead.
  */

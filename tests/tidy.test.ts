@@ -1,4 +1,4 @@
-/** The architecture rules of docs/ARCHITECTURE.md and docs/STYLE.md, held against the whole repository. Each rule is proven in tests/gates. */
+/** The architecture rules of docs/contribute/ARCHITECTURE.md and docs/contribute/STYLE.md, held against the whole repository. Each rule is proven in tests/gates. */
 import { describe, expect, test } from 'vitest';
 import { circleProblems } from './gates/circles.ts';
 import { openingProblems } from './gates/comments.ts';
@@ -102,7 +102,7 @@ describe('the architecture', () => {
   });
 
   test('every dependency is explained and exact, and every entry point leads into a module', () => {
-    expect(packageProblems(manifest, readText('docs/DEPENDENCIES.md'))).toEqual([]);
+    expect(packageProblems(manifest, readText('docs/contribute/DEPENDENCIES.md'))).toEqual([]);
   });
 
   test('the lock file names no host', () => {

@@ -1,4 +1,4 @@
-# Builds the lab and publishes it on GitHub Pages. docs/HOSTING.md lists the clicks that turn this on in a fork.
+# Builds the lab and publishes it on GitHub Pages. docs/teach/HOSTING.md lists the clicks that turn this on in a fork.
 name: Publish the lab
 
 on:

@@ -1,4 +1,4 @@
-/** The pictures of docs/TOUR.md and README.md, taken by doing what the tour says. */
+/** The pictures of docs/learn/TOUR.md and README.md, taken by doing what the tour says. */
 
 /** A terminal line as a student types it, and the prompt that follows. */
 async function type(page, line) {

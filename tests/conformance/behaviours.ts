@@ -34,7 +34,7 @@ export function testOf(behaviour: Behaviour): { readonly path: string; readonly 
   return { path: behaviour.test.slice(0, at), title: behaviour.test.slice(at + 2) };
 }
 
-/** The chapter of docs/CONFORMANCE.md: how many have a test, and why the others have none. */
+/** The chapter of docs/reference/CONFORMANCE.md: how many have a test, and why the others have none. */
 export function behavioursChapter(parts: readonly Part[]): string {
   const rows = parts.map(({ name, behaviours }) => `| ${name} | ${behaviours.filter(testOf).length} of ${behaviours.length} |`);
   const reasons = parts.flatMap(({ name, behaviours }) => {

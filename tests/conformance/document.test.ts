@@ -1,11 +1,11 @@
-/** docs/CONFORMANCE.md must agree with the lists that it's generated from. */
+/** docs/reference/CONFORMANCE.md must agree with the lists that it's generated from. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { differingSteps, documentOf, loadReasons, loadResults } from './document.ts';
 import { loadFloors, loadScenarios } from './scenarios.ts';
 
 test('the document is up to date (npm run conformance -- --print)', () => {
-  expect(readFileSync('docs/CONFORMANCE.md', 'utf8')).toBe(documentOf(loadResults()));
+  expect(readFileSync('docs/reference/CONFORMANCE.md', 'utf8')).toBe(documentOf(loadResults()));
 });
 
 test('every scenario has a floor and a row', () => {

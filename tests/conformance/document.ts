@@ -1,9 +1,9 @@
-/** What became of the recorded sessions, and docs/CONFORMANCE.md, which is printed from it and from the list of behaviours. */
+/** What became of the recorded sessions, and docs/reference/CONFORMANCE.md, which is printed from it and from the list of behaviours. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { behavioursChapter, loadBehaviours } from './behaviours.ts';
 import { loadFloors } from './scenarios.ts';
 
-const DOCUMENT = 'docs/CONFORMANCE.md';
+const DOCUMENT = 'docs/reference/CONFORMANCE.md';
 const RESULTS = 'tests/conformance/results.json';
 
 /** Who typed: a real kubectl over the bridge, or ours at the workstation. */
@@ -66,7 +66,7 @@ Each session is replayed in three ways:
 - **lab kubectl**: the lab's own kubectl runs on that lab's workstation.
 - **simulated**: the lab's own kubectl runs in a simulated cluster. \`npm test\` fails unless exactly the listed steps differ.
 
-\`npm run conformance\` measures the first two and generates this page from [tests/conformance](../tests/conformance/README.md). They run in real time, so a race can end differently in the next run.
+\`npm run conformance\` measures the first two and generates this page from [tests/conformance](../../tests/conformance/README.md). They run in real time, so a race can end differently in the next run.
 
 | Scenario | ${COLUMNS.join(' | ')} |
 | --- | --- | --- | --- |

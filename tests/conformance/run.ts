@@ -1,5 +1,5 @@
 /**
- * Plays the scenarios over a bridge and writes docs/CONFORMANCE.md: `npm run conformance -- [--server URL] [--way real|ours|both] [--only 07,09] [--show]`.
+ * Plays the scenarios over a bridge and writes docs/reference/CONFORMANCE.md: `npm run conformance -- [--server URL] [--way real|ours|both] [--only 07,09] [--show]`.
  * With --print nothing is played: the document is written from the last results.
  * Without --server it starts the lab itself. Each scenario gets a fresh cluster.
  */

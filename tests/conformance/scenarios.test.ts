@@ -1,6 +1,6 @@
 /**
  * This test replays the recorded sessions with the lab's kubectl in a simulated cluster. Exactly the steps in floors.json must differ.
- * After you edit that file, run `npm run conformance -- --print` to update docs/CONFORMANCE.md.
+ * After you edit that file, run `npm run conformance -- --print` to update docs/reference/CONFORMANCE.md.
  */
 import { describe, expect, it } from 'vitest';
 import { play } from './play.ts';

@@ -1,6 +1,6 @@
 /**
  * These tables define the architecture: which module may import which, and which packages each may use. Everything else is forbidden.
- * A change here changes the architecture, so a surprising one needs a record in docs/adr.
+ * A change here changes the architecture, so a surprising one needs a record in docs/contribute/adr.
  */
 
 const clientModules = ['apimachinery', 'api', 'client', 'host'] as const;

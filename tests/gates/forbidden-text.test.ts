@@ -39,7 +39,7 @@ test('a package without an explanation, a loose version, an entry point without 
   const sound = { dependencies, devDependencies: { native: 'npm:typescript@7.0.2' }, imports: { '#raft': './src/raft/index.ts' } };
   const explained = `| ${[...named, 'native'].join(', ')} |`;
   expect(packageProblems(sound, explained)).toEqual([]);
-  expect(packageProblems(sound, explained.replace('comlink', ''))).toEqual(['comlink is not explained in docs/DEPENDENCIES.md']);
+  expect(packageProblems(sound, explained.replace('comlink', ''))).toEqual(['comlink is not explained in docs/contribute/DEPENDENCIES.md']);
   expect(packageProblems({ ...sound, devDependencies: { native: '^1.0.0' } }, explained)[0]).toContain('not exact');
   expect(packageProblems({ ...sound, imports: { '#helpers': './a.ts' } }, explained)[0]).toContain('not the entry point of a module');
   const rest = Object.fromEntries(Object.entries(dependencies).filter(([name]) => name !== 'yaml'));

@@ -8,7 +8,7 @@ export interface Manifest {
   readonly imports: Readonly<Record<string, string>>;
 }
 
-/** Dependencies that docs/DEPENDENCIES.md does not explain, versions that are not exact, entry points that lead nowhere, rules about nothing. */
+/** Dependencies that docs/contribute/DEPENDENCIES.md does not explain, versions that are not exact, entry points that lead nowhere, rules about nothing. */
 export function packageProblems(manifest: Manifest, explained: string): string[] {
   const all = { ...manifest.dependencies, ...manifest.devDependencies };
   const words = new Set(explained.split(/[\s|,*]+/));
@@ -17,7 +17,7 @@ export function packageProblems(manifest: Manifest, explained: string): string[]
   const aliases = Object.keys(manifest.imports).filter((alias) => !(alias.slice(1) in allowedImports));
   const unknown = packages.filter(({ name }) => !name.endsWith(':') && !(name in all));
   return [
-    ...unexplained.map((name) => `${name} is not explained in docs/DEPENDENCIES.md`),
+    ...unexplained.map((name) => `${name} is not explained in docs/contribute/DEPENDENCIES.md`),
     ...loose.map(([name, version]) => `the version of ${name} is not exact: ${version}`),
     ...aliases.map((alias) => `${alias} is not the entry point of a module`),
     ...unknown.map(({ name }) => `tests/gates/architecture.ts has a rule about ${name}, which is not installed`),

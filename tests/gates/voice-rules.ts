@@ -1,5 +1,5 @@
 /**
- * The wording that docs/STYLE.md rules out, and the official terms that each core lesson has to teach. A pattern matches the mistake and not
+ * The wording that docs/contribute/STYLE.md rules out, and the official terms that each core lesson has to teach. A pattern matches the mistake and not
  * the bare word: "go on" is banned, but "go on the next node" and "a port is open" are ordinary English.
  */
 

@@ -1,4 +1,4 @@
-/** The statements of the chapter on Kubernetes' architecture, and docs/CHAPTER.md as it follows from them and the lessons' `covers`. */
+/** The statements of the chapter on Kubernetes' architecture, and docs/learn/CHAPTER.md as it follows from them and the lessons' `covers`. */
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 
 /** A topic, and the URL of the screen that shows it. */
@@ -44,7 +44,7 @@ export const STATEMENTS: Readonly<Record<string, Statement>> = {
 /** In the order of the path. */
 export const allLessons = async (): Promise<Lesson[]> => Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
 
-/** The text of docs/CHAPTER.md. */
+/** The text of docs/learn/CHAPTER.md. */
 export function chapterOf(lessons: readonly Lesson[]): string {
   const rows = Object.entries(STATEMENTS).map(([statement, [topic, screen]]) => {
     const names = lessons.filter(({ covers }) => covers.includes(statement)).map(({ id, title }) => `${title} (\`${id}\`)`);

@@ -1,4 +1,4 @@
-/** Generates docs/COMPETENCIES.md from the front matter of the lessons and the tasks. */
+/** Generates docs/learn/COMPETENCIES.md from the front matter of the lessons and the tasks. */
 import { COMPETENCIES, DOMAIN_WEIGHTS, type Domain, type Lesson, type TaskHead } from '#lessons';
 
 /** In the order of their weights. */
@@ -59,7 +59,7 @@ export function competencyPage(lessons: readonly Tagged[], tasks: readonly Tagge
 
 This page maps the ${COMPETENCIES.length} competencies of the Certified Kubernetes Administrator exam to the lab's lessons and its ${tasks.length} [tasks](PRACTICE.md). Open one with \`?lesson=ID\` or \`?task=ID\`.
 
-The domains, weights and competencies come from the [curriculum](https://github.com/cncf/curriculum) of the Cloud Native Computing Foundation, version 1.35, and are shortened here. The lessons and tasks are model-written, and none comes from an exam. [DIFFERENCES.md](DIFFERENCES.md) says what you can't practice in the lab.
+The domains, weights and competencies come from the [curriculum](https://github.com/cncf/curriculum) of the Cloud Native Computing Foundation, version 1.35, and are shortened here. The lessons and tasks are model-written, and none comes from an exam. [DIFFERENCES.md](../reference/DIFFERENCES.md) says what you can't practice in the lab.
 
 <!-- \`npm run chapter\` generates this file from the front matter of the lessons and the tasks. -->
 

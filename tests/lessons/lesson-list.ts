@@ -1,4 +1,4 @@
-/** Generates docs/LESSON-LIST.md from the lessons' front matter. */
+/** Generates docs/learn/LESSON-LIST.md from the lessons' front matter. */
 import { trackOf, type Lesson } from '#lessons';
 
 const PART_TITLES: Record<Lesson['part'], string> = {

@@ -1,4 +1,4 @@
-/** `npm run chapter` writes docs/CHAPTER.md, docs/LESSON-LIST.md and docs/COMPETENCIES.md. */
+/** `npm run chapter` writes docs/learn/CHAPTER.md, docs/learn/LESSON-LIST.md and docs/learn/COMPETENCIES.md. */
 import { writeFileSync } from 'node:fs';
 import { taskHeads } from '#lessons';
 import { allLessons, chapterOf } from './chapter.ts';
@@ -6,6 +6,6 @@ import { competencyPage } from './competency-map.ts';
 import { lessonListPage } from './lesson-list.ts';
 
 const lessons = await allLessons();
-writeFileSync('docs/CHAPTER.md', chapterOf(lessons));
-writeFileSync('docs/LESSON-LIST.md', lessonListPage(lessons));
-writeFileSync('docs/COMPETENCIES.md', competencyPage(lessons, await taskHeads()));
+writeFileSync('docs/learn/CHAPTER.md', chapterOf(lessons));
+writeFileSync('docs/learn/LESSON-LIST.md', lessonListPage(lessons));
+writeFileSync('docs/learn/COMPETENCIES.md', competencyPage(lessons, await taskHeads()));

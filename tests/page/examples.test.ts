@@ -13,7 +13,7 @@ import { browserPath } from './chromium.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
-const snippets = [...read('docs/TEACHING.md').matchAll(/```html\n([^`]+)```/g)].map(([, html]) => html!);
+const snippets = [...read('docs/teach/TEACHING.md').matchAll(/```html\n([^`]+)```/g)].map(([, html]) => html!);
 
 let site: CourseSite;
 const frame = (at = 0) => site.page.locator('iframe').nth(at).contentFrame();

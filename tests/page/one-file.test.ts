@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('it is no larger than the docs say', () => {
-  const [, most] = /The file is smaller than (\d+) MiB/.exec(readFileSync('docs/HOSTING.md', 'utf8')) ?? [];
+  const [, most] = /The file is smaller than (\d+) MiB/.exec(readFileSync('docs/teach/HOSTING.md', 'utf8')) ?? [];
   expect(statSync(file).size / 1024 ** 2).toBeLessThan(Number(most));
 });
 

@@ -1,4 +1,4 @@
-/** Compares `helm template` with the real Helm for any charts on this computer. docs/TESTING.md explains the report. */
+/** Compares `helm template` with the real Helm for any charts on this computer. docs/contribute/TESTING.md explains the report. */
 import { parseArgs } from 'node:util';
 import { compareTemplates, withBothHelms } from './helm-template.ts';
 

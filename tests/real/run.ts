@@ -1,4 +1,4 @@
-/** `npm run test:real`: compares the lab with a real control plane. docs/TESTING.md explains the report. */
+/** `npm run test:real`: compares the lab with a real control plane. docs/contribute/TESTING.md explains the report. */
 import { parseArgs } from 'node:util';
 import { errorMessage } from '#stdlib';
 import { baseNames } from './bases.ts';
@@ -61,7 +61,7 @@ function parseInteger(flag: string, text: string, min: number, max = 1_000_000):
 function requirePrograms(programs: readonly string[]): void {
   const missing = [...new Set(programs)].filter((program) => !findProgram(program));
   if (missing.length > 0)
-    throw new Error(`This test needs ${missing.join(', ')} on the PATH; docs/TESTING.md explains how to install them.`);
+    throw new Error(`This test needs ${missing.join(', ')} on the PATH; docs/contribute/TESTING.md explains how to install them.`);
 }
 
 async function withRealServer<T>(hasControllers: boolean, { port }: Options, task: (real: RealServer) => Promise<T>): Promise<T> {

@@ -1,4 +1,4 @@
-/** docs/API.md describes every member, event and fault of a real lab, and its examples print what their comments say. */
+/** docs/reference/API.md describes every member, event and fault of a real lab, and its examples print what their comments say. */
 import { runInThisContext } from 'node:vm';
 import { afterAll, expect, test } from 'vitest';
 import type { Lab, LabEvents } from '#lab';
@@ -6,7 +6,7 @@ import { faults } from '#lab/faults';
 import { createLab } from '../../src/lab/library/simulated.ts';
 import { readText } from '../gates/source.ts';
 
-const page = readText('docs/API.md');
+const page = readText('docs/reference/API.md');
 const lab = await createLab();
 afterAll(() => lab.close());
 

@@ -16,7 +16,7 @@ afterAll(async () => {
 
 /** Runs each line of the shell blocks in a section of the manual, and returns what they print. */
 async function followManual(heading: string): Promise<string> {
-  const section = readFileSync('docs/HELM.md', 'utf8').split(`\n## ${heading}\n`)[1]!.split('\n## ')[0]!;
+  const section = readFileSync('docs/learn/HELM.md', 'utf8').split(`\n## ${heading}\n`)[1]!.split('\n## ')[0]!;
   let printed = '';
   for (const [, block] of section.matchAll(/```sh\n(.*?)\n```/gs)) {
     for (const line of block!.split('\n')) printed += await student.sh(line);

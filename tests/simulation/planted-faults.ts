@@ -1,6 +1,6 @@
 /**
  * Faults planted one at a time, each of which the simulation must catch: a text of a source file is replaced by another one while the
- * simulation is bundled, nothing on disk is touched. Run by `planted.ts`, kept in docs/TESTING.md.
+ * simulation is bundled, nothing on disk is touched. Run by `planted.ts`, kept in docs/contribute/TESTING.md.
  */
 
 /** A fault: what it comes to, and how it is planted. */

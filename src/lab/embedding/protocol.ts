@@ -1,4 +1,4 @@
-/** What the lab in a frame and the page around it say to each other by `postMessage`. docs/EMBEDDING.md tells it to authors of such pages. */
+/** What the lab in a frame and the page around it say to each other by `postMessage`. docs/teach/EMBEDDING.md tells it to authors of such pages. */
 import type { LabEvents } from '#lab';
 
 /** The version of the protocol, which every message carries as `tabernetes`. */

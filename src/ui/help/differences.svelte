@@ -1,4 +1,4 @@
-<!-- Where the lab differs from a real cluster: docs/DIFFERENCES.md, fetched when asked for. -->
+<!-- Where the lab differs from a real cluster: docs/reference/DIFFERENCES.md, fetched when asked for. -->
 <script lang="ts">
   import { helpTexts } from '../language/en/help.ts';
   import { reasonOf } from '../language/reason-of.ts';
@@ -7,7 +7,7 @@
   import FailureText from '../frame/failure-text.svelte';
 
   // The page is loaded as text, from the one place where it is written.
-  const pages = import.meta.glob<string>('/docs/DIFFERENCES.md', { query: '?raw', import: 'default' });
+  const pages = import.meta.glob<string>('/docs/reference/DIFFERENCES.md', { query: '?raw', import: 'default' });
 
   const texts = $derived(helpTexts().differences);
 

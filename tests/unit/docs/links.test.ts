@@ -44,5 +44,5 @@ test.each(pages)('%s names nothing that is missing', (page) => {
 
 test('a missing page, anchor, source file and script are found', () => {
   const text = '[a](NONE.md) [b](LIMITS.md#none) [c](LIMITS.md#pods) `src/none.ts` `src/main.ts` `npm run none` `npm run build`';
-  expect(missingNames('docs/README.md', text)).toEqual(['NONE.md', 'LIMITS.md#none', 'src/none.ts', 'none']);
+  expect(missingNames('docs/reference/API.md', text)).toEqual(['NONE.md', 'LIMITS.md#none', 'src/none.ts', 'none']);
 });

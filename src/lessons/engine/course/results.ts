@@ -1,4 +1,4 @@
-/** What a learner hands in: the newest attempt at each lesson, and their quizzes, tasks and exams. Pure. docs/TEACHING.md explains the fields. */
+/** What a learner hands in: the newest attempt at each lesson, and their quizzes, tasks and exams. Pure. docs/teach/TEACHING.md explains the fields. */
 import { examScore, type ExamRecord } from '../exam/exam-record.ts';
 import type { LessonHead } from '../file/lesson.ts';
 import type { TaskHead } from '../file/task.ts';

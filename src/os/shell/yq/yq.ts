@@ -1,4 +1,4 @@
-/** Mike Farah's yq, version 4. docs/DIFFERENCES.md lists the formats and operators that it refuses. */
+/** Mike Farah's yq, version 4. docs/reference/DIFFERENCES.md lists the formats and operators that it refuses. */
 import { exhaustionText, FileError, INPUT_LENGTH_MAX, MemoryExhausted, type Process, type Program } from '#host';
 import { Base64Error, errorMessage, FlagError, PatternError, type Flags } from '#stdlib';
 import { YamlError } from '#stdlib/yaml';

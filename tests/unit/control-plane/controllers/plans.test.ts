@@ -384,9 +384,9 @@ describe('--controllers', () => {
     expect(names([])).toEqual(names(['*']));
   });
 
-  it('knows every controller of kube-controller-manager 1.33, or docs/DIFFERENCES.md says why not', () => {
+  it('knows every controller of kube-controller-manager 1.33, or docs/reference/DIFFERENCES.md says why not', () => {
     const own = new Set(controllers.map(({ name }) => name));
-    const said = readFileSync('docs/DIFFERENCES.md', 'utf8');
+    const said = readFileSync('docs/reference/DIFFERENCES.md', 'utf8');
     expect(KNOWN.filter((name) => !own.has(name) && !said.includes(name))).toEqual([]);
     expect(KNOWN.filter((name) => own.has(name) && said.includes(`\`${name}\``))).toEqual([]);
     // What is none of them has another's place in a real cluster.

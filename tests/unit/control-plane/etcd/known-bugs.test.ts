@@ -1,4 +1,4 @@
-/** The correctness bugs that etcd's own robustness tests list, each as the smallest thing that would show it here. What cannot happen here at all is told in docs/TESTING.md. */
+/** The correctness bugs that etcd's own robustness tests list, each as the smallest thing that would show it here. What cannot happen here at all is told in docs/contribute/TESTING.md. */
 import { describe, expect, it } from 'vitest';
 import type { etcd } from '#contracts';
 import type { LogRequest } from '../../../../src/control-plane/etcd/requests.ts';

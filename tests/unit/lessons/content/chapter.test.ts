@@ -1,4 +1,4 @@
-/** docs/CHAPTER.md is current, has no empty row, and its addresses lead to screens. */
+/** docs/learn/CHAPTER.md is current, has no empty row, and its addresses lead to screens. */
 import { readFileSync } from 'node:fs';
 import { taskHeads } from '#lessons';
 import { expect, it } from 'vitest';
@@ -11,13 +11,13 @@ import { lessonListPage } from '../../../lessons/lesson-list.ts';
 const lessons = await allLessons();
 
 it('is as "npm run chapter" writes it', () => {
-  expect(readFileSync('docs/CHAPTER.md', 'utf8')).toBe(chapterOf(lessons));
-  expect(readFileSync('docs/LESSON-LIST.md', 'utf8')).toBe(lessonListPage(lessons));
+  expect(readFileSync('docs/learn/CHAPTER.md', 'utf8')).toBe(chapterOf(lessons));
+  expect(readFileSync('docs/learn/LESSON-LIST.md', 'utf8')).toBe(lessonListPage(lessons));
 });
 
 it('maps each of the 27 CKA competencies to a lesson and a task', async () => {
   const page = competencyPage(lessons, await taskHeads());
-  expect(readFileSync('docs/COMPETENCIES.md', 'utf8')).toBe(page);
+  expect(readFileSync('docs/learn/COMPETENCIES.md', 'utf8')).toBe(page);
   const rows = page.split('\n').filter((line) => /^\|.*`/.test(line));
   expect(rows).toHaveLength(27);
   expect(rows.filter((row) => /\| +\||undefined/.test(row))).toEqual([]);
