@@ -46,12 +46,13 @@ export function documentOf(results: Results): string {
     return total === 0 ? '–' : `**${agree} of ${total} (${((100 * agree) / total).toFixed(1)}%)**`;
   });
   const rows = scenarios.map(({ name, total, columns }) => {
-    const cells = columns.map((steps) => (steps ? `${total - steps.length} of ${total}` : '–'));
-    return `| ${name} | ${cells.join(' | ')} |`;
+    const cells = columns.map((steps) => (steps ? total - steps.length : '–'));
+    return `| ${name} (${total}) | ${cells.join(' | ')} |`;
   });
   const lists = scenarios.flatMap(({ name, columns }) => {
     const items = [...new Set(columns.flatMap((steps) => steps ?? []))].map((step) => {
-      const where = COLUMNS.filter((_, at) => columns[at]?.includes(step)).join(', ');
+      const ways = COLUMNS.filter((_, at) => columns[at]?.includes(step));
+      const where = ways.length === COLUMNS.length ? 'all' : ways.join(', ');
       return `- \`${step.replaceAll('`', "'")}\` (${where}): ${reasons[step] ?? 'The cause is unknown.'}`;
     });
     return items.length === 0 ? [] : [`### ${name}\n\n${items.join('\n')}\n`];
@@ -64,11 +65,11 @@ Each session is replayed in three ways:
 
 - **real kubectl**: kubectl ${results.kubectl} connects to a lab in a browser through the bridge.
 - **lab kubectl**: the lab's own kubectl runs on that lab's workstation.
-- **simulated**: the lab's own kubectl runs in a simulated cluster. \`npm test\` fails unless exactly the listed steps differ.
+- **simulated**: the lab's own kubectl runs in a simulated cluster. A test fails unless exactly the listed steps differ.
 
-\`npm run conformance\` measures the first two and generates this page from [tests/conformance](../../tests/conformance/README.md). They run in real time, so a race can end differently in the next run.
+\`npm run conformance\` measures the first two and generates this page from [tests/conformance](../../tests/conformance/README.md). They run in real time, so a race can end differently in the next run. The table counts the matching steps.
 
-| Scenario | ${COLUMNS.join(' | ')} |
+| Scenario (steps) | ${COLUMNS.join(' | ')} |
 | --- | --- | --- | --- |
 ${rows.join('\n')}
 | **All** | ${sums.join(' | ')} |

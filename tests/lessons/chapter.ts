@@ -1,4 +1,4 @@
-/** The statements of the chapter on Kubernetes' architecture, and docs/learn/CHAPTER.md as it follows from them and the lessons' `covers`. */
+/** The statements of the chapter on Kubernetes' architecture, and the curriculum's section that follows from them and the lessons' `covers`. */
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 
 /** A topic, and the URL of the screen that shows it. */
@@ -44,22 +44,19 @@ export const STATEMENTS: Readonly<Record<string, Statement>> = {
 /** In the order of the path. */
 export const allLessons = async (): Promise<Lesson[]> => Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
 
-/** The text of docs/learn/CHAPTER.md. */
-export function chapterOf(lessons: readonly Lesson[]): string {
+export function chapterSection(lessons: readonly Lesson[]): string {
   const rows = Object.entries(STATEMENTS).map(([statement, [topic, screen]]) => {
-    const names = lessons.filter(({ covers }) => covers.includes(statement)).map(({ id, title }) => `${title} (\`${id}\`)`);
-    return `| ${topic} | \`${statement}\` | ${names.join(' · ')} | \`${screen}\` |`;
+    const names = lessons.filter(({ covers }) => covers.includes(statement)).map(({ id }) => `\`${id}\``);
+    return `| ${topic} (\`${statement}\`) | ${names.join(', ')} | \`${screen}\` |`;
   });
-  return `# The course chapter
+  return `## The course chapter
 
 The lessons cover the chapter "Kubernetes Architecture" of the Linux Foundation's course *Introduction to Kubernetes* (LFS158). This project isn't affiliated with the course.
 
-To open a lesson, add \`?lesson=\` and its ID to the lab's URL. To open a screen, add the text in the last column; the machine names are those of the default cluster. The [lesson list](LESSON-LIST.md) shows the lessons in order.
+To open a screen of the default cluster, add the last column to the lab's URL.
 
-<!-- \`npm run chapter\` generates this file from tests/lessons/chapter.ts and each lesson's \`covers\` field. -->
-
-| Topic | Topic ID | Lessons | Screen |
-| --- | --- | --- | --- |
+| Topic | Lessons | Screen |
+| --- | --- | --- |
 ${rows.join('\n')}
 `;
 }

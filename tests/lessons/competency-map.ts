@@ -1,4 +1,4 @@
-/** Generates docs/learn/COMPETENCIES.md from the front matter of the lessons and the tasks. */
+/** Generates the curriculum's map of CKA competencies from the front matter of the lessons and the tasks. */
 import { COMPETENCIES, DOMAIN_WEIGHTS, type Domain, type Lesson, type TaskHead } from '#lessons';
 
 /** In the order of their weights. */
@@ -40,28 +40,26 @@ const SUBJECTS: Record<string, string> = {
   'troubleshoot-networking': 'Troubleshooting Services and networking',
 };
 
-type Tagged = Pick<Lesson | TaskHead, 'id' | 'title' | 'competencies'>;
+type Tagged = Pick<Lesson | TaskHead, 'id' | 'competencies'>;
 
 const cell = (all: readonly Tagged[], competency: string): string =>
   all
     .filter(({ competencies }) => competencies.includes(competency))
-    .map(({ id, title }) => `${title} (\`${id}\`)`)
-    .join('; ');
+    .map(({ id }) => `\`${id}\``)
+    .join(', ');
 
-export function competencyPage(lessons: readonly Tagged[], tasks: readonly Tagged[]): string {
+export function competencySection(lessons: readonly Tagged[], tasks: readonly Tagged[]): string {
   const sections = Object.entries(DOMAIN_TITLES).map(([domain, title]) => {
     const rows = COMPETENCIES.filter((each) => each.domain === domain).map(
       ({ id }) => `| ${SUBJECTS[id]!} (\`${id}\`) | ${cell(lessons, id)} | ${cell(tasks, id)} |`,
     );
-    return `## ${title} (${DOMAIN_WEIGHTS[domain as Domain]}%)\n\n| Competency | Lessons | Tasks |\n| --- | --- | --- |\n${rows.join('\n')}\n`;
+    return `### ${title} (${DOMAIN_WEIGHTS[domain as Domain]}%)\n\n| Competency | Lessons | Tasks |\n| --- | --- | --- |\n${rows.join('\n')}\n`;
   });
-  return `# CKA competencies
+  return `## CKA competencies
 
-This page maps the ${COMPETENCIES.length} competencies of the Certified Kubernetes Administrator exam to the lab's lessons and its ${tasks.length} [tasks](PRACTICE.md). Open one with \`?lesson=ID\` or \`?task=ID\`.
+These tables map the ${COMPETENCIES.length} competencies of the Certified Kubernetes Administrator exam to the lab's lessons and its ${tasks.length} [tasks](GUIDE.md#practice).
 
 The domains, weights and competencies come from the [curriculum](https://github.com/cncf/curriculum) of the Cloud Native Computing Foundation, version 1.35, and are shortened here. The lessons and tasks are model-written, and none comes from an exam. [DIFFERENCES.md](../reference/DIFFERENCES.md) says what you can't practice in the lab.
-
-<!-- \`npm run chapter\` generates this file from the front matter of the lessons and the tasks. -->
 
 ${sections.join('\n')}`;
 }

@@ -1,4 +1,4 @@
-/** Generates docs/learn/LESSON-LIST.md from the lessons' front matter. */
+/** Generates the curriculum's list of lessons from the lessons' front matter. */
 import { trackOf, type Lesson } from '#lessons';
 
 const PART_TITLES: Record<Lesson['part'], string> = {
@@ -11,22 +11,18 @@ const PART_TITLES: Record<Lesson['part'], string> = {
 
 const totalMinutes = (lessons: readonly Lesson[]): number => lessons.reduce((sum, { minutes }) => sum + minutes, 0);
 const tableRow = ({ id, title, minutes, core }: Lesson): string =>
-  `| ${title} | ${core === undefined ? 'advanced' : 'core'} | ${minutes} | \`?lesson=${id}\` |`;
+  `| ${title}${core === undefined ? ' (advanced)' : ''} | ${minutes} | \`${id}\` |`;
 
-/** Returns the text of the page. `lessons` are in teaching order. */
-export function lessonListPage(lessons: readonly Lesson[]): string {
+/** Returns the text of the section. `lessons` are in teaching order. */
+export function lessonSection(lessons: readonly Lesson[]): string {
   const core = lessons.filter((lesson) => lesson.core !== undefined && trackOf(lesson.part) === 'architecture');
   const parts = Object.entries(PART_TITLES).map(([part, title]) => {
     const rows = lessons.filter((lesson) => lesson.part === part).map(tableRow);
-    return `## ${title}\n\n| Lesson | Kind | Minutes | Link |\n| --- | --- | --- | --- |\n${rows.join('\n')}\n`;
+    return `### ${title}\n\n| Lesson | Minutes | ID |\n| --- | --- | --- |\n${rows.join('\n')}\n`;
   });
-  return `# Lesson list
+  return `## Lessons
 
 The lab has ${lessons.length} lessons, which take about ${totalMinutes(lessons)} minutes. To learn how a cluster works, start with the ${core.length} core lessons of the Architecture track (${totalMinutes(core)} minutes), in this order. If you've never used Kubernetes, start with Kubernetes basics. The advanced lessons are optional. All times are estimates.
-
-Open a lesson under **Learn**, or add its link to the lab's URL. Add \`&lang=de\` for German.
-
-<!-- \`npm run chapter\` generates this file from the lessons' front matter. -->
 
 ${parts.join('\n')}`;
 }

@@ -1,11 +1,7 @@
-/** `npm run chapter` writes docs/learn/CHAPTER.md, docs/learn/LESSON-LIST.md and docs/learn/COMPETENCIES.md. */
+/** `npm run chapter` writes the manual's curriculum. */
 import { writeFileSync } from 'node:fs';
 import { taskHeads } from '#lessons';
-import { allLessons, chapterOf } from './chapter.ts';
-import { competencyPage } from './competency-map.ts';
-import { lessonListPage } from './lesson-list.ts';
+import { allLessons } from './chapter.ts';
+import { CURRICULUM_PATH, curriculumPage } from './curriculum.ts';
 
-const lessons = await allLessons();
-writeFileSync('docs/learn/CHAPTER.md', chapterOf(lessons));
-writeFileSync('docs/learn/LESSON-LIST.md', lessonListPage(lessons));
-writeFileSync('docs/learn/COMPETENCIES.md', competencyPage(lessons, await taskHeads()));
+writeFileSync(CURRICULUM_PATH, curriculumPage(await allLessons(), await taskHeads()));

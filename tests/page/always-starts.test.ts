@@ -10,7 +10,7 @@ import { serveLab } from './serve.ts';
 
 const TINY = '?controlPlanes=1&workers=0';
 const CALM = 'Your browser can’t store data here.';
-const LESSON = /````markdown\n(.*?)````/s.exec(readFileSync('docs/teach/LESSONS.md', 'utf8'))![1]!.replace('workers: 2', 'workers: 1');
+const LESSON = /````markdown\n(.*?)````/s.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!.replace('workers: 2', 'workers: 1');
 
 let site: Awaited<ReturnType<typeof serveLab>>;
 /** As `localhost` the course's page; as 127.0.0.1 the lab's site once more, with the header that GitHub Pages sends. */

@@ -1,11 +1,11 @@
-/** A teacher's way without a build: the example of docs/teach/LESSONS.md from a file and from the site, the author's tools, results and paper. */
+/** A teacher's way without a build: the example of docs/teach/AUTHORING.md from a file and from the site, the author's tools, results and paper. */
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, SMALL, until, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
-const EXAMPLE = /````markdown\n(.*?)````/s.exec(readFileSync('docs/teach/LESSONS.md', 'utf8'))![1]!;
+const EXAMPLE = /````markdown\n(.*?)````/s.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!;
 
 let tab: LabPage;
 beforeAll(async () => void (tab = await openLab(`${SMALL}#learn`)));

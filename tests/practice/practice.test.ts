@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { visit } from '../lessons/visit.ts';
 
-const EXAMPLE = /````markdown\n([^]+?)````/.exec(readFileSync('docs/teach/TASKS.md', 'utf8'))![1]!;
+const EXAMPLE = /\n## Tasks\n[^]+?````markdown\n([^]+?)````/.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!;
 const ID = 'tasks/my-task.md';
 
 async function withTask(text = EXAMPLE) {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { readTask } from '#lessons';
 import { expect, test } from 'vitest';
 
-const EXAMPLE = /````markdown\n([^]+?)````/.exec(readFileSync('docs/teach/TASKS.md', 'utf8'))![1]!;
+const EXAMPLE = /\n## Tasks\n[^]+?````markdown\n([^]+?)````/.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!;
 
 test.each([
   ['kind: task\n', '', 'a task has "kind: task" in its front matter'],

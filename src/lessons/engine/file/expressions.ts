@@ -5,7 +5,7 @@ import { RESOURCES } from '../resources.ts';
 import { LessonError, type Place } from './lesson-error.ts';
 import type { Template } from './lesson.ts';
 
-/** What an expression may name, beside the resources of the API by their plural. docs/teach/LESSONS.md explains each. */
+/** What an expression may name, beside the resources of the API by their plural. docs/teach/AUTHORING.md explains each. */
 const FACTS = [
   'machines',
   'machine',

@@ -96,7 +96,7 @@ export const teach: Catalogue['teach'] = {
   },
   own: {
     title: 'Eine eigene Lektion',
-    lead: 'Eine Lektion ist eine Markdown-Datei. Wie man sie schreibt, zeigt docs/teach/LESSONS.md im Quelltext.',
+    lead: 'Eine Lektion ist eine Markdown-Datei. Wie man sie schreibt, zeigt docs/teach/AUTHORING.md im Quelltext.',
     file: 'Datei öffnen …',
     address: 'Oder ihre URL auf dieser Website',
     open: 'Öffnen',

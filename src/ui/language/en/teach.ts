@@ -95,7 +95,7 @@ export const english = {
   },
   own: {
     title: 'Your own lesson',
-    lead: 'A lesson is one Markdown file. To write one, see docs/teach/LESSONS.md in the lab’s source code.',
+    lead: 'A lesson is one Markdown file. To write one, see docs/teach/AUTHORING.md in the lab’s source code.',
     file: 'Open a file…',
     address: 'Or enter its URL on this site',
     open: 'Open',

@@ -1,24 +1,23 @@
-/** docs/learn/CHAPTER.md is current, has no empty row, and its addresses lead to screens. */
+/** The manual's curriculum is current, has no empty row, and its addresses lead to screens. */
 import { readFileSync } from 'node:fs';
 import { taskHeads } from '#lessons';
 import { expect, it } from 'vitest';
 import { addressOf, parseRoute } from '../../../../src/ui/frame/addresses.ts';
 import { readParameters } from '../../../../src/ui/parameters.ts';
-import { allLessons, chapterOf, STATEMENTS } from '../../../lessons/chapter.ts';
-import { competencyPage } from '../../../lessons/competency-map.ts';
-import { lessonListPage } from '../../../lessons/lesson-list.ts';
+import { allLessons, STATEMENTS } from '../../../lessons/chapter.ts';
+import { competencySection } from '../../../lessons/competency-map.ts';
+import { CURRICULUM_PATH, curriculumPage } from '../../../lessons/curriculum.ts';
 
 const lessons = await allLessons();
 
-it('is as "npm run chapter" writes it', () => {
-  expect(readFileSync('docs/learn/CHAPTER.md', 'utf8')).toBe(chapterOf(lessons));
-  expect(readFileSync('docs/learn/LESSON-LIST.md', 'utf8')).toBe(lessonListPage(lessons));
+it('is as "npm run chapter" writes it', async () => {
+  expect(readFileSync(CURRICULUM_PATH, 'utf8')).toBe(curriculumPage(lessons, await taskHeads()));
 });
 
 it('maps each of the 27 CKA competencies to a lesson and a task', async () => {
-  const page = competencyPage(lessons, await taskHeads());
-  expect(readFileSync('docs/learn/COMPETENCIES.md', 'utf8')).toBe(page);
-  const rows = page.split('\n').filter((line) => /^\|.*`/.test(line));
+  const section = competencySection(lessons, await taskHeads());
+  expect(readFileSync(CURRICULUM_PATH, 'utf8')).toContain(section);
+  const rows = section.split('\n').filter((line) => /^\|.*`/.test(line));
   expect(rows).toHaveLength(27);
   expect(rows.filter((row) => /\| +\||undefined/.test(row))).toEqual([]);
 });
