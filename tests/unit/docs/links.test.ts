@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { listFiles, readText, root } from '../../gates/source.ts';
 
 const { scripts } = JSON.parse(readText('package.json')) as { scripts: Record<string, string> };
-const pages = ['README.md', 'examples/README.md', ...listFiles('docs').filter((path) => path.endsWith('.md'))];
+const pages = ['README.md', 'CHANGELOG.md', 'examples/README.md', ...listFiles('docs').filter((path) => path.endsWith('.md'))];
 
 /** A path with one of these words stands for a file that the reader creates. */
 const PLACEHOLDER = /\b(?:NAME|KIND|ID|my-lesson|fr|demo|greeting)\b|[*<{…]/;
@@ -44,5 +44,5 @@ test.each(pages)('%s names nothing that is missing', (page) => {
 
 test('a missing page, anchor, source file and script are found', () => {
   const text = '[a](NONE.md) [b](LIMITS.md#none) [c](LIMITS.md#pods) `src/none.ts` `src/main.ts` `npm run none` `npm run build`';
-  expect(missingNames('docs/README.md', text)).toEqual(['NONE.md', 'LIMITS.md#none', 'src/none.ts', 'none']);
+  expect(missingNames('docs/reference/API.md', text)).toEqual(['NONE.md', 'LIMITS.md#none', 'src/none.ts', 'none']);
 });
