@@ -37,14 +37,14 @@ export const SMOKE = Object.values({
   nodes: named('simulation', 'nodes node-objects pod-life pod-hooks pod-probes pod-volumes pod-surroundings'),
   network: named('simulation', 'packets network-policies ingress gateway'),
   addOnsAndImages: named('simulation', 'monitoring logging prometheus databases'),
-  kubectlAndEtcdctl: [...named('scenarios', 'scenarios'), ...named('real', 'describe'), ...named('simulation', 'edit course-habits')],
+  kubectl: [...named('real', 'describe'), ...named('simulation', 'edit course-habits')],
   kubeadm: named('simulation', 'kubeadm-phases administrator node-tool-guards'),
   helm: [...named('real', 'helm-cases'), ...named('simulation', 'helm-releases')],
   terminal: [...named('real', 'bash vim shell-errors'), ...named('simulation', 'terminal files')],
   lifecycles: filesIn('simulation/lifecycles'),
   storedWork: named('simulation', 'old-clusters save-and-load share library snapshots/changes snapshots/prepared'),
   map: named('simulation', 'map-truth node-scene budgets'),
-  course: [...named('lessons', 'election first-answer course'), ...named('practice', 'practice')],
+  course: [...named('lessons', 'election first-answer'), ...named('practice', 'practice')],
 }).flat();
 
 export const JOURNEY = named('page', 'journey');

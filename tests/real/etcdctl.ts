@@ -1,6 +1,6 @@
 /**
  * Runs the transcripts in tests/scenarios that are marked `# recorded:` on a real etcd member, with the real etcdctl and bash.
- * `npm test` holds the lab to the same files.
+ * The full suite holds the lab to the same files.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
