@@ -1,14 +1,12 @@
 // @ts-check
-/** Tunes V8 for a build, which runs a lot of code for only a few seconds. */
+/** Tunes V8 for builds and tests. */
 import { setFlagsFromString } from 'node:v8';
 
-/** A large heap saves most garbage collections. Node 20 also optimizes too early, and later versions don't have that flag. */
-export const STARTUP_FLAGS = [
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=64',
-  '--initial-old-space-size=512',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : []),
-];
+/** Compilers and clusters make many short-lived objects, so a large heap saves most garbage collections. */
+export const HEAP_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=512'];
+
+/** Node 20 optimizes too early for a build, which runs a lot of code for only a few seconds. Later versions don't have that flag. */
+export const STARTUP_FLAGS = [...HEAP_FLAGS, ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [])];
 
 /** Inlining doubles the optimizing compiler's work, and a build ends before that pays off. This applies to worker threads too. */
 export const disableInlining = () => setFlagsFromString('--no-turbo-inlining');

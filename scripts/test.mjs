@@ -103,7 +103,7 @@ clearInterval(progress);
 
 const total = sumOf(Object.values(results));
 const hasRunTest = steps.some(({ name, files }) => files && results[name]?.passed);
-if (namePattern !== undefined && !hasRunTest && total.failed.length === 0)
+if (namePattern !== undefined && !hasRunTest && total.failed.length + total.skipped.length === 0)
   total.failed.push({ name: `-t ${namePattern}`, message: 'No test has such a name.', command: 'npm test -- FILE' });
 const seconds = earlierSeconds + process.uptime();
 if (process.argv.length === 2) writeFileSync(LAST_RUN, JSON.stringify({ results, seconds }));

@@ -86,7 +86,14 @@ function testSolutionAndTricks(lesson: Lesson): void {
     return learner;
   }
 
-  it('can be passed, and not without doing anything', async () => playThrough(await learnerAt(0)));
+  it('can be passed with the typed model solution, shows its output, and passes no step by itself', async () => {
+    const typed = new TypedSolution();
+    learner = await beginLesson(lesson, lesson.id, typed.labOf);
+    await playThrough(learner);
+    const problems = await typed.problems();
+    const hasCommands = allSteps(lesson).some(({ solutions }) => solutions[0]?.some((play) => play.do === 'run'));
+    if (hasCommands) expect(problems).toEqual([]);
+  });
   for (const [at, { title, tricks }] of [...allSteps(lesson).entries()].reverse())
     for (const [index, trick] of tricks.entries())
       it(`"${title}" does not take trick ${index + 1}`, async () => {
@@ -105,13 +112,6 @@ function testSolutionAndTricks(lesson: Lesson): void {
 export async function testLesson(id: string): Promise<void> {
   const lesson = (await lessonOf(id))!;
   describe('on one cluster', () => testSolutionAndTricks(lesson));
-  it('can be passed with the typed model solution, and shows its output', async () => {
-    const typed = new TypedSolution();
-    const learner = await beginLesson(lesson, id, typed.labOf);
-    await playThrough(learner).finally(() => leave(learner));
-    const hasCommands = allSteps(lesson).some(({ solutions }) => solutions[0]?.some((play) => play.do === 'run'));
-    if (hasCommands) expect(await typed.problems()).toEqual([]);
-  });
   // A lesson with variants leaves the commands to the learner, so its text alone doesn't pass it.
   if (!lesson.variant) it('shows each proof line to a learner who follows its text', () => withLearner(lesson, 0, followLesson));
   testMistakes(lesson);

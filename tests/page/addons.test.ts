@@ -2,10 +2,9 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('the add-ons', () => {
+describe('the add-ons', () => {
   let tab: LabPage;
   const open = (hash: string) => tab.page.evaluate((wanted) => void (location.hash = wanted), hash);
   const click = (name: string | RegExp) => tab.page.getByRole('button', { name, exact: true }).click();

@@ -4,7 +4,7 @@ import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { browserPath, collectErrors, createProfile } from './chromium.ts';
+import { collectErrors, createProfile } from './chromium.ts';
 import { PATIENCE_MS } from './lab-page.ts';
 import { serveLab } from './serve.ts';
 
@@ -86,7 +86,7 @@ function deny(how: string): void {
     };
 }
 
-describe.skipIf(!browserPath)('a frame of another site', () => {
+describe('a frame of another site', () => {
   beforeAll(async () => {
     site = await serveLab();
     await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));

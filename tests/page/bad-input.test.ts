@@ -1,11 +1,10 @@
 /** What a page does with what it should not be given: wrong parameters, denied or full storage, dead workers, manifests with errors. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, until, type LabPage } from './lab-page.ts';
 
 const text = async (tab: LabPage): Promise<string> => (await tab.page.locator('body').innerText()).replace(/\s+/g, ' ');
 
-describe.skipIf(!browserPath)('a page that is given what is wrong', () => {
+describe('a page that is given what is wrong', () => {
   let tab: LabPage | undefined;
   afterEach(async () => {
     await tab?.close();

@@ -1,7 +1,6 @@
 /** The browser panel: the guestbook by each way into the cluster, and a page that tries everything. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 
 /** Its addresses are relative: whatever got through would ask the test's own server. */
@@ -10,7 +9,7 @@ const HOSTILE = `<meta http-equiv="refresh" content="0;url=/leak"><link rel="sty
 <svg onload="top.leak=1"><image href="/leak"/></svg><form><input type="hidden" name="childNodes"><input type="hidden" name="attributes"></form>
 <p><a href="javascript:top.leak=1">script</a></p><p><a target="_top" href="http://guestbook/&#39;;&#39;touch&#39;$IFS&#39;leak">shell</a></p>`;
 
-describe.skipIf(!browserPath)('the browser panel', () => {
+describe('the browser panel', () => {
   let tab: LabPage;
   const frame = () => tab.page.frameLocator('aside iframe');
   const says = (text: string) => tab.page.locator('aside').getByText(text).first().waitFor();

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { chromium, type BrowserContext, type Page } from 'playwright';
 import { chromiumArgs, findChromium, findHeadlessShell } from '../../scripts/chromium.mjs';
 
-/** The browser's path; undefined where there is none, in which case page tests skip themselves with `describe.skipIf(!browserPath)`. */
+/** If there is no browser, the runner skips the page tests. */
 export const browserPath = findChromium();
 
 /** Benchmarks and pictures are of the browser that people have. */

@@ -2,11 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
-describe.skipIf(!browserPath)('the coach’s card', () => {
+describe('the coach’s card', () => {
   let open: LabPage;
   let lesson: LessonPage;
 

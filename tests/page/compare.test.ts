@@ -2,10 +2,9 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('comparing two shapes', () => {
+describe('comparing two shapes', () => {
   let opened: LabPage;
   let ownWorkers: number;
   let pausedAtMs: number;

@@ -1,6 +1,5 @@
 /** Three control plane nodes under write load lose their page, their renderer or their browser at any moment: no acknowledged write may be lost. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { CRASHES, crashOnce } from './crash-runs.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 import { createRegisters, keepAcknowledged, type Acknowledged } from './write-load.ts';
@@ -8,7 +7,7 @@ import { createRegisters, keepAcknowledged, type Acknowledged } from './write-lo
 /** CRASH_RUNS=50 makes a long session of it. */
 const RUNS = Number(process.env['CRASH_RUNS'] ?? CRASHES.length);
 
-describe.skipIf(!browserPath)('three control plane nodes under write load', () => {
+describe('three control plane nodes under write load', () => {
   let tab: LabPage;
   let acknowledged: Acknowledged;
 

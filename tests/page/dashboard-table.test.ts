@@ -2,7 +2,7 @@
 import type { BrowserContext, JSHandle, Page } from 'playwright';
 import type { Plugin } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
+import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
 const FILE = '<script lang="ts">const { shown } = $props();</script><p>Hello, {shown.name}</p>';
@@ -41,7 +41,7 @@ function serveManyPods() {
     watch.enqueue(new TextEncoder().encode(`${JSON.stringify({ type, object: table(from, count, status) })}\n`));
 }
 
-describe.skipIf(!browserPath)('the dashboard', () => {
+describe('the dashboard', () => {
   let served: Awaited<ReturnType<typeof servePretence>>;
   let profile: Profile;
   let context: BrowserContext;

@@ -4,7 +4,7 @@ import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ACTIONS } from '../../src/ui/dashboard/actions/index.ts';
 import { seriousViolations } from './axe.ts';
-import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
+import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { editorText } from './editor-text.ts';
 import { serveLab } from './serve.ts';
 
@@ -30,7 +30,7 @@ const SAME: Readonly<Record<string, RegExp>> = {
   Delete: /kubectl delete .*DELETE \/api/s,
 };
 
-describe.skipIf(!browserPath)('the dashboard', () => {
+describe('the dashboard', () => {
   let served: Awaited<ReturnType<typeof serveLab>>;
   let profile: Profile;
   let context: BrowserContext;

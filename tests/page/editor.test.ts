@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath, createProfile, type Profile } from './chromium.ts';
+import { createProfile, type Profile } from './chromium.ts';
 import { editorText } from './editor-text.ts';
 import { firefoxPath, launchFirefox } from './firefox.ts';
 import { PATIENCE_MS, until } from './lab-page.ts';
@@ -65,7 +65,7 @@ async function createWithSuggestionAndFix(tab: Tab): Promise<void> {
   expect(await tab.evaluate(`lab.run('kubectl get cm example -o jsonpath={.immutable}').then(({ stdout }) => stdout)`)).toBe('true');
 }
 
-describe.skipIf(!browserPath)('the editor in Chromium', () => {
+describe('the editor in Chromium', () => {
   let profile: Profile;
   let context: BrowserContext;
   let page: Page;

@@ -1,7 +1,6 @@
 /** Two `<tabernetes-lab>` in a page of another site that embed.json lists: attributes, methods and events. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LabElement } from '../../src/lab/embedding/element.ts';
-import { browserPath } from './chromium.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
 
 const LESSON = `---
@@ -74,7 +73,7 @@ async function open(html = PAGE): Promise<void> {
   await one('ready');
 }
 
-describe.skipIf(!browserPath)('the element', () => {
+describe('the element', () => {
   beforeEach(async () => {
     site = await openCourseSite();
     site.texts.set('/dist/embed.json', JSON.stringify({ allowedOrigins: [site.origin] }));

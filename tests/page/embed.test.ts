@@ -1,14 +1,13 @@
 /** The lab in a frame far down a course page: its still picture, layout and task, and what its address does to stored clusters. */
 import type { Frame } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, until, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
 const RUN = `run=${Buffer.from('kubectl create configmap first').toString('base64url')}`;
 const TINY = 'controlPlanes=1&workers=0';
 
-describe.skipIf(!browserPath)('embedded', () => {
+describe('embedded', () => {
   let tab: LabPage;
   let frame: Frame;
   const button = (name: string | RegExp) => frame.getByRole('button', { name });

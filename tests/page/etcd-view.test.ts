@@ -1,10 +1,9 @@
 /** The view of etcd over a real cluster, and the terminal below it. The tests follow each other. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('the view of etcd', () => {
+describe('the view of etcd', () => {
   let open: LabPage;
   const seen = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });
   const part = (name: string) => open.page.getByRole('region', { name, exact: true });

@@ -1,11 +1,10 @@
 /** The mock exams as a learner takes them, with real clicks, keys and reloads. The tests share one page and follow each other. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
-describe.skipIf(!browserPath)('mock exams', () => {
+describe('mock exams', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();

@@ -9,7 +9,6 @@ import { textProblems } from '../../scripts/check-build.mjs';
 import { readSite, writeLessonPages } from '../../scripts/site.mjs';
 import type { LabElement } from '../../src/lab/embedding/element.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
-import { browserPath } from './chromium.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
@@ -25,7 +24,7 @@ async function expectLessonToWait(): Promise<void> {
   expect(PATH).toContain(new URL((await site.page.locator('iframe').first().getAttribute('src'))!).searchParams.get('lesson'));
 }
 
-describe.skipIf(!browserPath)('what is there to be copied', () => {
+describe('what is there to be copied', () => {
   beforeAll(async () => void (site = await openCourseSite()));
   afterEach(() => expect(site.errors.splice(0)).toEqual([]));
   afterAll(() => site.close());

@@ -1,6 +1,5 @@
 /** Three control plane nodes in a real browser lose their etcd leader in every way there is, while clients write: how long it takes, and that nothing is lost. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { failOver, WAYS, type Failover } from './failover.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 import { checkLinearizable, register } from '../simulation/linearizability.ts';
@@ -18,7 +17,7 @@ import {
 /** etcd's own, of kubeadm. */
 const ELECTION_TIMEOUT_MS = 1_000;
 
-describe.skipIf(!browserPath)('three control plane nodes whose etcd leader fails under write load', () => {
+describe('three control plane nodes whose etcd leader fails under write load', () => {
   let tab: LabPage;
   let acknowledged: Acknowledged;
   const measured: Failover[] = [];

@@ -10,5 +10,11 @@ if (!firefoxPath) console.warn('No Firefox was found (Debian: apt-get install fi
 /** Starts a headless Firefox with a fresh profile. The caller closes it. */
 export function launchFirefox(): Promise<Browser> {
   if (!firefoxPath) throw new Error('There is no Firefox on this machine.');
-  return puppeteer.launch({ browser: 'firefox', executablePath: firefoxPath, headless: true, protocol: 'webDriverBiDi' });
+  return puppeteer.launch({
+    browser: 'firefox',
+    executablePath: firefoxPath,
+    headless: true,
+    protocol: 'webDriverBiDi',
+    extraPrefsFirefox: { 'intl.accept_languages': 'en-US, en' },
+  });
 }

@@ -1,7 +1,6 @@
 /** Somebody who knows no word of Kubernetes answers five questions from the screen alone: by what is in sight at 1280 × 720, and by clicks on it. */
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 
 const viewport = { width: 1280, height: 720 };
@@ -15,7 +14,7 @@ async function read(words: Locator): Promise<string> {
   return words.innerText();
 }
 
-describe.skipIf(!browserPath)('a first visit', () => {
+describe('a first visit', () => {
   let visit: LabPage;
   const onMap = (words: string | RegExp) =>
     visit.page.locator('.stage').getByText(words, { exact: true }).filter({ visible: true }).first();

@@ -4,7 +4,6 @@ import { lessonHeads, trackOf, TRACKS } from '#lessons';
 import { english as questions } from '../../src/ui/language/en/quiz-questions.ts';
 import { QUESTIONS } from '../../src/ui/quiz/questions.ts';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 
 const OWN_LESSON = `---
@@ -28,7 +27,7 @@ truth: proxy
 \`\`\`
 `;
 
-describe.skipIf(!browserPath)('learning without a lesson', () => {
+describe('learning without a lesson', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(selector);
   const button = (name: string | RegExp) => open.page.getByRole('button', { name });

@@ -20,7 +20,7 @@ declare global {
   }
 }
 
-describe.skipIf(!browserPath)('a tab that nobody sees', () => {
+describe('a tab that nobody sees', () => {
   let browser: Browser;
   let server: Awaited<ReturnType<typeof serveLab>>;
   let page: Page;

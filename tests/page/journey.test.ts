@@ -1,10 +1,9 @@
 /** A learner's first visit to the built site, by keys and clicks alone. It's the only browser test in `npm test`. */
 import { expect, onTestFinished, test } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
-test.skipIf(!browserPath)('a learner deploys, scales, breaks and undoes, reloads, and passes the first step of a lesson', async () => {
+test('a learner deploys, scales, breaks and undoes, reloads, and passes the first step of a lesson', async () => {
   const tab = await openLab('', { viewport: { width: 1280, height: 720 } });
   onTestFinished(() => tab.close());
   const { page } = tab;

@@ -3,7 +3,6 @@ import type { JSHandle, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf, trackOf, type Course, type Step } from '#lessons';
 import { PARTS } from '../../src/lessons/engine/file/lesson.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
@@ -32,7 +31,7 @@ function courseOf(page: Page): Promise<JSHandle<Course>> {
   })()`);
 }
 
-describe.skipIf(!browserPath)('the path, played in the page', () => {
+describe('the path, played in the page', () => {
   let open: LabPage;
   let shown: LessonPage;
   let course: JSHandle<Course>;

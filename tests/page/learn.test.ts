@@ -2,7 +2,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
@@ -11,7 +10,7 @@ const PHONE = { width: 360, height: 740 };
 
 const first = (await lessonOf('who-is-who'))!;
 
-describe.skipIf(!browserPath)('Learn', () => {
+describe('Learn', () => {
   let open: LabPage;
   let lesson: LessonPage;
   const seen = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });

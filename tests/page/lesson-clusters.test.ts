@@ -1,6 +1,5 @@
 /** What happens to workers and to the learner's own cluster as lessons open, restart and close. The tests follow each other. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, until, type LabPage } from './lab-page.ts';
 
 declare global {
@@ -22,7 +21,7 @@ function instrument(deviceMemory: number): void {
   };
 }
 
-describe.skipIf(!browserPath)("a lesson's cluster", () => {
+describe("a lesson's cluster", () => {
   let open: LabPage;
   const started = (): Promise<number> => open.page.evaluate(() => probe.started);
   const openLesson = (id: string): Promise<void> => open.page.evaluate((lesson) => lab.lessons.open(lesson), id);

@@ -3,11 +3,10 @@ import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
-describe.skipIf(!browserPath)('the lesson view', () => {
+describe('the lesson view', () => {
   let open: LabPage;
   let lesson: LessonPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath, createProfile, type Profile } from './chromium.ts';
+import { createProfile, type Profile } from './chromium.ts';
 import { serveLab } from './serve.ts';
 
 const POLICY = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
@@ -59,7 +59,7 @@ async function fillStorage(): Promise<void> {
   }
 }
 
-describe.skipIf(!browserPath)('links and hosting', () => {
+describe('links and hosting', () => {
   beforeAll(async () => {
     server = await serveLab(undefined, undefined, ({ url = '' }, response) => {
       response.setHeader('content-security-policy', POLICY);

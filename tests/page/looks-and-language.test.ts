@@ -2,10 +2,10 @@
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
+import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
-describe.skipIf(!browserPath)('the page', () => {
+describe('the page', () => {
   let served: Awaited<ReturnType<typeof servePretence>>;
   let profile: Profile;
   let context: BrowserContext;

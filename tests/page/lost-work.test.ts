@@ -1,12 +1,11 @@
 /** Drafts and results survive a change of task and a second tab. Each test has a fresh page, because the order of first use matters. */
 import type { Page } from 'playwright';
 import { afterEach, describe, expect, test } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { asksBeforeClosing, openLab, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { playStoreLesson, STORE_LESSON } from './store-lesson.ts';
 
-describe.skipIf(!browserPath)('the learner’s work', () => {
+describe('the learner’s work', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();

@@ -1,7 +1,7 @@
 /** The map's layout is reckoned, not measured: here it is held against what a browser draws, over a lab of pretence. */
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath, createProfile, type Profile } from './chromium.ts';
+import { createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
 const SIZES = [
@@ -29,7 +29,7 @@ async function flawsOf(frame: HTMLElement) {
   };
 }
 
-describe.skipIf(!browserPath)('a small cluster fits, a large one scrolls down, and arrow keys reach all of it', () => {
+describe('a small cluster fits, a large one scrolls down, and arrow keys reach all of it', () => {
   let served: Awaited<ReturnType<typeof servePretence>>;
   let profile: Profile;
   let context: BrowserContext;

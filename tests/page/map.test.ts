@@ -2,10 +2,9 @@
 import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('the map', () => {
+describe('the map', () => {
   let tab: LabPage;
   let page: Page;
   const pod = () => page.locator('[data-pod^="default/web-"].ready:not(.ends)').first();

@@ -1,9 +1,8 @@
 /** minikube's requests reach the page from the workstation's worker. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('minikube in the page', () => {
+describe('minikube in the page', () => {
   let open: LabPage;
 
   beforeAll(async () => {

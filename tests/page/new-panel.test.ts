@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { browserPath, createProfile } from './chromium.ts';
+import { createProfile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
 const path = normalizePath(fileURLToPath(new URL('../../src/ui/panel/zones.svelte', import.meta.url)));
@@ -17,25 +17,22 @@ const onePanelMore: Plugin = {
   transform: (code, id) => (id.endsWith('src/ui/panel/index.ts') ? code.replace(/\];\s*$/, `${line}];`) : undefined),
 };
 
-test.skipIf(!browserPath)(
-  'a new panel gets its tab and its address, is fetched when first opened, and says so where it cannot be',
-  async () => {
-    const served = await servePretence(onePanelMore);
-    const profile = await createProfile();
-    const { context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } });
-    onTestFinished(async () => {
-      await context.close();
-      await profile.remove();
-      await served.close();
-    });
-    await page.goto(served.url);
-    const tab = page.getByRole('group', { name: 'Panels', exact: true }).getByRole('button', { name: 'Zones' });
-    await tab.waitFor();
-    await page.route('**/zones-*.js', (route) => route.abort(), { times: 1 });
-    await tab.click();
-    await page.getByRole('alert').getByText('Couldn’t load this part').waitFor();
-    expect(new URL(page.url()).hash).toBe('#map/zones');
-    await page.reload();
-    expect(await page.locator('aside h2').textContent()).toBe('3 zones');
-  },
-);
+test('a new panel gets its tab and its address, is fetched when first opened, and says so where it cannot be', async () => {
+  const served = await servePretence(onePanelMore);
+  const profile = await createProfile();
+  const { context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } });
+  onTestFinished(async () => {
+    await context.close();
+    await profile.remove();
+    await served.close();
+  });
+  await page.goto(served.url);
+  const tab = page.getByRole('group', { name: 'Panels', exact: true }).getByRole('button', { name: 'Zones' });
+  await tab.waitFor();
+  await page.route('**/zones-*.js', (route) => route.abort(), { times: 1 });
+  await tab.click();
+  await page.getByRole('alert').getByText('Couldn’t load this part').waitFor();
+  expect(new URL(page.url()).hash).toBe('#map/zones');
+  await page.reload();
+  expect(await page.locator('aside h2').textContent()).toBe('3 zones');
+});

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { writeServiceWorker } from '../../scripts/offline.mjs';
-import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
+import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { PATIENCE_MS } from './lab-page.ts';
 import { hasPython, pack, servedByPython, unpack } from './packed.ts';
 import { playStoreLesson, STORE_LESSON } from './store-lesson.ts';
@@ -22,7 +22,7 @@ async function publishNewVersion(site: string): Promise<void> {
   await writeServiceWorker(site);
 }
 
-describe.skipIf(!browserPath || !hasPython)('the site from its zip', () => {
+describe.skipIf(!hasPython)('the site from its zip', () => {
   let folder: string;
   let site: string;
   let url: string;

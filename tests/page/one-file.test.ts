@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { browserPath, collectErrors, createProfile } from './chromium.ts';
+import { collectErrors, createProfile } from './chromium.ts';
 import { firefoxPath, launchFirefox } from './firefox.ts';
 import { PATIENCE_MS, until } from './lab-page.ts';
 
@@ -52,7 +52,7 @@ async function study(tab: Tab): Promise<void> {
   expect(await sh('kubectl get nodes')).toContain('worker-2');
 }
 
-test.skipIf(!browserPath)('in Chromium it boots, explains, keeps its cluster, opens a German lesson, and fetches nothing', async () => {
+test('in Chromium it boots, explains, keeps its cluster, opens a German lesson, and fetches nothing', async () => {
   const profile = await createProfile();
   const { context, page } = await profile.launch();
   onTestFinished(() => context.close().then(profile.remove), PATIENCE_MS);

@@ -2,7 +2,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { hasProcesses } from './browser-processes.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, until, type LabPage, type Seen } from './lab-page.ts';
 
 const MANIFEST = `apiVersion: v1
@@ -44,7 +43,7 @@ const statuses = (pod: Seen | undefined): readonly ContainerStatus[] =>
 const isReady = (pod: Seen | undefined): boolean =>
   pod?.status?.phase === 'Running' && statuses(pod).length === 2 && statuses(pod).every(({ ready }) => ready);
 
-describe.skipIf(!browserPath)('one pod in a real browser, in a page from a sub-path', () => {
+describe('one pod in a real browser, in a page from a sub-path', () => {
   let tab: LabPage;
   let uid = '';
   let first = '';

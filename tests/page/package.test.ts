@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { serveFolder } from '../../scripts/static-server.mjs';
 import { packages } from '../gates/architecture.ts';
 import { root } from '../gates/source.ts';
-import { browserPath, collectErrors, createProfile } from './chromium.ts';
+import { collectErrors, createProfile } from './chromium.ts';
 import { installPackage, isWindows, run, startCommand } from './installed-package.ts';
 import { PATIENCE_MS } from './lab-page.ts';
 
@@ -68,7 +68,7 @@ test('the types hold in a strict project, and catch mistakes', async () => {
   expect(await tool('@typescript/native/bin/tsc', '--noEmit', '--strict', '--module', 'nodenext', 'main.ts', 'mistakes.ts')).toBe('');
 });
 
-describe.skipIf(!browserPath)('in Chromium', () => {
+describe('in Chromium', () => {
   test('lab --headless has a cluster behind its address, and leaves no profile behind', async () => {
     const temporary = mkdtempSync(join(scratch, 't'));
     const profiles = (): string[] => readdirSync(temporary).filter((name) => name.startsWith('tabernetes-lab-'));

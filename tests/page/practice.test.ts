@@ -4,7 +4,6 @@ import type { FrameLocator, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { DOMAINS, solutionText, taskHeads, taskOf } from '#lessons';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
@@ -17,7 +16,7 @@ const textIn = (where: Page | FrameLocator, selector: string) =>
     timeout: PATIENCE_MS,
   });
 
-describe.skipIf(!browserPath)('Practice', () => {
+describe('Practice', () => {
   let open: LabPage;
   let column: LessonPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
@@ -195,7 +194,7 @@ describe.skipIf(!browserPath)('Practice', () => {
   });
 });
 
-describe.skipIf(!browserPath)('a task in the element', () => {
+describe('a task in the element', () => {
   let site: CourseSite;
   beforeAll(async () => {
     site = await openCourseSite();

@@ -2,10 +2,9 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('in free play', () => {
+describe('in free play', () => {
   let open: LabPage;
   const button = (name: string | RegExp): Locator => open.page.getByRole('button', { name, exact: true });
   const player = (): Locator => open.page.getByRole('region', { name: 'Replay' });

@@ -2,10 +2,9 @@
 import { lessonOf, questionTexts } from '#lessons';
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL } from './lab-page.ts';
 
-test.skipIf(!browserPath)('Review asks what was missed, explains it and schedules it', async () => {
+test('Review asks what was missed, explains it and schedules it', async () => {
   const { steps, title } = (await lessonOf('who-is-who'))!;
   const prediction = questionTexts(steps[0]!.review!, title);
   const open = await openLab(`${SMALL}#learn/quiz/nodes`, { viewport: { width: 1280, height: 720 } });

@@ -2,10 +2,9 @@
 import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('the scenes', () => {
+describe('the scenes', () => {
   let tab: LabPage;
   let page: Page;
   const poll = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });

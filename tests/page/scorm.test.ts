@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { solutionText, taskOf } from '#lessons';
 import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
 import { recordIn, suspendDataOf } from '../../src/ui/scorm/suspend-data.ts';
-import { browserPath, createProfile, type Profile } from './chromium.ts';
+import { createProfile, type Profile } from './chromium.ts';
 import { PATIENCE_MS, SMALL, until } from './lab-page.ts';
 import { hasPython, pack, unpack } from './packed.ts';
 import { serveLab } from './serve.ts';
@@ -19,7 +19,7 @@ const TASK = 'deployment-with-probe';
 const NO_IDS = { lessons: [], tasks: [] };
 const earlierRecords = JSON.parse(readFileSync('tests/fixtures/scorm-records.json', 'utf8')) as { suspendData: string }[];
 
-describe.skipIf(!browserPath || !hasPython)('a SCORM package', () => {
+describe.skipIf(!hasPython)('a SCORM package', () => {
   let folder: string;
   let server: FileServer;
   let profile: Profile;

@@ -29,7 +29,7 @@ declare global {
   }
 }
 
-describe.skipIf(!browserPath)('a reader that does not read', () => {
+describe('a reader that does not read', () => {
   let browser: Browser;
   let server: Awaited<ReturnType<typeof serveLab>>;
   let page: Page;

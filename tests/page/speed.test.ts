@@ -1,9 +1,8 @@
 /** Who has the last word on the speed of a lab that has just booted. */
 import { expect, it, onTestFinished } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab } from './lab-page.ts';
 
-it.skipIf(!browserPath)('begins at the speed of its address, and keeps another that a script sets as soon as it is ready', async () => {
+it('begins at the speed of its address, and keeps another that a script sets as soon as it is ready', async () => {
   const tab = await openLab('?controlPlanes=1&workers=0&ephemeral=1&speed=2');
   onTestFinished(() => tab.close());
   await tab.page.waitForFunction(() => typeof window.lab?.run === 'function');

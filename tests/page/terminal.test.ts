@@ -1,6 +1,5 @@
 /** The terminal in Chromium, by real keys and on the rendered screen. Each test gets a new shell. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { asksBeforeClosing, openLab, SMALL, type LabPage } from './lab-page.ts';
 
 const WAIT = { timeout: 15_000 };
@@ -16,7 +15,7 @@ function contrastOf(colors: readonly string[]): number {
 
 const isMac = process.platform === 'darwin';
 
-describe.skipIf(!browserPath)('the terminal', () => {
+describe('the terminal', () => {
   let open: LabPage;
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();

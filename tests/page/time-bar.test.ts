@@ -2,10 +2,9 @@
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 
-describe.skipIf(!browserPath)('the time bar', () => {
+describe('the time bar', () => {
   let opened: LabPage;
   let page: Page;
   const mark = (name: string) => page.getByRole('region', { name: 'Time', exact: true }).getByRole('radio', { name });

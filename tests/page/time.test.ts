@@ -1,6 +1,5 @@
 /** Time in a real browser: a pause in which nothing moves, steps that are exact, ten minutes at sixty times the speed. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, until, type LabPage } from './lab-page.ts';
 
 /** What moved in the lab since `watchMovements`, by kind. */
@@ -18,7 +17,7 @@ declare global {
   }
 }
 
-describe.skipIf(!browserPath)('time of one control plane and one worker', () => {
+describe('time of one control plane and one worker', () => {
   let tab: LabPage;
 
   const now = (): Promise<number> => tab.page.evaluate(() => lab.time.now);

@@ -1,12 +1,12 @@
 /** The built page over a real cluster of workers: it boots, types what the address asks for, shows what runs, and survives a reload. */
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
+import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { serveLab } from './serve.ts';
 
 const lines = (...each: string[]): string => Buffer.from(each.join('\n'), 'utf8').toString('base64url');
 
-describe.skipIf(!browserPath)('the page over a real cluster', () => {
+describe('the page over a real cluster', () => {
   let served: Awaited<ReturnType<typeof serveLab>>;
   let profile: Profile;
   let context: BrowserContext;

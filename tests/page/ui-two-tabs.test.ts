@@ -1,10 +1,10 @@
 /** Two tabs of one browser and one stored cluster: the second is told, may take it over, and gives it back; nothing stored is lost. */
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { browserPath, collectErrors, createProfile, type Profile } from './chromium.ts';
+import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { serveLab } from './serve.ts';
 
-describe.skipIf(!browserPath)('two tabs and one cluster', () => {
+describe('two tabs and one cluster', () => {
   let served: Awaited<ReturnType<typeof serveLab>>;
   let profile: Profile;
   let context: BrowserContext;

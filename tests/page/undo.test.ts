@@ -2,12 +2,11 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { browserPath } from './chromium.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 
 const WAIT_MS = 40_000;
 
-describe.skipIf(!browserPath)('undo', () => {
+describe('undo', () => {
   let tab: LabPage;
   const bar = () => tab.page.getByRole('region', { name: 'Time', exact: true });
   const button = (name: string, within = bar()) => within.getByRole('button', { name, exact: true });

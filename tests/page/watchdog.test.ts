@@ -1,7 +1,6 @@
 /** A worker whose thread is really blocked: the page says so and restarts it. Nothing else sets off the alarm. */
 import type { Locator, Worker } from 'playwright';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from './lab-page.ts';
 
 declare global {
@@ -12,7 +11,7 @@ declare global {
 /** Longer than the watchdog waits. */
 const LONG_MS = 8_000;
 
-describe.skipIf(!browserPath)('the watchdog', () => {
+describe('the watchdog', () => {
   let tab: LabPage;
   const header = (): Locator => tab.page.locator('header').first();
   const card = (name: string): Locator => tab.page.locator(`[data-thing=machine][data-machine=${name}]`);

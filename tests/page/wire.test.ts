@@ -1,6 +1,5 @@
 /** The wire between real workers: what a dead process, a dead machine and a cut link look like from outside, and that every wait ends. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { browserPath } from './chromium.ts';
 import { openLab, until, type LabPage } from './lab-page.ts';
 
 declare global {
@@ -17,7 +16,7 @@ interface Ended {
   readonly labMs: number;
 }
 
-describe.skipIf(!browserPath)('the wire of one control plane and one worker', () => {
+describe('the wire of one control plane and one worker', () => {
   let tab: LabPage;
 
   /** Calls a port of a machine from the workstation. */

@@ -1,9 +1,10 @@
 /** Plays tasks on simulated clusters, and says what is wrong with their grades. */
-import type { Lab } from '#lab';
+import { decodeSnapshot, encodeSnapshot, type Lab } from '#lab';
+import { simulatedLab } from '#lab/simulated';
 import { taskOf, type Grade, type Task } from '#lessons';
 import type { Play } from '../../src/lessons/engine/file/lesson.ts';
 import { TaskSession } from '../../src/lessons/engine/practice/task-session.ts';
-import { resumedCluster, type Student } from '../simulation/student.ts';
+import { atTheKeyboard, resumedCluster, type Student } from '../simulation/student.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
 
 /** Lab time that a setup, a solution or a grading may take. */
@@ -16,13 +17,23 @@ export interface Attempt {
   grade(): Promise<Grade>;
 }
 
-export async function withAttempt<T>(
-  task: Task,
-  work: (attempt: Attempt) => Promise<T>,
-  seenAs = ({ lab }: Student): Lab => lab,
-): Promise<T> {
+type Work<T> = (attempt: Attempt) => Promise<T>;
+
+export async function withAttempt<T>(task: Task, work: Work<T>, seenAs = ({ lab }: Student): Lab => lab): Promise<T> {
   const student = await resumedCluster(task.id, task.cluster);
-  const session = new TaskSession(seenAs(student), task);
+  return withSession(student, new TaskSession(seenAs(student), task), work);
+}
+
+/** Continues an attempt on a new cluster from a stored snapshot, as an exam does. The original stands still meanwhile. */
+async function withCopy<T>({ student, session: { task, baseline } }: Attempt, work: Work<T>): Promise<T> {
+  const { snapshots } = student.lab;
+  const { id, wallMs } = await student.settle(snapshots.take(), LIMIT_MS, 'the snapshot');
+  const from = decodeSnapshot(structuredClone(encodeSnapshot(await snapshots.read(id))));
+  const copy = atTheKeyboard(await simulatedLab(`${task.id} (${task.variant?.id}) ${wallMs}`, task.cluster, undefined, { from, wallMs }));
+  return withSession(copy, new TaskSession(copy.lab, task, 0, structuredClone(baseline)), work);
+}
+
+async function withSession<T>(student: Student, session: TaskSession, work: Work<T>): Promise<T> {
   try {
     await student.settle(session.setUp(), LIMIT_MS, 'the setup');
     return await work({
@@ -61,10 +72,27 @@ async function problemsOfTrick({ play, grade }: Attempt, trick: readonly Play[])
   return points < of ? [] : ['the trick gets full points'];
 }
 
-async function problemsWhenTyped(task: Task): Promise<string[]> {
-  const typed = new TypedSolution();
-  const problems = await withAttempt(task, (attempt) => problemsOfSolution(attempt, task.solutions[0]!), typed.labOf);
-  return [...problems, ...(await typed.problems())];
+/** An exam hands a cluster back from one snapshot, and grades another. Neither may repair the fault or undo the learner's work. */
+async function problemsInExam(attempt: Attempt): Promise<string[]> {
+  const problems = await withCopy(attempt, async (copy) => [
+    ...(await problemsBeforeWork(copy)),
+    ...(await problemsOfSolution({ ...copy, grade: () => withCopy(copy, ({ grade }) => grade()) }, copy.session.task.solutions[0]!)),
+  ]);
+  return problems.map((problem) => `resumed from a snapshot: ${problem}`);
+}
+
+/** The first variant is typed into a terminal. */
+function problemsOfModelSolution(task: Task, isFirstVariant: boolean): Promise<string[]> {
+  const typed = isFirstVariant ? new TypedSolution() : undefined;
+  // The variants of a troubleshooting task have different faults. Those of other tasks differ only in names and numbers.
+  const isResumed = isFirstVariant || task.domain === 'troubleshooting';
+  const work: Work<string[]> = async (attempt) => [
+    ...(isResumed ? await problemsInExam(attempt) : []),
+    ...(await problemsBeforeWork(attempt)),
+    ...(await problemsOfSolution(attempt, task.solutions[0]!)),
+    ...((await typed?.problems()) ?? []),
+  ];
+  return withAttempt(task, work, typed?.labOf);
 }
 
 /** One way to play a task. Each needs a cluster of its own. */
@@ -80,26 +108,26 @@ export async function trialsOf(id: string): Promise<Trial[]> {
   const first = await taskOf(id);
   if (!first) throw new Error(`there is no task "${id}"`);
   const variants = await Promise.all((first.variant?.ids ?? ['']).map(async (_id, seed) => (await taskOf(id, 'en', seed))!));
-  const trial = (what: string, seed: number, play: (attempt: Attempt, task: Task) => Promise<string[]>): Trial => {
+  const trial = (what: string, seed: number, play: (task: Task) => Promise<string[]>): Trial => {
     const task = variants[seed % variants.length]!;
     const name = task.variant ? `${what} (${task.variant.id})` : what;
-    return { name, isBasic: seed === 0, run: () => withAttempt(task, (attempt) => play(attempt, task)) };
+    return { name, isBasic: seed === 0, run: () => play(task) };
   };
   return [
     ...variants.map((_task, seed) =>
-      trial('no points before any work, and all for the model solution', seed, async (attempt, { solutions }) => [
-        ...(await problemsBeforeWork(attempt)),
-        ...(await problemsOfSolution(attempt, solutions[0]!)),
-      ]),
+      trial('no points before any work, and all for the model solution', seed, (task) => problemsOfModelSolution(task, seed === 0)),
     ),
-    { name: 'all points for the typed model solution, and shows its output', isBasic: true, run: () => problemsWhenTyped(variants[0]!) },
     ...first.solutions
       .slice(1)
       .map((_plays, at) =>
-        trial(`all points for solution ${at + 2}`, at + 1, (attempt, { solutions }) => problemsOfSolution(attempt, solutions[at + 1]!)),
+        trial(`all points for solution ${at + 2}`, at + 1, (task) =>
+          withAttempt(task, (attempt) => problemsOfSolution(attempt, task.solutions[at + 1]!)),
+        ),
       ),
     ...first.tricks.map((_plays, at) =>
-      trial(`fewer points for trick ${at + 1}`, at + 2, (attempt, { tricks }) => problemsOfTrick(attempt, tricks[at]!)),
+      trial(`fewer points for trick ${at + 1}`, at + 2, (task) =>
+        withAttempt(task, (attempt) => problemsOfTrick(attempt, task.tricks[at]!)),
+      ),
     ),
   ];
 }

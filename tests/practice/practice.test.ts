@@ -74,8 +74,10 @@ test('a lesson and a task take turns, and a refused call leaves the open one alo
   await expect(lab.practice.open(ID, -1)).rejects.toThrow('a seed is a text or a whole number');
   expect(course().practice.present?.phase).toBe('working');
   const grading = lab.practice.grade().catch(String);
-  await settle(lab.lessons.open('who-is-who'));
+  // Lab time stands still while the lesson loads, so the grading can't end first.
+  const opening = lab.lessons.open('who-is-who');
   expect(await grading).toContain('the task was closed');
+  await settle(opening);
   expect(course().practice.present).toBeUndefined();
   await settle(lab.practice.open(ID, 'any text'));
   expect([course().present, running.size]).toEqual([undefined, 1]);

@@ -16,13 +16,14 @@ export class TypedSolution {
   /** Each entry holds what the terminal got from one typed line up to the next prompt. Rendering takes real time, so it comes last. */
   readonly #received: string[] = [];
   #terminal: Awaited<ReturnType<Lab['terminal']>> | undefined;
+  #isTyping = true;
   #onPrompt = (): void => undefined;
 
   /** Changes a lab so that its `run` types the solution's commands. A new cluster gets a new terminal. */
   readonly labOf = ({ lab }: { lab: Lab }): Lab => {
     const [run, reset] = [lab.run.bind(lab), lab.reset.bind(lab)];
     return Object.assign<Lab, Pick<Lab, 'run' | 'reset'>>(lab, {
-      run: (text, options) => (options?.session === 'solution' ? this.#run(lab, text) : run(text, options)),
+      run: (text, options) => (this.#isTyping && options?.session === 'solution' ? this.#run(lab, text) : run(text, options)),
       reset: (...args) => ((this.#terminal = undefined), reset(...args)),
     });
   };
@@ -51,7 +52,9 @@ export class TypedSolution {
     return result;
   }
 
+  /** This also ends the typing, so later commands run as usual. */
   async problems(): Promise<string[]> {
+    this.#isTyping = false;
     const screen = new RenderedScreen(SIZE);
     const problems = this.#received.some((text) => COMMAND.test(text)) ? [] : ['no command was typed'];
     for (const text of this.#received) {
