@@ -78,8 +78,6 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   gracePeriodSeconds?(object: T, request: DeletionRequest): number | undefined;
   /** Marks an object when its deletion begins, before it is asked what holds it back (CustomResourceDefinition: finalizer and condition); in place. */
   prepareForDelete?(object: T, nowMs: number): void;
-  /** Finalizers kept outside metadata that hold the object back (Namespace: spec.finalizers). */
-  specFinalizers?(object: T): readonly string[];
 }
 
 /** Update rule of a subresource that writes the parent object (status, ephemeralcontainers, resize …). */

@@ -31,8 +31,6 @@ export interface Informer<T extends KubeObject> {
   addHandler(handler: InformerHandler<T>): void;
   /** Adds an index to the cache; a name that is taken keeps its first function. */
   addIndex(name: string, indexOf: IndexFunction<T>): void;
-  /** The resource version of the last list (not of the last event). */
-  readonly listedVersion: string;
 }
 
 /** Which part of a collection. */
@@ -65,7 +63,6 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
   const store = createStore<T>();
   const handlers: InformerHandler<T>[] = [];
   let synced = false;
-  let listedVersion = '';
   let waiting: (() => void)[] = [];
   if (options.checkpoint) {
     const checkpoint = options.checkpoint.within(
@@ -91,7 +88,7 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
       else handler.added?.(object, !synced);
     }
   };
-  const replace = (objects: readonly T[], version: string): void => {
+  const replace = (objects: readonly T[]): void => {
     const listed = new Set(objects.map(objectKey));
     for (const key of store.keys()) if (!listed.has(key)) changed('DELETED', store.get(key)!);
     for (const object of objects) {
@@ -99,7 +96,6 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
       const old = store.get(objectKey(object));
       if (!old || old.metadata.resourceVersion !== object.metadata.resourceVersion) changed('ADDED', object);
     }
-    listedVersion = version;
     synced = true;
     const resolved = waiting;
     waiting = [];
@@ -110,9 +106,6 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
     lister: store,
     get hasSynced() {
       return synced;
-    },
-    get listedVersion() {
-      return listedVersion;
     },
     synced: () => (synced ? Promise.resolve() : new Promise((resolve) => waiting.push(resolve))),
     addIndex: (name, indexOf) => store.addIndex(name, indexOf),

@@ -14,7 +14,7 @@ import { signalTree } from './signals.ts';
 /** Where a reflector delivers. Calls come in the order of the collection's history. */
 export interface ReflectorTarget<T extends KubeObject> {
   /** The whole collection, after a list. */
-  replace(objects: readonly T[], resourceVersion: string): void;
+  replace(objects: readonly T[]): void;
   changed(type: 'ADDED' | 'MODIFIED' | 'DELETED', object: T): void;
 }
 
@@ -77,7 +77,7 @@ class Reflector<T extends KubeObject> {
       object.kind ??= resource.kind;
     }
     this.lastVersion = page.metadata.resourceVersion ?? '';
-    this.target.replace(objects, this.lastVersion);
+    this.target.replace(objects);
   }
 
   private async watch(signal: AbortSignal): Promise<void> {

@@ -189,11 +189,6 @@ export class ShellSession {
     this.#commands?.type('\x03');
   }
 
-  /** Whether a shell takes letters now. */
-  get isTyping(): boolean {
-    return this.#terminal !== undefined;
-  }
-
   focus(): void {
     this.#screen?.focus();
   }

@@ -68,7 +68,6 @@ export const namespace = defineKind<Namespace>({
     prepareForDelete(object) {
       object.status = { ...object.status, phase: 'Terminating' };
     },
-    specFinalizers: (object) => object.spec?.finalizers ?? [],
   },
   columns: [nameColumn(), textColumn('Status', 'Phase of the namespace.', (object) => object.status?.phase ?? ''), ageColumn()],
   selectableFields: [{ name: 'status.phase', value: (object) => object.status?.phase ?? '' }],
