@@ -41,3 +41,5 @@ export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';
 export { readToml, type TomlTable, type TomlValue } from './toml.ts';
 export { parseGoBool, StrconvError } from './strconv.ts';
 export { characterWidth, textWidth, truncateToWidth } from './text-width.ts';
+export { timeZoneNamed, type TimeZone } from './time-zones.ts';
+export { splitUrl, type UrlParts } from './url.ts';

@@ -1,8 +1,8 @@
 /** cronjob-controller: makes Jobs when a schedule says so, one at a time or several, and keeps the last few (cronjob_controllerv2). */
-import { parseSchedule, timeZoneNamed, type CronJob, type Job, type Schedule, type TimeZone } from '#api';
+import { parseSchedule, type CronJob, type Job, type Schedule } from '#api';
 import { asDouble, deepEqual, formatTime, isAlreadyExists, isConflict, isControlledBy, isNotFound, parseTime } from '#apimachinery';
 import { defineController, resources, watchObjects, type EventRecorder, type ReconcileResult, type RestClient } from '#client';
-import { errorMessage } from '#stdlib';
+import { errorMessage, timeZoneNamed, type TimeZone } from '#stdlib';
 import { dueTime, hasFailed, isOver, jobOf, referenceOf, reviewJobs } from './cronjob/plan.ts';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
 

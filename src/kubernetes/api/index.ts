@@ -12,7 +12,6 @@ export { isPodTerminal, podQosClass } from './core/pod-qos.ts';
 export { claimNamesOf, volumeClaimName } from './core/volume-claims.ts';
 export { addUsage, isInScope, missingAmounts, usageOf, usageUnder, type Usage } from './core/quota-usage.ts';
 export { nextTime, parseSchedule, type Schedule } from './batch/schedule.ts';
-export { timeZoneNamed, type TimeZone } from './batch/time-zones.ts';
 export { isDefaultClass } from './storage/storageclass.ts';
 export { withDisruptionAllowed, type DisruptionStatus } from './policy/disruptions.ts';
 export { schemaNamed } from './schema/compile.ts';

@@ -1,6 +1,7 @@
 /** When a CronJob is due, what its Job is, and what its status says of Jobs it has made. Pure. */
-import { nextTime, type CronJob, type Job, type Schedule, type TimeZone } from '#api';
+import { nextTime, type CronJob, type Job, type Schedule } from '#api';
 import { asDouble, formatTime, maybeParseTime, newControllerRef, parseTime } from '#apimachinery';
+import type { TimeZone } from '#stdlib';
 
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60 * SECOND_MS;

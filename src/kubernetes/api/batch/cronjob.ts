@@ -1,5 +1,6 @@
 // CronJob: Jobs made on a schedule (registry/batch/cronjob).
 import { ageOf, formatLabelSelector, invalid, notSupported, path, required, type FieldError } from '#apimachinery';
+import { timeZoneNamed } from '#stdlib';
 import { validateNotNegative } from '../apps/workload.ts';
 import { defaultPodSpec } from '../core/pod-defaults.ts';
 import { defineKind } from '../define-kind.ts';
@@ -10,7 +11,6 @@ import type { CronJob, Job } from '../types.ts';
 import { defaultFailurePolicy } from './job.ts';
 import { validateJobTemplate } from './job-validation.ts';
 import { parseSchedule } from './schedule.ts';
-import { timeZoneNamed } from './time-zones.ts';
 
 const spec = path('spec');
 /** A CronJob's Jobs get a suffix of eleven characters. */

@@ -1,6 +1,5 @@
 // Schedules in cron form (robfig/cron's standard parser): five fields, names of months and days, @daily and friends, @every.
-import { parseDuration } from '#stdlib';
-import type { TimeZone } from './time-zones.ts';
+import { parseDuration, type TimeZone } from '#stdlib';
 
 /** One field: which values it allows; `isStar` when it was given as * or ?. */
 interface Field {

@@ -1,9 +1,10 @@
 // The functions of CEL and those Kubernetes adds to it: strings, lists, quantities, times, URLs.
-import { tryParseDuration } from '#stdlib';
+import { timeZoneNamed, tryParseDuration } from '#stdlib';
 import { addQuantity, maybeParseQuantity, parseQuantity, quantityValue, subtractQuantity } from '../quantity.ts';
 import { maybeParseTime } from '../time.ts';
 import { networkFunctions, networkMethods } from './networks.ts';
 import { Double } from './syntax.ts';
+import { urlFunctions, urlMethods } from './urls.ts';
 import {
   Amount,
   CelError,
@@ -76,15 +77,6 @@ function sum(values: unknown): unknown {
   return items.some((item) => item instanceof Double) ? new Double(total) : total;
 }
 
-function urlOf(value: unknown): URL {
-  try {
-    return new URL(stringOf(value));
-  } catch {
-    throw new CelError(`URL parse error during conversion from string: parse ${JSON.stringify(value)}: invalid URI for request`);
-  }
-}
-const isUrl = (value: unknown): boolean => /^[a-z][a-z0-9+.-]*:\/\/\S+$/i.test(stringOf(value)) || /^\/\S*$/.test(stringOf(value));
-
 const dates: Readonly<Record<string, (date: Date) => number>> = {
   getFullYear: (date) => date.getUTCFullYear(),
   getMonth: (date) => date.getUTCMonth(),
@@ -92,22 +84,30 @@ const dates: Readonly<Record<string, (date: Date) => number>> = {
   getDayOfMonth: (date) => date.getUTCDate() - 1,
   getDayOfWeek: (date) => date.getUTCDay(),
   getDayOfYear: (date) => Math.floor((date.getTime() - Date.UTC(date.getUTCFullYear(), 0)) / 86_400_000),
+  getHours: (date) => date.getUTCHours(),
+  getMinutes: (date) => date.getUTCMinutes(),
+  getSeconds: (date) => date.getUTCSeconds(),
+  getMilliseconds: (date) => date.getUTCMilliseconds(),
 };
-const clocks: Readonly<Record<string, number>> = { getHours: 3_600_000, getMinutes: 60_000, getSeconds: 1_000, getMilliseconds: 1 };
+const durationUnits: Readonly<Record<string, number>> = { getHours: 3_600_000, getMinutes: 60_000, getSeconds: 1_000, getMilliseconds: 1 };
+
+/** A zone is an IANA name or an offset such as `-03:30`. */
+function zoneOffsetMs(name: string, utcMs: number): number {
+  const [, sign, hours, minutes] = /^([+-]?)(\d+):(\d+)$/.exec(name) ?? [];
+  if (hours) return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+  const zone = timeZoneNamed(name);
+  if (!zone) throw new CelError(`unknown time zone ${name}`);
+  return zone(utcMs);
+}
 
 function timeFunctions(): Record<string, CelFunction> {
   const found: Record<string, CelFunction> = {};
   for (const [name, read] of Object.entries(dates))
-    found[name] = (value) => {
+    found[name] = (value, zone) => {
+      const unit = durationUnits[name];
+      if (value instanceof Duration && unit && zone === undefined) return Math.trunc(value.ms / unit);
       if (!(value instanceof Timestamp)) throw noOverload();
-      return read(new Date(value.ms));
-    };
-  for (const [name, unit] of Object.entries(clocks))
-    found[name] = (value) => {
-      if (value instanceof Duration) return Math.trunc(value.ms / unit);
-      if (!(value instanceof Timestamp)) throw noOverload();
-      const bigger = name === 'getHours' ? 24 : name === 'getMilliseconds' ? 1000 : 60;
-      return Math.floor(value.ms / unit) % bigger;
+      return read(new Date(value.ms + (zone ? zoneOffsetMs(stringOf(zone), value.ms) : 0)));
     };
   return found;
 }
@@ -116,6 +116,7 @@ function timeFunctions(): Record<string, CelFunction> {
 export const globalFunctions: Readonly<Record<string, CelFunction>> = Object.freeze({
   size,
   ...networkFunctions,
+  ...urlFunctions,
   ...libraryFunctions,
   type: typeOf,
   dyn: (value: unknown) => value,
@@ -130,8 +131,6 @@ export const globalFunctions: Readonly<Record<string, CelFunction>> = Object.fre
     value instanceof Timestamp ? value : new Timestamp(converted(maybeParseTime(stringOf(value)), 'google.protobuf.Timestamp')),
   quantity: (value: unknown) => new Amount(parseQuantity(stringOf(value))),
   isQuantity: (value: unknown) => maybeParseQuantity(stringOf(value)) !== undefined,
-  url: urlOf,
-  isURL: isUrl,
   isTimestamp: (value: unknown) => maybeParseTime(stringOf(value)) !== undefined,
 });
 
@@ -140,6 +139,7 @@ export const methods: Readonly<Record<string, CelFunction>> = Object.freeze({
   size,
   ...timeFunctions(),
   ...networkMethods,
+  ...urlMethods,
   ...libraryMethods,
   contains: (text: unknown, part: unknown) => stringOf(text).includes(stringOf(part)),
   startsWith: (text: unknown, part: unknown) => stringOf(text).startsWith(stringOf(part)),
@@ -147,9 +147,9 @@ export const methods: Readonly<Record<string, CelFunction>> = Object.freeze({
   charAt: (text: unknown, index: unknown) => stringOf(text).charAt(int(index)),
   indexOf: (value: unknown, part: unknown, from: unknown = 0) =>
     typeof value === 'string' ? value.indexOf(stringOf(part), int(from)) : listOf(value).findIndex((item) => equals(item, part)),
-  lastIndexOf: (value: unknown, part: unknown) =>
+  lastIndexOf: (value: unknown, part: unknown, from: unknown = Infinity) =>
     typeof value === 'string'
-      ? value.lastIndexOf(stringOf(part))
+      ? value.lastIndexOf(stringOf(part), int(from))
       : listOf(value)
           .map((item) => equals(item, part))
           .lastIndexOf(true),
@@ -185,15 +185,6 @@ export const methods: Readonly<Record<string, CelFunction>> = Object.freeze({
   add: (a: unknown, b: unknown) => new Amount(addQuantity(amount(a).quantity, b instanceof Amount ? b.quantity : parseQuantity(int(b)))),
   sub: (a: unknown, b: unknown) =>
     new Amount(subtractQuantity(amount(a).quantity, b instanceof Amount ? b.quantity : parseQuantity(int(b)))),
-  getScheme: (value: unknown) => (value as URL).protocol.replace(/:$/, ''),
-  getHost: (value: unknown) => (value as URL).host,
-  getHostname: (value: unknown) => (value as URL).hostname,
-  getPort: (value: unknown) => (value as URL).port,
-  getEscapedPath: (value: unknown) => (value as URL).pathname,
-  getQuery(value: unknown) {
-    const { searchParams } = value as URL;
-    return Object.fromEntries([...searchParams.keys()].map((key) => [key, searchParams.getAll(key)]));
-  },
   hasValue: (value: unknown) => value instanceof Optional && value.isPresent,
   value(value: unknown) {
     if (value instanceof Optional && value.isPresent) return value.value;

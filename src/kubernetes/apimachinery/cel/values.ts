@@ -1,11 +1,15 @@
 // Values of CEL beside those of JSON, and what all of them share: equality, order, text. A whole JavaScript number is an int.
-import { formatDuration } from '#stdlib';
+import { formatDuration, type UrlParts } from '#stdlib';
 import { compareQuantity, type Quantity } from '../quantity.ts';
 import { formatTime } from '../time.ts';
 import { Double } from './syntax.ts';
 
 /** An evaluation that failed, in CEL's words. */
 export class CelError extends Error {}
+
+export class Url {
+  constructor(readonly parts: UrlParts) {}
+}
 
 /** A length of time. */
 export class Duration {
@@ -90,6 +94,7 @@ export function equals(a: unknown, b: unknown): boolean {
     return a.length === b.length && a.every((item, index) => equals(fromJson(item), fromJson(b[index])));
   if (a instanceof Optional && b instanceof Optional) return a.isPresent === b.isPresent && equals(a.value, b.value);
   if (a instanceof Network && b instanceof Network) return a.bits === b.bits && a.prefixLength === b.prefixLength;
+  if (a instanceof Url && b instanceof Url) return equals(a.parts, b.parts);
   if (!isMap(a) || !isMap(b)) return a === b;
   const keys = Object.keys(a);
   return keys.length === Object.keys(b).length && keys.every((key) => key in b && equals(fromJson(a[key]), fromJson(b[key])));

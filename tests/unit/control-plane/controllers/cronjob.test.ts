@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseSchedule, timeZoneNamed, type CronJob, type Job } from '#api';
+import { parseSchedule, type CronJob, type Job } from '#api';
+import { timeZoneNamed } from '#stdlib';
 import { dueTime, jobOf, reviewJobs } from '../../../../src/control-plane/controllers/cronjob/plan.ts';
 
 const cronJobOf = (spec: object = {}, status?: object): CronJob =>

@@ -28,11 +28,28 @@ describe('the libraries', () => {
     "'%s has %d'.format(['web', 5]) == 'web has 5'",
     "ip.isCanonical('::1') && !ip.isCanonical('0::1') && ['a'].all(ip, ip.startsWith('a'))",
     "url('https://a/?b=c').getQuery() == {'b': ['c']} && [1, 2].last().value() == 2",
+    // kube-apiserver 1.33.4 accepts these as validation rules, and finds them true.
+    "url('https://Example.com:443/').getHost() == 'Example.com:443' && url('https://a:443').getPort() == '443'",
+    "url('https://[::1]:80/').getHostname() == '::1' && url('HTTP://me@a').getScheme() == 'http'",
+    "url('/a b/../ü').getEscapedPath() == '/a%20b/../%C3%BC' && url('https://a').getEscapedPath() == ''",
+    "url('/a%2Fb').getEscapedPath() == '/a%2Fb' && url('/a').getHost() == '' && url('/a') == url('/a') && url('/a') != url('/b')",
+    "isURL('mailto:a@b') && isURL('/a b') && !isURL('https://a:b:c/') && !isURL('../a') && !isURL('') && !isURL('/%zz')",
+    "[timestamp('2026-03-01T23:30:00Z')].all(t, [t.getMonth(), t.getDate(), t.getDayOfMonth(), t.getDayOfYear()] == [2, 1, 0, 59])",
+    "[timestamp('2026-03-01T23:30:00Z')].all(t, t.getDayOfWeek() == 0 && t.getDayOfWeek('Europe/Berlin') == 1)",
+    "[timestamp('2026-07-01T12:00:00Z')].all(t, t.getHours('Europe/Berlin') == 14 && t.getMinutes('-03:15') == 45)",
+    "timestamp('1969-12-31T23:00:00Z').getHours('UTC') == 23 && duration('90m').getMinutes() == 90",
+    "'abab'.lastIndexOf('a', 1) == 0 && 'abab'.lastIndexOf('a') == 2",
+    "isQuantity('1Gi') && !isQuantity('1GB') && quantity('1Gi').isGreaterThan(quantity('1G'))",
+    "quantity('500m').asApproximateFloat() == 0.5 && ip('::').isUnspecified() && !ip('::1').isUnspecified()",
   ])('%s', (text) => expect(run(text)).toBe(true));
 
-  it.each(["duration('apple')", "timestamp('noon')", "quantity('lots')", "'a'.getScheme()"])('%s fails as an expression', (text) =>
-    expect(() => run(text)).toThrow(CelError),
-  );
+  it.each([
+    "duration('apple')",
+    "timestamp('noon')",
+    "quantity('lots')",
+    "'a'.getScheme()",
+    "timestamp('2026-07-01T12:00:00Z').getHours('Mars')",
+  ])('%s fails as an expression', (text) => expect(() => run(text)).toThrow(CelError));
 });
 
 describe('an expression', () => {

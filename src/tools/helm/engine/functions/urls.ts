@@ -1,45 +1,20 @@
-/** Sprig's `urlParse` and `urlJoin`. They follow Go's `net/url`, which unlike a browser accepts relative URLs and normalizes little. */
-import { quoteGo } from '#stdlib';
-import { bytesOf, fail, goFunction, kindOf, newMap, queryEscape, textOf, type GoFunctions, type GoMap } from '#stdlib/template';
-
-const URL_PARTS = /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/is;
+/** Sprig's `urlParse` and `urlJoin`. */
+import { quoteGo, splitUrl } from '#stdlib';
+import { fail, goFunction, kindOf, newMap, queryEscape, textOf, type GoFunctions, type GoMap } from '#stdlib/template';
 
 const escape = (text: string, unsafe: RegExp): string => text.replace(unsafe, (char) => (char === ' ' ? '%20' : queryEscape(char)));
 
+const unescape = (text: string): string =>
+  text.replace(/(?:%[\da-f]{2})+/gi, (run) => textOf(Uint8Array.from(run.slice(1).split('%'), (hex) => parseInt(hex, 16))));
+
 function parseUrl(url: string): GoMap {
   const refuse = (reason: string): never => fail(`unable to parse url: parse ${quoteGo(url)}: ${reason}`);
-  const unescape = (text: string): string => {
-    const broken = /%(?![\da-f]{2}).{0,2}/is.exec(text);
-    if (broken) refuse(`invalid URL escape ${quoteGo(broken[0])}`);
-    return text.replace(/(?:%[\da-f]{2})+/gi, (run) => textOf(Uint8Array.from(run.slice(1).split('%'), (hex) => parseInt(hex, 16))));
-  };
-  if (bytesOf(url).some((byte) => byte < 0x20 || byte === 0x7f)) refuse('net/url: invalid control character in URL');
-  if (url.startsWith(':')) refuse('missing protocol scheme');
-  const [, scheme = '', authority, path = '', query = '', fragment = ''] = URL_PARTS.exec(url)!;
-  const isRootless = authority === undefined && !path.startsWith('/');
-  if (isRootless && scheme === '' && /^[^/]*:/.test(path)) refuse('first path segment in URL cannot contain colon');
-  const isOpaque = isRootless && scheme !== '';
-  const at = authority?.lastIndexOf('@') ?? -1;
-  const host = authority?.slice(at + 1) ?? '';
-  const colon = host.lastIndexOf(':');
-  const port = colon > host.lastIndexOf(']') ? host.slice(colon) : '';
-  if (!/^(?::\d*)?$/.test(port)) refuse(`invalid port ${quoteGo(port)} after host`);
-  const invalid = /[ \\^`{|}]/.exec(host);
-  if (invalid) refuse(`invalid character ${quoteGo(invalid[0])} in host name`);
-  const [user = '', ...password] = (authority ?? '').slice(0, Math.max(at, 0)).split(':');
-  const credentials = password.length > 0 ? [user, password.join(':')] : [user];
-  return newMap(
-    Object.entries({
-      scheme: scheme.toLowerCase(),
-      host,
-      hostname: host.slice(0, host.length - port.length).replace(/^\[(.*)\]$/, '$1'),
-      path: isOpaque ? '' : unescape(path),
-      query,
-      opaque: isOpaque ? path : '',
-      fragment: unescape(fragment),
-      userinfo: credentials.map((part) => escape(unescape(part), /[^$&+,;=]/gu)).join(':'),
-    }),
-  );
+  const { scheme, host, hostname, path, query, opaque, fragment, userinfo: credentials } = splitUrl(url, refuse);
+  const userinfo = credentials
+    .split(/:(.*)/s, 2)
+    .map((part) => escape(unescape(part), /[^$&+,;=]/gu))
+    .join(':');
+  return newMap(Object.entries({ scheme, host, hostname, path: unescape(path), query, opaque, fragment: unescape(fragment), userinfo }));
 }
 
 function joinUrl(parts: GoMap): string {
