@@ -2,8 +2,8 @@
  * The file of a saved cluster: a line that names the format, then gzip of JSON values, one a line. gzip's CRC-32 and length are its
  * checksum. It is a separate module because it needs the platform's Blob and streams.
  */
-import { LabError } from './facts.ts';
-import { demandSize, type FileFormat } from './saved-cluster.ts';
+import { LabError } from './spec/facts.ts';
+import { demandSize, type FileFormat } from './storage/saved-cluster.ts';
 
 /** Raised with every change that an earlier lab could not read, of what is on the disks too. */
 const FORMAT = 1;

@@ -1,5 +1,5 @@
 /** What faults of disks have in common: a machine's disk has one at a time, and one way out of it. */
-import type { LabFault } from '../lab.ts';
+import type { LabFault } from '../api/lab.ts';
 import type { Fault, FaultAct, FaultContext, InEachLanguage } from './fault.ts';
 import { isOn } from './machine-states.ts';
 

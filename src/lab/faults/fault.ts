@@ -2,7 +2,7 @@
  * What a fault is to those who offer it (the page, scripts, the simulation): its words, what it does, and the way out of it.
  * Each stands in a file of its own and in one line of index.ts.
  */
-import type { ComponentInfo, FaultPlace, Lab, LabFault, MachineInfo } from '../lab.ts';
+import type { ComponentInfo, FaultPlace, Lab, LabFault, MachineInfo } from '../api/lab.ts';
 
 /** What is known of a place, for whoever asks whether something can be done there now. */
 export interface FaultContext {

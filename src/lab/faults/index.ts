@@ -2,7 +2,7 @@
 import { cutOneWay } from './cut-one-way.ts';
 import { damagedDisk } from './damaged-disk.ts';
 import { expireCertificates } from './expire-certificates.ts';
-import type { FaultPlace, Lab } from '../lab.ts';
+import type { FaultPlace, Lab } from '../api/lab.ts';
 import type { Fault } from './fault.ts';
 import { freezeMachine } from './freeze-machine.ts';
 import { freeze } from './freeze.ts';

@@ -1,5 +1,5 @@
 /** What faults of links have in common: the links they mean, and the one way out of all of them. */
-import type { FaultPlace, Lab, LabFault } from '../lab.ts';
+import type { FaultPlace, Lab, LabFault } from '../api/lab.ts';
 import type { FaultAct, FaultContext } from './fault.ts';
 
 /** What may be wrong with one direction of a link. */

@@ -1,8 +1,8 @@
 /** A link that does again what a student did: the cluster's shape as parameters, files and commands as lines of `run`. */
 /* eslint-disable no-control-regex -- the lines are typed into a terminal, to which control characters are keys */
 import { decodeBase64, encodeBase64Url } from '#stdlib';
-import { DEFAULT_SPEC } from '../cluster-spec.ts';
-import type { Lab } from '../lab.ts';
+import { DEFAULT_SPEC } from '../spec/cluster-spec.ts';
+import type { Lab } from '../api/lab.ts';
 import { printed } from './printed.ts';
 
 /** Common web servers refuse a request line of more than 8 KiB. */

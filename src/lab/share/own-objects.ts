@@ -1,6 +1,6 @@
 /** The objects that a student has created, told from the cluster's own by their owners and field managers, as one manifest. */
 import { writeYaml } from '#stdlib/yaml';
-import type { Lab } from '../lab.ts';
+import type { Lab } from '../api/lab.ts';
 import { portable, type Listed } from './portable.ts';
 import { printed } from './printed.ts';
 

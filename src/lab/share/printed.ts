@@ -1,5 +1,5 @@
 /** Asks the workstation, in a session that leaves the student's shell and history alone. */
-import type { Lab } from '../lab.ts';
+import type { Lab } from '../api/lab.ts';
 
 /** What a line printed. Rejects with the first line of its complaint. */
 export async function printed(lab: Pick<Lab, 'run'>, line: string): Promise<string> {

@@ -1,11 +1,11 @@
 /** Takes a snapshot of a running cluster. Time stands still only while the machines note their state. They send it afterward. */
 import type { management } from '#contracts';
-import type { ClusterParts } from '../cluster-parts.ts';
-import { LabError } from '../facts.ts';
-import type { LabMachine } from '../lab-machine.ts';
-import { diskName } from '../lab-store.ts';
-import { savedStateOf } from '../save-and-load.ts';
-import type { ClusterSnapshot, MachineImage } from './cluster-snapshot.ts';
+import type { ClusterParts } from '../machines/cluster-parts.ts';
+import { LabError } from '../spec/facts.ts';
+import type { LabMachine } from '../machines/lab-machine.ts';
+import { diskName } from '../storage/lab-store.ts';
+import { savedStateOf } from '../machines/save-and-load.ts';
+import type { ClusterSnapshot, MachineImage } from '../storage/cluster-snapshot.ts';
 import { createInterner, ImageBuilder } from './image-builder.ts';
 import { SNAPSHOT_BYTES_MAX, SNAPSHOT_LIMITS } from './snapshot-store.ts';
 

@@ -2,9 +2,9 @@
  * Puts the disks of a snapshot in place. No transaction spans the machines' databases, so each machine has two disks. A restore fills the
  * ones that aren't in use, and then one write of the lab's state switches to them. Until that write, the current cluster is untouched.
  */
-import type { LabOptions } from '../lab-options.ts';
-import { diskName, type StoredLab } from '../lab-store.ts';
-import type { ClusterSnapshot } from './cluster-snapshot.ts';
+import type { LabOptions } from '../api/lab-options.ts';
+import { diskName, type StoredLab } from '../storage/lab-store.ts';
+import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 
 /** Writes the disks under the names that `state` uses. If one fails, it deletes them all and rejects. */
 export async function writeDisks({ dataCentre, cluster }: LabOptions, state: StoredLab, { machines }: ClusterSnapshot): Promise<void> {

@@ -3,8 +3,8 @@
  * tables of texts and with the machines. A machine names each text by its number, because machines have many texts in common.
  */
 import type { management } from '#contracts';
-import { LabError } from '../facts.ts';
-import type { ClusterSnapshot, MachineImage } from './cluster-snapshot.ts';
+import { LabError } from '../spec/facts.ts';
+import type { ClusterSnapshot, MachineImage } from '../storage/cluster-snapshot.ts';
 
 const FORMAT = 1;
 /** A table ends after about this many characters. */

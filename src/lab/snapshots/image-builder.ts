@@ -1,6 +1,6 @@
 /** Keeps the latest image of one running machine, and applies the changes that the machine sends for each snapshot. */
 import type { management } from '#contracts';
-import type { MachineImage } from './cluster-snapshot.ts';
+import type { MachineImage } from '../storage/cluster-snapshot.ts';
 
 type Batch = management.DiskImage['batches'][number];
 type StoredRecord = management.DiskImage['records'][number];

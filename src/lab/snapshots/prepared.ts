@@ -1,10 +1,10 @@
 /** Prepared clusters are snapshots that were taken right after a boot. A new cluster of the same shape resumes one instead of running kubeadm. */
 import { errorMessage } from '#stdlib';
-import { freshCertificates, UNCHANGED_FOR_MS } from '../certificates.ts';
-import type { ClusterParts } from '../cluster-parts.ts';
-import { factEvent } from '../facts.ts';
-import type { StoredLab } from '../lab-store.ts';
-import type { ClusterSnapshot } from './cluster-snapshot.ts';
+import { freshCertificates, UNCHANGED_FOR_MS } from '../machines/certificates.ts';
+import type { ClusterParts } from '../machines/cluster-parts.ts';
+import { factEvent } from '../spec/facts.ts';
+import type { StoredLab } from '../storage/lab-store.ts';
+import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import { writeDisks } from './disks.ts';
 
 /** The CAs are valid for ten years. */

@@ -3,10 +3,10 @@
  * that stores its cluster also stores each named snapshot, in a database of its own, and lists it in its state once it's durable.
  */
 import { errorMessage } from '#stdlib';
-import { LabError } from '../facts.ts';
-import type { LabOptions } from '../lab-options.ts';
-import type { LabState } from '../lab-state.ts';
-import type { ClusterSnapshot, SnapshotInfo } from './cluster-snapshot.ts';
+import { LabError } from '../spec/facts.ts';
+import type { LabOptions } from '../api/lab-options.ts';
+import type { LabState } from '../state/lab-state.ts';
+import type { ClusterSnapshot, SnapshotInfo } from '../storage/cluster-snapshot.ts';
 import { decodeSnapshot, encodeSnapshot } from './encoding.ts';
 import { MemoryLedger } from './memory-ledger.ts';
 

@@ -1,6 +1,6 @@
 /** Copying the disks for a saved cluster. */
 import { expect, it } from 'vitest';
-import { copyDisks } from '../../../src/lab/save-and-load.ts';
+import { copyDisks } from '../../../src/lab/machines/save-and-load.ts';
 
 it('refuses a cluster that is too large to save before it has read every disk', async () => {
   const value = 'y'.repeat(150 * 1024 ** 2);

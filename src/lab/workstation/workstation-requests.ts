@@ -1,7 +1,7 @@
 /** Carries out what a program on the workstation asks of the lab, as minikube does. */
 import type { workstation } from '#contracts';
-import type { Events } from './events.ts';
-import type { Lab, MachineInfo } from './lab.ts';
+import type { Events } from '../api/events.ts';
+import type { Lab, MachineInfo } from '../api/lab.ts';
 
 const describe = ({ name, roles, state, address, components }: MachineInfo): workstation.LabMachine => ({
   name,

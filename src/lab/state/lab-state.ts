@@ -1,8 +1,8 @@
 /** What the data centre remembers, as it is now: changes count at once, and are stored in the order they came. */
 import { errorMessage } from '#stdlib';
-import type { Events } from './events.ts';
-import { factEvent, type LabFact } from './facts.ts';
-import type { LabStore, StoredLab } from './lab-store.ts';
+import type { Events } from '../api/events.ts';
+import { factEvent, type LabFact } from '../spec/facts.ts';
+import type { LabStore, StoredLab } from '../storage/lab-store.ts';
 
 /** What every save says anew of the wall clock. */
 export type ClockMark = Pick<StoredLab, 'lastWallMs' | 'pace'>;

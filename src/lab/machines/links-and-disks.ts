@@ -1,7 +1,7 @@
 /** The faults of links and disks that are in force: kept over a reload, and put in again when a machine is switched on. */
 import type { management } from '#contracts';
-import type { Lab } from './lab.ts';
-import type { LabState } from './lab-state.ts';
+import type { Lab } from '../api/lab.ts';
+import type { LabState } from '../state/lab-state.ts';
 import type { Power } from './power.ts';
 
 /** What the lab offers of them, and what its power switches need. */

@@ -2,13 +2,13 @@
 import type { management, workstation } from '#contracts';
 import type { BootRequest } from '#lifecycle';
 import { errorMessage } from '#stdlib';
-import type { PlannedMachine } from './cluster-spec.ts';
-import { LabError } from './facts.ts';
-import type { DiskFault } from './lab.ts';
-import type { LabOptions } from './lab-options.ts';
-import type { LabState } from './lab-state.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import { LabError } from '../spec/facts.ts';
+import type { DiskFault } from '../api/lab.ts';
+import type { LabOptions } from '../api/lab-options.ts';
+import type { LabState } from '../state/lab-state.ts';
 import type { StuckCalls } from './stuck-calls.ts';
-import { diskName } from './lab-store.ts';
+import { diskName } from '../storage/lab-store.ts';
 
 /** The management calls of a machine that has booted. */
 export type RunningMachine = management.MachineManagement & Partial<workstation.WorkstationManagement>;

@@ -1,6 +1,6 @@
 /** Keeps the lab from waiting for a machine that is stuck, which may never answer. */
 import type { management } from '#contracts';
-import { LabError } from './facts.ts';
+import { LabError } from '../spec/facts.ts';
 
 /** The waits of one lab that end when a machine gets stuck. */
 export interface StuckCalls {

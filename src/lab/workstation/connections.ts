@@ -1,6 +1,6 @@
 /** Requests that become streams of messages both ways (exec, attach, port-forward), sent from the workstation. */
 import type { workstation } from '#contracts';
-import type { Lab } from './lab.ts';
+import type { Lab } from '../api/lab.ts';
 
 /** Makes `lab.connect` over the workstation that is on at the time of the call. */
 export function createConnections(current: () => workstation.WorkstationManagement): Lab['connect'] {

@@ -1,19 +1,19 @@
 /** Everything that concerns a lab's cluster as a whole: starting it, copying it, and replacing it. These operations take turns. */
 import { errorMessage } from '#stdlib';
-import { freshCertificates } from './certificates.ts';
+import { freshCertificates } from '../machines/certificates.ts';
 import type { ClusterBoot } from './cluster-boot.ts';
-import type { ClusterParts } from './cluster-parts.ts';
-import { planMachines, type ClusterSpec } from './cluster-spec.ts';
-import { factEvent, LabError } from './facts.ts';
-import { freshWallMs } from './lab-options.ts';
-import { diskName, type StoredLab } from './lab-store.ts';
-import { beginLoad, copyDisks, finishLoad, savedStateOf, stateAfter } from './save-and-load.ts';
-import { checkSaved, type SavedCluster } from './saved-cluster.ts';
-import type { Capture } from './snapshots/capture.ts';
-import type { ClusterSnapshot, SnapshotInfo } from './snapshots/cluster-snapshot.ts';
-import { wipeDisks, writeDisks } from './snapshots/disks.ts';
-import { awaitingPrepared, usePrepared } from './snapshots/prepared.ts';
-import { SnapshotStore } from './snapshots/snapshot-store.ts';
+import type { ClusterParts } from '../machines/cluster-parts.ts';
+import { planMachines, type ClusterSpec } from '../spec/cluster-spec.ts';
+import { factEvent, LabError } from '../spec/facts.ts';
+import { freshWallMs } from '../api/lab-options.ts';
+import { diskName, type StoredLab } from '../storage/lab-store.ts';
+import { beginLoad, copyDisks, finishLoad, savedStateOf, stateAfter } from '../machines/save-and-load.ts';
+import { checkSaved, type SavedCluster } from '../storage/saved-cluster.ts';
+import type { Capture } from '../snapshots/capture.ts';
+import type { ClusterSnapshot, SnapshotInfo } from '../storage/cluster-snapshot.ts';
+import { wipeDisks, writeDisks } from '../snapshots/disks.ts';
+import { awaitingPrepared, usePrepared } from '../snapshots/prepared.ts';
+import { SnapshotStore } from '../snapshots/snapshot-store.ts';
 
 const NAME_LENGTH_MAX = 100;
 

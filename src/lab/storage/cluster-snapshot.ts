@@ -1,8 +1,8 @@
 /** What a snapshot consists of. It's plain data that never changes, and snapshots share the pieces that are the same in both. */
 import type { management } from '#contracts';
-import type { SavedState } from '../lab-store.ts';
+import type { SavedState } from './lab-store.ts';
 
-export type { SnapshotInfo } from '../lab-store.ts';
+export type { SnapshotInfo } from './lab-store.ts';
 
 /** A machine that was off has no memory. */
 export interface MachineImage extends management.DiskContents {

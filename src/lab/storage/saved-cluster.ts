@@ -1,8 +1,8 @@
 /** What a saved cluster consists of, and the check of one that anybody may have written. Pure. */
 import type { management } from '#contracts';
 import { checkBase64 } from '#stdlib';
-import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, type ClusterSpec } from './cluster-spec.ts';
-import { LabError } from './facts.ts';
+import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, type ClusterSpec } from '../spec/cluster-spec.ts';
+import { LabError } from '../spec/facts.ts';
 import type { SavedState } from './lab-store.ts';
 
 /** Between JSON values and a file. */

@@ -4,12 +4,12 @@
  */
 import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
-import type { PlannedMachine } from './cluster-spec.ts';
-import { LabError } from './facts.ts';
-import type { LabOptions } from './lab-options.ts';
-import { type StoredLab, diskName, type SavedState } from './lab-store.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import { LabError } from '../spec/facts.ts';
+import type { LabOptions } from '../api/lab-options.ts';
+import { type StoredLab, diskName, type SavedState } from '../storage/lab-store.ts';
 import type { Power } from './power.ts';
-import { demandSize, FILES, type SavedCluster } from './saved-cluster.ts';
+import { demandSize, FILES, type SavedCluster } from '../storage/saved-cluster.ts';
 
 /** Disks under names that no machine can have: all that arrives, and as much again, which proves that there is room to unpack it. */
 const JOURNAL = '.journal';

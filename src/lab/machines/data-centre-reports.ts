@@ -1,11 +1,11 @@
 /** Passes the data center's reports to the machines' lifecycles and to the lab's listeners. */
 import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
-import { emitTelemetry, type Events } from './events.ts';
-import { factEvent } from './facts.ts';
-import type { LabState } from './lab-state.ts';
-import type { LabTime } from './lab-time.ts';
-import type { Lab } from './lab.ts';
+import { emitTelemetry, type Events } from '../api/events.ts';
+import { factEvent } from '../spec/facts.ts';
+import type { LabState } from '../state/lab-state.ts';
+import type { LabTime } from '../state/lab-time.ts';
+import type { Lab } from '../api/lab.ts';
 import type { Roster } from './roster.ts';
 
 /** The parts of a lab that receive reports. */

@@ -1,7 +1,7 @@
 /** What the data centre remembers over a reload: the cluster's spec, which machines are on, their lives, the faults, the clock. */
 import type { management } from '#contracts';
-import type { PlannedMachine } from './cluster-spec.ts';
-import type { ClusterSpec } from './cluster-spec.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** What may be wrong with a disk. */
 export type DiskFault = 'full' | 'slow' | 'read-only' | 'corrupt-tail';

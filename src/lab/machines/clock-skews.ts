@@ -1,5 +1,5 @@
 /** The machines whose clocks are wrong. A skew lasts until the machine loses its power, so it isn't stored. */
-import type { LabFault } from './lab.ts';
+import type { LabFault } from '../api/lab.ts';
 import type { Power } from './power.ts';
 
 /** A `Date` can't hold much more. */

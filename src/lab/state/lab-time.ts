@@ -3,10 +3,10 @@
  * is a moment that the clock has not passed, told anew before it gets there.
  */
 import type { management } from '#contracts';
-import type { Events } from './events.ts';
-import type { Lab } from './lab.ts';
+import type { Events } from '../api/events.ts';
+import type { Lab } from '../api/lab.ts';
 import type { ClockMark, LabState } from './lab-state.ts';
-import type { StoredLab } from './lab-store.ts';
+import type { StoredLab } from '../storage/lab-store.ts';
 
 /** How far the clock may come between two saves at a rate of up to 1. The keeper of time tells where it is every few seconds. */
 const FREE_AHEAD_MS = 15_000;

@@ -1,10 +1,10 @@
 /** Machines that come to a running cluster and go from it: planning, power and waiting; what the cluster is to do about it is kubeadm's and the student's. */
-import type { AddedMachine, PlannedMachine } from './cluster-spec.ts';
-import { planAddition, whyNotAdded } from './cluster-spec.ts';
-import type { Events } from './events.ts';
-import { factEvent } from './facts.ts';
-import type { MachineInfo, RunOutput } from './lab.ts';
-import type { StoredLab } from './lab-store.ts';
+import type { AddedMachine, PlannedMachine } from '../spec/cluster-spec.ts';
+import { planAddition, whyNotAdded } from '../spec/cluster-spec.ts';
+import type { Events } from '../api/events.ts';
+import { factEvent } from '../spec/facts.ts';
+import type { MachineInfo, RunOutput } from '../api/lab.ts';
+import type { StoredLab } from '../storage/lab-store.ts';
 import type { Power } from './power.ts';
 import type { Roster } from './roster.ts';
 

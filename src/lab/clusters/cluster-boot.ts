@@ -1,11 +1,11 @@
 /** Starts a cluster's machines and sees it become ready. The machines either boot from their disks or resume from a snapshot. */
 import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
-import type { ClusterParts } from './cluster-parts.ts';
-import type { PlannedMachine } from './cluster-spec.ts';
-import { factEvent, LabError, remarksOn, remarksOnAddons } from './facts.ts';
-import type { ClusterSnapshot } from './snapshots/cluster-snapshot.ts';
-import { quorumOf } from './topology.ts';
+import type { ClusterParts } from '../machines/cluster-parts.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import { factEvent, LabError, remarksOn, remarksOnAddons } from '../spec/facts.ts';
+import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
+import { quorumOf } from '../spec/topology.ts';
 
 /** A resumed cluster that hasn't answered after this much lab time was broken when its snapshot was taken. */
 const ANSWER_WITHIN_MS = 3_000;

@@ -1,12 +1,12 @@
 /** What a lab is made from, and how a spec is completed. */
 import type { management, workstation } from '#contracts';
 import type { LessonOptions } from './classroom.ts';
-import { DEFAULT_SPEC } from './cluster-spec.ts';
-import type { ClusterSpec } from './cluster-spec.ts';
+import { DEFAULT_SPEC } from '../spec/cluster-spec.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Lab } from './lab.ts';
-import type { LabStore } from './lab-store.ts';
-import type { FileFormat } from './saved-cluster.ts';
-import type { ClusterSnapshot } from './snapshots/cluster-snapshot.ts';
+import type { LabStore } from '../storage/lab-store.ts';
+import type { FileFormat } from '../storage/saved-cluster.ts';
+import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 
 /** Finds the prepared cluster for a spec. It returns undefined at once for a shape that it doesn't have. */
 export type PreparedClusters = (spec: ClusterSpec) => (() => Promise<ClusterSnapshot>) | undefined;

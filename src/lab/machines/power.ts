@@ -3,10 +3,10 @@
  * outcome. Each boot gets a higher incarnation, which is stored before its worker starts, so two boots can never write to one disk.
  */
 import type { management, workstation } from '#contracts';
-import type { PlannedMachine } from './cluster-spec.ts';
-import { LabError } from './facts.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import { LabError } from '../spec/facts.ts';
 import type { LabMachine } from './lab-machine.ts';
-import type { LabState } from './lab-state.ts';
+import type { LabState } from '../state/lab-state.ts';
 import type { RunningMachine } from './machine-worker.ts';
 import type { Roster } from './roster.ts';
 

@@ -1,14 +1,14 @@
 /** The parts of one lab, as its boots, resets and snapshots use them. Types only. */
 import type { Certificates } from './certificates.ts';
 import type { ClockSkews } from './clock-skews.ts';
-import type { PlannedMachine } from './cluster-spec.ts';
-import type { Events } from './events.ts';
-import type { LabOptions } from './lab-options.ts';
-import type { LabState } from './lab-state.ts';
-import type { LabTime } from './lab-time.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import type { Events } from '../api/events.ts';
+import type { LabOptions } from '../api/lab-options.ts';
+import type { LabState } from '../state/lab-state.ts';
+import type { LabTime } from '../state/lab-time.ts';
 import type { Power } from './power.ts';
 import type { Roster } from './roster.ts';
-import type { Terminals } from './terminals.ts';
+import type { Terminals } from '../workstation/terminals.ts';
 
 export interface ClusterParts {
   readonly options: LabOptions;

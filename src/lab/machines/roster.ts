@@ -1,5 +1,5 @@
 /** The machines of the current cluster, by name. */
-import type { PlannedMachine } from './cluster-spec.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
 import { LabMachine, type MachineEnvironment } from './lab-machine.ts';
 
 /** The roster of one lab. */

@@ -1,13 +1,13 @@
 /** The public contract of the lab: what a course page, a script, a test and a curious student can rely on. Types only. */
 import type { management, page } from '#contracts';
-import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
-import type { LabFact } from './facts.ts';
+import type { ClusterSpec, MachineRole } from '../spec/cluster-spec.ts';
+import type { LabFact } from '../spec/facts.ts';
 import type { LabFiles } from './files.ts';
 import type { LessonEvent, Lessons } from './lessons.ts';
 import type { Tasks } from './tasks.ts';
-import type { TopologyFacts } from './topology.ts';
-import type { DiskFault, SnapshotInfo } from './lab-store.ts';
-import type { ClusterSnapshot } from './snapshots/cluster-snapshot.ts';
+import type { TopologyFacts } from '../spec/topology.ts';
+import type { DiskFault, SnapshotInfo } from '../storage/lab-store.ts';
+import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 
 /** A component of a machine as the lab shows it. */
 export interface ComponentInfo {

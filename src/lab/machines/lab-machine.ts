@@ -1,9 +1,9 @@
 /** One machine of the lab. An actor of `machineMachine` decides its state, and this class carries out the effects on its worker. */
 import type { management } from '#contracts';
 import { machineMachine, startLifecycle, type LifecycleActor, type MachineEffects, type MachineEvent } from '#lifecycle';
-import type { PlannedMachine } from './cluster-spec.ts';
-import { LabError } from './facts.ts';
-import type { ComponentInfo, LabEvents, MachineInfo } from './lab.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import { LabError } from '../spec/facts.ts';
+import type { ComponentInfo, LabEvents, MachineInfo } from '../api/lab.ts';
 import { MachineWorker, type RunningMachine, type WorkerEnvironment } from './machine-worker.ts';
 
 /** What a machine needs from the lab. */

@@ -1,6 +1,6 @@
 /** Shell lines and terminals on the workstation, as the lab offers them. */
 import type { page, workstation } from '#contracts';
-import type { Lab, RunOutput, TerminalSession } from './lab.ts';
+import type { Lab, RunOutput, TerminalSession } from '../api/lab.ts';
 
 /** For words to a shell that expects no answer: they are lost with a workstation that loses its power, as `machine` events tell. */
 const unanswered = (call: Promise<void>): void => {

@@ -4,16 +4,16 @@
  */
 import type { management } from '#contracts';
 import { decodeBase64Text, errorMessage } from '#stdlib';
-import type { PlannedMachine } from './cluster-spec.ts';
-import type { Events } from './events.ts';
-import { factEvent } from './facts.ts';
-import type { LabFault } from './lab.ts';
-import type { LabOptions } from './lab-options.ts';
-import type { LabState } from './lab-state.ts';
-import { type StoredCertificates, diskName } from './lab-store.ts';
+import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import type { Events } from '../api/events.ts';
+import { factEvent } from '../spec/facts.ts';
+import type { LabFault } from '../api/lab.ts';
+import type { LabOptions } from '../api/lab-options.ts';
+import type { LabState } from '../state/lab-state.ts';
+import { type StoredCertificates, diskName } from '../storage/lab-store.ts';
 import type { BootCertificates, RunningMachine } from './machine-worker.ts';
 import type { Power } from './power.ts';
-import { FILES } from './saved-cluster.ts';
+import { FILES } from '../storage/saved-cluster.ts';
 
 /** A third of the time that a certificate has left when a check renews it. */
 const CHECK_EVERY_MS = 30 * 24 * 60 * 60 * 1_000;
