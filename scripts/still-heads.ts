@@ -1,10 +1,10 @@
-/** Fills `src/ui/embed/still-heads.ts` from the front matter of the lessons and tasks, so that a still picture needs none of their texts. */
+/** Fills `src/ui/app/embed/still-heads.ts` from the front matter of the lessons and tasks, so that a still picture needs none of their texts. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
 
-const LIST = /\/src\/ui\/embed\/still-heads\.ts$/;
+const LIST = /\/src\/ui\/app\/embed\/still-heads\.ts$/;
 const DRAWN = ['topology', 'controlPlanes', 'workers', 'etcdMembers'];
 
 /** Reads one field by itself, because others may have placeholders that aren't valid YAML yet. */

@@ -68,7 +68,7 @@ describe('the architecture', () => {
   });
 
   test('what a reader of the page sees stands in the catalogue of languages', () => {
-    const page = product.filter(({ path }) => path.startsWith('src/ui/') && !path.startsWith('src/ui/language/'));
+    const page = product.filter(({ path }) => path.startsWith('src/ui/') && !path.startsWith('src/ui/i18n/'));
     expect(textProblems(page)).toEqual([]);
   });
 

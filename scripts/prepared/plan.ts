@@ -4,7 +4,7 @@ import { completeSpec, shapeKey, type ClusterSpec } from '#lab';
 import { english } from '../../src/lessons/content/english.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
 import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
-import { FIRST_CLUSTER } from '../../src/ui/first-cluster.ts';
+import { FIRST_CLUSTER } from '../../src/ui/model/first-cluster.ts';
 
 /** Returns each shape once, by its key. A lesson that names a seed boots. */
 function shapes(): Map<string, ClusterSpec> {

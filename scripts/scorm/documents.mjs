@@ -42,7 +42,7 @@ ${files.map((file) => `      <file href="${escaped(encodeURI(file))}"/>`).join('
 `;
 }
 
-/** `described` is a ScormPackage of src/ui/scorm/launch.ts. */
+/** `described` is a ScormPackage of src/ui/app/scorm/launch.ts. */
 export function launchPage(title, described) {
   return `<!doctype html>
 <html lang="en">

@@ -1,4 +1,4 @@
-/** Adds scorm-kit.json to a build. It has what the page needs to make a SCORM package of its own site (src/ui/scorm/make-package.ts). */
+/** Adds scorm-kit.json to a build. It has what the page needs to make a SCORM package of its own site (src/ui/features/course/teach/make-package.ts). */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { plainScript } from '../plain-script.mjs';

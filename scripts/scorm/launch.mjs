@@ -1,4 +1,4 @@
 /** The script of a package's launch page. */
-import { launch } from '../../src/ui/scorm/launch.ts';
+import { launch } from '../../src/ui/app/scorm/launch.ts';
 
 launch(JSON.parse(document.body.dataset.package));

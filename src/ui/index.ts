@@ -1,37 +1,37 @@
 /** This module is the page. It reads the URL parameters, mounts the components, and shows the lab once it has started. */
 import { mount, unmount } from 'svelte';
 import type { Lab } from '#lab';
-import type { OpenAside, Views } from './context.ts';
+import type { OpenAside, Views } from './state/context.ts';
 import type { Course } from '#lessons';
-import Page from './page.svelte';
+import Page from './app/page.svelte';
 import { memberMachines } from './model/etcd-reach.ts';
 import { meansFullStorage } from './model/lab-errors.ts';
-import { keptChoice } from './frame/kept-choices.ts';
-import { submitByHandInFrame } from './frame/submit-by-hand.ts';
-import { chooseCluster, followShape, type StoredSpec } from './frame/requested-cluster.ts';
-import { linesToRun, type LinesToRun } from './frame/lines-to-run.ts';
-import { nameMissingFiles } from './frame/missing-files.ts';
-import { beginWithPanels } from './frame/named-panels.ts';
-import { addressTexts } from './language/en/address.ts';
-import { labTexts } from './language/en/lab.ts';
-import { reasonOf } from './language/reason-of.ts';
-import { machineOfRole } from './map/machine-rows.ts';
-import { DISPLAY_MODES, THEMES, type PageParameters } from './parameters.ts';
-import { LabView } from './state/lab-view.svelte.ts';
+import { keptChoice } from './state/preferences/kept-choices.ts';
+import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
+import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
+import { linesToRun, type LinesToRun } from './app/shell/lines-to-run.ts';
+import { nameMissingFiles } from './components/missing-files.ts';
+import { beginWithPanels } from './state/named-panels.ts';
+import { addressTexts } from './i18n/en/address.ts';
+import { labTexts } from './i18n/en/lab.ts';
+import { reasonOf } from './i18n/reason-of.ts';
+import { machineOfRole } from './model/machine-rows.ts';
+import { DISPLAY_MODES, THEMES, type PageParameters } from './state/parameters.ts';
+import { LabView } from './state/lab/lab-view.svelte.ts';
 import { PageView, type Elsewhere } from './state/page-view.svelte.ts';
-import { Messages } from './state/messages.svelte.ts';
-import { RequestTrace } from './state/request-trace.svelte.ts';
-import { Terminals } from './state/terminals.svelte.ts';
-export { platformProgress } from './scorm/platform-progress.ts';
-export { loadFirstLanguage } from './frame/first-language.ts';
-export { FIRST_CLUSTER } from './first-cluster.ts';
-export { readParameters, type PageParameters } from './parameters.ts';
+import { Messages } from './state/lab/messages.svelte.ts';
+import { RequestTrace } from './state/lab/request-trace.svelte.ts';
+import { Terminals } from './state/terminals/terminals.svelte.ts';
+export { platformProgress } from './state/course/platform-progress.ts';
+export { loadFirstLanguage } from './state/preferences/first-language.ts';
+export { FIRST_CLUSTER } from './model/first-cluster.ts';
+export { readParameters, type PageParameters } from './state/parameters.ts';
 
 /** The text of a teacher's own lesson, by its address on this site or as the file that was chosen. Rejects with a sentence. */
-export const ownText = async (id: string): Promise<string> => (await import('./teach/own-lessons.ts')).ownText(id);
+export const ownText = async (id: string): Promise<string> => (await import('./features/course/teach/own-lessons.ts')).ownText(id);
 
 /** What `teach` needs, which isn't part of the first paint. */
-export const loadFollowCourse = () => import('./frame/follow-course.svelte.ts');
+export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
 
 /** The error of a disk has this code when the browser's quota is used up. */
 const isStorageFull = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'full';
@@ -105,7 +105,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
       // Only the site has a manifest, and a service worker beside it.
       if (document.querySelector('link[rel=manifest]'))
         Promise.allSettled([attached.ready])
-          .then(() => import('./frame/offline.ts'))
+          .then(() => import('./app/shell/offline.ts'))
           .then(({ keepOffline }) => ends.push(keepOffline({ lab, page })))
           .catch((error: unknown) => (page.offline = { problem: reasonOf(error) }));
       page.isInMemory = attached.storage === 'memory';
@@ -174,7 +174,7 @@ function observeVisibility(target: HTMLElement, { pace }: LabView): () => void {
 
 /** Answers the page around this one; gives what ends that. */
 function joinParent(views: Views): () => void {
-  const serving = import('./parent/serve-parent.svelte.ts').then(({ serveParent }) => serveParent(views));
+  const serving = import('./app/embed/serve-parent.svelte.ts').then(({ serveParent }) => serveParent(views));
   serving.catch((error: unknown) => views.lab.notify(reasonOf(error), 'bad'));
   return () => void serving.then((end) => end());
 }

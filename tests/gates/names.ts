@@ -10,7 +10,7 @@ export const nameExceptions: Readonly<Record<string, readonly string[]>> = {
   'src/lessons/engine/file/lesson.ts': ['says'],
   'src/lessons/engine/outcomes.ts': ['said'],
   // The page has the URL parameter `looks`.
-  'src/ui/parameters.ts': ['looks'],
+  'src/ui/state/parameters.ts': ['looks'],
   'src/ui/state/page-view.svelte.ts': ['looks'],
   // A DNS resolver looks up a name.
   'src/os/host/network/dns.ts': ['lookUp'],

@@ -34,7 +34,7 @@ export const regExpExceptions: readonly RegExpException[] = [
     reason: "The variants come from the lab's own table of image tags.",
   },
   {
-    file: 'src/ui/dashboard/logs/line-text.ts',
+    file: 'src/ui/features/inspect/dashboard/logs/line-text.ts',
     argument: '`(${query.replace(',
     reason: 'Every special character of the searched words is escaped, so this is a plain search that ignores case.',
   },

@@ -24,7 +24,7 @@ const changing = new Set([
   'clear',
 ]);
 /** A document speaks one language, whatever labs it holds. */
-const ofTheDocument = ['src/ui/language/active-language.svelte.ts'];
+const ofTheDocument = ['src/ui/i18n/active-language.svelte.ts'];
 const startsThings = ['src/main.ts', 'workers/'];
 
 function typeText(declaration: ts.VariableDeclaration, file: SourceFile): string {

@@ -8,7 +8,7 @@ const textFiles = (...paths: readonly string[]): string[] => paths.flatMap(listF
 const problemsIn = (paths: readonly string[]): string[] => paths.flatMap((path) => wordingProblems(path, readText(path)));
 
 describe('the wording', () => {
-  const catalogs = textFiles('src/ui/language');
+  const catalogs = textFiles('src/ui/i18n');
   const isHandbook = (path: string): boolean => /handbook|glossary|quiz/.test(path);
 
   test.each([

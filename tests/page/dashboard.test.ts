@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ACTIONS } from '../../src/ui/dashboard/actions/index.ts';
+import { ACTIONS } from '../../src/ui/features/inspect/dashboard/actions/index.ts';
 import { seriousViolations } from './axe.ts';
 import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { editorText } from './editor-text.ts';

@@ -1,8 +1,8 @@
 /** The Learn home, a quiz, the handbook and the glossary cards, as a learner uses them. The tests share one page and follow each other. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads, trackOf, TRACKS } from '#lessons';
-import { english as questions } from '../../src/ui/language/en/quiz-questions.ts';
-import { QUESTIONS } from '../../src/ui/quiz/questions.ts';
+import { english as questions } from '../../src/ui/i18n/en/quiz-questions.ts';
+import { QUESTIONS } from '../../src/ui/features/course/quiz/questions.ts';
 import { seriousViolations } from './axe.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 

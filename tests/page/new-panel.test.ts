@@ -5,8 +5,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createProfile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
-const path = normalizePath(fileURLToPath(new URL('../../src/ui/panel/zones.svelte', import.meta.url)));
-const file = `<script>import { getViews } from '../context.ts'; const { lab } = getViews();</script><h2>{lab.spec?.zones} zones</h2>`;
+const path = normalizePath(fileURLToPath(new URL('../../src/ui/app/shell/zones.svelte', import.meta.url)));
+const file = `<script>import { getViews } from '../../state/context.ts'; const { lab } = getViews();</script><h2>{lab.spec?.zones} zones</h2>`;
 const line = `{ name: 'zones', title: { en: 'Zones', de: 'Zonen' }, load: () => import('./zones.svelte') },`;
 
 const onePanelMore: Plugin = {
@@ -14,7 +14,7 @@ const onePanelMore: Plugin = {
   enforce: 'pre',
   resolveId: (id) => (id === './zones.svelte' ? path : undefined),
   load: (id) => (normalizePath(id) === path ? file : undefined),
-  transform: (code, id) => (id.endsWith('src/ui/panel/index.ts') ? code.replace(/\];\s*$/, `${line}];`) : undefined),
+  transform: (code, id) => (id.endsWith('src/ui/app/shell/panels.ts') ? code.replace(/\];\s*$/, `${line}];`) : undefined),
 };
 
 test('a new panel gets its tab and its address, is fetched when first opened, and says so where it cannot be', async () => {

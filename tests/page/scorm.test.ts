@@ -7,7 +7,7 @@ import type { BrowserContext, Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { solutionText, taskOf } from '#lessons';
 import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
-import { recordIn, suspendDataOf } from '../../src/ui/scorm/suspend-data.ts';
+import { recordIn, suspendDataOf } from '../../src/ui/app/scorm/suspend-data.ts';
 import { createProfile, type Profile } from './chromium.ts';
 import { PATIENCE_MS, SMALL, until } from './lab-page.ts';
 import { hasPython, pack, unpack } from './packed.ts';

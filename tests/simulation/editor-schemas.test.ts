@@ -2,11 +2,11 @@
 import { Text } from '@codemirror/state';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { writeYaml } from '#stdlib/yaml';
-import { FileChecker } from '../../src/ui/editor/check/file.ts';
-import { SchemaCatalog } from '../../src/ui/editor/schema/catalog.ts';
-import { suggestionsAt } from '../../src/ui/editor/schema/suggestions.ts';
-import { english } from '../../src/ui/language/en/editor.ts';
-import { formatMessage } from '../../src/ui/language/message-ref.ts';
+import { FileChecker } from '../../src/ui/features/workbench/editor/check/file.ts';
+import { SchemaCatalog } from '../../src/ui/features/workbench/editor/schema/catalog.ts';
+import { suggestionsAt } from '../../src/ui/features/workbench/editor/schema/suggestions.ts';
+import { english } from '../../src/ui/i18n/en/editor.ts';
+import { formatMessage } from '../../src/ui/i18n/message-ref.ts';
 import { listFiles, readText } from '../gates/source.ts';
 import { resumedCluster, type Student } from './student.ts';
 

@@ -5,9 +5,9 @@
 import type { Machine } from '#host';
 import type { LabFault, MachineInfo } from '#lab';
 import { readWal } from '../../src/control-plane/etcd/wal.ts';
-import { machineTag, type MachineTag } from '../../src/ui/map/machine-tag.ts';
-import { componentDisplay } from '../../src/ui/map/component-display.ts';
-import type { NodeObject } from '../../src/ui/state/objects.ts';
+import { machineTag, type MachineTag } from '../../src/ui/features/cluster/map/machine-tag.ts';
+import { componentDisplay } from '../../src/ui/features/cluster/map/component-display.ts';
+import type { NodeObject } from '../../src/ui/model/objects.ts';
 import { componentOf, etcdLeader, expectedComponents, isUp } from '../../src/ui/model/cluster-summary.ts';
 import { memberProgress } from '../../src/ui/model/etcd-reach.ts';
 import { partitionGroups } from '../../src/ui/model/fault-groups.ts';

@@ -2,10 +2,10 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { inspectionOf } from '../../src/lessons/engine/inspections.ts';
 import { requestOf } from '../../src/lessons/engine/requests.ts';
-import { chooseNode, choosePod } from '../../src/ui/scenes/node/choices.ts';
-import { nodeHeadline } from '../../src/ui/scenes/node/node-headline.ts';
-import { nodePods } from '../../src/ui/scenes/node/node-pods.ts';
-import { readNode, type SpecifiedPod } from '../../src/ui/scenes/node/node-reading.ts';
+import { chooseNode, choosePod } from '../../src/ui/features/cluster/scenes/node/choices.ts';
+import { nodeHeadline } from '../../src/ui/features/cluster/scenes/node/node-headline.ts';
+import { nodePods } from '../../src/ui/features/cluster/scenes/node/node-pods.ts';
+import { readNode, type SpecifiedPod } from '../../src/ui/features/cluster/scenes/node/node-reading.ts';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 
 const SHOP = `kubectl apply -f - <<'EOF'

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { addonManifests } from '#addons';
 import { simulatedLab } from '#lab/simulated';
 import type { SimulatedLab } from '../../src/lab/simulated/simulated-lab.ts';
-import { ADDONS } from '../../src/ui/dashboard/addons/addons.ts';
+import { ADDONS } from '../../src/ui/features/inspect/dashboard/addons/addons.ts';
 
 let world: SimulatedLab;
 const notices: string[] = [];

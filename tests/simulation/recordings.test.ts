@@ -1,13 +1,13 @@
 /** The replay's recordings and the Service scene's rules, compared with what a simulated cluster really sent and holds. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { electionRecording } from '../../src/ui/replay/election-recording.ts';
-import { isElectionSettled, latestElection } from '../../src/ui/replay/election-spans.ts';
-import type { Recording, Step } from '../../src/ui/replay/recording.ts';
-import { requestRecording } from '../../src/ui/replay/request-recording.ts';
-import { commandToReplay, replayableCommands } from '../../src/ui/replay/request-spans.ts';
-import type { KernelRule } from '../../src/ui/scenes/service/service-objects.ts';
-import type { Span } from '../../src/ui/trace/followed-request.ts';
-import { followRequest } from '../../src/ui/trace/hops.ts';
+import { electionRecording } from '../../src/ui/features/cluster/replay/election-recording.ts';
+import { isElectionSettled, latestElection } from '../../src/ui/features/cluster/replay/election-spans.ts';
+import type { Recording, Step } from '../../src/ui/features/cluster/replay/recording.ts';
+import { requestRecording } from '../../src/ui/features/cluster/replay/request-recording.ts';
+import { commandToReplay, replayableCommands } from '../../src/ui/features/cluster/replay/request-spans.ts';
+import type { KernelRule } from '../../src/ui/features/cluster/scenes/service/service-objects.ts';
+import type { Span } from '../../src/ui/model/trace/followed-request.ts';
+import { followRequest } from '../../src/ui/model/trace/hops.ts';
 import { etcdctlOn, memberOf } from './members.ts';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from './student.ts';
 

@@ -1,10 +1,10 @@
 /** The dashboard's "Why?" explains the failures that the cluster really reports, and doesn't repeat their messages. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { AnyObject, ShownObject } from '../../src/ui/dashboard/context.ts';
-import { podsOf } from '../../src/ui/dashboard/pods-of.ts';
-import { resourceOf, watchPath } from '../../src/ui/dashboard/resources.ts';
-import { causesOf } from '../../src/ui/dashboard/why.ts';
-import type { EventObject, PodObject } from '../../src/ui/state/objects.ts';
+import type { AnyObject, ShownObject } from '../../src/ui/features/inspect/dashboard/context.ts';
+import { podsOf } from '../../src/ui/features/inspect/dashboard/pods-of.ts';
+import { resourceOf, watchPath } from '../../src/ui/features/inspect/dashboard/resources.ts';
+import { causesOf } from '../../src/ui/features/inspect/dashboard/why.ts';
+import type { EventObject, PodObject } from '../../src/ui/model/objects.ts';
 import { FAILURES, PREREQUISITES } from './failing-objects.ts';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from './student.ts';
 

@@ -13,7 +13,7 @@ const IMPORTED = /(?<=\b(?:from|import) ?")\.\/[\w.-]+\.js(?=")/g;
 
 const addressOf = (name: string): string => new URL(`../shared/${name}`, location.href).href;
 
-/** The page recognizes this message (src/ui/frame/missing-files.ts). */
+/** The page recognizes this message (src/ui/components/missing-files.ts). */
 const missing = (address: string): Error => new Error(`the file ${address} could not be loaded`);
 
 /** The text of a script. Some hosts answer for a missing file with their start page. */

@@ -1,6 +1,6 @@
 /** A span of a component as news: what it did to what, and for whom. Pure. */
 import type { LabEvents } from '#lab';
-import { workTexts } from '../language/en/work.ts';
+import { workTexts } from '../i18n/en/work.ts';
 
 type Span = LabEvents['span'];
 

@@ -1,10 +1,10 @@
 /** The cluster in one line: its state in a word, then what is wrong, then the nodes, then who leads. Cut from the end where there is no room. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
-import { statusTexts } from '../language/en/status.ts';
+import { statusTexts } from '../i18n/en/status.ts';
 import { dnsPods, etcdLeader, faultsOf, healthyBackends, offText, readyNodes, stuckNames } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
 import { expiredMachines, faultText, groupFaults } from './fault-groups.ts';
-import type { NodeObject, PodObject } from '../state/objects.ts';
+import type { NodeObject, PodObject } from './objects.ts';
 
 /** ok: all is well; limited: it works, with a fault; bad: it does not; waits: it is not there yet. */
 export type StatusLight = 'ok' | 'limited' | 'bad' | 'waits';

@@ -1,8 +1,8 @@
 /** The cluster in a few sentences, made from what machines and nodes say. Pure. */
 import type { ClusterSpec, ComponentInfo, MachineInfo, MachineRole } from '#lab';
-import { conditionHolds, tileName, type NodeObject, type PodObject } from '../state/objects.ts';
-import { statusTexts } from '../language/en/status.ts';
-import { topologyTexts } from '../language/en/topology.ts';
+import { conditionHolds, tileName, type NodeObject, type PodObject } from './objects.ts';
+import { statusTexts } from '../i18n/en/status.ts';
+import { topologyTexts } from '../i18n/en/topology.ts';
 import { stateStyle } from './state-styles.ts';
 
 /** `3 control plane nodes, stacked etcd, 3 workers`. */

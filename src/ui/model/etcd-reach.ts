@@ -2,8 +2,8 @@
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
 import { componentOf, etcdLeader, isUp } from './cluster-summary.ts';
 import { linkBetween } from './fault-groups.ts';
-import { stateTexts } from '../language/en/states.ts';
-import { byCountedName } from '../map/machine-rows.ts';
+import { stateTexts } from '../i18n/en/states.ts';
+import { byCountedName } from './machine-rows.ts';
 import { stateStyle } from './state-styles.ts';
 import { quorumFacts } from './topology.ts';
 

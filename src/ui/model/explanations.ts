@@ -1,7 +1,7 @@
 /** What each thing is and whom it talks to, in one sentence, for who has never seen Kubernetes. Pure. */
 import type { ClusterSpec, MachineInfo } from '#lab';
-import type { PodObject } from '../state/objects.ts';
-import { explanationTexts } from '../language/en/explanations.ts';
+import type { PodObject } from './objects.ts';
+import { explanationTexts } from '../i18n/en/explanations.ts';
 
 /** What is said of `name`, if anything is. */
 const found = (texts: Readonly<Record<string, string>>, name: string): string => (Object.hasOwn(texts, name) ? texts[name]! : '');

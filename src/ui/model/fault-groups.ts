@@ -1,8 +1,8 @@
 /** The faults of links, disks, clocks and certificates in words, and which machines cannot reach which because of them. Pure. */
 import type { LabFault } from '#lab';
 import { faults as everyFault } from '#lab/faults';
-import { faultTexts } from '../language/en/faults.ts';
-import { inActiveLanguage } from '../language/languages.ts';
+import { faultTexts } from '../i18n/en/faults.ts';
+import { inActiveLanguage } from '../i18n/languages.ts';
 
 type LinkLabFault = Extract<LabFault, { kind: 'link' }>;
 type LinkFault = LinkLabFault['fault'];

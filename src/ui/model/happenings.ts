@@ -1,7 +1,7 @@
 /** What happened to the cluster, as facts that are remembered, and in words once they are shown. Pure. */
 import type { ComponentInfo, MachineInfo } from '#lab';
-import { happeningTexts } from '../language/en/happenings.ts';
-import { formatMessage, type MessageRef } from '../language/message-ref.ts';
+import { happeningTexts } from '../i18n/en/happenings.ts';
+import { formatMessage, type MessageRef } from '../i18n/message-ref.ts';
 import { componentOf } from './cluster-summary.ts';
 import { faultText, type FaultGroup } from './fault-groups.ts';
 import { stateStyle, outerState } from './state-styles.ts';

@@ -1,5 +1,5 @@
 /** Leases as the map and the inspector read them: who holds one, and how long it lasts if it is not renewed again. Pure. */
-import type { KubeObject } from '../state/objects.ts';
+import type { KubeObject } from './objects.ts';
 
 /** A Lease as far as it is shown. */
 export interface LeaseObject extends KubeObject {

@@ -1,7 +1,7 @@
 /** The link between two machines: what goes over it, and what follows when it is cut. By the roles of its ends, as kubeadm makes the cluster. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
-import { explanationTexts } from '../language/en/explanations.ts';
-import { withoutTexts } from '../language/en/without.ts';
+import { explanationTexts } from '../i18n/en/explanations.ts';
+import { withoutTexts } from '../i18n/en/without.ts';
 import { etcdLeader } from './cluster-summary.ts';
 import { etcdReach, isServing, memberMachines, reachOf } from './etcd-reach.ts';
 import { linkBetween } from './fault-groups.ts';

@@ -8,7 +8,7 @@ import {
   type KubeObject,
   type NodeObject,
   type PodObject,
-} from '../state/objects.ts';
+} from './objects.ts';
 import type { Fact } from './happenings.ts';
 
 type Count = 'replicas' | 'updatedReplicas' | 'availableReplicas' | 'desiredNumberScheduled' | 'updatedNumberScheduled' | 'numberAvailable';

@@ -1,9 +1,9 @@
 /** Why a component or a machine is as it is, in a sentence. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
-import { panelTexts } from '../language/en/panel.ts';
-import { reasonTexts } from '../language/en/reasons.ts';
-import { statusTexts } from '../language/en/status.ts';
-import type { NodeObject } from '../state/objects.ts';
+import { panelTexts } from '../i18n/en/panel.ts';
+import { reasonTexts } from '../i18n/en/reasons.ts';
+import { statusTexts } from '../i18n/en/status.ts';
+import type { NodeObject } from './objects.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
 import type { LeaseView } from './leases.ts';

@@ -3,7 +3,7 @@
  * those of the lifecycle machines.
  */
 import type { ComponentInfo } from '#lab';
-import { stateTexts } from '../language/en/states.ts';
+import { stateTexts } from '../i18n/en/states.ts';
 
 /** serving: does its work; waiting: on its way; frozen: stopped by a signal; failed: ended badly; off: not running on purpose. */
 export type Tone = 'serving' | 'waiting' | 'frozen' | 'failed' | 'off';

@@ -1,6 +1,6 @@
 /** What a topology costs and survives: machines, quorum arithmetic, and what each loss takes away, in sentences. Pure; nothing of it is measured. */
 import type { ClusterSpec } from '#lab';
-import { topologyTexts } from '../language/en/topology.ts';
+import { topologyTexts } from '../i18n/en/topology.ts';
 
 /** What etcd's members can do without. Quorum is more than half of all members, also of those that are off. */
 interface QuorumFacts {

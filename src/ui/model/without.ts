@@ -1,7 +1,7 @@
 /** What follows when a component, a machine or a link goes: reckoned from what answers now, not from what was done before. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
-import { withoutTexts } from '../language/en/without.ts';
-import type { PodObject } from '../state/objects.ts';
+import { withoutTexts } from '../i18n/en/without.ts';
+import type { PodObject } from './objects.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach, isServing, memberMachines } from './etcd-reach.ts';
 

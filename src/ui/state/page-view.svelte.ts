@@ -1,10 +1,10 @@
 /** What the reader looks at: the view, the thing that is selected, the panel beside it, the terminal's height. Nothing of it is the cluster's. */
-import type { StoredClusters } from '../keep/stored-clusters.ts';
+import type { StoredClusters } from './lab/stored-clusters.ts';
 import type { Snippet } from 'svelte';
 import type { SnapshotInfo } from '#lab';
 import type { Course, OpenLesson, OpenTask } from '#lessons';
-import type { DisplayMode, Theme } from '../parameters.ts';
-import type { LabView } from './lab-view.svelte.ts';
+import type { DisplayMode, Theme } from './parameters.ts';
+import type { LabView } from './lab/lab-view.svelte.ts';
 import type { ClusterStatus } from '../model/cluster-status.ts';
 
 /** A thing that the panel explains. */

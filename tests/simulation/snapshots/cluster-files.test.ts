@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { completeSpec } from '#lab';
 import { clusterFile } from '../../../scripts/prepared/clusters.ts';
 import { planClusters } from '../../../scripts/prepared/plan.ts';
-import { FIRST_CLUSTER } from '../../../src/ui/first-cluster.ts';
+import { FIRST_CLUSTER } from '../../../src/ui/model/first-cluster.ts';
 
 const WALL_MS = Date.UTC(2026, 0, 1);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addressOf, parseRoute, type Route } from '../../../src/ui/frame/addresses.ts';
+import { addressOf, parseRoute, type Route } from '../../../src/ui/state/router/route.ts';
 
 const sight = (more: Partial<Route>): Route => ({
   stage: 'map',

@@ -1,6 +1,6 @@
 /** How the browser panel finds the Gateway for an HTTPRoute's hostname. */
 import { expect, test } from 'vitest';
-import { routeAddresses, wayTo, type Reachable } from '../../../src/ui/browser/ways.ts';
+import { routeAddresses, wayTo, type Reachable } from '../../../src/ui/model/browsable-addresses.ts';
 
 const metadata = (name: string) => ({ name, namespace: 'default' });
 const gateways: Reachable[] = [

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf, resultsText } from '#lessons';
-import { english } from '../../../src/ui/language/en/quiz-questions.ts';
-import { columnsOf } from '../../../src/ui/teach/class/columns.ts';
-import { csvOf } from '../../../src/ui/teach/class/csv.ts';
-import { missedQuestions } from '../../../src/ui/teach/class/missed-questions.ts';
-import { readResultFiles, type Results } from '../../../src/ui/teach/class/result-files.ts';
-import { studentsOf } from '../../../src/ui/teach/class/students.ts';
+import { english } from '../../../src/ui/i18n/en/quiz-questions.ts';
+import { columnsOf } from '../../../src/ui/features/course/teach/class/columns.ts';
+import { csvOf } from '../../../src/ui/features/course/teach/class/csv.ts';
+import { missedQuestions } from '../../../src/ui/features/course/teach/class/missed-questions.ts';
+import { readResultFiles, type Results } from '../../../src/ui/features/course/teach/class/result-files.ts';
+import { studentsOf } from '../../../src/ui/features/course/teach/class/students.ts';
 
 /** The code of commit bad3f7c wrote this file, after two lessons were played on its simulated cluster. */
 const OLD = readFileSync('tests/fixtures/old-results.json', 'utf8');

@@ -9,7 +9,7 @@ import {
   readyNodes,
   topologyText,
 } from '../../../src/ui/model/cluster-summary.ts';
-import { machineRows } from '../../../src/ui/map/machine-rows.ts';
+import { machineRows } from '../../../src/ui/model/machine-rows.ts';
 import { factText, happenings, type Fact } from '../../../src/ui/model/happenings.ts';
 import { actsNow, componentLabel, stateStyle } from '../../../src/ui/model/state-styles.ts';
 

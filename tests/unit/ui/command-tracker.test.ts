@@ -1,7 +1,7 @@
 /** The page follows a real shell's commands by the marks in its output. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { COMMAND_MARKS } from '#shell';
-import { CommandTracker, plainText } from '../../../src/ui/terminal/command-tracker.svelte.ts';
+import { CommandTracker, plainText } from '../../../src/ui/state/terminals/command-tracker.svelte.ts';
 import { createWorkbench, openPrompt } from '../os/shell/workbench.ts';
 
 let tracker: CommandTracker;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { casesOf, LOSSES } from '../../../src/ui/compare/cases.ts';
-import { machinesOf, PAIRS, pairLabels, switchesOf, type ComparedShape } from '../../../src/ui/compare/shapes.ts';
+import { casesOf, LOSSES } from '../../../src/ui/features/cluster/compare/cases.ts';
+import { machinesOf, PAIRS, pairLabels, switchesOf, type ComparedShape } from '../../../src/ui/features/cluster/compare/shapes.ts';
 
 const shape = (topology: 'stacked' | 'external', controlPlanes: number, etcdMembers = controlPlanes): ComparedShape => ({
   topology,

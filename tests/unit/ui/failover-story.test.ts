@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
 import { atOneMoment } from '../../../src/ui/model/etcd-reach.ts';
-import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../../../src/ui/story/failover-story.ts';
-import { stepText } from '../../../src/ui/story/step-text.ts';
+import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../../../src/ui/model/failover-story.ts';
+import { stepText } from '../../../src/ui/features/cluster/failover/step-text.ts';
 
 interface Seen {
   readonly role?: 'leader' | 'follower' | 'candidate';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { branchesBelow, foldersOf } from '../../../src/ui/etcd/key-tree.ts';
+import { branchesBelow, foldersOf } from '../../../src/ui/features/inspect/etcd/key-tree.ts';
 
 const keys = [
   '/registry/pods/default/web',

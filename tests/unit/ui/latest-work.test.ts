@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LabEvents } from '#lab';
-import { LatestWork, WRITES } from '../../../src/ui/state/latest-work.svelte.ts';
+import { LatestWork, WRITES } from '../../../src/ui/state/lab/latest-work.svelte.ts';
 import { describeSpan, verdictOf, writtenText } from '../../../src/ui/model/activity.ts';
 
 type Span = LabEvents['span'];

@@ -1,7 +1,7 @@
 /** What the page knows of the lessons without fetching them. */
 import { expect, test } from 'vitest';
 import { lessonHeads } from '#lessons';
-import { FIRST_LESSON, LESSONS_ABOUT } from '../../../src/ui/learn/lessons-about.ts';
+import { FIRST_LESSON, LESSONS_ABOUT } from '../../../src/ui/model/lessons-about.ts';
 
 const heads = await lessonHeads();
 const AGENTS: Readonly<Record<string, string>> = { 'control-plane': 'kube-apiserver', worker: 'kubelet' };

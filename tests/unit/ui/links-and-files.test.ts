@@ -1,7 +1,7 @@
 /** How the page shows a link's commands, and how it reads each browser's error for a missing file. */
 import { expect, test } from 'vitest';
-import { missingFileIn } from '../../../src/ui/frame/missing-files.ts';
-import { visibleParts } from '../../../src/ui/frame/visible-text.ts';
+import { missingFileIn } from '../../../src/ui/components/missing-files.ts';
+import { visibleParts } from '../../../src/ui/components/visible-text.ts';
 
 test.each([
   ['echo "grüß  Gott ☸ 🙂"', 'echo "grüß  Gott ☸ 🙂"'],

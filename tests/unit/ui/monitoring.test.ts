@@ -1,7 +1,7 @@
 /** The curves of the Monitoring page, and what it makes of answers, refusals and silence. */
 import { expect, test } from 'vitest';
-import { clockOf, figureOf, pathOf, scaleOf, valuesOf } from '../../../src/ui/dashboard/monitoring/curves.ts';
-import { Monitor } from '../../../src/ui/dashboard/monitoring/monitor.svelte.ts';
+import { clockOf, figureOf, pathOf, scaleOf, valuesOf } from '../../../src/ui/features/inspect/dashboard/monitoring/curves.ts';
+import { Monitor } from '../../../src/ui/features/inspect/dashboard/monitoring/monitor.svelte.ts';
 
 test('no line crosses a missing sample or NaN', () => {
   const values = valuesOf(clockOf(67_000, 1), [

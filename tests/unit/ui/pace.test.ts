@@ -1,7 +1,7 @@
 /** What keeps the page from drawing more than anybody can see. */
 import { expect, test } from 'vitest';
-import { Pace } from '../../../src/ui/state/pace.ts';
-import { steady } from '../../../src/ui/state/steady.ts';
+import { Pace } from '../../../src/ui/state/updates/pace.ts';
+import { steady } from '../../../src/ui/state/updates/steady.ts';
 
 test('only a crowd of pods that changes slows the page down', () => {
   const pace = new Pace();

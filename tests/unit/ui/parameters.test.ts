@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readParameters } from '../../../src/ui/parameters.ts';
+import { readParameters } from '../../../src/ui/state/parameters.ts';
 
 const encode = (text: string): string => Buffer.from(text, 'utf8').toString('base64url');
 

@@ -2,7 +2,7 @@
 import xterm from '@xterm/headless';
 import { expect, test } from 'vitest';
 import { COMMAND_MARKS, editorMark, LOGIN_MARKS } from '../../../src/os/shell/command-marks.ts';
-import { ProgramState } from '../../../src/ui/terminal/program-state.ts';
+import { ProgramState } from '../../../src/ui/features/workbench/terminal/program-state.ts';
 
 const [ENTER, LEAVE, CONTROL_V] = ['\x1b[?1049h', '\x1b[?1049l', editorMark('ctrl-v', true)];
 const EDIT = ENTER + editorMark('unsaved', true);

@@ -8,7 +8,7 @@ import { StoredRecords } from '../../../src/lessons/engine/course/stored-records
 import { ExamResults } from '../../../src/lessons/engine/exam/exam-results.ts';
 import { FAULTS, TaskResults } from '../../../src/lessons/engine/practice/task-results.ts';
 import { Review } from '../../../src/lessons/engine/review/review.ts';
-import { exportProgress, importProgress, type Learner } from '../../../src/ui/teach/progress-file.ts';
+import { exportProgress, importProgress, type Learner } from '../../../src/ui/features/course/teach/progress-file.ts';
 
 /** A page load on a device. */
 function open(device = new Map<string, string>()): Learner {

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { lessonHeads, resultsText } from '#lessons';
 import { QuizResults } from '../../../src/lessons/engine/course/quiz-results.ts';
-import { german } from '../../../src/ui/language/de/quiz-questions.ts';
-import { english } from '../../../src/ui/language/en/quiz-questions.ts';
-import { QUESTIONS } from '../../../src/ui/quiz/questions.ts';
+import { german } from '../../../src/ui/i18n/de/quiz-questions.ts';
+import { english } from '../../../src/ui/i18n/en/quiz-questions.ts';
+import { QUESTIONS } from '../../../src/ui/features/course/quiz/questions.ts';
 
 const all = Object.values(QUESTIONS).flat();
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '#lab';
-import { layOutDiagram, layOutRow } from '../../../src/ui/replay/diagram-layout.ts';
-import { electionRecording } from '../../../src/ui/replay/election-recording.ts';
-import { latestElection } from '../../../src/ui/replay/election-spans.ts';
-import { pauseCluster } from '../../../src/ui/replay/pause.ts';
-import type { Recording } from '../../../src/ui/replay/recording.ts';
-import { RequestTrace } from '../../../src/ui/state/request-trace.svelte.ts';
-import type { Span } from '../../../src/ui/trace/followed-request.ts';
+import { layOutDiagram, layOutRow } from '../../../src/ui/features/cluster/replay/diagram-layout.ts';
+import { electionRecording } from '../../../src/ui/features/cluster/replay/election-recording.ts';
+import { latestElection } from '../../../src/ui/features/cluster/replay/election-spans.ts';
+import { pauseCluster } from '../../../src/ui/features/cluster/replay/pause.ts';
+import type { Recording } from '../../../src/ui/features/cluster/replay/recording.ts';
+import { RequestTrace } from '../../../src/ui/state/lab/request-trace.svelte.ts';
+import type { Span } from '../../../src/ui/model/trace/followed-request.ts';
 
 let ids = 0;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Span } from '../../../src/ui/trace/followed-request.ts';
-import { commandsIn, followRequest, tookText } from '../../../src/ui/trace/hops.ts';
+import type { Span } from '../../../src/ui/model/trace/followed-request.ts';
+import { commandsIn, followRequest, tookText } from '../../../src/ui/model/trace/hops.ts';
 
 let ids = 0;
 const uid = { deployment: 'd', replicaSet: 'r', pod: 'p' };

@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { taskHeads, trackOf, type LessonProgress, type TaskResult } from '#lessons';
 import { PATH } from '../../../src/lessons/content/path.ts';
-import { QUESTIONS } from '../../../src/ui/quiz/questions.ts';
-import { countedOf, resumed, standingOf, storedIn, withStored } from '../../../src/ui/scorm/learner-record.ts';
-import type { Counted, LearnerRecord } from '../../../src/ui/scorm/learner-record.ts';
-import * as packing from '../../../src/ui/scorm/suspend-data.ts';
-import { beginSession, findApi } from '../../../src/ui/scorm/run-time.ts';
+import { QUESTIONS } from '../../../src/ui/features/course/quiz/questions.ts';
+import { countedOf, resumed, standingOf, storedIn, withStored } from '../../../src/ui/app/scorm/learner-record.ts';
+import type { Counted, LearnerRecord } from '../../../src/ui/app/scorm/learner-record.ts';
+import * as packing from '../../../src/ui/app/scorm/suspend-data.ts';
+import { beginSession, findApi } from '../../../src/ui/app/scorm/run-time.ts';
 import { allLessons } from '../../lessons/chapter.ts';
 import { openLms } from '../../page/small-lms.ts';
 

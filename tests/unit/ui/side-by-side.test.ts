@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { etcdInside } from '#lab';
-import { asOneMoment, heldBy, indexesToShow, type Insides } from '../../../src/ui/etcd/side-by-side.ts';
+import { asOneMoment, heldBy, indexesToShow, type Insides } from '../../../src/ui/features/inspect/etcd/side-by-side.ts';
 
 const insides = (...members: Partial<etcdInside.Member>[]): Insides =>
   new Map(members.map((member, at) => [String(at), { role: 'follower', term: 2, ...member } as etcdInside.Member]));

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import type { Lifecycle, MachineInfo } from '#lab';
-import { stateChart as german } from '../../../src/ui/language/de/state-chart.ts';
-import { english } from '../../../src/ui/language/en/state-chart.ts';
-import { hasCountdown, isWithin, readGraph } from '../../../src/ui/state-chart/graph.ts';
-import { arrowsAt, layOut } from '../../../src/ui/state-chart/layout.ts';
-import { MACHINES } from '../../../src/ui/state-chart/machines.ts';
-import { distance, type Rect } from '../../../src/ui/state-chart/placement.ts';
-import type { Point } from '../../../src/ui/state-chart/router.ts';
-import { caveatOf, isFailing, lifecyclesOf } from '../../../src/ui/state-chart/subject.ts';
+import { stateChart as german } from '../../../src/ui/i18n/de/state-chart.ts';
+import { english } from '../../../src/ui/i18n/en/state-chart.ts';
+import { hasCountdown, isWithin, readGraph } from '../../../src/ui/features/cluster/state-chart/graph.ts';
+import { arrowsAt, layOut } from '../../../src/ui/features/cluster/state-chart/layout.ts';
+import { MACHINES } from '../../../src/ui/features/cluster/state-chart/machines.ts';
+import { distance, type Rect } from '../../../src/ui/features/cluster/state-chart/placement.ts';
+import type { Point } from '../../../src/ui/features/cluster/state-chart/router.ts';
+import { caveatOf, isFailing, lifecyclesOf } from '../../../src/ui/features/cluster/state-chart/subject.ts';
 
 const contains = ({ x, y, width, height }: Rect, [px, py]: Point): boolean => px >= x && px <= x + width && py >= y && py <= y + height;
 

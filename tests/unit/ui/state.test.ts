@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { jsonLines } from '#apimachinery';
-import { podsByNode } from '../../../src/ui/map/pods-by-node.ts';
-import { UpdateScheduler, UPDATE_INTERVAL_MS } from '../../../src/ui/state/update-scheduler.ts';
-import { createFrameBatch, createPacedBatch, createSharedBatches } from '../../../src/ui/state/frame-batch.ts';
-import { chunksOf } from '../../../src/ui/state/body-chunks.ts';
+import { podsByNode } from '../../../src/ui/features/cluster/map/pods-by-node.ts';
+import { UpdateScheduler, UPDATE_INTERVAL_MS } from '../../../src/ui/state/updates/update-scheduler.ts';
+import { createFrameBatch, createPacedBatch, createSharedBatches } from '../../../src/ui/state/updates/frame-batch.ts';
+import { chunksOf } from '../../../src/ui/state/lab/body-chunks.ts';
 import {
   nodeStatusLabels,
   podStatusLabel,
@@ -11,9 +11,9 @@ import {
   tileName,
   type ContainerStatus,
   type PodObject,
-} from '../../../src/ui/state/objects.ts';
-import { Terminals, TERMINALS_MAX } from '../../../src/ui/state/terminals.svelte.ts';
-import { WatchedList } from '../../../src/ui/state/watched-list.svelte.ts';
+} from '../../../src/ui/model/objects.ts';
+import { Terminals, TERMINALS_MAX } from '../../../src/ui/state/terminals/terminals.svelte.ts';
+import { WatchedList } from '../../../src/ui/state/lab/watched-list.svelte.ts';
 import { eventually } from '../eventually.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

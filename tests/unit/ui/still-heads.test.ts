@@ -1,8 +1,8 @@
 /** The build reads titles and shapes for the still pictures by itself. They have to be what the lesson engine reads. */
 import { expect, test } from 'vitest';
 import { lessonHeads, lessonOf, taskHeads, taskOf } from '#lessons';
-import { STILL_HEADS } from '../../../src/ui/embed/still-heads.ts';
-import { rowsOf } from '../../../src/ui/embed/heights.ts';
+import { STILL_HEADS } from '../../../src/ui/app/embed/still-heads.ts';
+import { rowsOf } from '../../../src/ui/app/embed/heights.ts';
 
 test.for([
   ['lesson', lessonHeads, lessonOf],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runApiTask } from '../../../src/ui/dashboard/api-task.ts';
-import { Task } from '../../../src/ui/state/task.svelte.ts';
-import { LazyUndo } from '../../../src/ui/state/lazy-undo.svelte.ts';
+import { runApiTask } from '../../../src/ui/features/inspect/dashboard/api-task.ts';
+import { Task } from '../../../src/ui/components/task.svelte.ts';
+import { LazyUndo } from '../../../src/ui/state/undo/lazy-undo.svelte.ts';
 
 function gate(): { opened: Promise<void>; open: () => void } {
   let open = (): void => undefined;

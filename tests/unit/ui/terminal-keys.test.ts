@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HELPER_KEYS, meaningOf, withControl, type Key } from '../../../src/ui/terminal/keys.ts';
+import { HELPER_KEYS, meaningOf, withControl, type Key } from '../../../src/ui/features/workbench/terminal/keys.ts';
 
 const key = (name: string, ...modifiers: ('ctrlKey' | 'shiftKey' | 'altKey' | 'metaKey')[]): Key => ({
   key: name,

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { MachineInfo } from '#lab';
-import { MOMENTS_MAX, OBJECTS_MAX, Recording, type Moment } from '../../../src/ui/state/recording.svelte.ts';
-import { UntilNext } from '../../../src/ui/state/until-next.svelte.ts';
-import { MARK_PX, placeMarks, SPAN_MIN_MS } from '../../../src/ui/time/timeline.ts';
+import { MOMENTS_MAX, OBJECTS_MAX, Recording, type Moment } from '../../../src/ui/state/undo/recording.svelte.ts';
+import { UntilNext } from '../../../src/ui/state/lab/until-next.svelte.ts';
+import { MARK_PX, placeMarks, SPAN_MIN_MS } from '../../../src/ui/features/cluster/time/timeline.ts';
 import { factLabel, happenings } from '../../../src/ui/model/happenings.ts';
 import { followNodes, followRollouts, type WorkloadObject } from '../../../src/ui/model/object-changes.ts';
 

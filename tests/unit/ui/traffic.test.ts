@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { PodObject } from '../../../src/ui/state/objects.ts';
-import type { Span } from '../../../src/ui/trace/followed-request.ts';
-import { CallBook, edgesOf, type Edge } from '../../../src/ui/traffic/call-book.ts';
-import { Directory } from '../../../src/ui/traffic/directory.ts';
-import { Fetches } from '../../../src/ui/traffic/fetches.ts';
-import { drawnOf, graphOf, PART_PX } from '../../../src/ui/traffic/graph-layout.ts';
+import type { PodObject } from '../../../src/ui/model/objects.ts';
+import type { Span } from '../../../src/ui/model/trace/followed-request.ts';
+import { CallBook, edgesOf, type Edge } from '../../../src/ui/state/lab/call-book.ts';
+import { Directory } from '../../../src/ui/model/traffic/directory.ts';
+import { Fetches } from '../../../src/ui/model/traffic/fetches.ts';
+import { drawnOf, graphOf, PART_PX } from '../../../src/ui/features/cluster/map/traffic/graph-layout.ts';
 import { factText } from '../../../src/ui/model/happenings.ts';
 
 const pod = (app: string, podIP: string): PodObject => ({

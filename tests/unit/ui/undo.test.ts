@@ -1,9 +1,9 @@
 /** The undo history and the terminal's way into it, over a cluster that is one number. */
 import type { SnapshotInfo } from '#lab';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { textOf } from '../../../src/ui/language/text-of.ts';
-import { History, CHANGE_DELAY_MS, SNAPSHOT_WAIT_MS, STEPS_MAX } from '../../../src/ui/undo/history.svelte.ts';
-import { TypedCommands } from '../../../src/ui/undo/typed-commands.svelte.ts';
+import { textOf } from '../../../src/ui/i18n/text-of.ts';
+import { History, CHANGE_DELAY_MS, SNAPSHOT_WAIT_MS, STEPS_MAX } from '../../../src/ui/state/undo/history.svelte.ts';
+import { TypedCommands } from '../../../src/ui/state/undo/typed-commands.svelte.ts';
 
 function setUp() {
   const cluster = { value: 0, isBooting: false, takeMs: 10, refuses: '' };

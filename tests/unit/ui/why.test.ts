@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ShownObject } from '../../../src/ui/dashboard/context.ts';
-import { resourceOf } from '../../../src/ui/dashboard/resources.ts';
-import { causesOf } from '../../../src/ui/dashboard/why.ts';
+import type { ShownObject } from '../../../src/ui/features/inspect/dashboard/context.ts';
+import { resourceOf } from '../../../src/ui/features/inspect/dashboard/resources.ts';
+import { causesOf } from '../../../src/ui/features/inspect/dashboard/why.ts';
 
 const shown = (plural: string, object: object): ShownObject => ({
   resource: resourceOf(plural)!,

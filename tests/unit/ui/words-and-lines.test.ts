@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ageText, clockText, dateText, groupedNumber, rateText } from '../../../src/ui/model/lab-clock.ts';
-import { pointsAlong } from '../../../src/ui/map/path-points.ts';
-import { readMarkdown } from '../../../src/ui/help/markdown-blocks.ts';
+import { pointsAlong } from '../../../src/ui/features/cluster/map/path-points.ts';
+import { readMarkdown } from '../../../src/ui/app/help/markdown-blocks.ts';
 
 describe('lab time', () => {
   test('is told in UTC, in figures of one width', () => {

@@ -6,7 +6,7 @@ import { levelOf } from '../../../../src/addons/logging/level.ts';
 import { readPush } from '../../../../src/addons/logging/push.ts';
 import { readSearch } from '../../../../src/addons/logging/search.ts';
 import { LINKS, Tail } from '../../../../src/addons/logging/tail.ts';
-import { messageOf, piecesOf } from '../../../../src/ui/dashboard/logs/line-text.ts';
+import { messageOf, piecesOf } from '../../../../src/ui/features/inspect/dashboard/logs/line-text.ts';
 
 const DIRECTORY = '/var/log/pods/default_web_1/app';
 const LOG = `${DIRECTORY}/0.log`;

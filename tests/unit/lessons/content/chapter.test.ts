@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { taskHeads } from '#lessons';
 import { expect, it } from 'vitest';
-import { addressOf, parseRoute } from '../../../../src/ui/frame/addresses.ts';
-import { readParameters } from '../../../../src/ui/parameters.ts';
+import { addressOf, parseRoute } from '../../../../src/ui/state/router/route.ts';
+import { readParameters } from '../../../../src/ui/state/parameters.ts';
 import { allLessons, STATEMENTS } from '../../../lessons/chapter.ts';
 import { competencySection } from '../../../lessons/competency-map.ts';
 import { CURRICULUM_PATH, curriculumPage } from '../../../lessons/curriculum.ts';

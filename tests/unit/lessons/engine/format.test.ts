@@ -3,7 +3,7 @@ import { commandsIn, markedLines, readLesson, type Template } from '#lessons';
 import { describe, expect, it } from 'vitest';
 import { translateLesson } from '../../../../src/lessons/engine/file/translate.ts';
 import { VIEWS } from '../../../../src/lessons/engine/file/warnings.ts';
-import { PANELS } from '../../../../src/ui/panel/index.ts';
+import { PANELS } from '../../../../src/ui/app/shell/panels.ts';
 import { STAGES } from '../../../../src/ui/state/page-view.svelte.ts';
 
 const file = (body: string, head = ''): string => `---\nid: one\ntitle: One\nminutes: 5\n${head}\n---\n${body}\n`;

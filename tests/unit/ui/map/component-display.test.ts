@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
-import { componentDisplay } from '../../../../src/ui/map/component-display.ts';
+import { componentDisplay } from '../../../../src/ui/features/cluster/map/component-display.ts';
 import { memberProgress } from '../../../../src/ui/model/etcd-reach.ts';
 
 const machine = (name: string, state: MachineInfo['state'], ...components: ComponentInfo[]): MachineInfo => ({

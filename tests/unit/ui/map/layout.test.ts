@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { layoutFor, nearLayout, smallLayout, type RowNeeds } from '../../../../src/ui/map/layout.ts';
+import { layoutFor, nearLayout, smallLayout, type RowNeeds } from '../../../../src/ui/features/cluster/map/layout.ts';
 
 const planes = (machines: number, hasEtcd = true): RowNeeds => ({
   machines,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { linkPaths } from '../../../../src/ui/map/link-paths.ts';
-import type { Box } from '../../../../src/ui/map/link-shapes.ts';
+import { linkPaths } from '../../../../src/ui/features/cluster/map/link-paths.ts';
+import type { Box } from '../../../../src/ui/features/cluster/map/link-shapes.ts';
 
 const box = (x: number, y: number): Box => ({ x, y, width: 100, height: 40 });
 const input = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MachineInfo } from '#lab';
-import { MachineList } from '../../../../src/ui/state/machine-list.svelte.ts';
+import { MachineList } from '../../../../src/ui/state/lab/machine-list.svelte.ts';
 
 function member(term: number, commit: number): MachineInfo {
   const raft = { role: 'follower', term, commit, applied: commit } as const;

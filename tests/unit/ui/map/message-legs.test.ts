@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { MachineInfo, MachineRole } from '#lab';
-import { legsBetween } from '../../../../src/ui/map/message-legs.ts';
+import { legsBetween } from '../../../../src/ui/model/message-legs.ts';
 
 const machine = (name: string, role: MachineRole): [string, MachineInfo] => [
   name,

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Lab, LabEvents } from '#lab';
-import { createSharedBatches } from '../../../../src/ui/state/frame-batch.ts';
-import { Messages } from '../../../../src/ui/state/messages.svelte.ts';
+import { createSharedBatches } from '../../../../src/ui/state/updates/frame-batch.ts';
+import { Messages } from '../../../../src/ui/state/lab/messages.svelte.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

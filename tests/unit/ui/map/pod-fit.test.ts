@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { fitPods, isNamed } from '../../../../src/ui/map/pod-fit.ts';
-import { podGroups } from '../../../../src/ui/map/pod-groups.ts';
-import { ownersOf, podEnd } from '../../../../src/ui/map/pod-owners.ts';
-import type { PodObject } from '../../../../src/ui/state/objects.ts';
+import { fitPods, isNamed } from '../../../../src/ui/features/cluster/map/pod-fit.ts';
+import { podGroups } from '../../../../src/ui/features/cluster/map/pod-groups.ts';
+import { ownersOf, podEnd } from '../../../../src/ui/features/cluster/map/pod-owners.ts';
+import type { PodObject } from '../../../../src/ui/model/objects.ts';
 
 const replicas = (owner: string, count: number, namespace = 'default'): PodObject[] =>
   Array.from({ length: count }, (_, at) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ownersOf, podEnd, rolloutsOf } from '../../../../src/ui/map/pod-owners.ts';
-import type { PodObject } from '../../../../src/ui/state/objects.ts';
+import { ownersOf, podEnd, rolloutsOf } from '../../../../src/ui/features/cluster/map/pod-owners.ts';
+import type { PodObject } from '../../../../src/ui/model/objects.ts';
 
 const pod = (name: string, owner?: readonly [kind: string, name: string], minute = 0): PodObject => ({
   metadata: {

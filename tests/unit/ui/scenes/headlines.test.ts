@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
 import type { Lesson, OpenLesson } from '#lessons';
-import { clusterHeadline, type ClusterFacts } from '../../../../src/ui/scenes/cluster-headline.ts';
-import { mustHideFault, mustStayNeutral } from '../../../../src/ui/scenes/neutral.ts';
-import type { NodeObject, PodObject } from '../../../../src/ui/state/objects.ts';
+import { clusterHeadline, type ClusterFacts } from '../../../../src/ui/features/cluster/map/cluster-headline.ts';
+import { mustHideFault, mustStayNeutral } from '../../../../src/ui/state/neutral.ts';
+import type { NodeObject, PodObject } from '../../../../src/ui/model/objects.ts';
 
 const machine = (name: string, role: MachineInfo['roles'][number], ...components: ComponentInfo[]): MachineInfo => ({
   name,

@@ -1,7 +1,7 @@
 /** A tab keeps a file's encoding and line ends, and never loses the user's changes or another program's. */
 import { describe, expect, it } from 'vitest';
-import { parseDiff } from '../../../../src/ui/workspace/kubectl-diff.ts';
-import { Tab } from '../../../../src/ui/workspace/tab.svelte.ts';
+import { parseDiff } from '../../../../src/ui/features/workbench/workspace/kubectl-diff.ts';
+import { Tab } from '../../../../src/ui/features/workbench/workspace/tab.svelte.ts';
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 const utf16le = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'utf16le'));

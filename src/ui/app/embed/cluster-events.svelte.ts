@@ -1,0 +1,42 @@
+/** Tells a parent what the page shows of the cluster: that it is ready, who leads, what has failed. */
+import { untrack } from 'svelte';
+import { PROTOCOL, type ParentLink } from '#lab/embedding';
+import type { LabView } from '../../state/lab/lab-view.svelte.ts';
+import { etcdLeader } from '../../model/cluster-summary.ts';
+import { etcdReach } from '../../model/etcd-reach.ts';
+import { factText } from '../../model/happenings.ts';
+
+function emitEtcdEvents(link: ParentLink, view: LabView): void {
+  let emittedTerm = 0;
+  let hadQuorum = false;
+  $effect(() => {
+    const leader = etcdLeader(view.machines.values());
+    const { hasQuorum, ...reach } = etcdReach(view.machines, view.faults);
+    if (leader && leader.term > emittedTerm) {
+      emittedTerm = leader.term;
+      link.emit('leaderChanged', leader);
+    }
+    if (hadQuorum && !hasQuorum) link.emit('quorumLost', reach);
+    hadQuorum = hasQuorum;
+  });
+}
+
+/** To be called within an effect. */
+export function emitClusterEvents(link: ParentLink, view: LabView): void {
+  let emittedId = 0;
+  $effect(() => view.lab?.on('error', (error) => link.emit('error', error)));
+  $effect(() => {
+    if (view.phase === 'failed') link.emit('error', { message: untrack(() => view.problem) });
+    // A restored cluster becomes ready again, and its term may be lower.
+    if (view.phase !== 'ready' || !view.lab || view.isRestoring) return;
+    link.emit('ready', { version: view.lab.version, protocol: PROTOCOL });
+    emitEtcdEvents(link, view);
+  });
+  $effect(() => {
+    for (const happening of view.activity.entries.filter(({ id }) => id > emittedId).reverse()) {
+      emittedId = happening.id;
+      if (happening.lane === 'fault' && !happening.isBoot)
+        link.emit('fault', { message: factText(happening), over: happening.isOver === true });
+    }
+  });
+}

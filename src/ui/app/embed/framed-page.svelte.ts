@@ -1,0 +1,55 @@
+/** What a parent can have this page do. Errors are for its script, and so in English. */
+import type { FramedPage } from '#lab/embedding';
+import type { Lab } from '#lab';
+import type { Views } from '../../state/context.ts';
+import { LANGUAGES, switchLanguage, type Language } from '../../i18n/languages.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import { THEMES } from '../../state/parameters.ts';
+import { progressOf } from './lesson-events.svelte.ts';
+
+function oneOf<Choice extends string>(choices: readonly Choice[], asked: string): Choice {
+  const found = choices.find((choice) => choice === asked);
+  if (found === undefined) throw new Error(`"${asked.slice(0, 60)}" is not one of ${choices.join(', ')}`);
+  return found;
+}
+
+/** To be called within an effect. */
+export function framedPage(views: Views): FramedPage {
+  const { lab: view, page } = views;
+  const waiting: (() => void)[] = [];
+  const isDecided = (): boolean => view.phase !== 'starting' || page.elsewhere !== undefined;
+  $effect(() => {
+    if (isDecided()) for (const goOn of waiting.splice(0)) goOn();
+  });
+  async function lab(): Promise<Lab> {
+    if (!isDecided()) await new Promise<void>((resolve) => waiting.push(resolve));
+    if (!view.lab) throw new Error(view.problem || 'this cluster runs in another tab or frame');
+    return view.lab;
+  }
+  return {
+    lab,
+    setTheme: (theme) => void (page.theme = oneOf(THEMES, theme)),
+    setLanguage: (language) => switchLanguage(oneOf(Object.keys(LANGUAGES) as Language[], language)),
+    async openLesson(id, step) {
+      const { isOwnLesson } = await import('#lessons');
+      try {
+        await (await lab()).lessons.open(id, step);
+      } catch (cause) {
+        if (!isOwnLesson(id)) throw cause;
+        // The reason may quote a file of this site, which the parent has no right to read.
+        view.notify(reasonOf(cause), 'bad');
+        throw new Error('the lesson cannot be opened; the lab shows why', { cause });
+      }
+    },
+    resume: async () => (await lab()).time.setRate(view.clock.chosenRate),
+    async focus(target) {
+      const { goTo, leadsSomewhere } = await import('../../features/course/steps/map-targets.ts');
+      await (
+        await lab()
+      ).ready;
+      if (!leadsSomewhere(target, views)) throw new Error(`there is no "${target.slice(0, 60)}" to show`);
+      goTo(target, views);
+    },
+    progress: () => progressOf(page.lesson),
+  };
+}

@@ -1,0 +1,35 @@
+/** How high an embedded lab wants to be. It depends on width and content, never on the frame's own height: a host that follows it comes to rest. */
+import type { ClusterSpec } from '#lab';
+import { layoutFor, type MapLayout, type RowNeeds } from '../../features/cluster/map/layout.ts';
+import { FIRST_CLUSTER } from '../../model/first-cluster.ts';
+import { zoomOf } from '../../components/styles/zoom-of.ts';
+
+/** The heights of the parts that scroll by themselves. A lesson's is fixed, so that its footer stays put. */
+export const WANTED_PX = { view: 460, panel: 360, panelBelow: 220, terminal: 320, lesson: 600, elsewhere: 380 } as const;
+const MAP = { leastPx: 200, mostPx: 900, stepPx: 4, headlinePx: 32, podLines: 1 };
+
+/** The rows of the map for a cluster of this shape. */
+export function rowsOf(shape: Partial<ClusterSpec>): RowNeeds[] {
+  const { topology, controlPlanes = 1, etcdMembers = 3, workers = 1 } = { ...FIRST_CLUSTER, ...shape };
+  const isExternal = topology === 'external';
+  return [
+    { machines: controlPlanes, hasPlane: true, hasEtcd: !isExternal, podLines: () => 0, hasFault: true },
+    { machines: isExternal ? etcdMembers : 0, hasPlane: false, hasEtcd: true, podLines: () => 0, hasFault: true },
+    { machines: workers, hasPlane: false, hasEtcd: false, podLines: () => MAP.podLines },
+  ].filter(({ machines }) => machines > 0);
+}
+
+/** The least height at which the map has cards wherever the width allows them, and doesn't have to squeeze them. */
+export function mapHeightPx(shape: Partial<ClusterSpec>, width: number): number {
+  const rows = rowsOf(shape);
+  const best = layoutFor({ width, height: Infinity }, rows);
+  const isWhole = (layout: MapLayout): boolean => !layout.isDense && layout.rows.every(({ form }, at) => form === best.rows[at]?.form);
+  let height = MAP.leastPx;
+  while (height < MAP.mostPx && !isWhole(layoutFor({ width, height }, rows))) height += MAP.stepPx;
+  return height + MAP.headlinePx;
+}
+
+/** Tells whoever sizes the frame, as `data-height` of the document. */
+export function reportHeight(px: number): void {
+  document.documentElement.dataset['height'] = String(Math.ceil(px * zoomOf(document.body)));
+}

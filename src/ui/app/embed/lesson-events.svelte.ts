@@ -1,0 +1,53 @@
+/** Tells a parent how the learner gets on in the open lesson or task, and of no other. */
+import { untrack } from 'svelte';
+import type { ParentLink, Progress } from '#lab/embedding';
+import type { OpenLesson } from '#lessons';
+import type { Views } from '../../state/context.ts';
+
+/** Undefined without a lesson. */
+export function progressOf(open: OpenLesson | undefined): Progress | undefined {
+  if (!open) return undefined;
+  const { step, passed, phase } = open.session.state;
+  const steps = open.lesson.steps.length;
+  const score = passed.filter(({ isSkipped }) => !isSkipped).length / steps;
+  return { lesson: open.lesson.id, step: Math.min(step + 1, steps), steps, score, done: phase === 'finished' };
+}
+
+/** To be called within an effect. */
+export function emitLessonEvents(link: ParentLink, { lab, page }: Views): void {
+  let emitted: { readonly session: OpenLesson['session']; readonly step: number } | undefined;
+  function emitStep(open: OpenLesson): void {
+    const { session } = open;
+    const { phase, step: at } = session.state;
+    if ((phase !== 'working' && phase !== 'finished') || (emitted?.session === session && emitted.step === at)) return;
+    const isFirst = emitted?.session !== session;
+    emitted = { session, step: at };
+    const progress = progressOf(open)!;
+    const { lesson, step, score, done } = progress;
+    link.emit('progress', progress);
+    if (done) {
+      const seconds = Math.round((page.course?.progress.lessons.get(lesson)?.spentMs ?? 0) / 1_000);
+      return link.emit('lessonCompleted', { lesson, score, seconds, hintsUsed: session.hintsOpened.size });
+    }
+    link.emit('stepChanged', { lesson, step });
+    if (!isFirst && !document.hasFocus()) link.emit('needsFocus', { lesson, step });
+  }
+  if (page.lesson) emitStep(page.lesson);
+  $effect(() =>
+    lab.lab?.on('lesson', (event) => {
+      link.emit('lesson', event);
+      if (event.check !== undefined) link.emit('check', { lesson: event.id, id: event.check, pass: true });
+      if (page.lesson) emitStep(page.lesson);
+    }),
+  );
+}
+
+/** To be called within an effect. An exam's grades stay in the exam. */
+export function emitTaskEvents(link: ParentLink, { page }: Views): void {
+  const grade = $derived(page.task?.isExam ? undefined : page.task?.grade);
+  $effect(() => {
+    if (!grade) return;
+    const { task, seed, hints, isRevealed } = untrack(() => page.task!);
+    link.emit('taskGraded', { task: task.id, seed, points: grade.points, of: grade.of, hintsUsed: hints, sawSolution: isRevealed });
+  });
+}

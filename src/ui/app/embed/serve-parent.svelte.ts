@@ -1,0 +1,46 @@
+/** Joins the page to the one around it. Fetched only in a frame. */
+import { fetchAllowedOrigins, ParentLink, PROTOCOL } from '#lab/embedding';
+import type { Views } from '../../state/context.ts';
+import { framedPage } from './framed-page.svelte.ts';
+import { emitClusterEvents } from './cluster-events.svelte.ts';
+import { emitLessonEvents, emitTaskEvents } from './lesson-events.svelte.ts';
+
+/** The embedded layout writes the height that it wants on the document. Gives what ends the telling. */
+function emitHeight(link: ParentLink): () => void {
+  const root = document.documentElement;
+  let emitted = 0;
+  function emit(): void {
+    const height = Math.ceil(Number(root.dataset.height));
+    if (height > 0 && height !== emitted) link.emit('resize', { height });
+    emitted = height;
+  }
+  const observer = new MutationObserver(emit);
+  observer.observe(root, { attributeFilter: ['data-height'] });
+  emit();
+  return () => observer.disconnect();
+}
+
+/** Answers the parent and tells it what happens; gives what ends that. */
+export const serveParent = (views: Views): (() => void) =>
+  $effect.root(() => {
+    const link = new ParentLink({
+      page: framedPage(views),
+      parent,
+      parentOrigin: location.ancestorOrigins?.[0],
+      ownOrigin: window.origin,
+      isReadonly: views.parameters.readonly,
+      speaksToPlatforms: views.parameters.compat,
+      allowedOrigins: fetchAllowedOrigins,
+    });
+    const onMessage = (message: MessageEvent): void => void link.handleMessage(message);
+    addEventListener('message', onMessage);
+    link.emit('hello', { protocol: PROTOCOL });
+    $effect(() => emitHeight(link));
+    emitClusterEvents(link, views.lab);
+    emitLessonEvents(link, views);
+    emitTaskEvents(link, views);
+    return () => {
+      removeEventListener('message', onMessage);
+      link.close();
+    };
+  });

@@ -1,0 +1,12 @@
+/** The build replaces this file (scripts/still-heads.ts). */
+import type { ClusterSpec } from '#lab';
+import type { Language } from '../../i18n/languages.ts';
+
+/** What a still picture shows of a lesson or a task. */
+export interface StillHead {
+  readonly title: Readonly<Record<Language, string>>;
+  readonly shape: Partial<ClusterSpec>;
+}
+
+/** By `lesson/ID` and `task/ID`. */
+export const STILL_HEADS: Readonly<Record<string, StillHead>> = {};

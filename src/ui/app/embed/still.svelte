@@ -1,0 +1,92 @@
+<!-- What stands in the lab's place until a click, or until it comes into sight. No machine runs and no cluster is claimed. -->
+<script lang="ts">
+  import type { ClusterSpec } from '#lab';
+  import { getViews } from '../../state/context.ts';
+  import { embedTexts } from '../../i18n/en/embed.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { inActiveLanguage } from '../../i18n/languages.ts';
+  import { reasonOf } from '../../i18n/reason-of.ts';
+  import { mapHeightPx, reportHeight } from './heights.ts';
+  import { STILL_HEADS, type StillHead } from './still-heads.ts';
+  import StillPicture from './still-picture.svelte';
+
+  /** Head, task and closed terminal of the lab that follows, so that the host's page need not move when it starts. */
+  const AROUND_MAP_PX = 148;
+  /** What a lesson's `cluster` leaves out. */
+  const SMALLEST: Partial<ClusterSpec> = { controlPlanes: 1, workers: 1 };
+
+  const { page, parameters } = getViews();
+  const texts = $derived(embedTexts().still);
+  const kind = parameters.task !== undefined ? 'task' : parameters.lesson !== undefined ? 'lesson' : undefined;
+  const id = parameters.task?.id ?? parameters.lesson;
+  let head = $state.raw<StillHead | undefined>(STILL_HEADS[`${kind}/${id}`]);
+  let problem = $state.raw<unknown>();
+  let widthPx = $state(0);
+  const shape = $derived(kind ? { ...SMALLEST, ...head?.shape } : parameters.spec);
+
+  async function readOwnFile(url: string): Promise<void> {
+    const { title, cluster } = await (await import('../../features/course/teach/own-lessons.ts')).readOwnHead(url);
+    head = { title: { en: title, de: title }, shape: cluster };
+  }
+  if (id?.endsWith('.md')) readOwnFile(id).catch((error: unknown) => (problem = error));
+
+  function startWhenVisible(element: HTMLElement): () => void {
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) page.start?.();
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
+
+  $effect(() => {
+    if (widthPx > 0) reportHeight(mapHeightPx(shape, widthPx) + AROUND_MAP_PX);
+  });
+</script>
+
+<main bind:clientWidth={widthPx} {@attach parameters.start === 'visible' && startWhenVisible}>
+  <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
+  {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
+  <div><StillPicture {shape} /></div>
+  <button type="button" class="verb main" onclick={() => page.start?.()}>
+    <span aria-hidden="true">▶</span>
+    {kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
+  </button>
+  <p class="soft">{texts.means}</p>
+</main>
+
+<style>
+  main {
+    position: relative;
+    height: 100%;
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+    gap: var(--s2);
+    padding: var(--s2);
+  }
+  div {
+    padding-bottom: var(--s4);
+    overflow: hidden;
+  }
+  button {
+    flex: none;
+    align-self: center;
+    min-height: 44px;
+    padding-inline: var(--s5);
+    font-size: var(--text-read);
+  }
+  /* A click anywhere on the picture is one on the button. */
+  button::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
+  h1 {
+    margin-bottom: var(--s2);
+    font-size: var(--text-title);
+  }
+  h1,
+  p {
+    text-align: center;
+  }
+</style>

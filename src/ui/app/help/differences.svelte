@@ -1,0 +1,59 @@
+<!-- Where the lab differs from a real cluster: docs/reference/DIFFERENCES.md, fetched when asked for. -->
+<script lang="ts">
+  import { helpTexts } from '../../i18n/en/help.ts';
+  import { reasonOf } from '../../i18n/reason-of.ts';
+  import { activeLanguage } from '../../i18n/active-language.svelte.ts';
+  import { readMarkdown } from './markdown-blocks.ts';
+  import FailureText from '../../components/failure-text.svelte';
+
+  // The page is loaded as text, from the one place where it is written.
+  const pages = import.meta.glob<string>('/docs/reference/DIFFERENCES.md', { query: '?raw', import: 'default' });
+
+  const texts = $derived(helpTexts().differences);
+
+  async function load(): Promise<string> {
+    const page = Object.values(pages)[0];
+    if (!page) throw new Error('the page was not built in');
+    return page();
+  }
+</script>
+
+{#await load()}
+  <h2>{texts.title}</h2>
+  <p class="soft">{texts.loading}</p>
+{:then text}
+  {#if activeLanguage() !== 'en'}<p class="soft">{texts.inEnglish}</p>{/if}
+  <div lang="en">
+    {#each readMarkdown(text) as block, index (index)}
+      {#if block.kind === 'title'}<h2>{block.text}</h2>
+      {:else if block.kind === 'heading'}<h3>{block.text}</h3>
+      {:else if block.kind === 'item'}<p class="item">{block.text}</p>
+      {:else}<p>{block.text}</p>{/if}
+    {/each}
+  </div>
+{:catch error}
+  <h2>{texts.title}</h2>
+  <p class="soft"><FailureText text={texts.notLoaded(reasonOf(error))} /></p>
+{/await}
+
+<style>
+  h2 {
+    padding-right: 30px;
+    margin-bottom: 8px;
+  }
+  h3 {
+    margin: 16px 0 4px;
+  }
+  p {
+    font-size: 13px;
+    margin-bottom: 6px;
+    overflow-wrap: anywhere;
+  }
+  .item {
+    padding-left: 12px;
+    border-left: 2px solid var(--line);
+  }
+  .soft {
+    color: var(--ink-soft);
+  }
+</style>

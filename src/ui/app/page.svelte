@@ -1,0 +1,37 @@
+<!-- The page in one of its forms: whole, embedded in another, or as a still picture until it is started. -->
+<script lang="ts">
+  import '../components/styles/tokens.css';
+  import '../components/styles/display-modes.css';
+  import { setViews, type Views } from '../state/context.ts';
+  import { followSearchKey } from '../features/inspect/dashboard/search-key.ts';
+  import DropListener from '../features/workbench/files/drop-listener.svelte';
+  import Lazy from '../components/lazy.svelte';
+  import { followAppearance } from '../state/preferences/appearance.ts';
+  import { keepHistory } from '../state/router/page-history.svelte.ts';
+  import { followPaneKeys } from './shell/pane-keys.ts';
+  import WholePage from './shell/whole-page.svelte';
+
+  const loadStill = () => import('./embed/still.svelte');
+  const loadEmbedded = () => import('./embed/embedded-page.svelte');
+  const loadRunQuestion = () => import('./shell/run-question.svelte');
+
+  const { views }: { views: Views } = $props();
+  // svelte-ignore state_referenced_locally (the views of a page never change)
+  const { page, parameters } = setViews(views);
+
+  keepHistory(page, parameters.embed);
+  $effect(() => followAppearance(page.theme, page.looks));
+</script>
+
+<svelte:document onkeydown={(event) => followSearchKey(event, views)} />
+<svelte:window onkeydown={followPaneKeys} />
+
+{#if page.start}
+  <Lazy load={loadStill} />
+{:else if parameters.embed}
+  <Lazy load={loadEmbedded} />
+{:else}
+  <WholePage />
+{/if}
+<DropListener />
+{#if page.answerRun}<Lazy load={loadRunQuestion} />{/if}

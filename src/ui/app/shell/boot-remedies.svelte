@@ -1,0 +1,39 @@
+<!-- What the learner can do about a cluster that doesn't become ready: renew its certificates, or delete it. -->
+<script lang="ts">
+  import { getViews } from '../../state/context.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { reasonOf } from '../../i18n/reason-of.ts';
+
+  const { lab, page } = getViews();
+  const texts = $derived(frameTexts().notices);
+  let isConfirming = $state(false);
+  let isResetting = $state(false);
+
+  const renew = () =>
+    lab.undo
+      .run(texts.renew, () => lab.lab?.machines.renewCertificates())
+      .catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+
+  async function resetCluster(): Promise<void> {
+    isResetting = true;
+    try {
+      await lab.undo.run(texts.deleteIt, () => lab.lab?.reset());
+      page.deselect();
+    } catch (error) {
+      lab.notify(() => frameTexts().notices.notStarted(reasonOf(error)), 'bad');
+    } finally {
+      isConfirming = false;
+      isResetting = false;
+    }
+  }
+</script>
+
+{#if lab.faults.some(({ kind }) => kind === 'certificates')}
+  <button type="button" class="verb" onclick={renew}>{texts.renew}</button>
+{:else if isConfirming}
+  <p>{texts.allDeleted}</p>
+  <button type="button" class="verb destructive" disabled={isResetting} onclick={resetCluster}>{texts.deleteIt}</button>
+  <button type="button" class="verb" onclick={() => (isConfirming = false)}>{texts.keepIt}</button>
+{:else}
+  <button type="button" class="verb" onclick={() => (isConfirming = true)}>{texts.startAnew}</button>
+{/if}

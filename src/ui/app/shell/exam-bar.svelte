@@ -1,0 +1,62 @@
+<!-- The head of the page during an exam with tasks. It shows the clock, and nothing about the cluster. -->
+<script lang="ts">
+  import { getViews } from '../../state/context.ts';
+  import AppearanceMenu from './appearance-menu.svelte';
+  import { examTexts } from '../../i18n/en/exam.ts';
+  import EndExam from '../../features/course/exam/end-exam.svelte';
+  import ExamClock from '../../features/course/exam/exam-clock.svelte';
+  import { ExamView } from '../../features/course/exam/exam-view.svelte.ts';
+
+  const view = new ExamView(getViews());
+  const texts = $derived(examTexts());
+</script>
+
+{#if view.running}
+  <p class="name">
+    <b>{texts.kinds[view.running.kind]}</b>
+    <span class="soft">{texts.sitting.tasks(view.running.items.length)}</span>
+  </p>
+  <ExamClock />
+  <div class="ways">
+    <button type="button" class="link" title={texts.sitting.leaveMeans} onclick={() => view.exam.leave()}>{texts.sitting.leave}</button>
+    <EndExam />
+    <span class="looks"><AppearanceMenu /></span>
+  </div>
+{/if}
+
+<style>
+  :global(.page.in-exam) {
+    --time: 0px;
+  }
+  .name,
+  .ways {
+    display: flex;
+    flex: 1;
+    align-items: center;
+    gap: var(--s3);
+  }
+  .ways {
+    justify-content: end;
+  }
+  .ways :global(dialog) {
+    white-space: normal;
+  }
+  .link {
+    min-height: 28px;
+    font-size: var(--text-small);
+  }
+  @container page (max-width: 899.98px) {
+    .name {
+      display: none;
+    }
+  }
+  @container page (max-width: 599.98px) {
+    .looks {
+      display: none;
+    }
+    /* A lesson hides the head on a phone, but an exam needs its clock and its way to the terminal. */
+    :global(#page#page .page.in-exam :is(header[data-pane], nav.tabs)) {
+      display: flex;
+    }
+  }
+</style>

@@ -1,0 +1,75 @@
+<!-- The terminal's upper edge: dragged, or moved by the arrow keys, Home and End. -->
+<script lang="ts">
+  import { getViews } from '../../state/context.ts';
+  import { terminalTexts } from '../../i18n/en/terminal.ts';
+  import { BAR_PX, mostPx } from '../../state/terminals/terminals.svelte.ts';
+  import { zoomOf } from '../../components/styles/zoom-of.ts';
+
+  const { panel, heightPx }: { panel: HTMLElement | undefined; heightPx: number } = $props();
+  const { terminals } = getViews();
+  const pagePx = (): number => panel?.closest('#page')?.clientHeight ?? 0;
+
+  function drag(event: PointerEvent & { currentTarget: HTMLElement }): void {
+    const grip = event.currentTarget;
+    grip.setPointerCapture(event.pointerId);
+    const move = ({ clientY }: PointerEvent): void => {
+      if (panel) terminals.resize((panel.getBoundingClientRect().bottom - clientY) / zoomOf(panel), pagePx());
+    };
+    grip.addEventListener('pointermove', move);
+    grip.addEventListener('lostpointercapture', () => grip.removeEventListener('pointermove', move), { once: true });
+  }
+
+  function takeKey(event: KeyboardEvent): void {
+    const by = { ArrowUp: 1, ArrowDown: -1, Home: -Infinity, End: Infinity }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    terminals.step(by, heightPx, pagePx());
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a separator that moves takes the focus) -->
+<div
+  class="grip"
+  role="separator"
+  aria-orientation="horizontal"
+  aria-label={terminalTexts().height}
+  aria-valuenow={heightPx}
+  aria-valuemin={BAR_PX}
+  aria-valuemax={Math.max(heightPx, mostPx(pagePx()))}
+  tabindex="0"
+  onpointerdown={drag}
+  onkeydown={takeKey}
+></div>
+
+<style>
+  .grip {
+    position: absolute;
+    z-index: 1;
+    top: 0;
+    left: 0;
+    right: 0;
+    height: 6px;
+    cursor: row-resize;
+    touch-action: none;
+  }
+  .grip::before {
+    content: '';
+    position: absolute;
+    /* The handle: its clear border is there to be hit. */
+    inset: 0 calc(50% - 26px) auto;
+    box-sizing: content-box;
+    height: 4px;
+    border: 4px solid transparent;
+    border-radius: 6px;
+    background: #6b7180 padding-box;
+  }
+  .grip:focus-visible {
+    outline-color: #8fb1ff;
+    outline-offset: -2px;
+  }
+  @container page (max-width: 599.98px) {
+    .grip {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,82 @@
+/**
+ * The rule for `run`. Its commands run unasked only on a cluster that holds no work: a new one, a lesson's, or one that isn't stored.
+ * On any other cluster a link asks first. An embedded page is opened at every visit to its host, so it skips them without asking.
+ */
+import type { Views } from '../../state/context.ts';
+import { addressTexts } from '../../i18n/en/address.ts';
+import { forgetChoice, keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
+
+type Context = Pick<Views, 'lab' | 'page' | 'parameters'>;
+
+/** Gives the commands that may run. Call it once the cluster is ready. */
+export type LinesToRun = () => readonly string[] | Promise<readonly string[]>;
+
+function embeddedLines({ lab, parameters: { run, cluster } }: Context, isNew: boolean): LinesToRun {
+  const lines = run.join('\n');
+  const [waits, ran] = [`run-waits/${cluster}`, `run-done/${cluster}`];
+  const isWaiting = keptChoice(waits, ['yes']) !== undefined;
+  if (isNew) keepChoice(waits, 'yes');
+  return () => {
+    forgetChoice(waits);
+    if (isNew || isWaiting) {
+      keepChoice(ran, lines);
+      return run;
+    }
+    if (!keptChoice(ran, [lines])) lab.notify(() => addressTexts().notRun(cluster));
+    return [];
+  };
+}
+
+function removeRunFromAddress(): void {
+  const address = new URL(location.href);
+  if (!address.searchParams.has('run')) return;
+  address.searchParams.delete('run');
+  history.replaceState(history.state, '', address);
+}
+
+/** Removes `run` from this history entry, and from the earlier ones of this page as the reader goes back to them. */
+function consumeLink(): void {
+  removeRunFromAddress();
+  addEventListener('popstate', removeRunFromAddress);
+}
+
+function linkedLines({ lab, page, parameters: { run, cluster } }: Context, isNew: boolean): LinesToRun {
+  if (isNew) {
+    const waits = `link-waits/${cluster}`;
+    keepChoice(waits, run.join('\n'));
+    void Promise.allSettled([lab.lab?.ready]).then(() => forgetChoice(waits));
+    return () => {
+      forgetChoice(waits);
+      consumeLink();
+      return run;
+    };
+  }
+  const answered = new Promise<readonly string[]>((resolve) => {
+    page.answerRun = (isAllowed) => {
+      page.answerRun = undefined;
+      consumeLink();
+      resolve(isAllowed ? run : []);
+    };
+  });
+  return () => answered;
+}
+
+/** Call it when the cluster begins to boot. A cluster whose first boot was interrupted is still new to the address that created it. */
+export function linesToRun(context: Context, isNew: boolean): LinesToRun {
+  const { page, parameters } = context;
+  const { run, embed, cluster } = parameters;
+  const isInterrupted = keptChoice(`link-waits/${cluster}`, [run.join('\n')]) !== undefined;
+  if (!page.isInMemory || page.session) forgetChoice(`link-waits/${cluster}`);
+  // If the lesson was closed during its boot, the reader's own cluster is in front.
+  if (page.session) return () => (page.session ? run : []);
+  if (page.isInMemory) return () => run;
+  if (run.length > 0 && (embed || parent !== window)) return embeddedLines(context, isNew);
+  // A page that takes its cluster back from another tab may have used its link already.
+  const isLinked = run.length > 0 && new URLSearchParams(location.search).has('run');
+  const lines = isLinked ? linkedLines(context, isNew || isInterrupted) : () => [];
+  return () => {
+    // Once it was ready under any address, the reader may have worked on it.
+    forgetChoice(`run-waits/${cluster}`);
+    return lines();
+  };
+}

@@ -1,0 +1,100 @@
+<!-- What the reader should know: notices that stay until they are put away, what a boot waits for, and what keeps a cluster from being ready. -->
+<script lang="ts">
+  import { bootWaits } from '../../model/cluster-summary.ts';
+  import { getViews } from '../../state/context.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { labTexts } from '../../i18n/en/lab.ts';
+  import Marked from '../../i18n/marked.svelte';
+  import FailureText from '../../components/failure-text.svelte';
+  import Lazy from '../../components/lazy.svelte';
+  import { missingFileIn } from '../../components/missing-files.ts';
+
+  const loadStorageFull = () => import('../../features/workbench/saved-clusters/storage-full.svelte');
+  const loadRemedies = () => import('./boot-remedies.svelte');
+
+  const { lab, page, parameters } = getViews();
+  const texts = $derived(frameTexts().notices);
+  let isStorageKnown = $state(false);
+  const isFileMissing = $derived(missingFileIn(lab.problem) !== undefined);
+  /** The cause may lie with the browser or the host, where deleting the cluster doesn't help. */
+  const isCauseOutside = $derived(page.storageFull === 'writing' || lab.notices.all.some(({ text }) => missingFileIn(text)));
+  // What keeps the cluster from being ready is said once.
+  const notices = $derived(
+    lab.notices.all.filter(({ text }) => lab.phase !== 'failed' || (text !== lab.problem && !(isFileMissing && missingFileIn(text)))),
+  );
+  const waits = $derived(
+    lab.phase === 'booting' ? bootWaits([...lab.machines.values()], lab.spec?.topology ?? 'stacked', [...lab.nodes.items.values()]) : [],
+  );
+</script>
+
+<div class="notices">
+  <div role="status" class="boot">
+    {#if lab.phase === 'starting'}
+      <p>{texts.starting}</p>
+    {:else if lab.phase === 'booting'}
+      <p>{texts.boots(waits[0] ?? '', Math.max(0, waits.length - 1))}</p>
+    {/if}
+  </div>
+  {#if page.storageFull && !page.session}<Lazy load={loadStorageFull} />{/if}
+  {#if isFileMissing}
+    <div class="notice bad" role="alert"><p><FailureText text={texts.notReady(lab.problem)} /></p></div>
+  {:else if lab.phase === 'failed'}
+    <div class="notice bad" role="alert">
+      <p><Marked text={texts.notReady(lab.problem)} /></p>
+      {#if lab.lab && !parameters.readonly && !page.session && !isCauseOutside}
+        <Lazy load={loadRemedies} />
+      {/if}
+    </div>
+  {/if}
+  {#if page.whyNotStored !== undefined && !isStorageKnown}
+    {@const text = labTexts().storesNothing}
+    <div class="notice calm" role="status">
+      <p title={page.whyNotStored}>{text}</p>
+      <button type="button" class="verb" aria-label={texts.putAway(text)} onclick={() => (isStorageKnown = true)}>✕</button>
+    </div>
+  {/if}
+  {#each notices as notice (notice.id)}
+    <div class="notice" class:bad={notice.tone === 'bad'} role="status">
+      <p><FailureText text={notice.text} /></p>
+      <button type="button" class="verb" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}>✕</button>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .notices {
+    display: flex;
+    flex-direction: column;
+    flex: none;
+    max-height: 40vh;
+    overflow: auto;
+  }
+  .boot p,
+  .notice {
+    padding: 6px 16px;
+    border-bottom: 1px solid var(--line);
+    background: var(--panel);
+  }
+  .boot p {
+    color: var(--ink-soft);
+  }
+  .notice {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 10px;
+    border-left: 3px solid var(--warn);
+  }
+  .notice :global(p) {
+    flex: 1 1 200px;
+    overflow-wrap: anywhere;
+  }
+  .calm {
+    padding-block: 2px;
+    border-left: 0;
+    color: var(--ink-soft);
+  }
+  .bad {
+    border-left-color: var(--bad);
+  }
+</style>

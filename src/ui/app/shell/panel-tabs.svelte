@@ -1,0 +1,37 @@
+<!-- One button for each panel. The dock and the panel's own column both show them, each in its own style. -->
+<script lang="ts">
+  import { getViews } from '../../state/context.ts';
+  import { inActiveLanguage } from '../../i18n/languages.ts';
+  import { faultsOf } from '../../model/cluster-summary.ts';
+  import { groupFaults } from '../../model/fault-groups.ts';
+  import { mustHideFault } from '../../state/neutral.ts';
+  import { PANELS } from './panels.ts';
+
+  const { isDocked = false }: { isDocked?: boolean } = $props();
+  const { lab, page } = getViews();
+  const open = $derived(isDocked && !page.isPanelOpen ? undefined : page.panel);
+  /** The dock is short of room, and the page's header opens the Cluster panel too. */
+  const panels = $derived(PANELS.filter(({ name }) => page.reaches(name) && !(isDocked && name === 'cluster' && open !== name)));
+  const faults = $derived(groupFaults([...lab.machines.keys()], lab.faults).length + faultsOf(lab.machines.values(), lab.pods.all).length);
+</script>
+
+{#each panels as { name, title } (name)}
+  <button type="button" data-panel={name} aria-pressed={open === name} onclick={() => page.open(name)}
+    >{inActiveLanguage(title)}{#if name === 'faults' && faults > 0 && !mustHideFault(page)}&nbsp;<span class="count">{faults}</span
+      >{/if}</button
+  >
+{/each}
+
+<style>
+  .count {
+    display: inline-block;
+    min-width: 17px;
+    padding: 0 5px;
+    border-radius: 9px;
+    background: var(--warn-soft);
+    color: var(--warn);
+    font-weight: 600;
+    line-height: 17px;
+    text-align: center;
+  }
+</style>

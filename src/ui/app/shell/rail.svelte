@@ -1,0 +1,56 @@
+<!-- The rail: views only. What stands beside a view is in the panel. -->
+<script lang="ts">
+  import { getViews } from '../../state/context.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { HELP, viewsOf, type ViewLink } from './view-links.ts';
+  import ViewIcon from '../../components/view-icon.svelte';
+
+  const { page, parameters } = getViews();
+  const views = $derived(viewsOf(parameters, page.isExam));
+</script>
+
+{#snippet link({ stage, icon }: ViewLink)}
+  <button type="button" aria-current={page.current === stage ? 'page' : undefined} onclick={() => page.choose(stage)}>
+    <ViewIcon path={icon} />
+    {frameTexts().views[stage]}
+  </button>
+{/snippet}
+
+<nav class="rail" aria-label={frameTexts().views.label} data-pane>
+  {#each views as view (view.stage)}{@render link(view)}{/each}
+  <span></span>
+  {@render link(HELP)}
+</nav>
+
+<style>
+  nav {
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    gap: 4px;
+    padding: 10px 2px;
+    border-right: 1px solid var(--line);
+    background: var(--panel);
+  }
+  span {
+    flex: 1;
+  }
+  button {
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    gap: 3px;
+    width: 100%;
+    padding: 7px 0 6px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: none;
+    font-size: var(--text-small);
+    letter-spacing: -0.01em;
+    color: var(--ink-soft);
+  }
+  button[aria-current] {
+    background: var(--accent-soft);
+    color: var(--accent);
+  }
+</style>

@@ -1,0 +1,78 @@
+/** Which stored cluster an address means. One of another shape is left as it is, and the one asked for gets a name beside it. */
+import type { ClusterSpec, Lab } from '#lab';
+import type { Views } from '../../state/context.ts';
+import { addressTexts } from '../../i18n/en/address.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import { readParameters, specAddress } from '../../state/parameters.ts';
+import { keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
+
+/** The shape of the stored cluster of a name; undefined where there is none. */
+export type StoredSpec = (cluster: string) => Promise<ClusterSpec | undefined>;
+
+type Shape = Partial<ClusterSpec>;
+
+/** Leaves room for the shape and a number in a name of 63 letters. */
+const STEM_MAX = 40;
+const NAMES_MAX = 999;
+
+const textOf = (value: unknown): string => String(Array.isArray(value) ? [...value].sort() : value);
+
+/** What `stored` has otherwise than asked. */
+function differences(requested: Shape, stored: ClusterSpec): (keyof Shape)[] {
+  const named = (Object.keys(requested) as (keyof Shape)[]).filter((name) => name !== 'etcdMembers' || stored.topology === 'external');
+  return named.filter((name) => textOf(requested[name]) !== textOf(stored[name]));
+}
+
+/** `default`, `default-1cp-2w`, `default-1cp-2w-2` …: the same address comes to the same names. */
+function* namesFor(cluster: string, { topology, controlPlanes, workers }: Shape): Generator<string> {
+  const marks = [topology, controlPlanes && `${controlPlanes}cp`, workers !== undefined && `${workers}w`].filter(Boolean);
+  const stem = [cluster.slice(0, STEM_MAX), ...marks].join('-');
+  yield cluster;
+  if (marks.length > 0) yield stem;
+  for (let number = 2; number <= NAMES_MAX; number++) yield `${stem}-${number}`;
+}
+
+/** The host of a frame gives it the same address again, so the shape that the reader made of it is remembered here. */
+const reshapedKey = (cluster: string, requested: Shape): string => `reshaped/${cluster}/${JSON.stringify(requested)}`;
+
+function writeAddress(change: (address: URL) => void): void {
+  const address = new URL(location.href);
+  change(address);
+  history.replaceState(history.state, '', address);
+}
+
+/** The first name whose cluster is as asked, or that is free. Says so where that is not the name in the address. */
+export async function chooseCluster(
+  { lab, parameters }: Pick<Views, 'lab' | 'parameters'>,
+  storedSpec: StoredSpec,
+): Promise<{ name: string; isFresh: boolean }> {
+  const { cluster, spec, embed } = parameters;
+  for (const name of namesFor(cluster, spec)) {
+    const [read] = await Promise.allSettled([storedSpec(name)]);
+    // Opening it fails in the same way, and that is said.
+    if (read.status === 'rejected') return { name, isFresh: false };
+    const stored = read.value;
+    if (stored && differences(spec, stored).length > 0 && !keptChoice(reshapedKey(name, spec), [JSON.stringify(stored)])) continue;
+    if (name !== cluster) {
+      writeAddress(({ searchParams }) => searchParams.set('cluster', name));
+      if (!embed || !stored) lab.notify(() => addressTexts().otherShape(cluster, name));
+    }
+    return { name, isFresh: !stored };
+  }
+  throw new Error(addressTexts().noName(cluster));
+}
+
+async function noteShape({ cluster, spec, embed }: Views['parameters'], storedSpec: StoredSpec): Promise<void> {
+  const stored = await storedSpec(cluster);
+  if (!stored) return;
+  if ((embed || parent !== window) && differences(spec, stored).length > 0) keepChoice(reshapedKey(cluster, spec), JSON.stringify(stored));
+  const changed = differences(readParameters(location.search).spec, stored).map((name) => [name, stored[name]] as const);
+  if (changed.length > 0) writeAddress((address) => (address.search = specAddress(address.search, Object.fromEntries(changed))));
+}
+
+/** After a reset or a load the address goes on meaning this cluster, whatever its shape. What is stored counts: the event may be a lesson's. Gives what ends it. */
+export function followShape(followed: Lab, { lab, parameters }: Pick<Views, 'lab' | 'parameters'>, storedSpec: StoredSpec): () => void {
+  return followed.on('cluster', () => {
+    noteShape(parameters, storedSpec).catch((error: unknown) => lab.notify(reasonOf(error), 'bad'));
+  });
+}

@@ -1,0 +1,81 @@
+<!-- The cluster's status in one line that never wraps. -->
+<script lang="ts">
+  import { clusterStatus } from '../../model/cluster-status.ts';
+  import { timeTexts } from '../../i18n/en/time.ts';
+  import { clockText } from '../../model/lab-clock.ts';
+  import { getViews } from '../../state/context.ts';
+  import { mustHideFault } from '../../state/neutral.ts';
+  import { missingFileIn } from '../../components/missing-files.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import RestartButton from '../../features/cluster/faults/restart-button.svelte';
+
+  const { lab, page, parameters } = getViews();
+  const texts = $derived(frameTexts().head);
+  const status = $derived(
+    page.compared?.status() ??
+      clusterStatus({
+        isFileMissing: missingFileIn(lab.problem) !== undefined,
+        phase: lab.phase,
+        machines: lab.machines,
+        faults: lab.faults,
+        nodes: [...lab.nodes.items.values()],
+        pods: lab.pods.all,
+        isApiReachable: lab.nodes.state !== 'broken',
+        isInMemory: page.isInMemory,
+      }),
+  );
+</script>
+
+<p class="status" role="status">
+  {#if page.elsewhere}
+    <b>{texts.elsewhere}</b>
+  {:else if !mustHideFault(page)}
+    <span class="light {status.light}" aria-hidden="true"></span><b
+      >{lab.isPast ? timeTexts().at(clockText(lab.nowMs)) : ''}{status.label}</b
+    >{#each [...status.more, ...(parameters.readonly ? [texts.readonly] : [])] as part (part)}{` · ${part}`}{/each}
+  {/if}
+</p>
+<RestartButton views={page.compared?.views()} />
+
+<style>
+  .status {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    color: var(--ink-soft);
+  }
+  /* The button stays next to the words that explain it. */
+  .status:has(:global(+ .restart)) {
+    flex: 0 1 auto;
+  }
+  .status + :global(.restart) {
+    margin-right: auto;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .light {
+    display: inline-block;
+    width: 9px;
+    height: 9px;
+    margin-right: 8px;
+    border-radius: 50%;
+    background: var(--ok);
+  }
+  /* A shape of its own for each light: a circle, a diamond, a square, a ring. */
+  .limited {
+    border-radius: 1px;
+    background: var(--warn);
+    transform: rotate(45deg);
+  }
+  .bad {
+    border-radius: 1px;
+    background: var(--bad);
+  }
+  .waits {
+    border: 2px solid var(--line-control);
+    background: none;
+  }
+</style>

@@ -1,0 +1,85 @@
+<!-- The terminal, with one tab per shell of the workstation. As the dock, it also holds the panels, which then take the shell's place. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { getViews } from '../../state/context.ts';
+  import { terminalTexts } from '../../i18n/en/terminal.ts';
+  import Panel from './panel.svelte';
+  import { BAR_PX } from '../../state/terminals/terminals.svelte.ts';
+  import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
+  import DockBar from './dock-bar.svelte';
+  import Grip from './grip.svelte';
+  import Shell from '../../features/workbench/terminal/shell.svelte';
+
+  const { isDock = false }: { isDock?: boolean } = $props();
+  const { lab, page, terminals, parameters } = getViews();
+  const isPaused = $derived(lab.clock.status.rate === 0);
+  let panel = $state<HTMLElement>();
+  let heightPx = $state(0);
+  const pagePx = (): number => panel?.closest('#page')?.clientHeight ?? 0;
+  const texts = $derived(terminalTexts());
+  /** By its true height: under some views it begins as a bar. */
+  const isShut = $derived(heightPx > 0 && heightPx <= BAR_PX);
+  const showsPanel = $derived(isDock && page.isPanelOpen === true);
+
+  $effect(() => {
+    if (terminals.showings > 0 && untrack(() => showsPanel)) page.isPanelOpen = undefined;
+  });
+
+  function unfold(): void {
+    if (isShut) terminals.unfold(page.stage === 'map' && !parameters.embed && !page.session);
+  }
+  const onTaller = (): void => terminals.step(3, heightPx, pagePx());
+  const onToggle = (): void => (isShut ? unfold() : terminals.resize(BAR_PX, pagePx()));
+</script>
+
+<section class="terminal" aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
+  <Grip {panel} {heightPx} />
+  <DockBar {isDock} {showsPanel} {isShut} {onTaller} {onToggle} />
+  {#if showsPanel}
+    <ThenOrNow><Panel isDocked /></ThenOrNow>
+  {:else if isPaused}
+    <p class="paused" role="status">
+      {texts.paused}
+      {#if !parameters.readonly}<button type="button" onclick={() => lab.clock.setPaused(false)}>{texts.resume}</button>{/if}
+    </p>
+  {/if}
+  <p class="visually-hidden">{texts.wayOut}</p>
+  {#each [...terminals.tabs, ...terminals.aside] as tab (tab.id)}
+    <Shell
+      isAside={terminals.aside.includes(tab)}
+      isCovered={showsPanel}
+      firstLine={tab.line}
+      isShown={tab.id === terminals.shown}
+      isFirst={tab.id === terminals.tabs[0]?.id}
+      title={tab.title}
+      onFocus={unfold}
+    />
+  {/each}
+</section>
+
+<style>
+  .terminal {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    background: var(--term);
+    color: var(--term-ink);
+    overflow: clip;
+  }
+  .paused {
+    padding: 0 16px;
+    background: #3a2f14;
+    color: #f3d9a4;
+    font-size: var(--text-small);
+  }
+  button {
+    height: 26px;
+    border: 0;
+    background: none;
+    text-decoration: underline;
+    outline-color: #8fb1ff;
+    outline-offset: -2px;
+  }
+</style>

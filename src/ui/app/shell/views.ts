@@ -1,0 +1,17 @@
+/** The views beside the map, each fetched when it is first opened. */
+
+/** The editor alone, in the stage's place. */
+export const loadWorkspace = () => import('../../features/workbench/workspace/workspace.svelte');
+
+/** By the name of their stage. */
+export const LAZY_VIEWS = {
+  learn: () => import('../../features/course/learn/path.svelte'),
+  practice: () => import('../../features/course/practice/practice-view.svelte'),
+  task: () => import('../../features/course/task/task-desk.svelte'),
+  dashboard: () => import('../../features/inspect/dashboard/dashboard.svelte'),
+  etcd: () => import('../../features/inspect/etcd/etcd-view.svelte'),
+  files: () => import('../../features/workbench/files/files-view.svelte'),
+  compare: () => import('../../features/cluster/compare/compare-view.svelte'),
+  handbook: () => import('../../features/course/handbook/handbook.svelte'),
+  help: () => import('../help/help.svelte'),
+};

@@ -1,0 +1,98 @@
+<!-- The whole page: head, rail of views, the stage with its time bar and terminal, the panel beside it. On a phone there is one view at a time. -->
+<script lang="ts">
+  import '../../components/styles/regions.css';
+  import { getViews } from '../../state/context.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import Lazy from '../../components/lazy.svelte';
+  import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
+  import Notices from './notices.svelte';
+  import { LAZY_VIEWS, loadWorkspace } from './views.ts';
+  import { isView } from '../../state/named-panels.ts';
+  import PaneTabs from './pane-tabs.svelte';
+  import Panel from './panel.svelte';
+  import Rail from './rail.svelte';
+  import TerminalPanel from './terminal-panel.svelte';
+  import PastSentence from '../../features/cluster/time/past-sentence.svelte';
+  import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
+  import TimeBar from '../../features/cluster/time/time-bar.svelte';
+  import TopBar from './top-bar.svelte';
+  import { platformProgress } from '../../state/course/platform-progress.ts';
+
+  const loadWelcome = () => import('../../features/cluster/panel/welcome.svelte');
+  const loadInvitation = () => import('../../features/cluster/failover/failover-invitation.svelte');
+  const loadElsewhere = () => import('./elsewhere.svelte');
+  const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
+  const loadTask = () => import('../../features/course/practice/task-pane.svelte');
+
+  const { lab, page, terminals, parameters } = getViews();
+  const hasLab = $derived(parameters.panels.some(isView) || page.isEditorInFront || page.stage === 'task');
+  const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
+  /** Each has a cluster of its own, so views begin anew with it. */
+  const session = $derived(page.session);
+  const hasLesson = $derived(session !== undefined && parameters.panels.includes('lesson'));
+  const hasTerminal = $derived(parameters.panels.includes('terminal'));
+  const isLearning = $derived(hasLesson && !page.isOnList);
+  /** The panels are in the dock when their column would cover or squeeze the scene. A phone has no dock. */
+  const isDocked = $derived(
+    page.widthPx >= 600 && !page.isExam && !page.compared && (isLearning || (hasStage && page.stage === 'map' && page.widthPx < 1100)),
+  );
+  const isLessonInFront = $derived(isLearning && page.isOneColumn && (page.isLessonShown || !hasLab));
+  $effect(() => void (page.hasDock = isDocked && hasTerminal));
+
+  /** What is stored nowhere would be lost. A learning platform has the progress. */
+  function confirmLeaving(event: BeforeUnloadEvent): void {
+    if (page.isInMemory && lab.phase === 'ready' && !platformProgress()) event.preventDefault();
+  }
+</script>
+
+<svelte:window onbeforeunload={confirmLeaving} />
+
+<div
+  class="page"
+  class:whole={page.stage !== 'map' || page.isEditorInFront}
+  class:on-path={!page.isEditorInFront && (page.isOnList || (page.stage === 'handbook' && !hasLesson))}
+  class:editing={page.isEditorInFront}
+  class:in-exam={page.isExam}
+  class:learning={isLearning}
+  class:setting-up={page.task?.phase === 'preparing'}
+  class:docked={isDocked}
+  class:lesson-shown={page.isLessonShown}
+  class:lesson-alone={!hasLab && page.stage === 'map'}
+  class:no-stage={!hasStage}
+  class:no-terminal={!hasTerminal}
+  class:panel-open={page.isPanelOpen === true}
+  class:explains={page.panel === 'selected'}
+  class:panel-shut={page.isPanelOpen === false}
+  class:terminal-shown={page.isTerminalShown || !hasStage}
+  bind:clientWidth={page.widthPx}
+  style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
+>
+  <ThenOrNow><TopBar /></ThenOrNow>
+  {#if page.elsewhere && page.stage !== 'handbook'}
+    <Lazy load={loadElsewhere} props={{ elsewhere: page.elsewhere }} />
+  {:else}
+    <Rail />
+    <main>
+      <h1 class="visually-hidden">{frameTexts().title}</h1>
+      {#if hasLesson && page.task}<Lazy load={loadTask} />{:else if hasLesson}{#key session}<Lazy load={loadLesson} />{/key}{/if}
+      <div class="stage">
+        <Notices />
+        {#if page.isEditorInFront}
+          <Lazy load={loadWorkspace} />
+        {:else if page.stage !== 'map'}
+          {#key session}{#key page.stage}<Lazy load={LAZY_VIEWS[page.stage]} />{/key}{/key}
+        {:else if hasLab && !isLessonInFront}
+          <PastSentence />
+          <ThenOrNow
+            ><Lazy load={loadWelcome} props={{ isBrief: true }} /><Lazy load={loadInvitation} props={{ isBrief: true }} /><SceneStage
+            /></ThenOrNow
+          >
+        {/if}
+      </div>
+      {#if page.compared}{@render page.compared.foot()}{:else if !page.isExam}<TimeBar />{/if}
+      {#if hasTerminal}<TerminalPanel isDock={isDocked} />{/if}
+      {#if !page.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
+    </main>
+    <PaneTabs />
+  {/if}
+</div>

@@ -1,0 +1,93 @@
+<!-- The time bar of both. It speaks to one side only: the other has the same clock. -->
+<script lang="ts">
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import { timeTexts } from '../../../i18n/en/time.ts';
+  import { clockText, rateText } from '../../../model/lab-clock.ts';
+  import type { Comparison } from './comparison.svelte.ts';
+  import type { Side } from './side.svelte.ts';
+
+  const { comparison, side }: { comparison: Comparison; side: Side } = $props();
+  const SPEEDS = [0.1, 0.5, 1, 5, 20, 60];
+  const STEP_MS = 1_000;
+  const texts = $derived(timeTexts());
+  const { lab, view } = $derived(side);
+  const isPaused = $derived(view.clock.status.rate === 0);
+  const disabled = $derived(comparison.phase !== 'running');
+  const isStepping = $derived(isPaused && view.clock.status.mode === 'granted');
+  let steps = Promise.resolve();
+
+  /** The clock takes one step at a time; those asked for meanwhile follow, unless time goes on. */
+  function step(): void {
+    const { time } = lab;
+    steps = steps.then(() => (time.rate === 0 ? comparison.attempt(() => time.step(STEP_MS)) : undefined));
+  }
+
+  function choose(rate: number): void {
+    view.clock.chosenRate = rate;
+    if (!isPaused) void comparison.attempt(() => lab.time.setRate(rate));
+  }
+</script>
+
+<section class="time" aria-label={compareTexts().time.label} aria-busy={isStepping} data-pane>
+  <button type="button" class="verb" class:main={isPaused} {disabled} onclick={() => view.clock.setPaused(!isPaused)}>
+    <span aria-hidden="true">{isPaused ? '▶' : '❚❚'}</span>
+    {isPaused ? texts.goOn : texts.pause}
+  </button>
+  <button type="button" class="verb" disabled={!isPaused} onclick={step}>{texts.step(texts.seconds(STEP_MS))}</button>
+  <select class="verb" aria-label={texts.speed} {disabled} bind:value={() => view.clock.chosenRate, choose}>
+    {#each SPEEDS as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
+  </select>
+  {#if view.clock.status.rate > 1 && view.clock.status.trueRate < view.clock.status.rate * 0.9}<small class="soft"
+      >{texts.really(rateText(view.clock.status.trueRate))}</small
+    >{/if}
+  <ol class="soft" aria-label={compareTexts().time.marks}>
+    {#each comparison.marks.toReversed() as mark (mark)}<li>{clockText(mark.wallMs)} {mark.text()}</li>{/each}
+  </ol>
+  <time>{clockText(view.nowMs)}</time>
+</section>
+
+<style>
+  .time {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    height: var(--time);
+    padding: 0 var(--s3);
+    border-top: 1px solid var(--line);
+    background: var(--panel);
+    white-space: nowrap;
+    font-variant-numeric: tabular-nums;
+  }
+  .verb {
+    min-height: 26px;
+    padding-block: 2px;
+  }
+  select {
+    background: var(--panel);
+  }
+  /* The newest stands by the clock; those without room wrap out of sight. */
+  ol {
+    flex: 1;
+    display: flex;
+    flex-flow: row-reverse wrap;
+    height: 24px;
+    margin: 0;
+    padding: 0;
+    overflow: hidden;
+    list-style: none;
+    font-size: var(--text-small);
+    line-height: 24px;
+  }
+  li {
+    padding: 0 var(--s4) 0 7px;
+    border-left: 2px solid var(--warn);
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  @container page (max-width: 599.98px) {
+    ol,
+    time {
+      display: none;
+    }
+  }
+</style>

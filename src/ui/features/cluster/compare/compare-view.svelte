@@ -1,0 +1,103 @@
+<!-- Two clusters side by side on one clock: two shapes, or two copies of a snapshot. The reader's own is paused meanwhile, and kept. -->
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import ClockBar from './clock-bar.svelte';
+  import { Comparison } from './comparison.svelte.ts';
+  import Controls from './controls.svelte';
+  import CostTable from './cost-table.svelte';
+  import ForkView from './fork-view.svelte';
+  import Shells from './shells.svelte';
+  import Twin from './twin.svelte';
+  import FailureText from '../../../components/failure-text.svelte';
+
+  const { lab, page, parameters, openLab } = getViews();
+  const comparison = new Comparison(lab);
+
+  $effect(() => {
+    if (comparison.sides.length === 0) return;
+    page.compared = { status: () => comparison.status, views: () => comparison.sides.map(({ view }) => view), foot };
+    return () => (page.compared = undefined);
+  });
+  $effect(() => {
+    const { fork } = page;
+    if (!fork || !openLab) return;
+    untrack(() => {
+      comparison.end();
+      void comparison.start(openLab, fork);
+    });
+  });
+  onDestroy(() => {
+    comparison.end();
+    page.fork = undefined;
+  });
+</script>
+
+{#snippet foot()}
+  {#if comparison.sides[0]}<ClockBar {comparison} side={comparison.sides[0]} />{/if}
+  {#if parameters.panels.includes('terminal')}<Shells {comparison} />{/if}
+{/snippet}
+
+{#snippet failure()}
+  {#if comparison.failure !== undefined}<p role="alert"><FailureText text={reasonOf(comparison.failure)} /></p>{/if}
+{/snippet}
+
+<section class="compare" aria-label={compareTexts().label} data-pane>
+  {#if page.fork}
+    <ForkView {comparison} fork={page.fork} />
+    {@render failure()}
+  {:else}
+    <header>
+      <h2>{comparison.labels.title}</h2>
+      <span class="soft">{compareTexts().lead}</span>
+    </header>
+    {@render failure()}
+    <div class="twins">
+      <Controls {comparison} />
+      <Twin {comparison} at={0} />
+      <Twin {comparison} at={1} />
+    </div>
+    <CostTable shapes={comparison.shapes} names={comparison.labels.names} />
+  {/if}
+</section>
+
+<style>
+  .compare {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    padding: var(--s3) min(var(--s5), 3%) var(--s1);
+    container: compare / size;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 2px 14px;
+    margin-bottom: var(--s2);
+  }
+  h2 {
+    font-size: var(--text-title);
+  }
+  .twins {
+    display: grid;
+    gap: var(--s3) 20px;
+    grid-template: 'controls' 'left' 'right' / minmax(0, 1fr);
+  }
+  @container compare (min-width: 620px) {
+    .twins {
+      grid-template: 'controls controls' 'left right' / minmax(0, 1fr) minmax(0, 1fr);
+    }
+  }
+  @container compare (min-width: 1000px) {
+    .twins {
+      grid-template: 'left controls right' / minmax(0, 1fr) 208px minmax(0, 1fr);
+    }
+  }
+  [role='alert'] {
+    color: var(--bad);
+  }
+</style>

@@ -1,0 +1,83 @@
+<!-- Between the two: which pair to start, and then what is done to both. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import type { Comparison } from './comparison.svelte.ts';
+  import { PAIRS } from './shapes.ts';
+  import Switches from './switches.svelte';
+
+  const { comparison }: { comparison: Comparison } = $props();
+  const { lab, openLab, parameters } = getViews();
+  const QUESTIONS = ['topology', 'members'] as const;
+  const { choice, switches } = $derived(compareTexts());
+  const isChoosing = $derived(comparison.phase === 'choosing');
+  const isRunning = $derived(comparison.phase === 'running');
+  const hindrance = $derived.by(() => {
+    if (parameters.readonly || !openLab) return choice.readonly;
+    // A boot hurries whatever the rate, so it cannot be paused.
+    return lab.phase === 'starting' || lab.phase === 'booting' ? choice.ownBoots : undefined;
+  });
+
+  function startOrEnd(): void {
+    if (!isChoosing) comparison.end();
+    else if (openLab) void comparison.start(openLab);
+  }
+</script>
+
+<div role="group" aria-label={isChoosing ? choice.title : switches.title}>
+  <h3>{isChoosing ? choice.title : switches.title}</h3>
+  {#if isChoosing}
+    {#each QUESTIONS as pair (pair)}
+      <button type="button" class="verb" aria-pressed={comparison.shapes === PAIRS[pair]} onclick={() => (comparison.shapes = PAIRS[pair])}
+        >{choice.pairs[pair]}</button
+      >
+    {/each}
+    <p class="soft">{hindrance ?? choice.kept}</p>
+  {:else}
+    <Switches {comparison} />
+    <button type="button" class="verb" disabled={!isRunning} onclick={() => comparison.power(comparison.off, true)}>{switches.allOn}</button
+    >
+    <button type="button" class="verb main" disabled={!isRunning} onclick={() => comparison.runOnBoth()}>{switches.ask}</button>
+  {/if}
+  <!-- One button for both, so that the keyboard keeps its place. -->
+  <button type="button" class="verb" class:main={isChoosing} disabled={isChoosing && hindrance !== undefined} onclick={startOrEnd}
+    >{isChoosing ? choice.start : switches.end}</button
+  >
+  {#if isRunning}<b>{comparison.briefs.join(' · ')}</b>{/if}
+</div>
+
+<style>
+  div {
+    grid-area: controls;
+    align-self: center;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+    padding: 10px 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--panel);
+  }
+  h3 {
+    flex-basis: 100%;
+    font-size: var(--text);
+  }
+  p {
+    font-size: var(--text-small);
+  }
+  [aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+    font-weight: 600;
+  }
+  @container compare (min-width: 1000px) {
+    div {
+      display: grid;
+    }
+    /* With this much room both verdicts are in sight anyway. */
+    b {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,116 @@
+<!-- What two shapes cost and survive, reckoned; beside each case its machines, with those that are lost crossed out. -->
+<script lang="ts">
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import { casesOf, LOSSES, type Loss } from './cases.ts';
+  import { machinesOf, type Pair } from './shapes.ts';
+
+  const { shapes, names }: { shapes: Pair; names: readonly string[] } = $props();
+  const texts = $derived(compareTexts().table);
+</script>
+
+{#snippet cell(at: 0 | 1, loss?: Loss)}
+  {@const { planes, hosts, steering } = machinesOf(shapes[at])}
+  {@const told = loss && casesOf(shapes[at])[loss]}
+  <td>
+    <div class:left={at === 0}>
+      <span class="machines" aria-hidden="true">
+        {#each hosts.length > 0 ? [planes, hosts] : [planes] as row (row[0])}
+          <span
+            >{#each row as name (name)}<i class:lost={told?.lost.includes(name)}></i>{/each}</span
+          >
+        {/each}
+      </span>
+      {#if told}
+        <span
+          ><span class={told.isSurvived ? 'yes' : 'no'} aria-hidden="true">{told.isSurvived ? '✓' : '✕'}</span>
+          {texts.outcomes[told.outcome]}</span
+        >
+      {:else}<b>{steering.length}</b>{/if}
+    </div>
+  </td>
+{/snippet}
+
+<table aria-label={texts.label}>
+  <thead><tr><th scope="col"><div class="left">{names[0]}</div></th><td></td><th scope="col"><div>{names[1]}</div></th></tr></thead>
+  <tbody>
+    <tr>{@render cell(0)}<th scope="row">{texts.cost} <small>{texts.besides}</small></th>{@render cell(1)}</tr>
+    {#each LOSSES as loss (loss)}
+      <tr>{@render cell(0, loss)}<th scope="row">{texts.losses[loss]}</th>{@render cell(1, loss)}</tr>
+    {/each}
+  </tbody>
+</table>
+
+<style>
+  table {
+    width: 100%;
+    margin-top: 6px;
+    border-collapse: collapse;
+    table-layout: fixed;
+    line-height: 16px;
+  }
+  thead td {
+    width: min(248px, 32cqw);
+  }
+  tbody tr > * {
+    padding: clamp(2px, 4cqh - 23px, 8px) 0;
+    border-top: 1px solid var(--line);
+  }
+  tbody th {
+    color: var(--ink-soft);
+    font-weight: 400;
+  }
+  small {
+    display: block;
+    font-size: var(--text-small);
+  }
+  div {
+    display: flex;
+    align-items: center;
+    gap: 3px 12px;
+  }
+  .left {
+    flex-direction: row-reverse;
+  }
+  b {
+    font-size: 19px;
+  }
+  .machines {
+    display: grid;
+    gap: 2px;
+    height: 24px;
+  }
+  .machines span {
+    display: flex;
+    gap: 2px;
+  }
+  i {
+    display: grid;
+    place-content: center;
+    width: 14px;
+    border: 1px solid var(--line-control);
+    border-radius: 3px;
+    background: var(--panel);
+  }
+  .lost {
+    border-style: dashed;
+  }
+  .lost::after {
+    content: '×';
+    color: var(--bad);
+    font: 700 13px / 0 var(--sans);
+  }
+  .yes {
+    color: var(--ok);
+  }
+  .no {
+    color: var(--bad);
+  }
+  @container compare (max-width: 619.98px) {
+    div,
+    .left {
+      flex-direction: column;
+      padding: 4px;
+      text-align: center;
+    }
+  }
+</style>

@@ -1,0 +1,78 @@
+<!-- What steers a cluster: load balancer, control plane nodes, etcd, and who talks to whom. As planned, and once it runs as it is. -->
+<script lang="ts">
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import MachineBox from './machine-box.svelte';
+  import { machinesOf, type ComparedShape } from './shapes.ts';
+  import type { Side } from './side.svelte.ts';
+
+  const { shape, side }: { shape: ComparedShape; side: Side | undefined } = $props();
+  const { planes, hosts, members } = $derived(machinesOf(shape));
+  const texts = $derived(mapTexts().balancer);
+</script>
+
+<!-- From the middle of a bus, half-way down, to each machine above (`y` 0) or below (2). -->
+{#snippet lines(names: readonly string[], y: number)}
+  {#each names as name, at (name)}
+    <path d="M50 1H{((at + 0.5) * 100) / names.length}V{y}" class:cut={side?.view.machines.get(name)?.power === 'off'} />
+  {/each}
+{/snippet}
+
+{#snippet row(names: readonly string[], isPlane: boolean)}
+  <div class="row" class:planes={isPlane}>
+    {#each names as name (name)}<MachineBox {name} {side} {isPlane} hasMember={members.includes(name)} />{/each}
+  </div>
+{/snippet}
+
+<div class="diagram">
+  <p>{texts.name}{side ? ` · ${texts.ready(side.servers, planes.length)}` : ''}</p>
+  <svg viewBox="0 0 100 2" preserveAspectRatio="none" aria-hidden="true"><path d="M50 0V1" />{@render lines(planes, 2)}</svg>
+  {@render row(planes, true)}
+  {#if hosts.length > 0}
+    <svg viewBox="0 0 100 2" preserveAspectRatio="none" aria-hidden="true">{@render lines(planes, 0)}{@render lines(hosts, 2)}</svg>
+    {@render row(hosts, false)}
+  {/if}
+</div>
+
+<style>
+  .diagram {
+    display: flex;
+    flex-direction: column;
+    min-height: clamp(204px, 100cqh - 490px, 300px);
+    margin: 6px -3px;
+    font-size: var(--text-small);
+    line-height: 15px;
+  }
+  p {
+    align-self: center;
+    padding: 4px 14px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--panel);
+  }
+  svg {
+    width: 100%;
+    height: clamp(16px, 10cqh - 45px, 36px);
+  }
+  path {
+    fill: none;
+    stroke: var(--link);
+    vector-effect: non-scaling-stroke;
+    shape-rendering: crispEdges;
+  }
+  .cut {
+    stroke-dasharray: 1 3;
+  }
+  .row {
+    display: grid;
+    grid-auto-flow: column;
+    grid-auto-columns: minmax(0, 1fr);
+  }
+  .planes {
+    flex: 1;
+  }
+  @container compare (max-width: 619.98px) {
+    .diagram {
+      min-height: 150px;
+    }
+  }
+</style>

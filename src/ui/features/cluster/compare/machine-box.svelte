@@ -1,0 +1,116 @@
+<!-- A machine that steers, with its API server, its member of etcd, or both. -->
+<script lang="ts">
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { componentDisplay } from '../map/component-display.ts';
+  import { isUp } from '../../../model/cluster-summary.ts';
+  import { memberProgress } from '../../../model/etcd-reach.ts';
+  import { componentLabel, stateStyle, RAFT_MARKS, shortName } from '../../../model/state-styles.ts';
+  import type { Side } from './side.svelte.ts';
+
+  const { name, side, isPlane, hasMember }: { name: string; side: Side | undefined; isPlane: boolean; hasMember: boolean } = $props();
+  const machine = $derived(side?.view.machines.get(name));
+  const isOff = $derived(machine !== undefined && !isUp(machine));
+  const server = $derived(machine && componentDisplay(machine, 'kube-apiserver').style);
+  const member = $derived(machine && componentDisplay(machine, 'etcd'));
+  const progress = $derived(side && member?.style.tone === 'serving' ? memberProgress(name, side.view.machines) : undefined);
+  const isUnled = $derived(progress !== undefined && !member?.acts && (side?.verdict === 'noQuorum' || side?.verdict === 'noLeader'));
+</script>
+
+<div class="machine" class:hatched={isOff}>
+  <b>{name}</b>
+  {#if machine && isOff}
+    <span><span aria-hidden="true">{stateStyle(machine.state).mark}</span> {stateStyle(machine.state).label}</span>
+  {:else}
+    {#if isPlane}
+      <p class:waits={server && server.tone !== 'serving'}>{shortName('kube-apiserver')} <span class="soft">{server?.label}</span></p>
+      <div class="way"><p class="loops soft">{compareTexts().loops}</p></div>
+    {/if}
+    {#if hasMember}
+      <p class:acts={member?.acts} class:waits={member && !progress}>
+        <span>
+          <b>{shortName('etcd')}</b>
+          {#if isUnled}{compareTexts().noLeader}{:else if member}<span aria-hidden="true">{progress && RAFT_MARKS[progress.role]}</span>
+            {componentLabel(member.component)}{/if}
+        </span>
+        {#if progress && !isUnled}<span class="figure soft">{member?.acts ? mapTexts().parts.term(progress.term) : progress.label}</span
+          >{/if}
+      </p>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .machine {
+    display: flex;
+    flex-direction: column;
+    min-height: 57px;
+    margin: 0 3px;
+    padding: 6px min(6px, 3%);
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background-color: var(--panel);
+    box-shadow: var(--shadow);
+    container: machine / inline-size;
+    overflow-wrap: anywhere;
+  }
+  .hatched {
+    border: 1px dashed var(--line-control);
+    background-color: transparent;
+    box-shadow: none;
+  }
+  .machine > b {
+    margin-bottom: 5px;
+  }
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 4px;
+    padding: 3px min(5px, 3%);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+  }
+  /* The API server's line to etcd, past those who must ask through it. */
+  .way {
+    flex: 1;
+    min-height: 12px;
+    margin-right: 6px;
+    padding: 4px 3px 4px 0;
+    border-right: 1px solid var(--link);
+  }
+  /* To hosts of etcd it leaves by the middle of the machine's foot. */
+  .way:last-child {
+    position: relative;
+  }
+  .way:last-child::after {
+    content: '';
+    position: absolute;
+    inset: 100% -1px -7px calc(50% + 3px);
+    border: solid var(--link);
+    border-width: 1px 0 0 1px;
+  }
+  .loops {
+    padding-inline: 2px;
+    justify-content: center;
+    background: none;
+  }
+  .waits {
+    border: 1px dashed var(--line-control);
+  }
+  .acts {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  @container machine (max-width: 150px) {
+    .figure {
+      display: none;
+    }
+  }
+  @container machine (max-width: 128px) {
+    .loops {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,70 @@
+<!-- How a side does: its pods, whether kubectl goes on and why, and what kubectl really said. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import type { Side, Verdict } from './side.svelte.ts';
+
+  const { side, line, onverdict }: { side: Side; line: string; onverdict: (verdict: Verdict) => void } = $props();
+  const MARKS = { starts: '◌', works: '✓', noLeader: '⋈', noQuorum: '✕', noServer: '✕' } as const;
+  const texts = $derived(compareTexts());
+  const { verdict, reach, answer, view } = $derived(side);
+
+  $effect(() => {
+    if (verdict !== 'starts') untrack(() => onverdict(verdict));
+  });
+</script>
+
+<p class="pods soft">
+  {texts.workers(side.workers.length, side.lab.spec.workers, side.pods)}
+  {verdict === 'works' || verdict === 'starts' ? '' : texts.lastHeard}
+</p>
+<p class="verdict" role="status">
+  <span class={verdict} aria-hidden="true">{MARKS[verdict]}</span>
+  <b>{texts.verdicts[verdict]}</b>
+  {texts.because[verdict](reach.together, reach.members, side.servers)}
+</p>
+<div class="asked" role="status">
+  <p><span class="prompt">$</span> {line}</p>
+  {#if typeof answer === 'string'}
+    <p class="none">{answer === 'waits' && view.clock.status.rate === 0 ? texts.answer.paused : texts.answer[answer]}</p>
+  {:else}
+    <p class:refused={answer.exitCode !== 0} lang="en">{answer.stdout}{answer.stderr}</p>
+    {#if answer.exitCode !== 0 && verdict === 'works'}<p class="none">{texts.answer.again}</p>{/if}
+  {/if}
+</div>
+{#each view.notices.all.filter(({ tone }) => tone === 'bad') as { id, text } (id)}<p role="alert">{text}</p>{/each}
+
+<style>
+  .pods {
+    font-size: var(--text-small);
+  }
+  .verdict {
+    margin: 2px 0 5px;
+    font-size: var(--text-read);
+  }
+  .works {
+    color: var(--ok);
+  }
+  .noQuorum,
+  .noServer,
+  [role='alert'] {
+    color: var(--bad);
+  }
+  .asked {
+    padding: 6px 12px;
+    border-radius: var(--radius-small);
+    background: var(--term);
+    color: var(--term-ink);
+    font: 12px / 1.45 var(--mono);
+    overflow-wrap: anywhere;
+  }
+  .prompt {
+    color: var(--term-user);
+  }
+  .none {
+    color: var(--term-soft);
+  }
+  .refused {
+    color: var(--term-bad);
+  }
+</style>

@@ -1,0 +1,48 @@
+<!-- The shape of one side: where etcd lives, and how many machines steer. -->
+<script lang="ts">
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import { topologyTexts } from '../../../i18n/en/topology.ts';
+  import { evenNotice } from '../../../model/topology.ts';
+  import type { ComparedShape } from './shapes.ts';
+
+  const { shape, onchange }: { shape: ComparedShape; onchange: (shape: ComparedShape) => void } = $props();
+  const COUNTS = [1, 2, 3, 4, 5];
+  const texts = $derived(compareTexts().choice);
+</script>
+
+{#snippet count(field: 'controlPlanes' | 'etcdMembers')}
+  <label
+    >{texts[field]}
+    <select class="verb" bind:value={() => shape[field], (chosen) => onchange({ ...shape, [field]: chosen })}>
+      {#each COUNTS as each (each)}<option value={each}>{each}</option>{/each}
+    </select>
+  </label>
+{/snippet}
+
+<div>
+  <label
+    >{texts.topology}
+    <select class="verb" bind:value={() => shape.topology, (topology) => onchange({ ...shape, topology })}>
+      {#each Object.entries(topologyTexts().places.names) as [value, name] (value)}<option {value}>{name}</option>{/each}
+    </select>
+  </label>
+  {@render count('controlPlanes')}
+  {#if shape.topology === 'external'}{@render count('etcdMembers')}{/if}
+  <p class="soft" role="status">{evenNotice(shape)}</p>
+</div>
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s3);
+    font-size: var(--text-small);
+  }
+  label {
+    display: grid;
+    gap: 2px;
+  }
+  select {
+    background: var(--panel);
+  }
+</style>

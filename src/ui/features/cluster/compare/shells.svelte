@@ -1,0 +1,114 @@
+<!-- The terminals of both, in place of the reader's own. A shell begins when its tab is first pressed; pressed again, it folds away.
+  Two copies of a snapshot show both shells at once where there is room. -->
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
+  import { getViews } from '../../../state/context.ts';
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import type { Comparison } from './comparison.svelte.ts';
+  import SideShell from './side-shell.svelte';
+
+  const BOTH_FROM_PX = 720;
+
+  const { comparison }: { comparison: Comparison } = $props();
+  const { page } = getViews();
+  const texts = $derived(compareTexts().shells);
+  const titles = $derived(comparison.labels.names.map(texts.tab));
+  const begun = new SvelteSet<number>();
+  // svelte-ignore state_referenced_locally (another comparison has other shells)
+  let chosen = $state(comparison.fork && 0);
+  let widthPx = $state(0);
+  const showsBoth = $derived(comparison.fork !== undefined && widthPx >= BOTH_FROM_PX);
+  /** On a phone the terminal is a view of its own, which is never empty. */
+  const shown = $derived(chosen ?? (page.isTerminalShown ? 0 : undefined));
+  const isShown = (at: number): boolean => shown === at || (showsBoth && shown !== undefined);
+
+  $effect(() => {
+    if (shown !== undefined) for (const at of showsBoth ? [0, 1] : [shown]) begun.add(at);
+  });
+</script>
+
+<section
+  class="terminal of-both"
+  class:open={shown !== undefined}
+  class:both={showsBoth}
+  aria-label={texts.label}
+  data-pane
+  bind:clientWidth={widthPx}
+>
+  <div class="tabs">
+    {#each titles as title, at (at)}
+      <button type="button" aria-pressed={isShown(at)} onclick={() => (chosen = isShown(at) ? undefined : at)}
+        ><span aria-hidden="true">{isShown(at) ? '▾' : '▴'}</span> {title}</button
+      >
+    {/each}
+  </div>
+  <p class="visually-hidden">{texts.leave}</p>
+  {#if shown !== undefined && comparison.sides[0]?.view.clock.status.rate === 0}<p role="status">{compareTexts().answer.paused}</p>{/if}
+  <div class="shells">
+    {#each comparison.sides as side, at (side)}
+      {#if begun.has(at)}<SideShell {side} title={titles[at]!} isShown={isShown(at)} takesKeyboard={shown === at} />{/if}
+    {/each}
+  </div>
+</section>
+
+<style>
+  /* The reader's own shells live on out of sight, and keep the height that was chosen for them. */
+  :global(.page:has(> main > .of-both)) {
+    --terminal: auto !important;
+  }
+  .of-both ~ :global(.terminal) {
+    display: none !important;
+  }
+  section {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    overflow: hidden;
+    background: var(--term);
+    color: var(--term-ink);
+  }
+  .tabs {
+    padding: 4px var(--s2) 0;
+    background: var(--term-bar);
+  }
+  .shells {
+    flex: 1;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+  }
+  .both > div {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
+  .both button {
+    justify-self: start;
+  }
+  button {
+    height: 26px;
+    padding: 0 10px;
+    border: 0;
+    border-radius: 6px 6px 0 0;
+    background: none;
+    color: var(--term-soft);
+    font-size: var(--text-small);
+  }
+  button:focus-visible {
+    outline-color: var(--term-ink);
+    outline-offset: -2px;
+  }
+  [aria-pressed='true'] {
+    background: var(--term);
+    color: var(--term-ink);
+  }
+  [role='status'] {
+    padding: 4px 14px 0;
+    font-size: var(--text-small);
+  }
+  @container page (min-width: 600px) {
+    .open {
+      height: 200px;
+    }
+  }
+</style>

@@ -1,0 +1,19 @@
+<!-- A shell on the workstation of one side. -->
+<script lang="ts">
+  import { getViews, setViews } from '../../../state/context.ts';
+  import { Terminals } from '../../../state/terminals/terminals.svelte.ts';
+  import Shell from '../../workbench/terminal/shell.svelte';
+  import type { Side } from './side.svelte.ts';
+
+  const { side, title, isShown, takesKeyboard }: { side: Side; title: string; isShown: boolean; takesKeyboard: boolean } = $props();
+  const outer = getViews();
+  const terminals = new Terminals();
+  // svelte-ignore state_referenced_locally (only a new shell takes the keyboard)
+  terminals.isKeyboardWanted = takesKeyboard;
+  terminals.isTranscript = outer.terminals.isTranscript;
+  terminals.isScreenReaderMode = outer.terminals.isScreenReaderMode;
+  // svelte-ignore state_referenced_locally (another side has another shell)
+  setViews({ ...outer, lab: side.view, terminals });
+</script>
+
+<Shell {isShown} isFirst {title} />

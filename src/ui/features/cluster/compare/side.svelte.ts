@@ -1,0 +1,86 @@
+/** One of two clusters that run side by side: how it does, told by its machines, and what kubectl answered there. */
+import type { Lab, RunOutput } from '#lab';
+import { LabView } from '../../../state/lab/lab-view.svelte.ts';
+import { etcdLeader, healthyBackends, isUp } from '../../../model/cluster-summary.ts';
+import { etcdReach, isServing } from '../../../model/etcd-reach.ts';
+import { machinesOf, switchOf } from './shapes.ts';
+
+/** Whether kubectl gets an answer, or why not. */
+export type Verdict = 'starts' | 'works' | 'noLeader' | 'noQuorum' | 'noServer';
+
+/** Something to go on running when the control plane does not. */
+const WORKLOAD = 'kubectl create deployment web --image=nginx --replicas=4 && kubectl rollout status deployment web';
+
+/** A lab that is compared. */
+export class Side {
+  readonly lab: Lab;
+  readonly view = new LabView();
+  answer = $state.raw<RunOutput | 'unasked' | 'waits'>('unasked');
+  readonly #machines = $derived([...this.view.machines.values()]);
+  readonly reach = $derived(etcdReach(this.view.machines, this.view.faults));
+  /** API servers that serve and that the load balancer knows of; it learns of both loss and return late. */
+  readonly servers = $derived(
+    Math.min(healthyBackends(this.#machines).healthy, this.#machines.filter((each) => isServing(each, 'kube-apiserver')).length),
+  );
+  readonly workers = $derived(this.#machines.filter((each) => each.roles.includes('worker') && isUp(each)));
+  /** Of the default namespace on workers that are on, as the API last told of them. */
+  readonly pods = $derived(
+    [...this.view.pods.items.values()].filter(
+      ({ metadata, spec, status }) =>
+        metadata.namespace === 'default' && status?.phase === 'Running' && this.workers.some(({ name }) => name === spec.nodeName),
+    ).length,
+  );
+  readonly verdict: Verdict = $derived.by(() => {
+    if (this.view.phase !== 'ready') return 'starts';
+    if (!this.reach.hasQuorum) return 'noQuorum';
+    if (!etcdLeader(this.#machines)) return 'noLeader';
+    return this.servers > 0 ? 'works' : 'noServer';
+  });
+  #question: AbortController | undefined;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+    this.view.attach(lab);
+  }
+
+  /** Resolves when the cluster is ready and has its workload. */
+  async settle(): Promise<void> {
+    await this.lab.ready;
+    const { exitCode, stderr } = await this.lab.run(WORKLOAD);
+    if (exitCode !== 0) throw new Error(stderr);
+  }
+
+  /** Of the machines it has on these switches. What kubectl said before holds no longer. */
+  async power(switches: readonly string[], isOn: boolean): Promise<void> {
+    this.#forget();
+    const { machines, spec } = this.lab;
+    const { steering, workers } = machinesOf(spec);
+    const names = [...steering, ...workers].filter((name) => switches.includes(switchOf(name)));
+    await Promise.all(names.map((name) => (isOn ? machines.powerOn(name) : machines.powerOff(name))));
+  }
+
+  /** Runs a line, in place of one that still waits. */
+  async run(line: string): Promise<void> {
+    this.#forget();
+    const { signal } = (this.#question = new AbortController());
+    this.answer = 'waits';
+    try {
+      const answer = await this.lab.run(line, { signal });
+      if (!signal.aborted) this.answer = answer;
+    } catch (error) {
+      if (signal.aborted) return;
+      this.#forget();
+      throw error;
+    }
+  }
+
+  close(): void {
+    this.view.detach();
+    this.lab.close();
+  }
+
+  #forget(): void {
+    if (this.answer === 'waits') this.#question?.abort();
+    this.answer = 'unasked';
+  }
+}

@@ -1,0 +1,69 @@
+<!-- One side: what it is, its machines, and below them the choice of its shape or, once it runs, how it does. -->
+<script lang="ts">
+  import { compareTexts } from '../../../i18n/en/compare.ts';
+  import { topologyTexts } from '../../../i18n/en/topology.ts';
+  import { clockText } from '../../../model/lab-clock.ts';
+  import { memberCount, quorumFacts } from '../../../model/topology.ts';
+  import type { Comparison } from './comparison.svelte.ts';
+  import Diagram from './diagram.svelte';
+  import Outcome from './outcome.svelte';
+  import ShapeChoice from './shape-choice.svelte';
+  import type { ComparedShape } from './shapes.ts';
+
+  const { comparison, at }: { comparison: Comparison; at: 0 | 1 } = $props();
+  const shape = $derived(comparison.shapes[at]);
+  const side = $derived(comparison.sides[at]);
+  const { quorum, members } = $derived(quorumFacts(memberCount(shape)));
+  /** Each side reads its own lab's time, both at the beat of the first. */
+  const nowMs = $derived(comparison.sides[0]?.view.nowMs && side?.lab.time.now);
+
+  function choose(chosen: ComparedShape): void {
+    const [left, right] = comparison.shapes;
+    comparison.shapes = at === 0 ? [chosen, right] : [left, chosen];
+  }
+</script>
+
+<section class:right={at === 1} aria-label={at === 0 ? compareTexts().sides.left : compareTexts().sides.right}>
+  <header>
+    <h3>{comparison.labels.names[at]}</h3>
+    {#if nowMs}<time class="soft" datetime={new Date(nowMs).toISOString()}>{clockText(nowMs)}</time>{/if}
+  </header>
+  <p class="soft">{topologyTexts().places.are[shape.topology]}<br />{compareTexts().quorum(quorum, members)}</p>
+  <Diagram {shape} {side} />
+  {#if side}
+    <Outcome {side} line={comparison.line} onverdict={(verdict) => comparison.markVerdict(at, verdict)} />
+  {:else if comparison.phase === 'choosing'}
+    <ShapeChoice {shape} onchange={choose} />
+  {/if}
+</section>
+
+<style>
+  section {
+    grid-area: left;
+  }
+  .right {
+    grid-area: right;
+  }
+  header {
+    display: flex;
+    justify-content: space-between;
+    align-items: baseline;
+  }
+  h3 {
+    font-size: 17px;
+  }
+  time {
+    font-size: var(--text-small);
+    font-variant-numeric: tabular-nums;
+  }
+  p {
+    font-size: 13px;
+    line-height: 17px;
+  }
+  /* Room for the longer text, so that both diagrams begin at one height. */
+  @container compare (620px <= width < 1150px) {
+    p {
+      min-height: 68px;
+    }
+  }
+</style>

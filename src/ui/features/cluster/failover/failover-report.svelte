@@ -1,0 +1,63 @@
+<!-- What has happened since etcd lost its leader, and what to do next. With `isBrief`, it's only the latest step. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { storyTexts } from '../../../i18n/en/story.ts';
+  import { memberMachines } from '../../../model/etcd-reach.ts';
+  import FailoverRemedies from './failover-remedies.svelte';
+  import FailoverSteps from './failover-steps.svelte';
+  import type { FailoverStory } from '../../../model/failover-story.ts';
+  import { stepText } from './step-text.ts';
+
+  type Props = {
+    story: FailoverStory;
+    isBrief: boolean;
+    act: (what: string, action: () => Promise<void> | undefined) => Promise<void>;
+    isBusy: boolean;
+  };
+  const { story, isBrief, act, isBusy }: Props = $props();
+  const { lab } = getViews();
+  const texts = $derived(storyTexts());
+  const last = $derived(story.steps.at(-1)!);
+  const latest = $derived(story.steps.filter(({ afterMs }) => afterMs === last.afterMs).map(stepText));
+  const withoutPower = $derived(memberMachines(lab.machines).filter(({ state: lifecycle }) => lifecycle === 'off' || lifecycle === 'down'));
+</script>
+
+{#if story.phase !== 'over'}
+  <p class="head" aria-hidden="true">
+    <b>{texts.heads[story.hasQuorum ? story.phase : 'noQuorum']}</b>
+    <span class="clock">{texts.sinceLoss(lab.nowMs - story.lostAtMs)}</span>
+  </p>
+  {#if isBrief}
+    <p role="status">{latest.join(' ')}</p>
+  {:else}
+    <FailoverSteps {story} />
+  {/if}
+  {#if withoutPower.length > 0 && !isBrief && story.phase === 'led'}<p><b>{texts.next}</b> {texts.switchItOn}</p>{/if}
+  <FailoverRemedies {story} {withoutPower} {act} {isBusy} />
+{:else if isBrief}
+  <p class="done"><span aria-hidden="true">✓</span> {stepText(last)}</p>
+{:else}
+  <p class="head" aria-hidden="true"><b>✓ {texts.heads.over}</b></p>
+  <FailoverSteps {story} />
+{/if}
+
+<style>
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 10px;
+  }
+  .clock {
+    color: var(--ink-soft);
+    font-variant-numeric: tabular-nums;
+    font-size: 12.5px;
+  }
+  .done span {
+    color: var(--ok);
+  }
+  :global(.invitation.brief) .head {
+    flex: none;
+    gap: 0 8px;
+  }
+</style>

@@ -1,0 +1,17 @@
+/** Heals faults one after the other, because each call builds on what the previous one stored. */
+import type { Lab, LabEvents } from '#lab';
+import type { FaultGroup } from '../../../model/fault-groups.ts';
+
+/** Heals one entry of the fault list. */
+export async function healFault(lab: Lab, { fact, links, disk }: FaultGroup): Promise<void> {
+  if ('expired' in fact) await lab.machines.renewCertificates();
+  if ('skewMs' in fact) await lab.machines.skew(fact.machine, 0);
+  for (const { from, to } of links) await lab.network.link(from, to, {});
+  if (disk !== undefined) await lab.disk.fault(disk, 'none');
+}
+
+/** Heals all links and disks. Machines stay as they are: power is another matter. */
+export async function healAll(lab: Lab, faults: LabEvents['faults']): Promise<void> {
+  await lab.network.heal();
+  for (const each of faults) if (each.kind === 'disk') await lab.disk.fault(each.machine, 'none');
+}

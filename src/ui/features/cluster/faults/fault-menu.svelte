@@ -1,0 +1,90 @@
+<!-- Every fault there is, to be put in anywhere: what, and of which machine, component or link. -->
+<script lang="ts">
+  import { faults as everyFault } from '#lab/faults';
+  import { getViews } from '../../../state/context.ts';
+  import { inActiveLanguage } from '../../../i18n/languages.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import Verbs from './verbs.svelte';
+
+  const { lab } = getViews();
+  const words = $derived(panelTexts().faults);
+  /** All links of the machine, or a component that was not chosen. */
+  const ALL = '';
+  let name = $state(everyFault[0]!.name);
+  let pickedMachine = $state('');
+  let pickedPart = $state(ALL);
+  const fault = $derived(everyFault.find((each) => each.name === name) ?? everyFault[0]!);
+  const { does } = $derived(inActiveLanguage(fault.texts));
+  const names = $derived([...lab.machines.keys()]);
+  const machine = $derived(names.includes(pickedMachine) ? pickedMachine : (names[0] ?? ''));
+  const info = $derived(lab.machines.get(machine));
+  const parts = $derived(
+    fault.of === 'component' && info
+      ? info.components.map((component) => component.name)
+      : fault.of === 'links'
+        ? names.filter((each) => each !== machine)
+        : [],
+  );
+  const part = $derived(parts.includes(pickedPart) ? pickedPart : fault.of === 'component' ? (parts[0] ?? ALL) : ALL);
+  const place = $derived({
+    machine,
+    ...(part === ALL ? {} : fault.of === 'component' ? { component: part } : { other: part }),
+  });
+  const isPossible = $derived(
+    fault.isPossible({
+      machine: info,
+      component: info?.components.find((component) => component.name === part),
+      machines: names,
+      faults: part === ALL ? lab.faults : [],
+    }),
+  );
+</script>
+
+<div class="choices">
+  <select class="verb" aria-label={words.fault} value={fault.name} onchange={(event) => (name = event.currentTarget.value)}>
+    {#each everyFault as each (each.name)}<option value={each.name}>{inActiveLanguage(each.texts).title}</option>{/each}
+  </select>
+  {#if fault.of !== 'cluster'}
+    <select class="verb" aria-label={words.machine} value={machine} onchange={(event) => (pickedMachine = event.currentTarget.value)}>
+      {#each names as each (each)}<option>{each}</option>{/each}
+    </select>
+  {/if}
+  {#if parts.length > 0}
+    <select class="verb" aria-label={words.part} value={part} onchange={(event) => (pickedPart = event.currentTarget.value)}>
+      {#if fault.of === 'links'}<option value={ALL}>{words.allLinks}</option>{/if}
+      {#each parts as each (each)}<option value={each}>{fault.of === 'links' ? words.oneLink(each) : each}</option>{/each}
+    </select>
+  {/if}
+</div>
+<p class="soft">{does}</p>
+<Verbs
+  label={words.another}
+  verbs={[
+    {
+      title: words.begin,
+      does,
+      label: `${inActiveLanguage(fault.texts).title}${fault.of === 'cluster' ? '' : `: ${Object.values(place).join('/')}`}`,
+      isDestructive: fault.isDestructive ?? false,
+      isPossible,
+      act: () => lab.lab && fault.act(lab.lab, place),
+    },
+  ]}
+/>
+
+<style>
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 8px;
+    margin-bottom: 6px;
+    font-size: 13px;
+  }
+  select {
+    background: var(--panel);
+    max-width: 190px;
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: 12.5px;
+  }
+</style>

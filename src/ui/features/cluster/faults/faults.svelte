@@ -1,0 +1,129 @@
+<!-- All that is out of order, each with its way out; and a partition of any machines from the rest. -->
+<script lang="ts">
+  import { illParts, illText, type IllPart } from '../../../model/cluster-summary.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { isolateMachines } from '#lab/faults';
+  import { healAll, healFault } from './fault-actions.ts';
+  import { faultText, groupFaults } from '../../../model/fault-groups.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import RestartButton from './restart-button.svelte';
+  import FaultMenu from './fault-menu.svelte';
+  import { faultVerbs, type Verb } from './verb.ts';
+  import Verbs from './verbs.svelte';
+
+  const { lab, parameters } = getViews();
+  const words = $derived(panelTexts().faults);
+  const names = $derived([...lab.machines.keys()]);
+  const injected = $derived(groupFaults(names, lab.faults));
+  const ill = $derived(illParts(lab.machines.values(), lab.pods.all));
+  /** What ends the fault of a machine or a component that is possible now. */
+  const waysOut = ({ machine, component }: IllPart): Verb[] =>
+    faultVerbs(component ? 'component' : 'machine', { lab: lab.lab, machine, machines: names, faults: lab.faults }, component?.name).filter(
+      ({ fault, isPossible }) => fault === undefined && isPossible,
+    );
+  let chosen = $state<string[]>([]);
+  const apart = $derived(chosen.filter((name) => names.includes(name)));
+</script>
+
+<h2>{words.title}</h2>
+<p class="soft">{words.about}</p>
+{#if injected.length === 0 && ill.length === 0}<p>{words.none}</p>{/if}
+<ul>
+  {#each injected as fault (fault.key)}
+    <li>
+      {faultText(fault)}
+      <Verbs
+        label={words.one(faultText(fault))}
+        verbs={[
+          {
+            title: words.heal,
+            does: words.heals(faultText(fault)),
+            label: `${words.heal}: ${faultText(fault)}`,
+            isPossible: true,
+            act: () => lab.lab && healFault(lab.lab, fault),
+          },
+        ]}
+      />
+    </li>
+  {/each}
+  {#each ill as part (illText(part))}
+    <li>
+      {illText(part)}
+      <RestartButton machine={part.machine.name} />
+      <Verbs label={words.one(illText(part))} verbs={waysOut(part)} />
+    </li>
+  {/each}
+</ul>
+<Verbs
+  label={words.all}
+  verbs={[
+    {
+      title: words.healAll,
+      does: words.healsAll,
+      label: words.healAll,
+      isPossible: lab.faults.some(({ kind }) => kind === 'link' || kind === 'disk'),
+      act: () => lab.lab && healAll(lab.lab, lab.faults),
+    },
+  ]}
+/>
+{#if !parameters.readonly}
+  <h3>{words.partition}</h3>
+  <fieldset>
+    <legend class="soft">{words.together}</legend>
+    {#each names as name (name)}
+      <label><input type="checkbox" value={name} bind:group={chosen} /> {name}</label>
+    {/each}
+  </fieldset>
+  <Verbs
+    label={words.partition}
+    verbs={[
+      {
+        title: words.cut,
+        does: words.cuts,
+        label: `${words.partition}: ${apart.join(', ')}`,
+        isPossible: apart.length > 0 && apart.length < names.length,
+        act: () => lab.lab && isolateMachines(lab.lab, apart),
+      },
+    ]}
+  />
+  <h3>{words.another}</h3>
+  <FaultMenu />
+{/if}
+
+<style>
+  .soft {
+    color: var(--ink-soft);
+    font-size: 12.5px;
+    margin-bottom: 10px;
+  }
+  ul {
+    list-style: none;
+    margin: 8px 0;
+    padding: 0;
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    border-top: 1px solid var(--line);
+    padding-top: 10px;
+    margin-bottom: 6px;
+  }
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 14px;
+    margin: 0 0 8px;
+    padding: 0;
+    border: 0;
+    font-size: 13px;
+  }
+  label {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 26px;
+  }
+  input {
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,43 @@
+<!-- Restarts machines that have stopped responding. A read-only page offers it too, because nothing else gets the lab going again. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { statusTexts } from '../../../i18n/en/status.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
+  import { stuckNames } from '../../../model/cluster-summary.ts';
+
+  interface Props {
+    /** The clusters to look in; by default the one in front. */
+    views?: readonly LabView[] | undefined;
+    /** Only this machine. */
+    machine?: string;
+    tabindex?: number;
+  }
+  const { views, machine, tabindex }: Props = $props();
+  const { lab } = getViews();
+  const texts = $derived(statusTexts().stuck);
+  const stuck = $derived(
+    (views ?? [lab]).flatMap((view) =>
+      stuckNames(view.machines.values()).flatMap((name) => (view.lab && (machine ?? name) === name ? { name, of: view.lab } : [])),
+    ),
+  );
+
+  async function restart(): Promise<void> {
+    try {
+      await Promise.all(stuck.map(({ name, of }) => of.machines.restart(name)));
+    } catch (error) {
+      lab.notify(() => reasonOf(error), 'bad');
+    }
+  }
+</script>
+
+{#if stuck.length > 0}
+  <button
+    type="button"
+    class="verb main restart"
+    aria-label={texts.restartOf(stuck.map(({ name }) => name).join(', '))}
+    title={texts.why}
+    {tabindex}
+    onclick={restart}>{texts.restart}</button
+  >
+{/if}

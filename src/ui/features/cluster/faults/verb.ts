@@ -1,0 +1,48 @@
+/** What can be done to a thing, and what that means; and the verbs of machines and components: their faults, each with its way out. */
+import type { Lab, LabEvents, MachineInfo } from '#lab';
+import { faults as everyFault, type Fault, type FaultAct, type FaultContext } from '#lab/faults';
+import { inActiveLanguage } from '../../../i18n/languages.ts';
+import type { Translatable } from '../../../i18n/text-of.ts';
+import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
+
+/** One verb. `isPossible` false: shown, but there is nothing to do it to now. */
+export interface Verb {
+  /** The fault that it puts in, by its name; undefined for what ends one, and for other verbs. */
+  readonly fault?: string;
+  readonly title: string;
+  readonly does: string;
+  /** Names it in the undo history. A verb without a label changes nothing by itself. */
+  readonly label?: Translatable;
+  readonly isDestructive?: boolean;
+  readonly isPossible: boolean;
+  act(): Promise<void> | undefined;
+}
+
+/** Carries out a verb, so that it can be undone. */
+export const perform = ({ undo }: LabView, { label, act }: Verb): Promise<void> | undefined => (label ? undo.run(label, act) : act());
+
+/** What the page sees of a machine and of all others. */
+export interface Seen {
+  readonly lab: Lab | undefined;
+  readonly machine: MachineInfo;
+  readonly machines: readonly string[];
+  readonly faults: LabEvents['faults'];
+}
+
+/** The faults that befall something of a machine, and what ends them, each once: behind the last fault that it ends. */
+export function faultVerbs(of: Fault['of'], { lab, machine, machines, faults }: Seen, component?: string): Verb[] {
+  const target: FaultContext = { machine, component: machine.components.find(({ name }) => name === component), machines, faults };
+  const offered = everyFault.filter((fault) => fault.of === of);
+  const acts = offered.flatMap((fault): FaultAct[] => [fault, ...(fault.remedy ? [fault.remedy] : [])]);
+  const place = { machine: machine.name, ...(component === undefined ? {} : { component }) };
+  return acts
+    .filter((act, at) => acts.lastIndexOf(act) === at)
+    .map((act) => ({
+      ...inActiveLanguage(act.texts),
+      label: () => `${inActiveLanguage(act.texts).title}: ${Object.values(place).join('/')}`,
+      fault: offered.find((fault) => fault === act)?.name,
+      isDestructive: act.isDestructive ?? false,
+      isPossible: act.isPossible(target),
+      act: () => lab && act.act(lab, place),
+    }));
+}

@@ -1,0 +1,57 @@
+<!-- What can be done to the selected thing. A verb that fails says why, here. Absent where nothing may be done. -->
+<script lang="ts">
+  import { errorMessage } from '#stdlib';
+  import { getViews } from '../../../state/context.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { perform, type Verb } from './verb.ts';
+
+  const { verbs, label }: { verbs: readonly Verb[]; label?: string } = $props();
+  const { lab, parameters } = getViews();
+  let underWay = $state('');
+  let problem = $state('');
+
+  async function act(verb: Verb): Promise<void> {
+    underWay = verb.title;
+    problem = '';
+    try {
+      await perform(lab, verb);
+    } catch (error) {
+      problem = `${verb.title}: ${errorMessage(error)}`;
+    } finally {
+      underWay = '';
+    }
+  }
+</script>
+
+{#if !parameters.readonly}
+  <div class="verbs" role="group" aria-label={label ?? panelTexts().verbs}>
+    {#each verbs as verb (verb.title)}
+      <button
+        type="button"
+        class="verb"
+        class:destructive={verb.isDestructive}
+        title={verb.does}
+        disabled={!verb.isPossible || underWay !== '' || !lab.lab}
+        onclick={() => act(verb)}
+      >
+        {verb.title}
+      </button>
+    {/each}
+  </div>
+{/if}
+<p role="alert" class:problem={problem !== ''}>{problem}</p>
+
+<style>
+  .verbs {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    margin-bottom: 10px;
+  }
+  .problem {
+    border-left: 3px solid var(--bad);
+    padding-left: 8px;
+    margin-bottom: 10px;
+    overflow-wrap: anywhere;
+  }
+</style>

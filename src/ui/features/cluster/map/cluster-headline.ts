@@ -1,0 +1,67 @@
+/** The headline of the Cluster scene: the most important thing that is true now. */
+import type { LabFault, MachineInfo } from '#lab';
+import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
+import { isSystemPod } from './pod-groups.ts';
+import { etcdLeader, healthyBackends, illParts, illText, offText, type IllPart } from '../../../model/cluster-summary.ts';
+import { etcdReach } from '../../../model/etcd-reach.ts';
+import { faultText, groupFaults } from '../../../model/fault-groups.ts';
+import { stateStyle } from '../../../model/state-styles.ts';
+import { nodeStatusLabels, podStatusLabel, podTone, type NodeObject, type PodObject } from '../../../model/objects.ts';
+
+/** What the page knows about the cluster. */
+export interface ClusterFacts {
+  readonly phase: 'starting' | 'booting' | 'ready' | 'failed';
+  readonly machines: ReadonlyMap<string, MachineInfo>;
+  readonly faults: readonly LabFault[];
+  readonly nodes: readonly NodeObject[];
+  readonly pods: readonly PodObject[];
+}
+
+function illSentence(part: IllPart): string {
+  const { headline } = clusterSceneTexts();
+  const { machine, component } = part;
+  if (!component) return illText(part);
+  const { tone, label } = stateStyle(component.state);
+  return tone === 'frozen'
+    ? headline.componentIs(component.name, machine.name, label)
+    : headline.componentDown(component.name, machine.name);
+}
+
+/** The first thing that is wrong with the machines, starting with what stops the whole API. */
+function machineTrouble({ machines, faults, pods }: ClusterFacts): string | undefined {
+  const { headline } = clusterSceneTexts();
+  const all = [...machines.values()];
+  const stopped = all.flatMap((machine) =>
+    machine.components.filter(({ state }) => state === 'stopped').map((component) => ({ machine, component })),
+  );
+  const ill = [...illParts(all, pods), ...stopped];
+  if (!etcdLeader(all) || !etcdReach(machines, faults).hasQuorum) return headline.noLeader;
+  if (ill.some(({ machine }) => machine.roles.includes('load-balancer') && machine.power === 'off')) return headline.noBalancer;
+  if (healthyBackends(all).healthy === 0) return headline.noApi;
+  const [fault] = groupFaults([...machines.keys()], faults);
+  return offText(all) ?? (ill[0] && illSentence(ill[0])) ?? (fault && faultText(fault));
+}
+
+function podNews(pods: readonly PodObject[]): string | undefined {
+  const { headline } = clusterSceneTexts();
+  const own = pods.filter((pod) => !isSystemPod(pod) && podTone(pod) !== 'done' && !pod.metadata.deletionTimestamp);
+  if (own.length === 0) return undefined;
+  const failing = own.find((pod) => podTone(pod) === 'bad');
+  if (failing) return headline.podFailing(failing.metadata.name, podStatusLabel(failing));
+  const unscheduled = own.filter(({ spec }) => !spec.nodeName).length;
+  if (unscheduled > 0) return headline.unscheduled(unscheduled);
+  const ready = own.filter((pod) => podTone(pod) === 'ready').length;
+  if (ready < own.length) return headline.somePodsReady(ready, own.length);
+  const nodes = new Set(own.map(({ spec }) => spec.nodeName!));
+  return own.length === 1 ? headline.podReady(own[0]!.metadata.name, own[0]!.spec.nodeName!) : headline.podsReady(own.length, nodes.size);
+}
+
+/** One sentence about the cluster. */
+export function clusterHeadline(facts: ClusterFacts): string {
+  const { headline } = clusterSceneTexts();
+  const { phase, nodes, pods } = facts;
+  if (phase !== 'ready') return phase === 'failed' ? headline.notStarted : headline.starting;
+  const notReady = nodes.filter((node) => nodeStatusLabels(node).includes('NotReady')).map(({ metadata }) => metadata.name);
+  const healthy = nodes.length > 0 ? headline.idle(nodes.length) : headline.neutral;
+  return machineTrouble(facts) ?? (notReady.length > 0 ? headline.notReady(notReady) : (podNews(pods) ?? healthy));
+}

@@ -1,0 +1,135 @@
+<!-- A component of the control plane, with its state as a mark and, where that fits, as a word. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { electionLease } from '../../../model/leases.ts';
+  import { componentLabel, shortName } from '../../../model/state-styles.ts';
+  import { isSame } from '../../../state/page-view.svelte.ts';
+  import HopBadge from './hop-badge.svelte';
+  import SlimLabel from './slim-label.svelte';
+  import { componentDisplay } from './component-display.ts';
+
+  interface Props {
+    machine: MachineInfo;
+    name: string;
+    isSlim?: boolean;
+    /** Room for the long name. */
+    hasLongNames?: boolean;
+  }
+  const { machine, name, isSlim = false, hasLongNames = false }: Props = $props();
+  const { lab, page, trace } = getViews();
+  const { component: shown, style, acts } = $derived(componentDisplay(machine, name));
+  const selection = $derived({ kind: 'component', machine: machine.name, component: name } as const);
+  // The lease is the API's, so it stays on view as last heard when its holder dies: that is what the standbys wait for.
+  const election = $derived(shown.leader === undefined ? undefined : electionLease(lab.leases.items, name, lab.nowMs));
+  const lease = $derived(election?.machine === machine.name ? election : undefined);
+  const isLoop = $derived(name === 'kube-scheduler' || name.endsWith('-controller-manager'));
+  const texts = $derived(mapTexts().parts);
+</script>
+
+<button
+  type="button"
+  tabindex="-1"
+  class="component {style.tone}"
+  class:loop={isLoop && !isSlim}
+  class:faded={trace.followed !== undefined && !trace.numbers.has(`${machine.name}/${name}`)}
+  class:acts
+  class:hatched={style.tone !== 'serving' && style.tone !== 'waiting'}
+  data-thing="component"
+  data-machine={machine.name}
+  data-component={name}
+  aria-pressed={isSame(page.selection, selection)}
+  onclick={() => page.select(selection)}
+>
+  <HopBadge at="{machine.name}/{name}" />
+  {#if isSlim}
+    <SlimLabel name={shortName(name)} machine={machine.name} mark={acts ? '●' : style.mark} label={componentLabel(shown)} />
+  {:else}
+    <span
+      >{hasLongNames && name === 'kube-controller-manager' ? texts.controllerManager : shortName(name)}<span class="visually-hidden"
+        >{texts.on(machine.name)}</span
+      ></span
+    >
+    <small
+      ><span
+        >{#if style.mark}<span aria-hidden="true">{`${style.mark} `}</span>{/if}{componentLabel(shown)}{#if lease}<span title={texts.lease}
+            >{` · ${Math.ceil(lease.leftMs / 1_000)} s`}</span
+          >{/if}</span
+      ></small
+    >
+  {/if}
+</button>
+
+<style>
+  .component {
+    position: relative;
+    display: flex;
+    justify-content: space-between;
+    width: 100%;
+    min-width: 0;
+    min-height: 26px;
+    padding: 4px 7px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    background-color: var(--sunk);
+    text-align: left;
+    white-space: nowrap;
+    line-height: 16px;
+  }
+  .component > span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  :global(.slim) .component {
+    min-height: 0;
+    padding: 0;
+    border-radius: 6px;
+  }
+  .loop {
+    flex-direction: column;
+    padding-inline: 5px 2px;
+  }
+  /* A fixed box, so that the countdown doesn't lay out the page again. */
+  .loop small > span {
+    display: block;
+    height: 16px;
+    contain: size layout;
+  }
+  small {
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+    font-variant-numeric: tabular-nums;
+  }
+  :global(.roomy) .component {
+    min-height: 30px;
+    padding-block: 6px;
+  }
+  :global(.roomy) .loop {
+    min-height: 46px;
+  }
+  .acts {
+    border-color: var(--accent);
+    background-color: var(--accent-soft);
+  }
+  .waiting,
+  .off,
+  .frozen {
+    border-style: dashed;
+    border-color: var(--line-control);
+  }
+  .failed {
+    border-color: var(--bad);
+  }
+  .failed small {
+    color: var(--bad);
+  }
+  .frozen {
+    border-color: var(--warn);
+    background-color: var(--warn-soft);
+  }
+  .component[aria-pressed='true'] {
+    border-color: var(--accent);
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+</style>

@@ -1,0 +1,27 @@
+<!-- Below the line from the load balancer to the workers, where there is room: who else asks there. -->
+<script lang="ts">
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import type { Box } from './link-shapes.ts';
+
+  interface Props {
+    /** The load balancer. */
+    box: Box;
+    /** Where the line goes down. */
+    edgeX: number;
+    textWidth: (text: string) => number;
+  }
+  const { box, edgeX, textWidth }: Props = $props();
+  const GAP_PX = 14;
+  const text = $derived(mapTexts().notes.kubelets);
+  const isFitting = $derived(edgeX - box.x - box.width > textWidth(text) + 2 * GAP_PX);
+</script>
+
+{#if isFitting}<text x={edgeX - GAP_PX} y={box.y + box.height - 3}>{text}</text>{/if}
+
+<style>
+  text {
+    font-size: 12px;
+    text-anchor: end;
+    fill: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,123 @@
+<!-- An etcd member: its role as word and mark, how far it has come, and the newest entries of its log; dashed means not stored by it yet. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { memberProgress } from '../../../model/etcd-reach.ts';
+  import { RAFT_MARKS, roleLabel } from '../../../model/state-styles.ts';
+  import { isSame } from '../../../state/page-view.svelte.ts';
+  import type { Boxes } from './boxes.svelte.ts';
+  import HopBadge from './hop-badge.svelte';
+  import LogCells from './log-cells.svelte';
+  import SlimLabel from './slim-label.svelte';
+  import { componentDisplay } from './component-display.ts';
+
+  interface Props {
+    machine: MachineInfo;
+    boxes: Boxes;
+    isSlim: boolean;
+    hasLog: boolean;
+    width: number;
+  }
+  const { machine, boxes, isSlim, hasLog, width }: Props = $props();
+  /** The edges of machine and member. */
+  const EDGES_PX = 35;
+
+  const { lab, page, trace } = getViews();
+  const { component: shown, style, acts } = $derived(componentDisplay(machine, 'etcd'));
+  const progress = $derived(style.tone === 'serving' || style.tone === 'frozen' ? memberProgress(machine.name, lab.machines) : undefined);
+  const role = $derived(style.tone === 'serving' ? progress?.role : undefined);
+  const mark = $derived(role ? (RAFT_MARKS[role] ?? '') : style.mark);
+  const label = $derived(role ? roleLabel(role) : style.label);
+  const texts = $derived(mapTexts().parts);
+  const selection = $derived({ kind: 'component', machine: machine.name, component: 'etcd' } as const);
+  const boxName = $derived(machine.name);
+</script>
+
+<button
+  type="button"
+  tabindex="-1"
+  class="etcd {style.tone}"
+  class:slim={isSlim}
+  class:faded={trace.followed !== undefined && !trace.numbers.has(`${machine.name}/etcd`)}
+  class:acts
+  class:hatched={style.tone !== 'serving' && style.tone !== 'waiting'}
+  data-thing="component"
+  data-machine={machine.name}
+  data-component="etcd"
+  aria-pressed={isSame(page.selection, selection)}
+  onclick={() => page.select(selection)}
+  {@attach boxes.box(`etcd/${boxName}`)}
+>
+  <HopBadge at="{machine.name}/etcd" />
+  {#if isSlim}
+    <SlimLabel name="etcd" machine={machine.name} {mark} label={shown.facts?.isFsyncOff ? `${label}, ${texts.unsafe}` : label} />
+  {:else}
+    <span class="line">
+      <span><b>etcd</b><span class="visually-hidden">{texts.on(machine.name)}</span> <span aria-hidden="true">{mark}</span> {label}</span>
+      {#if shown.facts?.isFsyncOff}<span class="unsafe" title={texts.unsafeMeans}>{texts.unsafe}</span>
+      {:else if progress}<small>{progress.role === 'leader' ? texts.term(progress.term) : progress.label}</small>{/if}
+    </span>
+  {/if}
+  {#if hasLog}<LogCells {progress} availablePx={width - EDGES_PX} />{/if}
+</button>
+
+<style>
+  .etcd {
+    position: relative;
+    z-index: 1;
+    display: block;
+    width: 100%;
+    padding: 4px 7px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    background-color: var(--sunk);
+    text-align: left;
+    white-space: nowrap;
+    line-height: 16px;
+  }
+  :global(.roomy) .etcd {
+    padding-block: 7px;
+  }
+  .slim {
+    padding: 0;
+    border-radius: 6px;
+  }
+  .line {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s2);
+    overflow: hidden;
+  }
+  small {
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .unsafe {
+    font-weight: 600;
+    color: var(--warn);
+  }
+  .acts {
+    border-color: var(--accent);
+    background-color: var(--accent-soft);
+  }
+  .waiting,
+  .off,
+  .frozen {
+    border-style: dashed;
+    border-color: var(--line-control);
+  }
+  .frozen {
+    border-color: var(--warn);
+    background-color: var(--warn-soft);
+  }
+  .failed {
+    border-color: var(--bad);
+  }
+  .etcd[aria-pressed='true'] {
+    border-color: var(--accent);
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+</style>

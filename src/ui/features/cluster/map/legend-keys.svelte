@@ -1,0 +1,106 @@
+<!-- What the marks of the map mean; messages on their way can be switched off. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { podSimulation } from '../../../model/objects.ts';
+
+  /** The etcd members' logs are drawn. */
+  const { hasLog }: { hasLog: boolean } = $props();
+  const { lab, messages } = getViews();
+  const texts = $derived(clusterSceneTexts().legend);
+</script>
+
+<ul aria-label={texts.label}>
+  <li><span class="key box"></span>{texts.acts}</li>
+  {#if hasLog}<li><span class="key cell"></span>{texts.missing}</li>{/if}
+  <li><span class="key run"></span>{texts.ready}</li>
+  <li><span class="key wire"></span>{texts.requests}</li>
+  <li><span class="key raft"></span>{texts.raft}</li>
+  <li>
+    <button type="button" aria-pressed={messages.isOn} title={texts.showMessages} onclick={() => messages.toggle()}
+      ><span class="key dot"></span>{texts.message} <span class="key dot ring"></span>{texts.reply}</button
+    >
+  </li>
+  {#if lab.pods.all.some(podSimulation)}<li>≈ {mapTexts().pods.simulated.checked}</li>{/if}
+</ul>
+
+<style>
+  li,
+  button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  button {
+    min-height: 24px;
+    border: 0;
+    background: none;
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+  }
+  ul {
+    flex: 1 1 0;
+    min-width: 0;
+    display: flex;
+    /* What has no room goes to a second line, which is not seen. */
+    flex-wrap: wrap;
+    gap: 14px;
+    height: 24px;
+    line-height: 24px;
+    margin: 2px 0 4px;
+    padding: 0;
+    list-style: none;
+    overflow: hidden;
+  }
+  button {
+    padding: 0;
+  }
+  button[aria-pressed='false'] {
+    text-decoration: line-through;
+  }
+  .key {
+    display: inline-block;
+    width: 18px;
+    height: 0;
+  }
+  .box {
+    height: 12px;
+    border: 1px solid var(--accent);
+    border-radius: 4px;
+    background: var(--accent-soft);
+  }
+  .run {
+    width: 14px;
+    height: 12px;
+    border: 1.5px solid var(--ok);
+    border-radius: 4px;
+  }
+  .cell {
+    width: 14px;
+    height: 12px;
+    border: 1px dashed var(--line-control);
+    border-radius: 4px;
+  }
+  .wire {
+    border-top: var(--hair) solid var(--link);
+  }
+  .raft {
+    border-top: 4px double var(--link);
+  }
+  .dot {
+    width: 9px;
+    height: 9px;
+    border-radius: 50%;
+    background: var(--accent);
+  }
+  .ring {
+    border: 1.5px solid var(--accent);
+    background: none;
+  }
+  @container scene (max-width: 599.98px) {
+    ul {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,149 @@
+<!-- The line below the map: messages, the legend and buttons. It takes no room while it's empty. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
+  import { inActiveLanguage } from '../../../i18n/languages.ts';
+  import { PANELS } from '../../../app/shell/panels.ts';
+  import { keyOf, type PodObject } from '../../../model/objects.ts';
+  import type { MapLayout } from './layout.ts';
+  import LegendKeys from './legend-keys.svelte';
+  import TrafficHost from './traffic-host.svelte';
+  import type { Zoom } from './zoom.svelte.ts';
+
+  interface Props {
+    zoom: Zoom;
+    pending: readonly PodObject[];
+    canZoom: boolean;
+    layout: MapLayout;
+    /** Only the messages are shown. */
+    isSmall: boolean;
+    /** Reports whether the line holds more than the legend. */
+    onFilled: (isFilled: boolean) => void;
+  }
+  const { zoom, pending, canZoom, layout, isSmall, onFilled }: Props = $props();
+  const px = $state({ start: 0, end: 0 });
+  const isFilled = $derived(px.start + px.end > 0);
+  $effect(() => onFilled(isFilled));
+  const { lab, page, parameters } = getViews();
+  const names = $derived(pending.map(({ metadata }) => metadata.name).join(', '));
+  const texts = $derived(clusterSceneTexts());
+</script>
+
+<div class="legend" class:filled={isFilled}>
+  <div class="start" bind:clientWidth={px.start}>
+    {#if lab.pods.state === 'broken'}
+      <p class="wrong" role="status" title={lab.pods.problem}>
+        <span aria-hidden="true">✕</span>
+        {texts.legend.unheard}
+      </p>
+    {:else if pending.length > 0}
+      <p class="wrong" role="status" title={names}>
+        <button type="button" onclick={() => page.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
+          <span aria-hidden="true">◌</span>
+          {texts.legend.pending(pending.length, names)}
+        </button>
+      </p>
+    {/if}
+    {#if !isSmall}<TrafficHost />{/if}
+  </div>
+  {#if layout.legend && !lab.traffic?.isGraphShown}<LegendKeys hasLog={layout.log} />{/if}
+  <div class="end" bind:clientWidth={px.end}>
+    {#if !isSmall}
+      {#if (canZoom || zoom.isNear) && !lab.traffic?.isGraphShown}
+        <div class="zoom" role="group" aria-label={texts.zoom.label}>
+          <button
+            type="button"
+            aria-label={texts.zoom.further}
+            title="{texts.zoom.further} (−)"
+            disabled={!zoom.isNear}
+            onclick={() => zoom.step(-1)}>−</button
+          >
+          <button
+            type="button"
+            aria-label={texts.zoom.nearer}
+            title="{texts.zoom.nearer} (+)"
+            disabled={zoom.isNear}
+            onclick={() => zoom.step(1)}>+</button
+          >
+          <button type="button" disabled={!zoom.isNear} title="{texts.zoom.fit} (0)" onclick={() => zoom.fit()}>{texts.zoom.fit}</button>
+        </div>
+        <span class="visually-hidden" role="status">{zoom.isNear ? texts.zoom.isNear : texts.zoom.isWhole}</span>
+      {/if}
+      {#if !parameters.isConfined && !page.hasDock && (page.session ? !page.isPanelOpen : page.isPanelOpen === false && !parameters.embed)}
+        <div class="panels" role="group" aria-label={texts.closedPanels}>
+          {#each PANELS as { name, title } (name)}<button type="button" onclick={() => page.open(name)}>{inActiveLanguage(title)}</button
+            >{/each}
+        </div>
+      {/if}
+    {/if}
+  </div>
+</div>
+
+<style>
+  .legend {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 7px;
+    padding: 0 12px 0 11px;
+    color: var(--ink-soft);
+    white-space: nowrap;
+    overflow: hidden;
+  }
+  .filled {
+    height: 30px;
+  }
+  .start,
+  .end {
+    display: flex;
+    align-items: center;
+    gap: 14px;
+    min-width: 0;
+  }
+  .end {
+    flex: none;
+    margin-left: auto;
+  }
+  button {
+    min-width: 24px;
+    min-height: 24px;
+    padding: 0 6px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: none;
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+  }
+  .zoom,
+  .panels {
+    display: flex;
+    flex: none;
+  }
+  .zoom button:not(:disabled),
+  .panels button {
+    color: var(--accent);
+  }
+  .zoom button:disabled {
+    color: var(--line-control);
+  }
+  .wrong {
+    flex: 0 1 auto;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    color: var(--warn);
+  }
+  .wrong button {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    color: inherit;
+    outline-offset: -2px;
+  }
+  @container scene (max-width: 599.98px) {
+    .legend {
+      padding-left: 12px;
+    }
+  }
+</style>

@@ -1,0 +1,113 @@
+<!-- The lines of the links: single ones for requests, behind the machines; double ones for Raft, up to the members. Dense traffic is thicker. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import type { LinkPath } from './link-paths.ts';
+
+  const { paths, up }: { paths: readonly LinkPath[]; up: ReadonlySet<string> } = $props();
+  const { page, messages } = getViews();
+  /** What several links share is one line, and drawn once; a link that is ill or dead is so behind it, on its own branch. */
+  const isWhole = ({ isDead, fault }: LinkPath): boolean => !isDead && fault === '';
+  const wires = $derived(
+    paths
+      .filter(({ kind, a }) => kind === 'request' && up.has(a))
+      .map((link) => (isWhole(link) ? link.path : link.trunk))
+      .join(''),
+  );
+  const raft = $derived(paths.filter(({ kind }) => kind === 'raft'));
+  const requests = $derived(paths.filter(({ kind }) => kind === 'request'));
+  const selected = $derived(page.selection?.kind === 'link' ? [page.selection.machine, page.selection.other] : []);
+</script>
+
+{#snippet marked(links: readonly LinkPath[])}
+  {#each links as link (link.key)}
+    {@const { key, a, b, path, branch, isDead, fault, isCut } = link}
+    {#if !isWhole(link)}<path d={up.has(a) ? branch : path} class:dead={isDead} class:ill={fault !== ''} class:cut={isCut} />{/if}
+    <!-- By keyboard a link is chosen in the panel of either machine. -->
+    <path
+      d={branch}
+      role="presentation"
+      class="target"
+      class:selected={selected.includes(a) && selected.includes(b)}
+      data-link={key}
+      onclick={() => page.select({ kind: 'link', machine: a, other: b })}
+    />
+  {/each}
+{/snippet}
+
+<svg aria-hidden="true">
+  <path d={wires} />
+  {#each requests.filter((link) => isWhole(link) && link.key in messages.dense) as { key, path } (key)}<path
+      d={path}
+      class="dense"
+    />{/each}
+  {@render marked(requests)}
+</svg>
+<svg class="above" aria-hidden="true">
+  {#each raft.filter(isWhole) as { key, path, isLed } (key)}<path
+      d={path}
+      class="raft"
+      class:led={isLed}
+      class:dense={key in messages.dense}
+    />{/each}
+  {#each raft.filter(isWhole) as { key, path } (key)}<path d={path} class="core" />{/each}
+  {@render marked(raft)}
+</svg>
+
+<style>
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    pointer-events: none;
+  }
+  .above {
+    z-index: 1;
+  }
+  path {
+    fill: none;
+    stroke: var(--link);
+    stroke-width: var(--hair);
+  }
+  /* A double line: a wide one with the ground drawn over its middle. */
+  .raft {
+    stroke-width: 5px;
+  }
+  .core {
+    stroke: var(--bg);
+    stroke-width: 3px;
+  }
+  .led {
+    stroke: var(--accent);
+  }
+  .dead {
+    stroke-width: 1.5px;
+    stroke-dasharray: 2 5;
+    stroke: var(--line-control);
+  }
+  .ill {
+    stroke-width: 1.5px;
+    stroke: var(--warn);
+  }
+  .cut {
+    stroke-width: 2px;
+    stroke-dasharray: 6 4;
+  }
+  .dense {
+    stroke-width: 3px;
+  }
+  .raft.dense {
+    stroke-width: 7px;
+  }
+  .target {
+    stroke: var(--accent);
+    stroke-width: 12px;
+    stroke-opacity: 0;
+    pointer-events: stroke;
+    cursor: pointer;
+  }
+  .target:hover,
+  .selected {
+    stroke-opacity: 0.25;
+  }
+</style>

@@ -1,0 +1,99 @@
+<!-- The links of the map, with their faults as marks and words on them; a click explains one. -->
+<script lang="ts">
+  import { etcdLeader, isUp } from '../../../model/cluster-summary.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { steady } from '../../../state/updates/steady.ts';
+  import { linkBetween, linkFaultLabel } from '../../../model/fault-groups.ts';
+  import type { Boxes } from './boxes.svelte.ts';
+  import EdgeCaption from './edge-caption.svelte';
+  import type { MapLayout } from './layout.ts';
+  import LinkLines from './link-lines.svelte';
+  import { edgeOf, linkPaths } from './link-paths.ts';
+  import type { Point } from './link-shapes.ts';
+  import MessageMarks from './message-marks.svelte';
+  import type { MachineRow } from '../../../model/machine-rows.ts';
+
+  interface Props {
+    boxes: Boxes;
+    rows: readonly MachineRow[];
+    balancer: string;
+    station: string;
+    layout: MapLayout;
+    widthPx: number;
+    /** The machines that a machine is cut off with; none where it reaches most others. */
+    groupOf: (machine: string) => readonly string[];
+    textWidth: (text: string) => number;
+  }
+  const { boxes, rows, balancer, station, layout, widthPx, groupOf, textWidth }: Props = $props();
+  const { lab, messages } = getViews();
+  const marginPx = $derived(widthPx < 600 ? 9 : 16);
+  const names = $derived.by(steady(() => Object.fromEntries(rows.map(({ role, machines }) => [role, machines.map(({ name }) => name)]))));
+  const named = (role: string): string[] => names[role] ?? [];
+  const upNames = $derived.by(steady(() => [...lab.machines.values()].filter(isUp).map(({ name }) => name)));
+  const up = $derived(new Set(upNames));
+  const ends = $derived.by(
+    steady(() => ({ loadBalancer: balancer, workstation: station, leader: etcdLeader(lab.machines.values())?.machine })),
+  );
+  const members = $derived(named(lab.spec?.topology === 'external' ? 'etcd' : 'control-plane'));
+  const paths = $derived(
+    linkPaths({
+      boxes: boxes.boxes,
+      ...ends,
+      controlPlanes: named('control-plane'),
+      workers: named('worker'),
+      members,
+      stores: named('etcd'),
+      marginPx,
+      isUp: (name) => up.has(name),
+      faultOf,
+    }),
+  );
+  /** Of a machine that is cut off its own head says so. */
+  const told = $derived(paths.filter(({ a, b, fault, isCut }) => fault !== '' && !(isCut && groupOf(a).length + groupOf(b).length > 0)));
+  const balancerBox = $derived(boxes.boxes.get(balancer));
+  /** Links that end at one place share their number. */
+  const dense = $derived(paths.filter(({ key, fault }) => key in messages.dense && fault === ''));
+  const rateAt = ({ x, y }: Point): number =>
+    dense.reduce((sum, { key, at }) => sum + (at.x === x && at.y === y ? messages.dense[key]! : 0), 0);
+
+  function faultOf(a: string, b: string): { readonly label: string; readonly isCut: boolean } | undefined {
+    const fault = linkBetween(lab.faults, a, b);
+    return fault && { label: linkFaultLabel(fault), isCut: fault.down === true };
+  }
+</script>
+
+<LinkLines {paths} {up} />
+<svg aria-hidden="true">
+  {#if balancerBox && named('worker').length > 0 && !layout.isDense}
+    <EdgeCaption box={balancerBox} edgeX={edgeOf({ boxes: boxes.boxes, marginPx })} {textWidth} />
+  {/if}
+  {#each dense as { key, at } (key)}<text class="rate" x={at.x} y={at.y + 3}>{rateAt(at)}/s</text>{/each}
+  {#each told as { key, fault, isCut, at } (key)}
+    <text x={at.x} y={at.y + 4}>{isCut ? '✕ ' : ''}{fault}</text>
+  {/each}
+</svg>
+<MessageMarks {paths} />
+
+<style>
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    pointer-events: none;
+    z-index: 2;
+  }
+  text {
+    font-size: 12px;
+    font-weight: 600;
+    text-anchor: middle;
+    fill: var(--warn);
+    stroke: var(--bg);
+    stroke-width: 5px;
+    stroke-linejoin: round;
+    paint-order: stroke;
+  }
+  .rate {
+    fill: var(--accent);
+  }
+</style>

@@ -1,0 +1,132 @@
+<!-- A machine with what runs on it: the control plane's components, etcd, the node's agents and pods. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import RestartButton from '../faults/restart-button.svelte';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { stateStyle } from '../../../model/state-styles.ts';
+  import type { Boxes } from './boxes.svelte.ts';
+  import { podLinePx, WIDE_CARD_PX, type MapLayout, type RowLayout } from './layout.ts';
+  import MachineHead from './machine-head.svelte';
+  import { isUrgent, machineTag } from './machine-tag.ts';
+  import NodeAgents from './node-agents.svelte';
+  import NotLoaded from './not-loaded.svelte';
+  import Note from './note.svelte';
+  import { linesNeeded, type PodGroup } from './pod-fit.ts';
+  import SteeringParts from './steering-parts.svelte';
+
+  interface Props {
+    machine: MachineInfo;
+    boxes: Boxes;
+    groups: readonly PodGroup[];
+    /** The partition this machine is in with others, if it is not in the largest. */
+    apart: readonly string[];
+    layout: MapLayout;
+    rowLayout: RowLayout;
+    hasNotes: boolean;
+    /** The row wraps, so the card takes only the lines that its own pods need. */
+    wraps: boolean;
+  }
+  const { machine, boxes, groups, apart, layout, rowLayout, hasNotes, wraps }: Props = $props();
+  const width = $derived(rowLayout.widthPx);
+  const linePx = $derived(podLinePx(rowLayout));
+  const podLines = $derived(Math.min(rowLayout.podLines, wraps ? Math.max(1, linesNeeded(groups, linePx, layout)) : Infinity));
+  const isSlim = $derived(rowLayout.form === 'slim');
+  const isNarrow = $derived(width < WIDE_CARD_PX);
+  const { lab } = getViews();
+  const style = $derived(stateStyle(machine.state));
+  const node = $derived(lab.nodes.items.get(machine.name));
+  const tag = $derived(machineTag(machine, node, lab.faults, apart, false));
+  const texts = $derived(mapTexts());
+  const isWorker = $derived(machine.roles.includes('worker'));
+  const isReporting = $derived(machine.state !== 'off' && machine.state !== 'down' && machine.state !== 'stuck');
+  const boxName = $derived(machine.name);
+</script>
+
+<article
+  aria-label={machine.name}
+  class="machine {style.tone}"
+  class:slim={isSlim}
+  class:cordoned={node?.spec?.unschedulable}
+  class:hatched={!isReporting || style.tone === 'frozen'}
+  class:apart={apart.length > 0}
+  data-thing="machine"
+  data-machine={machine.name}
+  style:width="{width}px"
+  {@attach boxes.box(boxName)}
+>
+  <MachineHead {machine} {tag} {isNarrow} />
+  {#if isNarrow && isUrgent(tag)}<p class="urgent {tag.tone}" aria-hidden="true">{tag.mark} {tag.label}</p>{/if}
+  {#if machine.state === 'stuck'}
+    <RestartButton machine={machine.name} tabindex={-1} />
+  {:else}
+    <SteeringParts {machine} {boxes} {layout} {width} {hasNotes} isHeadFree={tag.tone === 'plain'} />
+    <NodeAgents {machine} {hasNotes} {width} />
+    {#if podLines > 0}
+      <div class="part">
+        <Note isShown={hasNotes} text={isWorker ? texts.notes.yourPods : texts.notes.pods} />
+        {#await import('./pod-lines.svelte') then { default: PodLines }}
+          <PodLines {groups} machine={machine.name} lines={podLines} {linePx} isStale={!isReporting} />
+        {:catch error}<NotLoaded {error} />{/await}
+      </div>
+    {/if}
+  {/if}
+</article>
+
+<style>
+  .machine {
+    position: relative;
+    flex: none;
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    padding: 7px 10px 10px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background-color: var(--panel);
+    box-shadow: var(--shadow);
+  }
+  :global(.roomy) .machine {
+    gap: 12px;
+    padding-block: 9px 13px;
+  }
+  .slim {
+    gap: 4px;
+    padding: 6px 6px 7px;
+    border-radius: 10px;
+  }
+  :global(.dense) .machine {
+    gap: 2px;
+    padding-block: 3px 4px;
+  }
+  .part {
+    position: relative;
+  }
+  .urgent {
+    height: 16px;
+    font-weight: 600;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    letter-spacing: -0.04em;
+    white-space: nowrap;
+  }
+  .fault {
+    color: var(--warn);
+  }
+  .apart {
+    outline: 1.5px dashed var(--warn);
+    outline-offset: 3px;
+  }
+  .failed {
+    border-color: var(--bad);
+  }
+  .cordoned {
+    border: 1.5px dashed var(--line-control);
+  }
+  .off,
+  .frozen {
+    border-style: dashed;
+    border-color: var(--line-control);
+    box-shadow: none;
+  }
+</style>

@@ -1,0 +1,116 @@
+<!-- The head of a machine: its name, and the one thing to know of it now. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { stateStyle } from '../../../model/state-styles.ts';
+  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { countedName } from '../../../model/machine-rows.ts';
+  import { isUrgent, type MachineTag } from './machine-tag.ts';
+
+  const { machine, tag, isNarrow }: { machine: MachineInfo; tag: MachineTag; isNarrow: boolean } = $props();
+  const { page } = getViews();
+  const selection = $derived({ kind: 'machine', machine: machine.name } as const);
+  /** If the name has to be cut, its number stays. */
+  const { stem } = $derived(countedName(machine.name));
+</script>
+
+<button
+  type="button"
+  tabindex="-1"
+  class="title"
+  class:narrow={isNarrow}
+  aria-pressed={isSame(page.selection, selection)}
+  title="{tag.label}{tag.more ?? ''}"
+  onclick={() => page.select(selection)}
+>
+  <b><span class="stem">{stem}</span>{machine.name.slice(stem.length)}</b>
+  <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
+  {#if isNarrow}
+    {#if isUrgent(tag)}<span class="visually-hidden"> {tag.label}</span>
+    {:else if tag.tone === 'note'}<span class="mark">{tag.mark}<span class="visually-hidden"> {tag.label}</span></span>{/if}
+  {:else}
+    <span class="tag {tag.tone}" class:address={tag.tone === 'plain'}
+      ><strong><span aria-hidden="true">{tag.mark}</span> {tag.label}</strong>{#if tag.more}<span class="more">{tag.more}</span>{/if}</span
+    >
+  {/if}
+</button>
+
+<style>
+  .title {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: var(--s2);
+    height: 18px;
+    margin: -1px -4px;
+    padding: 0 4px;
+    border: 0;
+    border-radius: 5px;
+    background: none;
+    color: var(--ink);
+    text-align: left;
+    white-space: nowrap;
+    overflow: hidden;
+  }
+  .title[aria-pressed='true'] {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .mark {
+    margin-right: 4px;
+    flex: none;
+  }
+  b {
+    flex: none;
+    font-size: 13px;
+    font-weight: 600;
+    letter-spacing: -0.01em;
+  }
+  :global(.dense) .title {
+    margin-block: -1px -2px;
+  }
+  .narrow {
+    margin-inline: 0 -5px;
+    padding: 0;
+  }
+  .stem {
+    color: inherit;
+  }
+  .narrow b {
+    flex: 0 1 auto;
+    display: flex;
+    min-width: 0;
+    font-size: var(--text-small);
+    letter-spacing: -0.04em;
+  }
+  span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    color: var(--ink-soft);
+  }
+  /* What has no room beside the rest goes to a second line, which is not seen. */
+  .tag:not(.address) {
+    flex: 0 1 auto;
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: flex-end;
+    min-width: 0;
+    height: 18px;
+  }
+  .more {
+    white-space: pre;
+  }
+  strong {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    font-weight: inherit;
+  }
+  .fault,
+  .state strong,
+  .note strong {
+    font-weight: 600;
+  }
+  .fault,
+  .fault span {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,130 @@
+<!-- The Cluster scene: machines in rows by role, the links between them, and a legend. With `isSmall`, it's as low as it can be. -->
+<script lang="ts">
+  import './sheet.css';
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { steady } from '../../../state/updates/steady.ts';
+  import { partitionGroups } from '../../../model/fault-groups.ts';
+  import { moveByArrow } from './arrow-keys.ts';
+  import { Boxes } from './boxes.svelte.ts';
+  import { layoutFor, LEGEND_PX, nearLayout, smallLayout } from './layout.ts';
+  import LoadBalancer from './load-balancer.svelte';
+  import { machineOfRole, machineRows } from '../../../model/machine-rows.ts';
+  import { machineTag, type MachineTag } from './machine-tag.ts';
+  import MenuHost from './menu-host.svelte';
+  import NotLoaded from './not-loaded.svelte';
+  import { placePods } from './placed-pods.svelte.ts';
+  import { createLineCounter } from './pod-fit.ts';
+  import { rowNeeds } from './row-needs.ts';
+  import Row from './row.svelte';
+  import { createTextWidth } from './text-width.ts';
+  import TrafficHost from './traffic-host.svelte';
+  import Workstation from './workstation.svelte';
+  import { Zoom } from './zoom.svelte.ts';
+
+  const { isSmall = false }: { isSmall?: boolean } = $props();
+  const { lab, page } = getViews();
+  const boxes = new Boxes();
+  const zoom = new Zoom();
+  const textWidth = createTextWidth();
+  const placed = placePods(lab, () => subjects, textWidth);
+  let frame = $state<HTMLElement>();
+  let widthPx = $state(0);
+  let heightPx = $state(0);
+  let hasFoot = $state(false);
+  const subjects = $derived.by(steady(() => [...(page.lesson?.lesson.about ?? []), ...(page.scene.pod ? [page.scene.pod] : [])]));
+  const machines = $derived([...lab.machines.values()]);
+  const rows = $derived(machineRows(machines));
+  const balancer = $derived(machineOfRole(machines, 'load-balancer'));
+  const station = $derived(machineOfRole(machines, 'workstation'));
+  const { pods, groups } = $derived(placed);
+  /** Groups of machines that reach each other, the largest first. */
+  const apart = $derived.by(steady(() => partitionGroups([...lab.machines.keys()], lab.faults)));
+  const groupOf = (name: string): readonly string[] => apart.slice(1).find((group) => group.includes(name)) ?? [];
+  const tagOf = (machine: MachineInfo): MachineTag =>
+    machineTag(machine, lab.nodes.items.get(machine.name), lab.faults, groupOf(machine.name), true);
+  const countLines = $derived(createLineCounter(groups));
+  const needs = $derived(rowNeeds(rows, lab.spec?.topology, countLines, tagOf));
+  const longNamePx = $derived(textWidth(mapTexts().parts.controllerManager));
+  const size = $derived({ width: widthPx, height: heightPx, hasFoot });
+  const fitting = $derived.by(steady(() => (isSmall ? smallLayout(widthPx, needs) : layoutFor(size, needs, longNamePx))));
+  const layout = $derived.by(steady(() => (zoom.isNear && !isSmall ? nearLayout(size, needs, longNamePx) : fitting)));
+  const pending = $derived(pods.get('') ?? []);
+
+  function takeKey(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+    if (event.key === 'Escape' && page.selection) page.deselect();
+    else if (!zoom.takeKey(event)) moveByArrow(event);
+  }
+</script>
+
+{#if !isSmall}
+  {#await import('./cluster-headline.svelte') then { default: Headline }}<Headline />{:catch error}<NotLoaded {error} />{/await}
+{/if}
+<section class="map" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
+  <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
+  <div class="frame" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
+    {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - LEGEND_PX]} />{:else}
+      <div
+        class="sheet"
+        class:notes={layout.notes}
+        class:no-addresses={!layout.addresses}
+        class:dense={layout.isDense}
+        class:roomy={layout.isRoomy}
+        {@attach boxes.surface}
+      >
+        {#if balancer && station}
+          {#await import('./links.svelte') then { default: Links }}
+            <Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} />
+          {:catch error}<NotLoaded {error} />{/await}
+        {/if}
+        <div class="head">
+          {#if station}<Workstation machine={station} {boxes} />{/if}
+          {#if balancer}<LoadBalancer machine={balancer} {boxes} />{/if}
+        </div>
+        {#each rows as row, at (row.role)}
+          <div class={at === 0 ? 'fan' : 'bus'}></div>
+          <Row {row} {boxes} {groups} {groupOf} {layout} rowLayout={layout.rows[at]!} />
+        {:else}
+          <p class="empty">{mapTexts().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
+        {/each}
+        <div class="foot"></div>
+        <TrafficHost {boxes} />
+      </div>{/if}
+  </div>
+  {#if frame}<MenuHost surface={frame} />{/if}
+  {#await import('./legend.svelte') then { default: Legend }}
+    <Legend
+      {zoom}
+      {pending}
+      {isSmall}
+      {layout}
+      canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
+      onFilled={(isFilled) => (hasFoot = isFilled)}
+    />
+  {:catch error}<NotLoaded {error} />{/await}
+</section>
+
+<style>
+  .map {
+    min-width: 0;
+    min-height: 0;
+    display: flex;
+    flex-direction: column;
+    container: scene / inline-size;
+    font-size: var(--text-small);
+    line-height: 16px;
+  }
+  .frame {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    user-select: none;
+    touch-action: pan-x pan-y;
+  }
+  .empty {
+    margin: auto;
+    text-align: center;
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,101 @@
+<!-- What every node runs: the kubelet, the container runtime and kube-proxy. A machine that only hosts etcd has no kube-proxy. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { componentDisplay } from './component-display.ts';
+  import HopBadge from './hop-badge.svelte';
+  import { agentLines } from './layout.ts';
+  import Note from './note.svelte';
+
+  const { machine, hasNotes, width }: { machine: MachineInfo; hasNotes: boolean; width: number } = $props();
+  const { page, trace } = getViews();
+  const texts = $derived(mapTexts());
+  const node = $derived(machine.name);
+  const isWorker = $derived(machine.roles.includes('worker'));
+  const isNode = $derived(isWorker || machine.roles.includes('control-plane'));
+</script>
+
+<div class="agents lines-{agentLines(width)}" class:off={machine.state === 'off' || machine.state === 'down'}>
+  <Note isShown={hasNotes && isNode} text={isWorker ? texts.notes.agentsAgain : texts.notes.agents} />
+  {#each ['kubelet', 'containerd', ...(isNode ? ['kube-proxy'] : [])] as name (name)}
+    {@const { style } = componentDisplay(machine, name)}
+    {@const selection = { kind: 'component', machine: node, component: name } as const}
+    <button
+      type="button"
+      tabindex="-1"
+      class={style.tone}
+      class:hatched={style.tone === 'frozen'}
+      class:faded={trace.followed !== undefined && !trace.numbers.has(`${node}/${name}`)}
+      title="{name}: {style.label}"
+      data-thing="component"
+      data-machine={node}
+      data-component={name}
+      aria-pressed={isSame(page.selection, selection)}
+      onclick={() => page.select(selection)}
+      ><span class="mark" aria-hidden="true">{style.mark}</span>{name}<span class="visually-hidden"
+        >{texts.parts.on(node)} {style.label}</span
+      ><HopBadge at="{node}/{name}" /></button
+    >
+  {/each}
+</div>
+
+<style>
+  .agents {
+    position: relative;
+    display: flex;
+    justify-content: space-between;
+    padding: 1px 2px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    line-height: 18px;
+    white-space: nowrap;
+  }
+  .lines-2 {
+    flex-wrap: wrap;
+  }
+  .lines-2 button:nth-of-type(3) {
+    width: 100%;
+  }
+  .lines-3 {
+    flex-direction: column;
+  }
+  :global(.dense) .agents {
+    padding-block: 0;
+    border-radius: 6px;
+    line-height: 16px;
+  }
+  button {
+    position: relative;
+    padding: 0 2px;
+    border: 0;
+    border-radius: 4px;
+    background-color: transparent;
+    color: var(--ink);
+    line-height: inherit;
+    letter-spacing: -0.02em;
+    text-align: left;
+  }
+  .mark:not(:empty) {
+    margin-right: 2px;
+  }
+  .waiting,
+  .agents.off button {
+    color: var(--ink-soft);
+  }
+  .agents.off {
+    border: 1px dashed var(--line-control);
+  }
+  .agents.off .mark {
+    display: none;
+  }
+  .agents:not(.off) :is(.failed, .frozen, .off) {
+    background-color: var(--warn-soft);
+    box-shadow: 0 0 0 1px var(--warn);
+    color: var(--warn);
+  }
+  div.agents button[aria-pressed='true'] {
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+</style>

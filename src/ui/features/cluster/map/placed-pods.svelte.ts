@@ -1,0 +1,52 @@
+/** The pods as the map places them. Which version is the new one only revisions tell: they are watched while there is a rollout. */
+import { untrack } from 'svelte';
+import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
+import type { KubeObject, PodObject } from '../../../model/objects.ts';
+import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+import type { PodGroup } from './pod-fit.ts';
+import { groupsByNode, podGroups } from './pod-groups.ts';
+import { ownersOf, rolloutsOf } from './pod-owners.ts';
+import { podsByNode } from './pods-by-node.ts';
+
+/** Both by the name of the node. */
+interface PlacedPods {
+  readonly pods: ReadonlyMap<string, readonly PodObject[]>;
+  readonly groups: ReadonlyMap<string, readonly PodGroup[]>;
+}
+
+/** Follows the pods for as long as the calling component lives. */
+export function placePods(view: LabView, subjects: () => readonly string[], textWidth: (text: string) => number): PlacedPods {
+  const replicaSets = new WatchedList<KubeObject>('/apis/apps/v1/replicasets', view);
+  const revisions = new WatchedList<KubeObject & { readonly revision: number }>('/apis/apps/v1/controllerrevisions', view);
+  const pods = $derived(podsByNode(view.pods.all));
+  const rollouts = $derived(rolloutsOf([...pods.values()].flat(), revisionOf));
+  const groups = $derived(groupsByNode(pods, (own) => podGroups(ownersOf(own, rollouts), subjects(), textWidth)));
+  const asked = $derived(rollouts.size > 0 ? view.lab : undefined);
+
+  function revisionOf(template: string): number | undefined {
+    const noted = replicaSets.items.get(template)?.metadata.annotations?.['deployment.kubernetes.io/revision'];
+    return noted === undefined ? revisions.items.get(template)?.revision : Number(noted);
+  }
+
+  for (const list of [replicaSets, revisions])
+    $effect(() => {
+      const lab = asked;
+      if (!lab || !view.spec) return;
+      untrack(() => list.start((input, init) => lab.fetch(input, init)));
+      // A watch that broke tries again as the clock goes on.
+      $effect(() => {
+        void view.nowMs;
+        untrack(() => list.nudge());
+      });
+      return () => list.stop();
+    });
+
+  return {
+    get pods() {
+      return pods;
+    },
+    get groups() {
+      return groups;
+    },
+  };
+}

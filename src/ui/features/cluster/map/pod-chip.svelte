@@ -1,0 +1,116 @@
+<!-- A pod: by the end of its name, or as a square; its frame tells how it does, its title says it. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { componentOf } from '../../../model/cluster-summary.ts';
+  import { stateStyle } from '../../../model/state-styles.ts';
+  import { keyOf, podSimulation, podStatusLabel, podTone, tileName, type PodObject } from '../../../model/objects.ts';
+  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { podEnd } from './pod-owners.ts';
+
+  const { pod, isSquare, isStale }: { pod: PodObject; isSquare: boolean; isStale: boolean } = $props();
+  const { lab, page, trace, parameters } = getViews();
+  const status = $derived(podStatusLabel(pod));
+  const simulation = $derived(podSimulation(pod));
+  const texts = $derived(mapTexts().pods);
+  const component = $derived(pod.metadata.namespace === 'kube-system' ? tileName(pod) : undefined);
+  const isFrozen = $derived(
+    component !== undefined && componentOf(lab.machines.get(pod.spec.nodeName ?? ''), component)?.state === 'frozen',
+  );
+  const summary = $derived(
+    [status, isFrozen && stateStyle('frozen').label, isStale && texts.stale, simulation && texts.simulated[simulation]]
+      .filter(Boolean)
+      .join(', '),
+  );
+  const selection = $derived({ kind: 'pod', key: keyOf(pod) } as const);
+</script>
+
+<button
+  type="button"
+  tabindex="-1"
+  class="pod {podTone(pod)}"
+  class:ends={status === 'Terminating'}
+  class:stale={isStale}
+  class:frozen={isFrozen}
+  class:hatched={isFrozen}
+  class:square={isSquare}
+  class:faded={trace.followed !== undefined}
+  data-thing="pod"
+  data-machine={pod.spec.nodeName}
+  data-component={component}
+  data-pod={keyOf(pod)}
+  aria-pressed={isSame(page.selection, selection)}
+  aria-label={texts.label(pod.metadata.name, pod.metadata.namespace ?? '', summary)}
+  title={`${pod.metadata.name}: ${summary}${parameters.readonly ? '' : `\n${texts.menuHint}`}`}
+  onclick={() => page.select(selection)}>{isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : podEnd(pod)}</button
+>
+
+<style>
+  .pod {
+    flex: 0 1 auto;
+    min-width: 14px;
+    padding: 0 5px;
+    border: 1.5px solid var(--line);
+    border-radius: var(--radius-cell);
+    background-color: var(--panel);
+    font: var(--text-small) / 19px var(--mono);
+    letter-spacing: -0.03em;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  :global(.dense) .pod:not(.square) {
+    line-height: 17px;
+  }
+  .square {
+    flex: none;
+    width: 14px;
+    height: 14px;
+    padding: 0;
+    border-radius: 3px;
+    line-height: 10px;
+  }
+  .ready {
+    border-color: var(--ok);
+  }
+  .frozen {
+    border-color: var(--warn);
+    background-color: var(--warn-soft);
+  }
+  .stale,
+  .waiting {
+    border-style: dashed;
+    border-color: var(--line-control);
+    color: var(--ink-soft);
+  }
+  .bad {
+    border-color: var(--bad);
+  }
+  .bad::before {
+    content: '✕ ';
+  }
+  .square.bad::before {
+    content: '';
+  }
+  .square.bad {
+    background: linear-gradient(45deg, transparent 42%, var(--bad) 42% 58%, transparent 58%);
+  }
+  .done {
+    color: var(--ink-soft);
+  }
+  .ends {
+    border-style: dashed;
+    border-color: var(--line-control);
+    color: var(--ink-soft);
+    text-decoration: line-through;
+  }
+  .square.ends {
+    background: none;
+  }
+  .pod[aria-pressed='true'] {
+    border-color: var(--accent);
+    box-shadow: inset 0 0 0 1px var(--accent);
+  }
+  .pod:focus-visible {
+    outline-offset: -2px;
+  }
+</style>

@@ -1,0 +1,142 @@
+/** Arranges a machine's pods in lines. The learner's pods come first, and they're the last to lose their names. */
+import { podSimulation, podTone, type PodObject, type PodTone } from '../../../model/objects.ts';
+import type { Detail } from './layout.ts';
+import { podEnd, type PodOwner } from './pod-owners.ts';
+
+/** An owner's pods, with the measured widths of their label. */
+export interface PodGroup extends PodOwner {
+  /** The cluster installed it, and the lesson isn't about it. */
+  readonly isSystem: boolean;
+  readonly labelPx: number;
+  /** The width of the label with the image's name, which tells the versions of a rollout apart. */
+  readonly longLabelPx: number;
+}
+
+/** The ways to draw a group, from the widest to the narrowest. */
+const FORMS = ['images', 'names', 'squares', 'count'] as const;
+type Form = (typeof FORMS)[number];
+
+/** What one line holds of a group. */
+export interface PodRun {
+  readonly group: PodGroup;
+  readonly form: Form;
+  readonly hasLabel: boolean;
+  readonly pods: PodObject[];
+}
+
+/** The lines of a machine, and the learner's pods that they have no room for. */
+interface PodLines {
+  readonly lines: readonly (readonly PodRun[])[];
+  readonly omitted: readonly PodObject[];
+}
+
+/** A letter in the map's fixed type, and then the frame of a pod and a square, each with the gap before it. */
+const LETTER_PX = 7;
+const FRAME_PX = 17;
+const SQUARE_PX = 18;
+const GROUP_GAP_PX = 10;
+/** A group that is only counted still shows this many pods, those that need attention first. */
+const COUNTED_SQUARES = 2;
+const URGENCY: readonly PodTone[] = ['bad', 'waiting', 'ready', 'done'];
+
+/** A pod that has no owner is its own label. */
+const isAlone = ({ name, pods }: PodOwner): boolean => pods.length === 1 && name === podEnd(pods[0]!);
+
+/** Whether a run's pods show their names. */
+export const isNamed = ({ group, form }: Pick<PodRun, 'group' | 'form'>): boolean =>
+  form === 'images' || form === 'names' || isAlone(group);
+
+/** A failing pod and a simulated pod each have a mark before their name. */
+const namePx = (pod: PodObject): number =>
+  (podEnd(pod).length + (podTone(pod) === 'bad' ? 2 : 0) + (podSimulation(pod) ? 1 : 0)) * LETTER_PX + FRAME_PX;
+const countPx = (count: number): number => (2 * String(count).length + 1) * LETTER_PX + 4;
+
+function labelPxOf(group: PodGroup, form: Form): number {
+  if (isAlone(group)) return 0;
+  return form === 'images' ? group.longLabelPx : group.labelPx + (form === 'count' ? countPx(group.pods.length) : 0);
+}
+
+const shownPods = ({ pods }: PodGroup, form: Form): readonly PodObject[] =>
+  form === 'count' ? URGENCY.flatMap((tone) => pods.filter((pod) => podTone(pod) === tone)).slice(0, COUNTED_SQUARES) : pods;
+
+function widthOf(group: PodGroup, form: Form): number {
+  const podPx = isNamed({ group, form }) ? namePx : () => SQUARE_PX;
+  return shownPods(group, form).reduce((sum, pod) => sum + podPx(pod), labelPxOf(group, form));
+}
+
+/** A group shares a line only if all of it fits there. One that is wider than a line continues on the next ones. */
+function flow(forms: ReadonlyMap<PodGroup, Form>, linePx: number): PodRun[][] {
+  const lines: PodRun[][] = [];
+  let usedPx = Infinity;
+  for (const [group, form] of forms) {
+    if (usedPx + GROUP_GAP_PX + widthOf(group, form) <= linePx) usedPx += GROUP_GAP_PX;
+    else [lines[lines.length], usedPx] = [[], 0];
+    let run: PodRun = { group, form, hasLabel: !isAlone(group), pods: [] };
+    lines.at(-1)!.push(run);
+    usedPx += labelPxOf(group, form);
+    for (const pod of shownPods(group, form)) {
+      const podPx = isNamed(run) ? namePx(pod) : SQUARE_PX;
+      // A label is cut short rather than leave its first square behind, and a count never wraps.
+      const mayWrap = form !== 'count' && (run.pods.length > 0 || (run.hasLabel && isNamed(run)));
+      if (mayWrap && usedPx + podPx > linePx) {
+        run = { group, form, hasLabel: false, pods: [] };
+        lines.push([run]);
+        usedPx = 0;
+      }
+      run.pods.push(pod);
+      usedPx += podPx;
+    }
+  }
+  return lines;
+}
+
+/** How many lines a machine's pods take by name. */
+export function linesNeeded(groups: readonly PodGroup[], linePx: number, { systemPods }: Detail): number {
+  const shown = groups.filter(({ isSystem }) => systemPods || !isSystem);
+  return flow(new Map(shown.map((group) => [group, 'names'])), linePx).length;
+}
+
+/** Counts the lines of a node's pods. */
+export type LineCounter = (node: string, linePx: number, detail: Detail) => number;
+
+/** The counter remembers its answers, because the layout asks at each of its steps, and again whenever a machine changes. */
+export function createLineCounter(groups: ReadonlyMap<string, readonly PodGroup[]>): LineCounter {
+  const known = new Map<string, number>();
+  return (node, linePx, detail) => {
+    const question = `${node} ${linePx} ${detail.systemPods}`;
+    if (!known.has(question)) known.set(question, linesNeeded(groups.get(node) ?? [], linePx, detail));
+    return known.get(question)!;
+  };
+}
+
+/** Draws the widest group in its next narrower form. Returns false if none has one. */
+function narrowWidest(forms: Map<PodGroup, Form>): boolean {
+  const options = [...forms].flatMap(([group, form]) => {
+    const px = widthOf(group, form);
+    const next = FORMS.slice(FORMS.indexOf(form) + 1).find((each) => widthOf(group, each) < px);
+    return next ? [{ group, next, px }] : [];
+  });
+  const widest = options.toSorted((a, b) => b.px - a.px)[0];
+  if (widest) forms.set(widest.group, widest.next);
+  return widest !== undefined;
+}
+
+/** Fits the learner's pods into `most` lines. System pods, and then the images of a rollout, get the room that is left. */
+export function fitPods(groups: readonly PodGroup[], linePx: number, most: number): PodLines {
+  const own = groups.filter(({ isSystem }) => !isSystem);
+  const forms = new Map(own.map((group): [PodGroup, Form] => [group, 'names']));
+  const fits = (lines = most): boolean => flow(forms, linePx).length <= lines;
+  while (!fits() && narrowWidest(forms));
+  const kept = [...own];
+  // The count of the omitted pods takes the last line.
+  if (!fits()) while (kept.length > 0 && !fits(most - 1)) forms.delete(kept.pop()!);
+  const omitted = own.slice(kept.length).flatMap(({ pods }) => pods);
+  if (omitted.length > 0) return { lines: flow(forms, linePx), omitted };
+  for (const group of groups.filter(({ isSystem }) => isSystem)) {
+    forms.set(group, 'names');
+    if (!fits()) forms.delete(group);
+  }
+  const withImages = new Map([...forms].map(([group, form]) => [group, form === 'names' ? 'images' : form] as const));
+  const longer = flow(withImages, linePx);
+  return { lines: longer.length <= most ? longer : flow(forms, linePx), omitted };
+}

@@ -1,0 +1,31 @@
+/** Labels and measures the owners of a node's pods, and puts the learner's own first. */
+import { mapTexts } from '../../../i18n/en/map.ts';
+import type { PodObject } from '../../../model/objects.ts';
+import type { PodGroup } from './pod-fit.ts';
+import type { PodOwner } from './pod-owners.ts';
+
+/** Whether the cluster itself installed a pod. */
+export const isSystemPod = ({ metadata }: PodObject): boolean => metadata.namespace?.startsWith('kube-') ?? false;
+
+/** What follows an owner's name during a rollout, such as " new nginx:1.28". */
+export function versionText({ version, pods }: PodOwner, hasImage: boolean): string {
+  const image = pods[0]?.spec.containers[0]?.image?.split('/').at(-1) ?? '';
+  return version && ` ${mapTexts().pods.versions[version]}${hasImage ? ` ${image}` : ''}`;
+}
+
+/** A system pod counts as the learner's own if its name starts with one of `subjects`, which are what the lesson is about. */
+export function podGroups(owners: readonly PodOwner[], subjects: readonly string[], textWidth: (text: string) => number): PodGroup[] {
+  const groups = owners.map((owner): PodGroup => {
+    const px = (hasImage: boolean): number => Math.ceil(textWidth(owner.name + versionText(owner, hasImage))) + 1;
+    const isSubject = owner.pods.some(({ metadata }) => subjects.some((name) => metadata.name.startsWith(name)));
+    return { ...owner, isSystem: isSystemPod(owner.pods[0]!) && !isSubject, labelPx: px(false), longLabelPx: px(true) };
+  });
+  const rank = ({ isSystem, pods }: PodGroup): number => (isSystem ? 2 : pods[0]!.metadata.namespace === 'default' ? 0 : 1);
+  return groups.sort((a, b) => rank(a) - rank(b));
+}
+
+/** Groups the pods of every node. */
+export const groupsByNode = (
+  pods: ReadonlyMap<string, readonly PodObject[]>,
+  group: (pods: readonly PodObject[]) => readonly PodGroup[],
+): ReadonlyMap<string, readonly PodGroup[]> => new Map([...pods].map(([node, own]) => [node, group(own)]));

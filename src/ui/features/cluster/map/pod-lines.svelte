@@ -1,0 +1,112 @@
+<!-- The pods of a machine, behind the name of their owner: by the end of their names, as squares, or counted. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { conditionHolds, keyOf, type PodObject } from '../../../model/objects.ts';
+  import PodChip from './pod-chip.svelte';
+  import { fitPods, isNamed, type PodGroup } from './pod-fit.ts';
+  import { versionText } from './pod-groups.ts';
+
+  interface Props {
+    groups: readonly PodGroup[];
+    machine: string;
+    lines: number;
+    linePx: number;
+    /** The machine isn't running, so these are only the pods that the API still lists there. */
+    isStale: boolean;
+  }
+  const { groups, machine, lines, linePx, isStale }: Props = $props();
+  const { lab, page } = getViews();
+  const texts = $derived(mapTexts().pods);
+  /** With more pods than this in the cluster, only the cards in or near the view draw theirs. */
+  const MANY_PODS = 300;
+  let isNearView = $state(false);
+  const isDrawn = $derived(isNearView || lab.pods.items.size <= MANY_PODS);
+  const fitted = $derived(fitPods(isDrawn ? groups : [], linePx, lines));
+
+  function watchView(element: HTMLElement): () => void {
+    const options = { root: element.closest('.frame'), rootMargin: '200px' };
+    const observer = new IntersectionObserver((entries) => (isNearView = entries.at(-1)!.isIntersecting), options);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
+</script>
+
+{#snippet count(pods: readonly PodObject[])}
+  {@const ready = pods.filter(({ status }) => conditionHolds(status?.conditions, 'Ready')).length}
+  {@const label = texts.counted(ready, pods.length, machine)}
+  <button type="button" tabindex="-1" class="count" title={label} aria-label={label} onclick={() => page.showKind('pods', '')}
+    >{ready}/{pods.length}</button
+  >
+{/snippet}
+
+<div class="pods" class:heard={lab.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
+  {#each fitted.lines as runs, at (at)}
+    <div class="line">
+      {#each runs as run (run.group.key)}
+        {@const { group, form } = run}
+        <div class="owner">
+          {#if run.hasLabel}
+            <span class="name" title={group.name + versionText(group, true)}
+              ><span>{group.name}</span><i>{versionText(group, form === 'images')}</i></span
+            >
+          {/if}
+          {#each run.pods as pod (keyOf(pod))}<PodChip {pod} isSquare={!isNamed(run)} {isStale} />{/each}
+          {#if form === 'count'}{@render count(group.pods)}{/if}
+        </div>
+      {/each}
+    </div>
+  {/each}
+  {#if fitted.omitted.length > 0}
+    <div class="line"><i>{fitted.lines.length > 0 ? texts.others : texts.all}</i>{@render count(fitted.omitted)}</div>
+  {/if}
+</div>
+
+<style>
+  .pods {
+    display: grid;
+    grid-template: repeat(var(--lines), 22px) / minmax(0, 1fr);
+    gap: 4px;
+  }
+  :global(.dense) .pods {
+    grid-template-rows: repeat(var(--lines), 20px);
+    gap: 2px;
+  }
+  .line,
+  .owner {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    min-width: 0;
+    white-space: nowrap;
+  }
+  .line {
+    gap: 10px;
+    overflow: hidden;
+  }
+  .name {
+    display: flex;
+    min-width: 0;
+  }
+  .name span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  i {
+    color: var(--ink-soft);
+    font-style: normal;
+    white-space: pre;
+  }
+  .heard {
+    opacity: 0.7;
+  }
+  .count {
+    padding: 0;
+    border: 0;
+    outline-offset: -2px;
+    background: none;
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+    text-decoration: underline dotted;
+  }
+</style>

@@ -1,0 +1,37 @@
+<!-- A component's name and state in a slim card. The word for the state is only seen if it fits, and the mark always is. -->
+<script lang="ts">
+  import { mapTexts } from '../../../i18n/en/map.ts';
+
+  const { name, machine, mark, label }: { name: string; machine: string; mark: string; label: string } = $props();
+</script>
+
+<span class="label">
+  <span class="name">{name}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span>
+  <span aria-hidden="true">{mark}</span>
+  <span class="soft">{label}</span>
+</span>
+
+<style>
+  /* What has no room wraps to a second line, which is cut off. */
+  .label {
+    flex: 1;
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 3px;
+    height: 22px;
+    padding: 0 4px;
+    overflow: hidden;
+    line-height: 22px;
+    letter-spacing: -0.02em;
+  }
+  :global(.dense) .label {
+    height: 18px;
+    line-height: 18px;
+  }
+  .name {
+    max-width: calc(100% - 14px);
+    margin-right: auto;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

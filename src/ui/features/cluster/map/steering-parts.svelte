@@ -1,0 +1,122 @@
+<!-- What steers the cluster on a machine: API server, scheduler, controllers, etcd, joined by who asks whom. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { expectedComponents } from '../../../model/cluster-summary.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import type { Boxes } from './boxes.svelte.ts';
+  import ComponentCard from './component-card.svelte';
+  import EtcdCard from './etcd-card.svelte';
+  import { PAIRED_PX, type MapLayout } from './layout.ts';
+  import Note from './note.svelte';
+
+  interface Props {
+    machine: MachineInfo;
+    boxes: Boxes;
+    layout: MapLayout;
+    width: number;
+    hasNotes: boolean;
+    /** The machine's head says so little that a line can pass through its middle. */
+    isHeadFree: boolean;
+  }
+  const { machine, boxes, layout, width, hasNotes, isHeadFree }: Props = $props();
+  const { isSlim, hasLongNames } = $derived(layout);
+  /** In a narrower card the name reaches the middle. */
+  const PASSABLE_PX = 244;
+  const { lab } = getViews();
+  const names = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked'));
+  const notes = $derived(mapTexts().notes);
+  const hasPlane = $derived(names.includes('kube-apiserver'));
+</script>
+
+{#snippet part(name: string)}
+  <ComponentCard {machine} {name} {isSlim} {hasLongNames} />
+{/snippet}
+
+{#if hasPlane}
+  {#if !isSlim && !names.includes('etcd')}<div class="outward"></div>{/if}
+  <div class="part" class:asked={!isSlim && isHeadFree && width >= PASSABLE_PX}>
+    <Note isShown={hasNotes} text={notes.apiServer} />{@render part('kube-apiserver')}
+  </div>
+  <div class="part loops" class:wired={!isSlim} class:paired={width >= PAIRED_PX}>
+    <Note isShown={hasNotes} text={notes.loops} />
+    {@render part('kube-scheduler')}{@render part('kube-controller-manager')}
+    {#if machine.isInCloud}{@render part('cloud-controller-manager')}{/if}
+  </div>
+{/if}
+{#if names.includes('etcd')}
+  <div class="part" class:store={hasPlane && !isSlim} class:far={machine.isInCloud}>
+    <Note isShown={hasNotes} text={notes.etcd} />
+    <EtcdCard {machine} {boxes} {isSlim} hasLog={layout.log} {width} />
+  </div>
+{/if}
+
+<style>
+  .part {
+    position: relative;
+  }
+  /* From the API server, past all other parts, to the machine's foot, where the links to etcd's own hosts begin. */
+  .outward {
+    position: absolute;
+    inset: 48px 4px 4px 50%;
+    border: var(--hair) solid var(--link);
+    border-left: 0;
+    border-radius: 0 4px 8px 0;
+  }
+  .outward::after {
+    content: '';
+    position: absolute;
+    top: 100%;
+    height: 6px;
+    border-left: var(--hair) solid var(--link);
+  }
+  .loops {
+    display: grid;
+    gap: 4px;
+  }
+  :global(.dense) .loops {
+    gap: 2px;
+  }
+  .paired {
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+  }
+  .wired {
+    gap: 8px;
+  }
+  /* Scheduler and controllers ask the API server, and it asks etcd: short lines between the parts. */
+  .asked::before,
+  .wired::before,
+  .store::before {
+    content: '';
+    position: absolute;
+    left: 50%;
+    bottom: 100%;
+    height: 58px;
+    pointer-events: none;
+    border-left: var(--hair) solid var(--link);
+  }
+  .wired::before {
+    left: 25%;
+    width: 50%;
+    height: 8px;
+    border-right: var(--hair) solid var(--link);
+  }
+  .asked::before {
+    height: 32px;
+  }
+  :global(.roomy) .asked::before {
+    height: 38px;
+  }
+  :global(.roomy) .store::before {
+    height: 70px;
+  }
+  .far::before {
+    height: 108px;
+  }
+  :global(.roomy) .far::before {
+    height: 124px;
+  }
+  :global(.roomy) .wired::before {
+    height: 12px;
+  }
+</style>

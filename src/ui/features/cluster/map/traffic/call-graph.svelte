@@ -1,0 +1,119 @@
+<!-- The map's other side: the parts of the applications and who calls whom, wherever they run. Below it, what fails and why. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { trafficTexts } from '../../../../i18n/en/traffic.ts';
+  import HopBadge from '../hop-badge.svelte';
+  import { keyOf, podTone } from '../../../../model/objects.ts';
+  import Arrows from './arrows.svelte';
+  import CallList from './call-list.svelte';
+  import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
+  import { drawnOf, graphOf, PART_PX } from './graph-layout.ts';
+  import type { Traffic } from '../../../../state/lab/traffic.svelte.ts';
+
+  const { traffic, chosen, widthPx, heightPx }: { traffic: Traffic; chosen: string | undefined; widthPx: number; heightPx: number } =
+    $props();
+  const { lab, page } = getViews();
+  /** Kept free for the beginning of the list, so that nothing moves when a call fails. */
+  const LIST_PX = 92;
+  const texts = $derived(trafficTexts());
+  const graph = $derived(graphOf(drawnOf(traffic.edges, chosen), widthPx, heightPx - LIST_PX));
+  const hasNamespaces = $derived(new Set(graph.parts.map(({ part }) => namespaceOf(part)).filter(Boolean)).size > 1);
+
+  function open(part: string): void {
+    const [pod] = traffic.directory.podsOf(part);
+    if (pod) page.select({ kind: 'pod', key: keyOf(pod) });
+    else if (lab.machines.has(part)) page.select({ kind: 'machine', machine: part });
+    else page.showKind('services', namespaceOf(part));
+  }
+</script>
+
+<div class="graph" role="group" aria-label={texts.graph} style:width="{graph.width}px" style:height="{graph.height}px">
+  <Arrows lines={graph.lines} {chosen} />
+  {#each graph.parts as { part, x, y, width }, at (part)}
+    {@const pods = traffic.directory.podsOf(part)}
+    {@const isFailed = traffic.edges.some((edge) => edge.to === part && edge.isFailed)}
+    <button
+      type="button"
+      tabindex={at === 0 ? 0 : -1}
+      class:failing={isFailed}
+      class:deserted={pods.length === 0}
+      aria-pressed={part === chosen}
+      title={part}
+      style:left="{x}px"
+      style:top="{y}px"
+      style:width="{width}px"
+      style:height="{PART_PX}px"
+      onclick={() => open(part)}
+    >
+      <b
+        >{#if isFailed}<i role="img" aria-label={texts.failed}>✕</i>{/if}
+        {nameOf(part)}</b
+      >
+      {#if namespaceOf(part)}
+        <small
+          >{texts.pods(pods.filter((pod) => podTone(pod) === 'ready').length, pods.length)}{hasNamespaces && namespaceOf(part) !== 'default'
+            ? ` · ${namespaceOf(part)}`
+            : ''}</small
+        >
+      {/if}
+      <HopBadge at="part:{part}" />
+    </button>
+  {/each}
+</div>
+<div class="below">
+  {#if graph.lines.length < traffic.edges.length}<p>{texts.notDrawn(traffic.edges.length - graph.lines.length)}</p>{/if}
+  <CallList title={texts.failing} calls={traffic.calls.filter(({ isFailed }) => isFailed)} />
+</div>
+
+<style>
+  .graph {
+    position: relative;
+  }
+  button {
+    position: absolute;
+    padding: 0 6px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+    font: inherit;
+    text-align: left;
+  }
+  b,
+  small {
+    display: block;
+    font-size: inherit;
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  b {
+    font-weight: 600;
+  }
+  small,
+  p {
+    color: var(--ink-soft);
+  }
+  i {
+    color: var(--bad);
+    font-style: normal;
+  }
+  button :global(.badge) {
+    top: -15px;
+  }
+  .failing {
+    border-color: var(--bad);
+  }
+  .deserted {
+    border-style: dashed;
+    background: none;
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--accent);
+    box-shadow: inset 0 0 0 1px var(--accent);
+  }
+  .below {
+    position: sticky;
+    left: 0;
+    padding: 0 18px;
+  }
+</style>

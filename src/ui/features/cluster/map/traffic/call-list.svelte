@@ -1,0 +1,71 @@
+<!-- Calls in words, each with its last answer: all that the arrows show. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { trafficTexts } from '../../../../i18n/en/traffic.ts';
+  import { keyOf } from '../../../../model/objects.ts';
+  import { onePerEdge } from '../../../../state/lab/call-book.ts';
+  import type { Call } from '../../../../model/traffic/call.ts';
+  import { nameOf, type End } from '../../../../model/traffic/directory.ts';
+  import PolicyLink from './policy-link.svelte';
+
+  const SHOWN = 24;
+  /** `named`: the end that is named; undefined: both. */
+  const { title, calls, named }: { title: string; calls: readonly Call[]; named?: 'from' | 'to' } = $props();
+  const { lab, page } = getViews();
+  const texts = $derived(trafficTexts());
+  const rows = $derived(onePerEdge(calls).sort((a, b) => Number(b.isFailed) - Number(a.isFailed)));
+</script>
+
+{#snippet end({ part, pod }: End)}
+  {@const found = lab.pods.items.get(pod ?? '') ?? lab.traffic?.directory.podsOf(part)[0]}
+  {#if found}<button type="button" class="link" onclick={() => page.select({ kind: 'pod', key: keyOf(found) })}>{nameOf(part)}</button>
+  {:else}{nameOf(part)}{part.includes('/') ? ` (${texts.pods(0, 0)})` : ''}{/if}
+{/snippet}
+
+{#if rows.length > 0}
+  <h3>{title}</h3>
+  <ul aria-label={title}>
+    {#each rows.slice(0, SHOWN) as call (`${call.from.part} ${call.to.part}`)}
+      <li>
+        {#if named}{@render end(call[named])}{:else}{@render end(call.from)} → {@render end(call.to)}{/if}
+        <span class="soft">{call.address}</span>
+        <div class:soft={!call.isFailed}>
+          {#if call.isFailed}<b><span aria-hidden="true">✕</span> {texts.failed}:</b>{/if}
+          {call.answer || texts.noAnswer}
+        </div>
+        {#if call.policies.length > 0}
+          <div>
+            <b aria-hidden="true">⊘</b>
+            {texts.refusedBy}
+            {#each call.policies as policy (policy)}<PolicyLink {policy} />{/each}
+          </div>
+        {/if}
+      </li>
+    {/each}
+    {#if rows.length > SHOWN}<li class="soft">{texts.more(rows.length - SHOWN)}</li>{/if}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    list-style: none;
+    margin: 4px 0 14px;
+    padding: 0;
+    font-size: 13px;
+  }
+  li {
+    padding: 1px 0 4px;
+    border-top: 1px solid var(--line-soft);
+    overflow-wrap: anywhere;
+  }
+  button {
+    min-height: 24px;
+  }
+  .soft {
+    color: var(--ink-soft);
+  }
+  b {
+    color: var(--bad);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,23 @@
+/** Calls between the pods on the map's machines: one arc for each pair of parts. Pure. */
+import type { Box } from '../link-shapes.ts';
+
+/** How far a call goes that finds no pod, and how far an arc bends at least. */
+const STUB_PX = 26;
+
+/** An arc and the place of its mark. Names stand left of pods, so it keeps to their right. Without `to` it ends in the open. */
+export function arcBetween(from: Box, to: Box | undefined): { readonly path: string; readonly x: number; readonly y: number } {
+  const [fromX, fromY] = [from.x + from.width, from.y + from.height / 2];
+  if (!to) return { path: `M${fromX} ${fromY}h${STUB_PX}`, x: fromX + STUB_PX + 6, y: fromY };
+  const [toX, toY] = [to.x + to.width, to.y + to.height / 2];
+  if (Math.abs(toX - fromX) < 2 * STUB_PX && fromY !== toY) {
+    const bendX = Math.max(fromX, toX) + STUB_PX + Math.abs(toY - fromY) / 3;
+    return {
+      path: `M${fromX} ${fromY}C${bendX} ${fromY} ${bendX} ${toY} ${toX} ${toY}`,
+      x: (fromX + toX + 6 * bendX) / 8,
+      y: (fromY + toY) / 2,
+    };
+  }
+  const [startX, startY, endX, endY] = [from.x + from.width / 2, from.y + from.height, to.x + to.width / 2, to.y + to.height];
+  const [middleX, bendY] = [(startX + endX) / 2, Math.max(startY, endY) + STUB_PX];
+  return { path: `M${startX} ${startY}Q${middleX} ${bendY} ${endX} ${endY}`, x: middleX, y: (startY + endY + 2 * bendY) / 4 };
+}

@@ -1,0 +1,77 @@
+<!-- Calls over the machines, from pod to pod, and the numbers of a followed request. Pods are measured when they or the map change. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import type { Boxes } from '../boxes.svelte.ts';
+  import type { Box } from '../link-shapes.ts';
+  import { createFrameBatch } from '../../../../state/updates/frame-batch.ts';
+  import { keyOf } from '../../../../model/objects.ts';
+  import { zoomOf } from '../../../../components/styles/zoom-of.ts';
+  import Arrows from './arrows.svelte';
+  import { drawnOf } from './graph-layout.ts';
+  import { arcBetween } from './pod-arcs.ts';
+  import type { Traffic } from '../../../../state/lab/traffic.svelte.ts';
+
+  const { traffic, chosen, boxes }: { traffic: Traffic; chosen: string | undefined; boxes: Boxes } = $props();
+  const { lab, page, trace } = getViews();
+  let chips = $state.raw<Readonly<Record<string, Box>>>({});
+  let behind = $state.raw<readonly Box[]>([]);
+  const hops = $derived(trace.followed?.hops ?? []);
+  const lines = $derived(
+    drawnOf(traffic.edges, chosen).flatMap((edge) => {
+      const from = boxOf(edge.from);
+      const to = boxOf(edge.to, from);
+      return from && (to || edge.isFailed) ? [{ edge, ...arcBetween(from, to) }] : [];
+    }),
+  );
+
+  /** One pod stands for its part: the selected one, else the first that is seen. */
+  function boxOf(part: string, taken?: Box): Box | undefined {
+    const selected = part === chosen && page.selection?.kind === 'pod' ? [page.selection.key] : [];
+    return [...selected, ...traffic.directory.podsOf(part).map(keyOf)].map((key) => chips[key]).find((box) => box && box !== taken);
+  }
+
+  function measure(layer: HTMLElement): () => void {
+    void [lab.pods.all, ...boxes.boxes.values()];
+    const batch = createFrameBatch(() => {
+      const origin = layer.getBoundingClientRect();
+      const zoom = zoomOf(layer);
+      const all = (selector: string): HTMLElement[] =>
+        [...layer.parentElement!.querySelectorAll<HTMLElement>(selector)].filter(({ offsetWidth }) => offsetWidth > 0);
+      const placeOf = (element: HTMLElement): Box => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        return { x: (x - origin.x) / zoom, y: (y - origin.y) / zoom, width: width / zoom, height: height / zoom };
+      };
+      chips = Object.fromEntries(all('[data-pod]').map((chip) => [chip.dataset.pod!, placeOf(chip)]));
+      behind = all('.owner :is(.name > span, i, button)').map(placeOf);
+    });
+    batch.request();
+    return () => batch.cancel();
+  }
+</script>
+
+<div aria-hidden="true" {@attach measure}>
+  {#if hops.length === 0}<Arrows {lines} {chosen} {behind} />{/if}
+  {#each hops as { pod }, at (at)}
+    {@const box = hops.findIndex((hop) => hop.pod === pod) === at ? chips[pod ?? ''] : undefined}
+    {#if box}<span style:left="{box.x + box.width - 16}px" style:top="{box.y - 2}px">{at + 1}</span>{/if}
+  {/each}
+</div>
+
+<style>
+  div {
+    position: absolute;
+    inset: 0;
+    z-index: 1;
+    contain: strict;
+    pointer-events: none;
+  }
+  span {
+    position: absolute;
+    min-width: 18px;
+    border-radius: 9px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font: 600 12px / 18px var(--sans);
+    text-align: center;
+  }
+</style>

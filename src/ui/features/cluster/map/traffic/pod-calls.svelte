@@ -1,0 +1,15 @@
+<!-- In the panel of a pod: whom it calls, and who calls it or its like. -->
+<script lang="ts">
+  import { trafficTexts } from '../../../../i18n/en/traffic.ts';
+  import { keyOf, type PodObject } from '../../../../model/objects.ts';
+  import CallList from './call-list.svelte';
+  import type { Call } from '../../../../model/traffic/call.ts';
+  import { nameOf, partOf } from '../../../../model/traffic/directory.ts';
+
+  const { pod, calls }: { pod: PodObject; calls: readonly Call[] } = $props();
+  const key = $derived(keyOf(pod));
+  const part = $derived(partOf(pod));
+</script>
+
+<CallList title={trafficTexts().callsOut} calls={calls.filter(({ from }) => from.pod === key)} named="to" />
+<CallList title={trafficTexts().callsIn(nameOf(part))} calls={calls.filter(({ to }) => to.part === part)} named="from" />

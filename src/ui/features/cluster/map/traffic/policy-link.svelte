@@ -1,0 +1,31 @@
+<!-- A NetworkPolicy by its name, which leads to its page in the dashboard. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { trafficTexts } from '../../../../i18n/en/traffic.ts';
+  import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
+
+  const { policy }: { policy: string } = $props();
+  const { page } = getViews();
+</script>
+
+{#if page.reaches('dashboard')}
+  <button
+    type="button"
+    class="link"
+    title="{trafficTexts().refusedBy} {policy}"
+    onclick={() => page.showObject('networkpolicies', namespaceOf(policy), nameOf(policy))}>{nameOf(policy)}</button
+  >
+{:else}<span>{nameOf(policy)}</span>{/if}
+
+<style>
+  button,
+  span {
+    min-height: 24px;
+    max-width: 100%;
+    margin-right: 6px;
+    font-size: inherit;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    outline-offset: -2px;
+  }
+</style>

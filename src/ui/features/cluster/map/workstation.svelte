@@ -1,0 +1,87 @@
+<!-- The student's workstation: the machine behind the terminal. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { stateStyle } from '../../../model/state-styles.ts';
+  import { isSame } from '../../../state/page-view.svelte.ts';
+  import type { Boxes } from './boxes.svelte.ts';
+  import HopBadge from './hop-badge.svelte';
+
+  const { machine, boxes }: { machine: MachineInfo; boxes: Boxes } = $props();
+  const { page, trace } = getViews();
+  const style = $derived(stateStyle(machine.state));
+  const selection = $derived({ kind: 'machine', machine: machine.name } as const);
+  const boxName = $derived(machine.name);
+</script>
+
+<button
+  type="button"
+  class={style.tone}
+  class:hatched={style.tone !== 'serving' && style.tone !== 'waiting'}
+  class:faded={trace.followed !== undefined && !trace.numbers.has(machine.name)}
+  data-thing="machine"
+  data-machine={machine.name}
+  aria-pressed={isSame(page.selection, selection)}
+  onclick={() => page.select(selection)}
+  {@attach boxes.box(boxName)}
+>
+  <HopBadge at={machine.name} />
+  <span class="name">{machine.name}</span>
+  <span class="words">
+    {#if style.tone === 'serving'}kubectl<span class="address">{` · ${machine.address}`}</span><span class="visually-hidden"
+        >{`, ${style.label}`}</span
+      >{:else}<span aria-hidden="true">{style.mark}</span>
+      {style.label}{/if}
+  </span>
+</button>
+
+<style>
+  button {
+    position: absolute;
+    left: 0;
+    z-index: 1;
+    pointer-events: auto;
+    display: flex;
+    flex-direction: column;
+    align-items: center;
+    justify-content: center;
+    height: 38px;
+    padding: 0 14px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    background-color: var(--panel);
+    line-height: 15px;
+    white-space: nowrap;
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--accent);
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+  .words {
+    color: var(--ink-soft);
+  }
+  .failed {
+    border-color: var(--bad);
+  }
+  .waiting,
+  .off,
+  .frozen {
+    border-style: dashed;
+  }
+  :global(.dense) button {
+    flex-direction: row;
+    gap: 6px;
+    height: 24px;
+  }
+  :global(.notes) button {
+    left: -130px;
+  }
+  @container scene (max-width: 599.98px) {
+    button {
+      padding: 0 9px;
+    }
+    .words {
+      display: none;
+    }
+  }
+</style>

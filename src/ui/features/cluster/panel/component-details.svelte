@@ -1,0 +1,92 @@
+<!-- A component: what it is and why it is so, whom it talks to, its newest work, how to break it, its facts and its log. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { componentOf } from '../../../model/cluster-summary.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { atOneMoment } from '../../../model/etcd-reach.ts';
+  import { componentSentence } from '../../../model/explanations.ts';
+  import { ageText, clockText, groupedNumber } from '../../../model/lab-clock.ts';
+  import { electionLease, nodeLease } from '../../../model/leases.ts';
+  import { leaseSentence, whyComponent } from '../../../model/reasons.ts';
+  import { componentLabel, stateStyle, RAFT_MARKS, roleLabel } from '../../../model/state-styles.ts';
+  import { withoutComponent } from '../../../model/without.ts';
+  import LessonAbout from './lesson-about.svelte';
+  import BreakIt from '../faults/break-it.svelte';
+  import ComponentLog from './component-log.svelte';
+  import EtcdFacts from './etcd-facts.svelte';
+  import Facts from '../../../components/facts.svelte';
+  import MoveLeadership from './move-leadership.svelte';
+  import RecentActivity from './recent-activity.svelte';
+  import StateCharts from '../state-chart/state-charts.svelte';
+  import TalksTo from './talks-to.svelte';
+  import DetailsLayout from '../../../components/details-layout.svelte';
+  import { faultVerbs, type Verb } from '../faults/verb.ts';
+
+  /** These facts appear elsewhere in the panel, or are of no use to a reader. */
+  const HIDDEN_FACTS = ['leader', 'raft', 'isFsyncOff', 'memberId'];
+
+  const { machine, name }: { machine: MachineInfo; name: string } = $props();
+  const { lab, page } = getViews();
+  const words = $derived(panelTexts());
+  const component = $derived(componentOf(machine, name));
+  const look = $derived(stateStyle(component?.state ?? 'absent'));
+  const raft = $derived(atOneMoment(machine.name, component?.raft, lab.machines));
+  const since = $derived(lab.machineList.since.get(`${machine.name}/${name}`));
+  const otherFacts = $derived(
+    Object.entries(component?.facts ?? {})
+      .filter(([key]) => !HIDDEN_FACTS.includes(key))
+      .map(([key, value]) => [key, typeof value === 'string' ? value : JSON.stringify(value)] as const),
+  );
+  const election = $derived(electionLease(lab.leases.items, name, lab.nowMs));
+  const lease = $derived(name === 'kubelet' ? nodeLease(lab.leases.items, machine.name, lab.nowMs) : election);
+  const facts = $derived([
+    [words.facts.state, component ? `${look.mark} ${componentLabel(component)}`.trim() : words.component.notStarted(look.label)],
+    [words.facts.since, since === undefined ? undefined : `${clockText(since)} (${ageText(lab.nowMs - since)})`],
+    [words.facts.role, raft ? `${RAFT_MARKS[raft.role] ?? ''} ${roleLabel(raft.role)}`.trim() : undefined],
+    [words.facts.term, raft?.term],
+    [words.facts.entries, raft ? `${groupedNumber(raft.commit)} / ${groupedNumber(raft.applied)}` : undefined],
+    ['Fsync', component?.facts?.isFsyncOff ? words.component.fsync : undefined],
+    [words.facts.lease, lease && words.component.heldBy(lease.machine, leaseSentence(lease))],
+    [words.facts.ports, (words.ports as Readonly<Record<string, string>>)[name]],
+    ...otherFacts,
+  ] as const);
+  const seen = $derived({ lab: lab.lab, machine, machines: [...lab.machines.keys()], faults: lab.faults });
+  const verbs = $derived<Verb[]>([
+    ...faultVerbs('component', seen, name),
+    ...faultVerbs('links', seen).filter(({ fault }) => fault === 'isolate'),
+    ...faultVerbs('disk', seen).filter(
+      ({ fault, isPossible }) => name === 'etcd' && isPossible && (fault === undefined || fault === 'slow-disk'),
+    ),
+  ]);
+</script>
+
+<DetailsLayout
+  {name}
+  sentence={componentSentence(name)}
+  why={whyComponent(name, machine.name, { machines: lab.machines, faults: lab.faults, lease: election })}
+>
+  {#snippet place()}
+    {words.component.on}
+    <button type="button" onclick={() => page.select({ kind: 'machine', machine: machine.name })}>{machine.name}</button>
+  {/snippet}
+  <TalksTo {machine} {name} />
+  <RecentActivity machine={machine.name} {name} />
+  <BreakIt {verbs} sentence={withoutComponent(name, machine.name, { machines: lab.machines, faults: lab.faults })} />
+  <LessonAbout thing={name} />
+  <StateCharts subject={{ kind: 'component', machine: machine.name, component: name }} />
+  <Facts {facts} />
+  {#if name === 'etcd'}<EtcdFacts {machine} />{/if}
+  {#if raft?.role === 'leader' && look.tone === 'serving'}<MoveLeadership {machine} />{/if}
+  <ComponentLog {machine} {name} />
+</DetailsLayout>
+
+<style>
+  button {
+    border: 0;
+    background: none;
+    padding: 0;
+    color: inherit;
+    text-decoration: underline dotted;
+  }
+</style>

@@ -1,0 +1,26 @@
+<!-- The log of a component, and how one reads it on a real cluster: a static pod's by kubectl, a unit's by journalctl on its machine. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import LogTail from './log-tail.svelte';
+  import TypeLine from '../../workbench/terminal/type-line.svelte';
+
+  const LINES = 60;
+  const UNITS = ['kubelet', 'containerd'];
+
+  const { machine, name }: { machine: MachineInfo; name: string } = $props();
+  const { lab } = getViews();
+  const words = $derived(panelTexts().component);
+  const read = async (): Promise<readonly string[]> => (await lab.lab?.machines.logs(machine.name, name, LINES)) ?? [];
+  /** Units tell of their lines; a container's go to a file, of which nobody tells: it is looked at each second while it is open. */
+  const grown = $derived(lab.logs.counts.get(`${machine.name}/${name}`) ?? Math.floor(lab.nowMs / 1_000));
+  const line = $derived.by(() => {
+    const pod = `${name}-${machine.name}`;
+    if (lab.pods.items.has(`kube-system/${pod}`)) return `kubectl logs -n kube-system ${pod} --tail=20`;
+    return UNITS.includes(name) ? `ssh ${machine.name} journalctl -u ${name} -n 20 --no-pager` : undefined;
+  });
+</script>
+
+{#snippet way()}{#if line}<TypeLine {line} text={words.inTerminal} />{/if}{/snippet}
+<LogTail title={words.log} {read} {grown} {way} />

@@ -1,0 +1,36 @@
+<!-- What a member of etcd has on disk, and its version: asked by etcdctl, as a student would, now and then while somebody looks. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { statusOf, type MemberStatus } from '../../inspect/etcd/etcdctl.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import Facts from '../../../components/facts.svelte';
+
+  /** Lab milliseconds. */
+  const POLL_INTERVAL_MS = 10_000;
+  const MIB = 1_048_576;
+
+  const { machine }: { machine: MachineInfo } = $props();
+  const { lab } = getViews();
+  const turn = $derived(Math.floor(lab.nowMs / POLL_INTERVAL_MS));
+  let statuses = $state.raw<readonly MemberStatus[]>([]);
+  const own = $derived(statuses.find(({ Endpoint }) => Endpoint.includes(`//${machine.address}:`))?.Status);
+
+  $effect(() => {
+    if (turn < 0 || lab.phase !== 'ready' || !lab.lab) return;
+    statusOf(lab.lab).then(
+      (result) => (statuses = result),
+      // Without a quorum nobody answers: then there is nothing to say.
+      () => (statuses = []),
+    );
+  });
+</script>
+
+{#if own}
+  <Facts
+    facts={[
+      [panelTexts().facts.version, own.version],
+      [panelTexts().facts.onDisk, `${(own.dbSize / MIB).toFixed(1)} MiB`],
+    ]}
+  />
+{/if}

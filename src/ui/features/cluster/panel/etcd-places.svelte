@@ -1,0 +1,45 @@
+<!-- Stacked or external etcd: what differs, what it costs, what may go; and the way to see both under the same faults. -->
+<script lang="ts">
+  import type { ClusterSpec } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { topologyTexts } from '../../../i18n/en/topology.ts';
+  import { etcdPlaces } from '../../../model/topology.ts';
+
+  const { spec }: { spec: ClusterSpec } = $props();
+  const { page, parameters, openLab } = getViews();
+  const words = $derived(topologyTexts().places);
+</script>
+
+<h3>{words.title}</h3>
+<dl>
+  {#each etcdPlaces(spec) as { topology, isHere, cost, survives } (topology)}
+    <dt>
+      {words.names[topology]}{#if isHere}<span>, {words.here}</span>{/if}
+    </dt>
+    <dd>{words.are[topology]} {cost} {survives}</dd>
+  {/each}
+</dl>
+{#if openLab && !parameters.readonly}
+  <p><button type="button" class="verb" onclick={() => page.go('compare')}>{panelTexts().cluster.compare}</button></p>
+{/if}
+
+<style>
+  dl {
+    margin: 4px 0 10px;
+    font-size: 13px;
+  }
+  dt {
+    font-weight: 600;
+  }
+  dt span {
+    font-weight: 400;
+    color: var(--ink-soft);
+  }
+  dd {
+    margin: 0 0 8px;
+  }
+  p {
+    margin-bottom: 14px;
+  }
+</style>

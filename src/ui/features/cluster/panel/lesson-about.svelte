@@ -1,0 +1,23 @@
+<!-- In a panel: the way to the lesson about a component, or about machines of a role. It lures nobody out of an open lesson. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { LESSONS_ABOUT } from '../../../model/lessons-about.ts';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+
+  const { thing }: { thing: string } = $props();
+  const views = getViews();
+  const id = $derived(Object.hasOwn(LESSONS_ABOUT, thing) ? LESSONS_ABOUT[thing] : undefined);
+</script>
+
+{#if id && views.lab.lab && !views.page.lesson && !views.parameters.embed && views.parameters.panels.includes('lesson')}
+  <button type="button" class="link" onclick={() => openLesson(views, id)}>{frameTexts().lessons.about}</button>
+{/if}
+
+<style>
+  button {
+    display: block;
+    min-height: 24px;
+    margin-bottom: 10px;
+  }
+</style>

@@ -1,0 +1,99 @@
+<!-- The last lines of a log. Read again when `grown` changes: when the lab says that the log has grown, or may have. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { errorMessage } from '#stdlib';
+  import { getViews } from '../../../state/context.ts';
+  import { followEnd } from '../../../components/follow-end.svelte.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+
+  interface Props {
+    title: string;
+    read: () => Promise<readonly string[]>;
+    grown?: number;
+    /** How else one reads it. */
+    way?: Snippet;
+  }
+  const { title, read, grown = 0, way }: Props = $props();
+  const { lab } = getViews();
+  let lines = $state.raw<readonly string[]>([]);
+  let problem = $state('');
+  let isRead = $state(false);
+  let isReading = false;
+  let isStale = false;
+  let isGone = false;
+
+  async function readAgain(): Promise<void> {
+    isStale = true;
+    if (isReading) return;
+    isReading = true;
+    while (isStale && !isGone) {
+      isStale = false;
+      try {
+        lines = await read();
+        problem = '';
+      } catch (error) {
+        problem = errorMessage(error);
+      }
+      isRead = true;
+    }
+    isReading = false;
+  }
+
+  $effect(() => {
+    void grown;
+    void readAgain();
+  });
+  $effect(() => () => {
+    isGone = true;
+  });
+</script>
+
+<div class="head">
+  <h3>{title}</h3>
+  {@render way?.()}
+  {#if lab.lab}<button type="button" class="verb" aria-label={panelTexts().log.again(title)} onclick={readAgain}>↻</button>{/if}
+</div>
+{#if !lab.lab}
+  <p class="soft">{panelTexts().log.notRecorded}</p>
+{:else if problem}
+  <p class="soft">{panelTexts().log.unreadable(problem)}</p>
+{:else if isRead && lines.length === 0}
+  <p class="soft">{panelTexts().log.empty}</p>
+{/if}
+{#if lines.length > 0}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
+  <pre tabindex="0" role="region" aria-label={title} {@attach followEnd(() => lines)}>{lines.join('\n')}</pre>
+{/if}
+
+<style>
+  .head {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    margin-top: 4px;
+    border-top: 1px solid var(--line);
+    padding-top: 10px;
+  }
+  h3 {
+    margin-right: auto;
+  }
+  .head .verb {
+    border-color: transparent;
+  }
+  pre {
+    margin: 6px 0 0;
+    max-height: 320px;
+    overflow: auto;
+    padding: 8px 10px;
+    border: 1px solid var(--line-soft);
+    border-radius: var(--radius-small);
+    background: var(--bg);
+    font: 11.5px / 1.5 var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  .soft {
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
+  }
+</style>

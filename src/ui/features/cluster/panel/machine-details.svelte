@@ -1,0 +1,105 @@
+<!-- A machine: what it is for, what follows when it goes, what runs on it, its links and its disk, its node as the API knows it. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import RestartButton from '../faults/restart-button.svelte';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { conditionHolds } from '../../../model/objects.ts';
+  import { machineRows } from '../../../model/machine-rows.ts';
+  import { machineSentence } from '../../../model/explanations.ts';
+  import { ageText, clockText } from '../../../model/lab-clock.ts';
+  import { nodeLease } from '../../../model/leases.ts';
+  import { leaseSentence, whyMachine } from '../../../model/reasons.ts';
+  import { componentLabel, stateStyle } from '../../../model/state-styles.ts';
+  import { withoutMachine } from '../../../model/without.ts';
+  import LessonAbout from './lesson-about.svelte';
+  import NodeSceneButton from '../scenes/node-scene-button.svelte';
+  import BreakIt from '../faults/break-it.svelte';
+  import Facts from '../../../components/facts.svelte';
+  import LinksOf from './links-of.svelte';
+  import StateCharts from '../state-chart/state-charts.svelte';
+  import DetailsLayout from '../../../components/details-layout.svelte';
+  import { faultVerbs } from '../faults/verb.ts';
+
+  const { machine }: { machine: MachineInfo } = $props();
+  const { lab, page } = getViews();
+  const words = $derived(panelTexts());
+  const look = $derived(stateStyle(machine.state));
+  const isOn = $derived(machine.power === 'on');
+  const node = $derived(lab.nodes.items.get(machine.name));
+  const since = $derived(lab.machineList.since.get(machine.name));
+  const lease = $derived(nodeLease(lab.leases.items, machine.name, lab.nowMs));
+  const facts = $derived([
+    [words.facts.state, `${look.mark} ${look.label}`.trim()],
+    [words.facts.since, since === undefined ? undefined : `${clockText(since)} (${ageText(lab.nowMs - since)})`],
+    [words.facts.roles, machine.roles.join(', ')],
+    [words.facts.address, machine.address],
+    [words.facts.zone, machine.zone],
+    [words.facts.node, node ? (conditionHolds(node.status?.conditions, 'Ready') ? 'Ready' : 'NotReady') : undefined],
+    [words.facts.nodeLease, lease && leaseSentence(lease)],
+    ['Kubelet', node?.status?.nodeInfo?.kubeletVersion],
+    [words.facts.taints, node?.spec?.taints?.map(({ key, effect }) => `${key}:${effect}`).join(', ')],
+    [words.facts.pods, lab.pods.all.filter(({ spec }) => spec.nodeName === machine.name).length || undefined],
+  ] as const);
+  const seen = $derived({ lab: lab.lab, machine, machines: [...lab.machines.keys()], faults: lab.faults });
+  const kept = $derived(page.isInMemory ? words.machine.keptInTab : words.machine.kept);
+</script>
+
+<DetailsLayout name={machine.name} sentence={machineSentence(machine)} why={whyMachine(machine, node)}>
+  {#if machine.state === 'stuck'}<p class="restart"><RestartButton machine={machine.name} /></p>{/if}
+  {#if machineRows([machine]).length > 0}<NodeSceneButton node={machine.name} />{/if}
+  <BreakIt
+    verbs={faultVerbs('machine', seen)}
+    sentence={isOn ? withoutMachine(machine, { machines: lab.machines, faults: lab.faults }) : kept}
+  />
+  <LessonAbout thing={machine.roles[0] ?? ''} />
+  {#if machine.components.length > 0}
+    <h3>{words.machine.runs}</h3>
+    <ul>
+      {#each machine.components as component (component.name)}
+        <li>
+          <button
+            type="button"
+            class="link"
+            onclick={() => page.select({ kind: 'component', machine: machine.name, component: component.name })}>{component.name}</button
+          >
+          <span>{stateStyle(component.state).mark} {componentLabel(component)}</span>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+  <StateCharts subject={{ kind: 'machine', machine: machine.name }} />
+  <Facts {facts} />
+  <BreakIt verbs={faultVerbs('links', seen)} title={words.machine.links} />
+  <LinksOf machine={machine.name} />
+  <BreakIt verbs={faultVerbs('disk', seen)} title={words.machine.disk} />
+  <BreakIt verbs={faultVerbs('clock', seen)} title={words.machine.clock} />
+  {#if node?.status?.conditions}
+    <h3>{words.machine.conditions}</h3>
+    <Facts facts={node.status.conditions.map(({ type, status, reason }) => [type, `${status}${reason ? ` · ${reason}` : ''}`] as const)} />
+  {/if}
+</DetailsLayout>
+
+<style>
+  .restart {
+    margin-bottom: 14px;
+  }
+  h3 {
+    margin-bottom: 4px;
+  }
+  ul {
+    list-style: none;
+    margin: 0 0 14px;
+    padding: 0;
+    font-size: 13px;
+  }
+  li {
+    display: flex;
+    justify-content: space-between;
+    padding: 3px 0;
+    border-top: 1px solid var(--line-soft);
+  }
+  span {
+    color: var(--ink-soft);
+  }
+</style>

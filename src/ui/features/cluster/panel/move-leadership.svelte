@@ -1,0 +1,35 @@
+<!-- Leadership handed over without an election timeout, as one does it on a real cluster: etcdctl with a client certificate, asked of the leader. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { stateStyle } from '../../../model/state-styles.ts';
+  import TypeLine from '../../workbench/terminal/type-line.svelte';
+
+  const { machine }: { machine: MachineInfo } = $props();
+  const { lab } = getViews();
+  /** The first follower that serves; its member ID is what etcdctl wants. */
+  const heir = $derived.by(() => {
+    for (const { name, components } of lab.machines.values()) {
+      const etcd = components.find((component) => component.name === 'etcd');
+      const id = etcd?.facts?.memberId;
+      if (name !== machine.name && etcd?.raft?.role === 'follower' && stateStyle(etcd.state).tone === 'serving' && typeof id === 'string')
+        return { name, id };
+    }
+    return undefined;
+  });
+</script>
+
+{#if heir}
+  <p>
+    {panelTexts().move.title}
+    <TypeLine line="source ~/etcdctl.env && etcdctl move-leader {heir.id}" text={panelTexts().move.to(heir.name)} />
+  </p>
+{/if}
+
+<style>
+  p {
+    margin-bottom: 12px;
+    font-size: 13px;
+  }
+</style>

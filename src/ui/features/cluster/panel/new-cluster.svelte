@@ -1,0 +1,127 @@
+<!-- A form for another cluster in place of this one. It asks once more before it deletes anything. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { DEFAULT_SPEC, type ClusterSpec } from '#lab';
+  import { errorMessage } from '#stdlib';
+  import { getViews } from '../../../state/context.ts';
+  import { specAddress } from '../../../state/parameters.ts';
+  import { evenNotice, machineCosts } from '../../../model/topology.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { undoTexts } from '../../../i18n/en/undo.ts';
+
+  const { present }: { present: ClusterSpec } = $props();
+  const { lab, page } = getViews();
+  const words = $derived(panelTexts().newCluster);
+  // svelte-ignore state_referenced_locally (the form begins with the present cluster, and is made anew for another)
+  const wanted = $state({
+    topology: present.topology,
+    controlPlanes: present.controlPlanes,
+    etcdMembers: present.etcdMembers,
+    workers: present.workers,
+    proxyMode: present.proxyMode,
+    cloudProvider: present.cloudProvider,
+  });
+  // svelte-ignore state_referenced_locally (as above)
+  /** A seed makes the cluster boot from cold, so there is none unless the learner chose one. */
+  let seed = $state(present.seed === DEFAULT_SPEC.seed ? null : present.seed);
+  const even = $derived(evenNotice(wanted));
+  let isConfirming = $state(false);
+  let isUnderWay = $state(false);
+  let problem = $state('');
+  let confirmation = $state<HTMLButtonElement>();
+
+  async function confirm(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    isConfirming = true;
+    await tick();
+    confirmation?.focus();
+  }
+
+  async function begin(): Promise<void> {
+    isUnderWay = true;
+    problem = '';
+    const shape = { ...wanted, ...(seed === null ? {} : { seed }) };
+    try {
+      await lab.undo.run(
+        () => undoTexts().newCluster,
+        () => {
+          history.replaceState(null, '', specAddress(location.search, { seed: undefined, ...shape }));
+          page.deselect();
+          return lab.lab?.reset(shape);
+        },
+      );
+    } catch (error) {
+      // What keeps a begun cluster from being ready is told at the top; here, what kept it from beginning.
+      problem = errorMessage(error);
+    } finally {
+      isUnderWay = false;
+      isConfirming = false;
+    }
+  }
+</script>
+
+<form onsubmit={confirm}>
+  <label
+    >{words.topology}
+    <select class="verb" bind:value={wanted.topology}
+      ><option value="stacked">{words.stacked}</option><option value="external">{words.external}</option></select
+    ></label
+  >
+  <label>{words.planes} <input class="verb" type="number" min="1" max="5" required bind:value={wanted.controlPlanes} /></label>
+  {#if wanted.topology === 'external'}
+    <label>{words.members} <input class="verb" type="number" min="1" max="5" required bind:value={wanted.etcdMembers} /></label>
+  {/if}
+  <label>{words.workers} <input class="verb" type="number" min="0" max="57" required bind:value={wanted.workers} /></label>
+  <label
+    >{words.proxyMode}
+    <select class="verb" required bind:value={wanted.proxyMode}
+      >{#each ['iptables', 'ipvs', 'nftables'] as mode (mode)}<option value={mode}>{mode}</option>{/each}</select
+    ></label
+  >
+  <label
+    >{words.cloud}
+    <select class="verb" required bind:value={wanted.cloudProvider}
+      ><option value="none">{words.noCloud}</option><option value="lab">{words.labCloud}</option></select
+    ></label
+  >
+  <label>{words.seed} <input class="verb" type="number" step="1" placeholder={words.noSeed} bind:value={seed} /></label>
+  <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
+  {#if even}<p class="even" role="status">{even}</p>{/if}
+  {#if isConfirming}
+    <p role="alert">{words.deletes}</p>
+    <button type="button" class="verb destructive" bind:this={confirmation} disabled={isUnderWay} onclick={begin}>{words.confirm}</button>
+    <button type="button" class="verb" disabled={isUnderWay} onclick={() => (isConfirming = false)}>{words.keep}</button>
+  {:else}
+    <button type="submit" class="verb">{words.begin}</button>
+  {/if}
+  <p role="alert" class:problem={problem !== ''}>{problem}</p>
+</form>
+
+<style>
+  label {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 10px;
+    padding: 2px 0;
+    font-size: 13px;
+  }
+  .verb {
+    background: var(--panel);
+  }
+  input {
+    width: 92px;
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: 12.5px;
+    margin: 6px 0;
+  }
+  .even,
+  .problem {
+    border-left: 3px solid var(--warn);
+    padding-left: 8px;
+    margin: 6px 0;
+    font-size: 13px;
+  }
+</style>

@@ -1,0 +1,87 @@
+<!-- Nothing is selected: one invitation, and what happened lately in words (all that the map shows by moving). -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import FailoverInvitation from '../failover/failover-invitation.svelte';
+  import { factText } from '../../../model/happenings.ts';
+  import { clockText } from '../../../model/lab-clock.ts';
+  import Welcome from './welcome.svelte';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import WatchBoot from './watch-boot.svelte';
+
+  const SHOWN = 40;
+
+  const { lab, page, parameters } = getViews();
+  const since = $derived(lab.activity.entries.filter(({ isBoot }) => !isBoot));
+  const boot = $derived(lab.activity.entries.filter(({ isBoot }) => isBoot));
+
+  /** Without a scene to play it in, the request is listed in its panel. */
+  const follow = (): void => (page.reaches('map') ? page.openReplay({ of: 'request', mayRunExample: true }) : page.open('requests'));
+</script>
+
+{#snippet entry(happening: (typeof lab.activity.entries)[number])}
+  <li><time datetime={new Date(happening.wallMs).toISOString()}>{clockText(happening.wallMs)}</time> {factText(happening)}</li>
+{/snippet}
+
+<Welcome />
+<h2>{panelTexts().overview.title}</h2>
+<p class="soft">{panelTexts().overview.select}</p>
+<FailoverInvitation />
+{#if !lab.isPast && page.reaches('requests')}<p class="follow">
+    <button type="button" class="verb" onclick={follow}>{panelTexts().overview.follow}</button>
+    <span class="soft">{panelTexts().overview.followWhere}</span>
+  </p>{/if}
+{#if !parameters.embed}<WatchBoot />{/if}
+<h3>{panelTexts().overview.happened}</h3>
+<div role="log" aria-label={panelTexts().overview.happened} aria-live="polite">
+  {#if lab.activity.entries.length === 0}
+    <p class="soft">{panelTexts().overview.nothing}</p>
+  {:else}
+    <ol>
+      {#each since.slice(0, SHOWN) as happening (happening.id)}{@render entry(happening)}{/each}
+    </ol>
+    {#if boot.length > 0}
+      <details open={lab.phase !== 'ready'}>
+        <summary>{panelTexts().overview.boot(boot.length, lab.phase === 'ready')}</summary>
+        <ol>
+          {#each boot as happening (happening.id)}{@render entry(happening)}{/each}
+        </ol>
+      </details>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .soft {
+    color: var(--ink-soft);
+    margin: 4px 0 12px;
+  }
+  .follow {
+    margin-top: 12px;
+  }
+  h3 {
+    border-top: 1px solid var(--line);
+    margin-top: 14px;
+    padding-top: 12px;
+  }
+  summary {
+    min-height: 24px;
+    margin-top: 6px;
+    font-size: 13px;
+    color: var(--ink-soft);
+  }
+  ol {
+    list-style: none;
+    margin: 6px 0 0;
+    padding: 0;
+    font-size: 13px;
+  }
+  li {
+    padding: 3px 0;
+    overflow-wrap: anywhere;
+  }
+  time {
+    color: var(--ink-soft);
+    font-variant-numeric: tabular-nums;
+    margin-right: 6px;
+  }
+</style>

@@ -1,0 +1,133 @@
+<!-- A pod: what it is and to whom it belongs, what follows when it goes, its containers, events and log, all asked of the API. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { explainPod } from '../../../model/failures/pod.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { podSentence } from '../../../model/explanations.ts';
+  import { ageText } from '../../../model/lab-clock.ts';
+  import {
+    tileName,
+    conditionHolds,
+    podStatusLabel,
+    readyText,
+    type ContainerStatus,
+    type EventObject,
+    type PodObject,
+  } from '../../../model/objects.ts';
+  import { withoutPod } from '../../../model/without.ts';
+  import { requestApi } from '../../../state/lab/api.ts';
+  import LessonAbout from './lesson-about.svelte';
+  import NotLoaded from '../map/not-loaded.svelte';
+  import NodeSceneButton from '../scenes/node-scene-button.svelte';
+  import BreakIt from '../faults/break-it.svelte';
+  import Facts from '../../../components/facts.svelte';
+  import LogTail from './log-tail.svelte';
+  import PodEvents from './pod-events.svelte';
+  import PodWhy from './pod-why.svelte';
+  import SimulatedNote from '../../inspect/dashboard/simulated-note.svelte';
+  import StateCharts from '../state-chart/state-charts.svelte';
+  import DetailsLayout from '../../../components/details-layout.svelte';
+  import TypeLine from '../../workbench/terminal/type-line.svelte';
+
+  const LOG_LINES = 60;
+
+  const { pod }: { pod: PodObject } = $props();
+  const { lab, page } = getViews();
+  const words = $derived(panelTexts());
+  const { name, namespace = 'default' } = $derived(pod.metadata);
+  const path = $derived(`/api/v1/namespaces/${namespace}/pods/${name}`);
+  const names = $derived([...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) => container.name));
+  const statuses = $derived([...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]);
+  let events = $state.raw<readonly EventObject[]>([]);
+  /** Events aren't recorded, and an explanation without them could be wrong. */
+  const why = $derived(lab.isPast ? '' : explainPod(pod, events).join(' '));
+  let picked = $state('');
+  const container = $derived(names.includes(picked) ? picked : (pod.spec.containers[0]?.name ?? ''));
+  const created = $derived(pod.metadata.creationTimestamp ? Date.parse(pod.metadata.creationTimestamp) : undefined);
+  const facts = $derived([
+    [words.facts.status, podStatusLabel(pod)],
+    [words.facts.ready, `${readyText(pod)}${conditionHolds(pod.status?.conditions, 'Ready') ? '' : ` · ${words.pod.notReady}`}`],
+    [words.facts.namespace, namespace],
+    [words.facts.node, pod.spec.nodeName ?? words.pod.noNode],
+    [words.facts.ip, pod.status?.podIP],
+    [words.facts.age, created === undefined ? undefined : ageText(lab.nowMs - created)],
+    [words.facts.madeBy, pod.metadata.ownerReferences?.map((owner) => `${owner.kind}/${owner.name}`).join(', ')],
+    ...statuses.map((status) => [status.name, stateText(status)] as const),
+  ] as const);
+
+  function stateText({ state, restartCount }: ContainerStatus): string {
+    const ended = state?.terminated;
+    const text = state?.running
+      ? words.pod.running
+      : ended
+        ? words.pod.ended(ended.reason, ended.exitCode)
+        : (state?.waiting?.reason ?? words.pod.waiting);
+    return restartCount > 0 ? `${text} · ${words.pod.restarts(restartCount)}` : text;
+  }
+
+  async function readLog(): Promise<readonly string[]> {
+    if (!lab.lab) return [];
+    const text = await requestApi(lab.lab, `${path}/log?container=${encodeURIComponent(container)}&tailLines=${LOG_LINES}`);
+    return text === '' ? [] : text.replace(/\n$/, '').split('\n');
+  }
+
+  async function remove(): Promise<void> {
+    if (lab.lab) await requestApi(lab.lab, path, { method: 'DELETE' });
+  }
+</script>
+
+{#snippet way()}<TypeLine line="kubectl logs -n {namespace} {name} -c {container} --tail=20" text={words.component.inTerminal} />{/snippet}
+
+<DetailsLayout {name} sentence={podSentence(pod)} {why}>
+  <SimulatedNote {pod} />
+  <PodWhy {pod} />
+  {#if pod.spec.nodeName}<NodeSceneButton node={pod.spec.nodeName} pod="{namespace}/{name}" />{/if}
+  <BreakIt
+    sentence={withoutPod(pod)}
+    verbs={[
+      {
+        title: words.pod.remove,
+        does: `kubectl delete pod -n ${namespace} ${name}`,
+        label: `${words.pod.remove}: ${name}`,
+        isDestructive: true,
+        isPossible: pod.metadata.deletionTimestamp === undefined,
+        act: remove,
+      },
+    ]}
+  />
+  {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
+  <StateCharts subject={{ kind: 'pod', pod }} />
+  {#if lab.traffic}
+    {#await import('../map/traffic/pod-calls.svelte') then { default: PodCalls }}<PodCalls
+        {pod}
+        calls={lab.traffic?.calls ?? []}
+      />{:catch error}<NotLoaded {error} />{/await}
+  {/if}
+  <Facts {facts} />
+  {#if page.reaches('dashboard')}<p>
+      <button type="button" class="link" onclick={() => page.showObject('pods', namespace, name)}>{words.pod.page}</button>
+    </p>{/if}
+  <PodEvents {pod} onRead={(read) => (events = read)} />
+  {#if names.length > 1}
+    <label
+      >{words.pod.container}
+      <select class="verb" value={container} onchange={(change) => (picked = change.currentTarget.value)}
+        >{#each names as each (each)}<option>{each}</option>{/each}</select
+      ></label
+    >
+  {/if}
+  {#key container}<LogTail title={words.pod.logOf(container)} read={readLog} grown={Math.floor(lab.nowMs / 2_000)} {way} />{/key}
+</DetailsLayout>
+
+<style>
+  p {
+    margin-bottom: 14px;
+    font-size: 13px;
+  }
+  label {
+    font-size: 13px;
+  }
+  select {
+    background: var(--panel);
+  }
+</style>

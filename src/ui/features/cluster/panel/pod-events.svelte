@@ -1,0 +1,61 @@
+<!-- The newest events of a pod, asked of the API. They're read again when the pod changes. -->
+<script lang="ts">
+  import { errorMessage } from '#stdlib';
+  import { getViews } from '../../../state/context.ts';
+  import { timeTexts } from '../../../i18n/en/time.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { podTone, type EventObject, type PodObject } from '../../../model/objects.ts';
+  import { requestApi } from '../../../state/lab/api.ts';
+
+  const SHOWN = 8;
+  const REFRESH_MS = 5_000;
+
+  /** `onRead` passes the events to the parent, which shows why the pod fails. */
+  const { pod, onRead }: { pod: PodObject; onRead: (events: readonly EventObject[]) => void } = $props();
+  const { lab } = getViews();
+  const words = $derived(panelTexts().pod);
+  let events = $state.raw<readonly EventObject[]>([]);
+  let problem = $state('');
+  /** A failed mount or probe records an event without changing the pod. */
+  const refreshes = $derived(podTone(pod) === 'waiting' ? Math.floor(lab.nowMs / REFRESH_MS) : 0);
+
+  async function read(): Promise<void> {
+    if (!lab.lab) return;
+    const { namespace = 'default', uid } = pod.metadata;
+    const path = `/api/v1/namespaces/${namespace}/events?fieldSelector=${encodeURIComponent(`involvedObject.uid=${uid}`)}`;
+    try {
+      events = (JSON.parse(await requestApi(lab.lab, path)) as { items: EventObject[] }).items;
+      problem = '';
+      onRead(events);
+    } catch (error) {
+      problem = errorMessage(error);
+    }
+  }
+
+  $effect(() => {
+    void [pod.metadata.resourceVersion, refreshes];
+    void read();
+  });
+</script>
+
+<h3>{words.events}</h3>
+{#if problem}<p class="soft">{problem}</p>{/if}
+{#each events.slice(-SHOWN).reverse() as event (event.metadata.name)}
+  <p>
+    <b>{event.reason}</b>{event.type === 'Warning' ? ` (${words.warning})` : ''}
+    {event.message}{(event.count ?? 1) > 1 ? ` (×${event.count})` : ''}
+  </p>
+{:else}
+  {#if !problem}<p class="soft">{lab.isPast ? timeTexts().notRecorded : words.none}</p>{/if}
+{/each}
+
+<style>
+  h3 {
+    margin-bottom: 4px;
+  }
+  p {
+    margin-bottom: 6px;
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,78 @@
+<!-- Why a pod is there and why it is where it is: who made it, its siblings, the scheduler's verdict on each node. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import { reasonTexts } from '../../../i18n/en/reasons.ts';
+  import { keyOf, tileName, type PodObject } from '../../../model/objects.ts';
+  import { verdictOf } from '../../../model/activity.ts';
+
+  const PLURALS: Readonly<Record<string, string>> = {
+    ReplicaSet: 'deployments',
+    DaemonSet: 'daemonsets',
+    StatefulSet: 'statefulsets',
+    Job: 'jobs',
+    ReplicationController: 'replicationcontrollers',
+  };
+
+  const { pod }: { pod: PodObject } = $props();
+  const { lab, page } = getViews();
+  const words = $derived(panelTexts().pod);
+  const owner = $derived(pod.metadata.ownerReferences?.[0]);
+  const { namespace = 'default' } = $derived(pod.metadata);
+  /** A ReplicaSet is a Deployment's, unless somebody made it by hand. */
+  const isDeployments = $derived(pod.metadata.labels?.['pod-template-hash'] !== undefined);
+  const plural = $derived(owner?.kind === 'ReplicaSet' && !isDeployments ? 'replicasets' : PLURALS[owner?.kind ?? '']);
+  const name = $derived(tileName(pod));
+  const siblings = $derived(
+    plural === undefined
+      ? []
+      : lab.pods.all.filter(
+          (each) =>
+            each !== pod && each.metadata.namespace === namespace && each.metadata.ownerReferences !== undefined && tileName(each) === name,
+        ),
+  );
+  const verdict = $derived(verdictOf(lab.work.decisions.get(pod.metadata.uid ?? '')));
+  const scores = $derived([...(verdict?.scores ?? [])].sort((a, b) => b.total - a.total));
+</script>
+
+{#if plural}
+  <p>
+    {words.belongsTo}
+    <button type="button" class="link" disabled={!page.reaches('dashboard')} onclick={() => page.showObject(plural, namespace, name)}
+      >{name}</button
+    >{#if siblings.length > 0}{words.with}
+      {#each siblings as sibling, at (keyOf(sibling))}{at > 0 ? ', ' : ''}<button
+          type="button"
+          class="link"
+          onclick={() => page.select({ kind: 'pod', key: keyOf(sibling) })}>{sibling.metadata.name}</button
+        >{/each}{/if}.
+  </p>
+{/if}
+{#if verdict}
+  <details>
+    <summary>{verdict.node ? reasonTexts().pod.placed(verdict.node) : reasonTexts().pod.nowhere}</summary>
+    <ul>
+      {#if scores.length === 1}<li>{scores[0]!.name}: {reasonTexts().pod.onlyChoice}</li>
+      {:else}{#each scores as score (score.name)}<li>{reasonTexts().pod.scored(score.name, score.total)}</li>{/each}{/if}
+      {#each Object.entries(verdict.rejected) as [node, { plugin, reasons }] (node)}
+        <li>{reasonTexts().pod.refused(node, plugin, reasons.join(', '))}</li>
+      {/each}
+    </ul>
+  </details>
+{/if}
+
+<style>
+  p,
+  details {
+    margin-bottom: 12px;
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  summary {
+    min-height: 24px;
+  }
+  ul {
+    margin: 0;
+    padding-left: 18px;
+  }
+</style>

@@ -1,0 +1,63 @@
+<!-- What a component did lately, newest first. Of etcd: what was written into it, whichever API server asked. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { workTexts } from '../../../i18n/en/work.ts';
+  import { WRITES } from '../../../state/lab/latest-work.svelte.ts';
+  import { clockText } from '../../../model/lab-clock.ts';
+  import { describeSpan, writtenText } from '../../../model/activity.ts';
+
+  const SHOWN = 3;
+
+  const { machine, name }: { machine: string; name: string } = $props();
+  const { lab } = getViews();
+  const spans = $derived((lab.work.spans.get(name === 'etcd' ? WRITES : `${machine}/${name}`) ?? []).slice(0, SHOWN));
+  const title = $derived(workTexts().titles[name === 'etcd' ? 'writes' : name === 'kube-apiserver' ? 'requests' : 'rest']);
+</script>
+
+{#if spans.length > 0}
+  <h3>{title}</h3>
+  <ol>
+    {#each spans as span (`${span.machine}/${span.spanId}`)}
+      {@const news = name === 'etcd' ? { text: writtenText(span), who: '' } : describeSpan(span)}
+      <li>
+        <time>{clockText(span.wallMs)}</time> <span class="what" title={news.text}>{news.text}</span>
+        {#if news.who}<span class="who">{workTexts().asked(news.who)}</span>{/if}
+      </li>
+    {/each}
+  </ol>
+{/if}
+
+<style>
+  h3 {
+    margin-bottom: 4px;
+  }
+  ol {
+    list-style: none;
+    margin: 0 0 14px;
+    padding: 0;
+  }
+  /* One line each: the buttons below must not move with every entry. */
+  li {
+    display: flex;
+    align-items: baseline;
+    gap: 6px;
+    padding: 3px 0;
+    border-top: 1px solid var(--line-soft);
+    font-size: 12.5px;
+    white-space: nowrap;
+  }
+  time,
+  .who {
+    color: var(--ink-soft);
+    font-variant-numeric: tabular-nums;
+  }
+  .what,
+  .who {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .what {
+    font-family: var(--mono);
+    font-size: var(--text-small);
+  }
+</style>

@@ -1,0 +1,87 @@
+<!-- A request followed: the commands that can be, and the numbered hops of one; the same numbers stand on the map. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { timeTexts } from '../../../i18n/en/time.ts';
+  import { replayTexts } from '../../../i18n/en/replay.ts';
+  import { clockText } from '../../../model/lab-clock.ts';
+  import { commandOf, commandsIn, followRequest } from '../../../model/trace/hops.ts';
+  import HopList from './hop-list.svelte';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+
+  const { lab, page, trace, parameters } = getViews();
+  const words = $derived(panelTexts().requests);
+  const followed = $derived(trace.followed);
+  const canReplay = $derived(page.reaches('map') && !lab.isPast);
+
+  $effect(() => {
+    void lab.traffic?.fetchChanges;
+    untrack(() => trace.readWith({ commandOf, commandsIn, followRequest }, lab.traffic));
+  });
+
+  onMount(() => {
+    if (!trace.isOpen) trace.open();
+    return () => trace.close();
+  });
+  /** Wherever the focus is; in the terminal Escape is the shell's. */
+  function closeOnEscape({ key, target }: KeyboardEvent): void {
+    const isTerminals = target instanceof Element && target.closest('.terminal') !== null;
+    if (key === 'Escape' && !isTerminals) page.deselect();
+  }
+</script>
+
+<svelte:window onkeydown={closeOnEscape} />
+
+<h2>{words.title}</h2>
+{#if !followed}
+  <p class="soft">
+    {lab.isPast ? timeTexts().notRecorded : lab.phase === 'ready' ? words.empty : words.notReady}
+  </p>
+  {#if canReplay && lab.phase === 'ready' && !parameters.readonly && !page.session}
+    <button type="button" class="verb" onclick={() => page.openReplay({ of: 'request', mayRunExample: true })}
+      >{replayTexts().player.runExample}</button
+    >
+  {/if}
+{:else}
+  <label class="soft">
+    {words.command}
+    <select class="verb" value={followed.traceId} onchange={(event) => trace.open(event.currentTarget.value)}>
+      {#each trace.commands as { traceId, command, wallMs } (traceId)}
+        <option value={traceId}>{clockText(wallMs)} {command}</option>
+      {/each}
+    </select>
+  </label>
+  {#if canReplay && followed.hops[0]?.span}
+    <button type="button" class="verb" onclick={() => page.openReplay({ of: 'request', traceId: followed.traceId })}
+      >{replayTexts().player.replayRequest}</button
+    >
+  {/if}
+  <HopList {followed} />
+  <p class="soft">
+    {words.times}
+    {#if followed.earlierRequests > 0}
+      {words.earlier(followed.earlierRequests)}
+    {/if}
+  </p>
+{/if}
+
+<style>
+  h2 {
+    padding-right: 30px;
+    margin-bottom: 8px;
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: 12.5px;
+  }
+  select {
+    display: block;
+    width: 100%;
+    margin: 4px 0 12px;
+    background: var(--panel);
+    color: var(--ink);
+  }
+  button {
+    margin: var(--s1) 0 var(--s3);
+  }
+</style>

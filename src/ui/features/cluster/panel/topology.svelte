@@ -1,0 +1,112 @@
+<!-- The cluster's shape: the machines it needs, the arithmetic of its quorum, what each loss costs; and a form for another one. -->
+<script lang="ts">
+  import { topologyText } from '../../../model/cluster-summary.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { evenNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../model/topology.ts';
+  import { panelTexts } from '../../../i18n/en/panel.ts';
+  import Lazy from '../../../components/lazy.svelte';
+  import EtcdPlaces from './etcd-places.svelte';
+  import Facts from '../../../components/facts.svelte';
+  import NewCluster from './new-cluster.svelte';
+  import WatchBoot from './watch-boot.svelte';
+
+  const { lab, page, parameters } = getViews();
+  const words = $derived(panelTexts());
+  const loadKeep = () => import('../../workbench/saved-clusters/keep.svelte');
+  let isKeepOpen = $state(false);
+  const spec = $derived(lab.spec);
+  const quorum = $derived(spec && quorumFacts(memberCount(spec)));
+  const machines = $derived(spec && machineCosts(spec));
+  const facts = $derived(
+    spec && quorum && machines
+      ? ([
+          [words.facts.topology, words.cluster[spec.topology]],
+          [words.facts.machines, `${machines.all}: ${machines.parts}`],
+          [words.facts.members, quorum.members],
+          [words.facts.quorum, words.cluster.quorum(quorum.quorum, quorum.members)],
+          [words.facts.mayLose, words.cluster.mayLose(quorum.mayLose, quorum.members)],
+          [words.facts.zones, spec.zones],
+          [words.facts.seed, spec.seed],
+        ] as const)
+      : [],
+  );
+</script>
+
+<h2>{words.cluster.title((page.lesson?.lesson ?? page.task?.task)?.id ?? parameters.cluster)}</h2>
+{#if spec}
+  <p class="soft">{topologyText(spec)}</p>
+  {#if !parameters.readonly}
+    <details bind:open={isKeepOpen}>
+      <summary>{words.cluster.keep}</summary>
+      {#if isKeepOpen}<Lazy load={loadKeep} />{/if}
+    </details>
+  {/if}
+  <EtcdPlaces {spec} />
+  <Facts {facts} />
+  {#if evenNotice(spec)}<p class="even">{evenNotice(spec)}</p>{/if}
+  <h3>{words.cluster.losses}</h3>
+  <ul>
+    {#each losses(spec) as loss (loss.of)}
+      <li>
+        <b>{loss.of}</b> ·
+        <span class:no={!loss.isSurvived}>{loss.isSurvived ? `✓ ${words.cluster.goesOn}` : `✕ ${words.cluster.stops}`}</span>
+        <span class="effect">{loss.effect}</span>
+      </li>
+    {/each}
+  </ul>
+  {#if lab.lab && !parameters.readonly && !page.session}
+    <h3>{words.cluster.another}</h3>
+    <WatchBoot />
+    {#key spec}<NewCluster present={spec} />{/key}
+  {/if}
+{:else}
+  <p class="soft">{words.cluster.none}</p>
+{/if}
+
+<style>
+  .soft {
+    color: var(--ink-soft);
+    font-size: 12.5px;
+    margin-bottom: 12px;
+  }
+  details {
+    margin: -4px 0 8px;
+    border-block: 1px solid var(--line);
+  }
+  details[open] {
+    padding-bottom: 12px;
+  }
+  summary {
+    padding: 4px 0;
+    font-size: 13px;
+    font-weight: 600;
+    cursor: pointer;
+  }
+  .even {
+    border-left: 3px solid var(--warn);
+    padding-left: 8px;
+    margin-bottom: 12px;
+    font-size: 13px;
+  }
+  h3 {
+    border-top: 1px solid var(--line);
+    padding-top: 10px;
+    margin-bottom: 6px;
+  }
+  ul {
+    list-style: none;
+    margin: 0 0 12px;
+    padding: 0;
+    font-size: 13px;
+  }
+  li {
+    padding: 4px 0;
+  }
+  .effect {
+    display: block;
+    color: var(--ink-soft);
+  }
+  .no {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,48 @@
+<!-- Most clusters resume from a prepared snapshot. This boots one from cold instead, and asks first only if that couldn't be undone. -->
+<script lang="ts">
+  import type { Lab } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import Confirm from '../../../components/confirm.svelte';
+  import '../../workbench/saved-clusters/keep.css';
+  import Outcome from '../../workbench/saved-clusters/outcome.svelte';
+  import { undoTexts } from '../../../i18n/en/undo.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+
+  const { lab: view, page, parameters } = getViews();
+  const texts = $derived(undoTexts().boot);
+  const task = new Task();
+  let isConfirming = $state(false);
+
+  async function boot(lab: Lab): Promise<void> {
+    page.go('map');
+    await lab.reset({ seed: lab.spec.seed });
+  }
+
+  async function bootIfUndoable(lab: Lab): Promise<void> {
+    const action = await view.undo.begin(() => undoTexts().boot.watch);
+    isConfirming = !action?.isUndoable;
+    try {
+      if (!isConfirming) await boot(lab);
+    } finally {
+      action?.end();
+    }
+  }
+
+  function answer(lab: Lab, isSure: boolean): void {
+    isConfirming = false;
+    if (isSure) void task.run(() => boot(lab));
+  }
+</script>
+
+{#if view.lab && !parameters.readonly && !page.session}
+  {@const { lab } = view}
+  <div class="keep">
+    <p>
+      <button type="button" class="verb" onclick={() => task.run(() => bootIfUndoable(lab))}>{texts.watch}</button>
+      {#if view.undo.loaded}<span class="soft">{texts.means}</span>{/if}
+    </p>
+    {#if isConfirming}<Confirm question={texts.irreversible} verb={texts.anyway} onAnswer={(isSure) => answer(lab, isSure)} />{/if}
+    <!-- The page says by itself why a boot has failed. -->
+    {#if view.phase !== 'failed'}<Outcome {task} />{/if}
+  </div>
+{/if}

@@ -1,0 +1,181 @@
+/** Turns a recorded election into lanes and steps. Every arrow is a message that a member really sent. */
+import { replayTexts } from '../../../i18n/en/replay.ts';
+import { byCountedName } from '../../../model/machine-rows.ts';
+import type { FailoverStory } from '../../../model/failover-story.ts';
+import type { Span } from '../../../model/trace/followed-request.ts';
+import { count, text } from '../../../model/trace/span-fields.ts';
+import { receivedMs, termOf, typeOf, type Election } from './election-spans.ts';
+import { ElectionNarrator, receiverOf, senderOf, type Role, type StepText } from './election-steps.ts';
+import type { Arrow, LaneState, Place, Recording, Step } from './recording.ts';
+
+/** Of a run of pre-votes that nobody received, this many are shown. One more row stands for the rest. */
+const LOST_ROUNDS_SHOWN = 2;
+/** A member sends the copies of one message within this time. */
+const SAME_BATCH_MS = 5;
+const CLIENT_LANE = ' client';
+
+/** The names that etcd's logs and source use. */
+const MESSAGE_NAMES: Readonly<Record<string, string>> = {
+  preVote: 'MsgPreVote',
+  preVoteReply: 'MsgPreVoteResp',
+  vote: 'MsgVote',
+  voteReply: 'MsgVoteResp',
+  append: 'MsgApp',
+  appendReply: 'MsgAppResp',
+  heartbeat: 'MsgHeartbeat',
+  heartbeatReply: 'MsgHeartbeatResp',
+  timeoutNow: 'MsgTimeoutNow',
+  propose: 'MsgProp',
+};
+const ROLE_AFTER_LOSS = { power: 'off', process: 'stopped', links: 'cutOff', others: 'leader' } as const;
+
+/** What the page knows besides the messages. */
+export interface ElectionContext {
+  /** How the last leader was lost. */
+  readonly story: Pick<FailoverStory, 'lost' | 'loss' | 'lostAtMs'> | undefined;
+  readonly machineAt: (address: string) => string | undefined;
+}
+
+/** A step that still has its wall clock time, and the roles after it. */
+interface Draft extends StepText, Partial<Pick<Step, 'arrows' | 'marks' | 'raw'>> {
+  readonly wallMs: number;
+  readonly roles?: ReadonlyMap<string, Role>;
+}
+
+const member = (name: string): Place => ({ lane: name, machine: name, part: 'etcd' });
+const arrowOf = (span: Span, isLost = false): Arrow => ({ from: member(senderOf(span)), to: member(receiverOf(span)), isLost });
+
+function rawOf(copies: readonly Span[]): Step['raw'] {
+  const span = copies[0]!;
+  const fields = Object.entries(span.attributes).filter(([name]) => name.startsWith('raft.') && name !== 'raft.type');
+  const named = Object.fromEntries(fields.map(([name, value]) => [name.slice('raft.'.length), value]));
+  return { name: MESSAGE_NAMES[typeOf(span)] ?? typeOf(span), fields: { ...named, to: copies.map(receiverOf).join(', ') } };
+}
+
+/** Groups the copies of a message that a member sent to several peers at once. */
+function broadcastsOf(events: readonly Span[]): Span[][] {
+  const groups: Span[][] = [];
+  const keyOf = (span: Span): string => ['from', 'type', 'term', 'index', 'entries'].map((name) => text(span, `raft.${name}`)).join();
+  for (const span of events) {
+    const isCopy = (each: Span): boolean =>
+      keyOf(each) === keyOf(span) && receiverOf(each) !== receiverOf(span) && span.wallMs - each.wallMs <= SAME_BATCH_MS;
+    const group = span.parentSpanId === undefined ? groups.findLast((copies) => copies.every(isCopy)) : undefined;
+    if (group) group.push(span);
+    else groups.push([span]);
+  }
+  return groups;
+}
+
+/** The last heartbeat, and the silence after it. */
+function silenceDrafts({ heartbeats, events }: Election, { story }: ElectionContext, roles: Map<string, Role>): Draft[] {
+  const [first] = heartbeats;
+  if (!first) return [];
+  const texts = replayTexts().election;
+  const leader = senderOf(first);
+  const lastMs = Math.max(...heartbeats.map(receivedMs));
+  const last = { ...texts.lastHeartbeat(leader, termOf(first)), arrows: heartbeats.map((span) => arrowOf(span)), raw: rawOf(heartbeats) };
+  const before = new Map(roles.set(leader, 'leader'));
+  const known = story?.lost.machine === leader && story.lost.term === termOf(first) && story.loss !== 'others' ? story : undefined;
+  const role = ROLE_AFTER_LOSS[known?.loss ?? 'others'];
+  const marks = [
+    ...heartbeats.map((span) => ({ at: member(receiverOf(span)), text: texts.noHeartbeat, isFault: true })),
+    ...(role === 'leader' ? [] : [{ at: member(leader), text: texts.roles[role], isFault: true }]),
+  ];
+  const words = texts.silence(leader, role, count(first, 'election.timeout_ms'));
+  // The page notices a loss a moment after it happens.
+  const wallMs = Math.min(Math.max(known?.lostAtMs ?? lastMs, lastMs), events[0]!.wallMs);
+  return [
+    { phase: 'silence', wallMs: lastMs, roles: before, ...last },
+    { wallMs, roles: new Map(roles.set(leader, role)), marks, ...words },
+  ];
+}
+
+function messageDrafts(election: Election, narrator: ElectionNarrator): Draft[] {
+  const texts = replayTexts().election;
+  const drafts: Draft[] = [];
+  let lostRounds: Span[] = [];
+  for (const copies of broadcastsOf(election.events)) {
+    const span = copies[0]!;
+    const words = narrator.describe(copies);
+    const draft = { ...words, wallMs: span.wallMs, roles: new Map(narrator.roles) };
+    const isMessage = span.name === 'election.send';
+    const arrows = isMessage ? copies.map((copy) => arrowOf(copy, !election.delivered.has(copy.spanId))) : [];
+    const lost = arrows.filter(({ isLost }) => isLost).map(({ to }) => to.machine);
+    lostRounds = typeOf(span) === 'preVote' && lost.length === arrows.length ? [...lostRounds, span] : [];
+    const repeats = lostRounds.slice(LOST_ROUNDS_SHOWN);
+    if (repeats.length > 1) drafts.pop();
+    if (repeats.length > 0) {
+      const again = texts.retries(span.wallMs - lostRounds[0]!.wallMs);
+      const marks = [...new Set(repeats.map(senderOf))].map((name) => ({ at: member(name), text: again.label, isFault: true }));
+      drafts.push({ ...draft, ...again, note: undefined, marks });
+    } else if (!isMessage) drafts.push({ ...draft, marks: [{ at: member(senderOf(span)), text: words.label, isFault: true }] });
+    else drafts.push({ ...draft, arrows, raw: rawOf(copies), caption: [words.caption, texts.lost(lost)].join(' ').trim() });
+  }
+  return drafts;
+}
+
+/** Adds the client's request and the response. A write that waited for the election goes where it was sent. */
+function withFirstWrite(drafts: readonly Draft[], write: Span, client: Place, win: Span): Draft[] {
+  const texts = replayTexts().election;
+  const server = member(senderOf(write));
+  const sentMs = write.wallMs - count(write, 'etcd.request.took_ms');
+  const hasWaited = sentMs < win.wallMs - SAME_BATCH_MS;
+  const lastBefore = (wallMs: number): number => drafts.findLastIndex((draft) => draft.wallMs < wallMs) + 1;
+  const firstOfWrite = drafts.findIndex(({ phase }) => phase === 'write');
+  const requestAt = hasWaited || firstOfWrite < 0 ? lastBefore(sentMs) : firstOfWrite;
+  // Whatever the clocks say, the response comes after a follower's acknowledgment.
+  const storedAt = drafts.findIndex(({ raw }) => raw?.name === 'MsgAppResp' && Number(raw.fields['index']) >= count(write, 'raft.index'));
+  const responseAt = Math.max(requestAt, storedAt + 1, drafts.findLastIndex((draft) => draft.wallMs <= write.wallMs) + 1);
+  const request = { ...texts.write(client.part, server.machine, hasWaited), wallMs: sentMs, arrows: [{ from: client, to: server }] };
+  const response = { ...texts.written(client.part), wallMs: write.wallMs, arrows: [{ from: server, to: client }] };
+  return drafts
+    .toSpliced(responseAt, 0, { phase: 'write', ...response })
+    .toSpliced(requestAt, 0, hasWaited ? request : { phase: 'write', ...request });
+}
+
+function statesOf(roles: ReadonlyMap<string, Role>): Record<string, LaneState> {
+  const labels = replayTexts().election.roles;
+  const toneOf = (role: Role): LaneState['tone'] =>
+    role === 'leader' ? 'leader' : ['off', 'stopped', 'cutOff', 'unreachable'].includes(role) ? 'down' : undefined;
+  return Object.fromEntries([...roles].map(([name, role]) => [name, { label: labels[role], tone: toneOf(role) }]));
+}
+
+function clientOf(write: Span, { machineAt }: ElectionContext): Place {
+  const { apiServer, client } = replayTexts().lanes;
+  // A client on the member's own machine connects through the loopback address.
+  const machine = machineAt(text(write, 'client.address')) ?? write.machine;
+  return { lane: CLIENT_LANE, machine, part: text(write, 'tls.client.subject').startsWith('kube-apiserver') ? apiServer : client };
+}
+
+/** Returns the recording of an election. */
+export function electionRecording(election: Election, context: ElectionContext): Recording {
+  const { heartbeats, events, delivered, win, firstWrite } = election;
+  const texts = replayTexts().election;
+  const narrator = new ElectionNarrator(election);
+  const spans = [...heartbeats, ...events];
+  const names = [...new Set(spans.flatMap((span) => [senderOf(span), receiverOf(span)]))].filter((name) => name !== '');
+  const takesPart = (name: string): boolean =>
+    spans.some(
+      (span) => senderOf(span) === name || (receiverOf(span) === name && (heartbeats.includes(span) || delivered.has(span.spanId))),
+    );
+  for (const name of names) narrator.roles.set(name, takesPart(name) ? 'follower' : 'unreachable');
+  const oldLeader = events.find((span) => typeOf(span) === 'timeoutNow' || span.name === 'election.step_down');
+  if (oldLeader) narrator.roles.set(senderOf(oldLeader), 'leader');
+  let roles: ReadonlyMap<string, Role> = new Map(narrator.roles);
+  const messages = [...silenceDrafts(election, context, narrator.roles), ...messageDrafts(election, narrator)];
+  const client = firstWrite && clientOf(firstWrite, context);
+  const drafts = client && win ? withFirstWrite(messages, firstWrite, client, win) : messages;
+  const { wallMs } = drafts[0]!;
+  let phase = drafts.find((draft) => draft.phase)?.phase ?? 'preVote';
+  let atMs = 0;
+  const steps = drafts.map(({ label, title, caption, note, raw, arrows = [], marks = [], ...draft }): Step => {
+    phase = draft.phase ?? phase;
+    roles = draft.roles ?? roles;
+    // A reply can't be older than its request, although another machine's clock may say so.
+    atMs = Math.max(atMs, draft.wallMs - wallMs);
+    return { phase: texts.phases[phase], atMs, label, title, caption, note, raw, arrows, marks, states: statesOf(roles) };
+  });
+  const members = names.map((name) => ({ name })).sort(byCountedName);
+  const lanes = [...(client ? [{ id: CLIENT_LANE, name: client.part }] : []), ...members.map(({ name }) => ({ id: name, name: 'etcd' }))];
+  return { title: win ? texts.titleWon(win.wallMs - wallMs) : texts.titleOpen, wallMs, lanes, steps };
+}

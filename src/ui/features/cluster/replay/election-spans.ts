@@ -1,0 +1,109 @@
+/** Finds the latest election among the spans that etcd's members recorded, and puts its messages in order. It's pure. */
+import type { Span } from '../../../model/trace/followed-request.ts';
+import { count, text } from '../../../model/trace/span-fields.ts';
+
+/** Two machines' clocks can differ by this much while time runs freely. */
+const CLOCK_SLACK_MS = 50;
+/** A campaign is over once its member has been quiet for this many election timeouts. */
+const QUIET_TIMEOUTS = 3;
+/** How long to wait for the first write after an election, and how many timeouts to give a campaign that may still win. */
+const FIRST_WRITE_WAIT_MS = 4_000;
+const CAMPAIGN_TIMEOUTS = 4;
+/** The members report separately, so the last replies can reach the page a little after the first write. */
+const REPORT_DELAY_MS = 300;
+
+/** One election. */
+export interface Election {
+  /** The last heartbeat that each follower received from the old leader. There are none after a handover. */
+  readonly heartbeats: readonly Span[];
+  /** The sent messages and a leader's stepping down, each after whatever caused it. */
+  readonly events: readonly Span[];
+  /** The span IDs of the messages that arrived. */
+  readonly delivered: ReadonlySet<string | undefined>;
+  /** The new leader's first append. It's undefined if nobody has won. */
+  readonly win: Span | undefined;
+  readonly firstWrite: Span | undefined;
+}
+
+/** The type of a recorded message, as the Raft core names it. */
+export const typeOf = (span: Span): string => text(span, 'raft.type');
+/** The term that a recorded message carries. */
+export const termOf = (span: Span): number => count(span, 'raft.term');
+/** When a follower received its last heartbeat. It records that only later. */
+export const receivedMs = (span: Span): number => span.wallMs - count(span, 'election.age_ms');
+
+const isSent = (span: Span, ...types: string[]): boolean => span.name === 'election.send' && types.includes(typeOf(span));
+const latest = (spans: readonly Span[], timeOf = (span: Span): number => span.wallMs): number => Math.max(...spans.map(timeOf));
+
+/** Merges the members' records. Each keeps its own order, and a message arrives only after it was sent, whatever the clocks say. */
+function inCausalOrder(spans: readonly Span[]): Span[] {
+  const queues = [...new Set(spans.map(({ machine }) => machine))].map((name) => spans.filter(({ machine }) => machine === name));
+  const unsent = new Set<string | undefined>(spans.map(({ spanId }) => spanId));
+  const ordered: Span[] = [];
+  for (;;) {
+    const ready = queues.filter(([head]) => head && !unsent.has(head.parentSpanId));
+    const next = ready.sort((a, b) => a[0]!.wallMs - b[0]!.wallMs)[0]?.shift();
+    if (!next) return ordered;
+    unsent.delete(next.spanId);
+    ordered.push(next);
+  }
+}
+
+/** Returns each leader's first append, oldest first. */
+function winsIn(spans: readonly Span[]): Span[] {
+  const appends = spans.filter((span) => isSent(span, 'append'));
+  return appends.filter((span) => appends.find((each) => termOf(each) === termOf(span)) === span).sort((a, b) => termOf(a) - termOf(b));
+}
+
+/** The new term's first messages. A forwarded write counts only if it became the first write. */
+function followsWin(span: Span, win: Span, firstWrite: Span | undefined): boolean {
+  if (isSent(span, 'append', 'heartbeat')) return termOf(span) === termOf(win);
+  return isSent(span, 'propose') && firstWrite !== undefined && text(span, 'etcd.request.id') === text(firstWrite, 'etcd.request.id');
+}
+
+/** Collects what happened after the `previous` win, up to `win` and its first write. */
+function electionBetween(spans: readonly Span[], previous: Span | undefined, win: Span | undefined): Election | undefined {
+  const oldTerm = previous ? termOf(previous) : 0;
+  const untilMs = win ? win.wallMs + CLOCK_SLACK_MS : Infinity;
+  const during = spans.filter((span) => termOf(span) >= oldTerm && span.wallMs <= untilMs && span.wallMs >= (previous?.wallMs ?? 0));
+  const heard = during.filter(({ name }) => name === 'election.last_heartbeat');
+  const lastHeardMs = latest(heard, receivedMs);
+  const handoverMs = latest(during.filter((span) => isSent(span, 'timeoutNow')));
+  const sinceMs = Math.max(lastHeardMs, handoverMs - CLOCK_SLACK_MS);
+  const campaign = during.filter(
+    (span) =>
+      span.wallMs >= sinceMs &&
+      (isSent(span, 'preVote', 'vote') ? termOf(span) > oldTerm : isSent(span, 'timeoutNow') || span.name === 'election.step_down'),
+  );
+  if (!campaign.some((span) => isSent(span, 'preVote', 'vote'))) return undefined;
+  const firstWrite = win && spans.find((span) => span.name === 'election.first_write' && termOf(span) === termOf(win));
+  const requests = [...campaign, ...(win ? spans.filter((span) => followsWin(span, win, firstWrite)) : [])];
+  // A reply has its request's trace.
+  const traces = new Set(requests.map(({ traceId }) => traceId));
+  const own = inCausalOrder(spans.filter(({ traceId }) => traces.has(traceId)));
+  const isRecent = (span: Span): boolean => receivedMs(span) > lastHeardMs - count(span, 'election.timeout_ms');
+  return {
+    heartbeats: handoverMs > lastHeardMs ? [] : heard.filter(isRecent),
+    events: own.filter(({ name }) => name !== 'election.receive'),
+    delivered: new Set(own.filter(({ name }) => name === 'election.receive').map(({ parentSpanId }) => parentSpanId)),
+    win,
+    firstWrite,
+  };
+}
+
+/** Returns the campaign that's going on at `nowMs`, or else the last election that was won. */
+export function latestElection(spans: readonly Span[], nowMs: number): Election | undefined {
+  const wins = winsIn(spans);
+  const won = wins.length > 0 ? electionBetween(spans, wins.at(-2), wins.at(-1)) : undefined;
+  const open = electionBetween(spans, wins.at(-1), undefined);
+  const last = open?.events.findLast((span) => isSent(span, 'preVote', 'vote'));
+  const isGoingOn = last !== undefined && nowMs - last.wallMs < QUIET_TIMEOUTS * count(last, 'election.timeout_ms');
+  return isGoingOn ? open : (won ?? open);
+}
+
+/** Whether waiting any longer is unlikely to add to an election's recording. */
+export function isElectionSettled({ events, win, firstWrite }: Election, nowMs: number): boolean {
+  if (win) return nowMs >= Math.min(win.wallMs + FIRST_WRITE_WAIT_MS, (firstWrite?.wallMs ?? Infinity) + REPORT_DELAY_MS);
+  const first = events.find((span) => isSent(span, 'preVote', 'vote'))!;
+  return nowMs - first.wallMs >= CAMPAIGN_TIMEOUTS * count(first, 'election.timeout_ms');
+}

@@ -1,0 +1,44 @@
+/** Looks up the recording that a replay asks for, among the spans that the page has kept. */
+import type { Views } from '../../../state/context.ts';
+import { machineOfRole } from '../../../model/machine-rows.ts';
+import type { ReplayChoice } from '../../../state/page-view.svelte.ts';
+import { followRequest } from '../../../model/trace/hops.ts';
+import { electionRecording } from './election-recording.ts';
+import { isElectionSettled, latestElection } from './election-spans.ts';
+import type { Recording } from './recording.ts';
+import { requestRecording } from './request-recording.ts';
+import { commandToReplay, isRequestSettled, replayableCommands } from './request-spans.ts';
+
+type Sources = Pick<Views, 'lab' | 'trace'>;
+
+/** A recording as it is at one moment. */
+export interface Found {
+  /** Words it in the current language. Spans that arrive later don't change it. */
+  readonly recording: () => Recording;
+  /** It's false while more spans are likely to come. */
+  readonly isSettled: boolean;
+}
+
+function findElection({ afterMs = 0 }: ReplayChoice, { lab, trace }: Sources): Found | undefined {
+  const nowMs = lab.clock.exactMs;
+  const election = latestElection(trace.electionSpans, nowMs);
+  if (!election || election.events[0]!.wallMs < afterMs) return undefined;
+  const machines = [...lab.machines.values()];
+  const context = { story: lab.failover.story, machineAt: (at: string) => machines.find(({ address }) => address === at)?.name };
+  return { recording: () => electionRecording(election, context), isSettled: isElectionSettled(election, nowMs) };
+}
+
+function findRequest({ traceId }: ReplayChoice, { lab, trace }: Sources): Found | undefined {
+  const spans = [...trace.spans];
+  const commands = replayableCommands(spans, lab.traffic?.fetches.roots ?? []);
+  const root = traceId === undefined ? commandToReplay(commands, spans) : commands.find((each) => each.traceId === traceId);
+  if (!root) return undefined;
+  // curl may have asked an API server directly.
+  const balancer = root.name === 'kubectl' ? machineOfRole(lab.machines.values(), 'load-balancer')?.name : undefined;
+  const follow = (): ReturnType<typeof followRequest> => followRequest(spans, root, balancer);
+  return { recording: () => requestRecording(follow()), isSettled: isRequestSettled(follow(), root, lab.clock.exactMs) };
+}
+
+/** Returns undefined if nothing like it was recorded. */
+export const findRecording = (choice: ReplayChoice, sources: Sources): Found | undefined =>
+  choice.of === 'election' ? findElection(choice, sources) : findRequest(choice, sources);

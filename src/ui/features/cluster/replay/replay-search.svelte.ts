@@ -1,0 +1,89 @@
+/** Waits until a recording is complete, and runs an example first if the replay asks for one. */
+import type { Lab } from '#lab';
+import type { Views } from '../../../state/context.ts';
+import { reasonOf } from '../../../i18n/reason-of.ts';
+import type { KubeObject } from '../../../model/objects.ts';
+import type { ReplayChoice } from '../../../state/page-view.svelte.ts';
+import { refusalOf } from '../../../state/lab/refusal.ts';
+import { startTicker } from '../../../state/updates/ticker.ts';
+import { UpdateScheduler } from '../../../state/updates/update-scheduler.ts';
+import { PAGE_USER_AGENT } from '../../../state/lab/watched-list.svelte.ts';
+import { findRecording, type Found } from './find-recording.ts';
+
+/** Real milliseconds between two looks. */
+const LOOK_MS = 250;
+/** Lab milliseconds after which an expected election is given up. */
+const ELECTION_WAIT_MS = 30_000;
+/** Lab milliseconds that a command's span may need to reach the page. */
+const SPAN_WAIT_MS = 2_000;
+
+/** Returns a command that creates a Deployment under a name that is still free. */
+async function exampleCommand(lab: Lab): Promise<string> {
+  const response = await lab.fetch('/apis/apps/v1/namespaces/default/deployments', { headers: PAGE_USER_AGENT });
+  if (!response.ok) throw await refusalOf(response);
+  const names = ((await response.json()) as { items: KubeObject[] }).items.map(({ metadata }) => metadata.name);
+  let name = 'example';
+  for (let number = 2; names.includes(name); number++) name = `example-${number}`;
+  return `kubectl create deployment ${name} --image=nginx:1.27 --namespace=default`;
+}
+
+/** The search for one replay's recording. */
+export class ReplaySearch {
+  status = $state<'waiting' | 'found' | 'none'>('waiting');
+  found = $state.raw<Found>();
+  /** The example's command, once it's running. */
+  example = $state<string>();
+  /** Why the example couldn't run. */
+  problem = $state<string>();
+  readonly #choice: ReplayChoice;
+  readonly #views: Views;
+  /** Until this time on the lab's wall clock, a recording that doesn't exist yet may still come. */
+  #expectedUntilMs: number;
+
+  constructor(choice: ReplayChoice, views: Views) {
+    this.#choice = choice;
+    this.#views = views;
+    this.#expectedUntilMs = choice.afterMs === undefined ? 0 : choice.afterMs + ELECTION_WAIT_MS;
+    if (choice.mayRunExample && this.canRunExample && !findRecording(choice, views)) void this.runExample();
+  }
+
+  /** An example would disturb a lesson's cluster. */
+  get canRunExample(): boolean {
+    const { lab, page, parameters } = this.#views;
+    return this.#choice.of === 'request' && !parameters.readonly && !page.session && lab.phase === 'ready';
+  }
+
+  /** Keeps looking until the returned function is called. */
+  watch(): () => void {
+    return startTicker(new UpdateScheduler(), () => this.#look(), LOOK_MS);
+  }
+
+  async runExample(): Promise<void> {
+    const { lab, undo, clock } = this.#views.lab;
+    if (!lab) return;
+    this.status = 'waiting';
+    this.problem = undefined;
+    this.#expectedUntilMs = Infinity;
+    try {
+      const line = (this.example = await exampleCommand(lab));
+      const { exitCode, stderr } = await undo.run(line, () => lab.run(line, { session: 'example' }));
+      if (exitCode !== 0) this.problem = stderr.trim();
+    } catch (error) {
+      this.problem = reasonOf(error);
+    }
+    this.#expectedUntilMs = clock.exactMs + SPAN_WAIT_MS;
+  }
+
+  /** Shows what has been recorded so far. */
+  stopWaiting(): void {
+    this.status = this.found ? 'found' : 'none';
+  }
+
+  #look(): void {
+    if (this.status !== 'waiting') return;
+    const { clock } = this.#views.lab;
+    this.found = findRecording(this.#choice, this.#views);
+    const isOver = this.found ? this.found.isSettled || clock.status.rate === 0 : clock.exactMs >= this.#expectedUntilMs;
+    if (isOver) this.stopWaiting();
+  }
+}

@@ -1,0 +1,71 @@
+<!-- A replay in the scene's place. While the recording is still being made, the live scene stays visible below a status line. -->
+<script lang="ts">
+  import { onMount, tick, untrack } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { replayTexts } from '../../../i18n/en/replay.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import Player from './player.svelte';
+  import { ReplaySearch } from './replay-search.svelte.ts';
+
+  const views = getViews();
+  const { lab, page } = views;
+  const texts = $derived(replayTexts().player);
+  const choice = $derived(page.replay);
+  let search = $state.raw<ReplaySearch>();
+  const opener = document.activeElement;
+
+  $effect(() => {
+    const asked = choice;
+    if (asked) search = untrack(() => new ReplaySearch(asked, views));
+  });
+  $effect(() => (search?.status === 'waiting' ? untrack(() => search?.watch()) : undefined));
+  // On a phone, the terminal takes the replay's place.
+  $effect(() => {
+    if (page.isTerminalShown) page.closeReplay();
+  });
+  onMount(() => lab.lab?.on('cluster', () => page.closeReplay()));
+  onMount(() => () => {
+    page.closeReplay();
+    const isFocusLost = document.activeElement === document.body;
+    // The opener may be in a panel that is hidden until the page has been laid out again.
+    if (isFocusLost && opener instanceof HTMLElement) void tick().then(() => opener.focus());
+  });
+</script>
+
+{#if search?.status === 'found' && search.found}
+  {#key search}<Player recording={search.found.recording()} />{/key}
+{:else if search && choice}
+  <div class="notice">
+    <p role="status">
+      {#if search.status === 'none'}
+        {search.problem === undefined ? texts.none[choice.of] : texts.exampleFailed(search.problem)}
+      {:else}
+        <Marked text={search.example ? texts.example(search.example) : texts.waiting[choice.of]} />
+        {#if lab.clock.status.rate === 0}{texts.resumeTime}{/if}
+      {/if}
+    </p>
+    {#if search.status === 'waiting' && search.found}
+      <button type="button" class="verb" onclick={() => search?.stopWaiting()}>{texts.showNow}</button>
+    {:else if search.status === 'none' && search.canRunExample}
+      <button type="button" class="verb" onclick={() => search?.runExample()}>{texts.runExample}</button>
+    {/if}
+    <button type="button" class="verb" onclick={() => page.closeReplay()}>{search.status === 'none' ? texts.close : texts.cancel}</button>
+  </div>
+{/if}
+
+<style>
+  .notice {
+    flex: none;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s2);
+    padding: 6px var(--s4);
+    border-bottom: 1px solid var(--line);
+    background: var(--accent-soft);
+  }
+  p {
+    flex: 1 1 200px;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,36 @@
+/** Chooses the command to replay, and decides when its consequences have played out. It's pure. */
+import type { FollowedRequest, Span } from '../../../model/trace/followed-request.ts';
+import { commandOf, commandsIn } from '../../../model/trace/hops.ts';
+import { count, endMsOf, text } from '../../../model/trace/span-fields.ts';
+
+const WRITING = ['create', 'update', 'patch', 'delete', 'deletecollection'];
+/** These are POST requests that store nothing. */
+const NOT_STORED = /reviews$|\/(exec|attach|portforward|proxy|token)$/;
+/** The controllers react within this time, and a pod normally starts within that one. Both are lab milliseconds. */
+const REACTION_MS = 1_000;
+const POD_START_MS = 12_000;
+
+const requestsOf = (root: Span, spans: readonly Span[]): Span[] =>
+  spans.filter(({ parentSpanId, component }) => parentSpanId === root.spanId && component === 'kube-apiserver');
+
+const isStored = (request: Span): boolean =>
+  WRITING.includes(text(request, 'k8s.verb')) &&
+  count(request, 'http.response.status_code') < 300 &&
+  !NOT_STORED.test(text(request, 'k8s.resource'));
+
+/** Returns the commands that can be replayed, newest first: kubectl's, and those `fetches` (curl and wget) that reached an API server. */
+export function replayableCommands(spans: readonly Span[], fetches: readonly Span[]): Span[] {
+  return [...fetches.filter((root) => requestsOf(root, spans).length > 0), ...commandsIn(spans)].sort((a, b) => endMsOf(b) - endMsOf(a));
+}
+
+/** Returns the newest command that changed something, or else the newest that reached an API server. */
+export function commandToReplay(commands: readonly Span[], spans: readonly Span[]): Span | undefined {
+  const changing = commands.find((root) => !/--dry-run(?!=none)|dryRun=/.test(commandOf(root)) && requestsOf(root, spans).some(isStored));
+  return changing ?? commands.find((root) => requestsOf(root, spans).length > 0);
+}
+
+/** Whether waiting any longer is unlikely to add to a request's hops. */
+export function isRequestSettled({ hops }: FollowedRequest, root: Span, nowMs: number): boolean {
+  const isPodStarting = hops.some(({ kind }) => kind === 'bind') && !hops.some(({ kind }) => kind === 'status');
+  return nowMs - endMsOf(root) >= (isPodStarting ? POD_START_MS : REACTION_MS);
+}

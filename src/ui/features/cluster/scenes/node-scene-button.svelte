@@ -1,0 +1,20 @@
+<!-- Opens the Node scene for a machine, and for one of its pods if `pod` names one. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
+
+  const { node, pod }: { node: string; pod?: string } = $props();
+  const { page } = getViews();
+</script>
+
+{#if page.reaches('map')}
+  <button type="button" class="verb" data-does="look-inside" onclick={() => page.showScene({ show: 'node', node, ...(pod && { pod }) })}
+    >{clusterSceneTexts().lookInside}</button
+  >
+{/if}
+
+<style>
+  button {
+    margin-bottom: 12px;
+  }
+</style>

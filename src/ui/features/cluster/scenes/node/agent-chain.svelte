@@ -1,0 +1,95 @@
+<!-- The kubelet calls containerd through the CRI, and containerd runs the CNI plugin. -->
+<script lang="ts">
+  import type { MachineInfo, nodeInside } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import { componentDisplay } from '../../map/component-display.ts';
+  import { isSame } from '../../../../state/page-view.svelte.ts';
+
+  const { machine, runtime }: { machine: MachineInfo; runtime: nodeInside.Runtime | undefined } = $props();
+  const { page } = getViews();
+  const texts = $derived(nodeSceneTexts().agents);
+  const isServing = (name: string): boolean => componentDisplay(machine, name).style.tone === 'serving';
+</script>
+
+{#snippet agent(component: 'kubelet' | 'containerd')}
+  {@const { style } = componentDisplay(machine, component)}
+  {@const selection = { kind: 'component', machine: machine.name, component } as const}
+  <button
+    type="button"
+    tabindex="-1"
+    class="box agent"
+    class:trouble={style.tone !== 'serving' && style.tone !== 'waiting'}
+    class:hatched={style.tone === 'frozen'}
+    data-thing="component"
+    data-machine={machine.name}
+    data-component={component}
+    aria-pressed={isSame(page.selection, selection)}
+    onclick={() => page.select(selection)}
+  >
+    <b>{component}</b>
+    {#if style.tone === 'serving'}<span class="caption">{texts[component]}</span>
+    {:else}<span class="status"><span aria-hidden="true">{style.mark}</span> {style.label}</span>{/if}
+  </button>
+{/snippet}
+
+{#snippet call(name: string, meaning: string, isWorking: boolean)}
+  <div class="call" class:broken={!isWorking}><abbr title={meaning}>{name}</abbr></div>
+{/snippet}
+
+<div class="chain">
+  {@render agent('kubelet')}
+  {@render call('CRI', 'Container Runtime Interface', isServing('kubelet') && isServing('containerd'))}
+  {@render agent('containerd')}
+  {@render call('CNI', 'Container Network Interface', isServing('containerd') && !runtime?.networkProblem)}
+  <div class="box agent" class:trouble={runtime?.networkProblem} title={runtime?.networkProblem}>
+    <b>{texts.cniName}</b>
+    {#if runtime?.networkProblem}<span class="status"><span aria-hidden="true">✕</span> {texts.notConfigured}</span>
+    {:else}<span class="caption">{texts.cni}</span>{/if}
+  </div>
+</div>
+
+<style>
+  .chain {
+    display: grid;
+    grid-template-columns: var(--chain);
+  }
+  .agent {
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+    align-items: center;
+    padding: 5px 2px;
+    border-color: var(--line);
+    background-color: var(--sunk);
+    text-align: center;
+  }
+  .call {
+    position: relative;
+    align-self: start;
+    height: calc(50% + 1px);
+    display: flex;
+    justify-content: center;
+    align-items: end;
+    padding: 0 6px 1px 0;
+    border-bottom: 1.5px solid;
+    font-weight: 600;
+    line-height: 14px;
+  }
+  .call::after {
+    content: '';
+    position: absolute;
+    right: 0;
+    bottom: -4.5px;
+    border: 4px solid transparent;
+    border-left: 7px solid;
+    border-right: 0;
+  }
+  .broken {
+    border-bottom-style: dashed;
+    color: var(--warn);
+  }
+  abbr {
+    text-decoration: none;
+  }
+</style>

@@ -1,0 +1,108 @@
+<!-- A container with its probes. Selecting it opens its state chart. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import { isSame } from '../../../../state/page-view.svelte.ts';
+  import type { ContainerView } from './node-pods.ts';
+
+  const MARKS = { running: '✓', frozen: '‖', waiting: '◌', exited: '✕', completed: '✓' };
+  const PROBE_MARKS = { passing: '✓', failing: '✕', pending: '', idle: '', unattended: '‖' };
+
+  const { node, pod, container }: { node: string; pod: string; container: ContainerView } = $props();
+  const { page } = getViews();
+  const texts = $derived(nodeSceneTexts());
+  const { name, image, role, reason, exitCode, restarts, retrySeconds, isFailing, probes } = $derived(container);
+  const selection = $derived({ kind: 'container', machine: node, pod, container: name } as const);
+  const facts = $derived(
+    [
+      exitCode !== undefined && isFailing && texts.container.exitCode(exitCode),
+      restarts > 0 && texts.container.restarts(restarts),
+      retrySeconds !== undefined && texts.container.retry(retrySeconds),
+    ].filter(Boolean),
+  );
+</script>
+
+<button
+  type="button"
+  tabindex="-1"
+  class="box container {container.state}"
+  class:trouble={isFailing || container.state === 'frozen'}
+  class:hatched={container.state === 'frozen'}
+  data-container={name}
+  title={texts.container.hint}
+  aria-pressed={isSame(page.selection, selection)}
+  onclick={() => page.select(selection)}
+>
+  <span class="pair">
+    <span
+      ><b>{name}</b>{#if role !== 'app'}<span class="soft">{` ${texts.container.roles[role]}`}</span>{/if}</span
+    >
+    <span class="status"
+      ><span aria-hidden="true">{reason?.endsWith('BackOff') ? '↻' : MARKS[container.state]}</span>
+      {reason ?? texts.container.states[container.state]}</span
+    >
+  </span>
+  <span class="pair soft"><span class="mono" title={image}>{image.split('/').at(-1)}</span> <span>{facts.join(' · ')}</span></span>
+  {#if probes.length > 0}<span class="probes">
+      {#each probes as { kind, result, failures } (kind)}
+        <span class="pair probe">
+          <span>{texts.probes.kinds[kind]}</span>
+          <span class={result}
+            ><span aria-hidden="true">{PROBE_MARKS[result]}</span>
+            {result === 'failing' ? texts.probes.failing(failures) : texts.probes.results[result]}</span
+          >
+        </span>
+      {/each}
+    </span>{/if}
+</button>
+
+<style>
+  .container {
+    display: flex;
+    flex-direction: column;
+    gap: 3px;
+    padding: 6px 8px;
+    border-width: 1.5px;
+    text-align: left;
+  }
+  .running {
+    border-color: var(--ok);
+  }
+  .waiting:not(.trouble) {
+    border-style: dashed;
+  }
+  .running .status,
+  .passing {
+    color: var(--ok);
+  }
+  .pair {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    column-gap: var(--s2);
+    width: 100%;
+    overflow-wrap: anywhere;
+    font-variant-numeric: tabular-nums;
+  }
+  .probes {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(200px, 100%), 1fr));
+    gap: 3px;
+    width: 100%;
+  }
+  .probe {
+    padding: 2px 6px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-cell);
+    background: var(--panel);
+  }
+  .failing,
+  .unattended {
+    color: var(--warn);
+    font-weight: 600;
+  }
+  .pending,
+  .idle {
+    color: var(--ink-soft);
+  }
+</style>

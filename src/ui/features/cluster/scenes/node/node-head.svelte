@@ -1,0 +1,53 @@
+<!-- The node's name, which also chooses another node, with its IP address and state. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import { machineTag } from '../../map/machine-tag.ts';
+  import { partitionGroups } from '../../../../model/fault-groups.ts';
+  import { conditionHolds } from '../../../../model/objects.ts';
+
+  const { machine, machines }: { machine: MachineInfo; machines: readonly MachineInfo[] } = $props();
+  const { lab, page } = getViews();
+  const node = $derived(lab.nodes.items.get(machine.name));
+  const apart = $derived(partitionGroups([...lab.machines.keys()], lab.faults).slice(1));
+  const tag = $derived(machineTag(machine, node, lab.faults, apart.find((group) => group.includes(machine.name)) ?? [], false));
+</script>
+
+<div class="head">
+  <select
+    aria-label={nodeSceneTexts().chooseNode}
+    value={machine.name}
+    onchange={({ currentTarget }) => page.showScene({ show: 'node', node: currentTarget.value })}
+  >
+    {#each machines as { name } (name)}<option value={name}>{name}</option>{/each}
+  </select>
+  <span class="soft">
+    {machine.address}
+    {#if tag.tone !== 'plain'}· <b class={tag.tone}><span aria-hidden="true">{tag.mark}</span> {tag.label}{tag.more}</b>
+    {:else if conditionHolds(node?.status?.conditions, 'Ready')}· {nodeSceneTexts().ready}{/if}
+  </span>
+</div>
+
+<style>
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    column-gap: var(--s2);
+    margin-bottom: 6px;
+  }
+  select {
+    height: 26px;
+    padding: 0 var(--s1);
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+    font-size: var(--text);
+    font-weight: 600;
+  }
+  .fault {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,72 @@
+<!-- One node. It's read twice a second while it can be seen, and redrawn only when something has changed. -->
+<script lang="ts">
+  import './node-scene.css';
+  import { untrack } from 'svelte';
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import { reasonOf } from '../../../../i18n/reason-of.ts';
+  import { moveByArrow } from '../../map/arrow-keys.ts';
+  import MenuHost from '../../map/menu-host.svelte';
+  import { MachineFeed } from '../../../../state/lab/machine-feed.svelte.ts';
+  import { steady } from '../../../../state/updates/steady.ts';
+  import SceneHeadline from '../../map/scene-headline.svelte';
+  import AgentChain from './agent-chain.svelte';
+  import { choosePod } from './choices.ts';
+  import ContainerChart from './container-chart.svelte';
+  import NodeHead from './node-head.svelte';
+  import { nodeHeadline } from './node-headline.ts';
+  import { nodePods } from './node-pods.ts';
+  import { readNode } from './node-reading.ts';
+  import PodChoices from './pod-choices.svelte';
+  import PodSandbox from './pod-sandbox.svelte';
+
+  const { machine, machines, isSmall }: { machine: MachineInfo; machines: readonly MachineInfo[]; isSmall: boolean } = $props();
+  const { lab, page } = getViews();
+  /** Below this height, the captions go. */
+  const LOW_PX = 400;
+  let frame = $state<HTMLElement>();
+  let heightPx = $state(0);
+  const texts = $derived(nodeSceneTexts());
+  const node = $derived(machine.name);
+  const canAnswer = $derived(machine.state === 'running' || machine.state === 'frozen');
+  // Each node and each boot gets a new feed, so that an old reading is never drawn.
+  const feed = $derived((void node, void lab.spec, canAnswer ? new MachineFeed(readNode) : undefined));
+  const isVisible = $derived(heightPx > 0);
+  const reading = $derived(feed?.value);
+  const inApi = $derived(lab.pods.all.filter(({ spec }) => spec.nodeName === node));
+  const pods = $derived.by(steady(() => (reading ? nodePods(reading, inApi, machine) : [])));
+  const pod = $derived(choosePod(page.scene, pods));
+  const notice = $derived.by(() => {
+    if (lab.isPast) return texts.notRecorded;
+    if (machine.state !== 'running' && machine.state !== 'frozen') return texts.machineStates[machine.state](node);
+    if (feed?.error !== undefined) return texts.notRead(reasonOf(feed.error));
+    if (!reading) return texts.loading;
+    return pod ? undefined : page.scene.pod === undefined ? texts.noPods(node) : texts.noSuchPod(page.scene.pod, node);
+  });
+
+  $effect(() => {
+    const current = feed;
+    return isVisible ? untrack(() => current?.start(lab, node)) : undefined;
+  });
+
+  function takeKey(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+    if (event.key === 'Escape' && page.selection) page.deselect();
+    else moveByArrow(event);
+  }
+</script>
+
+<SceneHeadline now={nodeHeadline(machine, pods, pod) ?? texts.inside(node)} neutral={texts.inside(node)} />
+<section class="node-scene" class:low={isSmall || heightPx < LOW_PX} aria-label={texts.inside(node)} data-pane bind:clientHeight={heightPx}>
+  <div class="node-room">
+    <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the controls in it) -->
+    <div class="node-card" class:hatched={machine.state !== 'running' && machine.state !== 'booting'} bind:this={frame} onkeydown={takeKey}>
+      <NodeHead {machine} {machines} />
+      <AgentChain {machine} runtime={reading?.runtime} />
+      {#if pod && notice === undefined}<PodSandbox {machine} {pod} />{:else}<p class="notice">{notice}</p>{/if}
+      {#if pods.length > 0}<PodChoices {node} {pods} shown={pod} />{/if}
+    </div>
+  </div>
+  {#if pod && notice === undefined && !isSmall}{#key pod.key}<ContainerChart {node} {pod} scene={frame} />{/key}{/if}
+  {#if frame}<MenuHost surface={frame} />{/if}
+</section>

@@ -1,0 +1,172 @@
+/**
+ * Combines three views of a node's pods. The process table says what is running, the kubelet adds why something isn't, and the API
+ * supplies the specs while the kubelet is down.
+ */
+import type { MachineInfo, nodeInside } from '#lab';
+import { componentDisplay } from '../../map/component-display.ts';
+import { isMirrorPod, keyOf, type ContainerStatus } from '../../../../model/objects.ts';
+import type { ContainerSpec, NodeReading, SpecifiedPod } from './node-reading.ts';
+
+/** What is known about a probe. `idle` means that its container isn't running, and `unattended` that the kubelet isn't. */
+export interface ProbeView {
+  readonly kind: nodeInside.Probe['kind'];
+  readonly result: 'passing' | 'failing' | 'pending' | 'idle' | 'unattended';
+  readonly failures: number;
+}
+
+/** A container, across its restarts. */
+export interface ContainerView {
+  readonly name: string;
+  readonly image: string;
+  readonly role: 'app' | 'init' | 'sidecar';
+  readonly state: 'running' | 'frozen' | 'waiting' | 'exited' | 'completed';
+  /** The kubelet's or the runtime's word for the state, such as `CrashLoopBackOff`. */
+  readonly reason?: string | undefined;
+  readonly exitCode?: number | undefined;
+  readonly isFailing: boolean;
+  readonly restarts: number;
+  /** The seconds until the kubelet restarts it or pulls its image again. */
+  readonly retrySeconds?: number | undefined;
+  readonly probes: readonly ProbeView[];
+}
+
+/** A volume, and where containers mount it. */
+export interface VolumeView {
+  readonly name: string;
+  /** The field of its source, such as `emptyDir`. */
+  readonly source: string;
+  readonly mounts: readonly { readonly container: string; readonly path: string }[];
+}
+
+/** A pod that runs on the node, or should. */
+export interface PodView {
+  /** It has the form `namespace/name`. */
+  readonly key: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly isStatic: boolean;
+  readonly isInApi: boolean;
+  /** The state of the kubelet's machine for it, if the kubelet has one. */
+  readonly stage: string | undefined;
+  readonly sandbox: Pick<nodeInside.Sandbox, 'isRunning' | 'isOnHostNetwork' | 'ip'> | undefined;
+  readonly containers: readonly ContainerView[];
+  readonly volumes: readonly VolumeView[];
+}
+
+/** What one pod's view is made from. */
+interface PodSources {
+  readonly key: string;
+  readonly reading: NodeReading;
+  readonly isKubeletWorking: boolean;
+  readonly attempts: readonly nodeInside.Container[];
+  /** These are only the kubelet's. The API's statuses may be older than the processes. */
+  readonly statuses: readonly ContainerStatus[];
+}
+
+const PROBE_KINDS = ['startup', 'readiness', 'liveness'] as const;
+const FAILURE = /BackOff|Err|Invalid/;
+
+function probesOf(spec: ContainerSpec, runningId: string | undefined, { reading, isKubeletWorking }: PodSources): ProbeView[] {
+  return PROBE_KINDS.filter((kind) => spec[`${kind}Probe`]).map((kind) => {
+    if (!isKubeletWorking) return { kind, result: 'unattended', failures: 0 };
+    if (runningId === undefined) return { kind, result: 'idle', failures: 0 };
+    const { isPassing, failures = 0 } = reading.kubelet?.probes.find((each) => each.containerId === runningId && each.kind === kind) ?? {};
+    return { kind, result: failures > 0 ? 'failing' : isPassing ? 'passing' : 'pending', failures };
+  });
+}
+
+function stateOf(latest: nodeInside.Container | undefined, waitsFor: string | undefined): ContainerView['state'] {
+  if (latest?.state === 'running' || latest?.state === 'frozen') return latest.state;
+  if (latest?.state !== 'exited' || waitsFor !== undefined) return 'waiting';
+  return latest.exit?.code === 0 ? 'completed' : 'exited';
+}
+
+function containerOf(spec: ContainerSpec, isInit: boolean, sources: PodSources): ContainerView {
+  const { name } = spec;
+  const { key, reading, attempts, statuses, isKubeletWorking } = sources;
+  const latest = attempts.findLast((each) => each.name === name);
+  const waitsFor = isKubeletWorking ? statuses.find((each) => each.name === name)?.state?.waiting?.reason : undefined;
+  const state = stateOf(latest, waitsFor);
+  const isAlive = state === 'running' || state === 'frozen';
+  const delay = reading.lifecycles.findLast((each) => each.kind === 'container' && each.name === `${key}/${name}`)?.delay;
+  return {
+    name,
+    image: spec.image ?? latest?.image ?? '',
+    role: !isInit ? 'app' : spec.restartPolicy === 'Always' ? 'sidecar' : 'init',
+    state,
+    reason: isAlive ? undefined : (waitsFor ?? latest?.exit?.reason),
+    exitCode: latest?.exit?.code,
+    isFailing: state === 'exited' || (state === 'waiting' && FAILURE.test(waitsFor ?? '')),
+    restarts: latest?.attempt ?? 0,
+    retrySeconds: isKubeletWorking && !isAlive && delay ? Math.ceil(delay.remainingMs / 1_000) : undefined,
+    probes: probesOf(spec, isAlive ? latest?.id : undefined, sources),
+  };
+}
+
+function volumesOf({ spec }: SpecifiedPod): VolumeView[] {
+  const containers: readonly ContainerSpec[] = [...(spec.initContainers ?? []), ...spec.containers];
+  return (spec.volumes ?? []).map((volume) => ({
+    name: volume.name,
+    source: Object.keys(volume).find((field) => field !== 'name') ?? 'emptyDir',
+    mounts: containers.flatMap(({ name, volumeMounts = [] }) =>
+      volumeMounts.filter((mount) => mount.name === volume.name).map(({ mountPath }) => ({ container: name, path: mountPath })),
+    ),
+  }));
+}
+
+function podOf(key: string, reading: NodeReading, inApi: SpecifiedPod | undefined, machine: MachineInfo): PodView {
+  const isKubeletWorking = reading.kubelet !== undefined && componentDisplay(machine, 'kubelet').style.tone !== 'frozen';
+  const [namespace = '', name = ''] = key.split('/');
+  const own = reading.kubelet?.pods.find((pod) => keyOf(pod) === key);
+  const pod = own ?? inApi;
+  const sandboxes = reading.sandboxes.filter((each) => each.namespace === namespace && each.name === name);
+  const sandbox = sandboxes.at(-1);
+  // The process table of a frozen machine doesn't know that it's frozen.
+  const attempts = sandboxes
+    .flatMap(({ containers }) => containers)
+    .map((each) => (machine.state === 'frozen' && each.state === 'running' ? { ...each, state: machine.state } : each));
+  const statuses = [...(own?.status?.initContainerStatuses ?? []), ...(own?.status?.containerStatuses ?? [])];
+  const sources = { key, reading, isKubeletWorking, attempts, statuses };
+  const specs: readonly ContainerSpec[] =
+    pod?.spec.containers ?? [...new Set(attempts.map((each) => each.name))].map((each) => ({ name: each }));
+  return {
+    key,
+    namespace,
+    name,
+    isStatic: own?.metadata.annotations?.['kubernetes.io/config.source'] === 'file' || (inApi !== undefined && isMirrorPod(inApi)),
+    isInApi: inApi !== undefined,
+    stage: reading.lifecycles.findLast((each) => each.kind === 'pod' && each.name === key)?.state,
+    sandbox: sandbox && { isRunning: sandbox.isRunning, isOnHostNetwork: sandbox.isOnHostNetwork, ip: sandbox.ip },
+    containers: [
+      ...(pod?.spec.initContainers ?? []).map((spec) => containerOf(spec, true, sources)),
+      ...specs.map((spec) => containerOf(spec, false, sources)),
+    ],
+    volumes: pod ? volumesOf(pod) : [],
+  };
+}
+
+const rankOf = ({ namespace, isStatic }: PodView): number =>
+  namespace === 'default' ? 0 : !namespace.startsWith('kube-') ? 1 : isStatic ? 2 : 3;
+
+/** Lists every pod that the runtime, the kubelet or the API has on the node. The learner's own come first, and then the static pods. */
+export function nodePods(reading: NodeReading, inApi: readonly SpecifiedPod[], machine: MachineInfo): PodView[] {
+  const api = new Map(inApi.map((pod) => [keyOf(pod), pod]));
+  const keys = new Set([
+    ...reading.sandboxes.map(({ namespace, name }) => `${namespace}/${name}`),
+    ...(reading.kubelet?.pods ?? []).map(keyOf),
+    ...api.keys(),
+  ]);
+  return [...keys]
+    .sort()
+    .map((key) => podOf(key, reading, api.get(key), machine))
+    .sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** How a pod is doing, judged by its processes and probes. */
+export function toneOf({ containers }: PodView): 'ready' | 'waiting' | 'bad' | 'done' {
+  const lasting = containers.filter(({ role }) => role !== 'init');
+  if (containers.some(({ isFailing, state }) => isFailing || state === 'frozen')) return 'bad';
+  if (lasting.length > 0 && lasting.every(({ state }) => state === 'completed')) return 'done';
+  const isWell = ({ state, probes }: ContainerView): boolean => state === 'running' && probes.every(({ result }) => result !== 'failing');
+  return lasting.length > 0 && lasting.every(isWell) ? 'ready' : 'waiting';
+}

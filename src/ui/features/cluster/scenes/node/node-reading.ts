@@ -1,0 +1,42 @@
+/** Reads what really runs on a node. It uses the management channel, so neither a lesson's checks nor the undo history notice it. */
+import type { Lab, Lifecycle, nodeInside } from '#lab';
+import type { PodObject } from '../../../../model/objects.ts';
+
+/** A container as its pod's spec describes it. */
+export interface ContainerSpec {
+  readonly name: string;
+  readonly image?: string;
+  readonly restartPolicy?: string;
+  readonly startupProbe?: object;
+  readonly readinessProbe?: object;
+  readonly livenessProbe?: object;
+  readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string }[];
+}
+
+/** A pod with the parts of its spec that the Node scene draws. */
+export interface SpecifiedPod extends PodObject {
+  readonly spec: PodObject['spec'] & {
+    readonly containers: readonly ContainerSpec[];
+    readonly initContainers?: readonly ContainerSpec[];
+    readonly volumes?: readonly { readonly name: string }[];
+  };
+}
+
+/** What a node has answered. The kubelet and containerd answer only while they have a process. */
+export interface NodeReading {
+  readonly sandboxes: readonly nodeInside.Sandbox[];
+  readonly runtime: nodeInside.Runtime | undefined;
+  readonly kubelet: nodeInside.Kubelet<SpecifiedPod> | undefined;
+  readonly lifecycles: readonly Lifecycle[];
+}
+
+/** Asks a running or frozen machine. */
+export async function readNode({ machines }: Pick<Lab, 'machines'>, node: string): Promise<NodeReading> {
+  const [sandboxes = [], runtime, kubelet, lifecycles] = await Promise.all([
+    machines.inspect(node, 'containerd/detached'),
+    machines.inspect(node, 'containerd'),
+    machines.inspect(node, 'kubelet'),
+    machines.lifecycles(node),
+  ]);
+  return { sandboxes, runtime, kubelet, lifecycles } as NodeReading;
+}

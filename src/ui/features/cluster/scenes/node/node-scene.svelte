@@ -1,0 +1,29 @@
+<!-- The Node scene: the kubelet, the runtime and the CNI plugin of one node, and the inside of one of its pods. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import { machineRows } from '../../../../model/machine-rows.ts';
+  import SceneHeadline from '../../map/scene-headline.svelte';
+  import { chooseNode } from './choices.ts';
+  import NodeInside from './node-inside.svelte';
+
+  const { isSmall = false }: { isSmall?: boolean } = $props();
+  const { lab, page } = getViews();
+  const texts = $derived(nodeSceneTexts());
+  const machines = $derived(machineRows(lab.machines.values()).flatMap((row) => row.machines));
+  const machine = $derived(chooseNode(page.scene, machines, lab.pods.all));
+</script>
+
+{#if machine}
+  <NodeInside {machine} {machines} {isSmall} />
+{:else}
+  <SceneHeadline now={texts.title} neutral={texts.title} />
+  <p class="soft">{texts.noNodes}</p>
+{/if}
+
+<style>
+  p {
+    margin: auto;
+    padding: var(--s4);
+  }
+</style>

@@ -1,0 +1,62 @@
+<!-- The node's pods. Choosing one shows its sandbox. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import { toneOf, type PodView } from './node-pods.ts';
+
+  const MARKS = { ready: '', waiting: '◌ ', bad: '✕ ', done: '✓ ' };
+
+  const { node, pods, shown }: { node: string; pods: readonly PodView[]; shown: PodView | undefined } = $props();
+  const { page } = getViews();
+  const texts = $derived(nodeSceneTexts().pods);
+  /** The kubelet appends the node's name to that of a static pod. */
+  const shortName = ({ name, isStatic }: PodView): string =>
+    isStatic && name.endsWith(`-${node}`) ? name.slice(0, -node.length - 1) : name;
+</script>
+
+<div class="choices" role="group" aria-label={texts.on(node)}>
+  <span class="soft" aria-hidden="true">{texts.title}</span>
+  {#each pods as pod (pod.key)}
+    {@const tone = toneOf(pod)}
+    <button
+      type="button"
+      tabindex="-1"
+      class="box mono {tone}"
+      aria-current={pod.key === shown?.key}
+      onclick={() => page.showScene({ show: 'node', node, pod: pod.key })}
+      ><span aria-hidden="true">{MARKS[tone]}</span>{shortName(pod)}<span class="visually-hidden">, {texts.tones[tone]}</span></button
+    >
+  {/each}
+</div>
+
+<style>
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) 6px;
+    margin-top: var(--gap);
+  }
+  .choices button {
+    position: relative;
+    max-width: 100%;
+    min-height: 24px;
+    padding: 0 6px;
+    border-width: 1.5px;
+    border-radius: var(--radius-cell);
+    overflow-wrap: anywhere;
+  }
+  .ready {
+    border-color: var(--ok);
+  }
+  .waiting {
+    border-style: dashed;
+  }
+  .bad {
+    border-color: var(--bad);
+  }
+  [aria-current='true'] {
+    background: var(--accent-soft);
+    font-weight: 700;
+  }
+</style>

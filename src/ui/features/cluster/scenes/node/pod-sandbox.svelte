@@ -1,0 +1,63 @@
+<!-- A pod's sandbox with its containers and volumes, and the arrows that say who does what to it. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import { componentDisplay } from '../../map/component-display.ts';
+  import { stateText } from '../../state-chart/texts.ts';
+  import { isSame } from '../../../../state/page-view.svelte.ts';
+  import ContainerBox from './container-box.svelte';
+  import type { PodView } from './node-pods.ts';
+  import PodVolumes from './pod-volumes.svelte';
+
+  const { machine, pod }: { machine: MachineInfo; pod: PodView } = $props();
+  const { page } = getViews();
+  const texts = $derived(nodeSceneTexts());
+  const { sandbox } = $derived(pod);
+  const selection = $derived({ kind: 'pod', key: pod.key } as const);
+  const hasProbes = $derived(pod.containers.some(({ probes }) => probes.length > 0));
+  const isDown = (name: string): boolean => componentDisplay(machine, name).style.tone !== 'serving';
+</script>
+
+<div class="below" class:probed={hasProbes} class:unattended={isDown('kubelet')}>
+  <div class="wires" aria-hidden="true">
+    <span class="probes">{hasProbes ? texts.wires.probes : ''}</span>
+    <span class="wire creates" class:broken={isDown('containerd')}><i>{texts.wires.creates}</i></span>
+    {#if !sandbox?.isOnHostNetwork}<span class="wire assigns" class:broken={isDown('containerd')}><i>{texts.wires.assigns}</i></span>{/if}
+  </div>
+  <div class="sandbox" class:absent={!sandbox?.isRunning} role="group" aria-label="{texts.sandbox.title} {pod.name}">
+    <div class="title">
+      <b>{texts.sandbox.title}</b>
+      {#if pod.isInApi}
+        <button
+          type="button"
+          tabindex="-1"
+          class="mono"
+          data-thing="pod"
+          data-machine={machine.name}
+          data-pod={pod.key}
+          aria-pressed={isSame(page.selection, selection)}
+          onclick={() => page.select(selection)}>{pod.name}</button
+        >
+      {:else}<span class="mono">{pod.name}</span>{/if}
+      {#if pod.isStatic}<span class="soft">{texts.sandbox.isStatic}</span>
+      {:else if !pod.isInApi}<span class="soft">{texts.sandbox.notInApi}</span>{/if}
+    </div>
+    {#if sandbox?.isRunning}
+      <div class="box pause">
+        <b>{texts.sandbox.pauseName}</b>
+        <span class="caption">{sandbox.isOnHostNetwork ? texts.sandbox.pauseOnHost : texts.sandbox.pause}</span>
+        <b class="mono">{sandbox.isOnHostNetwork ? texts.sandbox.hostAddress(machine.address) : sandbox.ip}</b>
+      </div>
+    {:else}
+      <p class="box pause gone">
+        {sandbox ? texts.sandbox.stopped : texts.sandbox.none}
+        {pod.stage?.startsWith('pending') ? stateText('pod', pod.stage)[2] : ''}
+      </p>
+    {/if}
+    <div class="containers">
+      {#each pod.containers as container (container.name)}<ContainerBox node={machine.name} pod={pod.key} {container} />{/each}
+    </div>
+    {#if pod.volumes.length > 0}<PodVolumes volumes={pod.volumes} hasSeveralContainers={pod.containers.length > 1} />{/if}
+  </div>
+</div>

@@ -1,0 +1,62 @@
+<!-- A pod's volumes: what each is made from, and where it's mounted. -->
+<script lang="ts">
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
+  import type { VolumeView } from './node-pods.ts';
+
+  const KINDS: Readonly<Record<string, string>> = {
+    configMap: 'ConfigMap',
+    secret: 'Secret',
+    persistentVolumeClaim: 'PersistentVolumeClaim',
+  };
+  /** The API server adds a volume with such a name to nearly every pod. */
+  const TOKEN = /^kube-api-access-/;
+  /** With more volumes than this, the paths are only in the tooltips. */
+  const PATHS_SHOWN_MAX = 3;
+
+  const { volumes, hasSeveralContainers }: { volumes: readonly VolumeView[]; hasSeveralContainers: boolean } = $props();
+  const texts = $derived(nodeSceneTexts().volumes);
+
+  function mountsText({ mounts }: VolumeView): string {
+    const paths = [...new Set(mounts.map(({ path }) => path))];
+    const users = (path: string): string[] => mounts.filter((mount) => mount.path === path).map(({ container }) => container);
+    return paths.map((path) => (hasSeveralContainers ? texts.mountedIn(path, users(path)) : path)).join('; ') || texts.notMounted;
+  }
+</script>
+
+<div class="volumes">
+  <b>{texts.title}</b>
+  <ul>
+    {#each volumes as volume (volume.name)}
+      <li class="box" title={mountsText(volume)}>
+        {#if TOKEN.test(volume.name)}
+          <span class="soft">{texts.token}</span>
+        {:else}
+          <b>{volume.name}</b> <span class="soft">{KINDS[volume.source] ?? volume.source}</span>
+          <span class="mono soft" class:visually-hidden={volumes.length > PATHS_SHOWN_MAX}>{mountsText(volume)}</span>
+        {/if}
+      </li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  .volumes {
+    display: flex;
+    align-items: baseline;
+    gap: var(--s2);
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1);
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    position: relative;
+    padding: 2px 6px;
+    overflow-wrap: anywhere;
+  }
+</style>

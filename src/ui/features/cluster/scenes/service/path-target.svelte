@@ -1,0 +1,33 @@
+<!-- A pod behind a Service, or another endpoint. Clicking a pod opens its details. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
+  import { keyOf } from '../../../../model/objects.ts';
+  import type { Path } from './service-paths.ts';
+
+  const { path, row, node, isWide }: { path: Path; row: number; node: string; isWide: boolean } = $props();
+  const { lab, page } = getViews();
+  const texts = $derived(serviceSceneTexts());
+  const { pod, status, address } = $derived(path);
+  const owner = $derived([...lab.machines.values()].find((machine) => machine.address === address)?.name);
+  const name = $derived(path.name ?? owner ?? (status === 'deleted' ? texts.unknownPod : address));
+  /** A generated name ends in five random characters, which tell the replicas apart. */
+  const shortName = $derived(path.name?.match(/-([a-z0-9]{5})$/)?.[1] ?? name);
+  const elsewhere = $derived(pod?.spec.nodeName === node ? undefined : pod?.spec.nodeName);
+</script>
+
+<button
+  type="button"
+  class="box target"
+  class:ready={status === 'ready' || status === 'noRule' || status === 'notLocal'}
+  class:absent={status === 'deleted'}
+  style:grid-row={row}
+  tabindex="-1"
+  title={name}
+  disabled={!pod}
+  onclick={() => pod && page.select({ kind: 'pod', key: keyOf(pod) })}
+>
+  <code class="name clipped">{isWide ? name : shortName}</code>
+  {#if isWide}<span class="where soft clipped"><code>{address}</code>{elsewhere ? ` · ${elsewhere}` : ''}</span>{/if}
+  <span class="status {status === 'ready' ? 'good' : status === 'notLocal' ? 'soft' : 'warning'}">{texts.statuses[status]}</span>
+</button>

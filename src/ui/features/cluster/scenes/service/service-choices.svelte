@@ -1,0 +1,95 @@
+<!-- Chooses the Service, the node and, if there are several, the Service's address. The legend shares its line where there's room. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
+  import { entryId, type Entry } from './service-objects.ts';
+  import type { ServiceFacts } from './service-paths.ts';
+
+  interface Props {
+    keys: readonly string[];
+    nodes: readonly { readonly name: string }[];
+    entries: readonly Entry[];
+    facts: ServiceFacts;
+    chooseEntry: (id: string) => void;
+  }
+  const { keys, nodes, entries, facts, chooseEntry }: Props = $props();
+  const { page } = getViews();
+  const texts = $derived(serviceSceneTexts());
+  const options = $derived((keys.includes(facts.key) ? keys : [...keys, facts.key]).toSorted());
+</script>
+
+<div class="choices">
+  <select
+    class="verb"
+    aria-label={texts.choose.service}
+    value={facts.key}
+    onchange={({ currentTarget }) => page.showScene({ ...page.scene, service: currentTarget.value })}
+  >
+    {#each options as key (key)}<option value={key}>{key}</option>{/each}
+  </select>
+  <select
+    class="verb"
+    tabindex="-1"
+    aria-label={texts.choose.node}
+    value={facts.node}
+    onchange={({ currentTarget }) => page.showScene({ ...page.scene, node: currentTarget.value })}
+  >
+    {#each nodes as { name } (name)}<option value={name}>{name}</option>{/each}
+  </select>
+  {#if facts.entry && entries.length > 1}
+    <select
+      class="verb"
+      tabindex="-1"
+      aria-label={texts.choose.address}
+      value={entryId(facts.entry)}
+      onchange={({ currentTarget }) => chooseEntry(currentTarget.value)}
+    >
+      {#each entries.map(entryId) as id, at (at)}<option value={id}>{id}</option>{/each}
+    </select>
+  {/if}
+  <p class="legend soft" aria-hidden="true">
+    <span><i class="arrow"></i>{texts.legend.traffic}</span>
+    <span><i class="arrow broken"></i>{texts.legend.broken}</span>
+    <span><i class="ready-pod"></i>{texts.legend.readyPod}</span>
+  </p>
+</div>
+
+<style>
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) 6px;
+  }
+  select {
+    max-width: 160px;
+    min-height: 26px;
+    padding: 0 var(--s1);
+    background: var(--panel);
+    text-overflow: ellipsis;
+  }
+  .legend {
+    flex: 1;
+    display: flex;
+    justify-content: end;
+    gap: var(--s3);
+    white-space: nowrap;
+  }
+  span {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  .legend i {
+    width: 22px;
+  }
+  .ready-pod {
+    height: 12px;
+    border: 1.5px solid var(--ok);
+    border-radius: 4px;
+  }
+  @container page (max-width: 599.98px) {
+    .legend {
+      display: none;
+    }
+  }
+</style>

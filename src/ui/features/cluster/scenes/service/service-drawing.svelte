@@ -1,0 +1,78 @@
+<!-- The path of a connection (client, address, rules, pods), and above it the path of an update (EndpointSlice, kube-proxy, rules). -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
+  import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
+  import { componentOf } from '../../../../model/cluster-summary.ts';
+  import { stateStyle } from '../../../../model/state-styles.ts';
+  import EndpointList from './endpoint-list.svelte';
+  import RuleRows from './rule-rows.svelte';
+  import ServiceEntry from './service-entry.svelte';
+  import type { ServiceFacts, ServicePaths } from './service-paths.ts';
+
+  /** The height of everything but the rows, and of one row in the rules and in the EndpointSlice together. */
+  const FIXED_PX = 275;
+  const ROW_PX = 58;
+  /** Below this height, as in an embedded lab, the path of an update is drawn shorter. */
+  const LOW_PX = 400;
+  const ROWS = { min: 4, max: 10, stacked: 6 };
+
+  interface Props {
+    facts: ServiceFacts;
+    found: ServicePaths;
+    machine: MachineInfo;
+    isSmall: boolean;
+    isWide: boolean;
+    heightPx: number;
+  }
+  const { facts, found, machine, isSmall, isWide, heightPx }: Props = $props();
+  const { page } = getViews();
+  const texts = $derived(serviceSceneTexts());
+  const rowsMax = $derived(isWide ? Math.min(ROWS.max, Math.max(ROWS.min, Math.floor((heightPx - FIXED_PX) / ROW_PX))) : ROWS.stacked);
+  const proxy = $derived(stateStyle(machine.state === 'running' ? (componentOf(machine, 'kube-proxy')?.state ?? 'absent') : machine.state));
+  const isProxyDown = $derived(proxy.tone !== 'serving');
+  const isBehind = $derived(found.staleCount + found.missingCount > 0);
+  const isFromOutside = $derived(facts.entry !== undefined && facts.entry.kind !== 'ClusterIP');
+  const hasOnlyLocalPods = $derived(found.paths.every(({ pod, status }) => status === 'deleted' || pod?.spec.nodeName === machine.name));
+</script>
+
+<div
+  class="drawing"
+  class:wide={isWide}
+  class:low={heightPx < LOW_PX}
+  class:from-outside={isFromOutside}
+  class:local-pods={hasOnlyLocalPods}
+>
+  {#if isWide}
+    <div class="band plane">
+      <b>{texts.controlPlane}</b>{#if found.missingCount > 0}<p class="soft">{texts.planeIsAhead}</p>{/if}
+    </div>
+    <div class="band node">
+      <b>{machine.name}</b>{#if isBehind}<p class="soft">{texts.nodeIsBehind}</p>{/if}
+    </div>
+  {/if}
+  {#if !isSmall}
+    <EndpointList {facts} {found} max={rowsMax} />
+    <div class="update watch" class:broken={isProxyDown}>
+      <i class="arrow down" class:broken={isProxyDown}></i>
+      <span>{isProxyDown ? `✕ ${isBehind ? texts.updates.notRead : texts.updates.notWatching}` : texts.updates.watches}</span>
+    </div>
+  {/if}
+  <button
+    type="button"
+    tabindex={isSmall ? 0 : -1}
+    class="box proxy"
+    class:fault={isProxyDown}
+    class:hatched={isProxyDown}
+    onclick={() => page.select({ kind: 'component', machine: machine.name, component: 'kube-proxy' })}
+  >
+    <b>kube-proxy</b>
+    <span class="status"><span aria-hidden="true">{proxy.mark}</span> {proxy.label}</span>
+  </button>
+  <div class="update write" class:broken={isProxyDown || isBehind}>
+    <i class="arrow down" class:broken={isProxyDown || isBehind}></i>
+    <span>{isProxyDown || isBehind ? `✕ ${texts.updates.notWritten}` : texts.updates.writes}</span>
+  </div>
+  <ServiceEntry {facts} {found} {machine} {isWide} />
+  <RuleRows {facts} {found} {machine} {isWide} max={rowsMax} />
+</div>

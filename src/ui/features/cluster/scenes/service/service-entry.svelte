@@ -1,0 +1,45 @@
+<!-- The client, and the Service's address that it connects to. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
+  import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
+  import { nameOf } from '../../../../model/traffic/directory.ts';
+  import type { ServiceFacts, ServicePaths } from './service-paths.ts';
+
+  const { facts, found, machine, isWide }: { facts: ServiceFacts; found: ServicePaths; machine: MachineInfo; isWide: boolean } = $props();
+  const { page } = getViews();
+  const texts = $derived(serviceSceneTexts());
+  const { service, entry } = $derived(facts);
+  const kind = $derived(entry?.kind ?? (!service ? 'missing' : service.spec?.externalName ? 'ExternalName' : 'headless'));
+  const isFromOutside = $derived(entry !== undefined && entry.kind !== 'ClusterIP');
+  /** Any pod on the node could be the client. The scene names one only if the lesson does, or if that's what the pod is called. */
+  const client = $derived.by(() => {
+    const candidates = facts.pods.filter((pod) => pod.spec.nodeName === machine.name && !found.paths.some((path) => path.pod === pod));
+    return isFromOutside ? undefined : candidates.find(({ metadata }) => metadata.name.startsWith(page.scene.pod ?? 'client'));
+  });
+  const address = $derived(
+    entry ? `${entry.kind === 'NodePort' ? machine.address : entry.address}:${entry.port}` : service?.spec?.externalName,
+  );
+  const isPending = $derived(service?.spec?.type === 'LoadBalancer' && !service.status?.loadBalancer?.ingress?.length);
+  const isServed = $derived(found.rule !== undefined && found.rule.address === entry?.address);
+</script>
+
+<div class="entry">
+  <div class="column client">
+    <p class="over soft">{isFromOutside ? texts.client.outside : texts.client.pod}</p>
+    <div class="box" class:ready={client}>
+      <b class="clipped">{client?.metadata.name ?? texts.client.any}</b>
+      {#if client && isWide}<code class="soft">{client.status?.podIP}</code>{/if}
+    </div>
+  </div>
+  <i class="arrow" class:broken={!service}></i>
+  <div class="column address">
+    {#if address}<p class="over soft">{texts.kinds[kind].name}</p>{/if}
+    <div class="box pill" class:absent={!service}>
+      <b class="clipped" title={facts.key}>{texts.service(nameOf(facts.key))}</b>
+      {#if address}<code class="clipped" title={address}>{address}</code>{:else}<span class="soft">{texts.kinds[kind].name}</span>{/if}
+    </div>
+    <p class="under soft">{texts.kinds[kind].note}{isPending ? ` ${texts.pendingBalancer}` : ''}</p>
+  </div>
+  <i class="arrow to-rules" class:down={!isWide} class:broken={!isServed} class:unused={!entry}></i>
+</div>

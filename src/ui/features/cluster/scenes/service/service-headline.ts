@@ -1,0 +1,23 @@
+/** Says in one sentence what's true of a Service on one node. */
+import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
+import { nameOf } from '../../../../model/traffic/directory.ts';
+import type { ServiceFacts, ServicePaths } from './service-paths.ts';
+
+/** Returns the headline. */
+export function serviceHeadline(
+  { key, service, entry, rules, node }: ServiceFacts,
+  { paths, rule, staleCount, missingCount }: ServicePaths,
+): string {
+  const texts = serviceSceneTexts().headlines;
+  const name = nameOf(key);
+  if (!service) return rule ? texts.leftOver(name, node) : texts.noService(name);
+  if (service.spec?.externalName) return texts.externalName(name, service.spec.externalName);
+  if (!entry) return texts.headless(name);
+  if (!rules) return texts.unreadable(node);
+  const toDeleted = paths.filter((path) => path.rule?.isStale && path.status === 'deleted').length;
+  if (staleCount > 0) return toDeleted === staleCount ? texts.toDeleted(staleCount) : texts.stale(staleCount, node);
+  if (missingCount > 0) return texts.missing(missingCount, node);
+  const routed = paths.filter((path) => path.rule).length;
+  if (routed > 0) return texts.routes(node, name, routed);
+  return paths.some(({ status }) => status === 'notLocal') ? texts.noLocal(name, node) : texts.noEndpoints(name);
+}

@@ -1,0 +1,136 @@
+/** Compares a node's real rules for one Service with its EndpointSlices and pods. It's pure. */
+import { conditionHolds, keyOf, type PodObject } from '../../../../model/objects.ts';
+import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
+import type { EndpointSlice, Entry, KernelRule, Service } from './service-objects.ts';
+
+/** What the comparison is made from. */
+export interface ServiceFacts {
+  /** `namespace/name` of the Service. */
+  readonly key: string;
+  readonly service: Service | undefined;
+  readonly entry: Entry | undefined;
+  readonly slices: readonly EndpointSlice[];
+  readonly pods: readonly PodObject[];
+  readonly node: string;
+  /** All of kube-proxy's rules on that node. It's undefined if they can't be read. */
+  readonly rules: readonly KernelRule[] | undefined;
+  /** Names the pod that last had an IP address. */
+  readonly formerPodAt: (address: string) => string | undefined;
+}
+
+/** An endpoint that the control plane lists. */
+export interface Endpoint {
+  readonly address: string;
+  readonly port: number | undefined;
+  readonly podName: string | undefined;
+  readonly node: string | undefined;
+  readonly isReady: boolean;
+  /** `wanted` means that this node should have a rule for it, and `optional` that this depends on zones. */
+  readonly rule: 'wanted' | 'optional' | 'unwanted';
+}
+
+/** A place that traffic can go to, and the rule that sends it there. */
+export interface Path {
+  readonly address: string;
+  readonly name: string | undefined;
+  readonly pod: PodObject | undefined;
+  readonly status: 'ready' | 'noRule' | 'notLocal' | 'notReady' | 'terminating' | 'deleted';
+  readonly rule: { readonly port: number; readonly isStale: boolean } | undefined;
+}
+
+/** The result. Paths with a rule come first. */
+export interface ServicePaths {
+  readonly endpoints: readonly Endpoint[];
+  readonly rule: KernelRule | undefined;
+  readonly paths: readonly Path[];
+  readonly staleCount: number;
+  readonly missingCount: number;
+}
+
+const numberOf = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+const byAddress = (a: { address: string }, b: { address: string }): number => numberOf(a.address) - numberOf(b.address);
+const hasEnded = ({ status }: PodObject): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+
+/** It matches by name, not by address, so that it also finds what's left of a Service that was deleted or recreated. */
+function ruleFor({ key, service, entry, rules = [] }: ServiceFacts): KernelRule | undefined {
+  const own = rules.filter(({ comment }) => comment.split(':')[0] === key);
+  if (!service || !entry) return own[0];
+  const kindOf = ({ address, kind }: KernelRule): Entry['kind'] =>
+    address === 'node' ? 'NodePort' : kind === 'loadbalancer' ? 'LoadBalancer' : kind ? 'ExternalIP' : 'ClusterIP';
+  const similar = own.filter((rule) => kindOf(rule) === entry.kind && (rule.comment.split(':')[1] ?? '') === entry.portName);
+  return similar.find(({ address }) => address === entry.address) ?? similar[0];
+}
+
+function endpointsOf({ key, service, entry, slices, node }: ServiceFacts): Endpoint[] {
+  const own = slices.filter(({ metadata }) => `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === key);
+  const listed = own.flatMap(({ endpoints, ports }) => {
+    const port = ports?.find(({ name = '' }) => !entry || name === entry.portName)?.port;
+    return (endpoints ?? []).map((endpoint) => ({ ...endpoint, port, isReady: endpoint.conditions?.ready ?? true }));
+  });
+  const policy = entry?.kind === 'ClusterIP' ? service?.spec?.internalTrafficPolicy : service?.spec?.externalTrafficPolicy;
+  const allowed = listed.filter(({ port, nodeName }) => entry && port !== undefined && (policy !== 'Local' || nodeName === node));
+  const ready = allowed.filter(({ isReady }) => isReady);
+  // kube-proxy falls back to terminating pods that still serve.
+  const usable = ready.length > 0 ? ready : allowed.filter(({ conditions }) => conditions?.serving && conditions.terminating);
+  const all = listed.map((endpoint): Endpoint => {
+    const { addresses, port, targetRef, nodeName, isReady, hints } = endpoint;
+    const rule = !usable.includes(endpoint) ? 'unwanted' : hints ? 'optional' : 'wanted';
+    return { address: addresses[0] ?? '', port, podName: targetRef?.name, node: nodeName, isReady, rule };
+  });
+  return [...new Map(all.map((endpoint) => [endpoint.address, endpoint])).values()].sort(byAddress);
+}
+
+/** Before its Service exists, the scene shows the pods that `kubectl expose` would select. */
+function selectedPods({ key, service, pods }: ServiceFacts): PodObject[] {
+  const selector = Object.entries(service ? (service.spec?.selector ?? {}) : { app: nameOf(key) });
+  if (selector.length === 0) return [];
+  return pods.filter(
+    ({ metadata }) => metadata.namespace === namespaceOf(key) && selector.every(([name, value]) => metadata.labels?.[name] === value),
+  );
+}
+
+function statusOf(pod: PodObject | undefined, endpoint: Endpoint | undefined, lacksRule: boolean, facts: ServiceFacts): Path['status'] {
+  if (!pod && (!endpoint || endpoint.podName)) return 'deleted';
+  if (pod?.metadata.deletionTimestamp) return 'terminating';
+  if (!(pod ? conditionHolds(pod.status?.conditions, 'Ready') : endpoint?.isReady)) return 'notReady';
+  if (!lacksRule) return 'ready';
+  return endpoint?.isReady && endpoint.port !== undefined && endpoint.rule === 'unwanted' && endpoint.node !== facts.node
+    ? 'notLocal'
+    : 'noRule';
+}
+
+/** Lists every place that the rules, the EndpointSlices or the selector know of. */
+export function servicePaths(facts: ServiceFacts): ServicePaths {
+  const { entry, key } = facts;
+  const pods = facts.pods.filter((pod) => !hasEnded(pod));
+  const endpoints = endpointsOf(facts);
+  const rule = ruleFor(facts);
+  const isCurrent = rule?.address === entry?.address && rule?.port === entry?.port;
+  const pathTo = (address: string, port?: number, known?: PodObject): Path => {
+    const endpoint = endpoints.find((each) => each.address === address);
+    const named = (each: PodObject): boolean => keyOf(each) === `${namespaceOf(key)}/${endpoint?.podName}`;
+    // Pods on a node's network share its address, so the address alone is the last resort.
+    const pod = known ?? pods.find(endpoint ? named : (each) => each.status?.podIP === address);
+    const isStale = !isCurrent || !endpoint || endpoint.rule === 'unwanted' || endpoint.port !== port;
+    const status = statusOf(pod, endpoint, port === undefined && entry !== undefined && facts.rules !== undefined, facts);
+    const name = pod?.metadata.name ?? endpoint?.podName ?? (endpoint ? undefined : facts.formerPodAt(address));
+    return { address, name, pod, status, rule: port === undefined ? undefined : { port, isStale } };
+  };
+  const ruled = (rule?.backends ?? []).toSorted(byAddress).map(({ address, port }) => pathTo(address, port));
+  const listed = endpoints.filter(({ address }) => !ruled.some((path) => path.address === address)).map(({ address }) => pathTo(address));
+  const others = selectedPods({ ...facts, pods }).filter((pod) => ![...ruled, ...listed].some((path) => path.pod === pod));
+  const isMissing = ({ address, rule: wish }: Endpoint): boolean => wish === 'wanted' && !ruled.some((path) => path.address === address);
+  return {
+    endpoints,
+    rule,
+    paths: [...ruled, ...listed, ...others.map((pod) => pathTo(pod.status?.podIP ?? '', undefined, pod))],
+    staleCount: ruled.filter((path) => path.rule?.isStale).length,
+    missingCount: facts.rules ? endpoints.filter(isMissing).length : 0,
+  };
+}
+
+/** Returns at most `max` items in their order. It leaves out the ordinary ones first. */
+export function mostTelling<T>(items: readonly T[], max: number, isOrdinary: (item: T) => boolean): T[] {
+  const kept = new Set(items.toSorted((a, b) => Number(isOrdinary(a)) - Number(isOrdinary(b))).slice(0, max));
+  return items.filter((item) => kept.has(item));
+}

@@ -1,0 +1,82 @@
+<!-- The Service scene: how one node routes a Service's traffic. It chooses the Service, the node and the address, and draws them live. -->
+<script lang="ts">
+  import './service-scene.css';
+  import { getViews } from '../../../../state/context.ts';
+  import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
+  import { timeTexts } from '../../../../i18n/en/time.ts';
+  import { reasonOf } from '../../../../i18n/reason-of.ts';
+  import { moveByArrow } from '../../map/arrow-keys.ts';
+  import { byCountedName } from '../../../../model/machine-rows.ts';
+  import { keyOf } from '../../../../model/objects.ts';
+  import { nameOf } from '../../../../model/traffic/directory.ts';
+  import SceneHeadline from '../../map/scene-headline.svelte';
+  import ServiceChoices from './service-choices.svelte';
+  import ServiceDrawing from './service-drawing.svelte';
+  import { ServiceFeed } from './service-feed.svelte.ts';
+  import { serviceHeadline } from './service-headline.ts';
+  import { chooseService, entriesOf, entryId } from './service-objects.ts';
+  import { servicePaths, type ServiceFacts } from './service-paths.ts';
+
+  /** Below this width, the drawing is stacked. */
+  const WIDE_PX = 700;
+
+  const { isSmall = false }: { isSmall?: boolean } = $props();
+  const { lab, page } = getViews();
+  const texts = $derived(serviceSceneTexts());
+  const px = $state({ width: 0, height: 0 });
+  let chosenEntry = $state<string>();
+  const nodes = $derived(
+    [...lab.machines.values()].filter(({ roles }) => roles.includes('worker') || roles.includes('control-plane')).sort(byCountedName),
+  );
+  const machine = $derived(
+    nodes.find(({ name }) => name === page.scene.node) ?? nodes.find(({ roles }) => roles.includes('worker')) ?? nodes[0],
+  );
+  const feed = new ServiceFeed(
+    lab,
+    () => machine?.name,
+    () => px.width > 0,
+  );
+  const key = $derived(chooseService(feed.services.all, page.scene.service));
+  const service = $derived(feed.services.items.get(key));
+  const entries = $derived(service ? entriesOf(service) : []);
+  const facts: ServiceFacts = $derived({
+    key,
+    service,
+    entry: entries.find((entry) => entryId(entry) === chosenEntry) ?? entries[0],
+    slices: feed.slices.all,
+    pods: lab.pods.all,
+    node: machine?.name ?? '',
+    rules: feed.rules,
+    formerPodAt: (address: string) => feed.formerPodAt(address),
+  });
+  const found = $derived(servicePaths(facts));
+  const isLoaded = $derived(feed.services.state !== 'waiting' && feed.slices.state !== 'waiting');
+  const neutral = $derived(isLoaded ? texts.headlines.neutral(nameOf(key), facts.node) : texts.label);
+</script>
+
+<SceneHeadline now={isLoaded ? serviceHeadline(facts, found) : neutral} {neutral} />
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the controls inside) -->
+<section
+  class="service-scene"
+  class:small={isSmall}
+  aria-label={texts.label}
+  data-pane
+  onkeydown={moveByArrow}
+  bind:clientWidth={px.width}
+  bind:clientHeight={px.height}
+>
+  {#if !isLoaded || !machine}
+    <p class="soft">{lab.isPast ? timeTexts().notRecorded : texts.loading}</p>
+  {:else}
+    {#if !isSmall}<ServiceChoices
+        keys={feed.services.all.map(keyOf)}
+        {nodes}
+        {entries}
+        {facts}
+        chooseEntry={(id) => (chosenEntry = id)}
+      />{/if}
+    {#if feed.services.state === 'broken'}<p class="warning">{texts.outdated}</p>{/if}
+    {#if feed.error !== undefined}<p class="warning">{reasonOf(feed.error)}</p>{/if}
+    <ServiceDrawing {facts} {found} {machine} {isSmall} isWide={!isSmall && px.width >= WIDE_PX} heightPx={px.height} />
+  {/if}
+</section>

@@ -1,0 +1,67 @@
+<!-- The delay that a state is waiting for, in lab time. -->
+<script lang="ts">
+  import type { Lifecycle } from '#lab';
+  import { backOffStepsMs } from '#lifecycle';
+  import { chartTexts } from '../../../i18n/en/state-chart.ts';
+  import { delayText } from './texts.ts';
+
+  const BACK_OFFS_MS = backOffStepsMs();
+
+  const { lifecycle, delay }: { lifecycle: Lifecycle; delay: NonNullable<Lifecycle['delay']> } = $props();
+  const texts = $derived(chartTexts().countdown);
+  const title = $derived((texts.titles as Readonly<Record<string, typeof texts.other>>)[lifecycle.state] ?? texts.other);
+  // A back-off counts from the exit, which the kubelet notices a moment later, so the timer is shorter than the whole delay.
+  const totalMs = $derived(Math.max(delay.ms, Number(lifecycle.transitions.at(-1)?.detail?.['delayMs'] ?? 0)));
+  const progress = $derived(texts.progress(Math.floor((totalMs - delay.remainingMs) / 1_000), Math.ceil(totalMs / 1_000)));
+  const step = $derived(BACK_OFFS_MS.find((ms) => ms >= totalMs));
+</script>
+
+<p class="head"><b role="timer">{title(delayText(delay.remainingMs))}</b> <span class="soft">{progress}</span></p>
+<progress max={totalMs} value={totalMs - delay.remainingMs} aria-label={progress}></progress>
+{#if lifecycle.kind === 'container'}
+  <p class="soft steps">
+    {texts.doubles}
+    {#each BACK_OFFS_MS as ms, index (ms)}
+      {@const isLast = index === BACK_OFFS_MS.length - 1}
+      {@const text = delayText(ms).replaceAll(' ', '\u00a0')}
+      <svelte:element this={ms === step ? 'b' : 'span'}>{isLast ? texts.atMost(text) : `${text}, `}</svelte:element>
+    {/each}
+  </p>
+{/if}
+
+<style>
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    column-gap: var(--s2);
+    font-variant-numeric: tabular-nums;
+  }
+  progress {
+    display: block;
+    width: 100%;
+    height: 8px;
+    margin: 4px 0 8px;
+    overflow: hidden;
+    border: 0;
+    border-radius: 4px;
+    appearance: none;
+    background: var(--line);
+  }
+  progress::-webkit-progress-bar {
+    background: none;
+  }
+  progress::-webkit-progress-value {
+    background: var(--accent);
+  }
+  progress::-moz-progress-bar {
+    background: var(--accent);
+  }
+  .steps {
+    margin-bottom: 10px;
+    font-size: var(--text-small);
+  }
+  .steps :global(b) {
+    color: var(--ink);
+  }
+</style>

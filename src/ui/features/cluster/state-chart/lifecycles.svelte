@@ -1,0 +1,94 @@
+<!-- The live state charts of a machine, a component, a pod or a container. It shows one chart at a time, and polls only while it's displayed. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Lifecycle } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { chartTexts } from '../../../i18n/en/state-chart.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { MachineFeed } from '../../../state/lab/machine-feed.svelte.ts';
+  import Chart from './chart.svelte';
+  import { caveatOf, containerName, isFailing, lifecyclesOf, machineOf, type Subject } from './subject.ts';
+
+  const { subject, hasControls }: { subject: Subject; hasControls: boolean } = $props();
+  const { lab } = getViews();
+  const feed = new MachineFeed(({ machines }, name) => machines.lifecycles(name));
+  const idOf = ({ kind, name }: Lifecycle): string => `${kind}/${name}`;
+  /** A closed panel stays mounted, but has no width. */
+  let widthPx = $state(0);
+  let picked = $state<string>();
+  let failed = $state<string>();
+  const texts = $derived(chartTexts());
+  const machine = $derived(machineOf(subject) ?? '');
+  const caveat = $derived(caveatOf(subject, lab.machines.get(machine)));
+  const shouldPoll = $derived(widthPx > 0 && lab.machines.has(machine));
+  const isFast = $derived(lab.clock.status.rate > 1);
+  const choices = $derived(lifecyclesOf(subject, feed.value ?? []));
+  const shown = $derived(choices.find((each) => idOf(each) === (picked ?? failed)) ?? choices[0]);
+
+  $effect(() => {
+    const options = [machine, isFast] as const;
+    return shouldPoll ? untrack(() => feed.start(lab, ...options)) : undefined;
+  });
+  // The first lifecycle that fails stays in front, so that the chart doesn't switch back and forth during a crash loop.
+  $effect(() => {
+    const failing = choices.find(isFailing);
+    if (failing) failed ??= idOf(failing);
+  });
+</script>
+
+<section aria-label={texts.title} data-lifecycles bind:clientWidth={widthPx}>
+  <h3 class:visually-hidden={subject.kind === 'container'}>{texts.title}</h3>
+  {#if lab.isPast}
+    <p class="soft">{texts.notRecorded}</p>
+  {:else}
+    {#if caveat}<p class="caveat">{texts.caveats[caveat](machine)}</p>
+    {:else if feed.error !== undefined}<p class="caveat">{texts.failed(reasonOf(feed.error))}</p>
+    {:else if !feed.value}<p class="soft">{texts.loading}</p>
+    {:else if !shown}<p class="soft">
+        {subject.kind === 'pod' || subject.kind === 'container' ? texts.unknownPod(machine) : texts.notStarted}
+      </p>{/if}
+    {#if choices.length > 1}
+      <div class="choices" role="group" aria-label={texts.choose}>
+        {#each choices as each (idOf(each))}
+          <button type="button" class="verb" aria-pressed={each === shown} onclick={() => (picked = idOf(each))}
+            >{texts.kinds[each.kind]}{each.kind === 'container' ? ` ${containerName(each)}` : ''}</button
+          >
+        {/each}
+      </div>
+    {/if}
+    {#if shown && widthPx > 0}<Chart lifecycle={shown} {widthPx} {hasControls} />{/if}
+  {/if}
+</section>
+
+<style>
+  section {
+    position: relative;
+    margin-bottom: 14px;
+    font-size: 13px;
+  }
+  h3 {
+    margin-bottom: 4px;
+  }
+  .caveat {
+    margin-bottom: 8px;
+    padding: 4px 8px;
+    border-radius: var(--radius-small);
+    background: var(--warn-soft);
+  }
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1);
+    margin-bottom: 8px;
+  }
+  button {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+    font-weight: 600;
+  }
+</style>

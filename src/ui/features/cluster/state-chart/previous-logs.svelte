@@ -1,0 +1,39 @@
+<!-- The command that shows why a container exited. -->
+<script lang="ts">
+  import { chartTexts } from '../../../i18n/en/state-chart.ts';
+  import TypeLine from '../../workbench/terminal/type-line.svelte';
+
+  /** `container` is `namespace/pod/container`. */
+  const { container }: { container: string } = $props();
+  const [namespace, pod, name] = $derived(container.split('/'));
+  const command = $derived(`kubectl logs ${namespace === 'default' ? '' : `-n ${namespace} `}${pod} -c ${name}`);
+  const line = $derived(`${command} --previous`);
+</script>
+
+<h4>{chartTexts().whyExit}</h4>
+<p><code>{command} <span>--previous</span></code><TypeLine {line} text={chartTexts().run} isButton /></p>
+
+<style>
+  h4 {
+    margin: 0 0 4px;
+    font-weight: 600;
+  }
+  p {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s2);
+    margin-bottom: 8px;
+    padding: 4px 4px 4px 8px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+  }
+  code {
+    font: var(--text-small) var(--mono);
+    overflow-wrap: anywhere;
+  }
+  span {
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,69 @@
+/** Chooses the lifecycles that belong to the thing in the panel, and explains why they are missing or out of date. */
+import type { Lifecycle, MachineInfo } from '#lab';
+import { componentOf } from '../../../model/cluster-summary.ts';
+import { keyOf, type PodObject } from '../../../model/objects.ts';
+import { isWithin } from './graph.ts';
+
+/** The thing whose lifecycles are shown. */
+export type Subject =
+  | { readonly kind: 'machine'; readonly machine: string }
+  | { readonly kind: 'component'; readonly machine: string; readonly component: string }
+  /** The name has the form `namespace/pod/container`. */
+  | { readonly kind: 'container'; readonly machine: string; readonly name: string }
+  | { readonly kind: 'pod'; readonly pod: PodObject };
+
+/** Why a chart is missing or may be out of date. */
+export type Caveat = 'unscheduled' | 'noMachine' | 'off' | 'booting' | 'stuck' | 'frozen' | 'kubeletDown' | 'kubeletFrozen';
+
+/** The pods with these labels run a component that has a lifecycle of its own. */
+const COMPONENT_BY_APP: Readonly<Record<string, string>> = { 'kube-dns': 'coredns', 'kube-proxy': 'kube-proxy' };
+
+/** Returns the machine that runs the subject. An unscheduled pod has none. */
+export const machineOf = (subject: Subject): string | undefined => (subject.kind === 'pod' ? subject.pod.spec.nodeName : subject.machine);
+
+/** Returns the name of a container without its pod. */
+export const containerName = ({ name }: Lifecycle): string => name.split('/').at(-1)!;
+
+/** Returns the subject's lifecycles in the order of their buttons. */
+export function lifecyclesOf(subject: Subject, all: readonly Lifecycle[]): Lifecycle[] {
+  const find = (kind: Lifecycle['kind'], name?: string): Lifecycle[] =>
+    all.filter((each) => each.kind === kind && (name === undefined || each.name === name)).slice(-1);
+  if (subject.kind === 'machine') return find('machine');
+  if (subject.kind === 'container') return find('container', subject.name);
+  if (subject.kind === 'component') {
+    const { component } = subject;
+    return [...(component === 'etcd' ? find('etcd-member') : find('leader-election', component)), ...find('component', component)];
+  }
+  const { metadata, spec } = subject.pod;
+  const key = keyOf(subject.pod);
+  const component = metadata.namespace === 'kube-system' ? COMPONENT_BY_APP[metadata.labels?.['k8s-app'] ?? ''] : undefined;
+  return [
+    ...find('pod', key),
+    ...[...(spec.initContainers ?? []), ...spec.containers].flatMap(({ name }) => find('container', `${key}/${name}`)),
+    ...(component ? find('component', component) : []),
+  ];
+}
+
+/** Returns the exit code of a container's last attempt, if its history still has it. */
+const lastExitCode = ({ transitions }: Lifecycle): string | number | undefined =>
+  transitions.findLast(({ to }) => to === 'exited')?.detail?.['exitCode'];
+
+/** Returns whether a container or a component needs attention. Its chart then opens first. */
+export function isFailing(lifecycle: Lifecycle): boolean {
+  const { kind, state } = lifecycle;
+  if (kind === 'component') return state !== 'running';
+  return kind === 'container' && (state.endsWith('back-off') || (lastExitCode(lifecycle) ?? 0) !== 0);
+}
+
+/** A machine's own lifecycle is always current, because the lab runs it. Everything else depends on the machine, and pods on the kubelet. */
+export function caveatOf(subject: Subject, machine: MachineInfo | undefined): Caveat | undefined {
+  if (machineOf(subject) === undefined) return 'unscheduled';
+  if (!machine) return 'noMachine';
+  if (subject.kind === 'machine') return undefined;
+  if (machine.state === 'off' || machine.state === 'down') return 'off';
+  const caveat = (['booting', 'stuck', 'frozen'] as const).find((state) => isWithin(machine.state, state));
+  if (caveat || subject.kind === 'component') return caveat;
+  const kubelet = componentOf(machine, 'kubelet')?.state ?? 'stopped';
+  if (isWithin(kubelet, 'frozen')) return 'kubeletFrozen';
+  return ['starting', 'running', 'unready'].includes(kubelet) ? undefined : 'kubeletDown';
+}

@@ -1,0 +1,42 @@
+<!-- "Go back to here" and "Compare from here" for one step. -->
+<script lang="ts">
+  import { compareFrom, mayCompare } from '../../../state/fork.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { undoTexts } from '../../../i18n/en/undo.ts';
+  import { textOf } from '../../../i18n/text-of.ts';
+  import type { Step } from '../../../state/undo/history.svelte.ts';
+
+  const { step, onChoose }: { step: Step; onChoose: () => void } = $props();
+  const views = getViews();
+  const undo = $derived(views.lab.undo.loaded);
+  const texts = $derived(undoTexts());
+  const isPossible = $derived(!undo?.isBusy);
+
+  function choose(act: (chosen: Step) => unknown): void {
+    // The step may go with the menu or the mark that `onChoose` closes.
+    const chosen = step;
+    if (!isPossible) return;
+    onChoose();
+    act(chosen);
+  }
+
+  const compare = ({ snapshot, label }: Step) => compareFrom(views, { snapshot, origin: () => undoTexts().before(textOf(label)) });
+</script>
+
+<button
+  type="button"
+  class="verb"
+  title={texts.undoesFrom(textOf(step.label))}
+  aria-disabled={!isPossible}
+  onclick={() => choose((chosen) => undo?.goBack(chosen))}>{texts.goBack}</button
+>
+{#if mayCompare(views)}
+  <button type="button" class="verb" aria-disabled={!isPossible} onclick={() => choose(compare)}>{texts.compare}</button>
+{/if}
+
+<style>
+  [aria-disabled='true'] {
+    border-style: dashed;
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,15 @@
+<!-- What stands in here shows the moment that is chosen on the time bar, and the present while none is. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import ViewsAt from './views-at.svelte';
+
+  const { children }: { children: Snippet } = $props();
+  const { recording } = getViews().lab;
+</script>
+
+{#if recording.shown}
+  {#key recording.shown}<ViewsAt moment={recording.shown} {children} />{/key}
+{:else}
+  {@render children()}
+{/if}

@@ -1,0 +1,134 @@
+<!-- The time bar: its verbs, the true rate and the machines that hold time up, the marks, and the clock of what is shown. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import Lazy from '../../../components/lazy.svelte';
+  import { timeTexts } from '../../../i18n/en/time.ts';
+  import { clockText, dateText, rateText } from '../../../model/lab-clock.ts';
+  import { mustHideFault } from '../../../state/neutral.ts';
+  import TimeMarks from './time-marks.svelte';
+  import TimeVerbs from './time-verbs.svelte';
+
+  const loadPastVerbs = () => import('./past-verbs.svelte');
+  const loadUndoVerbs = () => import('./undo-verbs.svelte');
+
+  const { lab, page, parameters } = getViews();
+  const { recording } = lab;
+  const texts = $derived(timeTexts());
+  let bar: HTMLElement;
+  const isPaused = $derived(lab.clock.status.rate === 0);
+  const shownMs = $derived(Math.floor((recording.shown?.wallMs ?? lab.nowMs) / 1_000) * 1_000);
+  const pace = $derived.by(() => {
+    const { mode, rate, trueRate } = lab.clock.status;
+    if (isPaused && lab.clock.until.reached) return texts.next[lab.clock.until.reached].reached;
+    if (isPaused) return parameters.readonly ? texts.paused : '';
+    if (mode !== 'granted') return '';
+    if (lab.phase === 'booting') return texts.fastest(rateText(trueRate));
+    return rate > 1 && trueRate < rate * 0.9 ? texts.really(rateText(trueRate)) : '';
+  });
+  const told = $derived(
+    [pace, lab.clock.status.stuck.length > 0 ? texts.waitsFor(lab.clock.status.stuck.join(', ')) : ''].filter(Boolean).join(' · '),
+  );
+  const pausedAt = $derived(isPaused && !recording.shown ? texts.pausedAt(clockText(lab.nowMs)) : undefined);
+
+  // Only the map can show the past: whoever goes elsewhere is back in the present.
+  $effect(() => {
+    if (page.stage !== 'map' || page.isTerminalShown) recording.shown = undefined;
+  });
+
+  $effect(() => {
+    if (lab.lab && !parameters.readonly) lab.undo.start(lab, lab.lab, page.session !== undefined);
+  });
+
+  function comeBack(): void {
+    recording.shown = undefined;
+    bar.focus();
+  }
+
+  function takeKey(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && recording.shown) comeBack();
+    // On a control, Space is that control's.
+    if (event.key !== ' ' || event.target !== bar || event.repeat || parameters.readonly || recording.shown) return;
+    event.preventDefault();
+    void lab.clock.setPaused(!isPaused);
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Space and Escape only add to the buttons) -->
+<section class="time" aria-label={texts.title} title={pausedAt} tabindex="-1" data-pane bind:this={bar} onkeydown={takeKey}>
+  <div class="controls">
+    {#if recording.shown}<div><Lazy load={loadPastVerbs} /></div>{/if}
+    <div class:absent={recording.shown}>
+      {#if !parameters.readonly}<TimeVerbs />{/if}
+      {#if lab.undo.loaded}<Lazy load={loadUndoVerbs} />{/if}
+      <span class="told" role="status">{told}<span class="visually-hidden">&nbsp;{pausedAt}</span></span>
+    </div>
+  </div>
+  <div class="strip">
+    {#if !mustHideFault(page)}<TimeMarks />{/if}
+  </div>
+  {#if lab.lab}<div><time datetime={new Date(shownMs).toISOString()} title={dateText(shownMs)}>{clockText(shownMs)}</time></div>{/if}
+</section>
+
+<style>
+  .time {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    min-height: var(--time);
+    padding: 3px var(--s3);
+    border-top: 1px solid var(--line);
+    background: var(--panel);
+    white-space: nowrap;
+    outline-offset: -2px;
+  }
+  .time :global(.verb) {
+    min-height: 26px;
+    padding: 2px var(--s2);
+  }
+  .controls {
+    display: grid;
+    min-width: 0;
+  }
+  .controls > div {
+    grid-area: 1 / 1;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) 6px;
+    min-width: 0;
+  }
+  /* They keep their room, so that no mark moves away from under the pointer. */
+  .absent {
+    visibility: hidden;
+  }
+  .told {
+    flex: 1 1 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+  .strip {
+    flex: 1 0 24px;
+  }
+  /* A fixed box, so that the next second doesn't lay out the page again. */
+  time {
+    display: block;
+    width: 7.2ch;
+    height: 1lh;
+    contain: size layout;
+    font-variant-numeric: tabular-nums;
+  }
+  @container page (max-width: 599.98px) {
+    .time {
+      flex-wrap: wrap;
+    }
+    .controls > div {
+      gap: var(--s1);
+    }
+    .told {
+      flex-basis: auto;
+    }
+  }
+</style>

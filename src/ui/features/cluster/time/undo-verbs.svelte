@@ -1,0 +1,88 @@
+<!-- Undo, Redo and the history on the time bar, and what the last of them did. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { undoTexts } from '../../../i18n/en/undo.ts';
+  import HistoryMenu from './history-menu.svelte';
+  import { stepsText } from '../../../state/undo/undo.svelte.ts';
+
+  /** In real time. */
+  const SHOWN_MS = { result: 5_000, warning: 12_000 };
+
+  const { lab } = getViews();
+  const undo = $derived(lab.undo.loaded);
+  const texts = $derived(undoTexts());
+  const last = $derived(undo?.history.steps.at(-1));
+  const undone = $derived(undo?.history.undone.at(-1));
+  const undoName = $derived(last ? texts.undoStep(stepsText([last])) : texts.nothingToUndo);
+  const redoName = $derived(undone ? texts.redoStep(stepsText(undone.steps)) : texts.nothingToRedo);
+  const message = $derived(undo?.isBusy || lab.isRestoring ? texts.restoring : undo?.outcome?.text());
+
+  $effect(() => {
+    if (!undo?.outcome) return;
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    const timer = setTimeout(() => (undo.outcome = undefined), undo.outcome.isWarning ? SHOWN_MS.warning : SHOWN_MS.result);
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    return () => clearTimeout(timer);
+  });
+</script>
+
+<!-- The buttons are never disabled outright, or they would lose the focus. -->
+<button
+  type="button"
+  class="verb"
+  aria-label={texts.undo}
+  title={undoName}
+  aria-disabled={!last || undo?.isBusy}
+  onclick={() => undo?.goBack()}
+>
+  <span aria-hidden="true">↶</span>
+  <span class="word">{texts.undo}</span>
+</button>
+<button
+  type="button"
+  class="verb"
+  aria-label={texts.redo}
+  title={redoName}
+  aria-disabled={!undone || undo?.isBusy}
+  onclick={() => undo?.redo()}
+>
+  <span aria-hidden="true">↷</span>
+  {#if undone}<span class="word">{texts.redo}</span>{/if}
+</button>
+<HistoryMenu />
+<div role="status">
+  {#if message}<p class:warning={undo?.outcome?.isWarning}>{message}</p>{/if}
+</div>
+
+<style>
+  [aria-disabled='true'] {
+    border-style: dashed;
+    color: var(--ink-soft);
+  }
+  div {
+    position: absolute;
+    inset: auto var(--s3) calc(100% + var(--s2));
+    z-index: 3;
+    display: flex;
+    justify-content: end;
+    pointer-events: none;
+  }
+  p {
+    padding: var(--s1) var(--s3);
+    border: 1px solid var(--line-control);
+    border-left: 3px solid var(--accent);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+    box-shadow: var(--shadow);
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  .warning {
+    border-left-color: var(--warn);
+  }
+  @container page (max-width: 599.98px) {
+    .word {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,39 @@
+<!-- The button that ends the exam, and its question, which lists what is still flagged, untouched or unsaved. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import QuestionDialog from '../../../components/question-dialog.svelte';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import { openFilesOf } from '../../workbench/workspace/open-files.svelte.ts';
+  import { ExamView } from './exam-view.svelte.ts';
+
+  const { isMain = false }: { isMain?: boolean } = $props();
+  const views = getViews();
+  const view = new ExamView(views);
+  const files = openFilesOf(views);
+  const texts = $derived(examTexts().sitting);
+  let isAsking = $state(false);
+
+  function line(key: 'isBegun' | 'isFlagged', value: boolean, text: (places: string) => string): string[] {
+    const places = view.running?.items.flatMap((item, at) => ((item[key] ?? false) === value ? at + 1 : [])) ?? [];
+    return places.length > 0 ? [text(places.join(', '))] : [];
+  }
+
+  const question = $derived({
+    title: texts.endTitle,
+    lines: [
+      texts.endMeans,
+      ...line('isBegun', false, view.running?.kind === 'architecture' ? texts.endUnanswered : texts.endUnvisited),
+      ...line('isFlagged', true, texts.endFlagged),
+      ...files.examDrafts.map(({ name, task }) => texts.endUnsaved(name, task)),
+    ],
+    answers: [{ id: 'end', label: texts.confirmEnd, isDestructive: true }],
+  });
+
+  function onClose(answer: string): void {
+    isAsking = false;
+    if (answer) void view.exam.end();
+  }
+</script>
+
+<button type="button" class="verb" class:main={isMain} onclick={() => (isAsking = true)}>{texts.end}</button>
+{#if isAsking}<QuestionDialog {question} {onClose} />{/if}

@@ -1,0 +1,71 @@
+<!-- An exam's current task, in the lesson column's place. It has no hints and no checks. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import './exam.css';
+  import type { ExamRecord, OpenTask } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import FailureText from '../../../components/failure-text.svelte';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import TaskText from '../task/task-text.svelte';
+  import ExamPlaces from './exam-places.svelte';
+  import ExamProblem from './exam-problem.svelte';
+  import ExamSteps from './exam-steps.svelte';
+  import { ExamView } from './exam-view.svelte.ts';
+
+  const views = getViews();
+  const view = new ExamView(views);
+  const texts = $derived(examTexts().sitting);
+  const record = $derived(view.running);
+  const isReady = $derived(view.exam.clusters.readyAt === record?.at);
+  /** For a moment after a move, the open task is still the previous one. */
+  const taskOf = ({ items, at }: ExamRecord, open: OpenTask | undefined) => (open?.task.id === items[at]!.id ? open.task : undefined);
+</script>
+
+{#if record}
+  {@const task = taskOf(record, views.page.task)}
+  <section class="lesson-column" aria-label={examTexts().kinds[record.kind]} data-pane data-phase={isReady ? 'working' : 'preparing'}>
+    <div class="head"><ExamPlaces {record} /></div>
+    {#key record.at}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long task) -->
+      <div class="lesson-body" tabindex="0">
+        <ExamProblem />
+        {#if view.exam.clusters.lostAt === record.at}<p class="lesson-note" role="alert">{texts.lost}</p>{/if}
+        {#if view.exam.failure}
+          <p class="lesson-note" role="alert"><FailureText text={texts.notOpened(view.exam.failure)} /></p>
+          <button type="button" class="verb lesson-verb" onclick={() => view.exam.resume()}>{texts.retry}</button>
+        {/if}
+        {#if task}<div><TaskText {task} note={texts.weight(Math.round(record.items[record.at]!.weight))} /></div>{/if}
+        <p class="soft rule">{texts.rule}</p>
+      </div>
+    {/key}
+    <div role="status">
+      {#if isReady}<span class="visually-hidden">{task?.title}</span>
+      {:else if !view.exam.failure}<p class="lesson-note calm">{texts.preparing}</p>{/if}
+    </div>
+    <div class="foot"><ExamSteps {record} next={texts.nextTask} /></div>
+  </section>
+{/if}
+
+<style>
+  .head,
+  .foot {
+    padding: 10px var(--lesson-side);
+    border-bottom: 1px solid var(--line-soft);
+  }
+  .foot {
+    border-top: 1px solid var(--line);
+    border-bottom: 0;
+  }
+  .lesson-body {
+    display: flex;
+    flex-direction: column;
+    outline-offset: -2px;
+  }
+  .rule {
+    margin-top: auto;
+    padding-top: var(--s4);
+  }
+  .calm {
+    margin: 0;
+  }
+</style>

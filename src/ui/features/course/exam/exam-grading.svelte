@@ -1,0 +1,37 @@
+<!-- Shows how far the grading has come, and offers a way past a task that can't be graded. -->
+<script lang="ts">
+  import { deadlineOf, type ExamRecord } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import FailureText from '../../../components/failure-text.svelte';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import ExamProblem from './exam-problem.svelte';
+  import { ExamView } from './exam-view.svelte.ts';
+
+  const { record }: { record: ExamRecord } = $props();
+  const view = new ExamView(getViews());
+  const texts = $derived(examTexts().grading);
+  const count = $derived(record.items.length);
+  const done = $derived(record.items.filter(({ points }) => points !== undefined).length);
+  const progress = $derived(texts.progress(Math.min(done + 1, count), count));
+</script>
+
+<ExamProblem />
+<div class="home-card" data-grading>
+  <h2 tabindex="-1" {@attach (heading) => heading.focus()}>{record.endedMs === deadlineOf(record) ? texts.timeUp : texts.ended}</h2>
+  <progress max={count} value={done} aria-label={progress}></progress>
+  {#if view.exam.failure}
+    <p class="lesson-note" role="alert"><FailureText text={texts.failed(done + 1, view.exam.failure)} /></p>
+    <div class="exam-row">
+      <button type="button" class="verb main" onclick={() => view.exam.resume()}>{examTexts().sitting.retry}</button>
+      <button type="button" class="verb" onclick={() => view.exam.skip()}>{texts.skip}</button>
+    </div>
+  {:else}<p role="status">{progress}</p>{/if}
+</div>
+
+<style>
+  progress {
+    width: 100%;
+    height: 28px;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,73 @@
+<!-- Where the learner is in the exam: the flag, and a button for each task or question. -->
+<script lang="ts">
+  import type { ExamRecord } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { ExamView } from './exam-view.svelte.ts';
+
+  const { record }: { record: ExamRecord } = $props();
+  const view = new ExamView(getViews());
+  const texts = $derived(examTexts().sitting);
+  const isTest = $derived(record.kind === 'architecture');
+  const placeOf = (at: number): string => (isTest ? homeTexts().quiz.place : texts.task)(at + 1, record.items.length);
+</script>
+
+<div class="exam-row apart">
+  <b>{placeOf(record.at)}</b>
+  <button type="button" class="verb flag" aria-pressed={record.items[record.at]!.isFlagged === true} onclick={() => view.exam.toggleFlag()}>
+    <span aria-hidden="true">{record.items[record.at]!.isFlagged ? '⚑' : '⚐'}</span>
+    {texts.flag}
+  </button>
+</div>
+<div class="places">
+  {#each record.items as { isBegun, isFlagged }, at (at)}
+    <button
+      type="button"
+      class:begun={isBegun}
+      class:flagged={isFlagged}
+      aria-current={at === record.at ? 'step' : undefined}
+      aria-label={[placeOf(at), isBegun && (isTest ? texts.answered : texts.visited), isFlagged && texts.flagged]
+        .filter(Boolean)
+        .join(', ')}
+      onclick={() => view.exam.go(at)}>{isFlagged ? '⚑ ' : ''}{at + 1}</button
+    >
+  {/each}
+</div>
+
+<style>
+  .exam-row .flag {
+    min-height: 28px;
+  }
+  .places {
+    display: grid;
+    grid-template-columns: repeat(var(--places, 8), 1fr);
+    gap: 5px;
+    margin-top: var(--s2);
+    font-size: var(--text-small);
+  }
+  .places button {
+    min-height: 28px;
+    padding: 0;
+    border: 1px dashed var(--line-control);
+    border-radius: var(--radius-cell);
+    background: none;
+    white-space: nowrap;
+  }
+  .places .begun {
+    border-style: solid;
+    background: var(--line-soft);
+  }
+  .places .flagged,
+  .flag[aria-pressed='true'] {
+    border-color: var(--warn);
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+  .places [aria-current] {
+    border: 2px solid var(--accent);
+    background: var(--accent-soft);
+    color: var(--accent);
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,75 @@
+<!-- A finished exam: the score, and beside it each task or question that lost points. -->
+<script lang="ts">
+  import type { ExamRecord } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import { PathView } from '../../../state/course/path-view.svelte.ts';
+  import ExamScore from './exam-score.svelte';
+  import { ExamView } from './exam-view.svelte.ts';
+  import ResultItem from './result-item.svelte';
+
+  const { record }: { record: ExamRecord } = $props();
+  const views = getViews();
+  const view = new ExamView(views);
+  const path = new PathView(views);
+  const texts = $derived(examTexts().result);
+  const all = $derived([...record.items.keys()]);
+  const lost = $derived(all.filter((at) => record.items[at]!.points !== record.items[at]!.of));
+  let isAllShown = $state(false);
+</script>
+
+{#if view.exam.results.problem}<p class="lesson-note" role="status">{examTexts().start.resultsNotKept(view.exam.results.problem)}</p>{/if}
+<div class="result">
+  <ExamScore {record} />
+  <div class="home-card items">
+    <header class="exam-row apart">
+      <h2>{texts.lost}</h2>
+      <span class="switch">
+        <button type="button" aria-pressed={!isAllShown} onclick={() => (isAllShown = false)}>{texts.toRevisit(lost.length)}</button>
+        <button type="button" aria-pressed={isAllShown} onclick={() => (isAllShown = true)}>{texts.all(all.length)}</button>
+      </span>
+    </header>
+    {#each isAllShown ? all : lost as at (at)}
+      <ResultItem {path} {record} {at} isFirst={at === lost[0]} />
+    {:else}<p class="soft">{texts.nothingLost}</p>{/each}
+  </div>
+</div>
+
+<style>
+  .result {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: 20px;
+  }
+  .items {
+    gap: 0;
+    padding: 0;
+  }
+  header,
+  .soft {
+    padding: var(--s3) 20px;
+  }
+  .switch {
+    display: flex;
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+  }
+  button {
+    min-height: 30px;
+    padding: 0 10px;
+    border: 1px solid transparent;
+    border-radius: inherit;
+    background: none;
+  }
+  [aria-pressed='true'] {
+    border-color: var(--line-control);
+    background: var(--panel);
+    font-weight: 700;
+  }
+  @container page (min-width: 900px) {
+    .result {
+      grid-template-columns: minmax(300px, 5fr) minmax(0, 9fr);
+    }
+  }
+</style>

@@ -1,0 +1,65 @@
+<!-- What an exam shows without a cluster, at `#practice/exam`: the test, the grading and the result. `exam/START` is an earlier result. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import '../styles/path.css';
+  import './exam.css';
+  import { getViews } from '../../../state/context.ts';
+  import FailureText from '../../../components/failure-text.svelte';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import ExamGrading from './exam-grading.svelte';
+  import ExamQuestion from './exam-question.svelte';
+  import ExamResult from './exam-result.svelte';
+  import ExamStart from './exam-start.svelte';
+  import { ExamView } from './exam-view.svelte.ts';
+
+  const views = getViews();
+  const { page } = views;
+  const view = new ExamView(views);
+  const [, start] = $derived(page.topic.split('/'));
+  const open = $derived(view.exam.isOpen && !start ? view.running : undefined);
+  const result = $derived.by(() => {
+    const { all } = view.exam.results;
+    return start ? all.find(({ startedMs }) => `${startedMs}` === start) : view.running ? undefined : all[0];
+  });
+</script>
+
+<div class="exam" class:wide={result}>
+  {#if result}{#key result.startedMs}<ExamResult record={result} />{/key}
+  {:else if open?.endedMs !== undefined}<ExamGrading record={open} />
+  {:else if open?.kind === 'architecture'}<ExamQuestion record={open} />
+  {:else}
+    <p class="exam-row" hidden={page.isExam}>
+      <button type="button" class="link" onclick={() => page.go('practice')}
+        ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
+      >
+    </p>
+    <h2>{examTexts().start.title}</h2>
+    {#if view.exam.failure}<p class="lesson-note" role="alert">
+        <FailureText text={examTexts().sitting.notOpened(view.exam.failure)} />
+      </p>{/if}
+    <ExamStart />
+  {/if}
+</div>
+
+<style>
+  .exam {
+    max-width: 800px;
+    margin: 0 auto;
+  }
+  [hidden] {
+    display: none;
+  }
+  .wide {
+    max-width: none;
+  }
+  h2 {
+    margin-bottom: var(--s2);
+  }
+  .exam :global([tabindex='-1']) {
+    outline: none;
+  }
+  .exam :global(:is(legend, label, summary, p) code) {
+    font: 0.9em var(--mono);
+  }
+</style>

@@ -1,0 +1,102 @@
+<!-- The exams in the Practice view: the one that is running or the three that can be started, and the earlier results. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import '../styles/path.css';
+  import './exam.css';
+  import { untrack } from 'svelte';
+  import { EXAM_MINUTES, examScore, type ExamKind } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import QuestionDialog from '../../../components/question-dialog.svelte';
+  import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import ExamClock from './exam-clock.svelte';
+  import { ExamView, TEST_QUESTIONS } from './exam-view.svelte.ts';
+
+  const views = getViews();
+  const { page, parameters } = views;
+  const view = new ExamView(views);
+  const { kinds, start: texts, result, sitting } = $derived(examTexts());
+  const about = $derived({ ...texts, architecture: texts.architecture(TEST_QUESTIONS.length, EXAM_MINUTES.architecture) });
+  // eslint-disable-next-line no-restricted-globals -- an exam's date is the reader's, not the lab's
+  const dates = $derived(new Intl.DateTimeFormat(activeLanguage(), { dateStyle: 'medium', timeStyle: 'short' }));
+  const id = $props.id();
+  let isDiscarding = $state(false);
+
+  const refresh = (): void => page.course?.exam.refresh();
+  $effect(() => untrack(refresh));
+
+  function onClose(answer: string): void {
+    isDiscarding = false;
+    if (answer) void view.exam.discard().then(() => page.go('practice'));
+  }
+</script>
+
+<svelte:window onfocus={refresh} />
+
+{#if page.course}
+  {#if view.running}
+    {@const isOver = view.exam.leftMs === 0}
+    <div class="home-card" data-exam="running">
+      <div class="exam-row apart">
+        <h3>{kinds[view.running.kind]}</h3>
+        {#if !isOver}<ExamClock />{/if}
+      </div>
+      <p class="soft">{view.exam.hasMoved ? texts.moved : isOver ? texts.ended : texts.running}</p>
+      {#if view.exam.problem}<p class="lesson-note" role="status">{sitting.notKept(view.exam.problem)}</p>{/if}
+      <div class="exam-row">
+        <button type="button" class="verb main" disabled={parameters.readonly} onclick={() => view.resume()}
+          >{isOver ? texts.grade : texts.resume}</button
+        >
+        <button type="button" class="verb" disabled={parameters.readonly} onclick={() => (isDiscarding = true)}>{texts.discard}</button>
+      </div>
+    </div>
+  {:else}
+    <div class="home-cards">
+      {#each Object.keys(EXAM_MINUTES) as ExamKind[] as kind (kind)}
+        <div class="home-card" data-exam={kind}>
+          <h3 id="{id}-{kind}">{kinds[kind]}</h3>
+          <p class="soft about">{about[kind]}</p>
+          <div class="exam-row">
+            <button
+              type="button"
+              class="verb"
+              aria-describedby="{id}-{kind}"
+              disabled={parameters.readonly}
+              onclick={() => view.start(kind)}>{texts.begin}</button
+            >
+          </div>
+        </div>
+      {/each}
+    </div>
+    <p class="soft rule" role="status">{view.isStarting ? texts.drawing : texts.rule}</p>
+  {/if}
+  {#if view.exam.results.all.length > 0}
+    {#if view.exam.results.problem}<p class="lesson-note" role="status">{texts.resultsNotKept(view.exam.results.problem)}</p>{/if}
+    <details class="lesson-more rule">
+      <summary>{texts.earlier} ({view.exam.results.all.length})</summary>
+      {#each view.exam.results.all as record (record.startedMs)}
+        {@const { percent, isPassed } = examScore(record)}
+        <p class="exam-row">
+          <button type="button" class="link" onclick={() => page.go('practice', `exam/${record.startedMs}`)}
+            >{kinds[record.kind]}, {dates.format(record.startedMs)}</button
+          >
+          <span class="exam-tone" class:good={isPassed}>{result.percent(percent)} · {isPassed ? result.passed : result.failed}</span>
+        </p>
+      {/each}
+    </details>
+  {/if}
+{/if}
+{#if isDiscarding}
+  {@const answers = [{ id: 'discard', label: texts.confirmDiscard, isDestructive: true }]}
+  <QuestionDialog question={{ title: texts.discardTitle, lines: [texts.discardMeans], answers }} {onClose} />
+{/if}
+
+<style>
+  .about {
+    flex: 1;
+    margin-bottom: var(--s1);
+  }
+  .rule {
+    margin-top: var(--s2);
+  }
+</style>

@@ -1,0 +1,20 @@
+<!-- Previous and Next. At the last task or question, the way forward is to end the exam. -->
+<script lang="ts">
+  import type { ExamRecord } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import EndExam from './end-exam.svelte';
+  import { ExamView } from './exam-view.svelte.ts';
+
+  const { record, next }: { record: ExamRecord; next: string } = $props();
+  const view = new ExamView(getViews());
+</script>
+
+<div class="exam-row apart">
+  <button type="button" class="verb" disabled={record.at === 0} onclick={() => view.exam.go(record.at - 1)}
+    >{examTexts().sitting.previous}</button
+  >
+  {#if record.at + 1 < record.items.length}
+    <button type="button" class="verb main" onclick={() => view.exam.go(record.at + 1)}>{next} <span aria-hidden="true">→</span></button>
+  {:else}<EndExam isMain />{/if}
+</div>

@@ -1,0 +1,73 @@
+/** The learner's exams as components read them. `course.exam` announces its changes through the course. */
+import type { Course, ExamKind, ExamRecord } from '#lessons';
+import type { Views } from '../../../state/context.ts';
+import { examTexts } from '../../../i18n/en/exam.ts';
+import { homeTexts } from '../../../i18n/en/home.ts';
+import { learnTexts } from '../../../i18n/en/learn.ts';
+import { reasonOf } from '../../../i18n/reason-of.ts';
+import { mayLeaveTask } from '../../../state/course/leave-task.ts';
+import { QUESTIONS, type Question, type QuizPart } from '../quiz/questions.ts';
+
+/** The architecture test asks the questions of all quizzes. */
+export const TEST_QUESTIONS: readonly (Question & { readonly group: QuizPart })[] = Object.entries(QUESTIONS).flatMap(([part, questions]) =>
+  questions.map((question) => ({ ...question, group: part as QuizPart })),
+);
+
+/** Undefined if a later version of the lab has dropped the question. */
+export const questionOf = (id: string): Question | undefined => TEST_QUESTIONS.find((question) => question.id === id);
+
+/** The name of a task's domain, or of the part that a question comes from. */
+export function groupName({ kind }: ExamRecord, group: string): string {
+  const domains: Readonly<Record<string, string>> = learnTexts().end.domains;
+  return (kind === 'architecture' ? homeTexts().parts[group as QuizPart]?.title : domains[group]) ?? group;
+}
+
+/** Components that use it are shown only once the course has loaded. */
+export class ExamView {
+  readonly #views: Views;
+  isStarting = $state(false);
+
+  constructor(views: Views) {
+    this.#views = views;
+  }
+
+  get course(): Course {
+    void this.#views.page.courseChanges;
+    return this.#views.page.course!;
+  }
+
+  /** It's always the same object, so read its fields here instead of keeping it in a `$derived`. */
+  get exam(): Course['exam'] {
+    return this.course.exam;
+  }
+
+  get running(): ExamRecord | undefined {
+    return this.exam.running;
+  }
+
+  async start(kind: ExamKind): Promise<void> {
+    if (!(await mayLeaveTask(this.#views)) || this.isStarting) return;
+    this.isStarting = true;
+    try {
+      await this.exam.start(kind, TEST_QUESTIONS);
+    } catch (error) {
+      this.#views.lab.notify(() => examTexts().start.notStarted(reasonOf(error)), 'bad');
+    }
+    this.isStarting = false;
+    this.#showWithoutCluster();
+  }
+
+  async resume(): Promise<void> {
+    const { page } = this.#views;
+    if (page.task?.isExam) return page.showLesson();
+    if (!(await mayLeaveTask(this.#views))) return;
+    page.go('practice', 'exam');
+    await this.exam.resume();
+  }
+
+  /** A task's cluster brings its own view to the front. */
+  #showWithoutCluster(): void {
+    const { page } = this.#views;
+    if (this.exam.isOpen && !page.task?.isExam) page.go('practice', 'exam');
+  }
+}

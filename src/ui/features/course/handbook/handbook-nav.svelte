@@ -1,0 +1,133 @@
+<!-- The handbook's search field and its list of pages. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { addressOf } from '../../../state/router/route.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { handbookTexts } from './pages.ts';
+  import { queryOf, searchTopic } from '../../../state/router/handbook-topics.ts';
+
+  const { titles, current }: { titles: Readonly<Record<string, string>>; current: string } = $props();
+  const { page } = getViews();
+  const texts = $derived(homeTexts().handbook);
+  /** The page to come back to when the field is cleared. */
+  let beforeSearch = '';
+
+  /** A search is one entry in the browser's history, however many keys it takes. */
+  function search(query: string): void {
+    const wasSearching = queryOf(page.topic) !== '';
+    if (!wasSearching) beforeSearch = page.topic;
+    page.topic = searchTopic(query) || beforeSearch;
+    if (wasSearching) history.replaceState(history.state, '', addressOf(page));
+  }
+</script>
+
+<nav aria-label={handbookTexts().contents}>
+  {#if page.lesson && !page.isOneColumn}
+    <button type="button" class="link back" onclick={() => page.showLesson()}
+      ><span aria-hidden="true">‹</span> {learnTexts().lesson.back}</button
+    >
+  {/if}
+  <p class="title">{texts.title}</p>
+  <input
+    type="search"
+    aria-label={texts.search}
+    placeholder={texts.search}
+    maxlength="100"
+    bind:value={() => queryOf(page.topic), search}
+  />
+  <ul>
+    {#each Object.entries(titles) as [id, title] (id)}
+      <li><a href="#handbook/{id}" aria-current={id === current ? 'page' : undefined}>{title}</a></li>
+    {/each}
+  </ul>
+  <select aria-label={handbookTexts().contents} bind:value={() => current, (id) => page.go('handbook', id)}>
+    <option value="" hidden>{handbookTexts().contents}</option>
+    {#each Object.entries(titles) as [id, title] (id)}<option value={id}>{title}</option>{/each}
+  </select>
+  <button type="button" class="verb" onclick={() => print()}>{handbookTexts().print}</button>
+</nav>
+
+<style>
+  nav {
+    flex: none;
+    width: 230px;
+    padding: 20px var(--s4);
+    overflow: auto;
+    border-right: 1px solid var(--line);
+    background: var(--bg);
+  }
+  .back {
+    grid-column: 1 / -1;
+    justify-self: start;
+    min-height: 24px;
+  }
+  .title {
+    margin-bottom: var(--s2);
+    font-size: 17px;
+    font-weight: 700;
+  }
+  input,
+  select {
+    width: 100%;
+    min-height: 36px;
+    padding: 0 var(--s2);
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+  }
+  select {
+    display: none;
+  }
+  ul {
+    margin: var(--s3) 0;
+    padding: 0;
+    list-style: none;
+  }
+  a {
+    display: block;
+    padding: 6px var(--s2);
+    border-radius: var(--radius-small);
+    color: inherit;
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
+  }
+  a[aria-current] {
+    background: var(--accent-soft);
+    color: var(--accent);
+    font-weight: 600;
+  }
+  @container handbook (max-width: 799.98px) {
+    nav {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
+      gap: var(--s2);
+      width: 100%;
+      padding: var(--s2) var(--s4);
+      border-right: 0;
+      border-bottom: 1px solid var(--line);
+    }
+    .title,
+    ul {
+      display: none;
+    }
+    select {
+      display: block;
+    }
+  }
+  @container handbook (max-width: 479.98px) {
+    nav {
+      grid-template-columns: minmax(0, 1fr) auto;
+    }
+    input {
+      grid-column: 1 / -1;
+    }
+  }
+  @media print {
+    nav {
+      display: none !important;
+    }
+  }
+</style>

@@ -1,0 +1,31 @@
+<!-- One page of the handbook: its sections, each with links to its lessons and to the official docs. -->
+<script lang="ts">
+  import type { LessonHead } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { READING } from '../../../i18n/handbook-reading.ts';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import DocsLink from '../../inspect/glossary/docs-link.svelte';
+  import HandbookBlock from './handbook-block.svelte';
+  import type { PageTexts } from '../../../i18n/handbook-pages.ts';
+  import { handbookTexts } from './pages.ts';
+
+  const { id, texts, heads }: { id: string; texts: PageTexts; heads: readonly LessonHead[] } = $props();
+  const views = getViews();
+</script>
+
+<h2 data-topic={id} tabindex="-1">{texts.title}</h2>
+{#each Object.entries(texts.sections) as [section, [title, ...blocks]] (section)}
+  {@const reading = READING[`${id}/${section}`]}
+  {@const lessons = (reading?.lessons ?? []).flatMap((lesson) => heads.find((head) => head.id === lesson) ?? [])}
+  <h3 data-topic="{id}/{section}" tabindex="-1">{title}</h3>
+  {#each blocks as block, at (at)}<HandbookBlock {block} />{/each}
+  {#if reading?.lessons}
+    <p class="handbook-links">
+      {handbookTexts().lessons}
+      {#each lessons as lesson (lesson.id)}
+        <button type="button" class="link" disabled={!views.lab.lab} onclick={() => openLesson(views, lesson.id)}>{lesson.title}</button>
+      {/each}
+    </p>
+  {/if}
+  {#if reading}<p class="handbook-links">{handbookTexts().docs} <DocsLink title={reading.docs[0]} docs={reading.docs[1]} /></p>{/if}
+{/each}

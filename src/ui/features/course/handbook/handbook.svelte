@@ -1,0 +1,68 @@
+<!-- The handbook: a page, all pages, or the results of a search, as the URL's topic says. It doesn't need a cluster. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import './handbook.css';
+  import type { LessonHead } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import GlossaryPage from './glossary-page.svelte';
+  import HandbookNav from './handbook-nav.svelte';
+  import HandbookPage from './handbook-page.svelte';
+  import { activePages, handbookTexts } from './pages.ts';
+  import SearchResults from './search-results.svelte';
+  import { queryOf } from '../../../state/router/handbook-topics.ts';
+
+  const { lab, page } = getViews();
+  const texts = $derived(handbookTexts());
+  const pages = $derived(activePages());
+  const titles: Readonly<Record<string, string>> = $derived({
+    ...Object.fromEntries(Object.entries(pages).map(([id, { title }]) => [id, title])),
+    glossary: texts.glossary,
+    all: texts.all,
+  });
+  const ids = $derived(Object.keys(titles));
+  const query = $derived(queryOf(page.topic));
+  const requested = $derived(page.topic.split('/')[0] || ids[0]!);
+  const current = $derived(query ? '' : ids.includes(requested) ? requested : ids[0]!);
+  const next = $derived(ids.slice(1, -1)[ids.indexOf(current)]);
+  let heads = $state.raw<readonly LessonHead[]>([]);
+  let article: HTMLElement;
+
+  // The lessons are a large download, and only their titles are needed, so the text doesn't wait for them.
+  $effect(() => {
+    const language = activeLanguage();
+    import('#lessons')
+      .then(({ lessonHeads }) => lessonHeads(language))
+      .then((loaded) => language === activeLanguage() && (heads = loaded))
+      .catch((error: unknown) => lab.notify(() => frameTexts().notLoaded(reasonOf(error)), 'bad'));
+  });
+  $effect(() => {
+    const { topic } = page;
+    const target = [...article.querySelectorAll<HTMLElement>('[data-topic]')].find(({ dataset }) => dataset.topic === topic);
+    article.scrollTop = target && topic.includes('/') ? target.offsetTop - 16 : 0;
+    // Someone who is typing a query or choosing a page keeps the focus.
+    if (article.parentElement?.querySelector('input:focus,select:focus')) return;
+    (target ?? article.querySelector('h2'))?.focus({ preventScroll: true });
+  });
+</script>
+
+<section class="handbook" aria-label={homeTexts().handbook.title} data-pane>
+  <div>
+    <HandbookNav {titles} {current} />
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
+    <article tabindex="0" bind:this={article}>
+      {#if query}<SearchResults {query} />{:else}
+        {#if requested !== current}<p class="soft" role="status">{texts.unknown}</p>{/if}
+        {#each Object.entries(pages) as [id, pageTexts] (id)}
+          {#if current === id || current === 'all'}<HandbookPage {id} texts={pageTexts} {heads} />{/if}
+        {/each}
+        {#if current === 'glossary' || current === 'all'}<GlossaryPage />{/if}
+        {#if next}<p class="handbook-next">{texts.next} <a class="link" href="#handbook/{next}">{titles[next]}</a></p>{/if}
+        <p class="handbook-made soft">{texts.made}</p>
+      {/if}
+    </article>
+  </div>
+</section>

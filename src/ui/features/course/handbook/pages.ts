@@ -1,0 +1,24 @@
+/** The handbook's pages and texts in the page's language. Both languages load together, and only with the handbook. */
+import { german as germanChapter } from '../../../i18n/de/handbook-chapter.ts';
+import { german as germanReference } from '../../../i18n/de/handbook-reference.ts';
+import { german } from '../../../i18n/de/handbook.ts';
+import { english as englishChapter } from '../../../i18n/en/handbook-chapter.ts';
+import { english as englishReference } from '../../../i18n/en/handbook-reference.ts';
+import { english } from '../../../i18n/en/handbook.ts';
+import { inActiveLanguage } from '../../../i18n/languages.ts';
+import type { HandbookBlock, PageTexts } from '../../../i18n/handbook-pages.ts';
+
+export type Pages = Readonly<Record<string, PageTexts>>;
+
+/** In reading order, without the glossary. */
+export const activePages = (): Pages =>
+  inActiveLanguage<Pages>({ en: { ...englishChapter, ...englishReference }, de: { ...germanChapter, ...germanReference } });
+
+export const handbookTexts = (): typeof english => inActiveLanguage({ en: english, de: german });
+
+/** Every text of a block, with its marks. */
+export function stringsOf(block: HandbookBlock): readonly string[] {
+  if (typeof block === 'string') return [block];
+  if ('pairs' in block) return block.pairs.map(([name, says]) => `${name}: ${says}`);
+  return 'figure' in block ? [block.caption] : Object.values<string | readonly (string | readonly string[])[]>(block).flat(2);
+}

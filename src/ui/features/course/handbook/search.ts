@@ -1,0 +1,81 @@
+/** Searches the handbook's sections and the glossary. It finds the start of a word, and forgives a typo if nothing else matches. */
+import MiniSearch from 'minisearch';
+import { headingOf, type Glossary } from '../../inspect/glossary/glossary.ts';
+import { stringsOf, type Pages } from './pages.ts';
+import { termTopic } from '../../../state/router/handbook-topics.ts';
+
+const RESULTS_MAX = 20;
+const QUERY_LENGTH_MAX = 100;
+
+interface Entry {
+  /** Its topic. */
+  readonly id: string;
+  readonly page: string;
+  readonly title: string;
+  /** The words that it's mainly about. */
+  readonly names: string;
+  readonly texts: readonly string[];
+}
+
+interface SearchTexts {
+  readonly glossary: string;
+  readonly fillers: string;
+}
+
+export interface Found {
+  readonly topic: string;
+  readonly page: string;
+  readonly title: string;
+  /** The paragraph or list item that matches best. */
+  readonly excerpt: string;
+}
+
+/** Ignores case, accents and umlauts. */
+const normalized = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+
+function entriesOf(pages: Pages, glossary: Glossary, glossaryTitle: string): Entry[] {
+  const terms = Object.entries(glossary).map(([id, definition]): Entry => {
+    const [names, says] = definition;
+    return { id: termTopic(id), page: glossaryTitle, title: headingOf(definition), names: `${names.join(' ')} ${id}`, texts: [says] };
+  });
+  const sections = Object.entries(pages).flatMap(([pageId, page]) =>
+    Object.entries(page.sections).map(([id, [title, ...blocks]]): Entry => {
+      return { id: `${pageId}/${id}`, page: page.title, title, names: title, texts: blocks.flatMap(stringsOf) };
+    }),
+  );
+  return [...terms, ...sections];
+}
+
+function excerptOf({ texts }: Entry, words: readonly string[]): string {
+  const counts = texts.map((text) => words.filter((word) => normalized(text).includes(word)).length);
+  return texts[counts.indexOf(Math.max(...counts))] ?? '';
+}
+
+/** Builds the index, and returns the function that searches it. */
+export function createSearch(pages: Pages, glossary: Glossary, texts: SearchTexts): (query: string) => Found[] {
+  const entries = new Map(entriesOf(pages, glossary, texts.glossary).map((entry) => [entry.id, entry]));
+  const fillers = texts.fillers.split(' ');
+  const index = new MiniSearch<Entry>({
+    fields: ['names', 'page', 'texts'],
+    tokenize: (text) => text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [],
+    processTerm: normalized,
+    searchOptions: { boost: { names: 4 }, prefix: true, combineWith: 'AND' },
+  });
+  index.addAll([...entries.values()]);
+  return (query) => {
+    const words = query.slice(0, QUERY_LENGTH_MAX).split(' ');
+    const text =
+      words
+        .filter((word) => !fillers.includes(word.toLowerCase()))
+        .join(' ')
+        .trim() || words.join(' ');
+    let results = index.search(text);
+    if (results.length === 0) results = index.search(text, { fuzzy: (word) => (word.length > 3 ? 0.3 : false) });
+    // No entry has all the words, so any of them will do.
+    if (results.length === 0) results = index.search(text, { combineWith: 'OR', prefix: false });
+    return results.slice(0, RESULTS_MAX).map(({ id, terms }) => {
+      const entry = entries.get(id as string)!;
+      return { topic: entry.id, page: entry.page, title: entry.title, excerpt: excerptOf(entry, terms) };
+    });
+  };
+}

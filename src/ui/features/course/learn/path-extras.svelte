@@ -1,0 +1,59 @@
+<!-- The cards for practice and reference: Practice, Review, and the handbook with its search. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { searchTopic } from '../../../state/router/handbook-topics.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import PracticeCard from './practice-card.svelte';
+  import ReviewCard from '../review/review-card.svelte';
+
+  const { page } = getViews();
+  const handbook = $derived(homeTexts().handbook);
+  let query = $state('');
+
+  function search(event: SubmitEvent): void {
+    event.preventDefault();
+    page.go('handbook', searchTopic(query));
+  }
+</script>
+
+<div class="home-cards">
+  <PracticeCard />
+  <ReviewCard />
+  <div class="home-card">
+    <h3>{handbook.title}</h3>
+    <p class="soft">{handbook.lead}</p>
+    <p class="links">
+      {#each Object.entries(handbook.links) as [topic, name] (topic)}<a href="#handbook/{topic}">{name}</a>{/each}
+    </p>
+    <form role="search" onsubmit={search}>
+      <input type="search" aria-label={handbook.search} placeholder={handbook.example} bind:value={query} />
+    </form>
+  </div>
+</div>
+
+<style>
+  .links {
+    flex: 1;
+    align-content: center;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s3);
+    line-height: 24px;
+  }
+  a {
+    color: var(--accent);
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
+  }
+  input {
+    min-height: 36px;
+    margin-top: var(--s1);
+    padding: 0 var(--s3);
+    width: 100%;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: none;
+  }
+</style>

@@ -1,0 +1,71 @@
+<!-- The foot of the Learn home: who wrote the lessons, where progress is saved, how to reset it, and the teachers' tools. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import TeachLinks from '../teach/teach-links.svelte';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+
+  const { path }: { path: PathView } = $props();
+  const { page, parameters } = getViews();
+  const texts = $derived(homeTexts().path);
+  const storage = $derived(platformProgress() ? texts.inCourse : texts);
+  const minutes = $derived(Math.round(path.begun.reduce((sum, { spentMs }) => sum + spentMs, 0) / 60_000));
+  const hasResults = $derived.by(() => {
+    const { course } = page;
+    return path.begun.length + path.quizzes.size + (course?.practice.results.tasks.size ?? 0) + (course?.exam.results.all.length ?? 0) > 0;
+  });
+  let isConfirming = $state(false);
+
+  async function reset(): Promise<void> {
+    isConfirming = false;
+    await page.course?.forget();
+  }
+</script>
+
+<footer>
+  <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem ? '' : storage.saved}</p>
+  {#if page.lesson}<button type="button" class="link" onclick={() => page.course?.close()}>{learnTexts().lesson.leave}</button>{/if}
+  {#if !parameters.readonly && (hasResults || path.problem)}
+    <button type="button" class="link" onclick={() => (isConfirming = !isConfirming)}>{isConfirming ? texts.cancel : texts.reset}</button>
+    {#if isConfirming}
+      <p class="confirm">
+        <span role="alert">{storage.resetMeans}</span>
+        <button type="button" class="verb destructive" onclick={reset}>{texts.confirmReset}</button>
+      </p>
+    {/if}
+  {/if}
+  <TeachLinks />
+</footer>
+
+<style>
+  footer,
+  .confirm,
+  footer > :global(.teach) {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s4);
+  }
+  footer {
+    margin-top: var(--s3);
+    font-size: var(--text-small);
+  }
+  .soft {
+    flex: 1 1 420px;
+  }
+  .link {
+    min-height: 28px;
+  }
+  .confirm,
+  footer :global(:is(.teach:has([open]), details[open])) {
+    width: 100%;
+    font-size: var(--text);
+  }
+  footer > :global(div.teach),
+  footer :global(.teach > details) {
+    margin: 0;
+    border: 0;
+  }
+</style>

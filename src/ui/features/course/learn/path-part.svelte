@@ -1,0 +1,47 @@
+<!-- One part of the Architecture track: its core lessons, its quiz and its advanced lessons. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { QUESTIONS, quizTopic, type QuizPart } from '../quiz/questions.ts';
+  import LessonList from './lesson-list.svelte';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+
+  const { path, part }: { path: PathView; part: QuizPart } = $props();
+  const { page } = getViews();
+  const texts = $derived(homeTexts());
+  const advanced = $derived(path.advancedOf('architecture').filter((head) => head.part === part));
+  const best = $derived(path.quizzes.get(part)?.best);
+  const isLinked = page.topic.endsWith('/advanced');
+  let isOpen = $state(isLinked);
+
+  /** The link to the advanced lessons leads to the first part's. */
+  function scrollHere(row: HTMLElement): void {
+    if (isLinked && part === path.parts[0]) row.scrollIntoView({ block: 'center' });
+  }
+</script>
+
+<div class="home-card" data-part={part}>
+  <h3>{texts.parts[part].title}</h3>
+  <p class="soft">{texts.parts[part].lead}</p>
+  <LessonList {path} heads={path.core.filter((head) => head.part === part)} />
+  <div class="home-rows">
+    <button type="button" class="home-row" onclick={() => page.go('learn', quizTopic(part))}>
+      <span>{texts.quiz.name} <i aria-hidden="true">›</i></span>
+      <span class="soft">{best ? texts.quiz.best(best.right, best.questions) : texts.quiz.questions(QUESTIONS[part].length)}</span>
+    </button>
+    <button type="button" class="home-row" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)} {@attach scrollHere}>
+      <span>{texts.track.advancedLessons(advanced.length)} <i aria-hidden="true">›</i></span>
+    </button>
+    {#if isOpen}<LessonList {path} heads={advanced} />{/if}
+  </div>
+</div>
+
+<style>
+  i {
+    display: inline-block;
+    font-style: normal;
+  }
+  [aria-expanded='true'] i {
+    rotate: 90deg;
+  }
+</style>

@@ -1,0 +1,45 @@
+<!-- The first card of the Learn home, or of one track's page: the lesson to start or to continue. -->
+<script lang="ts">
+  import { trackOf, type Track } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import SmallMap from './small-map.svelte';
+
+  const { path, track }: { path: PathView; track?: Track } = $props();
+  const views = getViews();
+  const texts = $derived(homeTexts().resume);
+  const next = $derived(path.nextIn(track));
+  const progress = $derived(next && path.progressOf(next.id));
+  const seed = $derived(progress?.seed);
+  // The steps' titles are only in the whole lesson.
+  const lesson = $derived(next && seed !== undefined ? views.page.course?.lesson(next.id, seed) : undefined);
+</script>
+
+{#snippet summary(question: string, minutes: number)}{question}
+  <span class="soft length">{homeTexts().path.minutes(minutes)}</span>{/snippet}
+
+<div class="home-card resume">
+  {#if next}
+    {@const core = path.placeOf(next.id)}
+    {@const name = homeTexts().tracks[trackOf(next.part)].title}
+    <SmallMap about={next.about} />
+    <div>
+      <p class="soft">{core ? texts.place(name, core.place, core.count) : texts.advanced(name)}</p>
+      <h2>{next.title}</h2>
+      <p class="step">
+        {#await lesson}{@render summary(next.question, next.minutes)}{:then whole}
+          {@const at = progress?.passed.length ?? 0}
+          {#if whole?.steps[at]}
+            {texts.step(at + 1, whole.steps.length, whole.steps[at].title)}
+            <span class="soft length">{texts.left(Math.ceil(next.minutes * (1 - at / whole.steps.length)))}</span>
+          {:else}{@render summary(next.question, next.minutes)}{/if}
+        {/await}
+      </p>
+    </div>
+    <button type="button" class="verb main home-verb" onclick={() => openLesson(views, next.id)}>
+      {progress ? texts.continue : texts.start(core?.place ?? 0)} <span aria-hidden="true">→</span>
+    </button>
+  {:else}<h2>✓ {track ? homeTexts().track.allDone : homeTexts().path.allDone}</h2>{/if}
+</div>

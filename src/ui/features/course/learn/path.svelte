@@ -1,0 +1,62 @@
+<!-- The Learn home: the lesson to continue, the three tracks, and practice and reference. A track or a quiz opens in its place. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import '../styles/path.css';
+  import { getViews } from '../../../state/context.ts';
+  import FailureText from '../../../components/failure-text.svelte';
+  import Lazy from '../../../components/lazy.svelte';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { hasQuiz, quizTopic } from '../quiz/questions.ts';
+  import { REVIEW_TOPIC } from '../review/due.ts';
+  import PathExtras from './path-extras.svelte';
+  import PathFoot from './path-foot.svelte';
+  import PathResume from './path-resume.svelte';
+  import { PathView } from '../../../state/course/path-view.svelte.ts';
+  import TrackCard from './track-card.svelte';
+  import TrackPage from './track-page.svelte';
+
+  const views = getViews();
+  const { page, parameters } = views;
+  const loadAssignment = () => import('../teach/assignment-card.svelte');
+  const path = new PathView(views);
+  const texts = $derived(homeTexts().path);
+  const track = $derived(path.tracks.find((each) => each === page.topic.split('/')[0]));
+  const quizPart = $derived(path.parts.filter(hasQuiz).find((part) => quizTopic(part) === page.topic));
+</script>
+
+{#snippet failure(error: unknown)}
+  <p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></p>
+{/snippet}
+
+{#key page.topic}<section class="home-page path" aria-label={frameTexts().views.learn} data-pane>
+    {#if quizPart && page.course}
+      {#await import('../quiz/quiz.svelte') then { default: Quiz }}
+        <Quiz {path} part={quizPart} course={page.course} />
+      {:catch error}{@render failure(error)}{/await}
+    {:else if page.topic === REVIEW_TOPIC && page.course}
+      {#await import('../review/review.svelte') then { default: Review }}
+        <Review course={page.course} />
+      {:catch error}{@render failure(error)}{/await}
+    {:else if track}<TrackPage {path} {track} />
+    {:else}
+      {#if path.failure !== undefined}{@render failure(path.failure)}{/if}
+      {#if path.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">
+          {learnTexts().notKept(path.problem)}
+        </p>{/if}
+      {#if path.heads.length > 0}
+        {#if parameters.assignment}<Lazy load={loadAssignment} />{:else}<PathResume {path} />{/if}
+        <h2 class="home-heading">{homeTexts().track.title}</h2>
+        <div class="home-cards">
+          {#each path.tracks as each (each)}<TrackCard {path} track={each} />{/each}
+        </div>
+      {:else if path.failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
+      {#if path.heads.length > 0 || path.failure !== undefined}
+        <h2 class="home-heading">{homeTexts().extras.title}</h2>
+        <PathExtras />
+      {/if}
+      {#if path.heads.length > 0}<PathFoot {path} />{/if}
+    {/if}
+  </section>{/key}

@@ -1,0 +1,33 @@
+<!-- Practice on the Learn home: the tasks, Find the fault and the mock exam, which are all in the Practice view. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import { solvedFaultsText } from '../../../state/course/solved-faults.ts';
+  import { TaskList } from '../../../state/course/task-list.svelte.ts';
+
+  const views = getViews();
+  const { page } = views;
+  const list = new TaskList(views);
+  const texts = $derived(practiceTexts().list);
+</script>
+
+{#snippet name(text: string)}<span>{text} <span aria-hidden="true">›</span></span>{/snippet}
+
+<div class="home-card" data-card="practice">
+  <h3>{frameTexts().views.practice}</h3>
+  <p class="soft lead">{texts.motto}</p>
+  <div class="home-rows">
+    <button type="button" class="home-row" onclick={() => page.go('practice', 'tasks')}>
+      {@render name(texts.tasks)}
+      {#if list.heads.length > 0}<span class="soft">{texts.solved(list.countSolved(), list.heads.length)}</span>{/if}
+    </button>
+    <button type="button" class="home-row" onclick={() => page.go('practice')}>
+      {@render name(homeTexts().extras.fault.title)} <span class="soft">{solvedFaultsText(page)}</span>
+    </button>
+    <button type="button" class="home-row" onclick={() => page.go('practice', 'mock')}>
+      {@render name(texts.exam)} <span class="soft">{texts.examSize}</span>
+    </button>
+  </div>
+</div>

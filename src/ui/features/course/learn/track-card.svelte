@@ -1,0 +1,31 @@
+<!-- A track on the Learn home: the learner's progress, and the way to its lessons. -->
+<script lang="ts">
+  import type { Track } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import ProgressCells from './progress-cells.svelte';
+
+  const { path, track }: { path: PathView; track: Track } = $props();
+  const { page } = getViews();
+  const texts = $derived(homeTexts());
+  const advanced = $derived(path.advancedOf(track).length);
+</script>
+
+{#snippet link(text: string, topic: string)}
+  <button type="button" class="link" aria-describedby="track-{track}" onclick={() => page.go('learn', topic)}
+    >{text} <span aria-hidden="true">›</span></button
+  >
+{/snippet}
+
+<div class="home-card" data-track={track}>
+  <h3 id="track-{track}">{texts.tracks[track].title}</h3>
+  <p class="soft lead">{texts.tracks[track].lead}</p>
+  <ProgressCells {path} {track} />
+  <div class="home-rows">
+    <div class="home-row">
+      {@render link(texts.track.all(path.coreOf(track).length, advanced > 0), track)}
+      {#if advanced > 0}{@render link(texts.track.advanced(advanced), `${track}/advanced`)}{/if}
+    </div>
+  </div>
+</div>

@@ -1,0 +1,57 @@
+<!-- One track: the lesson to continue, and all of its lessons. Architecture has them in three parts, and also leads to Compare. -->
+<script lang="ts">
+  import { trackOf, type Track } from '#lessons';
+  import { mayCompare } from '../../../state/fork.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { hasQuiz } from '../quiz/questions.ts';
+  import LessonList from './lesson-list.svelte';
+  import PathPart from './path-part.svelte';
+  import PathResume from './path-resume.svelte';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import ProgressCells from './progress-cells.svelte';
+
+  const { path, track }: { path: PathView; track: Track } = $props();
+  const views = getViews();
+  const { page } = views;
+  const { title, lead } = $derived(homeTexts().tracks[track]);
+  const compare = $derived(homeTexts().extras.compare);
+</script>
+
+<header class="home-title">
+  <button type="button" class="link" onclick={() => page.go('learn')}><span aria-hidden="true">‹</span> {frameTexts().views.learn}</button>
+  <h2 tabindex="-1" {@attach (heading) => heading.focus({ preventScroll: true })}>{title}</h2>
+  <p class="soft">{lead}</p>
+  <ProgressCells {path} {track} />
+</header>
+<PathResume {path} {track} />
+<div class="home-cards">
+  {#each path.parts.filter((part) => trackOf(part) === track) as part (part)}
+    {#if hasQuiz(part)}<PathPart {path} {part} />{:else}
+      <div class="home-card" data-part={part}><LessonList {path} heads={[...path.coreOf(track), ...path.advancedOf(track)]} /></div>
+    {/if}
+  {/each}
+</div>
+{#if track === 'architecture' && mayCompare(views)}
+  <div class="home-card compare">
+    <h3>{compare.title}</h3>
+    <p class="soft">{compare.lead}</p>
+    <button type="button" class="verb" onclick={() => page.go('compare')}>{compare.open}</button>
+  </div>
+{/if}
+
+<style>
+  header .link {
+    min-height: 28px;
+  }
+  header :global(.cells) {
+    max-width: 420px;
+    margin-bottom: var(--s1);
+  }
+  .home-cards,
+  .compare {
+    align-items: start;
+    margin-top: var(--s4);
+  }
+</style>

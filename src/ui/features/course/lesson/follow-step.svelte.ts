@@ -1,0 +1,91 @@
+/** Keeps the page and the engine in line with the step on screen: its scene, its replay, the coach and "Your turn". */
+import { untrack } from 'svelte';
+import { on } from 'svelte/events';
+import type { Views } from '../../../state/context.ts';
+import type { LessonView } from '../steps/lesson-view.svelte.ts';
+
+/** In an embedded lab, the terminal is below the lesson, so it makes room for the summary. */
+const SUMMARY_TERMINAL_PX = 88;
+
+/** Shows the step's scene. Returns false if one of its values isn't known yet. */
+function showScene({ page, parameters }: Views, view: LessonView): boolean {
+  const scene = view.step?.scene;
+  const show = scene?.show ?? 'cluster';
+  const stage = show === 'dashboard' || show === 'etcd' ? show : 'map';
+  const named = (['node', 'pod', 'service'] as const).flatMap((field) =>
+    scene?.[field] ? [[field, view.wholeText(scene[field], view.at)]] : [],
+  );
+  untrack(() => {
+    page.closeReplay();
+    if (show !== 'dashboard' && show !== 'etcd') page.scene = { show, ...Object.fromEntries(named.filter(([, value]) => value)) };
+    if (!scene || stage === page.stage || page.isOnList || !parameters.panels.includes(stage)) return;
+    const { isLessonShown } = page;
+    page.go(stage);
+    page.isLessonShown = isLessonShown;
+  });
+  return named.every(([, value]) => value !== undefined);
+}
+
+/** Opens the step's replay once the learner has passed the step and run its commands. */
+function followReplay({ page }: Views, view: LessonView): void {
+  // A replay pauses the cluster, so it opens only for a person. A script that plays the lesson would hang.
+  let isLearnerHere = false;
+  let awaitedAt = -1;
+  const onActivity = (): void => {
+    isLearnerHere = true;
+    view.session.coach.noteActivity();
+  };
+  for (const type of ['pointerdown', 'keydown', 'wheel']) $effect(() => on(document, type, onActivity, { capture: true, passive: true }));
+  $effect(() => {
+    void view.at;
+    isLearnerHere = false;
+  });
+  $effect(() => {
+    const of = view.step?.scene?.replay;
+    if (!view.isPassed) awaitedAt = view.at;
+    else if (of && awaitedAt === view.at && view.tasksLeft.length === 0 && !view.commands.some(({ key }) => view.runs.isBusy(key))) {
+      awaitedAt = -1;
+      // In one column, the replay would take the place of the step's result.
+      untrack(() => isLearnerHere && page.reaches('map') && !page.isOneColumn && page.openReplay({ of }));
+    }
+  });
+}
+
+/** Its effects last as long as the component that calls it. */
+export function followStep(views: Views, view: LessonView): void {
+  const { page, parameters, terminals } = views;
+  const isPrepared = $derived(view.isPrepared);
+  const isOpen = $derived(view.isOpen);
+  const hasSummary = $derived(view.hasSummary);
+  const isTaskClosed = $derived(view.isPrepared && view.isAtEnd && view.now.yourTurn === 'closed' && !view.failure);
+  /** After a step has shown its scene, the choice is the learner's. */
+  let sceneAt = $state(-1);
+  $effect(() => {
+    if (sceneAt !== view.at && showScene(views, view) && isPrepared) sceneAt = view.at;
+  });
+  let shownAt = view.at;
+  $effect(() => {
+    if (view.at !== shownAt) untrack(() => page.deselect());
+    shownAt = view.at;
+  });
+  $effect(() => {
+    void view.at;
+    if (isPrepared) untrack(() => (isOpen ? view.session.enterStep() : view.session.coach.hold()));
+    void isOpen;
+  });
+  $effect(() => {
+    if (isTaskClosed && !parameters.readonly) untrack(() => void view.attempt(() => view.session.beginYourTurn()));
+  });
+  $effect(() => {
+    if (isOpen && view.at === view.session.lesson.steps.length) untrack(() => terminals.makeRoom());
+  });
+  $effect(() => {
+    if (hasSummary) page.isLessonShown = true;
+    untrack(() => {
+      if (!parameters.embed) terminals.shrink();
+      else if (hasSummary) terminals.resize(Math.min(terminals.heightPx ?? Infinity, SUMMARY_TERMINAL_PX), Infinity);
+    });
+  });
+  $effect(() => void (page.isOnPassedStep = view.isPassed));
+  followReplay(views, view);
+}

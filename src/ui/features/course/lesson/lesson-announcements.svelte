@@ -1,0 +1,41 @@
+<!-- Announces what has just passed, wherever the learner is. While another view has taken the lesson's place, it also shows the way back. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import Line from '../steps/line.svelte';
+
+  const { page } = getViews();
+  const view = getLesson();
+  const { at, step } = $derived(view);
+  const texts = $derived(learnTexts());
+  const checks = $derived(step?.checks.filter((_, index) => view.isOpen && view.now.checks[index]?.passed) ?? []);
+  const passed = $derived(view.isPassed && step ? texts.step.passed(step.title) : '');
+  const task = $derived(view.isAtEnd ? step?.text.find((block) => block.kind === 'paragraph') : undefined);
+
+  function goBack(): void {
+    page.closeReplay();
+    page.showLesson();
+  }
+</script>
+
+<div class="visually-hidden" aria-live="polite" data-announcements>
+  {#each checks as check (check.id)}<p>{texts.step.checks.passed} <Line parts={check.says} {at} isPlain /></p>{/each}
+  {#if passed}<p>{passed}</p>{/if}
+</div>
+<div class="lesson-back">
+  <button type="button" class="verb" class:main={view.isPassed && view.mayLead} onclick={goBack}
+    ><span aria-hidden="true">‹</span> {texts.lesson.back}</button
+  >
+  <p>
+    {#if passed}✓ {passed}
+    {:else if task}<Line parts={task.parts} {at} isPlain />
+    {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
+  </p>
+</div>
+
+<style>
+  button {
+    min-height: 36px;
+  }
+</style>

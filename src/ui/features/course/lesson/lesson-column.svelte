@@ -1,0 +1,106 @@
+<!-- The open lesson, one step at a time, between a fixed header and footer. The whole page and the embedded one both show it. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import { tick } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import FailureText from '../../../components/failure-text.svelte';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import TeachLinks from '../teach/teach-links.svelte';
+  import { followStep } from './follow-step.svelte.ts';
+  import LessonFoot from './lesson-foot.svelte';
+  import LessonHead from './lesson-head.svelte';
+  import LessonIntro from '../steps/lesson-intro.svelte';
+  import LessonMenu from './lesson-menu.svelte';
+  import LessonRecap from '../steps/lesson-recap.svelte';
+  import LessonStep from '../steps/lesson-step.svelte';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import { mapTargetAt } from '../steps/map-targets.ts';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import PredictionList from './prediction-list.svelte';
+  import SmallScene from './small-scene.svelte';
+  import { reveal } from '../steps/step-focus.ts';
+
+  /** With `hasRecap`, the summary is in this column because there's no stage beside it. */
+  const { path, hasRecap }: { path: PathView; hasRecap: boolean } = $props();
+  const views = getViews();
+  const { page, parameters } = views;
+  const view = getLesson();
+  const { at, now, step, lesson } = $derived(view);
+  const texts = $derived(learnTexts());
+  let isMenuOpen = $state(page.isAuthoring);
+  let body = $state<HTMLElement>();
+  followStep(views, view);
+
+  const point = ({ target }: Event): void => void (view.pointed = mapTargetAt(target));
+
+  /** A step takes the focus from the lesson's own buttons, but not from the terminal or from a page that embeds the lab. */
+  function focusHeading(heading: HTMLElement): void {
+    const { activeElement } = document;
+    const isFree = activeElement === document.body || heading.closest('.lesson-column')?.contains(activeElement);
+    if (document.hasFocus() && isFree) heading.focus({ preventScroll: true });
+  }
+
+  async function setMenuOpen(isOpen: boolean): Promise<void> {
+    isMenuOpen = isOpen;
+    await tick();
+    reveal(body?.querySelector('[data-menu]'));
+    body?.querySelector<HTMLElement>('[data-menu] button')?.focus({ preventScroll: true });
+  }
+
+  $effect(() => {
+    void at;
+    body?.scrollTo({ top: 0 });
+  });
+</script>
+
+<svelte:document onpointerover={point} onfocusin={point} />
+
+{#snippet scene()}
+  {#if page.isOneColumn || (view.hasSummary && !hasRecap)}<SmallScene />{/if}
+{/snippet}
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the panel's button) -->
+<section
+  class="lesson-column"
+  class:touch={page.isOneColumn}
+  aria-label={texts.lesson.label}
+  data-pane
+  data-phase={now.phase}
+  onkeydown={({ key, defaultPrevented }) => key === 'Escape' && !defaultPrevented && page.isPanelOpen && page.deselect()}
+>
+  <LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />
+  <div class="lesson-body" bind:this={body}>
+    {#if path.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{texts.notKept(path.problem)}</p>{/if}
+    {#if parameters.readonly}<p class="lesson-note calm">{frameTexts().panel.readOnly}</p>{/if}
+    {#if now.phase === 'failed'}
+      <p class="lesson-note" role="alert"><FailureText text={texts.lesson.failed(now.problem)} /></p>
+      <button
+        type="button"
+        class="verb lesson-verb main"
+        onclick={() => openLesson(views, lesson.id, Math.min(at + 1, lesson.steps.length))}>{texts.lesson.retry}</button
+      >
+    {/if}
+    {#key at}
+      <div data-step={at + 1} data-open={view.isOpen} data-passed={view.isPassed}>
+        {#if at === 0}<LessonIntro {lesson} />{/if}
+        <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? texts.end.title}</h3>
+        {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
+        {#if view.hasSummary}
+          <PredictionList />
+          {#if hasRecap}<div class="lesson-summary" tabindex="-1"><LessonRecap {lesson} /></div>{/if}
+        {/if}
+      </div>
+    {/key}
+    {#if isMenuOpen}<LessonMenu />{:else if parameters.embed && now.phase === 'finished'}<TeachLinks isForStudents />{/if}
+  </div>
+  {#if view.failure}<p class="lesson-note" role="alert">{texts.step.notDone(reasonOf(view.failure.error))}</p>{/if}
+  {#if now.phase === 'preparing'}
+    <p class="lesson-note calm" role="status">
+      {at > 0 && now.step < at ? texts.lesson.replaying(now.step + 1, at) : texts.lesson.preparing}
+    </p>
+  {/if}
+  <LessonFoot {path} hasNextLesson={hasRecap} />
+</section>

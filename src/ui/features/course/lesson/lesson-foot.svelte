@@ -1,0 +1,124 @@
+<!-- The lesson's fixed footer: Back, Reset this step, what's left, and the button that leads on. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import NextLesson from './next-lesson.svelte';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import { reveal } from '../steps/step-focus.ts';
+
+  const { path, hasNextLesson }: { path: PathView; hasNextLesson: boolean } = $props();
+  const { parameters } = getViews();
+  const view = getLesson();
+  const { at, now, step, tasksLeft } = $derived(view);
+  const texts = $derived(learnTexts().foot);
+  /** A step without checks ends when the learner says so. */
+  const isManual = $derived(!view.isPassed && step?.checks.length === 0);
+  const reveals = $derived(isManual && (step?.guess !== undefined || step?.why.length !== 0));
+  const isReady = $derived(view.isOpen && !parameters.readonly && !view.needsGuess && !now.isActing && (!step?.act || now.hasActed));
+  const isUnlocked = $derived(view.isPassed || (isManual && isReady));
+  const left = $derived.by(() => {
+    if (!view.isPrepared || view.hasSummary || parameters.readonly) return '';
+    if (tasksLeft[0] === 'guess') return texts.predict;
+    const commands = tasksLeft.filter((task) => task !== 'act' && task !== 'guess').length;
+    const checks = view.isOpen ? now.checks.filter(({ passed }) => !passed).length : 0;
+    return commands > 0 ? texts.commandsLeft(commands) : checks > 0 ? texts.checksLeft(checks) : '';
+  });
+
+  /** The second half of a double click would land on the next step's button. */
+  async function proceed({ detail }: MouseEvent): Promise<void> {
+    const [from, stays] = [at, reveals];
+    if (!isUnlocked || detail > 1) return;
+    if (isManual) await view.attempt(() => view.session.next());
+    if (!stays) view.show(from + 1);
+  }
+
+  function skip({ detail, currentTarget }: MouseEvent & { currentTarget: HTMLElement }): void {
+    if (detail > 1) return;
+    currentTarget.closest('.lesson-column')?.querySelector<HTMLElement>('.lesson-title')?.focus();
+    view.hasSkippedYourTurn = true;
+  }
+
+  function showSummary({ currentTarget }: { currentTarget: HTMLElement }): void {
+    const summary = currentTarget.closest('.lesson-column')?.querySelector<HTMLElement>('.lesson-summary');
+    summary?.focus({ preventScroll: true });
+    reveal(summary);
+  }
+</script>
+
+<div class="foot">
+  <button type="button" class="verb" data-does="back" disabled={at === 0 || !view.isPrepared} onclick={() => view.show(at - 1)}
+    >{texts.back}</button
+  >
+  {#if step && !parameters.readonly && !(view.hasSummary && hasNextLesson)}
+    <button
+      type="button"
+      class="verb quiet"
+      data-does="reset"
+      aria-disabled={!view.isPrepared}
+      onclick={() => view.isPrepared && view.resetStep()}>{texts.reset}</button
+    >
+  {:else if view.hasSummary && hasNextLesson && view.lesson.remember.length > 0}
+    <button type="button" class="verb quiet summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</button>
+  {/if}
+  <span class="left soft" data-left>{left}</span>
+  {#if view.hasSummary}
+    {#if hasNextLesson}<NextLesson {path} isBrief />{/if}
+  {:else if view.isAtEnd}
+    <button type="button" class="verb" data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.skip}</button>
+  {:else}
+    <button
+      type="button"
+      class="verb"
+      class:main={isUnlocked && tasksLeft.length === 0 && view.mayLead}
+      data-does="continue"
+      aria-disabled={!isUnlocked}
+      onclick={proceed}>{reveals ? (step?.guess ? texts.checkAnswer : texts.explain) : texts.continue}</button
+    >
+  {/if}
+</div>
+
+<style>
+  .foot {
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    padding: 10px var(--lesson-side);
+    border-top: 1px solid var(--line);
+    container: foot / inline-size;
+  }
+  .foot :global(.verb) {
+    min-height: 36px;
+    padding-inline: 14px;
+  }
+  .foot .quiet {
+    padding-inline: 8px;
+    border-color: transparent;
+    color: var(--ink-soft);
+    line-height: 1.1;
+    white-space: normal;
+  }
+  .foot .summary {
+    color: var(--accent);
+    text-decoration: underline;
+  }
+  .left {
+    flex: 1;
+    padding-right: var(--s1);
+    font-size: var(--text-small);
+    line-height: 1.2;
+    text-align: right;
+  }
+  @container foot (max-width: 379.98px) {
+    .left {
+      width: 0;
+      padding: 0;
+      clip-path: inset(50%);
+      white-space: nowrap;
+    }
+    [data-does='continue'] {
+      flex: 99 0 auto;
+      max-width: 160px;
+    }
+  }
+</style>

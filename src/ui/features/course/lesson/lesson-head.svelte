@@ -1,0 +1,111 @@
+<!-- The lesson's header: the way back, its title and place on the path, its menu, and the stepper. On a phone it replaces the page's. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import Stepper from './stepper.svelte';
+
+  const { path, isMenuOpen, onMenu }: { path: PathView; isMenuOpen: boolean; onMenu: (isOpen: boolean) => void } = $props();
+  const { page, parameters } = getViews();
+  const view = getLesson();
+  const texts = $derived(learnTexts().lesson);
+  const { id, title } = $derived(view.lesson);
+  const isPhone = $derived(page.widthPx < 600 && !parameters.embed);
+  const core = $derived(path.placeOf(id));
+  const place = $derived(core ? texts.place(core.place, core.count) : path.deeper.some((head) => head.id === id) ? texts.deeper : '');
+</script>
+
+<div class="head" class:phone={isPhone}>
+  <div class="row">
+    {#if !parameters.embed}
+      <button
+        type="button"
+        class="link"
+        data-does="all"
+        aria-label={isPhone ? frameTexts().views.learn : undefined}
+        onclick={() => page.go('learn')}><span aria-hidden="true">‹</span> {isPhone ? '' : frameTexts().views.learn}</button
+      >
+    {/if}
+    <div class="title">
+      <h2 {title}>{title}</h2>
+      {#if isPhone}<button type="button" class="link simulated" onclick={() => page.go('help')}>{frameTexts().head.simulated}</button>{/if}
+    </div>
+    {#if isPhone && parameters.panels.includes('terminal')}
+      <button type="button" class="link" data-does="terminal" onclick={() => view.showTerminal()}>{frameTexts().views.terminal}</button>
+    {:else if !parameters.embed}<span class="soft">{place}</span>{/if}
+    <button
+      type="button"
+      class="link menu"
+      data-does="menu"
+      aria-label={texts.menu}
+      title={texts.menu}
+      aria-expanded={isMenuOpen}
+      onclick={() => onMenu(!isMenuOpen)}>⋯</button
+    >
+  </div>
+  <Stepper />
+</div>
+
+<style>
+  .head {
+    padding: 7px var(--lesson-side) 8px;
+    border-bottom: 1px solid var(--line-soft);
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    margin-bottom: 2px;
+    white-space: nowrap;
+  }
+  .title {
+    flex: 1;
+    min-width: 0;
+  }
+  h2 {
+    overflow: hidden;
+    font-size: var(--text);
+    font-weight: 700;
+    text-overflow: ellipsis;
+  }
+  .soft,
+  .simulated {
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+  }
+  .link {
+    min-width: 24px;
+    min-height: 24px;
+  }
+  .menu {
+    margin-right: -4px;
+    border-radius: var(--radius-cell);
+    color: var(--ink);
+    font-weight: 700;
+    text-decoration: none;
+  }
+  .menu[aria-expanded='true'] {
+    background: var(--accent-soft);
+  }
+  .phone {
+    padding-top: 4px;
+  }
+  .phone .row > .link {
+    min-width: 32px;
+    min-height: 44px;
+    text-decoration: none;
+  }
+  .phone .row > .link:first-child {
+    margin-inline: -8px -4px;
+    font-size: 20px;
+  }
+  .simulated {
+    display: block;
+    max-width: 100%;
+    margin-block: -2px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

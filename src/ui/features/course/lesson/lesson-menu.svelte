@@ -1,0 +1,44 @@
+<!-- What the header's menu button opens, at the end of the step: starting over, leaving, handing in results, and the teacher's tools. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { FIND_THE_FAULT } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import TeachLinks from '../teach/teach-links.svelte';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+
+  const { page, parameters } = getViews();
+  const view = getLesson();
+  const texts = $derived(learnTexts().lesson);
+
+  async function leave(): Promise<void> {
+    page.go('learn');
+    // A comparison gives its pace back to the cluster that it took it from.
+    await tick();
+    await page.course?.close();
+  }
+</script>
+
+<div class="menu" role="group" aria-label={texts.menu} data-menu>
+  {#if !parameters.readonly}<button type="button" class="verb" onclick={() => view.restart()}
+      >{view.lesson.id === FIND_THE_FAULT ? homeTexts().extras.fault.again : texts.reset}</button
+    >{/if}
+  {#if !parameters.embed}
+    <button type="button" class="verb" onclick={leave}>{texts.leave}</button>
+    <p class="soft">{texts.own}</p>
+  {/if}
+  <TeachLinks isInLesson />
+</div>
+
+<style>
+  .menu {
+    margin-top: var(--s4);
+    padding: var(--s3) var(--s3) var(--s2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+  }
+  button {
+    margin: 0 2px var(--s1) 0;
+  }
+</style>

@@ -1,0 +1,115 @@
+<!--
+  What comes after a lesson: another of its variants, or the quiz at the end of a part, and the next lesson. The first offer is the blue one.
+  With `isBrief`, it's only that offer's button.
+-->
+<script lang="ts">
+  import { trackOf } from '#lessons';
+  import { FIND_THE_FAULT, isFaultSolved } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { reviewTexts } from '../../../i18n/en/review.ts';
+  import { solvedFaultsText } from '../../../state/course/solved-faults.ts';
+  import { hasQuiz, QUESTIONS, quizTopic } from '../quiz/questions.ts';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+
+  interface Offer {
+    readonly does: string;
+    readonly lead: string;
+    readonly title: string;
+    readonly button: string;
+    open(): unknown;
+  }
+
+  const { path, isBrief = false }: { path: PathView; isBrief?: boolean } = $props();
+  const views = getViews();
+  const { page, parameters } = views;
+  const view = getLesson();
+  const texts = $derived(learnTexts().end);
+
+  function variantOffer(): Offer | undefined {
+    const { id, variant, title } = view.lesson;
+    if (!variant || parameters.readonly) return undefined;
+    if (id === FIND_THE_FAULT) {
+      const { counted, notCounted } = reviewTexts().fault;
+      const lead = isFaultSolved(view.now.passed) ? counted : notCounted;
+      return { does: 'another', lead, title: solvedFaultsText(page), button: homeTexts().extras.fault.again, open: () => view.restart() };
+    }
+    const lead = texts.variant(variant.ids.indexOf(variant.id) + 1, variant.ids.length);
+    return { does: 'another', lead, title, button: texts.another, open: () => view.restart() };
+  }
+
+  function quizOffer(): Offer | undefined {
+    const { id, part } = view.lesson;
+    if (parameters.embed || !hasQuiz(part) || path.core.findLast((head) => head.part === part)?.id !== id) return undefined;
+    const { quiz, parts } = homeTexts();
+    const lead = `${texts.upNext} · ${quiz.questions(QUESTIONS[part].length)}`;
+    return { does: 'quiz', lead, title: quiz.title(parts[part].title), button: quiz.take, open: () => page.go('learn', quizTopic(part)) };
+  }
+
+  function lessonOffer(): Offer | undefined {
+    const { next } = path;
+    if (parameters.embed || !next) return undefined;
+    const { place, deeper } = learnTexts().lesson;
+    const at = path.placeOf(next.id);
+    const track = trackOf(next.part);
+    const otherTrack = track === trackOf(view.lesson.part) ? [] : [homeTexts().tracks[track].title];
+    const lead = [texts.upNext, ...otherTrack, at ? place(at.place, at.count) : deeper, homeTexts().path.minutes(next.minutes)].join(' · ');
+    return { does: 'next-lesson', lead, title: next.title, button: texts.next, open: () => openLesson(views, next.id) };
+  }
+
+  function assignmentOffer(): Offer | undefined {
+    if (!parameters.assignment) return undefined;
+    const { title, back } = learnTexts().assignment;
+    return { does: 'assignment', lead: texts.upNext, title, button: back, open: () => page.go('learn') };
+  }
+
+  const offers = $derived([assignmentOffer(), variantOffer(), quizOffer(), parameters.assignment ? undefined : lessonOffer()]);
+  const [first, ...others] = $derived(offers.filter((offer) => offer !== undefined));
+</script>
+
+{#if first}
+  <div class:card={!isBrief}>
+    {#if !isBrief}
+      <div class="about">
+        <p class="soft">{first.lead}</p>
+        <h4>{first.title}</h4>
+      </div>
+      {#each others as { does, title, button, open } (does)}
+        <button type="button" class="verb" data-does={does} {title} onclick={open}>{button}</button>
+      {/each}
+    {/if}
+    <button type="button" class="verb" class:main={view.mayLead} data-does={first.does} title={first.title} onclick={first.open}
+      >{first.button} <span aria-hidden="true">→</span></button
+    >
+  </div>
+{:else if !isBrief && path.heads.length > 0}<p>{homeTexts().path.allDone}</p>{/if}
+
+<style>
+  .card {
+    position: sticky;
+    bottom: -8px;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    margin-top: auto;
+    padding: 14px 18px;
+    border: 1px solid var(--accent);
+    border-radius: var(--radius);
+    background: var(--panel);
+  }
+  .about {
+    flex: 1 1 180px;
+  }
+  h4 {
+    margin: 0;
+    font-size: 17px;
+  }
+  button {
+    min-height: 36px;
+    padding-inline: 16px;
+  }
+</style>

@@ -1,0 +1,37 @@
+<!-- The step's scene inside the lesson's column, when there's no room beside it or the summary has taken its place. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import SceneStage from '../../cluster/scenes/scene-stage.svelte';
+  import ThenOrNow from '../../cluster/time/then-or-now.svelte';
+  import { reveal } from '../steps/step-focus.ts';
+
+  const { page, parameters } = getViews();
+  const texts = $derived(learnTexts().lesson);
+  const isDrawn = $derived(page.stage === 'map' && parameters.panels.includes('map') && page.isLessonShown);
+  const view = $derived(page.stage === 'dashboard' || page.stage === 'etcd' ? page.stage : isDrawn ? 'map' : undefined);
+  let scene = $state<HTMLElement>();
+
+  // The panel takes room from the column, and what it explains should stay in view.
+  $effect(() => {
+    if (page.selection && page.isPanelOpen) reveal(scene);
+  });
+</script>
+
+{#if isDrawn}<div class="scene" bind:this={scene}><ThenOrNow><SceneStage isSmall /></ThenOrNow></div>{/if}
+{#if view && page.isOneColumn}<button type="button" class="link" data-does="view" onclick={() => page.go(view)}>{texts.open[view]}</button
+  >{/if}
+
+<style>
+  .scene {
+    display: flex;
+    min-height: 120px;
+    margin-top: 10px;
+  }
+  button {
+    display: block;
+    min-height: 28px;
+    margin: 0 0 -6px auto;
+    font-size: var(--text-small);
+  }
+</style>

@@ -1,0 +1,95 @@
+<!-- The lesson's steps in a row. The learner can go back to any step that has passed. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+
+  const { page, parameters } = getViews();
+  const view = getLesson();
+  const { now, lesson } = $derived(view);
+  const texts = $derived(learnTexts());
+  const reached = $derived(view.isPrepared ? now.step : view.at);
+  const endName = $derived(lesson.yourTurn ? texts.yourTurn.title : texts.end.summary);
+  const isEndPassed = $derived(lesson.yourTurn ? now.yourTurn === 'passed' : now.phase === 'finished');
+  /** A learner who has passed the guided steps before, such as before a reload, doesn't have to repeat them. */
+  const mayJump = $derived(
+    now.step === 0 &&
+      !!lesson.yourTurn &&
+      !parameters.readonly &&
+      page.course?.progress.lessons.get(lesson.id)?.passed.length === lesson.steps.length,
+  );
+  const go = (at: number): unknown => (at > reached ? view.attempt(() => page.course?.yourTurn()) : view.show(at));
+</script>
+
+<ol aria-label={texts.lesson.steps}>
+  {#each [...lesson.steps, undefined] as step, at (at)}
+    {@const isPassed = step ? at < reached : isEndPassed}
+    {@const name = step ? `${texts.step.of(at + 1, lesson.steps.length)}: ${step.title}` : endName}
+    <li class:passed={isPassed}>
+      <button
+        type="button"
+        aria-current={at === view.at ? 'step' : undefined}
+        aria-label={isPassed ? `${name} (${texts.step.done})` : name}
+        title={name}
+        data-goto={at + 1}
+        disabled={(at > reached && !(mayJump && !step)) || !view.isPrepared}
+        onclick={() => go(at)}>{step ? (isPassed ? '✓' : at + 1) : `${isPassed ? '✓ ' : ''}${endName}`}</button
+      >
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: flex;
+    margin: 0 -4px;
+    padding: 4px;
+    list-style: none;
+    overflow-x: auto;
+    scrollbar-width: thin;
+  }
+  li {
+    display: flex;
+    align-items: center;
+  }
+  li:not(:last-child) {
+    flex: 1;
+  }
+  li:not(:last-child)::after {
+    content: '';
+    flex: 1;
+    margin: 0 4px;
+    border-top: 1.5px solid var(--line);
+  }
+  li.passed::after {
+    border-color: var(--ok);
+  }
+  button {
+    min-width: 24px;
+    height: 24px;
+    padding: 0;
+    border: 1.5px solid var(--line-control);
+    border-radius: 12px;
+    background: none;
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    line-height: 1;
+    white-space: nowrap;
+  }
+  li:last-child button {
+    padding: 0 9px;
+  }
+  .passed button {
+    border-color: var(--ok);
+    color: var(--ok);
+  }
+  li [aria-current] {
+    box-shadow: 0 0 0 1px;
+    font-weight: 700;
+  }
+  li:not(.passed) [aria-current] {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+    color: var(--accent);
+  }
+</style>

@@ -1,0 +1,45 @@
+<!-- The tasks of one CKA domain, with the learner's best result in each. -->
+<script lang="ts">
+  import { DOMAIN_WEIGHTS, type TaskHead } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import ListItem from '../learn/list-item.svelte';
+  import type { TaskList } from '../../../state/course/task-list.svelte.ts';
+
+  const { list, domain, onChoose }: { list: TaskList; domain: TaskHead['domain']; onChoose: (id: string) => void } = $props();
+  const { page } = getViews();
+  const texts = $derived(practiceTexts().list);
+  const heads = $derived(list.heads.filter((head) => head.domain === domain));
+
+  function statusOf({ id, minutes }: TaskHead): string {
+    const best = list.bestOf(id);
+    if (page.task?.task.id === id) return texts.isOpen;
+    return !best ? homeTexts().path.minutes(minutes) : list.isSolved(id) ? texts.isSolved : texts.best(best.points, best.of);
+  }
+</script>
+
+<div class="home-card" data-domain={domain}>
+  <h3>{learnTexts().end.domains[domain]}</h3>
+  <p class="soft">{texts.weight(DOMAIN_WEIGHTS[domain])} · {texts.solved(list.countSolved(heads), heads.length)}</p>
+  <ol class="home-list">
+    {#each heads as head, at (head.id)}
+      <ListItem
+        mark={at + 1}
+        isDone={list.isSolved(head.id)}
+        isCurrent={page.task?.task.id === head.id}
+        title={head.title}
+        status={statusOf(head)}
+        onclick={() => onChoose(head.id)}
+      />
+    {/each}
+  </ol>
+</div>
+
+<style>
+  .home-card {
+    margin-bottom: var(--s4);
+    break-inside: avoid;
+  }
+</style>

@@ -1,0 +1,38 @@
+<!-- The card of Find the fault, which is a lesson with a different fault in each attempt. -->
+<script lang="ts">
+  import { FIND_THE_FAULT } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import { solvedFaultsText } from '../../../state/course/solved-faults.ts';
+
+  /** A check of the lesson's last step. */
+  const REPAIRED = 'serves';
+
+  const { path }: { path: PathView } = $props();
+  const views = getViews();
+  const { page } = views;
+  const texts = $derived(homeTexts().extras.fault);
+  const progress = $derived(path.progressOf(FIND_THE_FAULT));
+  const isUnderWay = $derived(progress !== undefined && !progress.passed.some(({ checks }) => checks.includes(REPAIRED)));
+</script>
+
+<div class="home-card" data-card="fault">
+  <h3>{texts.title}</h3>
+  <p class="soft lead">{texts.lead}</p>
+  <p><b>{solvedFaultsText(page)}</b></p>
+  <div>
+    {#if isUnderWay}<button type="button" class="verb" onclick={() => openLesson(views, FIND_THE_FAULT)}>{texts.resume}</button>{/if}
+    <!-- Starting at step 1 draws the next fault. -->
+    <button type="button" class="verb" onclick={() => openLesson(views, FIND_THE_FAULT, 1)}>{progress ? texts.again : texts.start}</button>
+  </div>
+</div>
+
+<style>
+  button {
+    min-height: 36px;
+    margin: var(--s1) var(--s1) 0 0;
+    padding: 0 var(--s3);
+  }
+</style>

@@ -1,0 +1,25 @@
+<!-- Lets a teacher open a task file from this device. -->
+<script lang="ts">
+  import { readTask } from '#lessons';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import FileButton from '../../../components/file-picker.svelte';
+  import { keepFile } from '../teach/own-lessons.ts';
+
+  const { onOpen }: { onOpen: (id: string) => void } = $props();
+  const reading = new Task();
+
+  async function open(file: File): Promise<void> {
+    onOpen(await keepFile(file, readTask));
+  }
+</script>
+
+<FileButton label={practiceTexts().list.ownFile} onChosen={(file) => reading.run(() => open(file))} />
+{#if reading.errorText}<p class="lesson-note" role="alert" {@attach (note) => note.scrollIntoView()}>{reading.errorText}</p>{/if}
+
+<style>
+  p {
+    width: 100%;
+    font-size: var(--text);
+  }
+</style>

@@ -1,0 +1,117 @@
+<!-- The Practice view: the task to start or continue, Find the fault, the mock exams, and all tasks by domain. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import '../styles/path.css';
+  import { DOMAINS } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import ExamStart from '../exam/exam-start.svelte';
+  import FailureText from '../../../components/failure-text.svelte';
+  import Lazy from '../../../components/lazy.svelte';
+  import { examTexts } from '../../../i18n/en/exam.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { PathView } from '../../../state/course/path-view.svelte.ts';
+  import DomainCard from './domain-card.svelte';
+  import FaultCard from './fault-card.svelte';
+  import { mayLeaveTask } from '../../../state/course/leave-task.ts';
+  import { openTask } from '../../../state/course/open-task.ts';
+  import OwnTask from './own-task.svelte';
+  import { TaskList } from '../../../state/course/task-list.svelte.ts';
+
+  const loadExam = () => import('../exam/exam-stage.svelte');
+
+  const views = getViews();
+  const { page, parameters } = views;
+  const path = new PathView(views);
+  const list = new TaskList(views);
+  const texts = $derived(practiceTexts().list);
+  const next = $derived(page.task?.task ?? list.next);
+  const failure = $derived(path.failure ?? list.failure);
+  const domains = $derived(DOMAINS.filter((domain) => list.heads.some((head) => head.domain === domain)));
+
+  /** The Learn home links to a heading. What's above it has its final height once the tasks are listed. */
+  const leadsHere = (topic: string) => (heading: HTMLElement) => {
+    if (page.topic === topic && list.heads.length > 0) heading.scrollIntoView();
+  };
+
+  async function leave(): Promise<void> {
+    if (await mayLeaveTask(views)) await page.course?.practice.close();
+  }
+
+  function choose(id: string): void {
+    if (page.task?.task.id === id) page.showLesson();
+    else void openTask(views, id);
+  }
+</script>
+
+{#if page.course && (page.isExam || page.topic.startsWith('exam'))}
+  <section class="home-page" aria-label={texts.exam} data-pane><Lazy load={loadExam} /></section>
+{:else}
+  <section class="home-page practice" aria-label={frameTexts().views.practice} data-pane>
+    <header class="home-title">
+      <h2>{frameTexts().views.practice}</h2>
+      <p class="soft">{texts.motto} {texts.lead}</p>
+    </header>
+    {#if failure !== undefined}<p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(failure))} /></p>{/if}
+    {#if list.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{texts.notKept(list.problem)}</p>{/if}
+    {#if list.heads.length > 0}
+      <div class="home-card resume">
+        {#if next}
+          <div>
+            <p class="soft">
+              {page.task ? texts.isOpen : texts.next} · {learnTexts().end.domains[next.domain]} · {homeTexts().path.minutes(next.minutes)}
+            </p>
+            <h2>{next.title}</h2>
+          </div>
+          {#if page.task}
+            <button type="button" class="verb home-verb" onclick={leave}>{practiceTexts().task.leave}</button>
+          {/if}
+          <button type="button" class="verb main home-verb" onclick={() => choose(next.id)}>
+            {page.task ? texts.resume : texts.start} <span aria-hidden="true">→</span>
+          </button>
+        {:else}<h2>✓ {texts.allSolved}</h2>{/if}
+      </div>
+    {:else if failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
+    {#if page.course}
+      <div class="home-cards others">
+        <FaultCard {path} />
+      </div>
+      <h2 class="home-heading" {@attach leadsHere('mock')}>{examTexts().start.title}</h2>
+      <ExamStart />
+    {/if}
+    {#if list.heads.length > 0}
+      <h2 class="home-heading" {@attach leadsHere('tasks')}>{texts.tasks} · {texts.solved(list.countSolved(), list.heads.length)}</h2>
+      <div class="domains">
+        {#each domains as domain (domain)}<DomainCard {list} {domain} onChoose={choose} />{/each}
+      </div>
+      <footer>
+        <p class="soft">{texts.made}</p>
+        {#if !parameters.readonly}<OwnTask onOpen={(id) => openTask(views, id)} />{/if}
+      </footer>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  .others {
+    margin-top: var(--s4);
+  }
+  .home-heading {
+    scroll-margin-top: var(--s3);
+  }
+  .domains {
+    columns: 320px;
+    gap: var(--s4);
+  }
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s2) var(--s4);
+    font-size: var(--text-small);
+  }
+</style>

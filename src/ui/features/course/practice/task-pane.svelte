@@ -1,0 +1,39 @@
+<!-- The open task in the lesson column's place. While another view covers it, a bar leads back to it. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import { getViews } from '../../../state/context.ts';
+  import Lazy from '../../../components/lazy.svelte';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import TaskColumn from '../task/task-column.svelte';
+
+  const loadExam = () => import('../exam/exam-column.svelte');
+
+  const { lab, page, parameters } = getViews();
+  const session = $derived(page.session);
+
+  /** Outside an exam, a task's cluster isn't stored. */
+  function confirmLeaving(event: BeforeUnloadEvent): void {
+    const { grade, isExam } = page.task ?? {};
+    if (!isExam && !(grade && grade.points === grade.of) && lab.undo.loaded?.history.steps.length) event.preventDefault();
+  }
+</script>
+
+<svelte:window onbeforeunload={confirmLeaving} />
+
+{#if page.task}
+  <div class={parameters.embed ? 'compact-lesson' : 'lesson-pane'}>
+    {#if page.isExam}<Lazy load={loadExam} />{:else}{#key session}<TaskColumn open={page.task} />{/key}{/if}
+  </div>
+  <div class="lesson-back">
+    <button type="button" class="verb" onclick={() => page.showLesson()}
+      ><span aria-hidden="true">‹</span> {practiceTexts().task.back}</button
+    >
+    <p>{page.task.task.title}</p>
+  </div>
+{/if}
+
+<style>
+  button {
+    min-height: 36px;
+  }
+</style>

@@ -1,0 +1,34 @@
+<!-- Why a question's answer is right, and the lesson that teaches it. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import type { Question } from './questions.ts';
+  import { textsOf } from './quiz-run.svelte.ts';
+
+  /** `verdict` comes first, in bold. With `isLinked`, a click opens the lesson, which ends the quiz. */
+  const { path, question, verdict, isLinked }: { path: PathView; question: Question; verdict: string; isLinked?: boolean } = $props();
+  const views = getViews();
+  const title = $derived(path.heads.find(({ id }) => id === question.lesson)?.title);
+</script>
+
+<p><b><Marked text={verdict} /></b> <Marked text={textsOf(question).why} /></p>
+<p class="soft lesson">
+  {homeTexts().quiz.revisit}
+  {#if isLinked}<button type="button" class="link" onclick={() => openLesson(views, question.lesson)}>{title}</button>{:else}{title}{/if}
+</p>
+
+<style>
+  p {
+    margin-top: var(--s3);
+  }
+  .lesson {
+    margin-top: var(--s1);
+    font-size: var(--text);
+  }
+  button {
+    text-align: left;
+  }
+</style>

@@ -1,0 +1,49 @@
+<!-- One question: the choices, and after the check the right answer, its explanation and its lesson. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import type { Question } from './questions.ts';
+  import QuizChoices from './quiz-choices.svelte';
+  import QuizExplanation from './quiz-explanation.svelte';
+  import { textsOf, type QuizRun } from './quiz-run.svelte.ts';
+
+  const { path, run, question }: { path: PathView; run: QuizRun; question: Question } = $props();
+  const texts = $derived(homeTexts().quiz);
+  const isChecked = $derived(run.answers.length > run.at);
+  let choice = $state<string>();
+  let button: HTMLElement;
+
+  async function submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (isChecked) return void run.at++;
+    if (choice !== undefined) run.check(choice);
+    await tick();
+    button.focus();
+  }
+</script>
+
+<form onsubmit={submit}>
+  <p class="soft place">{texts.place(run.at + 1, run.questions.length)}</p>
+  <QuizChoices ask={textsOf(question).ask} choices={run.choicesOf(question)} answer={isChecked ? question.answer : undefined} bind:choice />
+  <div role="status">
+    {#if isChecked}<QuizExplanation {path} {question} verdict={choice === question.answer ? texts.right : texts.wrong} />{/if}
+  </div>
+  <button type="submit" class="verb main home-verb" disabled={choice === undefined} bind:this={button}>
+    {!isChecked ? texts.check : run.at + 1 < run.questions.length ? texts.next : texts.finish}
+  </button>
+</form>
+
+<style>
+  .place {
+    font-size: var(--text);
+  }
+  button {
+    margin-top: var(--s4);
+  }
+  @container page (max-width: 599.98px) {
+    button {
+      width: 100%;
+    }
+  }
+</style>

@@ -1,0 +1,57 @@
+<!-- The end of a quiz: the score, and each missed question with its answer and its lesson. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import type { QuizPart } from './questions.ts';
+  import QuizExplanation from './quiz-explanation.svelte';
+  import { textsOf, type QuizRun } from './quiz-run.svelte.ts';
+
+  const { path, part, run }: { path: PathView; part: QuizPart; run: QuizRun } = $props();
+  const { page } = getViews();
+  const texts = $derived(homeTexts().quiz);
+  const best = $derived(path.quizzes.get(part)?.best);
+  let heading: HTMLElement;
+  $effect(() => heading.focus());
+</script>
+
+<h3 tabindex="-1" bind:this={heading}>{texts.score(run.questions.length - run.missed.length, run.questions.length)}</h3>
+{#if best}<p class="soft">{texts.best(best.right, best.questions)}</p>{/if}
+<div class="verbs">
+  <button type="button" class="verb main home-verb" onclick={() => page.go('learn', 'architecture')}>{homeTexts().resume.continue}</button>
+  <button type="button" class="verb home-verb" onclick={() => run.restart()}>{texts.again}</button>
+</div>
+{#if run.missed.length > 0}
+  <h4>{texts.missed}</h4>
+  <ul>
+    {#each run.missed as question (question.id)}
+      {@const { ask, choices } = textsOf(question)}
+      <li>
+        <Marked text={ask} />
+        <QuizExplanation {path} {question} verdict="{choices[question.answer]}." isLinked />
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  .verbs {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+    margin-top: var(--s3);
+  }
+  h4 {
+    margin: var(--s5) 0 var(--s2);
+  }
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    padding: var(--s3) 0;
+    border-top: 1px solid var(--line-soft);
+  }
+</style>

@@ -1,0 +1,30 @@
+<!-- The quiz of one part: a question at a time, and then the result. -->
+<script lang="ts">
+  import type { Course } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import type { QuizPart } from './questions.ts';
+  import QuizPage from './quiz-page.svelte';
+  import QuizQuestion from './quiz-question.svelte';
+  import QuizResult from './quiz-result.svelte';
+  import { QuizRun } from './quiz-run.svelte.ts';
+
+  const { path, part, course }: { path: PathView; part: QuizPart; course: Course } = $props();
+  const { page } = getViews();
+  const texts = $derived(homeTexts().quiz);
+  const run = $derived(new QuizRun(part, course.quizzes));
+  const question = $derived(run.questions[run.at]);
+</script>
+
+<QuizPage
+  title={texts.title(homeTexts().parts[part].title)}
+  back={homeTexts().tracks.architecture.title}
+  onBack={() => page.go('learn', 'architecture')}
+>
+  {#if path.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{learnTexts().notKept(path.problem)}</p>{/if}
+  <div class="home-card">
+    {#if question}{#key question}<QuizQuestion {path} {run} {question} />{/key}{:else}<QuizResult {path} {part} {run} />{/if}
+  </div>
+</QuizPage>

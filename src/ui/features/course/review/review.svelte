@@ -1,0 +1,85 @@
+<!-- One sitting of Review: the questions that are due, or the next few if none is. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Course } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import FailureText from '../../../components/failure-text.svelte';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { reviewTexts } from '../../../i18n/en/review.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import QuizPage from '../quiz/quiz-page.svelte';
+  import { isDue } from './due.ts';
+  import ReviewQuestion from './review-question.svelte';
+  import { reviewItems, type ReviewItem } from './review-questions.ts';
+
+  const SITTING_MAX = 20;
+  const EARLY_MAX = 5;
+
+  const { course }: { course: Course } = $props();
+  const { page } = getViews();
+  const texts = $derived(reviewTexts());
+  const quiz = $derived(homeTexts().quiz);
+  let items = $state.raw<readonly ReviewItem[]>();
+  let answers = $state.raw<readonly boolean[]>([]);
+  let failure = $state.raw<unknown>();
+  const item = $derived(items?.[answers.length]);
+  const { problem, hasMore } = $derived.by(() => {
+    void page.courseChanges;
+    const { review } = course;
+    return { problem: review.problem, hasMore: [...review.cards.keys()].some((key) => isDue(review, key)) };
+  });
+
+  const onFailure = (error: unknown): void => void (failure = error);
+
+  function begin(): Promise<void> {
+    return reviewItems(course, SITTING_MAX).then((all) => {
+      const due = all.filter(({ key }) => isDue(course.review, key));
+      [items, answers] = [due.length > 0 ? due : all.slice(0, EARLY_MAX), []];
+    }, onFailure);
+  }
+
+  $effect(() => void untrack(begin));
+</script>
+
+<QuizPage title={texts.title} back={frameTexts().views.learn} onBack={() => page.go('learn')}>
+  {#if failure !== undefined}<p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(failure))} /></p>{/if}
+  {#if problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{texts.notKept(problem)}</p>{/if}
+  {#if items}
+    <div class="home-card">
+      {#if item}
+        <p class="soft place">{quiz.place(answers.length + 1, items.length)}</p>
+        {#key item}
+          <ReviewQuestion
+            review={course.review}
+            {item}
+            isLast={item === items.at(-1)}
+            onNext={(isRight) => (answers = [...answers, isRight])}
+            {onFailure}
+          />
+        {/key}
+      {:else}
+        <h3 tabindex="-1" {@attach (heading) => heading.focus()}>
+          {items.length > 0 ? quiz.score(answers.filter(Boolean).length, items.length) : texts.empty}
+        </h3>
+        <p class="soft">{texts.lead}</p>
+        <div class="buttons">
+          <button type="button" class="verb main home-verb" onclick={() => page.go('learn')}>{quiz.back}</button>
+          {#if hasMore && items.length > 0}<button type="button" class="verb home-verb" onclick={begin}>{texts.more}</button>{/if}
+        </div>
+      {/if}
+    </div>
+  {/if}
+</QuizPage>
+
+<style>
+  .place {
+    font-size: var(--text);
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+    margin-top: var(--s3);
+  }
+</style>

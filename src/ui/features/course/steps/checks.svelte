@@ -1,0 +1,61 @@
+<!-- The step's checks, which pass by themselves. A failed one offers to check again. -->
+<script lang="ts">
+  import { readsGuess, type Step } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Line from './line.svelte';
+
+  const MARKS = { passed: '✓', open: '○', spoiled: '✕' };
+
+  const { step }: { step: Step } = $props();
+  const { parameters } = getViews();
+  const view = getLesson();
+  const texts = $derived(learnTexts().step);
+  const standings = $derived(
+    view.isOpen ? view.now.checks.map(({ passed, isSpoiled }) => (passed ? 'passed' : isSpoiled ? 'spoiled' : 'open')) : [],
+  );
+  /** A check that failed because of a wrong answer needs only another answer. */
+  const isByAnswer = $derived(step.checks.every(({ never }, index) => standings[index] !== 'spoiled' || readsGuess(never)));
+  const standingOf = (index: number): keyof typeof MARKS => (view.isPassed ? 'passed' : (standings[index] ?? 'open'));
+  const again = (): Promise<void> => view.attempt(() => view.session.again());
+</script>
+
+<ul aria-label={texts.checks.label} data-checks>
+  {#each step.checks as check, index (check.id)}
+    {@const standing = standingOf(index)}
+    <li class={standing}>
+      <span class="mark" aria-hidden="true">{MARKS[standing]}</span>
+      <span><span class="visually-hidden">{texts.checks[standing]}</span> <Line parts={check.says} at={view.at} /></span>
+    </li>
+  {/each}
+</ul>
+{#if standings.includes('spoiled')}
+  <p class="lesson-note" role="alert">{isByAnswer ? texts.refused : texts.spoiled}</p>
+  {#if !parameters.readonly && !isByAnswer}<button type="button" class="verb lesson-verb" onclick={again}>{texts.again}</button>{/if}
+{/if}
+
+<style>
+  ul {
+    margin: 10px 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    display: flex;
+    padding: 2px 0;
+  }
+  .mark {
+    flex: 0 0 22px;
+  }
+  .open .mark {
+    color: var(--ink-soft);
+  }
+  .passed .mark {
+    color: var(--ok);
+    font-weight: 700;
+  }
+  .spoiled {
+    color: var(--bad);
+  }
+</style>

@@ -1,0 +1,132 @@
+<!-- What the coach sees, and its one fix. It's announced, but it never takes the focus. -->
+<script lang="ts">
+  import { stepAt, type Fix } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { coachTexts } from '../../../i18n/en/coach.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { startTicker } from '../../../state/updates/ticker.ts';
+  import { UpdateScheduler } from '../../../state/updates/update-scheduler.ts';
+  import Blocks from './blocks.svelte';
+  import { fixLabel, messageOf } from './coach-message.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Line from './line.svelte';
+
+  /** How often the coach.wakes while the cluster reports nothing. */
+  const LOOK_MS = 2_000;
+
+  const { lab, page, parameters } = getViews();
+  const view = getLesson();
+  const { session } = view;
+  const texts = $derived(coachTexts());
+  const at = $derived(view.now.step);
+  const step = $derived(stepAt(view.lesson, at));
+  const advice = $derived(parameters.readonly ? undefined : view.now.advice);
+  const message = $derived(advice && messageOf(advice, texts));
+  const check = $derived(step?.checks.find(({ id }) => id === message?.check));
+  let card = $state<HTMLElement>();
+  let hintFor = $state.raw<unknown>();
+  let isBusy = $state(false);
+
+  $effect(() => startTicker(new UpdateScheduler(), session.coach.wake, LOOK_MS));
+
+  async function apply(fix: Fix): Promise<void> {
+    if ('play' in fix) return session.play([fix.play], 'lesson');
+    if (fix.do === 'reset') return page.course?.resetStep(fix.step + 1);
+    if (fix.do === 'run') return view.runLine(fix.line);
+    if (fix.do === 'act') return view.act();
+    if (fix.do === 'resume') return lab.lab?.time.setRate(1);
+    if (fix.do === 'predict') return card?.closest('[data-pane]')?.querySelector<HTMLElement>('[data-next] :is(input, button)')?.focus();
+    hintFor = advice;
+    session.hintsOpened.add(`${at}/0`);
+  }
+
+  async function choose(fix: Fix): Promise<void> {
+    isBusy = true;
+    await view.attempt(() => apply(fix));
+    isBusy = false;
+  }
+</script>
+
+<div role="status">
+  {#if advice && message}
+    <section class="coach" aria-label={texts.label} data-coach={advice.kind} bind:this={card}>
+      <header>
+        <p class="title"><span aria-hidden="true">◆</span> {message.title}</p>
+        <button type="button" class="dismiss" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}>✕</button>
+      </header>
+      {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
+      {#if check}<p><b><Line parts={check.says} {at} /></b></p>{/if}
+      {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
+      {#if hintFor === advice && step?.hints[0]}<Blocks blocks={step.hints[0].text} {at} />{/if}
+      <div class="fixes">
+        {#if hintFor !== advice}
+          <button type="button" class="verb main" disabled={isBusy} onclick={() => choose(advice.fix)}>{fixLabel(advice, at, texts)}</button
+          >
+        {/if}
+        {#if advice.fix.do !== 'reset' && (advice.kind !== 'idle' || hintFor === advice)}
+          <button type="button" class="verb" onclick={() => choose({ do: 'reset', step: at })}>{texts.reset}</button>
+        {/if}
+      </div>
+      {#if view.now.isDisturbed}<p class="soft">{texts.notGraded}</p>{/if}
+    </section>
+  {/if}
+</div>
+
+<style>
+  .coach {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s2);
+    margin: var(--s3) 0;
+    padding: 10px 14px 14px;
+    border: 1px solid var(--warn);
+    border-radius: var(--radius);
+    background: var(--warn-soft);
+    font-size: var(--text-read);
+    overflow-wrap: anywhere;
+  }
+  header,
+  .fixes {
+    display: flex;
+    align-items: baseline;
+    gap: var(--s2);
+  }
+  .fixes {
+    flex-wrap: wrap;
+  }
+  .title {
+    flex: 1;
+    font-size: 17px;
+    font-weight: 700;
+  }
+  .title span {
+    color: var(--warn);
+  }
+  .dismiss {
+    min-width: 28px;
+    min-height: 28px;
+    border: 0;
+    background: none;
+    color: var(--ink-soft);
+    cursor: pointer;
+  }
+  pre {
+    margin: 0;
+    font: 12px / 1.5 var(--mono);
+    white-space: pre-wrap;
+  }
+  .verb {
+    min-height: 36px;
+    white-space: normal;
+  }
+  :global(#page .touch) .verb {
+    flex: auto;
+    min-height: 44px;
+  }
+  .verb:not(.main) {
+    background: var(--panel);
+  }
+  .soft {
+    font-size: var(--text-small);
+  }
+</style>

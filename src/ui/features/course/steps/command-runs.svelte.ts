@@ -1,0 +1,185 @@
+/** Runs a lesson's commands in the learner's shell, one after the other, and matches hand-typed commands with the lesson's. */
+import { untrack } from 'svelte';
+import { on } from 'svelte/events';
+import { SvelteMap } from 'svelte/reactivity';
+import type { Command, LessonSession } from '#lessons';
+import type { Views } from '../../../state/context.ts';
+import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
+import type { ShellSession } from '../../workbench/terminal/terminal-session.svelte.ts';
+
+/** A command of the step on screen. Its key stays the same in every language. */
+export interface StepCommand {
+  readonly key: string;
+  readonly block: Command;
+  /** It's undefined while one of its values is unknown. */
+  readonly line: string | undefined;
+  /** What comes before it in the lesson and isn't done yet. */
+  readonly awaits: 'start' | 'guess' | 'button' | undefined;
+  readonly isStepPassed: boolean;
+}
+
+/** Why a command hasn't started yet. */
+export type Obstacle = 'queued' | 'start' | 'guess' | 'paused' | 'button' | 'ready' | 'shell' | 'busy' | 'editor' | 'login' | 'typed';
+
+/** The engine leaves a step when it passes, and then a `ready` condition about its history or its beginning may never be true. */
+const READY_AFTER_PASS_MS = 5_000;
+
+interface Run {
+  readonly command: ShellCommand;
+  readonly shell: ShellSession | undefined;
+  /** The lab's time when it began. */
+  readonly atMs: number;
+}
+
+/** Spacing and line continuations don't make a different command. */
+const normalized = (line: string): string =>
+  line
+    .replace(/^\s*#.*$|\\\n/gm, ' ')
+    .replace(/\s*([|;&<>])\s*/g, '$1')
+    .replace(/\s+/g, ' ')
+    .trim();
+
+/** Ctrl+C still copies selected text. Text fields, the editor and the terminal handle it themselves. */
+function isInterruptKey(event: KeyboardEvent): boolean {
+  const { key, ctrlKey, shiftKey, altKey, metaKey } = event;
+  const [target] = event.composedPath();
+  if (key.toLowerCase() !== 'c' || !ctrlKey || shiftKey || altKey || metaKey) return false;
+  return !getSelection()?.toString() && !(target instanceof Element && target.closest('input,textarea,[contenteditable]'));
+}
+
+export class CommandRuns {
+  readonly #views: Views;
+  readonly #session: LessonSession;
+  readonly #commands: () => readonly StepCommand[];
+  readonly #runs = new SvelteMap<string, Run>();
+  /** The keys of the commands whose Run was clicked, in that order. */
+  #queue = $state.raw<readonly string[]>([]);
+  /** The lab's time when the queue last moved. */
+  #waitingSinceMs = 0;
+  /** The key of the command that began last. */
+  latest = $state<string>();
+
+  /** `commands` returns those of the step on screen. It lives as long as the component that creates it. */
+  constructor(views: Views, session: LessonSession, commands: () => readonly StepCommand[]) {
+    this.#views = views;
+    this.#session = session;
+    this.#commands = commands;
+    $effect(() => {
+      const listener = {
+        onStart: (command: ShellCommand) => this.#match(command),
+        onEnd: (command: ShellCommand) => this.#report(command),
+      };
+      views.terminals.listener = listener;
+      return () => {
+        if (views.terminals.listener === listener) views.terminals.listener = undefined;
+      };
+    });
+    $effect(() => on(document, 'keydown', (event) => isInterruptKey(event) && this.#interrupt()));
+    $effect(() => views.lab.lab?.on('restore', ({ wallMs }) => this.#forgetSince(wallMs)));
+    $effect(() => {
+      const [first] = this.#queue;
+      if (first !== undefined && this.obstacleOf(first) === undefined) untrack(() => this.runNow(first));
+    });
+  }
+
+  /** The latest run of a command. */
+  runOf(key: string | undefined): ShellCommand | undefined {
+    return this.#runs.get(key ?? '')?.command;
+  }
+
+  /** Whether it's waiting or running. A login counts as finished once its prompt is there. */
+  isBusy(key: string): boolean {
+    const run = this.runOf(key);
+    return this.#queue.includes(key) || (run !== undefined && run.isRunning && !run.hasLoggedIn);
+  }
+
+  /** Finds a line among the step's commands. A step may give the same one twice, such as before and after its button. */
+  keyOf(typed: string): string | undefined {
+    const same = this.#commands().filter(({ line }) => line !== undefined && normalized(line) === normalized(typed));
+    return (same.find(({ key }) => !this.#runs.has(key)) ?? same.at(-1))?.key;
+  }
+
+  enqueue(key: string): void {
+    if (this.#queue.length === 0) this.#waitingSinceMs = this.#nowMs;
+    if (!this.isBusy(key)) this.#queue = [...this.#queue, key];
+  }
+
+  /** Takes a command out of the queue, or interrupts it. */
+  stop(key: string): void {
+    if (this.#queue.includes(key)) this.#queue = this.#queue.filter((each) => each !== key);
+    else if (this.isBusy(key)) this.#runs.get(key)?.shell?.interrupt();
+  }
+
+  /** A click on Run leaves the focus outside the terminal, so Ctrl+C has to work from there too. */
+  #interrupt(): void {
+    const { front } = this.#views.terminals;
+    if (this.latest !== undefined && this.isBusy(this.latest)) this.stop(this.latest);
+    else if (front?.tracker?.status === 'running') front.interrupt();
+    else this.#queue = [];
+  }
+
+  /** The learner is leaving the step. Its watches would keep the shell from running the next step's commands. */
+  leaveStep(): void {
+    this.#queue = [];
+    this.latest = undefined;
+    for (const { key, block } of this.#commands()) if (block.output?.runsUntilStopped) this.stop(key);
+  }
+
+  /** It's undefined for a command that isn't waiting, or can start now. */
+  obstacleOf(key: string): Obstacle | undefined {
+    const { lab, page, terminals } = this.#views;
+    const place = this.#queue.indexOf(key);
+    if (place !== 0) return place > 0 ? 'queued' : undefined;
+    const command = this.#commands().find((each) => each.key === key);
+    if (command?.awaits === 'start' || command?.awaits === 'guess') return command.awaits;
+    if (lab.clock.status.rate === 0) return 'paused';
+    const tracker = terminals.front?.state === 'open' ? terminals.front.tracker : undefined;
+    if (!tracker || tracker.status === 'starting') return 'shell';
+    if (tracker.status === 'running') return tracker.current?.isFullScreen ? 'editor' : 'busy';
+    if (tracker.status === 'typed') return 'typed';
+    // A lesson that logs in means its next commands for that login.
+    if (tracker.status === 'login' && !this.#isKnown(tracker.current)) return 'login';
+    if (command?.awaits) return command.awaits;
+    void page.courseChanges;
+    const hasWaited = lab.nowMs - this.#waitingSinceMs > READY_AFTER_PASS_MS || this.#runs.has(key);
+    const isReady = command?.line !== undefined && (this.#session.isReady(command.block) || (command.isStepPassed && hasWaited));
+    return isReady ? undefined : 'ready';
+  }
+
+  get #nowMs(): number {
+    return this.#views.lab.lab?.time.now ?? 0;
+  }
+
+  /** Sends a waiting command to the shell, whatever is at its prompt. */
+  runNow(key: string): void {
+    const line = this.#commands().find((each) => each.key === key)?.line;
+    const command = line === undefined ? undefined : this.#views.terminals.front?.run(line);
+    if (command) this.#keep(key, command);
+  }
+
+  #isKnown(command: ShellCommand | undefined): boolean {
+    return [...this.#runs.values()].some((run) => run.command === command);
+  }
+
+  #keep(key: string, command: ShellCommand): void {
+    this.#queue = this.#queue.filter((each) => each !== key);
+    this.#waitingSinceMs = this.#nowMs;
+    this.#runs.set(key, { command, shell: this.#views.terminals.front, atMs: this.#nowMs });
+    this.latest = key;
+  }
+
+  #match(command: ShellCommand): void {
+    const key = this.#isKnown(command) ? undefined : this.keyOf(command.line);
+    if (key !== undefined) this.#keep(key, command);
+  }
+
+  #report({ line, exitCode, output, passesOnExitCode }: ShellCommand): void {
+    if (exitCode !== undefined) this.#session.coach.noteCommand({ line, exitCode: passesOnExitCode ? 0 : exitCode, output });
+  }
+
+  /** The cluster has gone back to a snapshot, so later outputs are no longer true. */
+  #forgetSince(wallMs: number): void {
+    this.#queue = [];
+    for (const [key, { atMs }] of this.#runs) if (atMs >= wallMs) this.#runs.delete(key);
+  }
+}

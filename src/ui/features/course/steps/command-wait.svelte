@@ -1,0 +1,41 @@
+<!-- Says why a command hasn't started yet, and offers the way out if there is one. -->
+<script lang="ts">
+  import type { Command } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import type { Obstacle } from './command-runs.svelte.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+
+  const { key, block, obstacle }: { key: string; block: Command; obstacle: Obstacle } = $props();
+  const { lab, terminals } = getViews();
+  const view = getLesson();
+  const texts = $derived(learnTexts().command);
+  const says = $derived((obstacle === 'ready' && block.output?.ready?.says) || texts.waits[obstacle]);
+  const fixes = {
+    paused: () => lab.clock.setPaused(false),
+    busy: () => terminals.front?.interrupt(),
+    editor: () => view.showTerminal(),
+    shell: () => view.showTerminal(),
+    ready: () => view.runs.runNow(key),
+    login: () => view.runs.runNow(key),
+    typed: () => view.runs.runNow(key),
+  };
+  const fix = $derived(obstacle in fixes ? (obstacle as keyof typeof fixes) : undefined);
+</script>
+
+<p data-waits={obstacle}>
+  {says}
+  {#if fix}<button type="button" class="link" onclick={fixes[fix]}>{texts.fixes[fix]}</button>{/if}
+</p>
+
+<style>
+  p {
+    padding: 5px 10px;
+    border-top: 1px solid var(--line);
+    background: var(--accent-soft);
+    font-size: 13px;
+  }
+  button {
+    min-height: 24px;
+  }
+</style>

@@ -1,0 +1,129 @@
+<!-- One command with its Run button, and below it either its output or the reason why it waits. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { Command } from '#lessons';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import CommandOutput from './command-output.svelte';
+  import CommandWait from './command-wait.svelte';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import { focusNext } from './step-focus.ts';
+
+  /** Until then a second click doesn't stop the command, because it's probably half of a double click. */
+  const STOPPABLE_AFTER_MS = 800;
+
+  const BREAKS = /(\s+(?![\\|]$))|(?<=\S{16},)/;
+  /** A command with such a word needs the whole width, so its button goes below it. */
+  const LONG_WORD = /[^\s,]{38}/;
+
+  const { block, at }: { block: Command; at: number } = $props();
+  const view = getLesson();
+  const id = $props.id();
+  const texts = $derived(learnTexts().command);
+  const text = $derived(view.text(block.text, at).trimEnd());
+  const key = $derived(view.mayRun ? view.commands.find((each) => each.block === block)?.key : undefined);
+  const run = $derived(view.runs.runOf(key));
+  const isBusy = $derived(key !== undefined && view.runs.isBusy(key));
+  const obstacle = $derived(key === undefined ? undefined : view.runs.obstacleOf(key));
+  const hasFailed = $derived(!!run?.exitCode && !block.output?.fails && !block.output?.runsUntilStopped);
+  const isNext = $derived(key !== undefined && view.tasksLeft[0] === key);
+  let button = $state<HTMLElement>();
+  let clickedMs = -Infinity;
+  let wasBusy = false;
+
+  function onclick({ timeStamp }: MouseEvent): void {
+    if (key === undefined) return;
+    if (!isBusy) void view.run(key);
+    else if (timeStamp - clickedMs > STOPPABLE_AFTER_MS) view.runs.stop(key);
+    clickedMs = isBusy ? clickedMs : timeStamp;
+  }
+
+  $effect(() => {
+    if (wasBusy && !isBusy && run && !hasFailed && document.activeElement === button) void tick().then(() => focusNext(button));
+    wasBusy = isBusy;
+  });
+  $effect(() => {
+    if (run?.isFullScreen && document.activeElement === button) view.showTerminal();
+  });
+</script>
+
+<div class="command" data-command={key} data-state={obstacle ? 'waiting' : isBusy ? 'running' : run ? 'done' : 'idle'}>
+  <div class="line" class:wide={LONG_WORD.test(text)}>
+    <code {id}
+      >{#each text.split('\n') as line, row (row)}<samp
+          >{#each line.split(BREAKS) as piece, index (index)}{#if piece?.trim()}<kbd>{piece}</kbd>{:else}{piece}{/if}{/each}</samp
+        >{/each}</code
+    >
+    {#if key !== undefined}
+      <button
+        type="button"
+        class="verb"
+        class:main={isNext && view.mayLead && (!isBusy || (view.isPassed && !obstacle && block.output?.runsUntilStopped))}
+        data-does="run"
+        data-next={isNext ? '' : undefined}
+        aria-describedby={id}
+        bind:this={button}
+        {onclick}
+        ><span aria-hidden="true">{obstacle ? '✕' : isBusy ? '■' : run ? '↻' : '▶'}</span>
+        {obstacle ? texts.cancel : isBusy ? texts.stop : texts.run}</button
+      >
+    {/if}
+  </div>
+  {#if key !== undefined}
+    <div role="status">
+      {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
+    </div>
+    <CommandOutput {block} {at} {run} {hasFailed} />
+  {/if}
+</div>
+
+<style>
+  .command {
+    margin: 10px 0;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    overflow: clip;
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-height: 36px;
+    padding: 4px 4px 4px 10px;
+    background: var(--sunk);
+  }
+  .wide {
+    flex-flow: column;
+    align-items: stretch;
+  }
+  .wide button {
+    align-self: end;
+  }
+  code {
+    flex: 1;
+    min-width: 0;
+    font: 12px / 18px var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  /* A line breaks between words or after a comma in a long one, but not after the dashes of a flag. */
+  kbd {
+    display: inline-block;
+    text-indent: 0;
+    font: inherit;
+  }
+  samp {
+    display: block;
+    min-height: 1lh;
+    padding-left: 2ch;
+    text-indent: -2ch;
+    font: inherit;
+  }
+  button {
+    min-width: 64px;
+    padding-inline: 8px;
+    font-size: 13px;
+  }
+  button:not(.main) {
+    background: var(--panel);
+  }
+</style>

@@ -1,0 +1,52 @@
+<!-- A guess that is written: a number or letters. -->
+<script lang="ts">
+  import type { Answer, Guess } from '#lessons';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+
+  const { guess, answer, give }: { guess: Guess; answer: Answer | undefined; give: (answer: Answer) => void } = $props();
+  const texts = $derived(learnTexts().guess);
+  const unit = $derived(guess.kind === 'number' ? guess.unit : '');
+  let text = $derived(String(answer ?? ''));
+  let isRefused = $state(false);
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    const number = Number(text.replace(',', '.'));
+    isRefused = guess.kind === 'number' && !Number.isFinite(number);
+    if (!isRefused) give(guess.kind === 'number' ? number : text.trim());
+  }
+</script>
+
+<form onsubmit={submit}>
+  <input
+    bind:value={text}
+    aria-label="{texts.label} {unit}"
+    aria-invalid={isRefused}
+    inputmode={guess.kind === 'number' ? 'decimal' : 'text'}
+    size={guess.kind === 'number' ? 6 : 22}
+    maxlength="200"
+    autocomplete="off"
+    autocapitalize="off"
+    spellcheck="false"
+  />
+  {unit}
+  <button type="submit" class="verb" disabled={text.trim() === ''}>{texts.give}</button>
+</form>
+<p class="soft" role="status">{isRefused ? texts.noNumber : answer === undefined ? '' : texts.given(`${answer} ${unit}`)}</p>
+
+<style>
+  form {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    margin-bottom: var(--s1);
+  }
+  input {
+    min-width: 0;
+    padding: 2px 8px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: var(--bg);
+    font-size: 16px;
+  }
+</style>

@@ -1,0 +1,123 @@
+<!-- What to take away from a lesson: three things to remember, the exam's terms and the official docs. It's also printed. -->
+<script lang="ts">
+  import type { Lesson } from '#lessons';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import Line from './line.svelte';
+  import { getPaper } from './on-paper.ts';
+
+  const { lesson }: { lesson: Lesson } = $props();
+  const isPrinted = getPaper() !== undefined;
+  const texts = $derived(learnTexts().end);
+  const at = $derived(lesson.steps.length);
+</script>
+
+{#if lesson.remember.length > 0}
+  <div>
+    <h3>{texts.remember(lesson.remember.length)}</h3>
+    <ol>
+      {#each lesson.remember as { point, detail }, index (index)}
+        <li><b><Line parts={point} {at} /></b> <span class="soft"><Line parts={detail} {at} /></span></li>
+      {/each}
+    </ol>
+  </div>
+{/if}
+{#if lesson.terms.length + lesson.docs.length > 0}
+  <div class="cards">
+    {#if lesson.terms.length > 0}
+      <div class="terms">
+        <h4>{texts.terms}</h4>
+        <dl>
+          {#each lesson.terms as { idea, term }, index (index)}
+            <dt class="soft"><Line parts={idea} {at} isPlain /></dt>
+            <dd><Line parts={term} {at} /></dd>
+          {/each}
+        </dl>
+        {#if lesson.domain}<small class="soft">{texts.domain} {texts.domains[lesson.domain]}</small>{/if}
+      </div>
+    {/if}
+    {#if lesson.docs.length > 0}
+      <div>
+        <h4>{texts.docs}</h4>
+        {#each lesson.docs as { title, address }, index (index)}
+          <a class="link" href={address} target="_blank" rel="noreferrer"
+            >{title}{#if isPrinted}: {address}{:else}&nbsp;<span aria-hidden="true">↗</span>{/if}</a
+          >
+        {/each}
+        {#if !isPrinted}<small class="soft">{texts.newTab}</small>{/if}
+      </div>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  h3 {
+    font-size: var(--text-title);
+    font-weight: 700;
+    letter-spacing: -0.01em;
+  }
+  ol {
+    display: grid;
+    gap: 14px;
+    margin: var(--s3) 0 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 36px minmax(0, 1fr);
+    font-size: var(--text-read);
+    counter-increment: point;
+  }
+  li::before {
+    content: counter(point);
+    grid-row: span 2;
+    width: 24px;
+    height: 24px;
+    border-radius: 50%;
+    background: var(--line-soft);
+    font-size: 13px;
+    font-weight: 600;
+    line-height: 24px;
+    text-align: center;
+  }
+  .cards {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s4);
+  }
+  .cards > div {
+    flex: 1 1 230px;
+    display: grid;
+    gap: 5px;
+    align-content: start;
+    justify-items: start;
+    padding: 14px 18px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--panel);
+    break-inside: avoid;
+  }
+  .cards > .terms {
+    flex: 3 1 340px;
+  }
+  h4 {
+    margin: 0;
+    font-size: var(--text-read);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: minmax(0, max-content) minmax(min-content, auto);
+    gap: 5px 16px;
+    margin: 2px 0;
+  }
+  dd {
+    margin: 0;
+    font-weight: 600;
+  }
+  a {
+    padding: 2px 0;
+  }
+  small {
+    font-size: var(--text-small);
+  }
+</style>

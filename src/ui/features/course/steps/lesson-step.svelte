@@ -1,0 +1,93 @@
+<!-- One step, in the order of its file: text, prediction, commands and button. Then its checks, the coach, and its result or its hints. -->
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { readsGuess, type Step } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import ActButton from './act-button.svelte';
+  import Blocks from './blocks.svelte';
+  import Checks from './checks.svelte';
+  import CoachCard from './coach-card.svelte';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Line from './line.svelte';
+  import Prediction from './prediction.svelte';
+  import { reveal } from './step-focus.ts';
+  import StepResult from './step-result.svelte';
+  import YourTurn from './your-turn.svelte';
+
+  /** An output that is longer than this scrolls by itself. */
+  const GROWING_LINES = 14;
+
+  /** `scene` is the small scene. It comes before the first command or the step's button, and at the summary after the checks. */
+  const { step, scene }: { step: Step; scene: Snippet } = $props();
+  const { parameters } = getViews();
+  const view = getLesson();
+  const { at, now } = $derived(view);
+  const { text, before } = $derived(step);
+  const texts = $derived(learnTexts().step);
+  const sceneAt = $derived.by(() => {
+    const first = Math.min(before.act, ...text.flatMap(({ kind }, index) => (kind === 'commands' ? index : [])));
+    const lead = text[first - 1];
+    const last = lead?.kind === 'paragraph' ? lead.parts.at(-1) : undefined;
+    // A sentence that ends in a colon stays with the command that it introduces.
+    return first > 1 && last?.kind === 'text' && String(last.text.at(-1)).endsWith(':') ? first - 1 : first;
+  });
+  const isJudged = $derived(step.checks.some(({ when, never }, index) => [when, never].some(readsGuess) && !now.checks[index]?.passed));
+  /** The checks could give away the answer to the prediction. */
+  const showsChecks = $derived(
+    !view.needsGuess || isJudged || parameters.readonly || now.checks.some(({ passed, isSpoiled }) => passed || isSpoiled),
+  );
+  let root = $state<HTMLElement>();
+
+  function keepInView(): void {
+    const find = (selector: string): Element | null | undefined => root?.querySelector(selector);
+    const latest = find(`[data-command="${view.runs.latest}"]`);
+    const result = view.tasksLeft.length === 0 ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
+    if (now.advice && now.advice.kind !== 'idle') reveal(find('[data-coach]'));
+    else
+      reveal(
+        find('[data-state=waiting]') ?? result ?? find('[data-command]:has([data-next]), [data-next]') ?? find('[data-checks]') ?? latest,
+        latest,
+      );
+  }
+
+  const progress = $derived.by(() => {
+    const lines = Math.min(GROWING_LINES, view.runs.runOf(view.runs.latest)?.written.split('\n', GROWING_LINES).length ?? 0);
+    const waiting = view.commands.map(({ key }) => view.runs.obstacleOf(key));
+    return [view.runs.latest, lines, waiting, view.tasksLeft[0], view.isPassed, now.advice?.kind !== 'idle' && now.advice?.kind].join();
+  });
+  let shownProgress: string | undefined;
+  $effect(() => {
+    if (shownProgress !== undefined && shownProgress !== progress) void tick().then(keepInView);
+    shownProgress = view.isPrepared ? progress : undefined;
+  });
+</script>
+
+{#snippet blocks(from: number, to: number, hasScene: boolean)}
+  <Blocks blocks={text.slice(from, hasScene ? sceneAt : to)} {at} />
+  {#if hasScene}{#if !view.hasSummary}{@render scene()}{/if}<Blocks blocks={text.slice(sceneAt, to)} {at} />{/if}
+{/snippet}
+
+<div bind:this={root}>
+  {@render blocks(0, before.guess, sceneAt < before.guess)}
+  {#if step.guess}<Prediction {step} guess={step.guess} {isJudged} />{/if}
+  {@render blocks(before.guess, before.act, sceneAt >= before.guess)}
+  {#if step.act && !parameters.readonly}<ActButton says={step.act.says} />{/if}
+  <Blocks blocks={text.slice(before.act)} {at} />
+  {#if view.isAtEnd}<YourTurn {step} />{:else if step.checks.length > 0 && showsChecks}<Checks {step} />{/if}
+  {#if view.hasSummary}{@render scene()}{/if}
+  {#if view.isOpen}<CoachCard />{/if}
+  {#if view.isPassed || view.hasSummary}<StepResult {step} />{/if}
+  {#each view.isAtEnd && view.isPassed ? [] : step.hints as hint, index (index)}
+    <details
+      class="lesson-more"
+      ontoggle={({ currentTarget }) => {
+        if (view.isOpen) view.session.hintsOpened.add(`${at}/${index}`);
+        if (currentTarget.open) reveal(currentTarget);
+      }}
+    >
+      <summary>{texts.hint} <Line parts={hint.title} {at} isPlain /></summary>
+      <Blocks blocks={hint.text} {at} />
+    </details>
+  {/each}
+</div>

@@ -1,0 +1,257 @@
+/**
+ * One session of a lesson as the page shows it. The engine opens the next step as soon as the checks pass, but the view stays on a step
+ * until the learner clicks Continue. The lesson's components share it by context.
+ */
+import { createContext, tick, untrack } from 'svelte';
+import {
+  commandsIn,
+  stepAt,
+  type Block,
+  type Lesson,
+  type LessonSession,
+  type OpenLesson,
+  type SessionState,
+  type Step,
+  type Template,
+} from '#lessons';
+import type { Views } from '../../../state/context.ts';
+import { learnTexts } from '../../../i18n/en/learn.ts';
+import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
+import type { MapTarget } from './map-targets.ts';
+import { openLesson } from '../../../state/course/open-lesson.ts';
+
+/** Something that a step asks the learner to do: `guess`, `act`, or the key of a command. */
+type Task = string;
+
+export class LessonView {
+  readonly #views: Views;
+  readonly session: LessonSession;
+  readonly runs: CommandRuns;
+  /** The lesson in the page's language. */
+  readonly lesson: Lesson;
+  readonly now: SessionState;
+  /** The step on screen, from 0. "Your turn" and the summary come after the last one. */
+  readonly at: number;
+  /** It's undefined at the end of a lesson that has no "Your turn". */
+  readonly step: Step | undefined;
+  /** The commands of the step on screen, including those in its hints and its Why. */
+  readonly commands: readonly StepCommand[];
+  /** What the step asks for after the last thing that the learner did, in order. */
+  readonly tasksLeft: readonly Task[];
+  #chosen = $state(0);
+  hasSkippedYourTurn = $state(false);
+  /** The thing on the map that has the pointer or the focus. */
+  pointed = $state.raw<MapTarget>();
+  #failure = $state.raw<{ readonly at: number; readonly restores: number; readonly error: unknown }>();
+
+  constructor(views: Views, open: OpenLesson) {
+    const { page } = views;
+    this.#views = views;
+    this.session = open.session;
+    this.lesson = $derived(page.lesson?.session === open.session ? page.lesson.lesson : open.lesson);
+    this.now = $derived.by(() => {
+      void page.courseChanges;
+      return open.session.state;
+    });
+    this.at = $derived(this.isPrepared ? Math.min(this.#chosen, this.now.step) : open.session.firstStep);
+    this.step = $derived(stepAt(this.lesson, this.at));
+    this.commands = $derived(this.#listCommands());
+    this.runs = new CommandRuns(views, open.session, () => this.commands);
+    this.tasksLeft = $derived(this.#listTasksLeft());
+    this.#chosen = open.session.firstStep;
+    // An undo or a restart takes the view back for good.
+    $effect(() => void (this.#chosen = this.at));
+    $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase === 'finished'));
+    $effect(() => {
+      void page.courseChanges;
+      untrack(() => this.#addUndoSteps());
+    });
+  }
+
+  /** Undoing a step in which nothing has happened would change nothing, so its snapshot is pending at first. */
+  #addUndoSteps(): void {
+    for (const { info, step, before } of this.session.collectSnapshots())
+      this.#views.lab.undo.add(info, () => learnTexts().undo[before](step + 1), before === 'step');
+  }
+
+  #listCommands(): StepCommand[] {
+    const { step, at } = this;
+    if (!step) return [];
+    const afterButton = this.isOpen && this.now.isActing ? commandsIn(step.text.slice(step.before.act)) : [];
+    const afterGuess = this.needsGuess ? commandsIn(step.text.slice(step.before.guess)) : [];
+    const isStarting = !this.isPrepared || this.now.yourTurn === 'preparing';
+    return commandsIn([...step.text, ...step.hints.flatMap(({ text }) => text), ...step.why]).map((block, index) => ({
+      key: `${at}/${index}`,
+      block,
+      line: this.wholeText(block.text, at)?.trimEnd(),
+      awaits: isStarting ? 'start' : afterGuess.includes(block) ? 'guess' : afterButton.includes(block) ? 'button' : undefined,
+      isStepPassed: this.isPassed,
+    }));
+  }
+
+  /** Returns the keys of the commands among these blocks of the step on screen. */
+  keysIn(blocks: readonly Block[]): string[] {
+    const among = commandsIn(blocks);
+    return this.mayRun ? this.commands.filter(({ block }) => among.includes(block)).map(({ key }) => key) : [];
+  }
+
+  #listTasksLeft(): Task[] {
+    const { step, isPassed } = this;
+    if (!step) return [];
+    const { text, before } = step;
+    const tasks = [
+      ...this.keysIn(text.slice(0, before.guess)),
+      ...(step.guess && !isPassed ? ['guess'] : []),
+      ...this.keysIn(text.slice(before.guess, before.act)),
+      ...(step.act && !isPassed ? ['act'] : []),
+      ...this.keysIn(text.slice(before.act)),
+    ];
+    // A learner who has passed the step with other commands doesn't need these.
+    if (isPassed && !tasks.some((key) => this.runs.runOf(key))) return [];
+    // A watch that comes right before the step's button keeps running while the learner presses it.
+    const staysOpen = (key: string): boolean =>
+      this.commands.some(({ key: each, block }) => each === key && block.output?.runsUntilStopped) &&
+      this.keysIn(text.slice(0, before.act)).at(-1) === key &&
+      !!step.act;
+    const isDone = (task: Task): boolean =>
+      task === 'act'
+        ? this.isOpen && this.now.hasActed
+        : this.runs.runOf(task) !== undefined && (!this.runs.isBusy(task) || staysOpen(task));
+    const left = tasks.slice(tasks.findLastIndex(isDone) + 1).filter((task) => task !== 'guess');
+    return this.needsGuess ? [...left.filter((task) => tasks.indexOf(task) < tasks.indexOf('guess')), 'guess'] : left;
+  }
+
+  get isPrepared(): boolean {
+    return this.now.phase === 'working' || this.now.phase === 'finished';
+  }
+
+  /** Whether the view is past the last guided step. */
+  get isAtEnd(): boolean {
+    return this.at >= this.lesson.steps.length;
+  }
+
+  /** Whether the step on screen is the one whose checks the engine is watching. */
+  get isOpen(): boolean {
+    return this.isPrepared && (this.isAtEnd ? this.now.yourTurn === 'open' : this.at === this.now.step);
+  }
+
+  get isPassed(): boolean {
+    return this.isPrepared && (this.isAtEnd ? this.now.yourTurn === 'passed' : this.at < this.now.step);
+  }
+
+  get hasSummary(): boolean {
+    return this.isPrepared && this.isAtEnd && (!this.step || this.isPassed || this.hasSkippedYourTurn);
+  }
+
+  get needsGuess(): boolean {
+    return this.step?.guess !== undefined && !this.isPassed && (!this.isOpen || this.now.answer === undefined);
+  }
+
+  /** Whether the page has a shell that the learner may use. */
+  get mayRun(): boolean {
+    const { readonly, panels } = this.#views.parameters;
+    return !readonly && panels.includes('terminal');
+  }
+
+  /** A screen has one blue button. It's the time bar's while time is paused or the past is shown, and Compare and the coach have their own. */
+  get mayLead(): boolean {
+    const { lab, page } = this.#views;
+    return (
+      this.isPrepared &&
+      (lab.clock.status.rate > 0 || page.replay !== undefined) &&
+      !lab.recording.shown &&
+      page.stage !== 'compare' &&
+      !this.now.advice
+    );
+  }
+
+  /** What went wrong with the learner's last action in this step. */
+  get failure(): { readonly error: unknown } | undefined {
+    return this.#failure?.at === this.at && this.#failure.restores === this.now.restores ? this.#failure : undefined;
+  }
+
+  /** Returns undefined while one of its values is unknown. Values follow the clock. */
+  wholeText(template: Template, step: number): string | undefined {
+    if (template.every((part) => typeof part === 'string')) return template.join('');
+    void this.#views.lab.nowMs;
+    return this.isPrepared ? this.session.textOf(template, step) : undefined;
+  }
+
+  /** Shows an ellipsis for a value that isn't known yet. */
+  text(template: Template, step: number): string {
+    return template.map((part) => this.wholeText([part], step) ?? '…').join('');
+  }
+
+  /** Shows a step that has passed, or the open one. */
+  show(step: number): void {
+    if (step === this.at || step > this.now.step) return;
+    this.runs.leaveStep();
+    this.#chosen = step;
+  }
+
+  /** Does what the learner asked for. If that fails, the step says why. */
+  async attempt(action: () => Promise<unknown> | undefined): Promise<void> {
+    const { at } = this;
+    const { restores } = this.now;
+    this.#failure = undefined;
+    try {
+      await action();
+    } catch (error) {
+      this.#failure = { at, restores, error };
+    }
+  }
+
+  /** Goes back to the first step. That can be undone too. */
+  restart(): Promise<void> {
+    return this.#views.lab.undo.run(
+      () => learnTexts().lesson.reset,
+      () => openLesson(this.#views, this.lesson.id, 1),
+    );
+  }
+
+  async resetStep(): Promise<void> {
+    await this.#uncover();
+    await this.attempt(() => this.#views.page.course?.resetStep(this.at + 1));
+  }
+
+  /** Presses the step's button. */
+  async act(): Promise<void> {
+    await this.#uncover();
+    await this.attempt(() => this.session.act());
+  }
+
+  async run(key: string): Promise<void> {
+    await this.#uncover();
+    this.runs.enqueue(key);
+  }
+
+  /** Runs a line that the coach suggests. If it isn't one of the step's commands, its output is in the terminal. */
+  async runLine(line: string): Promise<void> {
+    const { terminals } = this.#views;
+    const key = this.runs.keyOf(line);
+    if (key !== undefined) return this.run(key);
+    await this.#uncover();
+    const status = terminals.front?.tracker?.status;
+    if (status === 'ready' || status === 'typed') terminals.front?.run(line);
+    else if (!terminals.addFor(line.split(' ')[0] ?? '', line)) terminals.waitingLines = [line];
+    terminals.makeRoom();
+  }
+
+  /** Brings the terminal into view, with the keyboard. */
+  showTerminal(): void {
+    this.#views.page.isTerminalShown = true;
+    this.#views.terminals.focus();
+  }
+
+  /** A replay and a comparison both pause the lesson's cluster. */
+  async #uncover(): Promise<void> {
+    const { page } = this.#views;
+    if (page.stage !== 'compare' && !page.replay) return;
+    if (page.stage === 'compare') page.stage = page.home;
+    page.closeReplay();
+    await tick();
+  }
+}
+
+/** Reads and sets the lesson that a component is part of. */
+export const [getLesson, setLesson] = createContext<LessonView>();

@@ -1,0 +1,56 @@
+<!-- A line of a lesson, with the values of step `at`. Always text, never HTML. `isPlain`: it stands in a control, which holds no links. -->
+<script lang="ts">
+  import { stepAt, type Inline } from '#lessons';
+  import { activeGlossary } from '../../inspect/glossary/glossary.ts';
+  import { markTerms } from '../../inspect/glossary/term-marks.ts';
+  import Term from '../../inspect/glossary/term.svelte';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import { getPaper } from './on-paper.ts';
+  import SeeLink from './see-link.svelte';
+
+  const { parts, at, isPlain = false }: { parts: readonly Inline[]; at: number; isPlain?: boolean } = $props();
+  const paper = getPaper();
+  const open = paper ? undefined : getLesson();
+  const view = paper ?? open!;
+  const step = $derived(open && !isPlain ? stepAt(open.lesson, at) : undefined);
+  const isPredicting = $derived(step?.guess !== undefined && at >= (open?.now.step ?? 0) && open?.now.answer === undefined);
+  const marks = $derived.by(() => {
+    if (!open || !step) return undefined;
+    const introduction = at === 0 ? open.lesson.introduction : [];
+    return markTerms([introduction, step.text, step.why, ...step.hints.map(({ text }) => text)], activeGlossary());
+  });
+  const plain = (all: readonly Inline[]): string =>
+    all.map((part) => ('text' in part ? view.text(part.text, at) : plain(part.parts))).join('');
+</script>
+
+{#snippet line(all: readonly Inline[])}
+  {#each all as part, index (index)}
+    {#if marks?.has(part)}
+      {#each marks.get(part) ?? [] as { text, term }, piece (piece)}
+        {#if term}<Term id={term} text={view.text(text, at)} isBrief={isPredicting} />{:else}{view.text(text, at)}{/if}
+      {/each}
+    {:else if 'text' in part}
+      {#if part.kind === 'code'}<code>{view.text(part.text, at)}</code>{:else}{view.text(part.text, at)}{/if}
+    {:else if part.kind === 'image'}<img src={part.address} alt={plain(part.parts)} />
+    {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
+    {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
+    {:else if part.kind === 'see' && !isPlain && !paper}<SeeLink target={part.target} isOneWord={!plain(part.parts).includes(' ')}
+        >{@render line(part.parts)}</SeeLink
+      >
+    {:else if part.kind === 'link' && !isPlain}<a class="link" href={part.address} target="_blank" rel="noreferrer"
+        >{@render line(part.parts)}</a
+      >
+    {:else}{@render line(part.parts)}{/if}
+  {/each}
+{/snippet}
+
+{@render line(parts)}
+
+<style>
+  img {
+    max-width: 100%;
+  }
+  code {
+    font: max(12px, 0.87em) var(--mono);
+  }
+</style>

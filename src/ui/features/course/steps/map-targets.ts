@@ -1,0 +1,73 @@
+/** What the words of a lesson point at: things of the map (`etcd`, `worker-1`, `worker-1/kubelet`) and views (`view/dashboard`). */
+import type { Views } from '../../../state/context.ts';
+import { PANELS } from '../../../app/shell/panels.ts';
+import { keyOf } from '../../../model/objects.ts';
+import { STAGES, type Selection } from '../../../state/page-view.svelte.ts';
+
+/** A thing on the map. */
+export interface MapTarget {
+  readonly isMachine: boolean;
+  readonly machine: string;
+  readonly components: readonly string[];
+}
+
+/** The thing that an element belongs to. */
+export function mapTargetAt(element: EventTarget | null): MapTarget | undefined {
+  const data = element instanceof Element ? element.closest<HTMLElement>('[data-thing]')?.dataset : undefined;
+  return data && { isMachine: data.thing === 'machine', machine: data.machine ?? '', components: data.component?.split(' ') ?? [] };
+}
+
+/** `worker` names every worker. */
+const namesMachine = (name: string, machine: string): boolean => name === machine || name === machine.replace(/-\d+$/, '');
+
+/** Whether a target means this thing. */
+export function means(target: string, mapTarget: MapTarget | undefined): boolean {
+  if (!mapTarget) return false;
+  const [first = '', component] = target.split('/');
+  if (component) return namesMachine(first, mapTarget.machine) && mapTarget.components.includes(component);
+  return mapTarget.components.includes(first) || (mapTarget.isMachine && namesMachine(first, mapTarget.machine));
+}
+
+/** Highlights what a target means; gives what ends that. */
+export function light(target: string): () => void {
+  const meant = (name: string): Element[] =>
+    [...document.querySelectorAll('[data-thing]')].filter((each) => means(name, mapTargetAt(each)));
+  const exact = meant(target);
+  // A map that is short of room leaves out node agents: their machine stands for them.
+  const lit = exact.length > 0 ? exact : meant(target.split('/')[0]!);
+  for (const element of lit) element.setAttribute('data-lit', '');
+  return () => lit.forEach((element) => element.removeAttribute('data-lit'));
+}
+
+function selectionOf(target: string, { lab }: Views): Selection | undefined {
+  if (lab.machines.has(target)) return { kind: 'machine', machine: target };
+  const [first = '', second] = target.split('/');
+  const component = second ?? first;
+  const isThere = (machine = ''): boolean => second === undefined || namesMachine(first, machine);
+  const hosts = [...lab.machines.values()].filter(
+    ({ name, components }) => isThere(name) && components.some((each) => each.name === component),
+  );
+  const host = hosts.find(({ power }) => power === 'on') ?? hosts[0];
+  if (host) return { kind: 'component', machine: host.name, component };
+  const pod = [...lab.pods.items.values()].find(({ metadata, spec }) => metadata.name.startsWith(component) && isThere(spec.nodeName));
+  if (pod) return { kind: 'pod', key: keyOf(pod) };
+  const machine = [...lab.machines.keys()].find((name) => namesMachine(first, name));
+  return machine === undefined ? undefined : { kind: 'machine', machine };
+}
+
+/** Goes to the view, or selects the thing on the map. */
+export function goTo(target: string, views: Views): void {
+  const { page } = views;
+  const stage = STAGES.find((name) => target === `view/${name}`);
+  if (stage) return page.go(stage);
+  // In one column, the lesson has the scene in it, and the panel opens below.
+  if (!page.isOneColumn || page.stage !== page.home) page.go(page.home);
+  const panel = PANELS.find(({ name }) => target === `view/${name}`);
+  if (panel) return page.open(panel.name);
+  const selection = selectionOf(target, views);
+  if (selection) page.select(selection);
+}
+
+/** Whether `goTo` has somewhere to go. */
+export const leadsSomewhere = (target: string, views: Views): boolean =>
+  [...STAGES, ...PANELS.map(({ name }) => name)].some((name) => target === `view/${name}`) || selectionOf(target, views) !== undefined;

@@ -1,0 +1,68 @@
+<!-- How the prediction of step `at` turned out. If the experiment was disturbed, it's neither right nor wrong. -->
+<script lang="ts">
+  import type { Guess } from '#lessons';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Line from './line.svelte';
+
+  /** `repeatsAnswer` is for a place where the learner's own answer isn't shown above. */
+  const { guess, at, repeatsAnswer = false }: { guess: Guess; at: number; repeatsAnswer?: boolean } = $props();
+  const view = getLesson();
+  const texts = $derived(learnTexts().guess);
+  const passed = $derived(view.now.passed[at]);
+  const outcomes = $derived(passed?.outcomes ?? []);
+  const tries = $derived(passed?.tries ?? 1);
+  const isGraded = $derived(!passed?.isDisturbed && outcomes.some(({ said }) => said !== ''));
+  const right = $derived(outcomes.filter(({ isRight }) => isRight).length);
+  const [only] = $derived(guess.kind === 'rows' || guess.kind === 'order' ? [] : outcomes);
+  const verdict = $derived(
+    tries > 1
+      ? texts.afterTries(tries)
+      : right === outcomes.length
+        ? `✓ ${texts.right}`
+        : only
+          ? `✕ ${texts.wrong}`
+          : texts.score(right, outcomes.length),
+  );
+</script>
+
+{#snippet value(text: string)}
+  {@const choice = 'choices' in guess ? guess.choices.find(({ id }) => id === text) : undefined}
+  {#if choice}<Line parts={choice.says} {at} />{:else}{text || '…'} {guess.kind === 'number' ? guess.unit : ''}{/if}
+{/snippet}
+
+<p data-verdict={isGraded ? (right === outcomes.length ? 'right' : 'wrong') : 'none'}>
+  {#if isGraded}<b class="verdict">{verdict}</b>{/if}
+  {#if only && !(isGraded && right === 1 && guess.kind !== 'number')}{guess.kind === 'number' ? texts.result : texts.answer}
+    <b>{@render value(only.truth)}</b>{/if}
+</p>
+{#if repeatsAnswer && only && only.said !== '' && only.said !== only.truth}<p class="soft">{texts.said} {@render value(only.said)}</p>{/if}
+{#if passed?.isDisturbed}<p class="soft">{texts.notGraded}</p>{/if}
+{#each only ? [] : outcomes as { row, said, truth, isRight }, index (index)}
+  <div class="lesson-row">
+    {#if guess.kind === 'rows'}<span><Line parts={guess.rows[index]?.says ?? []} {at} /></span>{/if}
+    <b>{guess.kind === 'order' ? `${row}. ` : ''}{@render value(truth)}</b>
+    {#if isGraded && !isRight}<small>✕ {texts.said} {@render value(said)}</small>{/if}
+  </div>
+{/each}
+
+<style>
+  p {
+    margin: var(--s1) 0;
+  }
+  [data-verdict] {
+    font-size: var(--text-read);
+  }
+  .verdict,
+  small {
+    color: var(--warn);
+  }
+  [data-verdict='right'] .verdict {
+    color: var(--ok);
+  }
+  small {
+    width: 100%;
+    margin-top: -3px;
+    font-size: var(--text-small);
+  }
+</style>

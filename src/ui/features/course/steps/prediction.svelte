@@ -1,0 +1,78 @@
+<!-- The step's question. Once the experiment has begun, the answer can't change and shrinks to one line. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { Answer, Guess, Step } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import GuessChoices from './guess-choices.svelte';
+  import GuessField from './guess-field.svelte';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Line from './line.svelte';
+  import { focusNext } from './step-focus.ts';
+
+  /** `isJudged` means that a check waits for the right answer, so the learner may try again. */
+  const { step, guess, isJudged }: { step: Step; guess: Guess; isJudged: boolean } = $props();
+  const { parameters } = getViews();
+  const view = getLesson();
+  const { session } = view;
+  const { at, now } = $derived(view);
+  const texts = $derived(learnTexts().guess);
+  const answer = $derived(view.isPassed ? now.passed[at]?.answer : view.isOpen ? now.answer : undefined);
+  const hasBegun = $derived(
+    now.isActing ||
+      now.hasActed ||
+      now.checks.some(({ passed }) => passed) ||
+      view.keysIn(step.text.slice(step.before.guess)).some((key) => view.runs.runOf(key)),
+  );
+  const isFixed = $derived(view.isPassed || (answer !== undefined && !isJudged && hasBegun));
+  const choice = $derived(guess.kind === 'one' ? guess.choices.find(({ id }) => id === answer) : undefined);
+  let fieldset = $state<HTMLElement>();
+
+  // The choices are about to disappear, and the focus would go with them.
+  $effect.pre(() => {
+    const step = isFixed && fieldset?.contains(document.activeElement) ? fieldset.parentElement : undefined;
+    if (step) void tick().then(() => focusNext(step));
+  });
+
+  function give(given: Answer | undefined): void {
+    if (given === undefined) session.takeBack();
+    else void view.attempt(() => session.guess(given));
+  }
+</script>
+
+{#if isFixed}
+  {#if guess.ask.length > 0}<p class="ask"><Line parts={guess.ask} {at} /></p>{/if}
+  <p class="ask soft" data-prediction>
+    {#if answer === undefined}{texts.none}
+    {:else if Array.isArray(answer)}{texts.saved}
+    {:else if choice}{texts.label}: <Line parts={choice.says} {at} />
+    {:else}{texts.given(`${answer} ${guess.kind === 'number' ? guess.unit : ''}`)}{/if}
+  </p>
+{:else}
+  <fieldset bind:this={fieldset} disabled={!view.isOpen || parameters.readonly} data-next={view.tasksLeft[0] === 'guess' ? '' : undefined}>
+    <legend class="ask" class:visually-hidden={guess.ask.length === 0}
+      ><span class="visually-hidden">{texts.label}:</span> <Line parts={guess.ask} {at} /></legend
+    >
+    {#if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} />{:else}<GuessField {guess} {answer} {give} />{/if}
+  </fieldset>
+{/if}
+
+<style>
+  fieldset {
+    min-width: 0;
+    margin: 10px 0 var(--s3);
+    padding: 0;
+    border: 0;
+  }
+  .ask {
+    margin: var(--s2) 0;
+    padding: 0;
+    font-size: var(--text-read);
+  }
+  legend.ask {
+    margin-top: 0;
+  }
+  .soft {
+    font-size: var(--text);
+  }
+</style>

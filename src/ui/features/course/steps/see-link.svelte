@@ -1,0 +1,53 @@
+<!-- Words that point at a thing of the lab: each highlights the other, and a click goes there. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import { goTo, light, means } from './map-targets.ts';
+
+  const { target, isOneWord, children }: { target: string; isOneWord: boolean; children: Snippet } = $props();
+  const views = getViews();
+  const view = getLesson();
+  const isReachable = $derived(views.page.reaches(target.startsWith('view/') ? target.slice('view/'.length) : 'map'));
+  let isPointed = $state(false);
+  const point = (): boolean => (isPointed = true);
+  const leave = (): boolean => (isPointed = false);
+  $effect(() => (isPointed ? light(target) : undefined));
+
+  function goByKey(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    goTo(target, views);
+  }
+</script>
+
+{#if isReachable}<span
+    role="button"
+    tabindex="0"
+    class="link"
+    class:whole={isOneWord}
+    class:lit={isPointed || means(target, view.pointed)}
+    data-see={target}
+    onpointerenter={point}
+    onpointerleave={leave}
+    onfocus={point}
+    onblur={leave}
+    onkeydown={goByKey}
+    onclick={() => goTo(target, views)}>{@render children()}</span
+  >{:else}{@render children()}{/if}
+
+<style>
+  /* A real button would let a line break between the words and their punctuation. */
+  span {
+    border-radius: 3px;
+    cursor: pointer;
+  }
+  /* A name such as worker-1 doesn't break at its hyphen. */
+  .whole {
+    white-space: nowrap;
+  }
+  .lit {
+    background: var(--accent-soft);
+    box-shadow: 0 0 0 2px var(--accent-soft);
+  }
+</style>

@@ -1,0 +1,27 @@
+<!-- The first solution of a step, as a person would carry it out. It's in the answer key, and follows "Your turn". -->
+<script lang="ts">
+  import { faults } from '#lab/faults';
+  import type { Step, Template } from '#lessons';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import { inActiveLanguage } from '../../../i18n/languages.ts';
+  import Line from './line.svelte';
+  import { ageText } from '../../../model/lab-clock.ts';
+
+  const { step, at, textOf }: { step: Step; at: number; textOf: (template: Template) => string } = $props();
+  const texts = $derived(teachTexts().paper);
+</script>
+
+{#each step.solutions[0] ?? [] as play, index (index)}
+  {#if play.do === 'run'}<pre class="lesson-code">{textOf(play.line)}</pre>
+  {:else if play.do === 'request'}<pre class="lesson-code">{[play.method, textOf(play.path), JSON.stringify(play.body)].join(' ')}</pre>
+  {:else if play.do === 'act'}<p>{texts.press} <Line parts={step.act?.says ?? []} {at} /></p>
+  {:else if play.do === 'wait'}<p>{(play.until ? texts.waitAtMost : texts.wait)(ageText(play.ms))}</p>
+  {:else if play.do === 'guess'}<p>{texts.answer} <code>{[play.answer].flat().join(', ')}</code></p>
+  {:else if play.do === 'cluster'}<p>{texts.cluster} <code>{JSON.stringify(play.spec)}</code></p>
+  {:else if play.do === 'remove'}<p>{texts.remove} <code>{textOf(play.machine)}</code></p>
+  {:else}
+    {@const fault = faults.find(({ name }) => name === play.name)!}
+    {@const place = [textOf(play.machine), play.component, play.other && textOf(play.other)]}
+    <p>{inActiveLanguage((play.do === 'end' ? fault.remedy! : fault).texts).title}: <code>{place.filter(Boolean).join(', ')}</code></p>
+  {/if}
+{/each}

@@ -1,0 +1,64 @@
+<!-- What a passed step adds: how the prediction turned out, the explanation, and the replay. "Your turn" adds its solution. -->
+<script lang="ts">
+  import type { Step } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import Lazy from '../../../components/lazy.svelte';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import Blocks from './blocks.svelte';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Outcomes from './outcomes.svelte';
+  import { reveal } from './step-focus.ts';
+
+  const loadSolution = () => import('./solution.svelte');
+
+  const { step }: { step: Step } = $props();
+  const { page, parameters } = getViews();
+  const view = getLesson();
+  const { at } = $derived(view);
+  const texts = $derived(learnTexts());
+  const replay = $derived(parameters.panels.includes('map') ? step.scene?.replay : undefined);
+
+  function watch(of: NonNullable<typeof replay>): void {
+    if (page.isOneColumn) page.isLessonShown = false;
+    page.openReplay({ of });
+  }
+
+  function onToggle({ currentTarget }: { currentTarget: HTMLDetailsElement }): void {
+    if (view.isOpen) view.session.hintsOpened.add(`${at}/solution`);
+    if (currentTarget.open) reveal(currentTarget);
+  }
+</script>
+
+<div class="result" class:plain={view.isAtEnd} data-result>
+  {#if step.guess}<Outcomes guess={step.guess} {at} />{:else if !view.isAtEnd}<p class="done">✓ {texts.step.complete}</p>{/if}
+  {#if replay}<button type="button" class="verb lesson-verb" data-does="replay" onclick={() => watch(replay)}
+      >{texts.step.replay[replay]}</button
+    >{/if}
+  {#if step.why.length > 0}
+    <h4>{texts.guess.why}</h4>
+    <Blocks blocks={step.why} {at} />
+  {/if}
+  {#if view.isAtEnd && step.solutions.length > 0}
+    <details class="lesson-more" data-solution ontoggle={onToggle}>
+      <summary>{view.isPassed ? texts.yourTurn.compare : texts.yourTurn.solution}</summary>
+      <Lazy load={loadSolution} props={{ step, at, textOf: (template) => view.text(template, at).trimEnd() }} />
+    </details>
+  {/if}
+</div>
+
+<style>
+  .result:not(.plain) {
+    margin: var(--s3) 0;
+    padding-top: var(--s2);
+    border-top: 1px solid var(--line);
+  }
+  .done {
+    font-size: var(--text-read);
+    font-weight: 700;
+    color: var(--ok);
+  }
+  h4 {
+    margin: 10px 0 -6px;
+    font-size: var(--text-read);
+  }
+</style>

@@ -1,0 +1,63 @@
+<!-- What a grade checked, with the points of each check and an explanation for each one that failed. -->
+<script lang="ts">
+  import { COLLATERAL, type Grade, type Task } from '#lessons';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import Line from '../steps/line.svelte';
+  import { fillTaskValues } from './task-values.ts';
+
+  const { task, grade }: { task: Task; grade: Grade } = $props();
+  const texts = $derived(practiceTexts().grade);
+  fillTaskValues(() => task);
+</script>
+
+<h3>{texts.checked}</h3>
+<ul data-checks>
+  {#each grade.checks as { id, text, passed, points, of } (id)}
+    {@const check = task.checks.find((each) => each.id === id)}
+    <li class:failed={!passed} data-check={id}>
+      <span class="mark" aria-hidden="true">{passed ? '✓' : '✕'}</span>
+      <span class="text">
+        <span class="visually-hidden">{passed ? texts.passed : texts.failed}</span>
+        {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
+      </span>
+      <span class="points">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
+      {#if !passed && check?.missed}<p><Line parts={check.missed} at={0} /></p>{/if}
+      {#if id === COLLATERAL}
+        {#each grade.damage as { what, name }, at (at)}<p><Marked text={texts.damage[what](name)} /></p>{/each}
+      {/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    margin: var(--s1) 0 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    position: relative;
+    display: grid;
+    grid-template-columns: 22px minmax(0, 1fr) auto;
+    padding: var(--s1) 0;
+  }
+  .mark {
+    color: var(--ok);
+  }
+  .points {
+    padding-left: var(--s3);
+    color: var(--ink-soft);
+  }
+  .failed > span {
+    color: inherit;
+    font-weight: 700;
+  }
+  .failed > .mark {
+    color: var(--bad);
+  }
+  p {
+    grid-column: 2 / -1;
+    margin-top: 2px;
+  }
+</style>

@@ -1,0 +1,75 @@
+<!-- A graded task: what was checked, the model solution, and the lesson to revisit. It has two columns where there's room. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import type { Snippet } from 'svelte';
+  import type { Grade, Task } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import { PathView } from '../../../state/course/path-view.svelte.ts';
+  import CheckedList from './checked-list.svelte';
+  import ModelSolution from './model-solution.svelte';
+
+  interface Props {
+    task: Task;
+    grade: Grade;
+    /** Takes the model solution's place while that is held back. */
+    instead?: Snippet | undefined;
+    /** Goes beside the lesson to revisit, such as a button to retry the task. */
+    children?: Snippet;
+  }
+
+  const { task, grade, instead, children }: Props = $props();
+  const views = getViews();
+  const path = new PathView(views);
+  const lesson = $derived(path.heads.find(({ id }) => id === task.lesson));
+</script>
+
+<div class="graded" data-graded>
+  <div><CheckedList {task} {grade} /></div>
+  <div>
+    {#if instead}{@render instead()}{:else}<ModelSolution {task} {grade} />{/if}
+  </div>
+  {#if lesson || children}
+    <div class="revisit">
+      {#if lesson}
+        <p class="soft">
+          {practiceTexts().grade.revisit}
+          <!-- A frame has no way back from a lesson to its task. -->
+          {#if views.parameters.embed}<a class="link" href="?lesson={lesson.id}&lang={activeLanguage()}" target="_blank" rel="noopener"
+              >{lesson.title}</a
+            >
+          {:else}<button type="button" class="link" onclick={() => openLesson(views, lesson.id)}>{lesson.title}</button>{/if}
+          · {homeTexts().path.minutes(lesson.minutes)}
+        </p>
+      {/if}
+      {@render children?.()}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .graded,
+  .revisit {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s3) var(--s5);
+  }
+  .graded > div {
+    flex: 1 1 290px;
+    min-width: 0;
+  }
+  .graded > .revisit {
+    flex-basis: 100%;
+    align-items: center;
+    justify-content: space-between;
+    padding: 10px 14px;
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+  }
+  .link {
+    text-align: left;
+  }
+</style>

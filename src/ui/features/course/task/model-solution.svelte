@@ -1,0 +1,55 @@
+<!-- A task's model solution, with the lines marked that belong to a failed check, and the reason why it works. -->
+<script lang="ts">
+  import { solutionText, type Grade, type Task } from '#lessons';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import Blocks from '../steps/blocks.svelte';
+  import { fillTaskValues } from './task-values.ts';
+
+  const { task, grade }: { task: Task; grade: Grade | undefined } = $props();
+  const fill = fillTaskValues(() => task);
+  const texts = $derived(practiceTexts().grade);
+  const marks = $derived(
+    task.checks.flatMap(({ id, mark }) => (mark && grade?.checks.some((each) => each.id === id && !each.passed) ? mark : [])),
+  );
+  const lines = $derived(
+    solutionText(task, fill)
+      .trimEnd()
+      .split('\n')
+      .map((text) => ({ text: `${text}\n`, isMarked: marks.some((mark) => text.includes(mark)) })),
+  );
+</script>
+
+<h3 tabindex="-1" data-solution>{texts.solution}</h3>
+<pre class="lesson-code">{#each lines as { text, isMarked }, at (at)}<svelte:element this={isMarked ? 'mark' : 'span'}
+      >{text}</svelte:element
+    >{/each}</pre>
+{#if lines.some(({ isMarked }) => isMarked)}<p class="soft">{texts.marked}</p>{/if}
+{#if task.why.length > 0}
+  <h3 class="why">{texts.why}</h3>
+  <Blocks blocks={task.why} at={0} />
+{/if}
+
+<style>
+  h3 {
+    outline: none;
+  }
+  pre > :global(*) {
+    display: block;
+    margin-inline: -10px;
+    /* A line that wraps continues further in, so that it doesn't look like the next command. */
+    padding-inline: calc(10px + 3ch) 10px;
+    text-indent: -3ch;
+  }
+  pre > :global(mark) {
+    box-shadow: inset 3px 0 var(--accent);
+    background: var(--accent-soft);
+    color: inherit;
+    font-weight: 700;
+  }
+  .soft {
+    font-size: var(--text-small);
+  }
+  .why {
+    margin-top: var(--s3);
+  }
+</style>

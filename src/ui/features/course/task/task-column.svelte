@@ -1,0 +1,93 @@
+<!-- The open task: its goal, hints and grade, between a fixed header and footer. Each attempt has a new one. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { OpenTask } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { isView } from '../../../state/named-panels.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import TeachLinks from '../teach/teach-links.svelte';
+  import TaskFoot from './task-foot.svelte';
+  import TaskHints from './task-hints.svelte';
+  import TaskResult from './task-result.svelte';
+  import TaskText from './task-text.svelte';
+
+  const { open }: { open: OpenTask } = $props();
+  const { page, terminals, parameters } = getViews();
+  const texts = $derived(practiceTexts().task);
+  const grade = $derived(open.grade);
+  const view = parameters.panels.find(isView);
+  const isPhone = $derived(page.widthPx < 600 && !parameters.embed);
+
+  /** The title takes the focus from the button that opened the task, but not from a page that embeds the lab. */
+  function focusTitle(column: HTMLElement): void {
+    if (document.hasFocus() && document.activeElement === document.body)
+      column.querySelector<HTMLElement>('.lesson-title')?.focus({ preventScroll: true });
+  }
+
+  function showTerminal(): void {
+    page.isTerminalShown = true;
+    terminals.focus();
+  }
+
+  // A task is solved in the terminal, which would start closed in a frame or in a lesson's height.
+  $effect(() => untrack(() => (parameters.embed || (page.isOneColumn && !isPhone) ? terminals.makeRoom() : terminals.shrink())));
+</script>
+
+<section
+  class="lesson-column task-column"
+  class:touch={page.isOneColumn}
+  aria-label={texts.label}
+  data-pane
+  data-phase={open.phase}
+  {@attach focusTitle}
+>
+  {#if !parameters.embed}
+    <div class="head">
+      <button type="button" class="link" data-does="all" onclick={() => page.go('practice')}
+        ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
+      >
+      {#if page.isOneColumn}
+        <button type="button" class="link" data-does="editor" onclick={() => page.go('task')}>{texts.editor}</button>
+      {/if}
+      {#if isPhone && parameters.panels.includes('terminal')}
+        <button type="button" class="link" data-does="terminal" onclick={showTerminal}>{frameTexts().views.terminal}</button>
+      {/if}
+    </div>
+  {:else if page.isOneColumn && view}
+    <div class="head"><button type="button" class="link" onclick={() => page.go(view)}>{frameTexts().views[view]}</button></div>
+  {/if}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard scrolls it) -->
+  <div class="lesson-body" tabindex="0">
+    {#if parameters.readonly}<p class="lesson-note calm">{frameTexts().panel.readOnly}</p>{/if}
+    <TaskText task={open.task} />
+    <p class="soft rule">{texts.rule}</p>
+    <TaskHints {open} />
+    {#if grade}<TaskResult {open} {grade} /><TeachLinks isForStudents={!parameters.embed} />{/if}
+  </div>
+  <TaskFoot {open} />
+</section>
+
+<style>
+  .head {
+    display: flex;
+    gap: var(--s4);
+    padding: 0 var(--lesson-side);
+    border-bottom: 1px solid var(--line-soft);
+  }
+  .link {
+    min-height: 35px;
+  }
+  .touch .link {
+    min-height: 44px;
+  }
+  .link:first-child {
+    margin-right: auto;
+  }
+  .lesson-body {
+    outline-offset: -2px;
+  }
+  .rule {
+    margin-top: var(--s3);
+  }
+</style>

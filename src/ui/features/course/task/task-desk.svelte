@@ -1,0 +1,27 @@
+<!-- The stage beside a task: the editor, above the terminal. Until a file is open, the terminal gets nearly all the height. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import Workspace from '../../workbench/workspace/workspace.svelte';
+
+  const { page } = getViews();
+</script>
+
+<div class="task-desk" class:unused={page.editorTabs === 0}><Workspace /></div>
+
+<style>
+  .task-desk {
+    flex: 1;
+    min-height: 0;
+  }
+  @container page (min-width: 900px) {
+    :global(#page .page.learning:not(.no-terminal, .panel-open):has(.task-desk)) {
+      --dock: var(--terminal, 36cqh);
+    }
+    :global(#page .page.learning:not(.no-terminal):has(.task-desk.unused):not(:has(.new-file, .stage .notice))) {
+      --dock: calc(100cqh - var(--head) - var(--time) - 36px);
+    }
+    :global(#page .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) :is(.task-desk .empty, .terminal .height, .grip)) {
+      display: none;
+    }
+  }
+</style>

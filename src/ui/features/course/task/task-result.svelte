@@ -1,0 +1,70 @@
+<!-- The grade of the open task. Short of full points, the model solution waits for a click, so that the learner can keep working. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { Grade, OpenTask } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import GradedTask from './graded-task.svelte';
+
+  const { open, grade }: { open: OpenTask; grade: Grade } = $props();
+  const { page } = getViews();
+  const texts = $derived(practiceTexts());
+  const isFull = $derived(grade.points === grade.of);
+  let element: HTMLElement;
+
+  /** `scrollIntoView` would also move a page that embeds the lab. */
+  const scrollTo = (heading: HTMLElement | null): void => heading?.closest('.lesson-body')?.scrollTo({ top: heading.offsetTop - 12 });
+
+  async function reveal(): Promise<void> {
+    page.course?.practice.reveal();
+    await tick();
+    const heading = element.querySelector<HTMLElement>('[data-solution]');
+    heading?.focus({ preventScroll: true });
+    scrollTo(heading);
+  }
+
+  /** Each new grade comes into view. It doesn't take the keyboard from a learner who has returned to the terminal. */
+  function announce(heading: HTMLElement): void {
+    void grade;
+    const body = heading.closest<HTMLElement>('.lesson-body')!;
+    scrollTo(heading);
+    // With full points, the Grade button has gone, and the focus with it.
+    const isFree = document.activeElement === document.body || body.parentElement!.contains(document.activeElement);
+    if (document.hasFocus() && isFree) heading.focus({ preventScroll: true });
+  }
+</script>
+
+{#snippet offer()}
+  <button type="button" class="verb" data-does="reveal" onclick={reveal}>{texts.task.reveal}</button>
+  <p class="soft small">{texts.task.revealMeans}</p>
+{/snippet}
+
+<div class="result" data-result bind:this={element}>
+  <h2 class="lesson-title" tabindex="-1" {@attach announce}>
+    {texts.grade.points(grade.points, grade.of)}
+    {#if isFull}<span class="full"><span aria-hidden="true">✓</span> {texts.grade.full}</span>{/if}
+  </h2>
+  <p class="soft lead">{open.isRevealed ? texts.task.isRevealed : isFull ? '' : texts.grade.keepWorking}</p>
+  <GradedTask task={open.task} {grade} instead={isFull || open.isRevealed ? undefined : offer} />
+</div>
+
+<style>
+  .result {
+    margin-top: var(--s4);
+    padding-top: var(--s3);
+    border-top: 1px solid var(--line);
+  }
+  .full {
+    margin-left: var(--s2);
+    color: var(--ok);
+    font-size: 17px;
+    white-space: nowrap;
+  }
+  .lead {
+    margin: 2px 0 var(--s3);
+  }
+  .small {
+    margin-top: var(--s1);
+    font-size: var(--text-small);
+  }
+</style>

@@ -1,0 +1,32 @@
+<!-- What a task asks for: its domain, title and goal. An exam shows the task's weight as `note`, in place of its minutes. -->
+<script lang="ts">
+  import '../styles/learn.css';
+  import type { Task } from '#lessons';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import Blocks from '../steps/blocks.svelte';
+  import { fillTaskValues } from './task-values.ts';
+
+  const { task, note }: { task: Task; note?: string } = $props();
+  fillTaskValues(() => task);
+</script>
+
+<p class="chips"><span>{learnTexts().end.domains[task.domain]}</span><span>{note ?? homeTexts().path.minutes(task.minutes)}</span></p>
+<h2 class="lesson-title" tabindex="-1" data-pane-focus>{task.title}</h2>
+<div data-task-text><Blocks blocks={task.text} at={0} /></div>
+
+<style>
+  .chips {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s2);
+    margin-bottom: 10px;
+    font-size: var(--text-small);
+  }
+  span {
+    padding: 2px 9px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--sunk);
+  }
+</style>

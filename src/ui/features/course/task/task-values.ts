@@ -1,0 +1,13 @@
+/** A task's text has nothing to run, and its `{{ }}` values are those from the start of the attempt. */
+import type { Task, Template } from '#lessons';
+import { getViews } from '../../../state/context.ts';
+import { putOnPaper } from '../steps/on-paper.ts';
+
+/** For a component and all below it. The values are blanks unless that task is the open one. */
+export function fillTaskValues(task: () => Task): (template: Template) => string | undefined {
+  const { page } = getViews();
+  const fill = (template: Template): string | undefined =>
+    page.task?.task.id === task().id ? page.task.session.textOf(template) : undefined;
+  putOnPaper(fill);
+  return fill;
+}

@@ -1,0 +1,114 @@
+<!-- A teacher picks lessons and tasks, and gets a link or a SCORM package that assigns them. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { saveFile } from '../../../components/save-file.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import type { Assignment } from '../../../state/parameters.ts';
+  import type { ScormVersion } from '../../../app/scorm/run-time.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import { assignmentLink } from './assignment.ts';
+  import CopyField from '../../../components/copy-field.svelte';
+  import PickList from './pick-list.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
+  import TeacherDialog from './teacher-dialog.svelte';
+
+  const { onclose }: { onclose: () => void } = $props();
+  const { page, parameters } = getViews();
+  const course = page.course!;
+  const texts = $derived(teachTexts().assign);
+  const groups = $derived({ ...homeTexts().tracks, ...homeTexts().parts });
+  const loading = load();
+  /** Only the site has a manifest. The single file and a package don't have the files to make another. */
+  const isSite = document.querySelector('link[rel=manifest]') !== null;
+  const packing = new Task();
+  let lessons = $state.raw<readonly string[]>([]);
+  let tasks = $state.raw<readonly string[]>([]);
+  let known: Assignment;
+
+  /** The form starts with the URL's assignment, without the IDs that it has no check box for. */
+  async function load() {
+    const [lessonHeads, taskHeads] = await Promise.all([course.heads(), course.practice.heads()]);
+    known = { lessons: lessonHeads.map(({ id }) => id), tasks: taskHeads.map(({ id }) => id) };
+    lessons = parameters.assignment?.lessons.filter((id) => known.lessons.includes(id)) ?? [];
+    tasks = parameters.assignment?.tasks.filter((id) => known.tasks.includes(id)) ?? [];
+    return [lessonHeads, taskHeads] as const;
+  }
+
+  async function savePackage(version: ScormVersion): Promise<() => string> {
+    const chosen = { lessons, tasks };
+    const steps = await Promise.all(chosen.lessons.map(async (id) => [id, (await course.lesson(id)).steps.length] as const));
+    const file = `tabernetes-assignment-scorm-${version}.zip`;
+    try {
+      const { makePackage } = await import('./make-package.ts');
+      const language = parameters.language && { language: parameters.language };
+      saveFile(file, await makePackage({ version, ...language, steps: Object.fromEntries(steps), assignment: chosen, known }));
+    } catch (cause) {
+      throw new Error(texts.notPacked(reasonOf(cause)), { cause });
+    }
+    return () => teachTexts().saved(file);
+  }
+</script>
+
+<TeacherDialog heading={texts.title} {onclose}>
+  <p class="soft">{texts.lead}</p>
+  {#await loading then [lessonHeads, taskHeads]}
+    {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
+    <div class="lists">
+      <PickList
+        title={texts.lessons}
+        heads={lessonHeads}
+        groupOf={({ part }) => groups[part].title}
+        ids={lessons}
+        onPicked={(ids) => (lessons = ids)}
+      />
+      <PickList
+        title={texts.tasks}
+        heads={taskHeads}
+        groupOf={({ domain }) => learnTexts().end.domains[domain]}
+        ids={tasks}
+        onPicked={(ids) => (tasks = ids)}
+      />
+    </div>
+    <p role="status">
+      <b
+        >{texts.chosen(
+          lessons.length,
+          tasks.length,
+          chosen.reduce((sum, { minutes }) => sum + minutes, 0),
+        )}</b
+      >
+    </p>
+    {#if chosen.length > 0}
+      <CopyField label={texts.link} text={assignmentLink(location.href, { lessons, tasks })} />
+      <div class="controls">
+        {#each isSite ? (['1.2', '2004'] as const) : [] as version (version)}
+          <button
+            type="button"
+            class="verb"
+            onclick={() =>
+              packing.run(
+                () => savePackage(version),
+                () => texts.packing,
+              )}>{texts.scorm(version)}</button
+          >
+        {:else}<p class="soft">{texts.noScorm}</p>{/each}
+        <TaskOutcome task={packing} />
+      </div>
+    {/if}
+  {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
+</TeacherDialog>
+
+<style>
+  .lists {
+    flex: 1;
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 280px), 1fr));
+    gap: var(--s5);
+    min-height: 200px;
+    border-block: 1px solid var(--line);
+    overflow: auto;
+  }
+</style>

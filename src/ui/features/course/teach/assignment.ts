@@ -1,0 +1,14 @@
+/** An assignment is a set of lessons and tasks that a teacher chose. It exists only in the URL, as `lessons=` and `tasks=`. Pure. */
+import type { Assignment } from '../../../state/parameters.ts';
+
+/** The link has nothing else of the teacher's own URL, except for a language that it names. */
+export function assignmentLink(page: string, assignment: Assignment): string {
+  const url = new URL(page);
+  const language = url.searchParams.get('lang');
+  const lists = { ...assignment, lang: language ? [language] : [] };
+  url.search = Object.entries(lists)
+    .flatMap(([name, values]) => (values.length > 0 ? `${name}=${values.map(encodeURIComponent).join(',')}` : []))
+    .join('&');
+  url.hash = '';
+  return url.href;
+}

@@ -1,0 +1,55 @@
+<!-- The predictions and quiz questions that most students got wrong. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { german } from '../../../../i18n/de/quiz-questions.ts';
+  import { english } from '../../../../i18n/en/quiz-questions.ts';
+  import { teachTexts } from '../../../../i18n/en/teach.ts';
+  import { inActiveLanguage } from '../../../../i18n/languages.ts';
+  import Marked from '../../../../i18n/marked.svelte';
+  import { reasonOf } from '../../../../i18n/reason-of.ts';
+  import { missedQuestions } from './missed-questions.ts';
+  import type { Student } from './students.ts';
+
+  const { students }: { students: readonly Student[] } = $props();
+  const course = getViews().page.course!;
+  const texts = $derived(teachTexts().class);
+  const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }) }));
+
+  /** An ID comes from a student's file, so it's never fetched as a URL. */
+  async function lesson(id: string, seed: number) {
+    if (!(await course.heads()).some((head) => head.id === id)) return undefined;
+    // eslint-disable-next-line no-restricted-globals -- the page gets a turn between two lessons
+    await new Promise((resolve) => setTimeout(resolve));
+    return course.lesson(id, seed);
+  }
+</script>
+
+{#await finding}
+  <p class="soft" role="status">{texts.reading}</p>
+{:then questions}
+  <p class="soft">{questions.length > 0 ? texts.questionsLead : texts.noneWrong}</p>
+  {#each questions as { key, source, ask, chose, wrong, answered } (key)}
+    <div class="lesson-row" data-question>
+      <b class="count">{texts.wrong(wrong, answered)}</b>
+      <div>
+        <p><Marked text={ask} /></p>
+        <p class="soft">
+          {source}{#if chose}&nbsp;· {texts.chose} <Marked text={chose} />{/if}
+        </p>
+      </div>
+    </div>
+  {/each}
+{:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
+
+<style>
+  .lesson-row {
+    align-items: baseline;
+  }
+  .count {
+    width: 140px;
+  }
+  .lesson-row > div {
+    flex: 1 1 260px;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,89 @@
+<!-- Students by lesson or task. A large class is shown a page at a time. -->
+<script lang="ts">
+  import { teachTexts } from '../../../../i18n/en/teach.ts';
+  import type { Column } from './columns.ts';
+  import type { Student } from './students.ts';
+
+  const PAGE_ROWS = 60;
+
+  const { students, columns, hasTotals }: { students: readonly Student[]; columns: readonly Column[]; hasTotals: boolean } = $props();
+  const texts = $derived(teachTexts().class);
+  let shown = $state(PAGE_ROWS);
+</script>
+
+<table>
+  <thead>
+    <tr>
+      <th scope="col">{texts.name}</th>
+      {#each columns as column, at (at)}
+        <th scope="col">
+          {column.title}
+          {#if hasTotals}
+            <small class="soft">{texts.doneBy(students.filter((each) => column.cellOf(each)?.isDone).length, students.length)}</small>
+          {/if}
+        </th>
+      {/each}
+    </tr>
+  </thead>
+  <tbody>
+    {#each students.slice(0, shown) as student, row (row)}
+      <tr>
+        <th scope="row" title={student.files.join('\n')}>{student.name}</th>
+        {#each columns as column, at (at)}
+          {@const cell = column.cellOf(student)}
+          <td class:done={cell?.isDone}>{cell?.isDone ? '✓ ' : ''}{cell?.text ?? '–'}</td>
+        {/each}
+      </tr>
+    {/each}
+  </tbody>
+</table>
+{#if students.length > shown}
+  <button type="button" class="verb" onclick={() => (shown += PAGE_ROWS)}>{texts.more(students.length - shown)}</button>
+{/if}
+
+<style>
+  table {
+    border-spacing: 0;
+  }
+  th,
+  td {
+    padding: var(--s1) var(--s3) var(--s1) var(--s1);
+    border-bottom: 1px solid var(--line-soft);
+    text-align: left;
+  }
+  td {
+    white-space: nowrap;
+  }
+  th {
+    position: sticky;
+    min-width: 120px;
+    max-width: 220px;
+    background: var(--panel);
+    overflow-wrap: anywhere;
+  }
+  thead th {
+    top: 0;
+    z-index: 1;
+    border-color: var(--line-control);
+    vertical-align: bottom;
+  }
+  th:first-child {
+    left: 0;
+  }
+  thead th:first-child {
+    z-index: 2;
+  }
+  small {
+    display: block;
+    font-size: var(--text-small);
+    font-weight: 400;
+  }
+  .done {
+    color: var(--ok);
+  }
+  button {
+    position: sticky;
+    left: 0;
+    margin-top: var(--s2);
+  }
+</style>

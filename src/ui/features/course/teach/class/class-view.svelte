@@ -1,0 +1,118 @@
+<!-- The results of a whole class, from the files that its students handed in. Nothing is stored. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { saveFile } from '../../../../components/save-file.ts';
+  import { teachTexts } from '../../../../i18n/en/teach.ts';
+  import { reasonOf } from '../../../../i18n/reason-of.ts';
+  import FileButton from '../../../../components/file-picker.svelte';
+  import TeacherDialog from '../teacher-dialog.svelte';
+  import ClassQuestions from './class-questions.svelte';
+  import ClassTable from './class-table.svelte';
+  import { columnsOf } from './columns.ts';
+  import { csvOf } from './csv.ts';
+  import { readResultFiles, type RefusedFile, type ResultFile } from './result-files.ts';
+  import { studentsOf } from './students.ts';
+
+  const TABS = ['overview', 'lessons', 'tasks', 'questions'] as const;
+
+  const { onclose }: { onclose: () => void } = $props();
+  const course = getViews().page.course!;
+  const texts = $derived(teachTexts().class);
+  const loading = Promise.all([course.heads(), course.practice.heads()]);
+  let files = $state.raw<readonly ResultFile[]>([]);
+  let refused = $state.raw<readonly RefusedFile[]>([]);
+  let combinesNames = $state(true);
+  let tab = $state<(typeof TABS)[number]>('overview');
+  let isDragging = $state(false);
+  const students = $derived(studentsOf(files, combinesNames));
+  const repeated = $derived(studentsOf(files, true).filter((student) => student.files.length > 1));
+
+  async function add(chosen: readonly File[]): Promise<void> {
+    const read = await readResultFiles(chosen);
+    files = [...files, ...read.filter((each) => 'results' in each)];
+    refused = [...refused.filter(({ file }) => !read.some((each) => each.file === file)), ...read.filter((each) => 'problem' in each)];
+  }
+
+  function onDrag(event: DragEvent): void {
+    event.preventDefault();
+    isDragging = event.type === 'dragover';
+    if (event.type === 'drop') void add([...(event.dataTransfer?.files ?? [])]);
+  }
+</script>
+
+<TeacherDialog heading={texts.title} {onclose} data-takes-files ondragover={onDrag} ondragleave={onDrag} ondrop={onDrag}>
+  {#await loading then [lessons, tasks]}
+    {@const columns = columnsOf(students, lessons, tasks)}
+    <div class="controls drop" class:over={isDragging} class:empty={files.length === 0}>
+      <FileButton label={texts.open} accept=".json,.txt,.zip" isMultiple onChosen={(...chosen) => add(chosen)} />
+      <p class="soft" role="status">{files.length === 0 ? texts.lead : texts.count(students.length)}</p>
+      {#if files.length > 0}
+        <button type="button" class="verb" onclick={() => ([files, refused] = [[], []])}>{texts.clear}</button>
+        <button
+          type="button"
+          class="verb main"
+          onclick={() => saveFile('class-results.csv', [csvOf(students, Object.values(columns).flat(), navigator.language)])}
+          >{texts.csv}</button
+        >
+      {/if}
+    </div>
+    {#if refused.length > 0}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long list scrolls) -->
+      <div class="lesson-note list" role="alert" tabindex="0">
+        <b>{texts.refused(refused.length)}</b>
+        {#each refused as { file, problem }, at (at)}<p>{file}: {problem}</p>{/each}
+      </div>
+    {/if}
+    {#if repeated.length > 0}
+      <label class="tick"><input type="checkbox" bind:checked={combinesNames} />{texts.combine(repeated.map(({ name }) => name))}</label>
+    {/if}
+    {#if files.length > 0}
+      <div class="controls">
+        {#each TABS as name (name)}
+          <button type="button" class="verb" aria-pressed={tab === name} onclick={() => (tab = name)}>{texts.tabs[name]}</button>
+        {/each}
+      </div>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+      <section aria-label={texts.tabs[tab]} tabindex="0">
+        {#if tab === 'questions'}<ClassQuestions {students} />
+        {:else if columns[tab].length === 0}<p class="soft">{texts.nothing}</p>
+        {:else}{#key tab}<ClassTable {students} columns={columns[tab]} hasTotals={tab !== 'overview'} />{/key}{/if}
+      </section>
+    {/if}
+  {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
+</TeacherDialog>
+
+<style>
+  div.controls.drop {
+    align-items: center;
+    padding: var(--s2);
+    border: 1px dashed var(--line-control);
+    border-radius: var(--radius-small);
+  }
+  .drop:not(.empty) p {
+    flex: 1 1 160px;
+  }
+  div.controls.empty {
+    flex: 1;
+    flex-direction: column;
+    justify-content: center;
+    text-align: center;
+  }
+  .over,
+  [aria-pressed='true'] {
+    background: var(--accent-soft);
+    font-weight: 600;
+  }
+  .list {
+    flex: none;
+    max-height: 104px;
+    margin: 0;
+    overflow: auto;
+  }
+  section {
+    position: relative;
+    flex: 1;
+    min-height: 240px;
+    overflow: auto;
+  }
+</style>

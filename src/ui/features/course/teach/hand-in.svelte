@@ -1,0 +1,49 @@
+<!-- Saves the learner's results as a file. The name goes into the file and is kept nowhere. -->
+<script lang="ts">
+  import { resultsText } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { saveFile } from '../../../components/save-file.ts';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import CopyField from '../../../components/copy-field.svelte';
+  import { refresh } from './progress-file.ts';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
+
+  const course = getViews().page.course!;
+  const texts = $derived(teachTexts().results);
+  const task = new Task();
+  let name = $state('');
+  let field: HTMLInputElement;
+  let saved = $state('');
+
+  async function save(): Promise<() => string> {
+    const words = name.match(/[\p{L}\p{M}\p{N}]+/gu);
+    saved = '';
+    if (!words) {
+      field.focus();
+      throw new Error(texts.needsName);
+    }
+    refresh(course);
+    const { progress, quizzes, practice, faults, exam } = course;
+    const taskHeads = practice.results.tasks.size > 0 ? await practice.heads() : [];
+    const practiced = { tasks: practice.results.tasks, taskHeads, faults: faults.all, exams: exam.results.all };
+    saved = resultsText(name.trim(), progress.lessons, await course.heads(), quizzes.all, practiced);
+    const file = `results-${words.join('-')}.json`;
+    saveFile(file, [saved]);
+    return () => teachTexts().saved(file);
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    void task.run(save);
+  }
+</script>
+
+<p class="soft">{texts.holds}</p>
+<form class="controls" onsubmit={submit}>
+  <label>{texts.name}<input bind:this={field} bind:value={name} maxlength="60" autocomplete="name" aria-required="true" /></label>
+  <button type="submit" class="verb">{texts.save}</button>
+</form>
+<TaskOutcome {task} />
+<!-- A sandboxed frame may block the download, and the page can't tell. -->
+{#if saved && parent !== window}<CopyField label={texts.noDownload} text={JSON.stringify(JSON.parse(saved))} />{/if}

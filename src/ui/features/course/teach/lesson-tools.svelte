@@ -1,0 +1,82 @@
+<!-- For authors, below the open lesson: what its checks see, its solution, its file read again, and the lesson on paper. -->
+<script lang="ts">
+  import { isOwnLesson, tryExpression } from '#lessons';
+  import { getViews } from '../../../state/context.ts';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import FileButton from '../../../components/file-picker.svelte';
+  import { FROM_FILE, keepFile } from './own-lessons.ts';
+  import PaperButtons from './paper-buttons.svelte';
+  import { Task } from '../../../components/task.svelte.ts';
+  import { checkText } from './written.ts';
+
+  const EXAMPLE = 'pods.map(p, p.metadata.name)';
+
+  const { page, lab } = getViews();
+  const course = page.course!;
+  const { seed } = page.lesson!;
+  const view = getLesson();
+  const { id } = view.lesson;
+  const texts = $derived(teachTexts());
+  const isWorking = $derived(view.isOpen);
+  const checks = $derived(isWorking ? (view.step?.checks ?? []) : []);
+  const solving = new Task();
+  const reading = new Task();
+  let expression = $state('');
+  const tried = $derived.by(() => {
+    void lab.nowMs;
+    return view.isPrepared && expression.trim() !== '' ? tryExpression(expression, view.session.values) : '';
+  });
+
+  /** At the step that is being worked on, where the file still has it. */
+  async function readAgain(read: string): Promise<void> {
+    const { steps } = await course.lesson(read, seed);
+    await course.open(read, read === id ? Math.min(view.at + 1, steps.length) : undefined);
+  }
+</script>
+
+{#if view.lesson.warnings.length > 0}
+  <h3>{texts.author.warnings}</h3>
+  {#each view.lesson.warnings as warning, index (index)}<p class="lesson-note" data-warning>{warning}</p>{/each}
+{/if}
+<h3>{texts.author.title}</h3>
+{#each checks as check, index (check.id)}
+  {@const now = view.now.checks[index]}
+  <div class="lesson-row" data-check={check.id}>
+    <b>{check.id}</b> <samp>{now?.isSpoiled ? texts.author.spoiled : now?.value || '…'}</samp>
+  </div>
+  <pre class="lesson-code">{checkText(check)}</pre>
+{:else}<p class="soft">{texts.author.none}</p>{/each}
+<label>{texts.author.expression}<input bind:value={expression} placeholder={EXAMPLE} autocapitalize="off" spellcheck="false" /></label>
+{#if tried}<pre class="lesson-code" data-tried>{tried}</pre>{/if}
+<div class="controls">
+  <button
+    type="button"
+    class="verb"
+    data-does="solve"
+    disabled={!isWorking || solving.isBusy}
+    onclick={() => solving.run(() => view.session.skip())}>{texts.author.solve}</button
+  >
+  <p class="soft">{texts.author.solveMeans}</p>
+</div>
+{#each [solving, reading] as task (task)}
+  {#if task.errorText}<p class="lesson-note" role="alert">{task.errorText}</p>{/if}
+{/each}
+<div class="controls">
+  {#if id.startsWith(FROM_FILE)}
+    <FileButton label="{texts.own.again}…" onChosen={(file) => reading.run(async () => readAgain(await keepFile(file)))} />
+  {:else if isOwnLesson(id)}
+    <button type="button" class="verb" onclick={() => reading.run(() => readAgain(id))}>{texts.own.again}</button>
+  {/if}
+  <PaperButtons {id} {seed} />
+</div>
+
+<style>
+  samp {
+    font-family: var(--mono);
+    overflow-wrap: anywhere;
+  }
+  .lesson-row + pre {
+    margin-top: 0;
+  }
+</style>

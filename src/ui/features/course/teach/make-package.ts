@@ -1,0 +1,42 @@
+/** Makes a SCORM package in the page, from the site's own files and the kit that `scripts/scorm/kit.mjs` adds to a build. */
+import { strToU8, Zip, ZipDeflate } from 'fflate';
+import type { ScormPackage } from '../../../app/scorm/launch.ts';
+
+interface Kit {
+  /** The files to copy from the site. */
+  readonly copied: readonly string[];
+  readonly texts: Readonly<Record<string, string>>;
+  readonly manifests: Readonly<Record<ScormPackage['version'], string>>;
+}
+
+async function fetchFile(name: string): Promise<Response> {
+  const response = await fetch(name);
+  // Some servers answer every unknown path with their start page.
+  if (!response.ok || response.headers.get('content-type')?.includes('html')) throw new Error(`${name}: HTTP ${response.status}`);
+  return response;
+}
+
+/** Resolves to the parts of the zip file. Each file is compressed as it arrives, so the page stays responsive. */
+export async function makePackage(described: ScormPackage): Promise<Uint8Array<ArrayBuffer>[]> {
+  const kit = (await (await fetchFile('scorm-kit.json')).json()) as Kit;
+  const attribute = JSON.stringify(described).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  const texts = {
+    'imsmanifest.xml': kit.manifests[described.version],
+    ...kit.texts,
+    'scorm.html': kit.texts['scorm.html']!.replace('data-package="null"', () => `data-package="${attribute}"`),
+  };
+  const parts: Uint8Array<ArrayBuffer>[] = [];
+  const zip = new Zip((error, part) => {
+    if (error) throw error;
+    parts.push(part as Uint8Array<ArrayBuffer>);
+  });
+  function add(name: string, bytes: Uint8Array): void {
+    const entry = new ZipDeflate(name);
+    zip.add(entry);
+    entry.push(bytes, true);
+  }
+  for (const [name, text] of Object.entries(texts)) add(name, strToU8(text));
+  await Promise.all(kit.copied.map(async (name) => add(name, new Uint8Array(await (await fetchFile(name)).arrayBuffer()))));
+  zip.end();
+  return parts;
+}

@@ -1,0 +1,56 @@
+/** Where the text of a teacher's own lesson comes from: an address on this site, or a file that was chosen and is kept as long as the tab. */
+import { isTaskFile, readLesson, readTask, type Lesson } from '#lessons';
+import { keepInTab, keptInTab } from './kept-in-tab.ts';
+import { teachTexts } from '../../../i18n/en/teach.ts';
+import { reasonOf } from '../../../i18n/reason-of.ts';
+
+/** How the id of a lesson from a file begins. */
+export const FROM_FILE = 'file:';
+const BYTES_MAX = 1_000_000;
+const FETCHED_WITHIN_MS = 20_000;
+
+const keyOf = (id: string): string => `tabernetes-lesson-${id}`;
+
+async function textOf(content: Blob, file: string): Promise<string> {
+  if (content.size > BYTES_MAX) throw new Error(teachTexts().own.tooLarge(file));
+  return content.text();
+}
+
+async function fetched(address: string): Promise<Blob> {
+  const texts = teachTexts().own;
+  const url = URL.canParse(address, location.href) ? new URL(address, location.href) : undefined;
+  const named = address.slice(0, 120);
+  if (url?.origin !== location.origin) throw new Error(texts.otherSite(named));
+  if (!/\.md$/i.test(url.pathname)) throw new Error(texts.noMarkdown(named));
+  try {
+    // No redirect may lead to another site. To a sandboxed frame its own is one, so there none is followed.
+    const ownSite: RequestInit = window.origin === 'null' ? { redirect: 'error' } : { mode: 'same-origin' };
+    const response = await fetch(url, { ...ownSite, cache: 'no-cache', signal: AbortSignal.timeout(FETCHED_WITHIN_MS) });
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    return await response.blob();
+  } catch (cause) {
+    throw new Error(texts.notFetched(named, reasonOf(cause)), { cause });
+  }
+}
+
+/** The text of the lesson with this id, as it is now. Rejects with a sentence. */
+export async function ownText(id: string): Promise<string> {
+  if (!id.startsWith(FROM_FILE)) return textOf(await fetched(id), id);
+  const text = keptInTab(keyOf(id));
+  if (text === null) throw new Error(teachTexts().own.notHere(id.slice(FROM_FILE.length, 120)));
+  return text;
+}
+
+/** Resolves to what a still picture shows of a teacher's own lesson or task. */
+export async function readOwnHead(id: string): Promise<Pick<Lesson, 'title' | 'cluster'>> {
+  const text = await ownText(id);
+  return (isTaskFile(text, id) ? readTask : readLesson)(text, id);
+}
+
+/** Keeps a file that `read` accepts, and gives the id that opens it. A broken one rejects, and leaves what was kept. */
+export async function keepFile(file: File, read: typeof readLesson | typeof readTask = readLesson): Promise<string> {
+  const text = await textOf(file, file.name);
+  const id = FROM_FILE + read(text, file.name).id;
+  keepInTab(keyOf(id), text);
+  return id;
+}

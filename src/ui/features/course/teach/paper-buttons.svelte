@@ -1,0 +1,19 @@
+<!-- Opens a lesson as worksheet or answer key. -->
+<script lang="ts">
+  import { mount, unmount } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import Paper from './paper.svelte';
+
+  const { id, seed }: { id: string; seed: number } = $props();
+  const course = getViews().page.course!;
+
+  /** Beside the page, which is one screen high and would cut off all but the first leaf. */
+  function show(isKey: boolean): void {
+    const onclose = (): void => void unmount(paper);
+    const paper = mount(Paper, { target: document.body, props: { course, id, seed, isKey, onclose } });
+  }
+</script>
+
+<button type="button" class="verb" onclick={() => show(false)}>{teachTexts().paper.sheet}</button>
+<button type="button" class="verb" onclick={() => show(true)}>{teachTexts().paper.key}</button>

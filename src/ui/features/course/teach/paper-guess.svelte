@@ -1,0 +1,42 @@
+<!-- A question on paper: boxes to tick or to number, or a line. The key fills them in, and names choices by their ids, as results do. -->
+<script lang="ts">
+  import type { Guess, Template } from '#lessons';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import Line from '../steps/line.svelte';
+  import { templateText } from './written.ts';
+
+  const { guess, at, isKey }: { guess: Guess; at: number; isKey: boolean } = $props();
+  const texts = $derived(teachTexts().paper);
+  const unit = $derived(guess.kind === 'number' ? guess.unit : '');
+  const isLive = (truth: Template): boolean => truth.some((part) => typeof part !== 'string');
+  const markOf = (id: string, truth: Template): string =>
+    guess.kind === 'order' ? String(truth.indexOf(id) + 1) : templateText(truth) === id ? '✓' : '';
+</script>
+
+{#snippet answer(truth: Template)}
+  {#if 'choices' in guess}
+    <div class:across={guess.kind === 'rows'}>
+      {#each guess.choices as { id, says: label } (id)}
+        <p class="choice">
+          <b class="box">{isKey ? markOf(id, truth) : ''}</b>
+          <span
+            ><Line parts={label} {at} />
+            {#if isKey}<code class="soft">({id})</code>{/if}</span
+          >
+        </p>
+      {/each}
+    </div>
+  {:else if !isKey}<p class="ruled soft">{learnTexts().guess.label} {unit && `(${unit})`}</p>
+  {:else if !isLive(truth)}<p>{texts.answer} <b>{templateText(truth)} {unit}</b></p>{/if}
+  {#if isKey && isLive(truth)}<p>{texts.answer} <em>{texts.live}</em></p>{/if}
+{/snippet}
+
+<div class="together guess">
+  {#if guess.ask.length > 0}<p><b><Line parts={guess.ask} {at} /></b></p>{/if}
+  {#if guess.kind === 'order' && !isKey}<p class="soft">{texts.order}</p>{/if}
+  {#if guess.kind === 'rows'}
+    {#each guess.rows as row (row.id)}<p><Line parts={row.says} {at} /></p>
+      {@render answer(row.truth)}{/each}
+  {:else}{@render answer(guess.truth)}{/if}
+</div>

@@ -1,0 +1,50 @@
+<!-- A lesson as it is printed: a worksheet to fill in, or the answer key. It needs no cluster. -->
+<script lang="ts">
+  import './paper.css';
+  import { isOwnLesson, type Course } from '#lessons';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import LessonIntro from '../steps/lesson-intro.svelte';
+  import LessonRecap from '../steps/lesson-recap.svelte';
+  import { putOnPaper } from '../steps/on-paper.ts';
+  import PaperStep from './paper-step.svelte';
+
+  const { course, id, seed, isKey, onclose }: { course: Course; id: string; seed: number; isKey: boolean; onclose: () => void } = $props();
+  const texts = $derived(teachTexts().paper);
+  const kind = $derived(isKey ? texts.key : texts.sheet);
+  let chosenSeed = $derived(seed);
+  let dialog: HTMLDialogElement;
+  let hasVariants = $state(false);
+  const reading = $derived(read(Math.abs(Math.trunc(chosenSeed))));
+  putOnPaper();
+  $effect(() => dialog.showModal());
+
+  async function read(ofSeed: number) {
+    const lesson = await course.lesson(id, ofSeed);
+    hasVariants = lesson.variant !== undefined;
+    return lesson;
+  }
+</script>
+
+<dialog class="paper" aria-label={kind} bind:this={dialog} {onclose}>
+  <div class="bar">
+    {#if hasVariants}<label>{texts.seed} <input type="number" min="0" bind:value={chosenSeed} /></label>{/if}
+    <button type="button" class="verb main" onclick={() => print()}>{texts.print}</button>
+    <button type="button" class="verb" onclick={() => dialog.close()}>{texts.close}</button>
+  </div>
+  {#await reading then lesson}
+    <p class="soft">{kind} · {homeTexts().path.minutes(lesson.minutes)}{hasVariants ? ` · ${texts.seed} ${chosenSeed ?? 0}` : ''}</p>
+    <h2>{lesson.title}</h2>
+    <p>{lesson.question}</p>
+    {#if !isKey}<p class="ruled who"><span>{texts.name}</span><span>{texts.date}</span></p>{/if}
+    <LessonIntro {lesson} />
+    {#each lesson.steps as step, at (at)}<PaperStep {step} {at} {isKey} />{/each}
+    {#if lesson.yourTurn}<PaperStep step={lesson.yourTurn} at={lesson.steps.length} {isKey} isYourTurn />{/if}
+    <!-- The things to remember would answer the worksheet's questions. -->
+    <div class="recap"><LessonRecap lesson={isKey ? lesson : { ...lesson, remember: [], terms: [] }} /></div>
+    <p class="soft foot">{texts.blanks} {isOwnLesson(id) ? '' : homeTexts().path.made}</p>
+  {:catch error}
+    <p role="alert">{reasonOf(error)}</p>
+  {/await}
+</dialog>

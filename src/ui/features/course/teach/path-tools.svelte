@@ -1,0 +1,58 @@
+<!-- For teachers, below the path: the class's results, assignments, any lesson on paper, and a lesson of their own. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import Lazy from '../../../components/lazy.svelte';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import { PathView } from '../../../state/course/path-view.svelte.ts';
+  import { mayLeaveTask } from '../../../state/course/leave-task.ts';
+  import FileButton from '../../../components/file-picker.svelte';
+  import { keepFile } from './own-lessons.ts';
+  import PaperButtons from './paper-buttons.svelte';
+  import { Task } from '../../../components/task.svelte.ts';
+
+  const EXAMPLE = 'my/lesson.md';
+  const DIALOGS = { assign: () => import('./assign-dialog.svelte'), class: () => import('./class/class-view.svelte') };
+
+  const views = getViews();
+  const course = views.page.course!;
+  const path = new PathView(views);
+  const texts = $derived(teachTexts());
+  const task = new Task();
+  let id = $derived(path.core[0]?.id ?? '');
+  let dialog = $state<keyof typeof DIALOGS>();
+  let address = $state('');
+
+  async function openOwn(lesson: string): Promise<void> {
+    if (await mayLeaveTask(views)) await course.open(lesson);
+  }
+
+  function open(event: SubmitEvent): void {
+    event.preventDefault();
+    void task.run(() => openOwn(address.trim()));
+  }
+</script>
+
+<h3>{texts.class.section}</h3>
+<div class="controls">
+  <button type="button" class="verb" onclick={() => (dialog = 'assign')}>{texts.assign.title}</button>
+  <button type="button" class="verb" onclick={() => (dialog = 'class')}>{texts.class.title}</button>
+</div>
+{#if dialog}<Lazy load={DIALOGS[dialog]} props={{ onclose: () => (dialog = undefined) }} />{/if}
+<h3>{texts.paper.title}</h3>
+<div class="controls">
+  <label>
+    {texts.paper.lesson}
+    <select bind:value={id}>
+      {#each [...path.core, ...path.deeper] as head (head.id)}<option value={head.id}>{head.title}</option>{/each}
+    </select>
+  </label>
+  <PaperButtons {id} seed={0} />
+</div>
+<h3>{texts.own.title}</h3>
+<p class="soft">{texts.own.lead}</p>
+{#if task.errorText}<p class="lesson-note" role="alert">{task.errorText}</p>{/if}
+<form class="controls" onsubmit={open}>
+  <FileButton label={texts.own.file} onChosen={(file) => task.run(async () => openOwn(await keepFile(file)))} />
+  <label>{texts.own.address}<input bind:value={address} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" /></label>
+  <button type="submit" class="verb">{texts.own.open}</button>
+</form>

@@ -1,0 +1,58 @@
+<!-- Check boxes for lessons or tasks, in groups. `onPicked` gets the IDs in the order of the list. -->
+<script lang="ts" generics="Head extends { readonly id: string; readonly title: string; readonly minutes: number }">
+  import { homeTexts } from '../../../i18n/en/home.ts';
+
+  interface Props {
+    title: string;
+    heads: readonly Head[];
+    groupOf: (head: Head) => string;
+    ids: readonly string[];
+    onPicked: (ids: readonly string[]) => void;
+  }
+
+  const { title, heads, groupOf, ids, onPicked }: Props = $props();
+  const groups = $derived([...new Set(heads.map(groupOf))]);
+
+  function pick(picked: readonly Head[], isOn: boolean): void {
+    onPicked(heads.filter((head) => (picked.includes(head) ? isOn : ids.includes(head.id))).map(({ id }) => id));
+  }
+</script>
+
+<div>
+  <h3>{title}</h3>
+  {#each groups as group (group)}
+    {@const members = heads.filter((head) => groupOf(head) === group)}
+    {@const count = members.filter(({ id }) => ids.includes(id)).length}
+    <fieldset>
+      <legend>
+        <label class="tick">
+          <input
+            type="checkbox"
+            checked={count === members.length}
+            indeterminate={count > 0 && count < members.length}
+            onchange={({ currentTarget }) => pick(members, currentTarget.checked)}
+          />
+          <b>{group}</b>
+        </label>
+      </legend>
+      {#each members as head (head.id)}
+        <label class="tick">
+          <input type="checkbox" checked={ids.includes(head.id)} onchange={({ currentTarget }) => pick([head], currentTarget.checked)} />
+          <span>{head.title} <span class="soft">· {homeTexts().path.minutes(head.minutes)}</span></span>
+        </label>
+      {/each}
+    </fieldset>
+  {/each}
+</div>
+
+<style>
+  fieldset {
+    min-width: 0;
+    margin: 0 0 var(--s2);
+    padding: 0;
+    border: 0;
+  }
+  fieldset > label {
+    margin-left: var(--s5);
+  }
+</style>

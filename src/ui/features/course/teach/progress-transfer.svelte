@@ -1,0 +1,45 @@
+<!-- Exports the learner's progress, and imports it from another device. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { saveFile } from '../../../components/save-file.ts';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { teachTexts } from '../../../i18n/en/teach.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import FileButton from '../../../components/file-picker.svelte';
+  import { exportProgress, importProgress } from './progress-file.ts';
+  import { bytesOf } from './saved-file.ts';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
+
+  const FILE = 'tabernetes-progress.json';
+
+  const course = getViews().page.course!;
+  const texts = $derived(teachTexts().transfer);
+  const task = new Task();
+
+  function save(): Promise<() => string> {
+    saveFile(FILE, [exportProgress(course)]);
+    return Promise.resolve(() => teachTexts().saved(FILE));
+  }
+
+  async function load(file: File): Promise<() => string> {
+    let isNew: boolean;
+    try {
+      isNew = await importProgress(course, await bytesOf(file));
+    } catch (cause) {
+      throw new Error(texts.notImported(file.name, reasonOf(cause)), { cause });
+    }
+    const { progress, quizzes, practice, faults, exam, review } = course;
+    const problem = [progress, quizzes, practice.results, faults, exam.results, review].find((store) => store.problem)?.problem;
+    return () => `${isNew ? texts.imported : texts.nothingNew} ${problem ? learnTexts().notKept(problem) : ''}`;
+  }
+</script>
+
+<p class="soft">{texts.lead}</p>
+<div class="controls">
+  <button type="button" class="verb" onclick={() => task.run(save)}>{texts.export}</button>
+  <!-- In a learning platform, someone else's file would earn points. -->
+  {#if !platformProgress()}<FileButton label={texts.import} accept=".json,.txt" onChosen={(file) => task.run(() => load(file))} />{/if}
+  <TaskOutcome {task} />
+</div>

@@ -1,0 +1,79 @@
+<!-- Below the path and below a lesson: results to hand in, progress to move, and the teacher's tools. Each is fetched when it is opened. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import Lazy from '../../../components/lazy.svelte';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+
+  /** With `isForStudents`, there's only "Hand in results". */
+  const { isInLesson = false, isForStudents = false }: { isInLesson?: boolean; isForStudents?: boolean } = $props();
+  const { page, parameters } = getViews();
+  const loadResults = () => import('./hand-in.svelte');
+  const loadTransfer = () => import('./progress-transfer.svelte');
+  const loadTools = () => (isInLesson ? import('./lesson-tools.svelte') : import('./path-tools.svelte'));
+  let isHandingIn = $state(false);
+  let isTransferring = $state(false);
+  let isTeaching = $derived(isInLesson && page.isAuthoring);
+
+  function setTeaching(isOpen: boolean): void {
+    if (isInLesson) page.isAuthoring = isOpen;
+    else isTeaching = isOpen;
+  }
+</script>
+
+{#if !parameters.readonly}
+  <div class="teach">
+    <details class="lesson-more" bind:open={isHandingIn}>
+      <summary>{learnTexts().handIn}</summary>
+      {#if isHandingIn}<Lazy load={loadResults} />{/if}
+    </details>
+    {#if !isForStudents && (parameters.embed || !isInLesson)}
+      <details class="lesson-more" bind:open={isTransferring}>
+        <summary>{learnTexts().transfer}</summary>
+        {#if isTransferring}<Lazy load={loadTransfer} />{/if}
+      </details>
+    {/if}
+    {#if !isForStudents && !parameters.embed}
+      <details class="lesson-more" bind:open={() => isTeaching, setTeaching}>
+        <summary>{learnTexts().forTeachers}</summary>
+        {#if isTeaching}<Lazy load={loadTools} />{/if}
+      </details>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .teach {
+    margin-top: var(--s3);
+  }
+  .teach :global {
+    h3 {
+      margin: var(--s3) 0 var(--s1);
+    }
+    .controls {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: end;
+      gap: var(--s2);
+      margin: var(--s2) 0;
+    }
+    dialog .controls {
+      margin: 0;
+    }
+    label:where(:not(.tick)) {
+      display: grid;
+      gap: 2px;
+      flex: 0 1 300px;
+      min-width: 0;
+    }
+    input:not([type='checkbox']),
+    select {
+      width: 100%;
+      min-width: 0;
+      min-height: 28px;
+      padding: 3px var(--s2);
+      border: 1px solid var(--line-control);
+      border-radius: var(--radius-small);
+      background: var(--panel);
+    }
+  }
+</style>

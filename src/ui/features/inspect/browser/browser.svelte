@@ -1,0 +1,124 @@
+<!-- A browser on the workstation, for the Services, Ingresses and HTTPRoutes of the cluster. What it opens stands in the page's address. -->
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import AddressBar from './address-bar.svelte';
+  import Answer from './answer.svelte';
+  import { linkOf, Tab } from './tab.svelte.ts';
+  import WayTaken from './way-taken.svelte';
+  import { urlOf, type Reachable } from '../../../model/browsable-addresses.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { Api } from '../dashboard/api.svelte.ts';
+  import { follow } from '../dashboard/follow.svelte.ts';
+  import { browserTexts } from '../../../i18n/en/browser.ts';
+  import { timeTexts } from '../../../i18n/en/time.ts';
+  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+  import { undoTexts } from '../../../i18n/en/undo.ts';
+
+  const CURL_UNTRUSTED = 60;
+  const { lab, page, parameters } = getViews();
+  const words = $derived(browserTexts());
+  const tab = new Tab();
+  const { visited } = $derived(tab);
+  const services = watched('/api/v1/services');
+  const ingresses = watched('/apis/networking.k8s.io/v1/ingresses');
+  const nodes = watched('/api/v1/nodes');
+  // Without its CRD, a list would fail and be retried for as long as the panel is open.
+  const routeCrd = watched(
+    '/apis/apiextensions.k8s.io/v1/customresourcedefinitions?fieldSelector=metadata.name%3Dhttproutes.gateway.networking.k8s.io',
+  );
+  const hasRoutes = $derived(routeCrd.all.length > 0);
+  const gateways = watched('/apis/gateway.networking.k8s.io/v1/gateways', () => hasRoutes);
+  const httpRoutes = watched('/apis/gateway.networking.k8s.io/v1/httproutes', () => hasRoutes);
+  const known = $derived({
+    services: services.all,
+    ingresses: ingresses.all,
+    gateways: gateways.all,
+    httpRoutes: hasRoutes ? httpRoutes.all : [],
+    nodes: nodes.all,
+  });
+  /** Applications answer without an API server, too. */
+  const isInformed = $derived(
+    [services, ingresses, nodes, routeCrd, ...(hasRoutes ? [gateways, httpRoutes] : [])].every(
+      (list) => list.state === 'watching' || (lab.phase === 'ready' && list.problem !== ''),
+    ),
+  );
+  const hasMoved = $derived(visited && !tab.isLoading && visited.request.url.href !== urlOf(page.browsing)?.href);
+  let refusal = $state<'notHttp' | 'readOnly'>();
+  let loaded = '';
+  let status = $state<HTMLElement>();
+
+  function watched(path: string, exists = (): boolean => true): WatchedList<Reachable> {
+    const list = new WatchedList<Reachable>(path, lab);
+    follow(() => (lab.isPast || !exists() ? undefined : list), new Api(lab));
+    return list;
+  }
+
+  function load(url: URL | undefined, body?: string): void {
+    refusal = !url ? 'notHttp' : body !== undefined && parameters.readonly ? 'readOnly' : undefined;
+    if (!url || refusal) return;
+    const visit = () => lab.lab && tab.visit(lab.lab, known, { url, body });
+    void (body === undefined ? visit() : lab.undo.run(() => undoTexts().submitForm(url.href), visit));
+  }
+
+  function open(address: string): void {
+    page.browsing = loaded = address;
+    const url = urlOf(address);
+    tab.stop();
+    refusal = undefined;
+    if (!url) tab.visited = undefined;
+    if (address) load(url);
+  }
+
+  function followLink(to: string, body?: string): void {
+    const url = linkOf(visited!, to);
+    // The frame that has the focus is about to go.
+    status?.focus({ preventScroll: true });
+    if (url && body === undefined) open(url.href);
+    else load(url, body);
+  }
+
+  function trust(): void {
+    tab.trusted.push(visited!.request.url.hostname);
+    followLink('', visited!.request.body);
+  }
+
+  $effect(() => {
+    if (page.browsing !== loaded && isInformed) untrack(() => open(page.browsing));
+  });
+  onDestroy(() => tab.stop());
+</script>
+
+<div class="browser">
+  {#if lab.isPast}
+    <p>{timeTexts().notRecorded}</p>
+  {:else}
+    <AddressBar address={hasMoved ? visited!.request.url.href : page.browsing} {known} {open} />
+    <p role="status" tabindex="-1" bind:this={status}>
+      {#if refusal}{words[refusal]}
+      {:else if !page.browsing}{words.intro}
+      {:else if tab.isLoading || !visited}{words.waiting}
+      {:else if visited.answer.status}<b>{visited.answer.status}</b> {words.statuses[parseInt(visited.answer.status)]}
+      {:else}<b>{words.noAnswer}</b> {words.failures[visited.answer.exitCode ?? 0]}{/if}
+    </p>
+    {#if visited?.answer.status}
+      <Answer {visited} follow={followLink} />
+    {:else if visited}
+      <samp>{visited.answer.text}</samp>
+      {#if visited.answer.exitCode === CURL_UNTRUSTED}<button type="button" class="verb" onclick={trust}>{words.trust}</button>{/if}
+    {/if}
+    <WayTaken {visited} />
+  {/if}
+</div>
+
+<style>
+  .browser {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s2);
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  samp {
+    font: 12px var(--mono);
+  }
+</style>

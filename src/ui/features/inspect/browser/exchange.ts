@@ -1,0 +1,91 @@
+/** One request of the browser panel, made on the workstation: by its curl, or through the API server's proxy. */
+import type { Lab } from '#lab';
+import { quoted } from '../etcd/etcdctl.ts';
+import { portOf, type Way } from '../../../model/browsable-addresses.ts';
+
+const ACCEPTED = 'text/html,*/*';
+const TIMEOUT_SECONDS = 20;
+/** Characters after which an answer is broken off. */
+const ANSWER_MAX = 200_000;
+
+/** With a body it is the POST of a form. */
+export interface BrowserRequest {
+  readonly url: URL;
+  readonly body?: string | undefined;
+  readonly cookie?: string;
+  readonly isTrusted?: boolean;
+}
+
+/** What came back. Without a `status` nothing did, `text` is the complaint and `exitCode` curl's. */
+export interface Answer {
+  readonly status?: string;
+  readonly headers: readonly (readonly [string, string])[];
+  readonly text: string;
+  readonly exitCode?: number;
+  readonly isCut?: boolean;
+}
+
+/** The address that is really asked. */
+export function targetOf({ protocol, host, pathname, search }: URL, { by, at }: Way): string {
+  return `${by === 'proxy' ? `localhost:8001${at}` : `${protocol}//${by === 'nodePort' || by === 'loadBalancer' ? at : host}`}${pathname}${search}`;
+}
+
+/** For the terminal. Every word that a page can choose is quoted. */
+export function curlLine({ url, body, cookie, isTrusted }: BrowserRequest, way: Way): string {
+  const words = [
+    way.by === 'proxy' && 'kubectl proxy & sleep 1;',
+    'curl -i',
+    isTrusted && '-k',
+    (way.by === 'ingress' || way.by === 'gateway') && `--resolve ${quoted(`${url.hostname}:${portOf(url)}:${way.at}`)}`,
+    url.username && `-u ${quoted(`${url.username}:${url.password}`)}`,
+    cookie && `-H ${quoted(`Cookie: ${cookie}`)}`,
+    body !== undefined && `--data-raw ${quoted(body)}`,
+    quoted(targetOf(url, way)),
+  ];
+  return words.filter(Boolean).join(' ') + (way.by === 'proxy' ? '; kill $!' : '');
+}
+
+async function byProxy(lab: Lab, { url, body }: BrowserRequest, { at }: Way, signal: AbortSignal): Promise<Answer> {
+  const headers = { accept: ACCEPTED, ...(body !== undefined && { 'content-type': 'application/x-www-form-urlencoded' }) };
+  const response = await lab.fetch(at + url.pathname + url.search, {
+    signal,
+    headers,
+    ...(body !== undefined && { method: 'POST', body }),
+  });
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+  let text = '';
+  while (reader && text.length <= ANSWER_MAX) {
+    const { value, done } = await reader.read();
+    if (done) break;
+    text += value;
+  }
+  await reader?.cancel();
+  return { status: `${response.status}`, headers: [...response.headers], text: text.slice(0, ANSWER_MAX), isCut: text.length > ANSWER_MAX };
+}
+
+/** Rejects where the workstation or the API server is away. */
+export async function exchange(lab: Lab, request: BrowserRequest, way: Way, signal: AbortSignal): Promise<Answer> {
+  if (way.by === 'proxy') return byProxy(lab, request, way, signal);
+  const enough = new AbortController();
+  signal.addEventListener('abort', () => enough.abort(), { once: true });
+  let length = 0;
+  const onOutput = ({ text }: { text: string }): void => {
+    length += text.length;
+    if (length > ANSWER_MAX) enough.abort();
+  };
+  const line = `${curlLine(request, way)} -sS -m ${TIMEOUT_SECONDS} -H 'Accept: ${ACCEPTED}'`;
+  const { stdout, stderr, exitCode } = await lab.run(line, { session: 'browser', signal: enough.signal, onOutput });
+  const end = stdout.indexOf('\r\n\r\n');
+  if (end < 0) return { headers: [], text: stderr.split(/\nMore details/)[0]!, exitCode };
+  const [first = '', ...lines] = stdout.slice(0, end).split('\r\n');
+  const headers = lines.map((each) => [each.split(':')[0]!.toLowerCase(), each.slice(each.indexOf(':') + 1).trim()] as const);
+  return {
+    status: first.replace(/^\S+ /, ''),
+    headers,
+    text: stdout.slice(end + 4, ANSWER_MAX),
+    isCut: length > ANSWER_MAX || exitCode !== 0,
+  };
+}
+
+/** The first value of a header. */
+export const headerOf = ({ headers }: Answer, name: string): string | undefined => headers.find(([key]) => key === name)?.[1];

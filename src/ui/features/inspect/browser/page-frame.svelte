@@ -1,0 +1,41 @@
+<!-- A pod's page in a frame that runs no script and goes nowhere. It shares the origin only so that its clicks can be heard from here. -->
+<script lang="ts">
+  import { browserTexts } from '../../../i18n/en/browser.ts';
+  import { adoptRefusedStyles } from '../../workbench/terminal/refused-styles.ts';
+  import { frameSandbox } from './frame-sandbox.ts';
+  import { chosenBy, safeHtml } from './safe-html.ts';
+
+  const { html, follow }: { html: string; follow: (to: string, body?: string) => void } = $props();
+  let isDeaf = $state(false);
+
+  function choose(event: Event): void {
+    const chosen = chosenBy(event);
+    if (!chosen) return;
+    event.preventDefault();
+    follow(chosen.to, chosen.body);
+  }
+
+  function listen({ currentTarget }: Event): void {
+    const { contentDocument, contentWindow } = currentTarget as HTMLIFrameElement;
+    isDeaf = !contentDocument;
+    if (!contentDocument) return;
+    // The styles end with the frame.
+    adoptRefusedStyles(contentDocument.documentElement);
+    contentWindow?.addEventListener('click', choose);
+    contentWindow?.addEventListener('keydown', (event) => {
+      if (event.key === 'Enter' && !event.isComposing) choose(event);
+    });
+  }
+</script>
+
+<iframe title={browserTexts().frame} sandbox={frameSandbox()} srcdoc={safeHtml(html)} onload={listen}></iframe>
+{#if isDeaf}<p>{browserTexts().deaf}</p>{/if}
+
+<style>
+  iframe {
+    width: 100%;
+    height: max(200px, 42vh);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+  }
+</style>

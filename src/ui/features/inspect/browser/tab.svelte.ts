@@ -1,0 +1,78 @@
+/** What makes requests a browser's: redirects are followed, cookies and accepted certificates kept by host while the panel is open. */
+import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
+import { exchange, headerOf, type Answer, type BrowserRequest } from './exchange.ts';
+import { urlOf, wayTo, type Known, type Way } from '../../../model/browsable-addresses.ts';
+
+const REDIRECTS_MAX = 10;
+const COOKIES_MAX = 50;
+
+/** The last request of a visit, and the redirects that led to it. */
+export interface Visited {
+  readonly request: BrowserRequest;
+  readonly way: Way;
+  readonly answer: Answer;
+  readonly redirects: readonly string[];
+}
+
+/** Where a link of a page leads. The proxy has put its own path before it. */
+export const linkOf = ({ request, way }: Visited, link: string): URL | undefined =>
+  urlOf(way.by === 'proxy' && link.startsWith(way.at) ? link.slice(way.at.length) : link, request.url);
+
+/** The one tab of the panel. */
+export class Tab {
+  visited = $state.raw<Visited>();
+  isLoading = $state(false);
+  /** Hosts whose certificate is not checked. */
+  readonly trusted: string[] = [];
+  #cookies: { host: string; pair: string }[] = [];
+  #running: AbortController | undefined;
+
+  /** Ends the visit under way. */
+  stop(): void {
+    this.#running?.abort();
+    this.isLoading = false;
+  }
+
+  /** Never rejects: what fails is what is shown. */
+  async visit(lab: Lab, known: Known, first: BrowserRequest): Promise<void> {
+    this.stop();
+    const { signal } = (this.#running = new AbortController());
+    this.isLoading = true;
+    const redirects: string[] = [];
+    for (let { url, body } = first; ;) {
+      const { hostname } = url;
+      const cookie = this.#cookies.flatMap(({ host, pair }) => (host === hostname ? pair : [])).join('; ');
+      const request = { url, body, cookie, isTrusted: this.trusted.includes(hostname) };
+      const way = wayTo(url, known);
+      const answer = await exchange(lab, request, way, signal).catch((error: unknown): Answer => ({
+        headers: [],
+        text: errorMessage(error),
+      }));
+      if (signal.aborted) return;
+      this.#keepCookies(hostname, answer);
+      const visited = { request, way, answer, redirects };
+      const location = answer.status?.startsWith('30') && headerOf(answer, 'location');
+      const next = location && linkOf(visited, location);
+      if (!next || redirects.length === REDIRECTS_MAX) {
+        this.visited = visited;
+        this.isLoading = false;
+        return;
+      }
+      redirects.push(`${answer.status} ${url.href}`);
+      if (!/^30[78]/.test(answer.status ?? '')) body = undefined;
+      url = next;
+    }
+  }
+
+  #keepCookies(host: string, { headers }: Answer): void {
+    for (const [name, value] of headers) {
+      // No control characters: the line may be typed into a terminal.
+      const [pair, key = ''] = /^([\w.-]+=)[!-:<-~]*/.exec(value) ?? [];
+      if (name !== 'set-cookie' || !pair) continue;
+      this.#cookies = [...this.#cookies.filter((kept) => kept.host !== host || !kept.pair.startsWith(key)), { host, pair }].slice(
+        -COOKIES_MAX,
+      );
+    }
+  }
+}

@@ -1,0 +1,56 @@
+<!-- How a request got there: in words, as a line of curl, and as a trace. It listens for traces before there is a visit. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import CopyButton from '../../../components/copy-button.svelte';
+  import { browserTexts } from '../../../i18n/en/browser.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import TypeLine from '../../workbench/terminal/type-line.svelte';
+  import type { Span } from '../../../model/trace/followed-request.ts';
+  import { text } from '../../../model/trace/span-fields.ts';
+  import { curlLine, targetOf } from './exchange.ts';
+  import type { Visited } from './tab.svelte.ts';
+  import { urlOf } from '../../../model/browsable-addresses.ts';
+
+  const SPANS_KEPT = 20;
+  const { visited }: { visited: Visited | undefined } = $props();
+  const { lab, page, trace } = getViews();
+  let spans = $state.raw<readonly Span[]>([]);
+  const target = $derived(visited && urlOf(targetOf(visited.request.url, visited.way))?.href);
+  const own = $derived(spans.find((span) => text(span, 'url.full') === target));
+
+  $effect(() =>
+    lab.lab?.on('span', (span) => {
+      if (span.name === 'curl' && span.machine === 'workstation') spans = [span, ...spans].slice(0, SPANS_KEPT);
+    }),
+  );
+
+  function showTrace(): void {
+    trace.open(own?.traceId);
+    page.open('requests');
+  }
+</script>
+
+{#if visited}
+  {@const line = curlLine(visited.request, visited.way)}
+  <p>{browserTexts().ways[visited.way.by](visited.way.at)}</p>
+  <code>{line}</code>
+  <div>
+    <CopyButton text={line} />
+    <TypeLine {line} text={dashboardTexts().same.type} />
+    {#if own && page.reaches('requests')}<button type="button" class="link" onclick={showTrace}>{browserTexts().trace}</button>{/if}
+  </div>
+{/if}
+
+<style>
+  p {
+    color: var(--ink-soft);
+  }
+  code {
+    font: 12px var(--mono);
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2) var(--s3);
+  }
+</style>

@@ -1,0 +1,136 @@
+<!-- What can be done to an object, each with the same in kubectl; greyed with its reason where the API server would refuse it. -->
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { runApiTask } from '../api-task.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { actionTexts } from '../../../../i18n/en/dashboard-actions.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { getDashboard, type ShownObject } from '../context.ts';
+  import ReadOnlyNote from '../read-only-note.svelte';
+  import { accessTo, refusalsOf } from '../permission.svelte.ts';
+  import Refusals from '../refusals.svelte';
+  import type { Action } from './action.ts';
+  import { actionsFor } from './index.ts';
+
+  const { shown, onEdit }: { shown: ShownObject; onEdit?: (button: HTMLElement) => void } = $props();
+  const { lab, parameters } = getViews();
+  const { api, task, openTab } = getDashboard();
+  const hasTerminal = $derived(parameters.panels.includes('terminal'));
+  const actions = $derived(
+    actionsFor(shown.resource.kind).filter((action) => (action.act || hasTerminal) && (action.isPossible?.(shown) ?? true)),
+  );
+  let confirming = $state.raw<Action>();
+  let replicas = $state(0);
+  let field = $state<HTMLElement>();
+  let group = $state<HTMLElement>();
+  const nowMs = (): number => lab.lab?.time.now ?? lab.nowMs;
+  const refusals = refusalsOf(() => actions.map((action) => ({ ...accessTo(shown, 'get'), ...action.needs(shown) })));
+  const editRefusals = refusalsOf(() => (onEdit ? [accessTo(shown, 'update')] : []));
+
+  $effect(() => {
+    if (confirming) task.reset(confirming.line(shown, { replicas: replicas ?? 0, nowMs: untrack(nowMs) }));
+  });
+
+  async function begin(action: Action): Promise<void> {
+    if (task.isBusy) return;
+    const question = action.question?.(shown);
+    confirming = question && action;
+    if (!question) return act(action);
+    replicas = question.replicas ?? 0;
+    await tick();
+    field?.focus();
+  }
+
+  /** The keyboard goes back to the button that asked. */
+  function closeQuestion(): void {
+    if (confirming) group?.querySelectorAll('button')[actions.indexOf(confirming) + (onEdit ? 1 : 0)]?.focus();
+    confirming = undefined;
+    task.reset();
+  }
+
+  async function act(action: Action): Promise<void> {
+    const input = { replicas: action.question?.(shown).replicas === undefined ? undefined : replicas, nowMs: nowMs() };
+    const line = action.line(shown, input);
+    closeQuestion();
+    if (!action.act) {
+      task.reset(line, action.request ? [action.request(shown)] : []);
+      return openTab(`${action.title()} ${shown.name}`, line);
+    }
+    await runApiTask(task, api, line, async (client) => {
+      const wanted = await action.act?.(shown, input, client);
+      return typeof wanted === 'object' ? void (await client.send(wanted)) : wanted;
+    });
+  }
+</script>
+
+{#if parameters.readonly}
+  <div class="actions"><ReadOnlyNote /></div>
+{:else}
+  <div class="actions" role="group" aria-label={actionTexts().label} bind:this={group}>
+    {#if onEdit}
+      <button
+        type="button"
+        class="verb"
+        disabled={editRefusals()[0] !== undefined}
+        title={editRefusals()[0]}
+        onclick={(event) => onEdit(event.currentTarget)}>{objectTexts().yaml.edit}</button
+      >
+    {/if}
+    <!-- By place, so that the focus stays where Cordon becomes Uncordon. -->
+    {#each actions as action, at (at)}
+      <button
+        type="button"
+        class="verb"
+        class:destructive={action.isDestructive}
+        disabled={refusals()[at] !== undefined}
+        aria-disabled={task.isBusy}
+        title={refusals()[at]}
+        onclick={() => begin(action)}>{action.title()}</button
+      >
+    {/each}
+  </div>
+  <Refusals refusals={[...editRefusals(), ...refusals()]} />
+  {#if confirming}
+    {@const question = confirming.question?.(shown)}
+    <form
+      onsubmit={(event) => {
+        event.preventDefault();
+        if (confirming) void act(confirming);
+      }}
+    >
+      {#if question?.replicas === undefined}
+        <span>{question?.text}</span>
+        <button type="submit" class="verb destructive" bind:this={field}>{actionTexts().confirm(confirming.title(), shown.name)}</button>
+      {:else}
+        <label
+          >{question.text} <input class="verb" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label
+        >
+        <button type="submit" class="verb main">{confirming.title()}</button>
+      {/if}
+      <button type="button" class="verb" onclick={closeQuestion}>{actionTexts().keep}</button>
+    </form>
+  {/if}
+{/if}
+
+<style>
+  .actions,
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+  }
+  .actions {
+    margin-left: auto;
+  }
+  form {
+    flex: 1 1 100%;
+    padding: 8px 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+  }
+  input {
+    width: 84px;
+    background: var(--panel);
+  }
+</style>

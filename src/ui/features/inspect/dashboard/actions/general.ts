@@ -1,0 +1,27 @@
+/** What every object takes. */
+import { actionTexts } from '../../../../i18n/en/dashboard-actions.ts';
+import { objectPath } from '../resources.ts';
+import { flagOf, nameOf, type Action } from './action.ts';
+import type { Send } from '../api.svelte.ts';
+
+/** The request that kubectl delete makes. */
+export const deletion = (path: string): Send => ({
+  method: 'DELETE',
+  path,
+  body: { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' },
+});
+
+/** Deletes it, and what belongs to it. */
+export const remove: Action = {
+  title: () => actionTexts().delete,
+  kinds: 'all',
+  isDestructive: true,
+  question({ resource, name, object }) {
+    if (resource.kind !== 'Pod') return { text: actionTexts().deleteAsks(name) };
+    const owner = object.metadata.ownerReferences?.[0];
+    return { text: actionTexts().deletePodAsks(name, owner ? `${owner.kind} ${owner.name}` : '') };
+  },
+  line: (shown) => `kubectl delete ${nameOf(shown)}${flagOf(shown)}`,
+  act: ({ resource, namespace, name }) => deletion(objectPath(resource, namespace, name)),
+  needs: () => ({ verb: 'delete' }),
+};

@@ -1,0 +1,23 @@
+/** What one looks for in a pod with kubectl: in a terminal tab of its own, where it goes on. */
+import { actionTexts } from '../../../../i18n/en/dashboard-actions.ts';
+import type { PodObject } from '../../../../model/objects.ts';
+import { flagOf, type Action } from './action.ts';
+
+/** What its containers write. */
+export const logs: Action = {
+  title: () => actionTexts().logs,
+  kinds: ['Pod'],
+  line: (shown) => `kubectl logs ${shown.name}${flagOf(shown)} --all-containers --tail=20 -f`,
+  request: ({ namespace, name }) => `GET /api/v1/namespaces/${namespace}/pods/${name}/log`,
+  needs: () => ({ verb: 'get', subresource: 'log' }),
+};
+
+/** A shell in its first container. */
+export const shell: Action = {
+  title: () => actionTexts().shell,
+  kinds: ['Pod'],
+  isPossible: ({ object }) => (object as unknown as PodObject).status?.containerStatuses?.some(({ state }) => state?.running) ?? false,
+  line: (shown) => `kubectl exec -it ${shown.name}${flagOf(shown)} -- sh`,
+  request: ({ namespace, name }) => `GET /api/v1/namespaces/${namespace}/pods/${name}/exec`,
+  needs: () => ({ verb: 'create', subresource: 'exec' }),
+};

@@ -1,0 +1,60 @@
+<!-- One add-on: how it does, what it is for, and what one can do with it. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { addonTexts } from '../../../../i18n/en/addons.ts';
+  import { getDashboard } from '../context.ts';
+  import AddonWays from './addon-ways.svelte';
+  import { Addon } from './addon.svelte.ts';
+  import { ADDONS, type AddonName } from './addons.ts';
+  import Unready from './unready.svelte';
+
+  const { name }: { name: AddonName } = $props();
+  const { api } = getDashboard();
+  const addon = new Addon(untrack(() => name));
+  const sign = ADDONS[addon.name];
+  const user = `system:serviceaccount:${sign.namespace}:${sign.name}`;
+</script>
+
+<section aria-label={name}>
+  <header>
+    <h3>{name}</h3>
+    <span role="status" class="soft" data-phase={addon.phase}>{addonTexts().phases[addon.phase]}</span>
+  </header>
+  <p>{addonTexts().about[name]}</p>
+  {#if addon.list.problem}
+    <p class="soft">{addon.list.problem}</p>
+  {:else if addon.phase === 'unready'}
+    <Unready {name} />
+  {:else if addon.phase === 'ready' && sign.plural === 'serviceaccounts'}
+    <p>
+      <button type="button" class="link" onclick={() => (api.user = api.user === user ? '' : user)}
+        >{addonTexts().askAs(api.user === user ? 'kubernetes-admin' : sign.name)}</button
+      >
+    </p>
+  {/if}
+  <AddonWays {addon} />
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    padding: var(--s3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    overflow-wrap: anywhere;
+  }
+  header {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+  }
+  h3 {
+    font-size: 15px;
+  }
+  [data-phase='ready'] {
+    color: var(--ok);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,38 @@
+<!-- The button that installs an add-on or removes it, with the same in kubectl. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { addonTexts } from '../../../../i18n/en/addons.ts';
+  import TaskResult from '../task-result.svelte';
+  import type { Addon } from './addon.svelte.ts';
+
+  const { addon }: { addon: Addon } = $props();
+  const { parameters } = getViews();
+  const verb = $derived(addon.phase === 'absent' ? 'apply' : 'delete');
+</script>
+
+{#if !parameters.readonly && addon.phase !== 'unknown'}
+  <div>
+    <!-- Not `disabled`, which would take the keyboard's focus away. -->
+    <button
+      type="button"
+      class="verb"
+      class:main={verb === 'apply'}
+      aria-disabled={addon.task.isBusy}
+      onclick={() => addon.task.isBusy || addon.run(verb)}>{addonTexts()[verb](addon.name)}</button
+    >
+    <TaskResult task={addon.task} idleLine={addon.line(verb)} />
+  </div>
+{/if}
+
+<style>
+  div {
+    align-self: stretch;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  [aria-disabled='true'] {
+    opacity: 0.6;
+    cursor: progress;
+  }
+</style>

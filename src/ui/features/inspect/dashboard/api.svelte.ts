@@ -1,0 +1,99 @@
+/** The dashboard as a client of the API, like any other: as kubernetes-admin, or as a service account that one chooses. */
+import type { Lab } from '#lab';
+import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+import { refusalOf } from '../../../state/lab/refusal.ts';
+import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
+
+/** What one wants to do, as authorization names it. */
+export interface Access {
+  readonly verb: string;
+  readonly group: string;
+  readonly resource: string;
+  readonly subresource?: string;
+  readonly namespace: string;
+  readonly name?: string;
+}
+
+/** A request with a body. */
+export interface Send {
+  readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+  readonly path: string;
+  readonly body?: unknown;
+  /** Of the body; JSON unless said, and a merge patch with PATCH. */
+  readonly type?: string;
+  readonly accept?: string;
+}
+
+/** Requests of one dashboard. */
+export class Api {
+  /** The user to ask as; '': kubernetes-admin. */
+  user = $state('');
+  readonly undo: Pick<LabView['undo'], 'run'>;
+  readonly #view: LabView;
+
+  constructor(view: LabView) {
+    this.#view = view;
+    this.undo = view.undo;
+  }
+
+  /** As the lab's own, in the name of whom one chose. */
+  readonly fetch: Lab['fetch'] = (input, init = {}) => {
+    const { lab } = this.#view;
+    if (!lab) return Promise.reject(new Error(dashboardTexts().noCluster));
+    const headers = new Headers(init.headers);
+    if (this.user !== '') headers.set('impersonate-user', this.user);
+    headers.set('x-user-agent', 'dashboard');
+    return lab.fetch(input, { ...init, headers: Object.fromEntries(headers) });
+  };
+
+  /** A line of kubectl in the name of whom one chose. */
+  asUser(line: string): string {
+    return this.user === '' ? line : line.replace(/(?<=^|; )kubectl /g, `kubectl --as=${this.user} `);
+  }
+
+  async #request(path: string, init: RequestInit): Promise<string> {
+    const response = await this.fetch(path, init);
+    if (!response.ok) throw await refusalOf(response);
+    return response.text();
+  }
+
+  /** An object or a list. */
+  async read<T>(path: string): Promise<T> {
+    return JSON.parse(await this.#request(path, { headers: { accept: 'application/json' } })) as T;
+  }
+
+  /** An answer as text. */
+  text(path: string, accept = 'text/plain, */*'): Promise<string> {
+    return this.#request(path, { headers: { accept } });
+  }
+
+  /** Changes something; the answer's text. */
+  send({ method, path, body, type, accept = 'application/json' }: Send): Promise<string> {
+    const own = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
+    const headers = { accept, 'content-type': type ?? own };
+    return this.#request(path, {
+      method,
+      headers,
+      ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
+    });
+  }
+
+  /** Whether the API server would let one do this. Never remembered: a binding may come at any time. */
+  may(access: Access): Promise<boolean> {
+    if (this.user === '') return Promise.resolve(true);
+    return this.#review(access);
+  }
+
+  async #review({ name, ...resourceAttributes }: Access): Promise<boolean> {
+    const answer = await this.send({
+      method: 'POST',
+      path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+      body: {
+        apiVersion: 'authorization.k8s.io/v1',
+        kind: 'SelfSubjectAccessReview',
+        spec: { resourceAttributes: { ...resourceAttributes, ...(name === undefined ? {} : { name }) } },
+      },
+    });
+    return (JSON.parse(answer) as { status: { allowed: boolean } }).status.allowed;
+  }
+}

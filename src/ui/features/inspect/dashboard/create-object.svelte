@@ -1,0 +1,43 @@
+<!-- A new object from YAML: the API server checks it before it is made. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { listPath, type Resource } from './resources.ts';
+  import { skeletonOf } from './skeletons.ts';
+  import YamlEditor from './yaml-editor.svelte';
+
+  interface Props {
+    resource: Resource;
+    namespace: string;
+    onDone: () => void;
+  }
+  const { resource, namespace, onDone }: Props = $props();
+  const { page } = getViews();
+
+  function close(answer = ''): void {
+    const name = /^ {2}name: "?(.+?)"?$/m.exec(answer)?.[1];
+    if (name) page.showObject(resource.plural, resource.isNamespaced ? namespace : '', name);
+    onDone();
+  }
+</script>
+
+<section aria-label={dashboardTexts().list.newObject(resource.kind)}>
+  <YamlEditor
+    original={skeletonOf(resource, namespace)}
+    path={listPath(resource, namespace)}
+    isNew
+    line="kubectl create -f {resource.kind.toLowerCase()}.yaml"
+    onClose={close}
+  />
+</section>
+
+<style>
+  section {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    overflow: auto;
+    padding: 10px 16px;
+  }
+</style>

@@ -1,0 +1,111 @@
+<!-- The dashboard: what the API server serves, as any client may read and change it. A list of a kind, or the page of one object. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+  import { Api } from './api.svelte.ts';
+  import { setDashboard } from './context.ts';
+  import KindsNav from './kinds-nav.svelte';
+  import ListPage from './list-page.svelte';
+  import ObjectPage from './object-page.svelte';
+  import Overview from './overview.svelte';
+  import { ADDONS_PAGE, definedResource, LOGS, MONITORING, OVERVIEW, pluralOf, resourceOf, type Definition } from './resources.ts';
+  import Search from './search.svelte';
+  import type { PodObject } from '../../../model/objects.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import { follow } from './follow.svelte.ts';
+  import NotLoaded from '../../../components/not-loaded.svelte';
+
+  const { lab, page, terminals } = getViews();
+  const api = new Api(lab);
+  const definitions = new WatchedList<Definition>('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', lab);
+  const defined = $derived([...definitions.items.values()].map(definedResource));
+  const route = $derived(page.dashboard);
+  const resource = $derived(resourceOf(route.plural, defined));
+
+  const filter = $state({ query: '' });
+  const plural = $derived(route.plural);
+  const task = new Task();
+  const podsPath = $derived(
+    route.namespace === '' || route.plural === OVERVIEW ? '/api/v1/pods' : `/api/v1/namespaces/${route.namespace}/pods`,
+  );
+  /** The page watches all pods as the administrator anyway; anybody else has to ask. */
+  const ownPods = $derived(api.user === '' ? undefined : new WatchedList<PodObject>(podsPath, lab));
+  const place = $derived(JSON.stringify([api.user, route.plural, route.namespace, route.name]));
+
+  function showTerminal(): void {
+    terminals.show();
+    page.isTerminalShown = true;
+  }
+
+  setDashboard({
+    api,
+    task,
+    filter,
+    async showPods(namespace, labels) {
+      page.showKind('pods', namespace);
+      await tick();
+      filter.query = labels;
+    },
+    pods: () => ownPods ?? lab.pods,
+    pluralOf: (kind) => defined.find((each) => each.kind === kind)?.plural ?? pluralOf(kind),
+    openTab(title, line) {
+      showTerminal();
+      if (!terminals.addFor(title, api.asUser(line))) lab.notify(dashboardTexts().same.noTab);
+    },
+    type(line) {
+      terminals.waitingLines = [api.asUser(line)];
+      showTerminal();
+    },
+  });
+  // Which kinds there are is no secret: discovery tells everybody.
+  follow(() => definitions, new Api(lab));
+  follow(() => ownPods, api);
+  $effect(() => {
+    if (place) task.reset();
+  });
+  $effect.pre(() => {
+    if (plural) filter.query = '';
+  });
+</script>
+
+<section class="dashboard" aria-label={dashboardTexts().label} data-pane>
+  <KindsNav current={route.plural} {defined} onSearch={() => (page.isSearching = true)} />
+  {#key api.user}
+    {#if route.plural === OVERVIEW}
+      <Overview />
+    {:else if route.plural === LOGS}
+      {#await import('./logs-page.svelte') then { default: LogsPage }}<LogsPage />{:catch error}<NotLoaded {error} />{/await}
+    {:else if route.plural === ADDONS_PAGE}
+      {#await import('./addons/addons-page.svelte') then { default: AddonsPage }}<AddonsPage />{:catch error}<NotLoaded {error} />{/await}
+    {:else if route.plural === MONITORING}
+      {#await import('./monitoring/monitoring-page.svelte') then { default: Page }}<Page />{:catch error}<NotLoaded {error} />{/await}
+    {:else if !resource}
+      <p class="soft">{dashboardTexts().noKind(route.plural)}</p>
+    {:else if route.name === ''}
+      {#key route.plural}<ListPage {resource} />{/key}
+    {:else}
+      {#key place}<ObjectPage {resource} namespace={resource.isNamespaced ? route.namespace : ''} name={route.name} />{/key}
+    {/if}
+  {/key}
+</section>
+{#if page.isSearching}<Search {defined} onClose={() => (page.isSearching = false)} />{/if}
+
+<style>
+  .dashboard {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template-columns: 184px minmax(0, 1fr);
+    background: var(--panel);
+  }
+  .soft {
+    padding: var(--s5);
+  }
+  @container page (max-width: 899.98px) {
+    .dashboard {
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    }
+  }
+</style>

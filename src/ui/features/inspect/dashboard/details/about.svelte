@@ -1,0 +1,90 @@
+<!-- The facts of an object that one looks for first. -->
+<script lang="ts">
+  import { selectorFromMap } from '#apimachinery';
+  import { getViews } from '../../../../state/context.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { ageText } from '../../../../model/lab-clock.ts';
+  import Facts from '../../../../components/facts.svelte';
+  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
+  import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
+  import { factsOf, selectorOf } from '../facts-of.ts';
+  import Linked from '../linked.svelte';
+  import ObjectLink from '../object-link.svelte';
+  import KindLink from './kind-link.svelte';
+  import { follow } from '../follow.svelte.ts';
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { lab } = getViews();
+  const { metadata } = $derived(shown.object);
+  const { showPods } = getDashboard();
+  const selector = $derived(selectorOf(shown));
+  const created = $derived(metadata.creationTimestamp);
+  const labels = $derived(Object.entries(metadata.labels ?? {}));
+  /** Of the pods: its own labels, or those of the template that it makes them from. */
+  const podLabels = $derived.by(() => {
+    if (shown.resource.kind === 'Pod') return metadata.labels;
+    return (shown.object.spec?.template as { readonly metadata?: AnyObject['metadata'] } | undefined)?.metadata?.labels;
+  });
+  const hasPods = $derived(podLabels !== undefined);
+  const path = $derived(`/api/v1/namespaces/${shown.namespace}/services`);
+  const services = $derived(new WatchedList<AnyObject>(path, lab));
+  const reaching = $derived(
+    [...services.items.values()].flatMap(({ metadata: { name }, spec }) => {
+      const selector = spec?.selector as Readonly<Record<string, string>> | undefined;
+      if (!selector || !podLabels || !selectorFromMap(selector).matches(podLabels)) return [];
+      return [{ name, ports: ((spec?.ports ?? []) as readonly { readonly port: number }[]).map(({ port }) => port).join(', ') }];
+    }),
+  );
+
+  follow(() => (hasPods ? services : undefined));
+</script>
+
+<Facts
+  facts={[...factsOf(shown), [objectTexts().facts.age, created === undefined ? undefined : ageText(lab.nowMs - Date.parse(created))]]}
+/>
+{#if selector}<p>
+    {objectTexts().facts.selects}
+    {#if shown.resource.kind === 'PersistentVolumeClaim'}{selector}{:else}<button
+        type="button"
+        class="link"
+        onclick={() => showPods(shown.namespace, selector.replaceAll(',', ''))}>{selector}</button
+      >{/if}
+  </p>{/if}
+{#each metadata.ownerReferences ?? [] as { kind, name } (`${kind}/${name}`)}
+  <p>
+    <Linked sentence={objectTexts().about.madeBy}>
+      <KindLink {kind} namespace={shown.namespace} {name} />
+    </Linked>
+  </p>
+{/each}
+{#each reaching as { name, ports } (name)}
+  <p>
+    <Linked sentence={(link) => objectTexts().about.reachedBy(link, ports)}
+      ><ObjectLink plural="services" namespace={shown.namespace} {name} /></Linked
+    >
+  </p>
+{/each}
+{#if labels.length > 0}
+  <p class="labels">
+    {#each labels as [key, value] (key)}<span class="mono">{key}={value}</span>{/each}
+  </p>
+{/if}
+
+<style>
+  p {
+    min-height: 24px;
+    font-size: 13px;
+  }
+  .labels {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px;
+    margin-top: 6px;
+  }
+  .labels span {
+    padding: 1px 6px;
+    border-radius: 5px;
+    background: var(--sunk);
+    overflow-wrap: anywhere;
+  }
+</style>

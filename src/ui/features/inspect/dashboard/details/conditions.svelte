@@ -1,0 +1,38 @@
+<!-- The conditions of an object, with why. -->
+<script lang="ts">
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import type { Condition } from '../../../../model/objects.ts';
+  import type { ShownObject } from '../context.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { ageText } from '../../../../model/lab-clock.ts';
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { lab } = getViews();
+  const conditions = $derived(
+    (shown.object.status?.conditions as readonly (Condition & { lastTransitionTime?: string })[] | undefined) ?? [],
+  );
+</script>
+
+{#each conditions as { type, status, reason, message, lastTransitionTime } (type)}
+  <p>
+    <b>{type}</b>
+    {status}{reason ? `: ${reason}` : ''}
+    {#if lastTransitionTime}· {objectTexts().ago(ageText(lab.nowMs - Date.parse(lastTransitionTime)))}{/if}
+    <!-- The events have the scheduler's message. -->
+    {#if message && reason !== 'Unschedulable'}<span class="soft">{message}</span>{/if}
+  </p>
+{:else}
+  <p class="soft">{objectTexts().none}</p>
+{/each}
+
+<style>
+  p {
+    padding: 4px 0;
+    border-top: 1px solid var(--line-soft);
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  .soft {
+    display: block;
+  }
+</style>

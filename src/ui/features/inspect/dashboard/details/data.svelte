@@ -1,0 +1,53 @@
+<!-- The values of a ConfigMap or a Secret. A Secret's are hidden until asked for; base64 is a way of writing, not encryption. -->
+<script lang="ts">
+  import { decodeBase64Text } from '#stdlib';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import type { ShownObject } from '../context.ts';
+  import CopyButton from '../../../../components/copy-button.svelte';
+
+  const { shown }: { shown: ShownObject } = $props();
+  const isSecret = $derived(shown.resource.kind === 'Secret');
+  let revealed = $state.raw<readonly string[]>([]);
+  const data = $derived(Object.entries(shown.object.data ?? {}));
+</script>
+
+{#if isSecret}<p class="soft">{objectTexts().data.notEncrypted}</p>{/if}
+{#each data as [key, value] (key)}
+  <div class="entry">
+    <b>{key}</b>
+    {#if isSecret}
+      <button
+        type="button"
+        class="link"
+        onclick={() => (revealed = revealed.includes(key) ? revealed.filter((each) => each !== key) : [...revealed, key])}
+        >{revealed.includes(key) ? objectTexts().data.hide : objectTexts().data.show}</button
+      >
+    {/if}
+    <CopyButton text={isSecret ? decodeBase64Text(value) : value} />
+    <pre>{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>
+  </div>
+{:else}
+  <p class="soft">{objectTexts().none}</p>
+{/each}
+
+<style>
+  .entry {
+    padding: 6px 0;
+    border-top: 1px solid var(--line-soft);
+  }
+  .entry :global(.link) {
+    min-height: 24px;
+    margin-left: 8px;
+  }
+  pre {
+    max-height: 240px;
+    overflow: auto;
+    margin: 4px 0 0;
+    padding: 6px 10px;
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+    font: 12px / 1.5 var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

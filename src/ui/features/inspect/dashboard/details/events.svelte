@@ -1,0 +1,79 @@
+<!-- What components said about an object, newest first; of a workload's pods, too, if wanted. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { ageText } from '../../../../model/lab-clock.ts';
+  import type { EventObject } from '../../../../model/objects.ts';
+  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
+  import { getDashboard, type ShownObject } from '../context.ts';
+  import { podsOf } from '../pods-of.ts';
+  import { follow } from '../follow.svelte.ts';
+
+  interface SeenEvent extends EventObject {
+    readonly firstTimestamp?: string;
+    readonly series?: { readonly count: number; readonly lastObservedTime: string };
+  }
+  /** At first, and when one asks for more. */
+  const [FEW, MANY] = [6, 50];
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { lab } = getViews();
+  const { pods } = getDashboard();
+  const path = $derived(shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`);
+  const events = $derived(new WatchedList<SeenEvent>(path, lab));
+  const own = $derived(podsOf(shown, pods().items.values()));
+  const isWorkload = $derived(!['Pod', 'Node'].includes(shown.resource.kind) && own.length > 0);
+  let hasPods = $state(false);
+  const names = $derived(new Set([shown.name, ...(hasPods && isWorkload ? own.map(({ metadata }) => metadata.name) : [])]));
+  const timeOf = (event: SeenEvent): number =>
+    Date.parse(event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp ?? '');
+  const told = $derived(
+    [...events.items.values()]
+      .filter(({ involvedObject }) => {
+        if (!names.has(involvedObject?.name ?? '')) return false;
+        return involvedObject?.kind === shown.resource.kind || (hasPods && involvedObject?.kind === 'Pod');
+      })
+      .sort((a, b) => timeOf(b) - timeOf(a))
+      .slice(0, MANY),
+  );
+  let hasAll = $state(false);
+
+  follow(() => events);
+</script>
+
+{#if isWorkload}<label class="more"><input type="checkbox" bind:checked={hasPods} /> {objectTexts().events.ofPods}</label>{/if}
+{#if told.length === 0}
+  <p class="soft">{events.problem || objectTexts().events.none}</p>
+{:else}
+  <div class="scroll">
+    <table>
+      <tbody>
+        {#each hasAll ? told : told.slice(0, FEW) as event (event.metadata.uid ?? event.metadata.name)}
+          <tr>
+            <td class="soft">{objectTexts().ago(ageText(lab.nowMs - timeOf(event)))}</td>
+            <td class:bad={event.type === 'Warning'}>{event.type === 'Warning' ? '✕ ' : ''}{event.reason}</td>
+            <td>{event.message}{(event.series?.count ?? event.count ?? 1) > 1 ? ` (×${event.series?.count ?? event.count})` : ''}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+  {#if !hasAll && told.length > FEW}
+    <button type="button" class="link" onclick={() => (hasAll = true)}>{objectTexts().events.older(told.length - FEW)}</button>
+  {/if}
+{/if}
+
+<style>
+  .more {
+    float: right;
+    margin-top: -26px;
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+  }
+  td:last-child {
+    overflow-wrap: anywhere;
+  }
+  td:first-child {
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,35 @@
+<!-- The Jobs that a CronJob made. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { ageText } from '../../../../model/lab-clock.ts';
+  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
+  import { type AnyObject, type ShownObject } from '../context.ts';
+  import ObjectLink from '../object-link.svelte';
+  import { follow } from '../follow.svelte.ts';
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { lab } = getViews();
+  /** Text, which is the same however often the object changes: the watch goes on. */
+  const path = $derived(`/apis/batch/v1/namespaces/${shown.namespace}/jobs`);
+  const jobs = $derived(new WatchedList<AnyObject>(path, lab));
+  const own = $derived(
+    [...jobs.items.values()]
+      .filter(({ metadata }) => metadata.ownerReferences?.some(({ kind, name }) => kind === 'CronJob' && name === shown.name))
+      .sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? 1 : -1)),
+  );
+
+  follow(() => jobs);
+</script>
+
+{#each own as { metadata, status } (metadata.name)}
+  <p>
+    <ObjectLink plural="jobs" namespace={shown.namespace} name={metadata.name} />
+    <span class="soft"
+      >{objectTexts().ago(ageText(lab.nowMs - Date.parse(metadata.creationTimestamp ?? '')))},
+      {status?.succeeded ? objectTexts().jobs.done : status?.failed ? objectTexts().jobs.failed : objectTexts().jobs.working}</span
+    >
+  </p>
+{:else}
+  <p class="soft">{objectTexts().noneYet}</p>
+{/each}

@@ -1,0 +1,76 @@
+<!-- Lines of logs: with or without times, wrapped or not, and as a file. -->
+<script lang="ts">
+  import { saveFile } from '../../../../components/save-file.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import type { LogLine } from '../log-lines.svelte.ts';
+
+  interface Props {
+    lines: readonly LogLine[];
+    /** Of the file. */
+    name: string;
+    hasPods: boolean;
+    isFollowing: boolean;
+    /** Stands there without lines. */
+    instead: string;
+  }
+  const { lines, name, hasPods, isFollowing, instead }: Props = $props();
+  let box = $state<HTMLElement>();
+  let hasTimes = $state(true);
+  let isWrapped = $state(true);
+
+  $effect(() => {
+    if (lines.length > 0 && isFollowing && box) box.scrollTop = box.scrollHeight;
+  });
+  /** Pods of one owner differ by their ends. */
+  const short = (pod: string): string => (pod.startsWith(`${name}-`) ? pod.slice(pod.lastIndexOf('-') + 1) : pod);
+  const headOf = ({ time, pod }: LogLine): string => `${hasTimes ? `${time.slice(11, 19)}  ` : ''}${hasPods ? `${short(pod)}  ` : ''}`;
+
+  function download(): void {
+    saveFile(
+      `${name}.log`,
+      lines.map(({ time, pod, text }) => `${time} ${pod} ${text}\n`),
+    );
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
+<div
+  class="lines"
+  style:white-space={isWrapped ? undefined : 'pre'}
+  role="log"
+  aria-label={objectTexts().parts.logs}
+  aria-live="off"
+  tabindex="0"
+  bind:this={box}
+>
+  {#each lines as line (line.id)}
+    <div><span class="soft">{headOf(line)}</span>{line.text}</div>
+  {:else}<span class="soft">{instead}</span>{/each}
+</div>
+<p class="soft">
+  <label><input type="checkbox" bind:checked={hasTimes} /> {objectTexts().logs.times}</label>
+  <label><input type="checkbox" bind:checked={isWrapped} /> {objectTexts().logs.wrap}</label>
+  <button type="button" class="link" onclick={download}>{objectTexts().logs.download}</button>
+</p>
+
+<style>
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 12px;
+    margin-top: 8px;
+    font-size: var(--text-small);
+  }
+  .lines {
+    max-height: var(--log-height, 260px);
+    min-height: 60px;
+    overflow: auto;
+    padding: 8px 12px;
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+    font: 12px / 1.5 var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

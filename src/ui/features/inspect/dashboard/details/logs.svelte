@@ -1,0 +1,115 @@
+<!-- The logs of all pods of an object as one, followed; one pod, one container, the container before its restart, or lines with certain words. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { getDashboard, type ShownObject } from '../context.ts';
+  import { LogLines, sourceOf, type LogSource } from '../log-lines.svelte.ts';
+  import { podsOf } from '../pods-of.ts';
+  import LogBox from './log-box.svelte';
+
+  /** More are not followed at once. */
+  const PODS_MAX = 12;
+  const ALL = '';
+  const sinces = [
+    [0, 'all'],
+    [60, 'minute'],
+    [600, 'tenMinutes'],
+    [3_600, 'hour'],
+  ] as const;
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { lab } = getViews();
+  const { api, pods: allPods } = getDashboard();
+  const pods = $derived(podsOf(shown, allPods().items.values()));
+  const containers = $derived([
+    ...new Set(pods.flatMap(({ spec }) => [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name))),
+  ]);
+  let pod = $state(ALL);
+  let container = $state(ALL);
+  let isPrevious = $state(false);
+  let sinceSeconds = $state(0);
+  let query = $state('');
+  let isFollowing = $state(true);
+  let log = $state.raw<LogLines>();
+  /** Text, so that only a container that comes, goes or starts begins the logs anew. */
+  const sources = $derived(
+    JSON.stringify(
+      pods
+        .filter(({ metadata }) => pod === ALL || pod === metadata.name)
+        .flatMap((each) => sourceOf(each, container) ?? [])
+        .slice(0, PODS_MAX),
+    ),
+  );
+
+  $effect(() => {
+    if (!pods.some(({ metadata }) => metadata.name === pod)) pod = ALL;
+  });
+  $effect(() => {
+    // What was read stays while the API server is away, and is read again when it is back.
+    if (allPods().state === 'broken' || lab.isRestoring) return;
+    const following = new LogLines(lab.batched);
+    for (const source of JSON.parse(sources) as LogSource[]) following.follow(api.fetch, source, { previous: isPrevious, sinceSeconds });
+    log = following;
+    return () => following.close();
+  });
+
+  const lines = $derived((log?.lines ?? []).filter(({ text }) => text.toLowerCase().includes(query.toLowerCase())));
+</script>
+
+<p class="soft count">{objectTexts().logs.count(Math.min(pods.length, PODS_MAX), pods.length)}</p>
+<div class="tools">
+  {#if pods.length > 1}
+    <select class="verb" aria-label={objectTexts().logs.pod} bind:value={pod}>
+      <option value={ALL}>{objectTexts().logs.allPods}</option>
+      {#each pods as { metadata } (metadata.uid)}<option>{metadata.name}</option>{/each}
+    </select>
+  {/if}
+  {#if containers.length > 1}
+    <select class="verb" aria-label={objectTexts().logs.container} bind:value={container}>
+      <option value={ALL}>{objectTexts().logs.mainContainer}</option>
+      {#each containers as name (name)}<option>{name}</option>{/each}
+    </select>
+  {/if}
+  <select class="verb" aria-label={objectTexts().logs.since} bind:value={sinceSeconds}>
+    {#each sinces as [seconds, name] (seconds)}<option value={seconds}>{objectTexts().logs.sinces[name]}</option>{/each}
+  </select>
+  <label><input type="checkbox" bind:checked={isPrevious} /> {objectTexts().logs.previous}</label>
+  <input class="verb" type="search" placeholder={objectTexts().logs.find} aria-label={objectTexts().logs.find} bind:value={query} />
+  <button type="button" class="verb" onclick={() => (isFollowing = !isFollowing)}
+    ><span aria-hidden="true">{isFollowing ? '❚❚' : '▶'}</span>
+    {isFollowing ? objectTexts().logs.stop : objectTexts().logs.follow}</button
+  >
+</div>
+<LogBox
+  {lines}
+  {isFollowing}
+  name={shown.name || 'pods'}
+  hasPods={pods.length > 1}
+  instead={log?.problem || allPods().problem || (query ? objectTexts().logs.noneMatches : objectTexts().logs.nothing)}
+/>
+
+<style>
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+    margin-bottom: 6px;
+    font-size: 13px;
+  }
+  .tools .verb {
+    background: var(--panel);
+  }
+  [type='search'] {
+    flex: 1 1 110px;
+    min-width: 0;
+  }
+  .count {
+    margin: -24px 0 6px;
+    text-align: right;
+    font-size: var(--text-small);
+  }
+  select {
+    max-width: 156px;
+  }
+</style>

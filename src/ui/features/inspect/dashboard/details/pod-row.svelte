@@ -1,0 +1,79 @@
+<!-- A pod among those of its owner; what can be done to it opens below. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { podStatusLabel, readyText, type PodObject } from '../../../../model/objects.ts';
+  import { ageText } from '../../../../model/lab-clock.ts';
+  import ActionBar from '../actions/action-bar.svelte';
+  import type { AnyObject } from '../context.ts';
+  import ObjectLink from '../object-link.svelte';
+  import { resourceOf } from '../resources.ts';
+  import SimulatedMark from '../simulated-mark.svelte';
+  import { statusStyle } from '../table-rows.ts';
+
+  const { pod }: { pod: PodObject } = $props();
+  const { lab, parameters } = getViews();
+  const { metadata, spec, status } = $derived(pod);
+  const statusText = $derived(podStatusLabel(pod));
+  const style = $derived(statusStyle(statusText));
+  const restarts = $derived((status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0));
+  const resource = resourceOf('pods');
+  let isOpen = $state(false);
+</script>
+
+<tr>
+  <td class="mono"><ObjectLink plural="pods" namespace={metadata.namespace ?? ''} name={metadata.name} /></td>
+  <td>{readyText(pod)}</td>
+  <td><span class={style.tone} aria-hidden="true">{style.mark}</span> {statusText} <SimulatedMark {pod} /></td>
+  <td>{restarts}</td>
+  <td
+    >{#if spec.nodeName}<ObjectLink plural="nodes" namespace="" name={spec.nodeName} />{:else}–{/if}</td
+  >
+  <td class="mono">{status?.podIP ?? '–'}</td>
+  <td>{metadata.creationTimestamp ? ageText(lab.nowMs - Date.parse(metadata.creationTimestamp)) : ''}</td>
+  <td class="more">
+    {#if !parameters.readonly}
+      <button
+        type="button"
+        aria-expanded={isOpen}
+        aria-label={objectTexts().pods.actions(metadata.name)}
+        title={objectTexts().pods.actions(metadata.name)}
+        onclick={() => (isOpen = !isOpen)}>⋯</button
+      >
+    {/if}
+  </td>
+</tr>
+{#if isOpen && resource}
+  <tr>
+    <td colspan="8">
+      <div>
+        <ActionBar shown={{ resource, namespace: metadata.namespace ?? '', name: metadata.name, object: pod as unknown as AnyObject }} />
+      </div>
+    </td>
+  </tr>
+{/if}
+
+<style>
+  /* The button is taller than a line of text, the row is not. */
+  .more {
+    padding-block: 0;
+    vertical-align: middle;
+  }
+  button {
+    min-width: 28px;
+    min-height: 24px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: none;
+  }
+  button:hover,
+  [aria-expanded='true'] {
+    background: var(--accent-soft);
+  }
+  div {
+    white-space: normal;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+  }
+</style>

@@ -1,0 +1,69 @@
+<!-- The pods that belong to an object, by version where there are several, so that a rollout can be watched. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
+  import Linked from '../linked.svelte';
+  import ObjectLink from '../object-link.svelte';
+  import { podsOf, versionsOf } from '../pods-of.ts';
+  import PodRow from './pod-row.svelte';
+  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
+  import { follow } from '../follow.svelte.ts';
+  import { revisionsOf } from '../revisions-of.ts';
+
+  /** Of one version; the others are in the table of pods. */
+  const SHOWN_MAX = 30;
+  const columns = ['name', 'ready', 'status', 'restarts', 'node', 'ip', 'age'] as const;
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { lab, page } = getViews();
+  const dashboard = getDashboard();
+  const own = $derived(podsOf(shown, dashboard.pods().items.values()));
+  const path = $derived(shown.resource.kind === 'Deployment' && `/apis/apps/v1/namespaces/${shown.namespace}/replicasets`);
+  const sets = $derived(path ? new WatchedList<AnyObject>(path, lab) : undefined);
+  const names = $derived(revisionsOf(shown.name, sets?.items.values() ?? []).map(({ set }) => set.metadata.name));
+  /** Only a Deployment has several at a time. */
+  const versions = $derived(sets ? versionsOf(own, names) : own.length > 0 ? [{ owner: '', image: '', pods: own }] : []);
+  const wanted = $derived(Number(shown.object.spec?.replicas ?? 0));
+  follow(() => sets);
+</script>
+
+{#if versions.length === 0}
+  <p class="soft">{dashboard.pods().problem || objectTexts().pods.none(wanted)}</p>
+{:else}
+  <div class="scroll">
+    <table style:white-space="nowrap">
+      <thead>
+        <tr>
+          {#each columns as column (column)}<th>{objectTexts().columns[column]}</th>{/each}
+          <th></th>
+        </tr>
+      </thead>
+      {#each versions as { owner, image, pods } (owner)}
+        <tbody>
+          {#if versions.length > 1 && names.length > 0}
+            <tr class="version">
+              <th colspan="8"
+                >{image}<span class="soft"
+                  >, <Linked sentence={(name) => objectTexts().pods.version(owner === names[0], owner && name)}
+                    ><ObjectLink plural="replicasets" namespace={shown.namespace} name={owner} /></Linked
+                  ></span
+                ></th
+              >
+            </tr>
+          {/if}
+          {#each pods.slice(0, SHOWN_MAX) as pod (pod.metadata.uid ?? pod.metadata.name)}<PodRow {pod} />{/each}
+          {#if pods.length > SHOWN_MAX}
+            <tr>
+              <td colspan="8">
+                <button type="button" class="link" onclick={() => page.showKind('pods', shown.namespace)}
+                  >{objectTexts().pods.more(pods.length - SHOWN_MAX)}</button
+                >
+              </td>
+            </tr>
+          {/if}
+        </tbody>
+      {/each}
+    </table>
+  </div>
+{/if}

@@ -1,0 +1,57 @@
+<!-- The scheduler's verdict on a pod, by node and plugin. No API serves it: the page has it from the scheduler's trace. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import { reasonTexts } from '../../../../i18n/en/reasons.ts';
+  import { verdictOf } from '../../../../model/activity.ts';
+  import Linked from '../linked.svelte';
+  import ObjectLink from '../object-link.svelte';
+
+  type Score = { readonly name: string; readonly total: number; readonly byPlugin?: Readonly<Record<string, number>> };
+
+  const { uid }: { uid: string } = $props();
+  const { lab } = getViews();
+  const verdict = $derived(verdictOf(lab.work.decisions.get(uid)));
+  const scores = $derived<Score[]>([...(verdict?.scores ?? [])].sort((a, b) => b.total - a.total));
+  const texts = $derived(reasonTexts().pod);
+  const shares = ({ byPlugin = {} }: Score): string =>
+    Object.entries(byPlugin)
+      .map((pair) => pair.join(' '))
+      .join(', ');
+</script>
+
+{#snippet node(name: string, sentence: (name: string) => string)}
+  <Linked {sentence}><ObjectLink plural="nodes" namespace="" {name} /></Linked>
+{/snippet}
+
+{#if verdict}
+  <details open>
+    <summary>{objectTexts().why.verdict}</summary>
+    <ul>
+      {#each scores as score (score.name)}
+        <li>
+          {@render node(score.name, (name) => (scores.length === 1 ? `${name}: ${texts.onlyChoice}` : texts.scored(name, score.total)))}
+          <div class="soft">{shares(score)}</div>
+        </li>
+      {/each}
+      {#each Object.entries(verdict.rejected) as [name, { plugin, reasons }] (name)}
+        <li>{@render node(name, (link) => texts.refused(link, plugin, reasons.join(', ')))}</li>
+      {/each}
+    </ul>
+  </details>
+{/if}
+
+<style>
+  details {
+    margin-top: 6px;
+    font-size: 13px;
+    overflow-wrap: anywhere;
+  }
+  summary {
+    min-height: 24px;
+  }
+  ul {
+    margin: 0;
+    padding-left: 18px;
+  }
+</style>

@@ -1,0 +1,61 @@
+<!-- Why an object is as it is, each cause with its way on. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import type { EventObject } from '../../../../model/objects.ts';
+  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
+  import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
+  import Linked from '../linked.svelte';
+  import { resourceOf, watchPath } from '../resources.ts';
+  import { causesOf } from '../why.ts';
+  import { follow } from '../follow.svelte.ts';
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import Marked from '../../../../i18n/marked.svelte';
+  import { podsOf } from '../pods-of.ts';
+  import KindLink from './kind-link.svelte';
+  import Verdict from './verdict.svelte';
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { lab } = getViews();
+  const { pods, pluralOf } = getDashboard();
+  const uid = $derived(shown.object.metadata.uid ?? '');
+  const path = $derived(shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`);
+  const events = $derived(new WatchedList<EventObject>(path, lab));
+  const ownerPath = $derived.by(() => {
+    const [owner] = shown.object.metadata.ownerReferences ?? [];
+    const resource = owner && resourceOf(pluralOf(owner.kind));
+    return resource && watchPath(resource, shown.namespace, owner.name);
+  });
+  const owners = $derived(ownerPath ? new WatchedList<AnyObject>(ownerPath, lab) : undefined);
+  const causes = $derived(causesOf(shown, events.all, podsOf(shown, pods().items.values()), owners && [...owners.items.values()][0]));
+
+  follow(() => owners);
+  follow(() => events);
+</script>
+
+<ul>
+  {#each causes as { sentence, to, isFailure }, at (at)}
+    <li class:failure={isFailure}>
+      {#if to}
+        <Linked {sentence}><KindLink kind={to.kind} namespace={to.namespace ?? shown.namespace} name={to.name} /></Linked>
+      {:else}<Marked text={sentence('')} />{/if}
+    </li>
+  {:else}<li>{objectTexts().why.nothing}</li>{/each}
+</ul>
+<Verdict {uid} />
+
+<style>
+  ul {
+    margin: 0;
+    padding-left: 18px;
+    font-size: 13px;
+  }
+  li {
+    overflow-wrap: anywhere;
+  }
+  .failure {
+    margin: 4px 0 8px -18px;
+    padding: 2px 0 2px 15px;
+    border-left: 3px solid var(--warn);
+    list-style: none;
+  }
+</style>

@@ -1,0 +1,46 @@
+<!-- An object as YAML, for reading. -->
+<script lang="ts">
+  import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
+  import type { ShownObject } from '../context.ts';
+  import { followYaml } from '../object-yaml.svelte.ts';
+  import { keyParts, withoutStatus } from '../yaml-text.ts';
+  import { dashboardTexts } from '../../../../i18n/en/dashboard.ts';
+
+  const { shown }: { shown: ShownObject } = $props();
+  let isAsked = $state(false);
+  /** A Secret is read only on request. */
+  const isHidden = $derived(shown.resource.kind === 'Secret' && !isAsked);
+  let hasStatus = $state(false);
+  const yaml = followYaml(() => (isHidden ? undefined : shown));
+  const lines = $derived((hasStatus ? yaml.text : withoutStatus(yaml.text)).trimEnd().split('\n'));
+</script>
+
+{#if isHidden}<button type="button" class="link" onclick={() => (isAsked = true)}>{objectTexts().yaml.show}</button>{/if}
+{#if yaml.problem}<p role="alert">{yaml.problem}</p>{/if}
+{#if yaml.text !== ''}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
+  <pre tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
+        >{rest}</div>{/each}</pre>
+  {#if shown.object.status}<label class="soft"><input type="checkbox" bind:checked={hasStatus} /> {dashboardTexts().yaml.withStatus}</label
+    >{/if}
+{/if}
+
+<style>
+  label {
+    display: block;
+    margin-top: 8px;
+    font-size: var(--text-small);
+  }
+  pre {
+    max-height: 420px;
+    overflow: auto;
+    margin: 0;
+    padding: 9px 12px;
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+    font: 12px / 18px var(--mono);
+  }
+  span {
+    color: var(--accent);
+  }
+</style>

@@ -1,0 +1,58 @@
+<!-- Who the dashboard asks the API server as: the administrator, or any service account, to see what that one may. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import type { KubeObject } from '../../../model/objects.ts';
+  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+  import { getDashboard } from './context.ts';
+  import { Api } from './api.svelte.ts';
+  import { follow } from './follow.svelte.ts';
+
+  const ADMINISTRATOR = 'kubernetes-admin';
+  const { lab } = getViews();
+  const { api } = getDashboard();
+  const accounts = new WatchedList<KubeObject>('/api/v1/serviceaccounts', lab);
+  const users = $derived(
+    [...accounts.items.values()]
+      .sort((a, b) => Number(a.metadata.namespace === 'kube-system') - Number(b.metadata.namespace === 'kube-system'))
+      .map(({ metadata }) => ({
+        name: `${metadata.namespace}/${metadata.name}`,
+        user: `system:serviceaccount:${metadata.namespace}:${metadata.name}`,
+      })),
+  );
+
+  // As the administrator, whoever is chosen: there has to be a way on from an account that may list nothing.
+  follow(() => accounts, new Api(lab));
+</script>
+
+<label
+  >{dashboardTexts().nav.as}
+  <select class="verb" aria-label={dashboardTexts().nav.askAs} bind:value={api.user}>
+    <option value="">{ADMINISTRATOR}</option>
+    {#each users as { name, user } (user)}<option value={user}>{name}</option>{/each}
+    <!-- An account that was deleted is still the one that asks. -->
+    {#if api.user !== '' && !users.some(({ user }) => user === api.user)}<option value={api.user}>{api.user}</option>{/if}
+  </select></label
+>
+
+<style>
+  label {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+  }
+  select {
+    flex: 1;
+    min-width: 0;
+    background: var(--panel);
+    color: var(--ink);
+  }
+  @container page (max-width: 899.98px) {
+    label {
+      flex: 1;
+      min-width: 0;
+    }
+  }
+</style>

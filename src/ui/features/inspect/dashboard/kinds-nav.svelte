@@ -1,0 +1,149 @@
+<!-- The kinds of the dashboard in their groups, those that somebody defined among them; and the search. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import Impersonate from './impersonate.svelte';
+  import { ADDONS_PAGE, LOGS, MONITORING, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
+
+  const { current, defined, onSearch }: { current: string; defined: readonly Resource[]; onSearch: () => void } = $props();
+  const { page } = getViews();
+  const PAGES = [MONITORING, LOGS, ADDONS_PAGE] as const;
+  const groups = $derived<readonly ResourceGroup[]>([...RESOURCE_GROUPS, { name: 'custom', resources: defined }]);
+  /** As the reader left them; the others are open where most of the work is, and where one stands. */
+  let chosen = $state.raw<Readonly<Partial<Record<ResourceGroup['name'], boolean>>>>({});
+  const isOpen = ({ name, resources }: ResourceGroup): boolean =>
+    chosen[name] ?? (name === 'cluster' || name === 'workloads' || resources.some(({ plural }) => plural === current));
+</script>
+
+{#snippet place(plural: string, title: string)}
+  <li>
+    <button type="button" aria-current={plural === current ? 'page' : undefined} onclick={() => page.showKind(plural)}>{title}</button>
+  </li>
+{/snippet}
+
+<nav aria-label={dashboardTexts().nav.label}>
+  <button type="button" class="verb search" onclick={onSearch}>{dashboardTexts().nav.find} <kbd>{dashboardTexts().nav.findKey}</kbd></button
+  >
+  <select
+    class="verb narrow"
+    aria-label={dashboardTexts().nav.kind}
+    value={current}
+    onchange={(event) => page.showKind(event.currentTarget.value)}
+  >
+    <option value={OVERVIEW}>{dashboardTexts().nav.overview}</option>
+    {#each PAGES as name (name)}<option value={name}>{dashboardTexts().nav[name]}</option>{/each}
+    {#each groups as { name, resources } (name)}
+      <optgroup label={dashboardTexts().groups[name]}>
+        {#each resources as { kind, plural } (plural)}<option value={plural}>{severalOf(kind)}</option>{/each}
+      </optgroup>
+    {/each}
+  </select>
+  <div class="groups">
+    {#each groups as group (group.name)}
+      <h2>
+        <button type="button" aria-expanded={isOpen(group)} onclick={() => (chosen = { ...chosen, [group.name]: !isOpen(group) })}
+          >{dashboardTexts().groups[group.name]}<span aria-hidden="true">{isOpen(group) ? '⌄' : '›'}</span></button
+        >
+      </h2>
+      {#if isOpen(group)}
+        <ul>
+          {#if group.name === 'cluster'}{@render place(OVERVIEW, dashboardTexts().nav.overview)}{/if}
+          {#each group.resources as { kind, plural } (plural)}{@render place(plural, severalOf(kind))}{:else}{@render place(
+              'customresourcedefinitions',
+              dashboardTexts().nav.define,
+            )}{/each}
+          {#if group.name === 'cluster'}{#each PAGES as name (name)}{@render place(name, dashboardTexts().nav[name])}{/each}{/if}
+        </ul>
+      {/if}
+    {/each}
+  </div>
+  <Impersonate />
+</nav>
+
+<style>
+  nav {
+    display: flex;
+    flex-direction: column;
+    gap: 6px;
+    min-height: 0;
+    padding: var(--s3) var(--s2) var(--s2);
+    border-right: 1px solid var(--line);
+    background: var(--bg);
+  }
+  .search {
+    align-items: center;
+    display: flex;
+    justify-content: space-between;
+    color: var(--ink-soft);
+    background: var(--panel);
+  }
+  kbd {
+    font: var(--text-small) var(--sans);
+  }
+  .groups {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+  }
+  ul + h2 {
+    margin-top: var(--s2);
+  }
+  h2 {
+    font-size: inherit;
+  }
+  h2 button {
+    display: flex;
+    justify-content: space-between;
+    width: 100%;
+    min-height: 25px;
+    padding: 2px 8px;
+    border: 0;
+    background: none;
+    font-size: var(--text-small);
+    font-weight: 600;
+    color: var(--ink-soft);
+  }
+  ul {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+  }
+  li button {
+    width: 100%;
+    min-height: 25px;
+    padding: 2px 8px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: none;
+    text-align: left;
+    font-size: 13px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  li button[aria-current] {
+    background: var(--accent-soft);
+    color: var(--accent);
+    font-weight: 600;
+  }
+  .narrow {
+    display: none;
+    background: var(--panel);
+  }
+  @container page (max-width: 899.98px) {
+    nav {
+      flex-flow: row wrap;
+      padding: var(--s2) var(--s3) 0;
+      border: 0;
+      background: none;
+    }
+    .groups,
+    kbd {
+      display: none;
+    }
+    .narrow {
+      display: block;
+      flex: 1;
+      min-width: 0;
+    }
+  }
+</style>

@@ -1,0 +1,143 @@
+<!-- The objects of one kind, as a table of the API server's own making that follows a watch. -->
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+  import ColumnChoice from './column-choice.svelte';
+  import { follow } from './follow.svelte.ts';
+  import ListFoot from './list-foot.svelte';
+  import NamespaceChoice from './namespace-choice.svelte';
+  import { accessTo, refusalsOf } from './permission.svelte.ts';
+  import Refusals from './refusals.svelte';
+  import { placed } from './table-columns.ts';
+  import { listPath, severalOf, type Resource } from './resources.ts';
+  import ResourceTable from './resource-table.svelte';
+  import Broken from './states/broken.svelte';
+  import Empty from './states/empty.svelte';
+  import Starting from './states/starting.svelte';
+  import { tableForm, type Column, type TableRow } from './table-rows.ts';
+  import { getDashboard } from './context.ts';
+  import NotLoaded from '../../../components/not-loaded.svelte';
+
+  /** Of a row's tick and menu, and the scroll bar. */
+  const EDGES_PX = 76;
+
+  const { resource }: { resource: Resource } = $props();
+  const { lab, page, parameters } = getViews();
+  const namespace = $derived(page.dashboard.namespace);
+  let columns = $state.raw<readonly Column[]>([]);
+  const { filter } = getDashboard();
+  let isWide = $state(false);
+  let isMaking = $state(false);
+  let widthPx = $state(0);
+  let field = $state<HTMLElement>();
+  let createButton = $state<HTMLElement>();
+  let menu = $state.raw<{ row: TableRow; button: HTMLElement }>();
+  const chosen = $state<Record<string, boolean>>({});
+  const selected = new SvelteSet<string>();
+  const form = tableForm(
+    (found) => (columns = found),
+    () => lab.lab?.time.now,
+  );
+  const path = $derived(listPath(resource, namespace));
+  const list = $derived(new WatchedList<TableRow>(path, { form, batched: lab.batched }));
+  const rows = $derived([...list.items.values()]);
+  const hasNamespaces = $derived(resource.isNamespaced && namespace === '');
+  const all = $derived(placed(columns, rows, { availablePx: widthPx - EDGES_PX, hasNamespaces, isWide, chosen }));
+  const shown = $derived(all.filter(({ isShown }) => isShown));
+  const refusals = refusalsOf(() => [accessTo({ resource, namespace: namespace || 'default' }, 'create')]);
+  const flag = $derived(resource.isNamespaced ? (namespace === '' ? ' -A' : ` -n ${namespace}`) : '');
+
+  follow(() => list);
+
+  /** `/` goes to the filter, while the keyboard is in the dashboard and writes nothing. */
+  function takeKey(event: KeyboardEvent): void {
+    const focused = document.activeElement;
+    if (event.key !== '/' || !focused?.closest('.dashboard') || focused === field || focused.matches('[data-editor]')) return;
+    event.preventDefault();
+    field?.focus();
+  }
+</script>
+
+<svelte:window onkeydown={takeKey} />
+
+<div class="main" bind:clientWidth={widthPx}>
+  <div class="tools">
+    <h2>{severalOf(resource.kind)}</h2>
+    {#if resource.isNamespaced}<NamespaceChoice />{/if}
+    <input
+      class="verb"
+      type="search"
+      placeholder={dashboardTexts().list.filter}
+      aria-label={dashboardTexts().list.filterRows}
+      bind:value={filter.query}
+      bind:this={field}
+    />
+    <label><input type="checkbox" bind:checked={isWide} /> {dashboardTexts().list.wide}</label>
+    <ColumnChoice columns={all} onChoose={(name, isShown) => (chosen[name] = isShown)} />
+    {#if !parameters.readonly}
+      <button
+        type="button"
+        class="verb"
+        disabled={refusals().some(Boolean)}
+        aria-pressed={isMaking}
+        bind:this={createButton}
+        onclick={() => (isMaking = !isMaking)}>{dashboardTexts().list.create}</button
+      >
+    {/if}
+    <code>kubectl get {resource.plural}{flag}{isWide ? ' -o wide' : ''}</code>
+    <Refusals refusals={refusals()} />
+  </div>
+  {#if list.problem !== '' && lab.phase !== 'booting'}
+    <Broken {list} />
+  {/if}
+  {#if isMaking}
+    {#await import('./create-object.svelte') then { default: CreateObject }}
+      <CreateObject {resource} namespace={namespace || 'default'} onDone={() => ((isMaking = false), createButton?.focus())} />
+    {:catch error}<NotLoaded {error} />{/await}
+  {:else if list.items.size > 0}
+    <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => (menu = { row, button })} />
+  {:else if list.state === 'watching'}
+    <Empty {resource} {namespace} />
+  {:else if lab.phase === 'booting' || lab.phase === 'starting'}
+    <Starting />
+  {:else if list.problem === ''}
+    <p role="status">{dashboardTexts().asking}</p>
+  {/if}
+  {#if !isMaking}<ListFoot {resource} {rows} {selected} {menu} onClose={() => (menu = undefined)} />{/if}
+</div>
+
+<style>
+  .main {
+    min-width: 0;
+    min-height: 0;
+    display: flex;
+    flex-direction: column;
+  }
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 8px;
+    padding: 8px 16px;
+    border-bottom: 1px solid var(--line);
+  }
+  h2 {
+    margin-right: 4px;
+  }
+  input.verb {
+    flex: 1 1 80px;
+    min-width: 0;
+    max-width: 220px;
+  }
+  code {
+    margin-left: auto;
+    color: var(--ink-soft);
+    font: 12px var(--mono);
+  }
+  p {
+    padding: 12px 16px;
+    color: var(--ink-soft);
+  }
+</style>

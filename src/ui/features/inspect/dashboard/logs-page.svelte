@@ -1,0 +1,62 @@
+<!-- The logs of the pods of a namespace, or of all, as one: from the logging add-on's store, or else from the nodes. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { logTexts } from '../../../i18n/en/logs.ts';
+  import { Addon } from './addons/addon.svelte.ts';
+  import NeedsAddon from './addons/needs-addon.svelte';
+  import Logs from './details/logs.svelte';
+  import StoredLines from './logs/stored-lines.svelte';
+  import NamespaceChoice from './namespace-choice.svelte';
+  import { resourceOf } from './resources.ts';
+
+  const { page } = getViews();
+  const name = $derived(page.dashboard.namespace);
+  const addon = new Addon('logging');
+  let wantsStore = $state(true);
+  const isStored = $derived(wantsStore && addon.phase === 'ready');
+</script>
+
+<article class:stored={isStored}>
+  <header>
+    <h2>{dashboardTexts().nav.logs}</h2>
+    <NamespaceChoice />
+    {#if addon.phase === 'ready'}
+      <select class="verb" aria-label={logTexts().source} bind:value={wantsStore}>
+        <option value={true}>{logTexts().fromStore}</option>
+        <option value={false}>{logTexts().fromNodes}</option>
+      </select>
+    {/if}
+  </header>
+  {#if !isStored && (addon.phase !== 'unknown' || addon.list.problem)}
+    {#key name}<Logs shown={{ resource: resourceOf('namespaces')!, namespace: '', name, object: { metadata: { name } } }} />{/key}
+  {/if}
+  <NeedsAddon name="logging">
+    {#if wantsStore}{#key name}<StoredLines namespace={name} />{/key}{/if}
+  </NeedsAddon>
+</article>
+
+<style>
+  article {
+    --log-height: 40vh;
+    min-height: 0;
+    overflow: auto;
+    padding: 8px 16px;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 12px;
+    margin-bottom: 26px;
+  }
+  .stored {
+    --log-height: 50vh;
+  }
+  .stored header {
+    margin-bottom: 8px;
+  }
+  select {
+    background: var(--panel);
+  }
+</style>

@@ -1,0 +1,85 @@
+/** A search of the logging add-on's store, followed through the API server's service proxy. */
+import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
+import { chunksOf } from '../../../../state/lab/body-chunks.ts';
+import { refusalOf } from '../../../../state/lab/refusal.ts';
+
+/** As many as the store gives unasked. */
+const LINES_MAX = 200;
+
+/** What tells containers apart, from the widest. */
+export const LABELS = ['namespace', 'pod', 'container', 'node'] as const;
+
+/** The container that wrote a line. */
+export type Source = Readonly<Record<(typeof LABELS)[number] | 'uid', string>>;
+
+/** The store's parameters; '' is any. */
+type Filters = Record<(typeof LABELS)[number] | 'text' | 'level' | 'since', string>;
+
+/** What the store answers. */
+export interface Found {
+  readonly lines: readonly {
+    readonly id: number;
+    readonly timeMs: number;
+    readonly level: string;
+    readonly text: string;
+    readonly source: Source;
+  }[];
+  readonly matched: number;
+  /** One without an end still lasts. */
+  readonly gaps: readonly { readonly node: string; readonly fromMs: number; readonly toMs: number | null; readonly text: string }[];
+  readonly store: Readonly<Record<'lines' | 'bytes' | 'maxBytes' | 'dropped', number>>;
+  readonly sources: readonly Source[];
+}
+
+/** The path of a search; it can stand in single quotes. */
+export function searchPath(parameters: Readonly<Record<string, string>>): string {
+  const query = Object.entries(parameters)
+    .filter(([, value]) => value !== '')
+    .map(([name, value]) => `${name}=${encodeURIComponent(value).replaceAll("'", '%27').replaceAll('%3A', ':')}`)
+    .join('&');
+  return `/api/v1/namespaces/logging/services/log-store/proxy/search${query && `?${query}`}`;
+}
+
+/** What was found stays until the next search has an answer. */
+export class StoredSearch {
+  filters = $state<Filters>({ namespace: '', pod: '', container: '', node: '', text: '', level: '', since: '' });
+  isFollowing = $state(true);
+  found = $state.raw<Found>();
+  problem = $state('');
+  /** Nothing more will come of the last search. */
+  hasEnded = false;
+
+  /** Begins a search; gives what ends it. */
+  start(fetch: Lab['fetch'], path: string): () => void {
+    const abort = new AbortController();
+    const end = (problem: string): void => {
+      if (!abort.signal.aborted) [this.problem, this.hasEnded] = [problem, true];
+    };
+    this.hasEnded = false;
+    this.#read(fetch, path, abort.signal).then(
+      () => end(''),
+      (error: unknown) => end(errorMessage(error)),
+    );
+    return () => abort.abort();
+  }
+
+  async #read(fetch: Lab['fetch'], path: string, signal: AbortSignal): Promise<void> {
+    const response = await fetch(path, { signal });
+    if (!response.ok || !response.body) throw await refusalOf(response);
+    const decoder = new TextDecoder();
+    let rest = '';
+    let found: Found | undefined;
+    for await (const chunk of chunksOf(response.body)) {
+      if (signal.aborted) return;
+      const answers = (rest + decoder.decode(chunk, { stream: true })).split('\n');
+      rest = answers.pop()!;
+      for (const answer of answers) {
+        const next = JSON.parse(answer) as Found;
+        const lines = [...(found?.lines ?? []), ...next.lines].sort((a, b) => a.timeMs - b.timeMs).slice(-LINES_MAX);
+        this.found = found = { ...next, lines, matched: next.matched + (found?.matched ?? 0) };
+        this.problem = '';
+      }
+    }
+  }
+}

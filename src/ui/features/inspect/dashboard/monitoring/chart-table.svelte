@@ -1,0 +1,119 @@
+<!-- Small multiples: a row for each question, a chart for each machine. Below them their clock, and the query of the chosen row. -->
+<script lang="ts">
+  import { monitoringTexts } from '../../../../i18n/en/monitoring.ts';
+  import { clockText } from '../../../../model/lab-clock.ts';
+  import CopyButton from '../../../../components/copy-button.svelte';
+  import ChartRow from './chart-row.svelte';
+  import { CHARTS, type Chart } from './charts.ts';
+  import type { Mark, Monitor } from './monitor.svelte.ts';
+  import type { Reading } from './prometheus.ts';
+
+  interface Props {
+    monitor: Monitor;
+    reading: Reading;
+    marks: readonly Mark[];
+    onEdit: (query: string) => void;
+  }
+  const PHASES = ['Running', 'Pending', 'Failed'];
+  const { monitor, reading, marks, onEdit }: Props = $props();
+  const texts = $derived(monitoringTexts());
+  const { clock } = $derived(reading);
+  let chosen = $state.raw(CHARTS[1]!);
+
+  function rowOf(chart: Chart) {
+    const result = reading.results.get(chart.query)!;
+    const by = chart.job ? 'instance' : 'phase';
+    const all = [...result.curves, ...reading.targets.filter(({ labels }) => labels.job === chart.job)];
+    const names = chart.job ? [...new Set(all.map(({ labels }) => labels[by] ?? ''))].sort() : PHASES;
+    const cells = names.map((name) => {
+      // An exporter that comes back with other labels begins another series of the same machine.
+      const parts = result.curves.filter(({ labels }) => labels[by] === name).map(({ values }) => values);
+      return { name, values: parts[0]?.map((_, step) => parts.find((part) => part[step] !== undefined)?.[step]) ?? [] };
+    });
+    return { chart, result, cells };
+  }
+  const rows = $derived(CHARTS.map(rowOf));
+  const atMs = $derived(monitor.cursorMs ?? clock.toMs);
+
+  function move(toMs: number): void {
+    monitor.pointedMs = undefined;
+    monitor.chosenMs = toMs;
+  }
+</script>
+
+<div>
+  {#each rows as { chart, result, cells } (chart.name)}
+    {@const { title, note } = texts.charts[chart.name]}
+    <ChartRow
+      {title}
+      {note}
+      {chart}
+      {monitor}
+      {clock}
+      {marks}
+      {result}
+      {cells}
+      isChosen={chart === chosen}
+      onChoose={() => (chosen = chart)}
+    />
+  {/each}
+  <div class="clock">
+    <b>{texts.cursor} {clockText(atMs)}</b>
+    <span class="soft">{clockText(clock.fromMs)}</span>
+    <input
+      type="range"
+      aria-label={texts.cursor}
+      aria-valuetext={clockText(atMs)}
+      min="0"
+      max={clock.toMs - clock.fromMs}
+      step={clock.stepMs}
+      value={atMs - clock.fromMs}
+      oninput={(event) => move(clock.fromMs + event.currentTarget.valueAsNumber)}
+    />
+    <span class="soft">{clockText(clock.toMs)}</span>
+    <button type="button" class="verb" disabled={monitor.chosenMs === undefined} onclick={() => (monitor.chosenMs = undefined)}
+      >{texts.now}</button
+    >
+  </div>
+  <div class="query" aria-live="polite">
+    <p><b>{texts.charts[chosen.name].title}:</b> {texts.charts[chosen.name].reading}</p>
+    <span class="soft">{texts.same}</span>
+    <code>{chosen.query}</code>
+    <CopyButton text={chosen.query} />
+    <button type="button" class="link" onclick={() => onEdit(chosen.query)}>{texts.change}</button>
+  </div>
+</div>
+
+<style>
+  .clock,
+  .query {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s2);
+    padding: 6px var(--s2);
+  }
+  .clock {
+    font-size: var(--text-small);
+    font-variant-numeric: tabular-nums;
+  }
+  input {
+    flex: 1;
+    width: 40px;
+    height: 24px;
+    accent-color: var(--accent);
+  }
+  .query {
+    border-radius: var(--radius-small);
+    background: var(--sunk);
+    font-size: 13px;
+  }
+  p {
+    flex-basis: 100%;
+  }
+  code {
+    margin-right: auto;
+    font: var(--text-small) var(--mono);
+    overflow-wrap: anywhere;
+  }
+</style>

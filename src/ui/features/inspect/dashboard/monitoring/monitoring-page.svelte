@@ -1,0 +1,44 @@
+<!-- The Monitoring page: what the cluster's own Prometheus knows, once it is installed. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { dashboardTexts } from '../../../../i18n/en/dashboard.ts';
+  import { monitoringTexts } from '../../../../i18n/en/monitoring.ts';
+  import NeedsAddon from '../addons/needs-addon.svelte';
+  import Board from './board.svelte';
+
+  const SPANS_MINUTES = [5, 15, 60];
+  const { lab } = getViews();
+  const texts = $derived(monitoringTexts());
+  let minutes = $state(5);
+</script>
+
+<article>
+  <header>
+    <h2>{dashboardTexts().nav.monitoring}</h2>
+    <p class="soft">{texts.about(minutes)}</p>
+    <select class="verb" aria-label={texts.span} bind:value={minutes}>
+      {#each SPANS_MINUTES as span (span)}<option value={span}>{texts.minutes(span)}</option>{/each}
+    </select>
+  </header>
+  {#key lab.spec}<NeedsAddon name="monitoring"><Board {minutes} /></NeedsAddon>{/key}
+</article>
+
+<style>
+  article {
+    position: relative;
+    container: monitoring / inline-size;
+    min-height: 0;
+    overflow: auto;
+    padding: var(--s2) var(--s4) var(--s4);
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    margin-bottom: var(--s2);
+  }
+  select {
+    margin-left: auto;
+    background: var(--panel);
+  }
+</style>

@@ -1,0 +1,72 @@
+/** Prometheus' HTTP API, reached through the API server's proxy to its Service. */
+import type { Lab } from '#lab';
+import { refusalOf } from '../../../../state/lab/refusal.ts';
+import { CHARTS } from './charts.ts';
+import { valuesOf, type Clock, type Curve } from './curves.ts';
+
+const API = '/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1';
+/** Of one query. */
+const CURVES_MAX = 24;
+
+type Labels = Curve['labels'];
+type Get = (path: string) => ReturnType<Lab['fetch']>;
+
+interface Alert {
+  readonly labels: Labels;
+  readonly annotations?: Labels;
+  readonly state: 'pending' | 'firing';
+  readonly activeAt: string;
+}
+
+interface Target {
+  readonly labels: Labels;
+  readonly health: 'up' | 'down' | 'unknown';
+  readonly lastError: string;
+}
+
+/** What a query gave. */
+export interface Result {
+  readonly curves: readonly Curve[];
+  readonly leftOut: number;
+  /** Why Prometheus refused it, in its words. */
+  readonly error?: string;
+}
+
+/** All that the page shows, of one moment. */
+export interface Reading {
+  readonly clock: Clock;
+  /** By query. */
+  readonly results: ReadonlyMap<string, Result>;
+  readonly alerts: readonly Alert[];
+  readonly targets: readonly Target[];
+}
+
+async function dataOf<T>(response: Response): Promise<T> {
+  if (!response.ok) throw await refusalOf(response);
+  return ((await response.json()) as { data: T }).data;
+}
+
+async function queryRange(get: Get, query: string, clock: Clock): Promise<Result> {
+  const range = `start=${clock.fromMs / 1_000}&end=${clock.toMs / 1_000}&step=${clock.stepMs / 1_000}`;
+  const response = await get(`${API}/query_range?query=${encodeURIComponent(query)}&${range}`);
+  if (!response.ok && response.headers.get('content-type')?.includes('json')) {
+    // A Status of the API server has no such field.
+    const { error } = (await response.clone().json()) as { error?: string };
+    if (error) return { curves: [], leftOut: 0, error };
+  }
+  const { result } = await dataOf<{ result: { metric: Labels; values: [number, string][] }[] }>(response);
+  const curves = result.slice(0, CURVES_MAX).map(({ metric, values }) => ({ labels: metric, values: valuesOf(clock, values) }));
+  return { curves, leftOut: result.length - curves.length };
+}
+
+/** Asks for every chart and for `own` (may be empty). Rejects where Prometheus is not reached. */
+export async function read(get: Get, clock: Clock, own: string): Promise<Reading> {
+  // First and alone: a server that is in trouble gets one request, not all.
+  const { activeTargets } = await dataOf<{ activeTargets: Target[] }>(await get(`${API}/targets?state=active`));
+  const queries = new Set([...CHARTS.map(({ query }) => query), own].filter(Boolean));
+  const [{ alerts }, results] = await Promise.all([
+    get(`${API}/alerts`).then(dataOf<{ alerts: Alert[] }>),
+    Promise.all([...queries].map(async (query) => [query, await queryRange(get, query, clock)] as const)),
+  ]);
+  return { clock, results: new Map(results), alerts, targets: activeTargets };
+}

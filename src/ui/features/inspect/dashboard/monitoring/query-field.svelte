@@ -1,0 +1,61 @@
+<!-- A query of one's own. It stands in the address, so that Back and a link lead to it. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { monitoringTexts } from '../../../../i18n/en/monitoring.ts';
+
+  const EXAMPLE = 'sum(up) by (job)';
+  /** Each new `draft` is put into the field, to be changed. */
+  const { draft }: { draft: { query: string } | undefined } = $props();
+  const { page } = getViews();
+  let text = $derived(page.dashboard.name);
+  let input: HTMLInputElement;
+
+  $effect(() => {
+    if (!draft) return;
+    text = draft.query;
+    input.focus();
+  });
+
+  function run(event: SubmitEvent): void {
+    event.preventDefault();
+    page.dashboard = { ...page.dashboard, name: text.trim() };
+  }
+</script>
+
+<form onsubmit={run}>
+  <label>
+    {monitoringTexts().own}
+    <input
+      class="verb"
+      placeholder={EXAMPLE}
+      spellcheck="false"
+      autocapitalize="off"
+      autocomplete="off"
+      bind:this={input}
+      bind:value={text}
+    />
+  </label>
+  <button type="submit" class="verb">{monitoringTexts().run}</button>
+</form>
+
+<style>
+  form {
+    display: flex;
+    align-items: end;
+    gap: var(--s2);
+    margin: var(--s2) 0;
+  }
+  label {
+    flex: 1;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s3);
+    font-weight: 600;
+  }
+  input {
+    flex: 1 1 200px;
+    min-width: 0;
+    font: 12.5px var(--mono);
+  }
+</style>

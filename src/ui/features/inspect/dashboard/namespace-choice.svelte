@@ -1,0 +1,35 @@
+<!-- The namespace that the dashboard looks at; it is part of the address. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import type { KubeObject } from '../../../model/objects.ts';
+  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+  import { getDashboard } from './context.ts';
+  import { follow } from './follow.svelte.ts';
+
+  const { lab, page } = getViews();
+  const { api } = getDashboard();
+  const namespaces = new WatchedList<KubeObject>('/api/v1/namespaces', lab);
+  /** A service account that may not list them still knows its own. */
+  const names = $derived(
+    [...new Set([...namespaces.items.keys(), page.dashboard.namespace, api.user.split(':')[2]])].filter(Boolean).sort(),
+  );
+  follow(() => namespaces);
+</script>
+
+<select
+  class="verb"
+  aria-label={dashboardTexts().list.namespace}
+  value={page.dashboard.namespace}
+  onchange={(event) => page.showKind(page.dashboard.plural, event.currentTarget.value)}
+>
+  <option value="">{dashboardTexts().list.allNamespaces}</option>
+  {#each names as name (name)}<option value={name}>{name}</option>{/each}
+</select>
+
+<style>
+  select {
+    max-width: 100%;
+    background: var(--panel);
+  }
+</style>

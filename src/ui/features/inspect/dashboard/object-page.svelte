@@ -1,0 +1,137 @@
+<!-- The page of one object: what it is and how it does, what can be done to it, and what belongs to it. -->
+<script lang="ts">
+  import './object-page.css';
+  import { tick } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { objectTexts } from '../../../i18n/en/dashboard-objects.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { kindSentence } from '../../../model/explanations.ts';
+  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+  import ActionBar from './actions/action-bar.svelte';
+  import { getDashboard, type AnyObject, type ShownObject } from './context.ts';
+  import { partsFor } from './details/index.ts';
+  import { severalOf, watchPath, type Resource } from './resources.ts';
+  import OpenButton from './open-button.svelte';
+  import RolloutBar from './rollout-bar.svelte';
+  import { inspectCommand, stateSentence } from './state-sentence.ts';
+  import Broken from './states/broken.svelte';
+  import TaskResult from './task-result.svelte';
+  import { follow } from './follow.svelte.ts';
+  import NotLoaded from '../../../components/not-loaded.svelte';
+
+  const { resource, namespace, name }: { resource: Resource; namespace: string; name: string } = $props();
+  const { lab, page } = getViews();
+  const { task } = getDashboard();
+  const path = $derived(watchPath(resource, namespace, name));
+  const found = $derived(new WatchedList<AnyObject>(path, lab));
+  const object = $derived([...found.items.values()][0]);
+  const shown = $derived(object && { resource, namespace, name, object });
+  const sentence = $derived(shown && stateSentence(shown));
+  let editing = $state.raw<{ readonly opened: ShownObject; readonly button: HTMLElement }>();
+
+  async function closeEditor(): Promise<void> {
+    const button = editing?.button;
+    editing = undefined;
+    await tick();
+    button?.focus();
+  }
+
+  follow(() => found);
+</script>
+
+<article class="object" class:editing aria-label="{resource.kind} {name}">
+  <p class="soft">
+    <button type="button" class="link" onclick={() => page.showKind(resource.plural)}>{severalOf(resource.kind)}</button>
+    {#if resource.isNamespaced}{objectTexts().in}
+      <button type="button" class="link" onclick={() => page.showKind(resource.plural, namespace)}>{namespace}</button>{/if}
+  </p>
+  <header>
+    <h2>{name}</h2>
+    {#if sentence}<span class={sentence.tone}><Marked text={sentence.text} /></span>{/if}
+    {#if sentence?.rollout}<RolloutBar rollout={sentence.rollout} />{/if}
+    <div style:display={editing ? 'none' : 'contents'}>
+      {#if shown}<OpenButton {shown} /><ActionBar {shown} onEdit={(button) => (editing = { opened: shown, button })} />{/if}
+      <TaskResult {task} idleLine={shown && inspectCommand(shown)} />
+    </div>
+  </header>
+  {#if found.problem !== ''}<Broken list={found} />{/if}
+  {#if editing}
+    {#await import('./edit-object.svelte') then { default: EditObject }}
+      <EditObject opened={editing.opened} {shown} onClose={closeEditor} />
+    {:catch error}<NotLoaded {error} />{/await}
+  {:else if !shown}
+    {#if found.problem === ''}
+      <p role="status" class="soft">{found.state === 'watching' ? objectTexts().gone : dashboardTexts().asking}</p>
+    {/if}
+  {:else}
+    {#if kindSentence(resource.kind)}<p class="soft">{kindSentence(resource.kind)}</p>{/if}
+    <div class="columns">
+      {#each ['main', 'side'] as const as place (place)}
+        <div class={place}>
+          {#each partsFor(shown, place) as part (part)}
+            <section aria-label={part.title()}>
+              <h3>{part.title()} <small>{part.note?.(shown)}</small></h3>
+              {#await part.load() then { default: Part }}<Part {shown} />{:catch error}<NotLoaded {error} />{/await}
+            </section>
+          {/each}
+        </div>
+      {/each}
+    </div>
+  {/if}
+</article>
+
+<style>
+  .object {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    padding: var(--s3) var(--s5) var(--s5);
+    container: object / inline-size;
+  }
+  .editing {
+    display: flex;
+    flex-direction: column;
+    padding-bottom: var(--s3);
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 6px 12px;
+    margin: 2px 0 6px;
+  }
+  h2 {
+    font-size: var(--text-title);
+    overflow-wrap: anywhere;
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0 32px;
+  }
+  @container object (min-width: 900px) {
+    .columns {
+      grid-template-columns: minmax(0, 1.9fr) minmax(260px, 1fr);
+    }
+  }
+  section {
+    margin-top: var(--s4);
+  }
+  h3 {
+    margin-bottom: 6px;
+    font-size: 15px;
+  }
+  small {
+    margin-left: 4px;
+    font-weight: 400;
+    font-size: var(--text-small);
+    color: var(--ink-soft);
+  }
+  .waiting {
+    color: var(--warn);
+  }
+  .bad {
+    color: var(--bad);
+  }
+</style>

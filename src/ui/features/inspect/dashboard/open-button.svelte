@@ -1,0 +1,18 @@
+<!-- Opens a Service or an Ingress in the browser panel, beside the map that shows its traffic. -->
+<script lang="ts">
+  import { ingressAddresses, serviceAddresses, type Reachable } from '../../../model/browsable-addresses.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { browserTexts } from '../../../i18n/en/browser.ts';
+  import type { ShownObject } from './context.ts';
+
+  const { shown }: { shown: ShownObject } = $props();
+  const { page } = getViews();
+  const addressesOf = $derived(
+    shown.resource.kind === 'Service' ? serviceAddresses : shown.resource.kind === 'Ingress' ? ingressAddresses : undefined,
+  );
+  const address = $derived(addressesOf?.(shown.object as Reachable)[0]);
+</script>
+
+{#if address && page.reaches('browser')}<button type="button" class="verb" title={address} onclick={() => page.browse(address)}
+    >{browserTexts().open}</button
+  >{/if}

@@ -1,0 +1,19 @@
+<!-- Why something is greyed: written out, for no finger and no key reaches the tooltip of a disabled button. -->
+<script lang="ts">
+  import { actionTexts } from '../../../i18n/en/dashboard-actions.ts';
+  import { getDashboard } from './context.ts';
+
+  const { refusals }: { refusals: readonly (string | undefined)[] } = $props();
+  const { api } = getDashboard();
+  const reasons = $derived([...new Set(refusals.filter(Boolean))].join(' '));
+</script>
+
+{#if reasons}<p class="soft">{actionTexts().greyed(api.user, reasons)}</p>{/if}
+
+<style>
+  p {
+    flex: 1 1 100%;
+    font-size: var(--text-small);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,162 @@
+/** The kinds that the dashboard shows, in Headlamp's words, and where the API serves them. Pure. */
+import type { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+import type { KubeObject } from '../../../model/objects.ts';
+
+/** A kind of object and its place in the API. */
+export interface Resource {
+  readonly kind: string;
+  /** As in paths and on kubectl's command line. */
+  readonly plural: string;
+  /** `/api/v1` or `/apis/<group>/<version>`. */
+  readonly root: string;
+  readonly isNamespaced: boolean;
+}
+
+/** Kinds under one heading. */
+export interface ResourceGroup {
+  readonly name: keyof ReturnType<typeof dashboardTexts>['groups'];
+  readonly resources: readonly Resource[];
+}
+
+const of =
+  (root: string, isNamespaced = true) =>
+  (kind: string, plural: string): Resource => ({ kind, plural, root, isNamespaced });
+const core = of('/api/v1');
+const coreOfCluster = of('/api/v1', false);
+const apps = of('/apis/apps/v1');
+const batch = of('/apis/batch/v1');
+const storage = of('/apis/storage.k8s.io/v1', false);
+const networking = of('/apis/networking.k8s.io/v1');
+const rbac = of('/apis/rbac.authorization.k8s.io/v1');
+const rbacOfCluster = of('/apis/rbac.authorization.k8s.io/v1', false);
+
+/** The page that installs and removes add-ons. */
+export const ADDONS_PAGE = 'addons';
+/** The page over all kinds, where the address has a kind. */
+export const OVERVIEW = 'overview';
+
+/** The page of charts. In the place of a name, its address may hold a query. */
+export const MONITORING = 'monitoring';
+
+/** The page with the logs of a namespace. */
+export const LOGS = 'logs';
+
+/** All groups, in the order of the navigation. */
+export const RESOURCE_GROUPS: readonly ResourceGroup[] = [
+  { name: 'cluster', resources: [coreOfCluster('Node', 'nodes'), coreOfCluster('Namespace', 'namespaces'), core('Event', 'events')] },
+  {
+    name: 'workloads',
+    resources: [
+      core('Pod', 'pods'),
+      apps('Deployment', 'deployments'),
+      apps('StatefulSet', 'statefulsets'),
+      apps('DaemonSet', 'daemonsets'),
+      apps('ReplicaSet', 'replicasets'),
+      batch('Job', 'jobs'),
+      batch('CronJob', 'cronjobs'),
+    ],
+  },
+  {
+    name: 'network',
+    resources: [
+      core('Service', 'services'),
+      of('/apis/discovery.k8s.io/v1')('EndpointSlice', 'endpointslices'),
+      networking('Ingress', 'ingresses'),
+      networking('NetworkPolicy', 'networkpolicies'),
+    ],
+  },
+  {
+    name: 'storage',
+    resources: [
+      core('PersistentVolumeClaim', 'persistentvolumeclaims'),
+      coreOfCluster('PersistentVolume', 'persistentvolumes'),
+      storage('StorageClass', 'storageclasses'),
+    ],
+  },
+  {
+    name: 'configuration',
+    resources: [
+      core('ConfigMap', 'configmaps'),
+      core('Secret', 'secrets'),
+      of('/apis/policy/v1')('PodDisruptionBudget', 'poddisruptionbudgets'),
+      core('ResourceQuota', 'resourcequotas'),
+      core('LimitRange', 'limitranges'),
+      of('/apis/autoscaling/v2')('HorizontalPodAutoscaler', 'horizontalpodautoscalers'),
+      of('/apis/scheduling.k8s.io/v1', false)('PriorityClass', 'priorityclasses'),
+      of('/apis/apiextensions.k8s.io/v1', false)('CustomResourceDefinition', 'customresourcedefinitions'),
+      of('/apis/coordination.k8s.io/v1')('Lease', 'leases'),
+    ],
+  },
+  {
+    name: 'security',
+    resources: [
+      core('ServiceAccount', 'serviceaccounts'),
+      rbac('Role', 'roles'),
+      rbac('RoleBinding', 'rolebindings'),
+      rbacOfCluster('ClusterRole', 'clusterroles'),
+      rbacOfCluster('ClusterRoleBinding', 'clusterrolebindings'),
+    ],
+  },
+];
+
+const ALL = RESOURCE_GROUPS.flatMap(({ resources }) => resources);
+
+/** The plural of a kind, as in paths. */
+export const pluralOf = (kind: string): string =>
+  ALL.find((resource) => resource.kind.toLowerCase() === kind.toLowerCase())?.plural ?? severalOf(kind).toLowerCase();
+
+/** A CustomResourceDefinition, as far as it says where its objects are. */
+export interface Definition extends KubeObject {
+  readonly spec: {
+    readonly group: string;
+    readonly scope: string;
+    readonly names: { readonly kind: string; readonly plural: string };
+    readonly versions: readonly { readonly name: string; readonly served: boolean }[];
+  };
+}
+
+/** The kind that a definition makes; told apart from built-in ones by its group. */
+export function definedResource({ spec, metadata }: Definition): Resource {
+  const version = spec.versions.find(({ served }) => served)?.name ?? '';
+  return {
+    kind: spec.names.kind,
+    plural: metadata.name,
+    root: `/apis/${spec.group}/${version}`,
+    isNamespaced: spec.scope === 'Namespaced',
+  };
+}
+
+/** A kind by its plural (a defined one with its group); undefined where there is none of that name. */
+export function resourceOf(plural: string, defined: readonly Resource[] = []): Resource | undefined {
+  return [...ALL, ...defined].find((resource) => resource.plural === plural);
+}
+
+/** As in paths: a defined kind without its group. */
+export const pathName = ({ plural }: Resource): string => plural.split('.')[0]!;
+
+/** Where the objects of a kind are listed: of one namespace, or of all (''). */
+export function listPath(resource: Resource, namespace: string): string {
+  const { root, isNamespaced } = resource;
+  return isNamespaced && namespace !== '' ? `${root}/namespaces/${namespace}/${pathName(resource)}` : `${root}/${pathName(resource)}`;
+}
+
+/** Where one object is. */
+export function objectPath(resource: Resource, namespace: string, name: string): string {
+  // Without its name, an object's path is that of the collection, and a DELETE would take every object in it.
+  if (name === '') throw new Error('resource name may not be empty');
+  return `${listPath(resource, namespace)}/${encodeURIComponent(name)}`;
+}
+
+/** ` -n kube-system`, nothing for the default namespace and for kinds without one. */
+export const namespaceFlag = ({ isNamespaced }: Resource, namespace: string): string =>
+  isNamespaced && namespace !== 'default' ? ` -n ${namespace}` : '';
+
+/** The heading over several objects of a kind: `Pods`, `Ingresses`, `NetworkPolicies`. */
+export function severalOf(kind: string): string {
+  if (kind.endsWith('s')) return `${kind}es`;
+  return /[^aeiou]y$/.test(kind) ? `${kind.slice(0, -1)}ies` : `${kind}s`;
+}
+
+/** The list that has one object alone: how a single one is watched. */
+export const watchPath = (resource: Resource, namespace: string, name: string): string =>
+  `${listPath(resource, namespace)}?fieldSelector=${encodeURIComponent(`metadata.name=${name}`)}`;

@@ -1,0 +1,141 @@
+<!-- Finds views, kinds and objects by any of their words. Opened with Ctrl K. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { errorMessage } from '#stdlib';
+  import { getViews } from '../../../state/context.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { getDashboard } from './context.ts';
+  import { placesOf, type Found } from './found.ts';
+  import { listPath, RESOURCE_GROUPS, type Resource } from './resources.ts';
+
+  const SHOWN = 12;
+  /** What changes too often to be looked for. */
+  const LEFT_OUT = ['events'];
+
+  const { defined, onClose }: { defined: readonly Resource[]; onClose: () => void } = $props();
+  const { lab, page } = getViews();
+  const { api } = getDashboard();
+  let query = $state('');
+  let at = $state(0);
+  let objects = $state.raw<readonly Found[]>([]);
+  let problems = $state.raw<readonly string[]>([]);
+  let dialog = $state<HTMLDialogElement>();
+  const resources = $derived([...RESOURCE_GROUPS.flatMap((group) => group.resources), ...defined]);
+  const places = $derived(placesOf(page, resources, [...lab.machines.keys()]));
+  const found = $derived.by(() => {
+    const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
+    const matches = [...places, ...objects].filter(({ title, about }) =>
+      wanted.every((word) => `${title} ${about}`.toLowerCase().includes(word)),
+    );
+    return matches.sort((a, b) => a.title.length - b.title.length).slice(0, SHOWN);
+  });
+
+  /** Names alone, not the objects. */
+  async function readNames(resource: Resource): Promise<readonly Found[]> {
+    const accept = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json';
+    const { items } = JSON.parse(await api.text(listPath(resource, ''), accept)) as {
+      items: { metadata: { name: string; namespace?: string } }[];
+    };
+    return items.map(({ metadata: { name, namespace = '' } }) => ({
+      title: name,
+      about: dashboardTexts().search.object(resource.kind, namespace),
+      go: () => page.showObject(resource.plural, namespace, name),
+    }));
+  }
+
+  onMount(() => {
+    dialog?.showModal();
+    for (const resource of resources.filter(({ plural }) => !LEFT_OUT.includes(plural)))
+      readNames(resource).then(
+        (names) => (objects = [...objects, ...names]),
+        (error: unknown) => (problems = [...problems, errorMessage(error)]),
+      );
+  });
+
+  function choose(one: Found | undefined): void {
+    if (!one) return;
+    onClose();
+    one.go();
+  }
+
+  function takeKey(event: KeyboardEvent): void {
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (by !== undefined) {
+      event.preventDefault();
+      at = (at + by + found.length) % Math.max(1, found.length);
+    } else if (event.key === 'Enter') {
+      event.preventDefault();
+      choose(found[at]);
+    }
+  }
+</script>
+
+<dialog bind:this={dialog} aria-label={dashboardTexts().search.label} onclose={onClose}>
+  <input
+    class="verb"
+    type="search"
+    placeholder={dashboardTexts().search.placeholder}
+    aria-label={dashboardTexts().search.label}
+    role="combobox"
+    aria-expanded="true"
+    aria-controls="found"
+    aria-activedescendant={found.length > 0 ? `found-${at}` : undefined}
+    bind:value={query}
+    oninput={() => (at = 0)}
+    onkeydown={takeKey}
+  />
+  <ul id="found" role="listbox" aria-label={dashboardTexts().search.found}>
+    {#each found as one, index (`${one.title} ${one.about}`)}
+      <!-- svelte-ignore a11y_click_events_have_key_events (the field takes the keys) -->
+      <li id="found-{index}" role="option" aria-selected={index === at} onclick={() => choose(one)}>
+        {one.title} <span class="soft">{one.about}</span>
+      </li>
+    {:else}
+      <li role="option" aria-selected="false" class="soft">{dashboardTexts().search.nothing}</li>
+    {/each}
+  </ul>
+  {#if problems.length > 0}
+    <p class="soft" title={problems.join('\n')}>{dashboardTexts().search.notSearched(problems.length, problems[0] ?? '')}</p>
+  {/if}
+</dialog>
+
+<style>
+  dialog {
+    width: min(560px, calc(100vw - 32px));
+    margin-top: 12vh;
+    padding: 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--panel);
+    color: var(--ink);
+    box-shadow: 0 12px 50px rgb(0 0 0 / 0.3);
+  }
+  dialog::backdrop {
+    background: rgb(0 0 0 / 0.3);
+  }
+  input {
+    width: 100%;
+    min-height: 36px;
+    font-size: var(--text-read);
+  }
+  ul {
+    list-style: none;
+    margin: 8px 0 0;
+    padding: 0;
+  }
+  p {
+    margin-top: 8px;
+    padding: 0 10px;
+    font-size: var(--text-small);
+    overflow-wrap: anywhere;
+  }
+  li {
+    padding: 6px 10px;
+    border-radius: var(--radius-small);
+    overflow-wrap: anywhere;
+    cursor: pointer;
+  }
+  li[aria-selected='true'] {
+    background: var(--accent-soft);
+  }
+</style>

@@ -1,0 +1,20 @@
+<!-- Marks a pod in a table if one of its containers runs a stand-in. -->
+<script lang="ts">
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { podSimulation, type PodObject } from '../../../model/objects.ts';
+
+  const { pod }: { pod: PodObject | undefined } = $props();
+  const simulation = $derived(podSimulation(pod));
+</script>
+
+{#if simulation}
+  {@const label = mapTexts().pods.simulated[simulation]}
+  <b role="img" aria-label={label} title={label}>≈</b>
+{/if}
+
+<style>
+  b {
+    color: var(--ink-soft);
+    cursor: help;
+  }
+</style>

@@ -1,0 +1,95 @@
+/** How an object does, in a few words beside its name, and how far its rollout is. Pure. */
+import { objectTexts } from '../../../i18n/en/dashboard-objects.ts';
+import { conditionHolds, nodeStatusLabels, podStatusLabel, type Condition, type NodeObject, type PodObject } from '../../../model/objects.ts';
+import type { AnyObject, ShownObject } from './context.ts';
+import { namespaceFlag } from './resources.ts';
+
+/** Pods of a workload by how far they are. */
+export interface Rollout {
+  readonly wanted: number;
+  /** Of the new version. */
+  readonly updated: number;
+  /** Of those, the ones that serve. */
+  readonly served: number;
+}
+
+/** The words, and how they are meant. */
+export interface StateSentence {
+  /** With what weighs more between stars. */
+  readonly text: string;
+  readonly tone: 'plain' | 'waiting' | 'bad';
+  /** Where one is under way. */
+  readonly rollout?: Rollout;
+}
+
+const REVISION = 'deployment.kubernetes.io/revision';
+const count = (value: unknown): number => (typeof value === 'number' ? value : 0);
+
+/** Pods that a workload wants, has, and can send requests to. */
+export function podCounts({ spec = {}, status = {} }: AnyObject): {
+  readonly wanted: number;
+  readonly available: number;
+  readonly all: number;
+} {
+  return {
+    wanted: count(spec.replicas ?? status.desiredNumberScheduled ?? 1),
+    available: count(status.availableReplicas ?? status.numberAvailable),
+    all: count(status.replicas ?? status.currentNumberScheduled),
+  };
+}
+
+function workloadState({ object }: ShownObject): StateSentence {
+  const { spec = {}, status = {}, metadata } = object;
+  const { wanted, all } = podCounts(object);
+  const ready = count(status.readyReplicas ?? status.numberReady);
+  const updated = count(status.updatedReplicas ?? status.updatedNumberScheduled ?? wanted);
+  const conditions = status.conditions as readonly Condition[] | undefined;
+  const stuck = conditions?.find(({ type, status: holds }) => type === 'Progressing' && holds === 'False');
+  const texts = objectTexts().state;
+  // Old pods serve until they go, so of the ready ones only those beyond the old are new.
+  const rollout = { wanted, updated, served: Math.max(0, Math.min(updated, ready - Math.max(0, all - updated))) };
+  if (spec.paused === true) return { text: texts.paused(updated, wanted), tone: 'waiting', rollout };
+  if (stuck) return { text: texts.stuck(stuck.reason ?? ''), tone: 'bad' };
+  if (updated < wanted || all > Math.max(updated, wanted))
+    return { text: texts.rolling(metadata.annotations?.[REVISION], updated, wanted), tone: 'plain', rollout };
+  return { text: texts.ready(ready, wanted), tone: ready < wanted ? 'waiting' : 'plain' };
+}
+
+/** Undefined where there is nothing to say. */
+export function stateSentence(shown: ShownObject): StateSentence | undefined {
+  const { resource, object } = shown;
+  if (object.metadata.deletionTimestamp) return { text: 'Terminating', tone: 'waiting' };
+  switch (resource.kind) {
+    case 'Deployment':
+    case 'StatefulSet':
+    case 'DaemonSet':
+    case 'ReplicaSet':
+    case 'ReplicationController':
+      return workloadState(shown);
+    case 'Pod': {
+      const pod = object as unknown as PodObject;
+      const isReady = conditionHolds(pod.status?.conditions, 'Ready');
+      const text = podStatusLabel(pod);
+      const isBad = /BackOff|Err|Failed|OOM/.test(text);
+      return { text, tone: isBad ? 'bad' : isReady || text === 'Completed' ? 'plain' : 'waiting' };
+    }
+    case 'Node': {
+      const texts = nodeStatusLabels(object as unknown as NodeObject);
+      return texts.length === 0
+        ? { text: 'Ready', tone: 'plain' }
+        : { text: texts.join(', '), tone: texts.includes('NotReady') ? 'bad' : 'waiting' };
+    }
+    default: {
+      const phase = object.status?.phase;
+      return typeof phase === 'string' ? { text: phase, tone: phase === 'Pending' ? 'waiting' : 'plain' } : undefined;
+    }
+  }
+}
+
+/** How one looks at the same with kubectl: at a rollout while there is one, else at all that is known. */
+export function inspectCommand(shown: ShownObject): string {
+  const { resource, namespace, name } = shown;
+  const isWatched = stateSentence(shown)?.rollout !== undefined && resource.kind !== 'ReplicaSet';
+  const object = `${resource.kind.toLowerCase()}/${name}${namespaceFlag(resource, namespace)}`;
+  return isWatched ? `kubectl rollout status ${object}` : `kubectl describe ${object}`;
+}

@@ -1,0 +1,47 @@
+<!-- A list that the API server does not answer for: since when it is old, the server's own words, and the way to the cause. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { getViews } from '../../../../state/context.ts';
+  import { dashboardTexts } from '../../../../i18n/en/dashboard.ts';
+  import type { KubeObject } from '../../../../model/objects.ts';
+  import type { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
+  import { healthyBackends } from '../../../../model/cluster-summary.ts';
+  import { etcdReach } from '../../../../model/etcd-reach.ts';
+  import { clockText } from '../../../../model/lab-clock.ts';
+  import StateBox from './state-box.svelte';
+
+  const { list }: { list: WatchedList<KubeObject> } = $props();
+  const { lab, page, parameters } = getViews();
+  /** This stands here since the watch has ended. */
+  const seenMs = untrack(() => lab.nowMs);
+  const isRefused = $derived(list.problemCode === 401 || list.problemCode === 403);
+  const cause = $derived.by(() => {
+    const texts = dashboardTexts().broken;
+    if (!etcdReach(lab.machines, lab.faults).hasQuorum) return texts.noQuorum;
+    return healthyBackends(lab.machines.values()).healthy === 0 ? texts.noServer : '';
+  });
+</script>
+
+<StateBox title={isRefused ? dashboardTexts().broken.refused : dashboardTexts().broken.noAnswer}>
+  {#if !isRefused}
+    <p>
+      {#if list.state === 'broken'}{dashboardTexts().broken.seenAt(clockText(seenMs))}{/if}
+      {cause}
+    </p>
+  {/if}
+  <code class="bad">{list.problem}</code>
+  {#if !isRefused}
+    <div class="ways">
+      {#if parameters.panels.includes('map')}
+        <button type="button" class="verb main" onclick={() => page.go('map')}>{dashboardTexts().broken.showOnMap}</button>
+      {/if}
+      {#if list.triesIn > 0}<span class="soft" aria-live="off">{dashboardTexts().broken.triesIn(list.triesIn)}</span>{/if}
+    </div>
+  {/if}
+</StateBox>
+
+<style>
+  .bad {
+    color: var(--bad);
+  }
+</style>

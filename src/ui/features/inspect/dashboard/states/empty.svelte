@@ -1,0 +1,28 @@
+<!-- A kind without objects: what one would be, and the command that makes the first. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { dashboardTexts } from '../../../../i18n/en/dashboard.ts';
+  import { kindSentence } from '../../../../model/explanations.ts';
+  import { getDashboard } from '../context.ts';
+  import { firstLine } from '../first-lines.ts';
+  import { severalOf, type Resource } from '../resources.ts';
+  import StateBox from './state-box.svelte';
+
+  const { resource, namespace }: { resource: Resource; namespace: string } = $props();
+  const { page, parameters } = getViews();
+  const { type } = getDashboard();
+  const line = $derived(parameters.readonly ? undefined : firstLine(resource, namespace));
+</script>
+
+<StateBox title={dashboardTexts().empty.title(severalOf(resource.kind), namespace)}>
+  {#if kindSentence(resource.kind)}<p class="soft">{kindSentence(resource.kind)}</p>{/if}
+  {#if line}<code>{line}</code>{/if}
+  <div class="ways">
+    {#if line && parameters.panels.includes('terminal')}
+      <button type="button" class="verb main" onclick={() => type(line)}>{dashboardTexts().same.type}</button>
+    {/if}
+    {#if namespace !== ''}
+      <button type="button" class="verb" onclick={() => page.showKind(resource.plural, '')}>{dashboardTexts().empty.allNamespaces}</button>
+    {/if}
+  </div>
+</StateBox>

@@ -1,0 +1,53 @@
+<!-- Before the API server answers for the first time: how far the cluster is. -->
+<script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
+  import { dashboardTexts } from '../../../../i18n/en/dashboard.ts';
+  import { etcdLeader, healthyBackends, readyNodes } from '../../../../model/cluster-summary.ts';
+  import StateBox from './state-box.svelte';
+  import { podTone } from '../../../../model/objects.ts';
+
+  const { lab } = getViews();
+  const steps = $derived.by(() => {
+    const texts = dashboardTexts().starting;
+    const hasLeader = etcdLeader(lab.machines.values()) !== undefined;
+    const servers = healthyBackends(lab.machines.values());
+    const nodes = readyNodes(lab.nodes.items.values());
+    const hasDns = [...lab.pods.items.values()].some((pod) => pod.metadata.labels?.['k8s-app'] === 'kube-dns' && podTone(pod) === 'ready');
+    return [
+      { name: texts.etcd, told: hasLeader ? texts.hasLeader : texts.elects, isDone: hasLeader },
+      {
+        name: texts.servers,
+        told: texts.serversReady(servers.healthy, servers.all),
+        isDone: servers.all > 0 && servers.healthy === servers.all,
+      },
+      { name: texts.nodes, told: texts.nodesReady(nodes.ready, nodes.all), isDone: nodes.all > 0 && nodes.ready === nodes.all },
+      { name: 'DNS', told: texts.dns(hasDns), isDone: hasDns },
+    ];
+  });
+</script>
+
+<StateBox title={dashboardTexts().starting.title}>
+  <dl>
+    {#each steps as { name, told, isDone } (name)}
+      <dt>{name}</dt>
+      <dd class:done={isDone}><span aria-hidden="true">{isDone ? '✓' : '◌'}</span> {told}</dd>
+    {/each}
+  </dl>
+  <p class="soft">{dashboardTexts().starting.typeAlready}</p>
+</StateBox>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: 4px 16px;
+    margin: 0;
+  }
+  dd {
+    margin: 0;
+    color: var(--ink-soft);
+  }
+  .done {
+    color: var(--ok);
+  }
+</style>

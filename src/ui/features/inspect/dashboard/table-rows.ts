@@ -1,0 +1,111 @@
+/** The API server's own Tables: columns and rows, looked through and put in order. Pure. */
+import { parseTimeSpan } from '#stdlib';
+import { ageText } from '../../../model/lab-clock.ts';
+import type { ListForm } from '../../../state/lab/watched-list.svelte.ts';
+import type { KubeObject } from '../../../model/objects.ts';
+
+/** A column as the server defines it. */
+export interface Column {
+  readonly name: string;
+  readonly type: string;
+  /** 0: always shown; more: only where there is room, as with `-o wide`. */
+  readonly priority: number;
+}
+
+/** A row, with what is known of its object. */
+export interface TableRow extends KubeObject {
+  readonly cells: readonly unknown[];
+  /** The lab's time when it came: the ages in its cells are of then. */
+  readonly receivedMs?: number;
+}
+
+interface TableBody {
+  readonly metadata: { readonly resourceVersion: string };
+  readonly columnDefinitions?: readonly Column[] | null;
+  readonly rows?: readonly { readonly cells: readonly unknown[]; readonly object: { readonly metadata: KubeObject['metadata'] } }[];
+}
+
+const rowsOf = (body: unknown, receivedMs?: number): TableRow[] =>
+  ((body as TableBody).rows ?? []).map(({ cells, object }) => ({ metadata: object.metadata, cells, receivedMs }));
+
+/** How a list is asked for and read as a Table; `onColumns` hears of its columns. */
+export function tableForm(onColumns: (columns: readonly Column[]) => void, nowMs?: () => number | undefined): ListForm<TableRow> {
+  return {
+    accept: 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json',
+    items(body) {
+      const { columnDefinitions } = body as TableBody;
+      if (columnDefinitions) onColumns(columnDefinitions);
+      return rowsOf(body, nowMs?.());
+    },
+    changed: (body) => rowsOf(body, nowMs?.()),
+  };
+}
+
+const AGEING_COLUMNS = /^(Last Seen|First Seen|Last Schedule)$/;
+const AGE = /(?:\d+[smhdy])+/;
+const ageMs = (text: string): number => parseTimeSpan(AGE.exec(text)?.[0] ?? '') ?? 0;
+
+/** What a cell shows: ages go on by themselves, everything else is as the server said. */
+export function cellText(column: Column, index: number, { cells, metadata, receivedMs }: TableRow, nowMs: number): string {
+  if (column.name === 'Age' && metadata.creationTimestamp) return ageText(nowMs - Date.parse(metadata.creationTimestamp));
+  const text = String(cells[index] ?? '');
+  if (receivedMs === undefined || !(column.name === 'Restarts' || AGEING_COLUMNS.test(column.name))) return text;
+  return text.replace(AGE, (age) => ageText(ageMs(age) + Math.max(0, nowMs - receivedMs)));
+}
+
+/** Tone and mark of a status, beside its word. */
+export function statusStyle(status: string): { readonly tone: 'ok' | 'waiting' | 'bad' | 'plain'; readonly mark: string } {
+  if (/BackOff|Err|Fail|NotReady|Unknown|OOMKilled|Evicted|Invalid|Lost/.test(status)) return { tone: 'bad', mark: '✕' };
+  if (/Pending|Creating|Terminating|Init|Released|SchedulingDisabled|Suspended/.test(status)) return { tone: 'waiting', mark: '◌' };
+  if (/Completed|Succeeded|Complete$/.test(status)) return { tone: 'plain', mark: '✓' };
+  return /Running|Ready|Active|Bound|Available/.test(status) ? { tone: 'ok', mark: '✓' } : { tone: 'plain', mark: '' };
+}
+
+/** The order of the rows: a column's name (`Namespace` among them) and a direction. */
+export interface Order {
+  readonly column: string;
+  readonly isDown: boolean;
+}
+
+/** Text that sorts numbers as numbers, and names as a person counts them. */
+const sortable = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(16, '0'));
+
+function keyFor(columns: readonly Column[], { column }: Order): (row: TableRow) => string {
+  if (column === 'Namespace') return ({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`;
+  // The youngest first, as an age that grows; for the rest of a second their order does not matter.
+  if (column === 'Age') return ({ metadata }) => String(Number.MAX_SAFE_INTEGER - Date.parse(metadata.creationTimestamp ?? ''));
+  const index = columns.findIndex(({ name }) => name === column);
+  if (AGEING_COLUMNS.test(column))
+    return ({ cells, receivedMs = 0 }) => String(Number.MAX_SAFE_INTEGER - Math.round(receivedMs) + ageMs(String(cells[index])));
+  return ({ cells, metadata }) => String(cells[index] ?? metadata.name);
+}
+
+/** The rows in which every word of `filter` occurs (`app=web`: as a label), in order. `keys` remembers their places in this order. */
+export function arranged(
+  rows: Iterable<TableRow>,
+  columns: readonly Column[],
+  filter: string,
+  order: Order,
+  keys = new WeakMap<TableRow, string>(),
+): TableRow[] {
+  const terms = filter
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((status) => status !== '');
+  const key = keyFor(columns, order);
+  const matching = [...rows].filter(({ cells, metadata }) => {
+    if (terms.length === 0) return true;
+    const labels = Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=').toLowerCase());
+    const text = `${metadata.namespace ?? ''} ${cells.join(' ')}`.toLowerCase();
+    return terms.every((status) => text.includes(status) || labels.includes(status));
+  });
+  const sign = order.isDown ? -1 : 1;
+  for (const row of matching) if (!keys.has(row)) keys.set(row, sortable(`${key(row)}\n${row.metadata.name}`));
+  return matching
+    .map((row) => ({ row, place: keys.get(row)! }))
+    .sort((a, b) => (a.place < b.place ? -sign : a.place > b.place ? sign : 0))
+    .map(({ row }) => row);
+}
+
+/** What a tick holds on to: a new object of the same name is another one. */
+export const idOf = ({ metadata }: TableRow): string => metadata.uid ?? metadata.name;

@@ -1,0 +1,25 @@
+<!-- Shows a task's result and the equivalent kubectl command. Until a task has run, it shows `idleLine`. -->
+<script lang="ts">
+  import type { Task } from '../../../components/task.svelte.ts';
+  import SameLine from './same-line.svelte';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+
+  const { task, idleLine = '' }: { task: Task; idleLine?: string } = $props();
+</script>
+
+{#if task.error}<p role="alert">{task.error.message}</p>{/if}
+{#if task.isBusy}<p class="soft">{dashboardTexts().asking}</p>{/if}
+{#if task.message}<p role="status">{task.message()}</p>{/if}
+{#if task.command || idleLine}<SameLine line={task.command || idleLine} requests={task.requests} />{/if}
+
+<style>
+  p {
+    flex: 1 1 100%;
+    margin-block: 2px;
+    overflow-wrap: anywhere;
+  }
+  [role='alert'] {
+    padding-left: 8px;
+    border-left: 3px solid var(--bad);
+  }
+</style>

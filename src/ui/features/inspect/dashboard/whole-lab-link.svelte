@@ -1,0 +1,19 @@
+<!-- Opens the same address in a tab of its own, without what keeps the reader from seeing and doing everything. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+
+  const { page } = getViews();
+  const href = $derived.by(() => {
+    // The lesson in the address follows the course.
+    void page.courseChanges;
+    const address = new URL(location.href);
+    // There `run` would act on whatever cluster the reader has.
+    for (const name of ['readonly', 'embed', 'panels', 'start', 'run']) address.searchParams.delete(name);
+    address.searchParams.set('lang', activeLanguage());
+    return address.href;
+  });
+</script>
+
+<a class="link" {href} target="_blank" rel="noopener">{frameTexts().head.wholeLab} <span aria-hidden="true">↗</span></a>

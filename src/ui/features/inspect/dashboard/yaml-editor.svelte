@@ -1,0 +1,111 @@
+<!-- Edits or creates an object. The API server first checks it in a dry run, and nothing is saved until the user has seen the diff. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import CodeEditor from '../../workbench/editor/code-editor.svelte';
+  import DiffView from '../../workbench/editor/diff-view.svelte';
+  import StatusLine from '../../workbench/editor/status-line.svelte';
+  import type { EditorStatus } from '../../workbench/editor/status.ts';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { getDashboard } from './context.ts';
+  import { ObjectDraft, type DraftTarget } from './object-draft.svelte.ts';
+
+  interface Props extends DraftTarget {
+    /** `answer` is the saved object's YAML, or undefined if the user canceled. */
+    onClose: (answer?: string) => void;
+  }
+  const { onClose, ...target }: Props = $props();
+  const { api, task: pageTask } = getDashboard();
+  const draft = new ObjectDraft(api, () => target);
+  const texts = $derived(dashboardTexts().yaml);
+  let editor = $state<CodeEditor>();
+  let mainButton = $state<HTMLElement>();
+  let status = $state.raw<EditorStatus>();
+
+  async function check(): Promise<void> {
+    await draft.check();
+    if (draft.preview) mainButton?.focus();
+  }
+
+  async function save(): Promise<void> {
+    const answer = await draft.save();
+    if (answer === undefined) return;
+    onClose(answer);
+    // Going to a new object's page clears the page's task.
+    await tick();
+    pageTask.reset(draft.task.command, draft.task.requests);
+    pageTask.message = () => dashboardTexts().yaml.stored;
+  }
+
+  async function backToEditor(): Promise<void> {
+    draft.preview = undefined;
+    await tick();
+    editor?.focus();
+  }
+
+  $effect(() => editor?.focus());
+</script>
+
+<div class="yaml-editor">
+  <div class="tools">
+    <button type="button" class="verb main" aria-disabled={draft.task.isBusy} bind:this={mainButton} onclick={draft.preview ? save : check}>
+      {#if target.isNew}{draft.preview ? texts.create : texts.check}{:else}{draft.preview ? texts.apply : texts.review}{/if}
+    </button>
+    {#if draft.preview}
+      <button type="button" class="verb" onclick={backToEditor}>{texts.back}</button>
+    {:else if draft.isChanged}
+      <button type="button" class="verb" onclick={() => (draft.discard(), editor?.focus())}>{texts.discard}</button>
+    {/if}
+    <button type="button" class="verb" onclick={() => onClose()}>{texts.cancel}</button>
+    <span class="soft" role="status">{draft.task.isBusy ? dashboardTexts().asking : draft.preview ? texts.accepted : ''}</span>
+  </div>
+  {#if draft.task.error}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
+    <p role="alert" tabindex="0">{draft.task.errorText}{draft.isConflict ? `\n${texts.conflict}` : ''}</p>
+  {/if}
+  {#if draft.preview}<DiffView before={draft.preview.before} after={draft.preview.after} />{/if}
+  <div class="frame" hidden={draft.preview !== undefined}>
+    <CodeEditor
+      bind:this={editor}
+      bind:text={draft.text}
+      label={texts.label}
+      language="yaml"
+      fetch={api.fetch}
+      onSave={check}
+      onStatus={(next) => (status = next)}
+    />
+    <StatusLine {status} onShowProblem={() => editor?.showNextProblem()} />
+  </div>
+</div>
+
+<style>
+  .yaml-editor,
+  .frame:not([hidden]) {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .yaml-editor {
+    gap: var(--s2);
+  }
+  .frame:not([hidden]) {
+    flex-basis: 0;
+    min-height: 160px;
+    border: 1px solid var(--line);
+  }
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+  }
+  p {
+    flex: none;
+    max-height: 6em;
+    overflow: auto;
+    padding-left: var(--s2);
+    border-left: 3px solid var(--bad);
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,85 @@
+<!-- The view of etcd: its members side by side, what it stores, who talks to it, and how it keeps house. -->
+<script lang="ts">
+  import './etcd-view.css';
+  import { getViews } from '../../../state/context.ts';
+  import LookOnly from '../dashboard/read-only-note.svelte';
+  import Starting from '../dashboard/states/starting.svelte';
+  import { etcdTexts } from '../../../i18n/en/etcd.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { memberMachines } from '../../../model/etcd-reach.ts';
+  import { componentSentence } from '../../../model/explanations.ts';
+  import KeySpace from './key-space.svelte';
+  import Leases from './leases.svelte';
+  import Maintenance from './maintenance.svelte';
+  import { MemberInsides } from './member-insides.svelte.ts';
+  import Members from './members.svelte';
+  import { bestFirst } from './side-by-side.ts';
+  import Watchers from './watchers.svelte';
+  import WhoTalks from './who-talks.svelte';
+
+  const { lab, parameters } = getViews();
+  const insides = new MemberInsides();
+  const best = $derived(bestFirst(insides.members)[0]);
+  const second = $derived(Math.floor(lab.nowMs / 1_000));
+  /** With only one member there are no logs to compare, so the keys come first. */
+  const areKeysFirst = $derived(memberMachines(lab.machines).length === 1);
+  const isStarting = $derived(lab.phase === 'starting' || lab.phase === 'booting');
+
+  // It follows each report of a member, also while time stands still, and the lab's clock, by which leases run out.
+  $effect(() => {
+    const names = memberMachines(lab.machineList.reports).flatMap(({ name, state }) =>
+      state === 'running' || state === 'frozen' ? name : [],
+    );
+    if (lab.lab && !lab.isRestoring && second >= 0) void insides.refresh(lab.lab, names);
+  });
+</script>
+
+<section class="etcd-view" aria-label="etcd" data-pane>
+  <h2>etcd</h2>
+  <p class="lead">{componentSentence('etcd')}</p>
+  {#if parameters.readonly}<LookOnly />{/if}
+  {#if isStarting}<Starting />{/if}
+  {#if insides.failure}<p class="bad">{etcdTexts().members.notAsked(reasonOf(insides.failure))}</p>{/if}
+  {#if lab.lab && !isStarting && areKeysFirst}<div class="first"><KeySpace /></div>{/if}
+  {#if lab.lab && (best || !isStarting)}<Members insides={insides.members} indexes={insides.indexes} />{/if}
+  {#if lab.lab && !isStarting}
+    <div class="parts">
+      {#if !areKeysFirst}<div class="wide"><KeySpace /></div>{/if}
+      {#if best}
+        <WhoTalks insides={insides.members} />
+        <div class="pair"><Watchers insides={insides.members} /><Leases member={best} /></div>
+        <div class="pair"><Maintenance member={best} /></div>
+      {/if}
+    </div>
+  {/if}
+</section>
+
+<style>
+  h2 {
+    font-size: var(--text-title);
+  }
+  .lead {
+    font-size: var(--text-read);
+  }
+  .parts,
+  .pair {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--s5) 32px;
+  }
+  .parts {
+    margin-top: var(--s4);
+  }
+  .first {
+    margin-block: var(--s3) var(--s4);
+  }
+  .wide {
+    grid-column: 1 / -1;
+  }
+  @container etcd (min-width: 900px) {
+    .parts {
+      grid-template-columns: repeat(3, minmax(0, 1fr));
+    }
+  }
+</style>

@@ -1,0 +1,86 @@
+<!-- The tree of keys: folders open in place. A search shows the keys that hold its text, wherever they stand. -->
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
+  import { etcdTexts } from '../../../i18n/en/etcd.ts';
+  import { branchesBelow, foldersOf, type KeyBranch } from './key-tree.ts';
+
+  /** Of one folder; the search finds the others. */
+  const SHOWN_MAX = 200;
+
+  const { keys, chosen, onChoose }: { keys: readonly string[]; chosen: string | undefined; onChoose: (key: string) => void } = $props();
+  const texts = $derived(etcdTexts().keys);
+  const open = new SvelteSet(foldersOf('/registry/'));
+  let search = $state('');
+  const top = $derived(
+    search === ''
+      ? branchesBelow(keys, '')
+      : keys.filter((key) => key.includes(search)).map((key) => ({ name: key, path: key, keys: 1, isKey: true })),
+  );
+</script>
+
+{#snippet list(branches: readonly KeyBranch[])}
+  <ul>
+    {#each branches.slice(0, SHOWN_MAX) as { name, path, keys: count, isKey } (name)}
+      <li>
+        {#if isKey}
+          <button type="button" aria-pressed={chosen === path} onclick={() => onChoose(path)}>{name || path}</button>
+        {:else}
+          <button type="button" aria-expanded={open.has(path)} onclick={() => open.delete(path) || open.add(path)}>
+            <span aria-hidden="true">{open.has(path) ? '▾' : '▸'}</span>
+            {name} <span class="soft">{count}</span>
+          </button>
+          {#if open.has(path)}{@render list(branchesBelow(keys, path))}{/if}
+        {/if}
+      </li>
+    {:else}<li class="soft">{texts.notFound}</li>{/each}
+    {#if branches.length > SHOWN_MAX}<li class="soft">{etcdTexts().more(branches.length - SHOWN_MAX)}</li>{/if}
+  </ul>
+{/snippet}
+
+<div>
+  <input type="search" aria-label={texts.search} placeholder={texts.search} autocapitalize="off" spellcheck="false" bind:value={search} />
+  <div class="tree">{@render list(top)}</div>
+</div>
+
+<style>
+  input {
+    width: 100%;
+    margin-bottom: 4px;
+    padding: 4px 8px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+  }
+  .tree {
+    max-height: 312px;
+    overflow: auto;
+  }
+  ul {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+  }
+  li > :global(ul) {
+    margin-left: 11px;
+    border-left: 1px solid var(--line-soft);
+  }
+  button {
+    width: 100%;
+    min-height: 25px;
+    padding: 2px 8px;
+    border: 0;
+    border-radius: var(--radius-cell);
+    outline-offset: -2px;
+    background: none;
+    text-align: left;
+    font: 12.5px var(--mono);
+    overflow-wrap: anywhere;
+  }
+  button:hover,
+  [aria-pressed='true'] {
+    background: var(--accent-soft);
+  }
+  [aria-pressed='true'] {
+    font-weight: 600;
+  }
+</style>

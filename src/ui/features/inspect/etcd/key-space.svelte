@@ -1,0 +1,105 @@
+<!-- What is stored, read by etcdctl: the keys as a tree, and beside it the one that is chosen. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import StateBox from '../dashboard/states/state-box.svelte';
+  import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import { etcdTexts } from '../../../i18n/en/etcd.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import TypeLine from '../../workbench/terminal/type-line.svelte';
+  import { etcdLeader } from '../../../model/cluster-summary.ts';
+  import { etcdReach } from '../../../model/etcd-reach.ts';
+  import { clockText } from '../../../model/lab-clock.ts';
+  import { bestEndpoint, keysOf, lineOf, type Source } from './etcdctl.ts';
+  import KeyBranches from './key-branches.svelte';
+  import KeyValue from './key-value.svelte';
+
+  const { lab, page, parameters } = getViews();
+  const texts = $derived(etcdTexts().keys);
+  const broken = $derived(dashboardTexts().broken);
+  let read = $state.raw<{ readonly keys: readonly string[]; readonly wallMs: number }>();
+  let failure = $state.raw<unknown>();
+  let isReading = $state(true);
+  let isCopyWanted = $state(false);
+  const chosen = $derived(page.etcdKey);
+  let turn = $state(0);
+  const hasQuorum = $derived(etcdReach(lab.machines, lab.faults).hasQuorum);
+  const endpoint = $derived(bestEndpoint(lab.machines, lab.faults));
+  const url = $derived(endpoint?.url);
+  const term = $derived(etcdLeader(lab.machines.values())?.term ?? 0);
+  /** It's recreated, and so read again, on request or when the cluster, the answering member, the quorum or the leader changes. */
+  const source: Source | undefined = $derived(
+    lab.lab && lab.spec && turn + term >= 0 ? { lab: lab.lab, url, isSerializable: !hasQuorum && isCopyWanted } : undefined,
+  );
+
+  async function readKeys(from: Source): Promise<void> {
+    isReading = true;
+    const [answer] = await Promise.allSettled([keysOf(from)]);
+    if (from !== source) return;
+    isReading = false;
+    failure = answer.status === 'rejected' ? answer.reason : undefined;
+    if (answer.status === 'fulfilled') read = { keys: answer.value, wallMs: from.lab.time.now };
+  }
+  $effect(() => {
+    if (source) void readKeys(source);
+  });
+</script>
+
+<section aria-label={texts.title}>
+  <h3>{texts.title}</h3>
+  <p class="soft">
+    {#if read}{texts.read(read.keys.length, clockText(read.wallMs))}{/if}
+    <button type="button" class="link" onclick={() => turn++}>{texts.again}</button>
+    <span role="status"
+      >{#if isReading}{lab.clock.status.rate === 0 ? texts.paused : texts.reading}{/if}</span
+    >
+  </p>
+  {#if failure}
+    <StateBox title={texts.notRead}>
+      <p>
+        {#if read}{broken.seenAt(clockText(read.wallMs))}{/if}
+        {#if !hasQuorum}{broken.noQuorum}{/if}
+      </p>
+      <code class="bad">{reasonOf(failure)}</code>
+      <div class="ways">
+        {#if parameters.panels.includes('map')}
+          <button type="button" class="verb main" onclick={() => page.go('map')}>{broken.showOnMap}</button>
+        {/if}
+        {#if !hasQuorum && endpoint && !isCopyWanted}
+          <button type="button" class="verb" onclick={() => (isCopyWanted = true)}>{texts.readCopy(endpoint.machine)}</button>
+        {/if}
+      </div>
+    </StateBox>
+  {:else if source?.isSerializable && endpoint}
+    <p class="bad">{texts.isCopy(endpoint.machine)}</p>
+  {/if}
+  {#if read?.keys.length === 0}
+    {@const line = lineOf('put /greeting 1')}
+    <StateBox title={texts.empty}>
+      <p class="soft">{texts.what}</p>
+      <code>{line}</code>
+      <TypeLine {line} text={dashboardTexts().same.type} />
+    </StateBox>
+  {:else if read && source}
+    <div class="both">
+      <KeyBranches keys={read.keys} {chosen} onChoose={(key) => (page.etcdKey = key)} />
+      {#if chosen === undefined}<p class="soft">{texts.what} {texts.choose}</p>{:else}{#key chosen}<KeyValue
+            key={chosen}
+            {source}
+          />{/key}{/if}
+    </div>
+  {/if}
+</section>
+
+<style>
+  .both {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s3) 32px;
+    align-items: start;
+  }
+  @container etcd (min-width: 700px) {
+    .both {
+      grid-template-columns: minmax(290px, 1fr) minmax(0, 2.1fr);
+    }
+  }
+</style>

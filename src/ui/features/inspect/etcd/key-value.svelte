@@ -1,0 +1,93 @@
+<!-- A key: when it was made and written, its value, and what one write after the other changed, as long as etcd remembers. -->
+<script lang="ts">
+  import { etcdTexts } from '../../../i18n/en/etcd.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { getOf, keyAt, lineOf, type Source, type StoredKey } from './etcdctl.ts';
+  import { changesBetween, pretty } from './value-changes.ts';
+
+  const { key, source }: { key: string; source: Source } = $props();
+  const texts = $derived(etcdTexts().key);
+  /** Newest first. */
+  let revisions = $state.raw<readonly StoredKey[]>([]);
+  let problem = $state('');
+  let isReading = $state(true);
+  let readings = 0;
+  const now = $derived(revisions[0]);
+  const isCompacted = $derived(problem.includes('compacted'));
+  const hasOlder = $derived((revisions.at(-1)?.version ?? 0) > 1 && !isCompacted);
+
+  /** The revision before those that are known; where none is, the newest two. */
+  async function readBefore(known: readonly StoredKey[]): Promise<void> {
+    const reading = ++readings;
+    const oldest = known.at(-1);
+    isReading = true;
+    const [answer] = await Promise.allSettled([keyAt(source, key, oldest ? oldest.modRevision - 1 : 0)]);
+    if (reading !== readings) return;
+    isReading = false;
+    problem = answer.status === 'rejected' ? reasonOf(answer.reason) : '';
+    if (answer.status === 'rejected') return;
+    revisions = answer.value ? [...known, answer.value] : known;
+    if (!oldest && hasOlder) await readBefore(revisions);
+  }
+  $effect(() => {
+    void readBefore([]);
+    return () => void readings++;
+  });
+</script>
+
+<article aria-label={key}>
+  <h4>{key}</h4>
+  {#if now}
+    <p class="soft">
+      {texts.made(now.createRevision, now.version, now.modRevision)}
+      {#if now.lease}{texts.leased(now.lease)}{/if}
+    </p>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
+    <pre tabindex="0" role="group" aria-label={texts.value}>{pretty(now.value)}</pre>
+    <code class="soft">{lineOf(getOf(key, source.isSerializable))}</code>
+  {/if}
+  {#each revisions.slice(1) as before, at (before.modRevision)}
+    {@const after = revisions[at]!}
+    {@const lines = changesBetween(before.value, after.value)}
+    <p>{lines.length > 0 ? texts.changed(after.modRevision) : texts.same(after.modRevision)}</p>
+    {#if lines.length > 0}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
+      <pre tabindex="0">{#each lines as line, row (row)}<span class:added={line.startsWith('+')} class:removed={line.startsWith('-')}
+            >{line}</span
+          >{/each}</pre>
+    {/if}
+  {/each}
+  {#if hasOlder}<p><button type="button" class="verb" onclick={() => readBefore(revisions)}>{texts.before}</button></p>{/if}
+  <p role="status" class="soft">
+    {#if isReading}{source.lab.time.rate === 0 ? etcdTexts().keys.paused : etcdTexts().keys.reading}
+    {:else if problem}{#if isCompacted}{texts.compacted}{/if} <code class:bad={!isCompacted}>{problem}</code>
+    {:else if !now}{texts.deleted}
+    {:else if !hasOlder}{texts.first(now.createRevision)}{/if}
+  </p>
+</article>
+
+<style>
+  h4 {
+    margin: 0;
+    font: 600 13px var(--mono);
+    overflow-wrap: anywhere;
+  }
+  pre {
+    max-height: 230px;
+    overflow: auto;
+    margin: 6px 0;
+    padding: 8px 10px;
+    border-radius: var(--radius-small);
+    border: 1px solid var(--line);
+    font: 12px / 1.5 var(--mono);
+  }
+  span {
+    display: block;
+  }
+  .added {
+    color: var(--ok);
+  }
+  .removed {
+    color: var(--bad);
+  }
+</style>

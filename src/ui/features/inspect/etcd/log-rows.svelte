@@ -1,0 +1,79 @@
+<!-- The members' logs as rows of their table: what an entry asks for, and with which term and how firmly each member holds it. -->
+<script lang="ts">
+  import type { etcdInside } from '#lab';
+  import { etcdTexts } from '../../../i18n/en/etcd.ts';
+  import { groupedNumber } from '../../../model/lab-clock.ts';
+  import { bestFirst, entryAt, heldBy, type Held, type Insides } from './side-by-side.ts';
+
+  const MARKS: Readonly<Record<Held, string>> = { committed: '✓', written: '○', received: '◌', inSnapshot: '✓', missing: '✕' };
+
+  const { insides, indexes, names }: { insides: Insides; indexes: readonly number[]; names: readonly string[] } = $props();
+  const texts = $derived(etcdTexts().log);
+  const requestOf = (entry: etcdInside.Entry | undefined): string => (entry ? entry.request || texts.newLeader : '');
+</script>
+
+<tbody>
+  <tr><th scope="rowgroup" colspan={names.length + 1}>{texts.title}</th></tr>
+  {#each indexes as index, at (at)}
+    {@const leading = bestFirst(insides).flatMap((member) => entryAt(member, index) ?? [])[0]}
+    <tr class="entry" class:gap={(indexes[at + 1] ?? index) < index - 1}>
+      <th scope="row" title={requestOf(leading)}>
+        <div>{groupedNumber(index)} <code class="soft"><bdi>{requestOf(leading)}</bdi></code></div>
+      </th>
+      {#each names as name (name)}
+        {@const member = insides.get(name)}
+        {#if member}
+          {@const entry = entryAt(member, index)}
+          {@const held = heldBy(member, index)}
+          <td title={requestOf(entry)}>
+            {#if entry}<span class="term">{texts.term(entry.term)}</span>{/if}
+            {#if entry && entry.term !== leading?.term}
+              <b><span aria-hidden="true">≠</span> {texts.differs}</b>
+            {:else}
+              <span class={held}><span aria-hidden="true">{MARKS[held]}</span> {texts.held[held]}</span>
+            {/if}
+          </td>
+        {:else}<td>–</td>{/if}
+      {/each}
+    </tr>
+  {/each}
+</tbody>
+
+<style>
+  div {
+    display: flex;
+    align-items: baseline;
+    gap: 0 8px;
+    white-space: nowrap;
+  }
+  /* Cut at its beginning: the end of a key names the object. */
+  code {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    direction: rtl;
+  }
+  .term {
+    margin-right: 4px;
+    color: var(--ink-soft);
+  }
+  .missing,
+  .received,
+  .written {
+    font-weight: 600;
+  }
+  .gap > * {
+    border-bottom: 2px dashed var(--line-control);
+  }
+  @container etcd (max-width: 599.98px) {
+    div {
+      flex-direction: column;
+    }
+    .term {
+      display: block;
+    }
+    [aria-hidden] {
+      display: none;
+    }
+  }
+</style>

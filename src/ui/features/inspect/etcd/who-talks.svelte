@@ -1,0 +1,29 @@
+<!-- Who may talk to etcd, answered by who does: the connections that the members have taken, with the certificate shown for each. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { etcdTexts } from '../../../i18n/en/etcd.ts';
+  import { clientsOf } from './clients.ts';
+  import type { Insides } from './side-by-side.ts';
+
+  const { insides }: { insides: Insides } = $props();
+  const { lab } = getViews();
+  const texts = $derived(etcdTexts().clients);
+  const clients = $derived(clientsOf(insides, [...lab.machines.values()]));
+</script>
+
+<section aria-label={texts.title}>
+  <h3>{texts.title}</h3>
+  <p class="soft">{texts.may}</p>
+  <ul class="rows">
+    {#each clients as { from, commonName, members }, at (at)}
+      <li>
+        <b>{from}</b>
+        {members.length > 0 ? texts.connected(members.join(', ')) : texts.gone}
+        <div class="soft">
+          {#if commonName}<code>CN={commonName}</code>{:else}{texts.noCertificate}{/if}
+        </div>
+      </li>
+    {:else}<li>{texts.nobody}</li>{/each}
+  </ul>
+  <p class="soft">{texts.others}</p>
+</section>

@@ -1,0 +1,12 @@
+<!-- A link to the official docs, which opens in a new tab. Without a title, it names the project that they belong to. -->
+<script lang="ts">
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import { docsUrl } from './glossary.ts';
+
+  const { docs, title }: { docs: string; title?: string } = $props();
+  const project = $derived(docs.startsWith('https://etcd.io/') ? 'etcd' : 'Kubernetes');
+</script>
+
+<a class="link" href={docsUrl(docs)} target="_blank" rel="noreferrer" lang={title && 'en'}
+  >{title ?? homeTexts().handbook.docs(project)}<span aria-hidden="true">&nbsp;↗</span></a
+>

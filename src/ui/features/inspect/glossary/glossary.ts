@@ -1,0 +1,16 @@
+/** The glossary in the page's language, and the addresses of the official docs. */
+import { german } from '../../../i18n/de/glossary.ts';
+import { english, type Definition } from '../../../i18n/en/glossary.ts';
+import { inActiveLanguage } from '../../../i18n/languages.ts';
+import type { TermId } from './terms.ts';
+
+export type Glossary = Readonly<Record<TermId, Definition>>;
+
+export const activeGlossary = (): Glossary => inActiveLanguage<Glossary>({ en: english, de: german });
+
+export const docsUrl = (docs: string): string => new URL(docs, 'https://kubernetes.io/docs/').href;
+
+/** A term as a heading. Names that are spelled in lowercase, such as kubelet, stay that way. */
+export function headingOf([[name]]: Definition): string {
+  return /^(kube|etcd|iptables|metrics-|resourceV)/.test(name) ? name : name.charAt(0).toUpperCase() + name.slice(1);
+}

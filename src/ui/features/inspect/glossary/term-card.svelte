@@ -1,0 +1,103 @@
+<!-- The card of a glossary term: its definition, and links to the handbook and the docs. It stays in the column of its text. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+  import { homeTexts } from '../../../i18n/en/home.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { zoomOf } from '../../../components/styles/zoom-of.ts';
+  import DocsLink from './docs-link.svelte';
+  import { activeGlossary, headingOf } from './glossary.ts';
+  import { TERMS, type TermId } from './terms.ts';
+  import { termTopic } from '../../../state/router/handbook-topics.ts';
+
+  const WIDTH_MAX_PX = 360;
+  const GAP_PX = 8;
+
+  /** With `isBrief`, the card has only the definition's first sentence, because the rest may answer a prediction. */
+  const { id, cardId, anchor, isBrief }: { id: TermId; cardId: string; anchor: HTMLElement; isBrief: boolean } = $props();
+  const { page, parameters } = getViews();
+  const definition = $derived(activeGlossary()[id]);
+  const topic = $derived(TERMS[id].topic ?? termTopic(id));
+  const title = $derived(homeTexts().handbook.title);
+
+  /** The part of the window in which the text is visible. */
+  function visibleRange(): { readonly top: number; readonly bottom: number } {
+    let [top, bottom] = [0, innerHeight];
+    for (let each = anchor.parentElement; each; each = each.parentElement) {
+      if (getComputedStyle(each).overflowY === 'visible') continue;
+      const box = each.getBoundingClientRect();
+      [top, bottom] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
+    }
+    return { top, bottom };
+  }
+
+  function place(card: HTMLElement): void {
+    const zoom = zoomOf(anchor);
+    const term = anchor.getBoundingClientRect();
+    const column = (anchor.closest('p,ul,ol') ?? anchor).getBoundingClientRect();
+    const width = Math.min(WIDTH_MAX_PX * zoom, column.width);
+    const left = Math.max(column.left, Math.min(term.left - 4 * GAP_PX, column.right - width));
+    card.style.width = `${width / zoom}px`;
+    card.style.left = `${(left - term.left) / zoom}px`;
+    card.style.setProperty('--tip', `${(term.left + term.width / 2 - left) / zoom}px`);
+    const { top, bottom } = visibleRange();
+    const below = bottom - term.bottom;
+    card.toggleAttribute('data-above', below < card.getBoundingClientRect().height + GAP_PX && term.top - top > below);
+  }
+</script>
+
+<span class="term-card" {@attach place}>
+  <span id={cardId}><b>{headingOf(definition)}.</b> <Marked text={isBrief ? definition[1].replace(/\. .*/, '.') : definition[1]} /></span>
+  <span class="links">
+    {#if page.reaches('handbook') && !parameters.embed}
+      <button type="button" class="link" onclick={() => page.go('handbook', topic)}>{title}</button>
+    {:else}
+      <a class="link" href="?ephemeral&lang={activeLanguage()}#handbook/{topic}" target="_blank" rel="noopener">{title}</a>
+    {/if}
+    <DocsLink docs={TERMS[id].docs} />
+  </span>
+</span>
+
+<style>
+  .term-card {
+    position: absolute;
+    top: calc(100% + 8px);
+    z-index: 5;
+    padding: 10px var(--s3) var(--s2);
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+    box-shadow: var(--shadow);
+    color: var(--ink);
+    font: var(--text) / 1.45 var(--sans);
+    white-space: normal;
+  }
+  .term-card::before {
+    content: '';
+    position: absolute;
+    top: -6px;
+    left: clamp(8px, var(--tip) - 5px, 100% - 18px);
+    width: 10px;
+    height: 10px;
+    border: inherit;
+    border-width: 1px 0 0 1px;
+    background: inherit;
+    rotate: 45deg;
+  }
+  .term-card:global([data-above]) {
+    top: auto;
+    bottom: calc(100% + 8px);
+  }
+  .term-card:global([data-above])::before {
+    top: calc(100% - 4px);
+    rotate: 225deg;
+  }
+  .term-card :global(code) {
+    font: 12.5px var(--mono);
+  }
+  .links {
+    display: flex;
+    gap: var(--s4);
+    line-height: 26px;
+  }
+</style>

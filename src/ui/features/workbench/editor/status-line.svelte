@@ -1,0 +1,48 @@
+<!-- The line below an editor: its errors, the parent's own notes, the schema, and the cursor's position. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { editorTexts } from '../../../i18n/en/editor.ts';
+  import type { EditorStatus } from './status.ts';
+
+  const { status, onShowProblem, children }: { status?: EditorStatus; onShowProblem: () => void; children?: Snippet } = $props();
+  const first = $derived(status?.problems[0]);
+</script>
+
+<div class="status-line">
+  {#if status && first}
+    <button type="button" title={editorTexts().status.next} onclick={onShowProblem}>
+      <span aria-hidden="true">✕</span>
+      {editorTexts().status.errors(status.problems.length, first.line)}
+    </button>
+  {/if}
+  {@render children?.()}
+  <span class="schema">{status?.schema}</span>
+  {#if status}<span>{editorTexts().status.position(status.line, status.column)}</span>{/if}
+</div>
+
+<style>
+  .status-line {
+    flex: none;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s4);
+    min-height: 28px;
+    padding: 0 14px;
+    border-top: 1px solid var(--line);
+    background: var(--bg);
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    overflow-wrap: anywhere;
+  }
+  button {
+    min-height: 26px;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--bad);
+  }
+  .schema {
+    margin-left: auto;
+  }
+</style>

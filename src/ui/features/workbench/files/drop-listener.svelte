@@ -1,0 +1,32 @@
+<!-- Catches files that are dropped anywhere on the page. It's part of the first paint, so everything else loads on first use. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import Lazy from '../../../components/lazy.svelte';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+
+  const loadHint = () => import('./drop-hint.svelte');
+  const views = getViews();
+  let folder = $state('');
+
+  function onDrag(event: DragEvent): void {
+    const { dataTransfer, type } = event;
+    const target = event.target as Partial<Element>;
+    folder = '';
+    // A file input and the class view take their own drops.
+    if (!dataTransfer?.types.includes('Files') || target.closest?.('[type=file], [data-takes-files]')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const into = target.closest?.<HTMLElement>('[data-folder]')?.dataset.folder ?? '~';
+    if (type !== 'drop') return void (folder = into);
+    // The items are gone once this event has ended.
+    const sources = [...dataTransfer.items].flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
+    const isOnTerminal = !!target.closest?.('.terminal');
+    import('./upload.ts').then(
+      ({ uploadDrop }) => uploadDrop(views, into, sources, isOnTerminal),
+      (error: unknown) => views.lab.notify(reasonOf(error), 'bad'),
+    );
+  }
+</script>
+
+<svelte:window ondragovercapture={onDrag} ondropcapture={onDrag} ondragleave={(event) => event.relatedTarget || (folder = '')} />
+{#if folder}<Lazy load={loadHint} props={{ folder }} />{/if}

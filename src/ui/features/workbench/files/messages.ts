@@ -1,0 +1,26 @@
+/** Puts file names and the refusals of `lab.files` into words. */
+import { UPLOAD_LIMITS, type FilesError } from '#lab';
+import { visibleParts } from '../../../components/visible-text.ts';
+import { filesTexts } from '../../../i18n/en/files.ts';
+import { reasonOf } from '../../../i18n/reason-of.ts';
+
+const NAME_LENGTH_MAX = 300;
+
+/** Spells out invisible characters, so that a name can't hide a part of itself or reverse the text around it. */
+export const shownName = (name: string): string =>
+  visibleParts(name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX)}…` : name)
+    .map(({ text, isCodePoint }) => (isCodePoint ? `‹${text}›` : text))
+    .join('');
+
+export const isRefusal = (error: unknown): error is FilesError => error instanceof Error && 'code' in error && 'path' in error;
+
+/** Says in the page's language why a file operation failed. */
+export function refusalText(error: unknown): string {
+  if (!isRefusal(error)) return reasonOf(error);
+  const texts = filesTexts();
+  const path = shownName(error.path);
+  if (error.code === 'EFBIG') return texts.tooLarge(path, UPLOAD_LIMITS.bytes / 1024 ** 2);
+  if (error.code === 'TOO_MANY') return texts.tooMany(UPLOAD_LIMITS.entries);
+  const sentences: Readonly<Record<string, ((path: string) => string) | undefined>> = texts.refusals;
+  return sentences[error.code]?.(path) ?? shownName(error.message);
+}

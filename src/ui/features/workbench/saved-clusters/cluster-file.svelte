@@ -1,0 +1,61 @@
+<!-- Saves the cluster as one file, and loads one in its place. -->
+<script lang="ts">
+  import type { Lab } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { keepTexts } from '../../../i18n/en/keep.ts';
+  import { clusterAddress } from './cluster-address.ts';
+  import Confirm from '../../../components/confirm.svelte';
+  import { Task } from '../../../components/task.svelte.ts';
+  import Outcome from './outcome.svelte';
+  import { saveCluster } from './save-cluster.ts';
+  import { undoTexts } from '../../../i18n/en/undo.ts';
+
+  const { lab }: { lab: Lab } = $props();
+  const { page, lab: view } = getViews();
+  const texts = $derived(keepTexts().file);
+  const task = new Task();
+  let picker = $state<HTMLInputElement>();
+  let chosen = $state.raw<File>();
+
+  const save = () => saveCluster(lab, (page.lesson?.lesson ?? page.task?.task)?.id);
+
+  function choose({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+    chosen = currentTarget.files?.[0];
+    // Or the same file could not be chosen again.
+    currentTarget.value = '';
+  }
+
+  async function load(file: File): Promise<() => string> {
+    const stop = lab.on('cluster', () => {
+      // A reload must find this cluster, whatever shape the address asked for.
+      if (lab.storage !== 'memory') history.replaceState(history.state, '', clusterAddress(location.search, lab.cluster) + location.hash);
+    });
+    await view.undo
+      .run(
+        () => undoTexts().loadFile(file.name),
+        () => lab.load(file),
+      )
+      .finally(stop);
+    return () => texts.loaded(file.name);
+  }
+
+  function answer(isSure: boolean): void {
+    const file = chosen;
+    chosen = undefined;
+    if (isSure && file)
+      void task.run(
+        () => load(file),
+        () => texts.loading,
+      );
+  }
+</script>
+
+<h3>{texts.title}</h3>
+<p class="soft">{texts.holds}</p>
+<div class="row">
+  <button type="button" class="verb" onclick={() => task.run(save, () => texts.saving)}>{texts.save}</button>
+  {#if !page.session}<button type="button" class="verb" onclick={() => picker?.click()}>{texts.load}</button>{/if}
+  <input type="file" hidden bind:this={picker} onchange={choose} />
+</div>
+{#if chosen && !page.session}<Confirm question={texts.replaces(chosen.name, lab.cluster)} verb={texts.replace} onAnswer={answer} />{/if}
+<Outcome {task} />

@@ -1,0 +1,116 @@
+<!-- The named clusters of this browser: open one, begin one, delete one that no tab has. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { Lab } from '#lab';
+  import { keepTexts } from '../../../i18n/en/keep.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { CLUSTER_NAME } from '../../../state/parameters.ts';
+  import { clusterAddress } from './cluster-address.ts';
+  import Confirm from '../../../components/confirm.svelte';
+  import { Task } from '../../../components/task.svelte.ts';
+  import Outcome from './outcome.svelte';
+  import StorageUsed from './storage-used.svelte';
+  import type { StoredClusters } from '../../../state/lab/stored-clusters.ts';
+
+  const { lab, stored }: { lab: Lab; stored: () => Promise<StoredClusters> } = $props();
+  const texts = $derived(keepTexts().list);
+  const task = new Task();
+  let clusters = $state.raw<Awaited<ReturnType<StoredClusters['list']>>>([]);
+  let denial = $state.raw<unknown>();
+  let doomed = $state<string>();
+  let wanted = $state('');
+  let heading = $state<HTMLElement>();
+
+  async function refresh(): Promise<void> {
+    try {
+      clusters = await (await stored()).list();
+      denial = undefined;
+    } catch (error) {
+      denial = error;
+    }
+  }
+
+  async function remove(name: string): Promise<() => string> {
+    const isGone = await (await stored()).remove(name);
+    await refresh();
+    heading?.focus();
+    return () => (isGone ? texts.deleted(name) : texts.inUse(name));
+  }
+
+  function answer(name: string, isSure: boolean): void {
+    doomed = undefined;
+    if (isSure) void task.run(() => remove(name));
+  }
+
+  function begin(event: SubmitEvent): void {
+    event.preventDefault();
+    void task.run(async () => {
+      const name = wanted.trim();
+      if (!CLUSTER_NAME.test(name)) return () => texts.badName;
+      await refresh();
+      if (clusters.some((cluster) => cluster.name === name)) return () => texts.taken(name);
+      location.assign(clusterAddress(location.search, name));
+      return undefined;
+    });
+  }
+
+  onMount(refresh);
+</script>
+
+<!-- Other tabs change the list only while the reader is there. -->
+<svelte:window onfocus={refresh} />
+
+<h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>
+{#if denial}
+  <p class="soft">{texts.denied(reasonOf(denial))}</p>
+{:else}
+  <ul>
+    {#each clusters as { name, isOpen } (name)}
+      <li>
+        <div class="row">
+          {#if name === lab.cluster && lab.storage !== 'memory'}
+            <b>{name}</b> <span class="soft">{texts.here}</span>
+          {:else}
+            <a href={clusterAddress(location.search, name)}>{name}</a>
+            {#if isOpen}
+              <span class="soft">{texts.elsewhere}</span>
+            {:else}
+              <button type="button" class="verb" aria-label={texts.removeNamed(name)} onclick={() => (doomed = name)}>{texts.remove}</button
+              >
+            {/if}
+          {/if}
+        </div>
+        {#if doomed === name}<Confirm
+            question={texts.deletes(name)}
+            verb={texts.forGood}
+            onAnswer={(isSure) => answer(name, isSure)}
+          />{/if}
+      </li>
+    {/each}
+  </ul>
+  <form class="row" onsubmit={begin}>
+    <input class="verb" aria-label={texts.name} placeholder={texts.name} autocapitalize="none" spellcheck="false" bind:value={wanted} />
+    <button type="submit" class="verb">{texts.begin}</button>
+  </form>
+  <Outcome {task} />
+  <p class="soft">{texts.tabs}</p>
+  <StorageUsed {clusters} />
+{/if}
+
+<style>
+  ul {
+    list-style: none;
+    margin: 0;
+    padding: 0;
+  }
+  li {
+    border-bottom: 1px solid var(--line);
+  }
+  li > .row {
+    justify-content: space-between;
+    min-height: 28px;
+  }
+  a {
+    color: var(--accent);
+  }
+</style>

@@ -1,0 +1,27 @@
+<!-- Keep and share: the cluster as snapshots, a file, a link and manifests; the clusters of this browser and the room they take. -->
+<script lang="ts">
+  import type { Lab } from '#lab';
+  import { getViews } from '../../../state/context.ts';
+  import { keepTexts } from '../../../i18n/en/keep.ts';
+  import ClusterFile from './cluster-file.svelte';
+  import ClusterList from './cluster-list.svelte';
+  import './keep.css';
+  import NamedSnapshots from './named-snapshots.svelte';
+  import OwnObjects from './own-objects.svelte';
+  import ShareLink from './share-link.svelte';
+
+  const { page, lab: view } = getViews();
+  const lab: Lab | undefined = $derived(view.lab);
+  const texts = $derived(keepTexts());
+</script>
+
+{#if lab}
+  <div class="keep">
+    {#if lab.storage === 'memory'}<p class="told">{texts.inMemory}</p>{/if}
+    <NamedSnapshots />
+    <ClusterFile {lab} />
+    <ShareLink {lab} />
+    <OwnObjects {lab} />
+    {#if page.storedClusters}<ClusterList {lab} stored={page.storedClusters} />{/if}
+  </div>
+{/if}

@@ -1,0 +1,107 @@
+<!-- The named snapshots of the cluster in front: take, restore, compare and delete. -->
+<script lang="ts">
+  import type { Lab, SnapshotInfo } from '#lab';
+  import { compareFrom, mayCompare } from '../../../state/fork.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { undoTexts } from '../../../i18n/en/undo.ts';
+  import { clockText, dateText } from '../../../model/lab-clock.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import Confirm from '../../../components/confirm.svelte';
+  import './keep.css';
+  import Outcome from './outcome.svelte';
+
+  /** `onChoose` is called before a snapshot is restored or compared. */
+  const { onChoose }: { onChoose?: () => void } = $props();
+  const views = getViews();
+  const { lab: view, page } = views;
+  const undo = $derived(view.undo.loaded);
+  const texts = $derived(undoTexts().named);
+  const named = $derived(undo?.snapshots.filter(({ name }) => name !== '').toReversed() ?? []);
+  const task = new Task();
+  let wanted = $state('');
+  let doomed = $state<string>();
+  let heading = $state<HTMLElement>();
+
+  async function take(lab: Lab): Promise<() => string> {
+    const name = wanted.trim();
+    if (name === '') return () => texts.needsName;
+    if (named.some((each) => each.name === name)) return () => texts.exists(name);
+    if (view.phase === 'booting') return () => texts.stillBooting;
+    await lab.snapshots.take(name);
+    wanted = '';
+    return () => texts.taken(name);
+  }
+
+  function submit(event: SubmitEvent, lab: Lab): void {
+    event.preventDefault();
+    void task.run(
+      () => take(lab),
+      () => texts.taking,
+    );
+  }
+
+  function restore(snapshot: SnapshotInfo): void {
+    task.reset();
+    onChoose?.();
+    void undo?.restoreNamed(snapshot);
+  }
+
+  function compare(snapshot: SnapshotInfo): void {
+    onChoose?.();
+    compareFrom(views, { snapshot, origin: () => undoTexts().named.snapshot(snapshot.name) });
+  }
+
+  function answer(lab: Lab, { id, name }: SnapshotInfo, isSure: boolean): void {
+    doomed = undefined;
+    if (!isSure) return;
+    heading?.focus();
+    void task.run(() => lab.snapshots.remove(id).then(() => () => texts.removed(name)));
+  }
+</script>
+
+{#if view.lab && undo}
+  {@const { lab } = view}
+  <div class="keep">
+    <h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>
+    <p class="soft">{page.session ? texts.inLesson : lab.storage === 'memory' ? texts.inMemory : texts.stored}</p>
+    <form class="row" onsubmit={(event) => submit(event, lab)}>
+      <input class="verb" aria-label={texts.field} placeholder={texts.name} maxlength="100" bind:value={wanted} />
+      <button type="submit" class="verb">{texts.take}</button>
+    </form>
+    <Outcome {task} />
+    <ul>
+      {#each named as snapshot (snapshot.id)}
+        {@const { id, name, wallMs } = snapshot}
+        <li>
+          <b>{name}</b> <time class="soft" title={dateText(wallMs)}>{clockText(wallMs)}</time>
+          <div class="row">
+            <button type="button" class="verb" aria-label={texts.restoreNamed(name)} onclick={() => restore(snapshot)}
+              >{texts.restore}</button
+            >
+            {#if mayCompare(views)}
+              <button type="button" class="verb" aria-label={texts.compareNamed(name)} onclick={() => compare(snapshot)}
+                >{texts.compare}</button
+              >
+            {/if}
+            <button type="button" class="verb" aria-label={texts.removeNamed(name)} onclick={() => (doomed = id)}>{texts.remove}</button>
+          </div>
+          {#if doomed === id}
+            <Confirm question={texts.removes(name)} verb={texts.remove} onAnswer={(isSure) => answer(lab, snapshot, isSure)} />
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  </div>
+{/if}
+
+<style>
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    padding-top: 6px;
+    border-top: 1px solid var(--line);
+  }
+</style>

@@ -1,0 +1,28 @@
+<!-- The student's objects as a file for a real cluster. -->
+<script lang="ts">
+  import type { Lab } from '#lab';
+  import { exportObjects } from '#lab/share';
+  import { saveFile } from '../../../components/save-file.ts';
+  import { keepTexts } from '../../../i18n/en/keep.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { Task } from '../../../components/task.svelte.ts';
+  import Outcome from './outcome.svelte';
+
+  const { lab }: { lab: Lab } = $props();
+  const texts = $derived(keepTexts().objects);
+  const task = new Task();
+
+  async function save(): Promise<() => string> {
+    if (lab.time.rate === 0) return () => keepTexts().paused;
+    const { count, yaml } = await exportObjects(lab);
+    if (count === 0) return () => texts.none;
+    const name = `${lab.cluster}.yaml`;
+    saveFile(name, [yaml]);
+    return () => texts.saved(name, count);
+  }
+</script>
+
+<h3>{texts.title}</h3>
+<p class="soft"><Marked text={texts.holds} /></p>
+<button type="button" class="verb" onclick={() => task.run(save, () => keepTexts().reading)}>{texts.save}</button>
+<Outcome {task} />

@@ -1,0 +1,12 @@
+/** Saves a cluster as a download. */
+import type { Lab } from '#lab';
+import { saveFile } from '../../../components/save-file.ts';
+import { keepTexts } from '../../../i18n/en/keep.ts';
+
+/** Gives the sentence that reports the file, which is called after `stem`. */
+export async function saveCluster(lab: Lab, stem: string = lab.cluster): Promise<() => string> {
+  const name = `${stem}.tabernetes`;
+  const file = await lab.save();
+  saveFile(name, [file]);
+  return () => keepTexts().file.saved(name, Math.ceil(file.size / 1024));
+}

@@ -1,0 +1,38 @@
+<!-- How much the browser stores for this site, and whether it may delete that by itself. Not its quota, which Chromium makes up. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { keepTexts } from '../../../i18n/en/keep.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import Outcome from './outcome.svelte';
+
+  /** Measured anew whenever they were listed. */
+  const { clusters }: { clusters: readonly unknown[] } = $props();
+  const MIB = 1024 ** 2;
+  const texts = $derived(keepTexts().storage);
+  const measuring = new Task();
+  const persisting = new Task();
+  /** Only secure contexts have it. */
+  const storage: StorageManager | undefined = navigator.storage;
+  let estimate = $state.raw<StorageEstimate>();
+  let isPersisted = $state(false);
+
+  async function measure(): Promise<undefined> {
+    if (storage) [estimate, isPersisted] = await Promise.all([storage.estimate(), storage.persisted()]);
+  }
+
+  async function persist(): Promise<() => string> {
+    isPersisted = (await storage?.persist()) ?? false;
+    return () => (isPersisted ? texts.granted : texts.refused);
+  }
+
+  $effect(() => {
+    if (clusters) untrack(() => void measuring.run(measure));
+  });
+</script>
+
+<h3>{texts.title}</h3>
+{#if estimate}<p>{texts.used(Math.ceil((estimate.usage ?? 0) / MIB))}</p>{/if}
+<Outcome task={measuring} />
+<p class="soft">{isPersisted ? texts.persisted : texts.mayEvict}</p>
+{#if storage && !isPersisted}<button type="button" class="verb" onclick={() => persisting.run(persist)}>{texts.persist}</button>{/if}
+<Outcome task={persisting} />

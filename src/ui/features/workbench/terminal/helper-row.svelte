@@ -1,0 +1,62 @@
+<!-- Keys that a phone's keyboard lacks. Shown on touch screens and narrow ones; the focus stays in the terminal. -->
+<script lang="ts">
+  import { terminalTexts } from '../../../i18n/en/terminal.ts';
+  import { HELPER_KEYS } from './keys.ts';
+  import type { ShellSession } from './terminal-session.svelte.ts';
+
+  const { session }: { session: ShellSession } = $props();
+
+  function keepFocus(event: PointerEvent): void {
+    event.preventDefault();
+  }
+</script>
+
+<div class="keys" role="group" aria-label={terminalTexts().keys.title}>
+  <button
+    type="button"
+    aria-pressed={session.isControlHeld}
+    onpointerdown={keepFocus}
+    onclick={() => (session.isControlHeld = !session.isControlHeld)}
+  >
+    {terminalTexts().keys.control}
+  </button>
+  {#each HELPER_KEYS as { label, name, data } (name)}
+    <button type="button" aria-label={terminalTexts().keys[name]} onpointerdown={keepFocus} onclick={() => session.type(data)}
+      >{label}</button
+    >
+  {/each}
+</div>
+
+<style>
+  .keys {
+    display: none;
+    gap: 3px;
+    padding: 6px 8px 6px 0;
+    flex: none;
+  }
+  button {
+    flex: 1 1 auto;
+    min-width: 24px;
+    min-height: 36px;
+    border: 1px solid #4a5160;
+    border-radius: var(--radius-small);
+    background: var(--term-bar);
+    color: var(--term-ink);
+    padding: 2px 3px;
+    font-size: 12px;
+  }
+  button[aria-pressed='true'] {
+    background: #33415f;
+    border-color: #8fb1ff;
+  }
+  @media (pointer: coarse) {
+    .keys {
+      display: flex;
+    }
+  }
+  @container page (max-width: 599.98px) {
+    .keys {
+      display: flex;
+    }
+  }
+</style>

@@ -1,0 +1,198 @@
+/** One xterm.js screen, loaded after first paint: its theme from the page's palette, its size from its panel, its text for the transcript. */
+import { FitAddon } from '@xterm/addon-fit';
+import { Unicode11Addon } from '@xterm/addon-unicode11';
+import { Terminal, type ITheme } from '@xterm/xterm';
+import '@xterm/xterm/css/xterm.css';
+import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
+import { APPEARANCE_CHANGED } from '../../../state/preferences/appearance.ts';
+import { meaningOf } from './keys.ts';
+import { ProgramState } from './program-state.ts';
+import { followPrompts, linesOf, type PromptListener } from './prompts.ts';
+import { observeVisibility } from './visibility.ts';
+import { adoptRefusedStyles } from './refused-styles.ts';
+
+const SCROLLBACK_LINES = 5_000;
+const FONT_PX = 13;
+/** Lines that the transcript shows. */
+const TRANSCRIPT_LINES = 500;
+/** Leaves the alternate screen, and does a soft reset. Leaving restores the cursor even on the normal screen, so it's saved first. */
+const RESET_MODES = '\x1b7\x1b[?1049l\x1b[!p';
+
+/** A screen in the page. */
+export interface Screen {
+  readonly size: { readonly columns: number; readonly rows: number };
+  /** Resolves when the text is on screen. */
+  write(data: string): Promise<void>;
+  /** Takes the size of its element and shows its last line; calls back when it has. */
+  showEnd(then: () => void): void;
+  /** Resets the modes of programs that have been ended from outside, and prints a dim note. The scrollback stays. */
+  interrupt(note: string): void;
+  focus(): void;
+  setScreenReaderMode(isOn: boolean): void;
+  setReadonly(isReadonly: boolean): void;
+  /** The newest lines as plain text, wrapped ones joined. */
+  transcript(): string[];
+  close(): void;
+}
+
+/** What a screen tells its owner. */
+interface ScreenListener extends PromptListener {
+  onInput(data: string): void;
+  onResize(columns: number, rows: number): void;
+  onCopyFailed(): void;
+  /** There is more output than fits. */
+  onFull(): void;
+  /** A program such as vim has taken the whole screen, or given it back. */
+  onFullScreen(isFullScreen: boolean): void;
+}
+
+function themeFrom(element: HTMLElement): ITheme {
+  const style = getComputedStyle(element);
+  const value = (name: string): string => style.getPropertyValue(name).trim();
+  return {
+    background: value('--term'),
+    foreground: value('--term-ink'),
+    cursor: value('--term-ink'),
+    cursorAccent: value('--term'),
+    selectionBackground: '#3b4a6b',
+    black: '#3b4150',
+    red: '#f0877b',
+    green: '#8fd0ae',
+    yellow: '#e3b35a',
+    blue: '#7fb4ff',
+    magenta: '#d3a1e8',
+    cyan: '#79cfd8',
+    white: '#d8d6cf',
+    brightBlack: '#9aa2b1',
+    brightRed: '#ffa99f',
+    brightGreen: '#b2e6c9',
+    brightYellow: '#f5cf86',
+    brightBlue: '#abceff',
+    brightMagenta: '#e6c2f5',
+    brightCyan: '#a5e6ec',
+    brightWhite: '#ffffff',
+  };
+}
+
+/** The terminal reckons in pixels of the screen, so it is not drawn larger with the page, but has larger letters. */
+const fontSizeFor = (element: HTMLElement): number => FONT_PX * (Number(getComputedStyle(element).getPropertyValue('--zoom')) || 1);
+
+function textOf(terminal: Terminal): string[] {
+  const { length } = terminal.buffer.active;
+  const lines = linesOf(terminal, length - TRANSCRIPT_LINES, length);
+  while (lines.length > 0 && lines[lines.length - 1] === '') lines.pop();
+  return lines;
+}
+
+/** Keys that mean something to the page come first. */
+function attachKeys(terminal: Terminal, program: ProgramState, listener: ScreenListener): void {
+  let wasEscape = false;
+  terminal.attachCustomKeyEventHandler((event) => {
+    if (event.type !== 'keydown') return true;
+    const meaning = meaningOf(event, terminal.hasSelection(), wasEscape, program.wantsControlV);
+    if (!['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) wasEscape = event.key === 'Escape' && !program.isFullScreen;
+    if (meaning.kind === 'terminal') return true;
+    if (meaning.kind === 'copy') {
+      // Ctrl-Shift-C would open the developer tools.
+      event.preventDefault();
+      navigator.clipboard?.writeText(terminal.getSelection()).then(() => terminal.clearSelection(), listener.onCopyFailed);
+      if (!navigator.clipboard) listener.onCopyFailed();
+    } else if (meaning.kind === 'send') {
+      event.preventDefault();
+      listener.onInput(meaning.data);
+    }
+    return false;
+  });
+}
+
+/**
+ * Makes the browser ask before it closes the tab over an editor's unsaved text, or by Ctrl+W in the terminal. People press that to erase a
+ * word, and a page sees only the Ctrl key of it. Returns a function that removes the guard.
+ */
+function guardTab(element: HTMLElement, program: ProgramState): () => void {
+  const listeners = new AbortController();
+  const options = { capture: true, signal: listeners.signal };
+  let isControlDown = false;
+  for (const type of ['keydown', 'keyup'] as const) element.addEventListener(type, ({ ctrlKey }) => (isControlDown = ctrlKey), options);
+  element.addEventListener('focusout', () => (isControlDown = false), options);
+  addEventListener('beforeunload', (event) => void ((isControlDown || program.hasUnsavedText) && event.preventDefault()), options);
+  return () => listeners.abort();
+}
+
+/** Opens a terminal in an element. */
+export function openScreen(element: HTMLElement, listener: ScreenListener): Screen {
+  const terminal = new Terminal({
+    fontFamily: getComputedStyle(element).getPropertyValue('--mono'),
+    fontSize: fontSizeFor(element),
+    lineHeight: 1.25,
+    cursorBlink: false,
+    scrollback: SCROLLBACK_LINES,
+    theme: themeFrom(element),
+    minimumContrastRatio: 4.5,
+    macOptionIsMeta: true,
+    // The choice of a Unicode version is a proposed API.
+    allowProposedApi: true,
+  });
+  terminal.loadAddon(new Unicode11Addon());
+  terminal.unicode.activeVersion = '11';
+  const fit = new FitAddon();
+  terminal.loadAddon(fit);
+  terminal.open(element);
+  const dropStyles = adoptRefusedStyles(element);
+  const program = new ProgramState(terminal.parser, listener.onFullScreen);
+  attachKeys(terminal, program, listener);
+  followPrompts(terminal, program, listener);
+  terminal.onData((data) => listener.onInput(data));
+  terminal.onResize(({ cols, rows }) => listener.onResize(cols, rows));
+  const fitNow = (): void => {
+    if (element.clientWidth > 0 && element.clientHeight > 0) fit.fit();
+  };
+  const visibility = observeVisibility(element);
+  const resize = createFrameBatch(() => visibility.whenKnown(fitNow));
+  const observer = new ResizeObserver(() => resize.request());
+  observer.observe(element);
+  const follow = (): void => {
+    terminal.options.theme = themeFrom(element);
+    terminal.options.fontSize = fontSizeFor(element);
+    resize.request();
+  };
+  document.addEventListener(APPEARANCE_CHANGED, follow);
+  const removeGuard = guardTab(element, program);
+  fitNow();
+  return {
+    showEnd(then) {
+      visibility.whenKnown(() => {
+        fitNow();
+        terminal.scrollToBottom();
+        then();
+      });
+    },
+    get size() {
+      return { columns: terminal.cols, rows: terminal.rows };
+    },
+    write: (data) =>
+      new Promise((resolve) =>
+        terminal.write(data, () => {
+          if (terminal.buffer.active.baseY > 0) listener.onFull();
+          resolve();
+        }),
+      ),
+    interrupt(note) {
+      const line = note === '' ? '' : `\r\n\x1b[90m${note.replace(/\p{Cc}/gu, ' ')}\x1b[0m`;
+      terminal.write(RESET_MODES + line, () => program.reset());
+    },
+    focus: () => terminal.focus(),
+    setScreenReaderMode: (isOn) => void (terminal.options.screenReaderMode = isOn),
+    setReadonly: (isReadonly) => void (terminal.options.disableStdin = isReadonly),
+    transcript: () => textOf(terminal),
+    close() {
+      observer.disconnect();
+      visibility.close();
+      resize.cancel();
+      document.removeEventListener(APPEARANCE_CHANGED, follow);
+      removeGuard();
+      dropStyles();
+      terminal.dispose();
+    },
+  };
+}

@@ -1,0 +1,147 @@
+<!-- One shell: the screen, or its transcript, and what to say while there is none. -->
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
+  import { getViews } from '../../../state/context.ts';
+  import { terminalTexts } from '../../../i18n/en/terminal.ts';
+  import { textOf } from '../../../i18n/text-of.ts';
+  import { machineOfRole } from '../../../model/machine-rows.ts';
+  import { stateStyle } from '../../../model/state-styles.ts';
+  import HelperRow from './helper-row.svelte';
+  import { ShellSession } from './terminal-session.svelte.ts';
+  import Transcript from './transcript.svelte';
+  import FailureText from '../../../components/failure-text.svelte';
+
+  interface Props {
+    isShown: boolean;
+    isFirst: boolean;
+    /** Its cluster is not the one in front. */
+    isAside?: boolean;
+    title: string;
+    firstLine?: string;
+    /** A panel has taken its place in the dock. */
+    isCovered?: boolean;
+    onFocus?: () => void;
+  }
+  const { isShown, isFirst, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
+  const views = getViews();
+  const { lab, page, terminals, parameters } = views;
+  const session = new ShellSession(lab.undo, async (request, command) =>
+    (await import('../workspace/terminal-requests.ts')).serveRequest(views, request, command),
+  );
+  const texts = $derived(terminalTexts());
+  let shell = $state<HTMLElement>();
+  const pagePx = (): number => shell?.closest('#page')?.clientHeight ?? 0;
+  const station = $derived(machineOfRole(lab.machines.values(), 'workstation'));
+  const isReachable = $derived(station?.state === 'running' || station?.state === 'frozen' || station?.state === 'stuck');
+  const waiting = $derived.by(() => {
+    if (lab.phase === 'failed' && !lab.lab) return texts.station.none(lab.problem);
+    if (!station) return texts.station.notYet;
+    if (isReachable) return '';
+    const { label, tone } = stateStyle(station.state);
+    return tone === 'waiting' ? texts.station.booting : texts.station.off(label);
+  });
+
+  /** The machines are started first: they take longer than the screen. */
+  const isScreenDue = $derived(lab.phase !== 'starting');
+  const screen: Attachment<HTMLElement> = (element) => {
+    if (!isScreenDue) return;
+    void session.load(element, parameters.readonly, {
+      onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
+      // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
+      onFull: () =>
+        page.current !== 'files' && (terminals.aside.length === 0 || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
+      onStart: (command) => isAside || terminals.listener?.onStart(command),
+      onEnd: (command) => isAside || terminals.listener?.onEnd(command),
+    });
+  };
+
+  function openAgain(): void {
+    if (lab.lab) void session.open(lab.lab);
+    session.focus();
+  }
+
+  /** Until the page shows its cluster again, and the workstation has resumed. */
+  let isAway = false;
+  let otherSpec: unknown;
+  $effect(() => {
+    if (isAside) otherSpec = lab.spec;
+    isAway = isAside || (isAway && (lab.spec === otherSpec || !station || station.state === 'booting'));
+    // During a restore, the view still shows the old workstation.
+    if (isAway || lab.isRestoring) return;
+    if (isReachable && session.state === 'waiting' && lab.lab) void session.open(lab.lab);
+    if (!isReachable && session.state === 'open') session.end(() => terminalTexts().station.gone);
+    if (!isReachable) session.awaitWorkstation();
+  });
+  $effect(() => {
+    if (!isShown || isCovered || session.state === 'loading' || !terminals.isKeyboardWanted) return;
+    terminals.isKeyboardWanted = false;
+    if (terminals.isTranscript) shell?.querySelector('input')?.focus();
+    else session.focus();
+  });
+  $effect(() => session.setScreenReaderMode(terminals.isScreenReaderMode && session.state !== 'loading'));
+  $effect(() => session.read(terminals.isTranscript && isShown));
+  $effect(() => {
+    if (isFirst && session.state === 'open' && lab.phase === 'ready' && terminals.waitingLines.length > 0) {
+      session.typeLines(terminals.takeLines());
+    }
+  });
+  $effect(() => {
+    if (session.state === 'open') untrack(() => firstLine && session.type(`${firstLine}\r`));
+  });
+  $effect(() => {
+    if (isShown) terminals.front = session;
+  });
+  $effect(() => (isShown && session.isFullScreen ? untrack(() => terminals.fitProgram(pagePx())) : undefined));
+  $effect(() => lab.lab?.on('restore', (snapshot) => isAside || session.noteRestore(lab.undo.loaded?.restoreText(snapshot) ?? '')));
+  onDestroy(() => session.close());
+</script>
+
+<div class="shell" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus}>
+  {#if waiting !== ''}
+    <p>{waiting}</p>
+  {:else if station?.state === 'stuck'}
+    <p>{texts.station.stuck}</p>
+  {:else if session.state === 'loading'}
+    <p>{texts.loading}</p>
+  {:else if session.state === 'ended' || session.state === 'failed'}
+    <p role="status">
+      <FailureText text={textOf(session.problem)} /> <button type="button" onclick={openAgain}>{texts.openAgain}</button>
+    </p>
+  {/if}
+  <div class="screen" class:hidden={terminals.isTranscript} {@attach screen}></div>
+  {#if terminals.isTranscript && !isAside}<Transcript {session} {title} />{/if}
+  {#if !parameters.readonly}<HelperRow {session} />{/if}
+</div>
+
+<style>
+  .shell {
+    flex: 1;
+    min-height: 0;
+    display: flex;
+    flex-direction: column;
+    padding: 6px 4px 0 14px;
+  }
+  .screen {
+    /* Its letters grow, see screen.ts. */
+    zoom: calc(1 / var(--zoom));
+    flex: 1;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .hidden {
+    display: none;
+  }
+  p {
+    color: var(--term-soft);
+    font: 13px / 1.5 var(--mono);
+    padding-bottom: 6px;
+  }
+  p button {
+    border: 1px solid var(--term-soft);
+    border-radius: var(--radius-small);
+    background: none;
+    padding: 2px 8px;
+    min-height: 24px;
+  }
+</style>

@@ -1,0 +1,225 @@
+/** One shell of the workstation on one screen: opened when both are there, ended with its machine, opened again on request. */
+import type { Lab, pageRequests, TerminalSession as LabTerminal } from '#lab';
+import { terminalTexts } from '../../../i18n/en/terminal.ts';
+import { reasonOf } from '../../../i18n/reason-of.ts';
+import type { Translatable } from '../../../i18n/text-of.ts';
+import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
+import type { LazyUndo } from '../../../state/undo/lazy-undo.svelte.ts';
+import type { TypedCommands } from '../../../state/undo/typed-commands.svelte.ts';
+import type { CommandListener, CommandTracker, ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
+import { withControl } from './keys.ts';
+import type { Screen } from './screen.ts';
+
+/** Once this many characters are waiting for a shell to open, further keys are dropped. */
+const TYPED_AHEAD_MAX = 1_000_000;
+/** A shell turns bracketed paste on at each prompt. */
+const PROMPT_START = '\x1b[?2004h';
+
+/** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
+type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
+
+/** A tab's shell. */
+export class ShellSession {
+  /** loading: no screen yet; waiting: no shell yet; open; ended: by exit or with its machine; failed: could not be opened. */
+  state = $state<'loading' | 'waiting' | 'open' | 'ended' | 'failed'>('loading');
+  problem = $state<Translatable>('');
+  lines = $state.raw<readonly string[]>([]);
+  /** The helper row's Ctrl waits for its letter. */
+  isControlHeld = $state(false);
+  /** A program such as vim has the whole screen. */
+  isFullScreen = $state(false);
+  /** It's loaded with the screen. */
+  tracker = $state.raw<CommandTracker>();
+  #screen: Screen | undefined;
+  #terminal: LabTerminal | undefined;
+  /** Every key passes through it, so that a snapshot can come before each command. */
+  #commands: TypedCommands | undefined;
+  readonly #undo: LazyUndo;
+  readonly #serve: RequestServer;
+  #command = new AbortController();
+  #isClosed = false;
+  #isRead = false;
+  #typedAhead = '';
+  #waitingLines: string[] = [];
+  #hasPrompted = false;
+  /** Counts openings: what an older shell still says is nobody's business. */
+  #opening = 0;
+  readonly #batch = createFrameBatch(() => {
+    if (this.#isRead && this.#screen) this.lines = this.#screen.transcript();
+  });
+
+  constructor(undo: LazyUndo, serve: RequestServer) {
+    this.#serve = serve;
+    this.#undo = undo;
+  }
+
+  /** Makes the screen. */
+  async load(
+    element: HTMLElement,
+    isReadonly: boolean,
+    listener: CommandListener & { onCopyFailed(): void; onFull(): void },
+  ): Promise<void> {
+    try {
+      const [{ openScreen }, { TypedCommands }, { CommandTracker }] = await Promise.all([
+        import('./screen.ts'),
+        import('../../../state/undo/typed-commands.svelte.ts'),
+        import('../../../state/terminals/command-tracker.svelte.ts'),
+      ]);
+      this.tracker = new CommandTracker(listener, createFrameBatch);
+      const commands = (this.#commands = new TypedCommands(this.#undo, (keys) => this.#terminal?.write(keys)));
+      const screen = openScreen(element, {
+        onPrompt: () => {
+          this.#endCommand();
+          commands.onPrompt();
+        },
+        onLine: (line, isContinuation) => commands.onLine(line, isContinuation),
+        onInput: (data) => this.type(data),
+        onResize: (columns, rows) => this.#terminal?.resize(columns, rows),
+        onCopyFailed: listener.onCopyFailed,
+        onFull: listener.onFull,
+        onFullScreen: (isFullScreen) => (this.isFullScreen = isFullScreen),
+      });
+      if (this.#isClosed) return screen.close();
+      screen.setReadonly(isReadonly);
+      this.#screen = screen;
+      this.state = 'waiting';
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  /** Opens a shell in it. */
+  async open(lab: Lab): Promise<void> {
+    const screen = this.#screen;
+    if (!screen || this.state === 'open') return;
+    const opening = ++this.#opening;
+    this.state = 'open';
+    this.problem = '';
+    // A new shell begins on a line of its own.
+    if (opening > 1) await screen.write('\r\n');
+    const show = async (data: string): Promise<void> => {
+      if (this.#isClosed || opening !== this.#opening) return;
+      await screen.write(data);
+      this.tracker?.read(data);
+      if (data.includes(PROMPT_START) && !this.tracker?.current) this.#typeNextLine();
+      this.#batch.request();
+    };
+    try {
+      const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalTexts().ended(exitCode), opening), {
+        marks: true,
+        onRequest: (request) => this.#serve(request, this.#command.signal).catch((error: unknown) => ({ error: reasonOf(error) })),
+      });
+      if (this.#isClosed || opening !== this.#opening) return terminal.close();
+      this.#terminal = terminal;
+      terminal.resize(screen.size.columns, screen.size.rows);
+      if (this.#typedAhead !== '') this.#commands?.type(this.#typedAhead);
+      this.#typedAhead = '';
+    } catch (error) {
+      if (opening === this.#opening) this.#fail(error);
+    }
+  }
+
+  /** The shell is gone: by itself, or with the workstation. */
+  end(reason: Translatable, opening = this.#opening): void {
+    if (opening !== this.#opening || this.state !== 'open') return;
+    this.#opening++;
+    this.#terminal = undefined;
+    this.#waitingLines = [];
+    this.#endCommand();
+    this.#commands?.interrupt();
+    this.tracker?.reset();
+    this.#screen?.interrupt('');
+    this.state = 'ended';
+    this.problem = reason;
+  }
+
+  /** A shell that has ended, has failed or is still opening gets a new try when the workstation is back. */
+  awaitWorkstation(): void {
+    if (!this.#screen || this.#terminal || this.state === 'waiting') return;
+    this.#opening++;
+    this.state = 'waiting';
+  }
+
+  /** A restore has ended whatever ran here. The lab reconnects an open shell by itself. */
+  noteRestore(note: string): void {
+    if (this.state !== 'ended') this.awaitWorkstation();
+    this.#waitingLines = [];
+    this.#endCommand();
+    this.#commands?.interrupt();
+    this.#screen?.interrupt(note);
+  }
+
+  /** Letters from keyboard, helper row or transcript. */
+  type(data: string): void {
+    const held = this.isControlHeld;
+    this.isControlHeld = false;
+    this.#send(held ? withControl(data) : data);
+  }
+
+  /** Types one line at each of the shell's prompts, so that a command that reads its input doesn't take the next lines. */
+  typeLines(lines: readonly string[]): void {
+    const isIdle = this.#hasPrompted && this.#waitingLines.length === 0;
+    this.#waitingLines.push(...lines);
+    if (isIdle) this.#typeNextLine();
+  }
+
+  #typeNextLine(): void {
+    this.#hasPrompted = true;
+    const line = this.#waitingLines.shift();
+    if (line !== undefined) this.#send(`${line}\r`);
+  }
+
+  #send(keys: string): void {
+    const isOpening = this.#opening <= 1 || this.state === 'open';
+    if (this.#terminal) this.#commands?.type(keys);
+    else if (isOpening && this.#typedAhead.length < TYPED_AHEAD_MAX) this.#typedAhead += keys;
+  }
+
+  /** Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. */
+  run(line: string): ShellCommand | undefined {
+    const cut = this.tracker?.status === 'ready' ? '' : '\x05\x15';
+    const command = this.tracker?.expect(line);
+    // The screen may have just come into view, and the shell wraps by the width that it knows.
+    this.#screen?.showEnd(() => this.#send(`${cut}\x1b[200~${line.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`));
+    return command;
+  }
+
+  /** Presses Ctrl+C. */
+  interrupt(): void {
+    this.#commands?.type('\x03');
+  }
+
+  focus(): void {
+    this.#screen?.focus();
+  }
+
+  setScreenReaderMode(isOn: boolean): void {
+    this.#screen?.setScreenReaderMode(isOn);
+  }
+
+  /** The transcript is looked at, or no longer. */
+  read(isRead: boolean): void {
+    this.#isRead = isRead;
+    if (isRead) this.#batch.request();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#batch.cancel();
+    this.#endCommand();
+    this.tracker?.reset();
+    this.#commands?.interrupt();
+    this.#terminal?.close();
+    this.#screen?.close();
+  }
+
+  #endCommand(): void {
+    this.#command.abort();
+    this.#command = new AbortController();
+  }
+
+  #fail(error: unknown): void {
+    this.state = 'failed';
+    this.problem = () => reasonOf(error);
+  }
+}

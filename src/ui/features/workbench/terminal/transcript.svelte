@@ -1,0 +1,67 @@
+<!-- The terminal as plain text with an input line: for screen readers, for selecting and for printing. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { terminalTexts } from '../../../i18n/en/terminal.ts';
+  import { followEnd } from '../../../components/follow-end.svelte.ts';
+  import type { ShellSession } from './terminal-session.svelte.ts';
+
+  const { session, title }: { session: ShellSession; title: string } = $props();
+  const { parameters } = getViews();
+  const texts = $derived(terminalTexts().transcript);
+  let line = $state('');
+
+  function send(event: SubmitEvent): void {
+    event.preventDefault();
+    session.type(`${line}\r`);
+    line = '';
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
+<div class="log" role="log" aria-label={texts.of(title)} tabindex="0" {@attach followEnd(() => session.lines)}>
+  {#each session.lines as text, index (index)}<div>{text === '' ? '\u00a0' : text}</div>{/each}
+</div>
+{#if !parameters.readonly}
+  <form onsubmit={send}>
+    <label for="command-{title}">{texts.command}</label>
+    <input id="command-{title}" bind:value={line} autocomplete="off" autocapitalize="off" spellcheck="false" />
+    <button type="submit" disabled={session.state !== 'open'}>{texts.run}</button>
+    <button type="button" disabled={session.state !== 'open'} onclick={() => session.type('\u0003')}>{texts.interrupt}</button>
+  </form>
+{/if}
+
+<style>
+  .log {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    font: 13px / 1.5 var(--mono);
+    /* Tables keep their columns, also on a phone. */
+    white-space: pre;
+    display: flex;
+    flex-direction: column;
+  }
+  form {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    padding: 6px 10px 6px 0;
+    font-size: var(--text-small);
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    border: 1px solid var(--term-soft);
+    border-radius: var(--radius-small);
+    background: var(--term-bar);
+    padding: 3px 8px;
+    font-family: var(--mono);
+  }
+  form button {
+    border: 1px solid var(--term-soft);
+    border-radius: var(--radius-small);
+    background: none;
+    padding: 3px 10px;
+    min-height: 26px;
+  }
+</style>

@@ -1,0 +1,17 @@
+<!-- The same in the terminal: types a line into it and shows it. Absent where there is no terminal, or nothing may be done. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+
+  const { line, text, isButton = false }: { line: string; text: string; isButton?: boolean } = $props();
+  const { page, terminals, parameters } = getViews();
+
+  function type(): void {
+    terminals.waitingLines = [line];
+    terminals.show();
+    page.isTerminalShown = true;
+  }
+</script>
+
+{#if !parameters.readonly && parameters.panels.includes('terminal')}
+  <button type="button" class={isButton ? 'verb' : 'link'} title={line} onclick={type}>{text}</button>
+{/if}

@@ -1,0 +1,114 @@
+<!-- What applying a file would change, and then what kubectl printed. A diff takes the editor's place, and a message goes below it. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import DiffView from '../editor/diff-view.svelte';
+  import { workspaceTexts } from '../../../i18n/en/workspace.ts';
+  import type { ApplyReview } from './apply.svelte.ts';
+
+  /** `isCurrent` means that the tab still has the text that was checked. */
+  const { review, isCurrent, onClose }: { review: ApplyReview; isCurrent: boolean; onClose: () => void } = $props();
+  const { lab } = getViews();
+  const texts = $derived(workspaceTexts().review);
+  const { phase, diffs, output } = $derived(review);
+  const isWaiting = $derived(phase === 'checking' || phase === 'applying');
+  const isError = $derived(phase === 'refused' || phase === 'failed');
+  /** A dry run doesn't create the namespace or the CRD that a later object in the same file needs. */
+  const mayWorkAnyway = $derived(
+    isCurrent &&
+      phase === 'refused' &&
+      /^kind: (Namespace|CustomResourceDefinition)\b|^resources:/m.test(review.text) &&
+      /not found|no matches for kind/.test(output),
+  );
+  const heading = $derived(phase === 'ready' ? texts.ready(diffs.length) : texts[phase]);
+  let element: HTMLElement;
+
+  $effect(() => {
+    if (phase !== 'applying') element.querySelector<HTMLElement>('button')?.focus();
+  });
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape closes it from any of its buttons) -->
+<div
+  class="review"
+  class:has-diff={phase === 'ready' && diffs.length > 0}
+  role="group"
+  aria-label={texts.label}
+  bind:this={element}
+  onkeydown={({ key }) => key === 'Escape' && onClose()}
+>
+  <div class="head">
+    <p role="status" class:bad={isError}>
+      <strong>{heading}</strong>
+      {#if isWaiting && lab.clock.status.rate === 0}{workspaceTexts().paused}{:else}<code class="soft">{review.command}</code>{/if}
+    </p>
+    {#if phase === 'ready' || phase === 'applying'}
+      <button type="button" class="verb main" onclick={() => review.apply()}>{texts.confirm}</button>
+    {/if}
+    <button type="button" class="verb" onclick={onClose}
+      >{phase === 'ready' || phase === 'checking' ? workspaceTexts().cancel : texts.close}</button
+    >
+    {#if mayWorkAnyway}<button type="button" class="verb" onclick={() => review.apply()}>{texts.anyway}</button>{/if}
+  </div>
+  {#if output || (phase === 'ready' && diffs.length > 0)}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
+    <div class="body" tabindex="0" role="group" aria-label={texts.details}>
+      {#if output}<pre role={isError ? 'alert' : undefined}>{output.trimEnd()}</pre>{/if}
+      {#if mayWorkAnyway}<p class="soft">{texts.dryRunLimit}</p>{/if}
+      {#each phase === 'ready' ? diffs : [] as { title, isNew, lines }, at (at)}
+        <h2>{isNew ? texts.created(title) : texts.changed(title)}</h2>
+        <div><DiffView patch={lines} /></div>
+      {/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .review {
+    flex: none;
+    display: flex;
+    flex-direction: column;
+    max-height: 55%;
+    border-top: 1px solid var(--line);
+    background: var(--bg);
+  }
+  .has-diff {
+    position: absolute;
+    inset: 0;
+    max-height: none;
+    border: 0;
+  }
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s2) 14px;
+  }
+  .head p {
+    flex: 1 1 300px;
+    overflow-wrap: anywhere;
+  }
+  .bad {
+    color: var(--bad);
+  }
+  .body {
+    display: grid;
+    align-content: start;
+    gap: var(--s1);
+    min-height: 0;
+    padding: 0 14px var(--s2);
+    overflow: auto;
+    outline-offset: -2px;
+  }
+  h2 {
+    font-size: var(--text);
+    overflow-wrap: anywhere;
+  }
+  pre,
+  code {
+    margin: 0;
+    font: 12.5px / 1.5 var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

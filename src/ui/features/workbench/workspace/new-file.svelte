@@ -1,0 +1,74 @@
+<!-- Asks for the name of a new file. The file is created when its tab is first saved. -->
+<script lang="ts">
+  import { workspaceTexts } from '../../../i18n/en/workspace.ts';
+  import { Task } from '../../../components/task.svelte.ts';
+  import type { OpenFiles } from './open-files.svelte.ts';
+
+  const { files, onClose }: { files: OpenFiles; onClose: () => void } = $props();
+  const texts = $derived(workspaceTexts());
+  const task = new Task();
+  let name = $state('');
+
+  const create = (): Promise<void> =>
+    task.run(async () => {
+      if (/(^|\/)$/.test(name.trim())) throw new Error(texts.newFile.needsName);
+      await files.open(name.trim());
+      onClose();
+    });
+
+  function cancel(): void {
+    if (files.active) files.show(files.active, true);
+    else files.element?.focus();
+    onClose();
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
+    event.preventDefault();
+    if (event.key === 'Enter') void create();
+    else cancel();
+  }
+</script>
+
+<div class="new-file">
+  <label>
+    {texts.newFile.name}
+    <input
+      bind:value={name}
+      placeholder={texts.newFile.example}
+      autocapitalize="off"
+      autocomplete="off"
+      spellcheck="false"
+      {onkeydown}
+      {@attach (input) => input.focus()}
+    />
+  </label>
+  <button type="button" class="verb main" onclick={create}>{texts.newFile.create}</button>
+  <button type="button" class="verb" onclick={cancel}>{texts.cancel}</button>
+  {#if task.error}<p role="alert">{task.errorText}</p>{/if}
+</div>
+
+<style>
+  .new-file,
+  label {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+  }
+  .new-file {
+    padding: var(--s2) 14px;
+    border-bottom: 1px solid var(--line);
+  }
+  input {
+    min-height: 28px;
+    padding: 0 var(--s2);
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+    font-family: var(--mono);
+  }
+  p {
+    color: var(--bad);
+  }
+</style>

@@ -1,0 +1,252 @@
+/** The editor's tabs. They outlive the components that show them, so changing the view loses nothing. */
+import { untrack } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
+import type { Lab } from '#lab';
+import type { Views } from '../../../state/context.ts';
+import { workspaceTexts } from '../../../i18n/en/workspace.ts';
+import { HOME, Tab, type FileSource } from './tab.svelte.ts';
+import type { WaitingProgram } from './waiting-program.ts';
+
+const TABS_MAX = 20;
+const FILE_MEBIBYTES_MAX = 2;
+
+/** Takes a path as `lab.files` does. */
+function absolutePath(path: string): string {
+  const parts: string[] = [];
+  for (const part of (path.startsWith('/') ? path : `${HOME}/${path.replace(/^~(?=\/|$)/, '')}`).split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `/${parts.join('/')}`;
+}
+
+/** An exam's task gets a new session at each visit, so its tabs belong to this key instead. */
+const examTaskKey = (startedMs: number, id: string): string => `${startedMs}/${id}`;
+
+/** The tabs of one page. */
+export class OpenFiles {
+  #all = $state.raw<readonly Tab[]>([]);
+  #chosen = $state.raw<Tab>();
+  /** The tab whose editor takes the keyboard as soon as it's on the screen. */
+  focused = $state.raw<Tab>();
+  /** The workspace's element, while it's mounted. */
+  element: HTMLElement | undefined;
+  /** The programs that wait for a tab, by the ID in their requests. */
+  readonly edits = new SvelteMap<string, { readonly tab: Tab; readonly program: WaitingProgram }>();
+  readonly #views: Views;
+
+  constructor(views: Views) {
+    this.#views = views;
+    // Even a root's effects stop with the component that creates it, and a microtask runs outside of any component.
+    void Promise.resolve().then(() => this.#startEffects());
+  }
+
+  #startEffects(): void {
+    const { lab, page } = this.#views;
+    $effect.root(() => {
+      $effect(() => (lab.lab && this.#all.length > 0 ? this.#follow(lab.lab) : undefined));
+      $effect(() => {
+        const alive = [this.#lesson, ...this.#examTasks];
+        untrack(() => this.#all.filter(({ lesson }) => lesson && !alive.includes(lesson)).forEach((tab) => this.detach(tab)));
+      });
+      $effect(() => void (page.editorTabs = this.tabs.length));
+      $effect(() => {
+        if (!this.#all.some(({ isDirty }) => isDirty)) return;
+        const confirmLeaving = (event: Event): void => event.preventDefault();
+        addEventListener('beforeunload', confirmLeaving);
+        return () => removeEventListener('beforeunload', confirmLeaving);
+      });
+    });
+  }
+
+  /** The tabs of the cluster in front, and drafts that have no cluster. It's no `$derived`, which would end with its first component. */
+  get tabs(): readonly Tab[] {
+    return this.#all.filter(({ lesson, source }) => (!source && !lesson) || lesson === this.#lesson);
+  }
+
+  get active(): Tab | undefined {
+    const { tabs } = this;
+    return tabs.find((tab) => tab === this.#chosen) ?? tabs.at(-1);
+  }
+
+  /** The files with unsaved changes in the running exam. Tasks count from 1. */
+  get examDrafts(): readonly { readonly name: string; readonly task: number }[] {
+    return this.#examTasks.flatMap((key, at) =>
+      this.#all.filter(({ lesson, isDirty }) => lesson === key && isDirty).map(({ name }) => ({ name, task: at + 1 })),
+    );
+  }
+
+  get #lesson(): Tab['lesson'] {
+    const { task, session, course } = this.#views.page;
+    const exam = task?.isExam && course?.exam.running;
+    return exam ? examTaskKey(exam.startedMs, task.task.id) : session;
+  }
+
+  /** The keys of the tasks that the user can still return to. */
+  get #examTasks(): readonly Tab['lesson'][] {
+    const { page } = this.#views;
+    void page.courseChanges;
+    const exam = page.course?.exam.running;
+    return exam && exam.endedMs === undefined ? exam.items.map(({ id }) => examTaskKey(exam.startedMs, id)) : [];
+  }
+
+  get #files(): Lab['files'] {
+    const { lab } = this.#views.lab;
+    if (!lab) throw new Error(workspaceTexts().noCluster);
+    return lab.files;
+  }
+
+  /** Opens a file of the workstation, which doesn't have to exist yet. Rejects with a sentence for the user. */
+  async open(given: string): Promise<void> {
+    const path = absolutePath(given);
+    const bytes = await this.#read(path);
+    const tab = this.tabs.find((each) => each.path === path && each.machine === undefined) ?? new Tab(path, undefined);
+    const { undo } = this.#views.lab;
+    const label = (): string => workspaceTexts().saveStep(tab.name);
+    this.attach(tab, bytes, {
+      read: () => this.#read(tab.path),
+      write: (data) => undo.run(label, () => this.#files.write(tab.path, data)),
+    });
+  }
+
+  /** Shows a new tab, or one whose file has been opened again. */
+  attach(tab: Tab, bytes: Uint8Array | undefined, source: FileSource): void {
+    if (!this.#all.includes(tab)) {
+      if (this.tabs.length >= TABS_MAX) this.#makeRoom();
+      this.#all = [...this.#all, tab];
+    }
+    [tab.source, tab.lesson] = [source, this.#lesson];
+    tab.update(bytes);
+    this.show(tab, true);
+  }
+
+  show(tab: Tab, takesFocus: boolean): void {
+    this.#chosen = tab;
+    if (takesFocus) this.focused = tab;
+  }
+
+  /** Puts the editor above the terminal. */
+  reveal(): void {
+    const { page, terminals } = this.#views;
+    page.showEditor();
+    terminals.fitBelowEditor();
+  }
+
+  /** Closes a tab, or asks first if it has unsaved changes. */
+  close(tab: Tab): void {
+    if (!tab.isDirty) return this.discard(tab);
+    tab.isClosing = true;
+    this.show(tab, false);
+  }
+
+  async saveAndClose(tab: Tab): Promise<void> {
+    tab.isClosing = false;
+    const hasNothingToSave = !tab.isDirty && tab.exists;
+    if (hasNothingToSave || (await tab.save())) this.close(tab);
+  }
+
+  /** Closes a tab without asking. */
+  discard(tab: Tab): void {
+    const { page, terminals } = this.#views;
+    const { tabs, active } = this;
+    tab.source?.release?.();
+    tab.source = undefined;
+    this.#all = this.#all.filter((each) => each !== tab);
+    if (tab !== active) return;
+    this.#chosen = tabs[tabs.indexOf(tab) - 1] ?? this.tabs[0];
+    if (tab.machine === undefined && this.#chosen) return this.show(this.#chosen, true);
+    if (tab.machine === undefined && !page.isEditorInFront) return this.element?.focus();
+    // The user came from the terminal, and continues there.
+    const wasInView = Boolean(this.element?.offsetHeight);
+    if (!this.#chosen) page.isEditorInFront = false;
+    if (!wasInView) return;
+    page.isTerminalShown = page.widthPx < 600;
+    terminals.focus();
+  }
+
+  /** The tab's file is out of reach. The tab stays if it has unsaved changes, and a waiting program fails. */
+  detach(tab: Tab): void {
+    tab.source?.release?.(workspaceTexts().terminal.interrupted);
+    tab.source = undefined;
+    if (!this.#examTasks.includes(tab.lesson)) tab.lesson = undefined;
+    if (!tab.isDirty) this.discard(tab);
+  }
+
+  /** Writes a detached tab's text to a new file in the home directory, and opens that file in its place. */
+  saveCopy(tab: Tab): Promise<void> {
+    return tab.task.run(async () => {
+      const taken = (await this.#files.list()).map(({ name }) => name);
+      let name = tab.name;
+      for (let copy = 2; taken.includes(name); copy++) name = tab.name.replace(/(?<=.)(?=\.[^.]*$)|$/, `-${copy}`);
+      await this.#views.lab.undo.run(
+        () => workspaceTexts().saveStep(name),
+        () => this.#files.write(name, tab.bytes),
+      );
+      await this.open(name);
+      this.discard(tab);
+    });
+  }
+
+  /** A file or folder has been moved, and its tabs follow it. */
+  followRename(from: string, to: string): void {
+    const [old, fresh] = [absolutePath(from), absolutePath(to)];
+    for (const tab of this.tabs)
+      if (tab.machine === undefined && `${tab.path}/`.startsWith(`${old}/`)) tab.path = fresh + tab.path.slice(old.length);
+    this.refresh();
+  }
+
+  /** Looks for changes that were made outside the editor. It does nothing while the workspace isn't mounted. */
+  refresh(): void {
+    if (!this.element) return;
+    for (const tab of this.tabs) if (!tab.task.isBusy) void this.#refreshTab(tab);
+  }
+
+  async #refreshTab(tab: Tab): Promise<void> {
+    const { source, path } = tab;
+    if (!source) return;
+    try {
+      const bytes = await source.read();
+      if (this.tabs.includes(tab) && tab.path === path && !tab.task.isBusy) tab.update(bytes);
+    } catch (error) {
+      // A restore replaces the workstation, and the tabs are refreshed after it.
+      if (!this.#views.lab.isRestoring) tab.readError = error;
+    }
+  }
+
+  async #read(path: string): Promise<Uint8Array | undefined> {
+    const entry = await this.#files.stat(path);
+    if (entry?.type === 'directory') throw new Error(workspaceTexts().isFolder(entry.name));
+    if (entry && entry.size > FILE_MEBIBYTES_MAX * 1024 ** 2) throw new Error(workspaceTexts().tooLarge(entry.name, FILE_MEBIBYTES_MAX));
+    return entry && this.#files.read(path);
+  }
+
+  #makeRoom(): void {
+    const oldest = this.tabs.find((tab) => !tab.isDirty && tab.machine === undefined);
+    if (!oldest) throw new Error(workspaceTexts().tooManyTabs(TABS_MAX));
+    this.#all = this.#all.filter((tab) => tab !== oldest);
+  }
+
+  #follow(lab: Lab): () => void {
+    const subscriptions = [
+      lab.on('change', () => this.refresh()),
+      lab.on('cluster', () => void Promise.allSettled([Promise.resolve().then(() => lab.ready)]).then(() => this.refresh())),
+      lab.on('machine', ({ name, state }) => {
+        if (name === 'workstation' && state === 'running' && this.tabs.some(({ readError }) => readError)) this.refresh();
+        if (this.#views.lab.isRestoring || !['off', 'down', 'booting'].includes(state)) return;
+        for (const tab of this.tabs.filter(({ machine, source }) => machine === name && source)) {
+          this.#views.lab.notify(() => workspaceTexts().machineOff(name, tab.name));
+          this.detach(tab);
+        }
+      }),
+    ];
+    return () => subscriptions.forEach((unsubscribe) => unsubscribe());
+  }
+}
+
+export function openFilesOf(views: Views): OpenFiles {
+  const { page } = views;
+  return page.openFiles instanceof OpenFiles ? page.openFiles : (page.openFiles = new OpenFiles(views));
+}
+
+/** Opens a file of the workstation in a tab, or shows the tab that it already has. Rejects with a sentence for the user. */
+export const openFile = (views: Views, path: string): Promise<void> => openFilesOf(views).open(path);

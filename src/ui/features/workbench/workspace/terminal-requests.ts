@@ -1,0 +1,49 @@
+/** Serves the requests of `edit` and `download` in the page's terminals. */
+import type { pageRequests } from '#lab';
+import type { Views } from '../../../state/context.ts';
+import { saveFile } from '../../../components/save-file.ts';
+import { workspaceTexts } from '../../../i18n/en/workspace.ts';
+import { openFilesOf } from './open-files.svelte.ts';
+import { Tab } from './tab.svelte.ts';
+import { WaitingProgram } from './waiting-program.ts';
+
+function startEdit(views: Views, { id, machine, path, content }: pageRequests.EditedFile, command: AbortSignal): void {
+  const files = openFilesOf(views);
+  const program = new WaitingProgram(() => views.lab.clock.status.rate === 0);
+  // Running the command again continues with the changes that it left unsaved.
+  const tab = files.tabs.find((each) => !each.source && each.machine === machine && each.path === path) ?? new Tab(path, machine);
+  files.attach(tab, content, program);
+  files.reveal();
+  files.edits.set(id, { tab, program });
+  command.addEventListener('abort', () => {
+    files.edits.delete(id);
+    if (tab.source === program) files.detach(tab);
+  });
+}
+
+/** A link can type commands, so a download that doesn't follow a key press or a click needs the user's consent. */
+function download(name: string, data: Uint8Array): pageRequests.Reply {
+  if (!navigator.userActivation?.isActive && !confirm(workspaceTexts().confirmDownload(name)))
+    return { error: workspaceTexts().terminal.canceled };
+  saveFile(name, [new Uint8Array(data)]);
+  return {};
+}
+
+/** `command` aborts when the shell's command has ended, however that happened. That's how the page learns that a program was killed. */
+export async function serveRequest(views: Views, request: pageRequests.Request, command: AbortSignal): Promise<pageRequests.Reply> {
+  if (request.kind === 'download') return download(request.name, request.data);
+  const files = openFilesOf(views);
+  if (request.kind === 'open') {
+    await files.open(request.path);
+    files.reveal();
+    return {};
+  }
+  if (command.aborted) return { error: workspaceTexts().terminal.interrupted };
+  const { id, content } = request.file;
+  if (request.kind === 'edit' && !files.edits.has(id)) startEdit(views, request.file, command);
+  const edit = files.edits.get(id);
+  if (!edit) return {};
+  edit.program.content = content;
+  if (edit.tab.source === edit.program) edit.tab.update(content);
+  return request.kind === 'edit' ? edit.program.wait(request.saveError) : {};
+}

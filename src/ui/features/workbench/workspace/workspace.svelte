@@ -1,0 +1,112 @@
+<!-- The editor with its tabs. It fills its parent: the Files view, or the stage after `edit` in the terminal. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { workspaceTexts } from '../../../i18n/en/workspace.ts';
+  import { isManifest } from './apply.svelte.ts';
+  import FilePane from './file-pane.svelte';
+  import FileTabs from './file-tabs.svelte';
+  import NewFile from './new-file.svelte';
+  import { openFilesOf } from './open-files.svelte.ts';
+  import type { Tab } from './tab.svelte.ts';
+
+  const views = getViews();
+  const { page, terminals, parameters } = views;
+  const files = openFilesOf(views);
+  const texts = $derived(workspaceTexts());
+  const tab = $derived(files.active);
+  const canSave = $derived(!parameters.readonly && tab?.source !== undefined && tab.file.kind === 'text');
+  const panes = new WeakMap<Tab, FilePane>();
+  let isNaming = $state(false);
+
+  function register(element: HTMLElement): () => void {
+    files.element = element;
+    untrack(() => files.refresh());
+    return () => void (files.element === element && (files.element = undefined));
+  }
+
+  function hide(): void {
+    page.isEditorInFront = false;
+    terminals.focus();
+  }
+
+  /** The editor handles Ctrl+S itself. On a button, the browser would offer to save the page. */
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.defaultPrevented || !(event.ctrlKey || event.metaKey) || event.key !== 's') return;
+    event.preventDefault();
+    if (canSave) void tab?.save();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the shortcut works wherever the focus is) -->
+<section class="workspace" aria-label={texts.title} data-pane tabindex="-1" {onkeydown} {@attach register}>
+  <div class="bar">
+    <FileTabs {files} onNew={() => (isNaming = true)} />
+    <div class="actions">
+      {#if tab && canSave}
+        <button type="button" class="verb" aria-keyshortcuts="Control+S Meta+S" onclick={() => tab.save()}>
+          {texts.save} <span class="key soft" aria-hidden="true">{texts.saveKey}</span>
+        </button>
+        {#if tab.machine !== undefined}
+          <button type="button" class="verb main" onclick={() => files.saveAndClose(tab)}>{texts.saveAndClose}</button>
+        {:else if isManifest(tab)}
+          <button type="button" class="verb" onclick={() => panes.get(tab)?.startReview()}>{texts.apply}</button>
+        {/if}
+      {/if}
+      {#if page.isEditorInFront}
+        <button type="button" class="verb" onclick={hide}>{texts.hide}</button>
+      {/if}
+    </div>
+  </div>
+  {#if isNaming}<NewFile {files} onClose={() => (isNaming = false)} />{/if}
+  {#each files.tabs as each (each)}
+    <FilePane {files} tab={each} bind:this={() => panes.get(each), (pane) => pane && panes.set(each, pane)} />
+  {:else}
+    <p class="empty soft"><Marked text={texts.empty} /></p>
+  {/each}
+</section>
+
+<style>
+  .workspace {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+    min-width: 0;
+    min-height: 0;
+    background: var(--panel);
+    outline: none;
+  }
+  .bar {
+    flex: none;
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: end;
+    gap: 0 var(--s2);
+    padding: 0 var(--s2);
+    border-bottom: 1px solid var(--line);
+    background: var(--bg);
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: 3px 0;
+  }
+  .key {
+    font-size: var(--text-small);
+  }
+  .empty {
+    margin: auto;
+    padding: var(--s5);
+    max-width: 46ch;
+    text-align: center;
+  }
+  @container page (max-width: 599.98px) {
+    .key {
+      display: none;
+    }
+  }
+</style>

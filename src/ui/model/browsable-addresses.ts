@@ -1,0 +1,137 @@
+/** The addresses that a cluster offers, and the way from the workstation to each. Pure. */
+import type { KubeObject } from './objects.ts';
+
+/** A Service, an Ingress, a Gateway, an HTTPRoute or a Node, as far as it says where something listens. */
+export interface Reachable extends KubeObject {
+  readonly spec?: {
+    readonly clusterIP?: string;
+    readonly externalTrafficPolicy?: string;
+    readonly ports?: readonly { port: number; nodePort?: number; protocol?: string; name?: string }[];
+    readonly rules?: readonly {
+      host?: string;
+      http?: { paths: readonly { path?: string }[] };
+      matches?: readonly { path?: { value: string } }[];
+    }[];
+    readonly listeners?: readonly { name: string; hostname?: string; port: number; protocol: string }[];
+    readonly hostnames?: readonly string[];
+    readonly parentRefs?: readonly { name: string; namespace?: string; sectionName?: string; port?: number }[];
+  };
+  readonly status?: {
+    readonly loadBalancer?: { ingress?: readonly { ip?: string }[] };
+    readonly addresses?: readonly { type: string; address?: string; value?: string }[];
+    readonly conditions?: readonly { type: string; status: string }[];
+  };
+}
+
+/** What the cluster has. */
+export type Known = Readonly<Record<'services' | 'ingresses' | 'gateways' | 'httpRoutes' | 'nodes', readonly Reachable[]>>;
+
+/** `at` is an address, with the proxy a path of the API, and for an Ingress or an HTTPRoute without an address its name. */
+export interface Way {
+  readonly by: 'direct' | 'ingress' | 'unserved' | 'gateway' | 'unattached' | 'loadBalancer' | 'nodePort' | 'proxy';
+  readonly at: string;
+}
+
+const outerAddress = ({ status }: Reachable): string | undefined => status?.loadBalancer?.ingress?.[0]?.ip;
+
+/** Also where the address leaves it out. */
+export const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === 'https:' ? 443 : 80));
+
+/** What was typed, or a link on the page at `base`; undefined unless it is http or https. */
+export function urlOf(text: string, base?: URL): URL | undefined {
+  const whole = base || /^\w+:\/\//.test(text) ? text : `http://${text}`;
+  const url = URL.canParse(whole, base) ? new URL(whole, base) : undefined;
+  if (url) url.hash = '';
+  return url && /^https?:$/.test(url.protocol) ? url : undefined;
+}
+
+/** One for each TCP port, but none for the API server's own Service, which its proxy does not lead to. */
+export const serviceAddresses = ({ metadata: { name, namespace }, spec }: Reachable): string[] =>
+  (name === 'kubernetes' && namespace === 'default' ? [] : (spec?.ports ?? []))
+    .filter(({ protocol }) => protocol === 'TCP')
+    .map(
+      ({ port, name: scheme }) =>
+        `${port === 443 || scheme === 'https' ? 'https://' : ''}${name}.${namespace}.svc${port === 80 || port === 443 ? '' : `:${port}`}`,
+    );
+
+const literalPart = (path: string): string => path.replace(/(\.?[*+]|[([?$]).*/, '');
+
+/** One for each path, up to where it becomes a regular expression. */
+export const ingressAddresses = (ingress: Reachable): string[] =>
+  (ingress.spec?.rules ?? [{}]).flatMap(({ host = outerAddress(ingress), http }) =>
+    host ? (http?.paths ?? [{}]).map(({ path = '/' }) => host.replace('*', 'www') + literalPart(path)) : [],
+  );
+
+/** In the Gateway API, a wildcard stands for one or more labels. */
+const covers = (pattern: string | undefined, host: string): boolean =>
+  !pattern || pattern === host || (pattern.startsWith('*.') && host.endsWith(pattern.slice(1)));
+
+/** A host and a port at which an HTTPRoute can be reached. Without a `host`, the route accepts every host. */
+interface Entrance {
+  readonly host: string | undefined;
+  readonly port: number;
+  readonly protocol: string;
+  readonly address: string;
+}
+
+function entrancesOf({ metadata, spec }: Reachable, gateways: Known['gateways']): Entrance[] {
+  return (spec?.parentRefs ?? []).flatMap(({ name, namespace = metadata.namespace, sectionName, port: wanted }) => {
+    const gateway = gateways.find((each) => each.metadata.name === name && each.metadata.namespace === namespace);
+    const address = gateway?.status?.addresses?.[0]?.value;
+    if (!address) return [];
+    const listeners = (gateway.spec?.listeners ?? []).filter(
+      (each) => /^HTTPS?$/.test(each.protocol) && (sectionName ?? each.name) === each.name && (wanted ?? each.port) === each.port,
+    );
+    return listeners.flatMap(({ hostname, port, protocol }) => {
+      const shared = (own: string): (string | undefined)[] => (covers(hostname, own) ? [own] : covers(own, hostname!) ? [hostname] : []);
+      return (spec?.hostnames?.length ? spec.hostnames.flatMap(shared) : [hostname]).map((host) => ({ host, port, protocol, address }));
+    });
+  });
+}
+
+/** One for each host, listener and path of an HTTPRoute. */
+export function routeAddresses(route: Reachable, gateways: Known['gateways']): string[] {
+  const paths = (route.spec?.rules ?? []).flatMap(({ matches = [{}] }) => matches.map(({ path }) => literalPart(path?.value ?? '/')));
+  return entrancesOf(route, gateways).flatMap(({ address, host = address, port, protocol }) => {
+    const isTls = protocol === 'HTTPS';
+    const origin = `${isTls ? 'https://' : ''}${host.replace('*', 'www')}${port === (isTls ? 443 : 80) ? '' : `:${port}`}`;
+    return paths.map((path) => origin + (path.startsWith('/') ? path : '/'));
+  });
+}
+
+/** Prefers a Gateway that listens on the URL's port, and then an exact hostname to a wildcard. */
+function gatewayWay(url: URL, { httpRoutes, gateways }: Known): Way | undefined {
+  const isNamed = (host: string | undefined): boolean => host !== undefined && covers(host, url.hostname);
+  const rank = ({ host, port }: Entrance): number => 2 * Number(port === portOf(url)) + Number(host === url.hostname);
+  const entrances = httpRoutes.flatMap((route) => entrancesOf(route, gateways)).filter(({ host }) => isNamed(host));
+  const [best] = entrances.sort((a, b) => rank(b) - rank(a));
+  if (best) return { by: 'gateway', at: best.address };
+  const route = httpRoutes.find(({ spec }) => spec?.hostnames?.some(isNamed));
+  return route && { by: 'unattached', at: route.metadata.name };
+}
+
+/** The way that a visitor from outside would take; the API server's proxy only where there is none. */
+export function wayTo(url: URL, known: Known): Way {
+  const { services, ingresses, nodes } = known;
+  const { hostname } = url;
+  const hosts = [hostname, hostname.replace(/^[^.]+/, '*')];
+  const named = ingresses.filter(({ spec }) => spec?.rules?.some(({ host = '' }) => hosts.includes(host)));
+  const served = named.map(outerAddress).find(Boolean);
+  if (served) return { by: 'ingress', at: served };
+  const routed = gatewayWay(url, known);
+  if (routed) return routed;
+  if (named[0]) return { by: 'unserved', at: named[0].metadata.name };
+  const [, name, namespace = 'default'] = /^([^.]+)(?:\.([^.]+)(?:\.svc(?:\.cluster\.local)?)?)?$/.exec(hostname) ?? [];
+  const service = services.find(
+    ({ metadata, spec }) => spec?.clusterIP === hostname || (metadata.name === name && metadata.namespace === namespace),
+  );
+  if (!service) return { by: 'direct', at: url.host };
+  const { metadata, spec } = service;
+  const port = portOf(url);
+  if (outerAddress(service)) return { by: 'loadBalancer', at: `${outerAddress(service)}:${port}` };
+  const nodePort = spec?.ports?.find((each) => each.port === port)?.nodePort;
+  const node = nodes.find((each) => each.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'));
+  const address = node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+  if (nodePort && address && spec?.externalTrafficPolicy !== 'Local') return { by: 'nodePort', at: `${address}:${nodePort}` };
+  return { by: 'proxy', at: `/api/v1/namespaces/${metadata.namespace}/services/${url.protocol}${metadata.name}:${port}/proxy` };
+}

@@ -1,0 +1,199 @@
+/**
+ * What follows when etcd loses its leader, told as it is seen, in facts that become sentences when they are shown: who waits, who asks for votes, who leads, what the load balancer
+ * and the lease holders do, and how the lost member comes back. Power, a cut link and a process that ended or stands still are all losses.
+ * Whether there is a quorum is told whenever it changes, by who answers and not by what was done. Pure.
+ */
+import type { LabFault, MachineInfo } from '#lab';
+import type { storyTexts } from '../i18n/en/story.ts';
+import type { MessageRef } from '../i18n/message-ref.ts';
+import { componentOf, etcdLeader, healthyBackends, isUp } from './cluster-summary.ts';
+import { etcdReach, isServing, memberMachines, reachOf, type EtcdReach } from './etcd-reach.ts';
+import { stateStyle } from './state-styles.ts';
+
+/** Who led, and which leases its machine held (`kube-scheduler`, `kube-controller-manager`). */
+export interface Leadership {
+  readonly machine: string;
+  readonly term: number;
+  readonly held: readonly string[];
+}
+
+type StoryMessage = MessageRef<ReturnType<typeof storyTexts>['sentences']>;
+
+/** A part of the story and when it came true, lab milliseconds after the loss. Each key is told once. */
+export interface StoryStep {
+  readonly key: string;
+  readonly afterMs: number;
+  readonly messages: readonly StoryMessage[];
+}
+
+/** waiting: nobody leads, or nobody could commit; led: somebody does; returning: the lost member can take part again; over: it does. */
+type StoryPhase = 'waiting' | 'led' | 'returning' | 'over';
+
+/** How a leader was lost: its machine's power, the links to the others, its process alone, or so many of the others that none can lead. */
+export type Loss = 'power' | 'links' | 'process' | 'others';
+
+/** The story so far. */
+export interface FailoverStory {
+  readonly lost: Leadership;
+  readonly loss: Loss;
+  /** Lab wall clock. */
+  readonly lostAtMs: number;
+  readonly phase: StoryPhase;
+  /** As it was when last told. */
+  readonly hasQuorum: boolean;
+  readonly steps: readonly StoryStep[];
+}
+
+/** What is seen at one moment. */
+interface ClusterSnapshot {
+  readonly machines: ReadonlyMap<string, MachineInfo>;
+  readonly faults: readonly LabFault[];
+  /** Names of Nodes that are Ready. */
+  readonly readyNodes: ReadonlySet<string>;
+  /** Lab wall clock. */
+  readonly nowMs: number;
+}
+
+const LEASED = ['kube-scheduler', 'kube-controller-manager'] as const;
+
+/** Who leads etcd now, with the leases that its machine holds. */
+export function leadershipOf(machines: ReadonlyMap<string, MachineInfo>): Leadership | undefined {
+  const leader = etcdLeader(machines.values());
+  if (!leader) return undefined;
+  const held = LEASED.filter((name) => componentOf(machines.get(leader.machine), name)?.leader === true);
+  return { ...leader, held };
+}
+
+/** How the leader was lost; undefined while it can still lead. */
+function lossOf({ machine: name }: Leadership, { machines, faults }: ClusterSnapshot): Loss | undefined {
+  const machine = machines.get(name);
+  if (!machine) return undefined;
+  if (machine.state === 'off' || machine.state === 'down') return 'power';
+  if (machine.state === 'frozen' || ['frozen', 'failed', 'off'].includes(stateStyle(componentOf(machine, 'etcd')?.state ?? 'off').tone))
+    return 'process';
+  const { quorum, hasQuorum } = etcdReach(machines, faults);
+  if (!isServing(machine, 'etcd') || reachOf(name, machines, faults) >= quorum) return undefined;
+  if (reachOf(name, machines, []) >= quorum) return 'links';
+  return hasQuorum ? undefined : 'others';
+}
+
+function begin(led: Leadership, loss: Loss, { machines, faults, nowMs }: ClusterSnapshot): FailoverStory {
+  const reach = etcdReach(machines, faults);
+  const { hasQuorum, together } = reach;
+  const timeoutsMs = memberMachines(machines)
+    .filter((each) => each.name !== led.machine && isServing(each, 'etcd'))
+    .map((each) => Number(componentOf(each, 'etcd')?.facts?.['electionMs']));
+  // Raft picks each member's timeout at random, between its --election-timeout and twice that.
+  const then: StoryMessage = hasQuorum
+    ? ['waits', together, Math.min(...timeoutsMs), 2 * Math.max(...timeoutsMs)]
+    : ['tooFew', together, reach.members, reach.quorum];
+  const steps = [{ key: 'lost', afterMs: 0, messages: [['lost', loss, led.machine, led.term], then] as const }];
+  return { lost: led, loss, lostAtMs: nowMs, phase: 'waiting', hasQuorum, steps };
+}
+
+type KeyedMessage = readonly [key: string, messages: StoryMessage];
+
+/** Who asks for votes, and who got them. */
+function ofElection(
+  { lost, lostAtMs }: FailoverStory,
+  { machines, nowMs }: ClusterSnapshot,
+  { hasQuorum, together, members }: EtcdReach,
+): KeyedMessage[] {
+  const told: KeyedMessage[] = [];
+  const leader = etcdLeader(machines.values());
+  const candidate = memberMachines(machines).find(
+    (each) => isServing(each, 'etcd') && /candidate/.test(componentOf(each, 'etcd')?.raft?.role ?? '') && each.name !== lost.machine,
+  );
+  if (candidate && hasQuorum) told.push(['asks', ['asks', candidate.name]]);
+  if (leader && leader.term > lost.term && hasQuorum)
+    told.push([`led/${leader.term}`, ['elected', leader.machine, leader.term, nowMs - lostAtMs, together, members]]);
+  return told;
+}
+
+/** What the load balancer, the holders of leases and the node's lease do about a machine that is away. */
+function ofOthers({ lost }: FailoverStory, { machines, readyNodes }: ClusterSnapshot, isAway: boolean, hasQuorum: boolean): KeyedMessage[] {
+  const told: KeyedMessage[] = [];
+  const isBackend = machines.get(lost.machine)?.roles.includes('control-plane') === true;
+  const { healthy, all } = healthyBackends(machines.values());
+  if (hasQuorum && isBackend && isAway && healthy > 0 && healthy < all) told.push(['backends', ['backends', healthy, all]]);
+  for (const name of lost.held) {
+    const holder = [...machines.values()].find(
+      (each) => each.name !== lost.machine && isUp(each) && componentOf(each, name)?.leader === true,
+    );
+    if (holder) told.push([`lease/${name}`, ['leaseTaken', name, holder.name]]);
+  }
+  if (isBackend && isAway && readyNodes.size > 0 && !readyNodes.has(lost.machine)) told.push(['not-ready', ['notReady', lost.machine]]);
+  return told;
+}
+
+/** How the lost member comes back. */
+function ofReturn({ lost, loss, phase }: FailoverStory, { machines, readyNodes }: ClusterSnapshot, isAway: boolean): KeyedMessage[] {
+  const machine = machines.get(lost.machine);
+  if (!machine || isAway) return [];
+  const told: KeyedMessage[] = [['returns', ['returns', loss, lost.machine]]];
+  const leader = etcdLeader(machines.values());
+  const etcd = componentOf(machine, 'etcd');
+  if (loss !== 'others' && isServing(machine, 'etcd') && etcd?.raft?.role === 'follower' && leader)
+    told.push(['follows', ['follows', lost.machine, leader.machine, etcd.raft.commit, loss !== 'links']]);
+  const isBackend = machine.roles.includes('control-plane');
+  const isBack =
+    leader && isServing(machine, 'etcd') && (!isBackend || (isServing(machine, 'kube-apiserver') && readyNodes.has(lost.machine)));
+  if (!isBack || phase !== 'returning') return told;
+  const end: StoryMessage =
+    loss === 'others'
+      ? ['writesResume', leader.machine]
+      : leader.machine === lost.machine
+        ? ['leadsAgain', lost.machine]
+        : ['isBack', lost.machine, leader.machine];
+  return [...told, ['over', end]];
+}
+
+/** Told each time that it changes, so each time under a key of its own. */
+function ofQuorum({ hasQuorum, steps }: FailoverStory, reach: EtcdReach): KeyedMessage[] {
+  if (reach.hasQuorum === hasQuorum) return [];
+  const messages: StoryMessage = reach.hasQuorum
+    ? ['quorumBack', reach.together, reach.members]
+    : ['quorumLost', reach.together, reach.members, reach.quorum];
+  return [[`quorum/${steps.length}`, messages]];
+}
+
+/** Where a story stands: without a quorum nobody leads, whatever was told before. */
+function phaseAfter({ phase }: FailoverStory, fresh: readonly KeyedMessage[], canLead: boolean): StoryPhase {
+  const keys = fresh.map(([key]) => key);
+  if (keys.includes('over')) return 'over';
+  if (phase === 'returning' || keys.includes('returns')) return 'returning';
+  return canLead ? 'led' : 'waiting';
+}
+
+/** The story after one more look; the same object where nothing new is to be told. `led`: who led when last seen. */
+export function followFailover(
+  story: FailoverStory | undefined,
+  led: Leadership | undefined,
+  snapshot: ClusterSnapshot,
+): FailoverStory | undefined {
+  const isNew = led !== undefined && (story === undefined || led.term > story.lost.term || story.phase === 'over');
+  const loss = isNew ? lossOf(led, snapshot) : undefined;
+  const isUnderWay = story !== undefined && story.phase !== 'over';
+  // Who led in the meantime and has too few others is a part of what is being told.
+  if (led && loss && !(loss === 'others' && isUnderWay)) return begin(led, loss, snapshot);
+  if (!isUnderWay) return story;
+  const reach = etcdReach(snapshot.machines, snapshot.faults);
+  const isAway = lossOf(story.lost, snapshot) !== undefined;
+  const told = [
+    ...ofQuorum(story, reach),
+    ...ofElection(story, snapshot, reach),
+    ...ofOthers(story, snapshot, isAway, reach.hasQuorum),
+    ...ofReturn(story, snapshot, isAway),
+  ];
+  const fresh = told.filter(([key]) => !story.steps.some((step) => step.key === key));
+  const leader = etcdLeader(snapshot.machines.values());
+  const phase = phaseAfter(story, fresh, reach.hasQuorum && leader !== undefined && leader.term > story.lost.term);
+  if (fresh.length === 0 && phase === story.phase) return story;
+  const afterMs = snapshot.nowMs - story.lostAtMs;
+  return {
+    ...story,
+    phase,
+    hasQuorum: reach.hasQuorum,
+    steps: [...story.steps, ...fresh.map(([key, messages]) => ({ key, afterMs, messages: [messages] }))],
+  };
+}

@@ -1,0 +1,125 @@
+/** Explains why a container can't start, has exited or isn't ready, from its status and its events. Pure. */
+import { failureTexts } from '../../i18n/en/failures.ts';
+import type { ContainerSpec, ContainerStatus, EventObject, PodObject } from '../objects.ts';
+import { explainBy, latestEvent, referenceRules } from './messages.ts';
+
+/** A container, with its pod and the events that concern it. */
+interface Subject {
+  readonly pod: PodObject;
+  readonly spec: ContainerSpec;
+  readonly status: ContainerStatus;
+  readonly events: readonly EventObject[];
+  readonly isInit: boolean;
+}
+
+type Exit = NonNullable<NonNullable<ContainerStatus['state']>['terminated']>;
+
+/** Exit codes: a shell's for a command that it can't execute or find, and 128 plus the number of a signal. */
+const [NOT_EXECUTABLE, NOT_FOUND, SIGKILL, SIGTERM] = [126, 127, 137, 143];
+
+function logsCommand({ pod, spec }: Subject, isPrevious = false): string {
+  const { name, namespace = 'default' } = pod.metadata;
+  const hasSeveral = pod.spec.containers.length + (pod.spec.initContainers?.length ?? 0) > 1;
+  const flags = [namespace !== 'default' && `-n ${namespace}`, hasSeveral && `-c ${spec.name}`, isPrevious && '--previous'];
+  return [`kubectl logs ${name}`, ...flags].filter(Boolean).join(' ');
+}
+
+function explainPull({ spec: { image = '' }, status, events }: Subject): string {
+  const texts = failureTexts().image;
+  const rules = [
+    [/pull access denied/, texts.noRepository(image)],
+    [/: not found/, texts.noTag(image)],
+    [/failed to do request/, texts.noRegistry(image)],
+  ] as const;
+  // During the back-off, only the event of the last attempt may have the cause.
+  const attempt = latestEvent(events, /^Failed$/, /^Failed to pull/);
+  return explainBy(rules, status.state?.waiting?.message) ?? explainBy(rules, attempt?.message) ?? texts.other(image);
+}
+
+function explainWaiting(subject: Subject, reason: string): string {
+  const { image: imageTexts, config } = failureTexts();
+  const { name, image = '' } = subject.spec;
+  if (reason === 'ErrImagePull' || reason === 'ImagePullBackOff') return explainPull(subject);
+  if (reason === 'InvalidImageName') return imageTexts.invalid(image);
+  if (reason === 'ErrImageNeverPull') return imageTexts.neverPull(image);
+  const message = subject.status.state?.waiting?.message;
+  return explainBy([...referenceRules(), [/runAsNonRoot/, config.root(name)]], message) ?? config.other(name, reason);
+}
+
+/** What to check, given how a probe last failed. */
+function probeAdvice({ events }: Subject, probe: string): string {
+  const texts = failureTexts().probe;
+  const failures = events.filter(({ message }) => message?.toLowerCase().startsWith(probe));
+  const rules = [
+    [/connection refused/, texts.refused],
+    [/statuscode: (\d+)/, texts.status],
+    [/deadline exceeded|timeout|timed out/, texts.timeout],
+  ] as const;
+  return explainBy(rules, latestEvent(failures, /^Unhealthy$/)?.message) ?? texts.other;
+}
+
+/** Explains an exit that the kubelet caused. The exit code doesn't show that, because a process may exit with 0 on SIGTERM. */
+function explainKill(subject: Subject, { exitCode, startedAt = '' }: Exit): string | undefined {
+  const { probe: texts, exit } = failureTexts();
+  const { name } = subject.spec;
+  const kill = latestEvent(subject.events, /^Killing$/, /failed \w+ probe|PostStartHook/);
+  if (!kill) return undefined;
+  // Repeated events are rate-limited, so an older event still counts if the exit code fits it.
+  if ((kill.lastTimestamp ?? '') < startedAt && ![0, SIGKILL, SIGTERM].includes(exitCode)) return undefined;
+  const probe = /failed (\w+) probe/.exec(kill.message ?? '')?.[1];
+  return probe ? `${texts.killed(name, `${probe}Probe`)} ${probeAdvice(subject, probe)}` : exit.hook(name);
+}
+
+function explainExit(subject: Subject, exit: Exit): string | undefined {
+  const texts = failureTexts().exit;
+  const { pod, spec, status, isInit } = subject;
+  const { name } = spec;
+  if (exit.reason === 'OOMKilled') return texts.outOfMemory(name, spec.resources?.limits?.memory);
+  if (exit.reason === 'StartError')
+    return /not found|no such file/.test(exit.message ?? '') ? texts.notFound(name) : texts.notStarted(name);
+  // The runtime lost track of the container, usually because its node restarted.
+  if (exit.reason?.endsWith('Unknown')) return undefined;
+  const kill = explainKill(subject, exit);
+  if (kill) return kill;
+  if (exit.exitCode === 0) return !isInit && pod.spec.restartPolicy === 'Always' && !status.ready ? texts.finished(name) : undefined;
+  const known = {
+    [NOT_EXECUTABLE]: texts.notExecutable,
+    [NOT_FOUND]: texts.notFound,
+    [SIGKILL]: texts.killed,
+    [SIGTERM]: texts.terminated,
+  };
+  return known[exit.exitCode]?.(name) ?? texts.error(name, exit.exitCode, logsCommand(subject, !status.state?.terminated));
+}
+
+function explainRunning(subject: Subject): string | undefined {
+  const { probe, pod } = failureTexts();
+  const { spec, status, isInit } = subject;
+  if (status.ready) return undefined;
+  if (isInit && spec.restartPolicy !== 'Always') return pod.initializing(spec.name, logsCommand(subject));
+  if (spec.startupProbe && !status.started) return `${probe.starting(spec.name)} ${probeAdvice(subject, 'startup')}`;
+  return spec.readinessProbe && `${probe.unready(spec.name)} ${probeAdvice(subject, 'readiness')}`;
+}
+
+function explainContainer(subject: Subject): (string | undefined)[] {
+  const { state = {}, lastState } = subject.status;
+  const reason = state.waiting?.reason ?? '';
+  if (!/^(ContainerCreating|PodInitializing|CrashLoopBackOff|RunContainerError|PostStartHookError|)$/.test(reason))
+    return [explainWaiting(subject, reason)];
+  const exit = state.terminated ?? lastState?.terminated;
+  const lastExit = exit && explainExit(subject, exit);
+  if (state.running) return [explainRunning(subject), lastExit];
+  return [[lastExit, reason === 'CrashLoopBackOff' && failureTexts().exit.backOff].filter(Boolean).join(' ')];
+}
+
+/** What's wrong with each container of a pod, init containers first. */
+export function explainContainers(pod: PodObject, podEvents: readonly EventObject[]): string[] {
+  const { initContainers = [], containers } = pod.spec;
+  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  return [...initContainers, ...containers]
+    .flatMap((spec) => {
+      const status = statuses.find(({ name }) => name === spec.name);
+      const events = podEvents.filter(({ involvedObject }) => involvedObject?.fieldPath?.endsWith(`{${spec.name}}`));
+      return status ? explainContainer({ pod, spec, status, events, isInit: initContainers.includes(spec) }) : [];
+    })
+    .flatMap((sentence) => sentence || []);
+}

@@ -1,0 +1,132 @@
+/**
+ * What a write led to: controllers that heard of it by watch and wrote in their turn, the scheduler, the binding, the kubelet and the
+ * runtime. Linked by the UIDs of the objects, for no object carries a trace. Of many pods the first is followed. Pure.
+ */
+import { traceTexts } from '../../i18n/en/trace.ts';
+import { verdictOf } from '../activity.ts';
+import type { Hop, Span } from './followed-request.ts';
+import { endMsOf, text } from './span-fields.ts';
+
+/** How long after a write something may still count as its consequence, lab milliseconds. */
+const WITHIN_MS = 120_000;
+/** Owners below owners: CronJob, Job, Pod are three. */
+const DEPTH_MAX = 4;
+
+const WRITING = ['create', 'update', 'patch'];
+
+const uidOf = (span: Span): string => text(span, 'k8s.object.uid');
+const keyOf = (span: Span): string =>
+  [text(span, 'k8s.namespace.name'), text(span, 'k8s.object.name')].filter((part) => part !== '').join('/');
+
+type Kind = NonNullable<Hop['kind']>;
+
+interface Search {
+  readonly spans: readonly Span[];
+  /** Lab wall clock of the command. */
+  readonly sinceMs: number;
+}
+
+const hopAt = ({ sinceMs }: Search, kind: Kind, span: Span, who: string, did: string): Hop => ({
+  kind,
+  span,
+  at: `${span.machine}/${span.component}`,
+  title: traceTexts().places.on(who, span.machine),
+  did,
+  afterMs: span.wallMs - sinceMs,
+  tookMs: span.endMs - span.startMs,
+});
+/** None where nothing was told of it. */
+const hopsAt = (search: Search, kind: Kind, span: Span | undefined, who: string, did: string): Hop[] =>
+  span ? [hopAt(search, kind, span, who, did)] : [];
+
+/** The reconcile in which a controller wrote something. */
+function reconcileAround({ spans }: Search, ownerKey: string, write: Span): Span | undefined {
+  return spans.find(
+    (span) =>
+      span.name === 'reconcile' &&
+      text(span, 'k8s.object.key') === ownerKey &&
+      span.wallMs <= write.wallMs &&
+      endMsOf(span) >= write.wallMs &&
+      text(write, 'user_agent.original').includes(text(span, 'controller.name')),
+  );
+}
+
+/** Writes of objects that `owner` controls, after it was written; the status of an object is no work on it. */
+function ownedWrites({ spans }: Search, owner: Span): Span[] {
+  return spans.filter(
+    (span) =>
+      span.component === 'kube-apiserver' &&
+      WRITING.includes(text(span, 'k8s.verb')) &&
+      !text(span, 'k8s.resource').includes('/') &&
+      text(span, 'k8s.object.owner.uid') === uidOf(owner) &&
+      span.wallMs >= owner.wallMs &&
+      span.wallMs - owner.wallMs <= WITHIN_MS,
+  );
+}
+
+const SINGULAR: Readonly<Record<string, string>> = { endpointslices: 'EndpointSlice', replicasets: 'ReplicaSet', pods: 'Pod', jobs: 'Job' };
+const kindOf = (write: Span): string => SINGULAR[text(write, 'k8s.resource')] ?? text(write, 'k8s.resource');
+
+/** From a pod that was written to its containers. */
+function podHops(search: Search, pod: Span): Hop[] {
+  const { spans } = search;
+  const uid = uidOf(pod);
+  const mine = (name: string): Span | undefined =>
+    spans.find((span) => span.name === name && text(span, 'k8s.pod.uid') === uid && span.wallMs >= pod.wallMs);
+  const api = (resource: string, isIt: (span: Span) => boolean): Span | undefined =>
+    spans.find(
+      (span) => span.component === 'kube-apiserver' && text(span, 'k8s.resource') === resource && span.wallMs >= pod.wallMs && isIt(span),
+    );
+  // A pod that doesn't fit at first is tried again.
+  const scheduled = spans.findLast((span) => span.name === 'schedule' && text(span, 'k8s.pod.uid') === uid && span.wallMs >= pod.wallMs);
+  const binding = api('pods/binding', (span) => keyOf(span) === keyOf(pod));
+  const sync = mine('syncPod');
+  const started = spans.findLast((span) => span.name === 'StartContainer' && text(span, 'k8s.pod.uid') === uid);
+  const status = started && api('pods/status', (span) => uidOf(span) === uid && span.wallMs >= started.wallMs);
+  const { consequences: did } = traceTexts();
+  return [
+    ...hopsAt(search, 'schedule', scheduled, 'kube-scheduler', did.scheduled(verdictOf(scheduled)?.node)),
+    ...hopsAt(search, 'bind', binding, 'kube-apiserver', did.bound),
+    ...hopsAt(search, 'sync', sync, 'kubelet', did.synced),
+    ...hopsAt(search, 'runtime', mine('RunPodSandbox'), 'containerd', did.sandboxed),
+    ...(sync ? containerHops(search, sync, uid) : []),
+    ...hopsAt(search, 'status', status, 'kube-apiserver', did.reported(text(pod, 'k8s.object.name'))),
+  ];
+}
+
+function containerHops(search: Search, sync: Span, uid: string): Hop[] {
+  const inside = search.spans.filter(
+    (span) =>
+      span.machine === sync.machine && span.component === 'containerd' && span.wallMs >= sync.wallMs && span.wallMs <= endMsOf(sync),
+  );
+  const { consequences: did } = traceTexts();
+  const imageOf = (span: Span): string => text(span, 'container.image.name');
+  return inside.flatMap((span) => {
+    // Replicas that start together each ask for the image.
+    if (span.name === 'PullImage' && inside.find((each) => imageOf(each) === imageOf(span)) === span)
+      return [hopAt(search, 'runtime', span, 'containerd', did.pulled(imageOf(span)))];
+    if (span.name !== 'StartContainer' || text(span, 'k8s.pod.uid') !== uid) return [];
+    return [hopAt(search, 'runtime', span, 'containerd', did.started(text(span, 'k8s.container.name')))];
+  });
+}
+
+/** Everything that is known to follow from `write`, in the order of time along one path. */
+export function consequences(spans: readonly Span[], write: Span, sinceMs: number): Hop[] {
+  const search: Search = { spans, sinceMs };
+  const hops: Hop[] = [];
+  let current = write;
+  for (let depth = 0; depth < DEPTH_MAX && uidOf(current) !== ''; depth++) {
+    if (text(current, 'k8s.resource') === 'pods') return [...hops, ...podHops(search, current)];
+    const writes = ownedWrites(search, current);
+    const next = writes.find((span) => text(span, 'k8s.resource') !== 'endpointslices') ?? writes[0];
+    if (!next) return hops;
+    const others = new Set(writes.filter((span) => text(span, 'k8s.resource') === text(next, 'k8s.resource')).map(uidOf)).size - 1;
+    const reconcile = reconcileAround(search, keyOf(current), next);
+    const { consequences: did } = traceTexts();
+    if (reconcile) hops.push(hopAt(search, 'reconcile', reconcile, text(reconcile, 'controller.name'), did.reconciled(keyOf(current))));
+    const written = `${kindOf(next)} ${text(next, 'k8s.object.name')}`;
+    hops.push(hopAt(search, 'write', next, 'kube-apiserver', did.written(text(next, 'k8s.verb'), written, others)));
+    current = next;
+  }
+  return hops;
+}

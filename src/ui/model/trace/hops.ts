@@ -1,0 +1,134 @@
+/**
+ * One kubectl command as the hops that its request took and the work it led to: joined from the spans that the machines told. What belongs
+ * to the request carries its trace id; what follows from it later is found by the objects it wrote, their UIDs and their owners. Pure.
+ */
+import { traceTexts } from '../../i18n/en/trace.ts';
+import { consequences } from './consequences.ts';
+import type { FollowedRequest, Hop, RequestStage, Span } from './followed-request.ts';
+import { count, text } from './span-fields.ts';
+
+const READING = ['get', 'list', 'watch'];
+const isAggregator = ({ name }: Span): boolean => name === 'aggregator';
+const isEtcdCall = ({ name }: Span): boolean => name.startsWith('etcd ');
+
+/** `1.3 ms`, `0.9 s`. */
+export function tookText(ms: number): string {
+  return ms < 1_000 ? `${ms.toFixed(1)} ms` : `${(ms / 1_000).toFixed(1)} s`;
+}
+
+const took = ({ startMs, endMs }: Span): number => endMs - startMs;
+const byTime = (a: Span, b: Span): number => a.wallMs - b.wallMs;
+const below = (spans: readonly Span[], parent: Span): Span[] =>
+  spans.filter(({ parentSpanId }) => parentSpanId === parent.spanId).sort(byTime);
+
+/** The commands that can be followed, newest first. Those that a lesson's checks run are left out. */
+export function commandsIn(spans: readonly Span[]): Span[] {
+  return spans
+    .filter(({ component, name, parentSpanId }) => component === 'kubectl' && name === 'kubectl' && parentSpanId === undefined)
+    .filter((root) => text(root, 'service.name') !== 'tabernetes-lesson')
+    .reverse();
+}
+
+/** What the command line was. */
+export const commandOf = (root: Span): string => `${root.name} ${text(root, 'process.command_args') || text(root, 'url.full')}`.trim();
+
+/** The request of a command that matters: its last write, else one that was handed on, else its last read. */
+function mainRequest(requests: readonly Span[], own: readonly Span[]): Span | undefined {
+  return (
+    requests.findLast((span) => !READING.includes(text(span, 'k8s.verb'))) ??
+    requests.findLast((span) => below(own, span).some(isAggregator)) ??
+    requests.at(-1)
+  );
+}
+
+function hopOf(kind: NonNullable<Hop['kind']>, span: Span, sinceMs: number, words: Pick<Hop, 'at' | 'title' | 'did'>): Hop {
+  return { kind, span, ...words, afterMs: span.wallMs - sinceMs, tookMs: took(span) };
+}
+
+/** An update that conflicts passes some stages again, and each is listed once. */
+function stagesOf(spans: readonly Span[]): RequestStage[] {
+  const known: Readonly<Record<string, Omit<RequestStage, 'span'>>> = traceTexts().stages;
+  return spans.flatMap((span) => {
+    const words = known[span.name];
+    return words && spans.find(({ name }) => name === span.name) === span ? [{ ...words, span }] : [];
+  });
+}
+
+function apiserverHop(main: Span, stages: readonly Span[], sinceMs: number): Hop {
+  const line = `${text(main, 'http.request.method')} ${text(main, 'url.path')}`;
+  const { places, request } = traceTexts();
+  const did = request.served(line, text(main, 'enduser.id'), text(main, 'http.response.status_code'));
+  const title = places.on('kube-apiserver', main.machine);
+  return { ...hopOf('apiserver', main, sinceMs, { at: `${main.machine}/kube-apiserver`, title, did }), stages: stagesOf(stages) };
+}
+
+/** The write in etcd: who proposes, who appends, when it counts. */
+function raftHops(own: readonly Span[], call: Span, sinceMs: number): Hop[] {
+  const propose = below(own, call).find(({ name }) => name === 'etcdserver.propose');
+  if (!propose) return [];
+  const appends = below(own, propose).filter(({ name }) => name === 'raft.append');
+  const applies = below(own, propose).filter(({ name }) => name === 'etcdserver.apply');
+  const leader = appends.find((span) => text(span, 'raft.role') === 'leader');
+  const hop = (kind: NonNullable<Hop['kind']>, span: Span, title: string, did: string): Hop =>
+    hopOf(kind, span, sinceMs, { at: `${span.machine}/etcd`, title, did });
+  const { places, raft } = traceTexts();
+  const index = leader ? count(leader, 'raft.index') : 0;
+  const hops: Hop[] = [];
+  if (leader && leader.machine !== propose.machine)
+    hops.push(hop('forward', propose, places.follower(propose.machine), raft.forwarded(leader.machine)));
+  if (leader) hops.push(hop('leader', leader, places.leader(leader.machine), raft.appendedByLeader(index, count(leader, 'raft.term'))));
+  for (const span of appends.filter((each) => each !== leader))
+    hops.push(hop('follower', span, places.follower(span.machine), raft.appended(index)));
+  const first = applies.sort(byTime)[0];
+  if (first) hops.push(hop('commit', first, places.on('etcd', first.machine), raft.committed(count(first, 'etcd.revision'))));
+  return hops;
+}
+
+/** Through the aggregator to the API server behind it, where one answered. */
+function aggregatedHops(own: readonly Span[], stage: Span, sinceMs: number): Hop[] {
+  const { places, request } = traceTexts();
+  const titleOf = ({ name, machine }: Span): string => places.on(name, machine);
+  const did = request.aggregated(text(stage, 'k8s.apiservice.name'));
+  return [
+    hopOf('aggregator', stage, sinceMs, { at: `${stage.machine}/kube-apiserver`, title: titleOf(stage), did }),
+    ...below(own, stage).map((span) =>
+      hopOf('extension', span, sinceMs, { at: span.machine, title: titleOf(span), did: request.extension }),
+    ),
+  ];
+}
+
+function readHop(call: Span, sinceMs: number): Hop {
+  const { places, request } = traceTexts();
+  return hopOf('read', call, sinceMs, { at: `${call.machine}/etcd`, title: places.on('etcd', call.machine), did: request.read });
+}
+
+/** The hops of the command whose span is `root`. */
+export function followRequest(spans: readonly Span[], root: Span, loadBalancer: string | undefined): FollowedRequest {
+  const { places, request } = traceTexts();
+  const own = spans.filter(({ traceId }) => traceId === root.traceId);
+  const requests = below(own, root).filter(({ component }) => component === 'kube-apiserver');
+  const main = mainRequest(requests, own);
+  const hops: Hop[] = [
+    hopOf('command', root, root.wallMs, { at: root.machine, title: places.on(root.name, root.machine), did: commandOf(root) }),
+  ];
+  if (!main) {
+    const all = [...hops, { at: root.machine, title: places.then, did: request.unheard }];
+    return { traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs, hops: all, ownHops: all.length, earlierRequests: 0 };
+  }
+  if (loadBalancer) hops.push({ kind: 'balancer', at: loadBalancer, title: places.balancer, did: request.balanced(main.machine) });
+  const stages = below(own, main);
+  hops.push(apiserverHop(main, stages, root.wallMs));
+  hops.push(...stages.filter(isAggregator).flatMap((stage) => aggregatedHops(own, stage, root.wallMs)));
+  const call = stages.findLast(isEtcdCall);
+  const raft = stages.filter(isEtcdCall).flatMap((each) => raftHops(own, each, root.wallMs));
+  hops.push(...raft);
+  if (call && raft.length === 0) hops.push(readHop(call, root.wallMs));
+  return {
+    traceId: root.traceId,
+    command: commandOf(root),
+    wallMs: root.wallMs,
+    hops: [...hops, ...consequences(spans, main, root.wallMs)],
+    ownHops: hops.length,
+    earlierRequests: requests.length - 1,
+  };
+}

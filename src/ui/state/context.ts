@@ -1,0 +1,27 @@
+/** What every component of one page shares, handed down by Svelte's context, so that two labs can live side by side. */
+import { createContext } from 'svelte';
+import type { ClusterSpec, Lab, LabOptions } from '#lab';
+import type { PageParameters } from './parameters.ts';
+import type { LabView } from './lab/lab-view.svelte.ts';
+import type { Messages } from './lab/messages.svelte.ts';
+import type { PageView } from './page-view.svelte.ts';
+import type { RequestTrace } from './lab/request-trace.svelte.ts';
+import type { Terminals } from './terminals/terminals.svelte.ts';
+
+/** Makes a lab of each spec. With `from`, each one starts from that snapshot instead. */
+export type OpenAside = (specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']) => Promise<readonly Lab[]>;
+
+/** The views of one page. */
+export interface Views {
+  readonly lab: LabView;
+  readonly page: PageView;
+  readonly trace: RequestTrace;
+  readonly messages: Messages;
+  readonly terminals: Terminals;
+  readonly parameters: PageParameters;
+  /** Labs on one clock beside the reader's own, stored nowhere; undefined where the page cannot make them. */
+  readonly openLab?: OpenAside;
+}
+
+/** Reads and sets the views of the component tree one stands in. */
+export const [getViews, setViews] = createContext<Views>();

@@ -1,0 +1,18 @@
+/** Opens a lesson from anywhere in the page. The lessons are fetched only then. */
+import type { Views } from '../context.ts';
+import { frameTexts } from '../../i18n/en/frame.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
+
+/** Without a step it goes on where the learner was. What goes wrong is said in the page. */
+export async function openLesson(views: Views, id: string, step?: number): Promise<void> {
+  const { lab, page } = views;
+  const hasFailed = (): boolean => page.lesson?.lesson.id === id && page.lesson.session.state.phase === 'failed';
+  if (page.lesson?.lesson.id === id && step === undefined && !hasFailed()) return page.showLesson();
+  try {
+    if (page.task && !(await (await import('./leave-task.ts')).mayLeaveTask(views))) return;
+    await lab.lab?.lessons.open(id, step);
+  } catch (error) {
+    // A lesson that is on screen tells of its failure itself.
+    if (!hasFailed()) lab.notify(() => frameTexts().lessons.notOpened(reasonOf(error)), 'bad');
+  }
+}

@@ -1,0 +1,104 @@
+/** The path as the page shows it: the lessons in the language of the moment, and how far the learner has come. */
+import {
+  coreLessons,
+  FIND_THE_FAULT,
+  lessonAfter,
+  trackOf,
+  TRACKS,
+  type LessonHead,
+  type LessonProgress,
+  type QuizResult,
+  type Track,
+} from '#lessons';
+import type { Views } from '../context.ts';
+import { activeLanguage } from '../../i18n/active-language.svelte.ts';
+
+const NO_QUIZZES: ReadonlyMap<string, QuizResult> = new Map();
+
+/** Lives as long as the component that makes it. */
+export class PathView {
+  readonly #views: Views;
+  heads = $state.raw<readonly LessonHead[]>([]);
+  /** Why there are none. */
+  failure = $state.raw<unknown>();
+  readonly parts = $derived(this.heads.map(({ part }) => part).filter((part, at, all) => all.indexOf(part) === at));
+  readonly tracks = $derived(TRACKS.filter((track) => this.parts.some((part) => trackOf(part) === track)));
+  readonly core = $derived(coreLessons(this.heads));
+  readonly deeper = $derived(this.heads.filter(({ core }) => !core));
+
+  constructor(views: Views) {
+    this.#views = views;
+    $effect(() => {
+      if (views.lab.lab) void this.#load(activeLanguage());
+    });
+  }
+
+  async #load(language: string): Promise<void> {
+    const { lab, page } = this.#views;
+    try {
+      // Asking the lab brings the course, and the progress with it.
+      if (!page.course) return void (await lab.lab?.lessons.list());
+      const heads = await page.course.heads(language);
+      if (language === activeLanguage()) this.heads = heads;
+    } catch (error) {
+      this.failure = error;
+    }
+  }
+
+  get #progress() {
+    void this.#views.page.courseChanges;
+    return this.#views.page.course?.progress;
+  }
+
+  /** Why progress is not stored; empty while it is. */
+  get problem(): string {
+    return this.#progress?.problem || (this.#views.page.course?.quizzes.problem ?? '');
+  }
+
+  /** By part. */
+  get quizzes(): ReadonlyMap<string, QuizResult> {
+    void this.#views.page.courseChanges;
+    return this.#views.page.course?.quizzes.all ?? NO_QUIZZES;
+  }
+
+  /** Of the lessons that were begun. */
+  get begun(): readonly LessonProgress[] {
+    return [...(this.#progress?.lessons.values() ?? [])];
+  }
+
+  progressOf(id: string): LessonProgress | undefined {
+    return this.#progress?.lessons.get(id);
+  }
+
+  isDone(id: string): boolean {
+    return this.progressOf(id)?.isDone === true;
+  }
+
+  coreOf(track: Track): readonly LessonHead[] {
+    return this.core.filter(({ part }) => trackOf(part) === track);
+  }
+
+  advancedOf(track: Track): readonly LessonHead[] {
+    return this.deeper.filter(({ id, part }) => id !== FIND_THE_FAULT && trackOf(part) === track);
+  }
+
+  /** A core lesson's place in its track, from 1. It's undefined for any other lesson. */
+  placeOf(id: string): { readonly place: number; readonly count: number } | undefined {
+    const head = this.core.find((each) => each.id === id);
+    const core = head && this.coreOf(trackOf(head.part));
+    return core && { place: core.indexOf(head) + 1, count: core.length };
+  }
+
+  /** The lesson that was worked on last, or the first one behind it that is not done; core lessons before deeper ones. */
+  get next(): LessonHead | undefined {
+    return this.nextIn(undefined);
+  }
+
+  /** The same within one track. */
+  nextIn(track: Track | undefined): LessonHead | undefined {
+    const heads = this.heads.filter(({ id, part }) => id !== FIND_THE_FAULT && (!track || trackOf(part) === track));
+    const lastMs = Math.max(...heads.map(({ id }) => this.progressOf(id)?.atMs ?? -1));
+    const last = heads.find(({ id }) => this.progressOf(id)?.atMs === lastMs);
+    return last && !this.isDone(last.id) ? last : lessonAfter(heads, last?.id, (id) => this.isDone(id));
+  }
+}

@@ -1,0 +1,67 @@
+/** The tasks in the page's language, and the learner's results in them. */
+import type { TaskHead } from '#lessons';
+import type { Views } from '../context.ts';
+import { activeLanguage } from '../../i18n/active-language.svelte.ts';
+
+/** It lives as long as the component that creates it. */
+export class TaskList {
+  readonly #views: Views;
+  heads = $state.raw<readonly TaskHead[]>([]);
+  /** Why there are none. */
+  failure = $state.raw<unknown>();
+
+  constructor(views: Views) {
+    this.#views = views;
+    $effect(() => {
+      if (views.page.course) void this.#load(activeLanguage());
+    });
+  }
+
+  async #load(language: string): Promise<void> {
+    try {
+      const heads = await this.#views.page.course!.practice.heads();
+      if (language === activeLanguage()) [this.heads, this.failure] = [heads, undefined];
+    } catch (error) {
+      this.failure = error;
+    }
+  }
+
+  get #results() {
+    void this.#views.page.courseChanges;
+    return this.#views.page.course?.practice.results;
+  }
+
+  /** Why results aren't saved. It's empty while they are. */
+  get problem(): string {
+    return this.#results?.problem ?? '';
+  }
+
+  bestOf(id: string): { readonly points: number; readonly of: number } | undefined {
+    return this.#results?.tasks.get(id)?.best;
+  }
+
+  isSolved(id: string): boolean {
+    const best = this.bestOf(id);
+    return best !== undefined && best.points === best.of;
+  }
+
+  countSolved(heads = this.heads): number {
+    return heads.filter(({ id }) => this.isSolved(id)).length;
+  }
+
+  /** The first task after `id` that isn't solved. The list wraps around. */
+  after(id: string): TaskHead | undefined {
+    const { heads } = this;
+    return [...heads.slice(heads.findIndex((head) => head.id === id) + 1), ...heads].find(
+      (head) => head.id !== id && !this.isSolved(head.id),
+    );
+  }
+
+  /** The task that was graded last if it isn't solved yet, or else the one after it. A newcomer starts with workloads, the easiest domain. */
+  get next(): TaskHead | undefined {
+    const timeOf = ({ id }: TaskHead): number => this.#results?.tasks.get(id)?.atMs ?? 0;
+    const last = this.heads.filter(timeOf).sort((a, b) => timeOf(b) - timeOf(a))[0];
+    if (!last) return this.heads.find(({ domain }) => domain === 'workloads');
+    return this.isSolved(last.id) ? this.after(last.id) : last;
+  }
+}

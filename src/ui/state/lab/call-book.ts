@@ -1,0 +1,135 @@
+/** Who called whom of late, each by the last answer, and which parts stop and start answering. Plain data, bounded. */
+import { KeyedBuffer } from '../updates/keyed-buffer.ts';
+import type { Span } from '../../model/trace/followed-request.ts';
+import type { Fact } from '../../model/happenings.ts';
+import { callsOf, isLookup, isRefusal, REFUSAL_EARLIER_MS, type Call } from '../../model/traffic/call.ts';
+import { nameOf, type Directory } from '../../model/traffic/directory.ts';
+
+/** Pairs of a pod and what it asks for; the one that was silent longest goes first. */
+const FLOWS_MAX = 2_000;
+/** How long a call is shown that was not repeated, lab milliseconds. */
+const KEPT_MS = 60_000;
+/** A part that answers now and then is told of no more often, lab milliseconds. */
+const REPORT_INTERVAL_MS = 10_000;
+
+/** All calls of one part to another. */
+export interface Edge {
+  readonly key: string;
+  readonly from: string;
+  readonly to: string;
+  /** The last call of any of its pods failed. */
+  readonly isFailed: boolean;
+  readonly policies: readonly string[];
+}
+
+const callerOf = ({ from }: Call): string => from.pod ?? from.part;
+const pairOf = (call: Call): string => `${callerOf(call)} ${call.to.part}`;
+const edgeOf = ({ from, to }: Call): string => `${from.part} ${to.part}`;
+const weightOf = ({ isFailed, policies }: Call): number => Number(isFailed) + policies.length;
+
+/** Of the calls between the same two parts the worst, else the newest; in the order of names. */
+export function onePerEdge(calls: readonly Call[]): Call[] {
+  const chosen = new Map<string, Call>();
+  for (const call of calls) {
+    const other = chosen.get(edgeOf(call));
+    if (!other || (weightOf(call) - weightOf(other) || call.wallMs - other.wallMs) > 0) chosen.set(edgeOf(call), call);
+  }
+  return [...chosen.keys()].sort().map((key) => chosen.get(key)!);
+}
+
+/** Equal for as long as calls go on as they did. */
+export const edgesOf = (calls: readonly Call[]): Edge[] =>
+  onePerEdge(calls).map((call) => ({
+    key: edgeOf(call),
+    from: call.from.part,
+    to: call.to.part,
+    isFailed: call.isFailed,
+    policies: call.policies,
+  }));
+
+function renew<Value>(map: Map<string, Value>, key: string, value: Value): void {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size > FLOWS_MAX) map.delete(map.keys().next().value!);
+}
+
+/** The calls of one cluster. */
+export class CallBook {
+  readonly #pending = new KeyedBuffer<Span>();
+  /** By caller and what it asked for: a call for each part behind that. */
+  readonly #flows = new Map<string, readonly Call[]>();
+  readonly #refusals = new Map<string, Call>();
+  /** Parts that have answered, and what was last told of them. */
+  readonly #reported = new Map<string, { readonly isFailed: boolean; readonly wallMs: number }>();
+
+  /** Costs next to nothing: who is meant is looked up when the book is read. */
+  note(span: Span): void {
+    const { name, attributes: told } = span;
+    const key = `${name} ${told['client.address']} ${told['server.address']} ${told['server.port']} ${told['network.peer.address']}`;
+    // A call that ran into its timeout is told after later ones that were answered.
+    if ((this.#pending.get(key)?.wallMs ?? 0) <= span.wallMs) this.#pending.set(key, span);
+    this.#pending.keep(FLOWS_MAX);
+  }
+
+  /** The calls that count now. */
+  read(directory: Directory, nowMs: number): Call[] {
+    for (const span of [...this.#pending.take().values()].sort((a, b) => a.wallMs - b.wallMs)) {
+      const calls = callsOf(span, directory);
+      if (isRefusal(span)) for (const call of calls) renew(this.#refusals, pairOf(call), call);
+      else this.#enter(calls, directory);
+    }
+    const counts = ({ from, wallMs }: Call): boolean => nowMs - wallMs < KEPT_MS && !directory.isGone(from);
+    for (const [key, calls] of this.#flows) if (!calls.some(counts)) this.#flows.delete(key);
+    for (const [key, call] of this.#refusals) if (!counts(call)) this.#refusals.delete(key);
+    return this.#withRefusals([...this.#flows.values()].flat().filter(counts));
+  }
+
+  /** What has changed since it was last asked. Nothing is told of a part that is still starting. */
+  takeChanges(calls: readonly Call[], nowMs: number): Fact[] {
+    const worst = new Map<string, Call>();
+    for (const call of calls) if (!worst.get(call.to.part)?.isFailed) worst.set(call.to.part, call);
+    for (const part of this.#reported.keys()) if (!worst.has(part)) this.#reported.delete(part);
+    const facts: Fact[] = [];
+    for (const [part, { from, isFailed, policies }] of worst) {
+      const told = this.#reported.get(part);
+      if (!told && !isFailed) this.#reported.set(part, { isFailed, wallMs: -Infinity });
+      if (!told || told.isFailed === isFailed || nowMs - told.wallMs < REPORT_INTERVAL_MS) continue;
+      this.#reported.set(part, { isFailed, wallMs: nowMs });
+      facts.push({
+        lane: 'component',
+        message: isFailed ? ['silent', nameOf(part), nameOf(from.part), policies.map(nameOf).join(', ')] : ['answers', nameOf(part)],
+      });
+    }
+    return facts;
+  }
+
+  #enter(calls: readonly Call[], directory: Directory): void {
+    const [call] = calls;
+    if (!call) return;
+    const key = `${callerOf(call)} ${call.address}`;
+    const before = this.#flows.get(key) ?? [];
+    if (before.some(({ wallMs }) => wallMs > call.wallMs) && !call.to.pod) return;
+    // One Service may lead to several versions, each with a last answer of its own.
+    const others = before.filter(({ to }) => call.to.pod && to.pod && to.part !== call.to.part && !directory.isGone(to));
+    // A part whose last pod has gone keeps its name and place, whatever its Service is called.
+    const isDeserted = before.length > 0 && directory.podsOf(call.to.part).length === 0;
+    renew(this.#flows, key, isDeserted ? before.map(({ to }) => ({ ...call, to: { part: to.part } })) : [...others, ...calls]);
+  }
+
+  /** A refusal explains the call that failed by it, stands alone where none was told, and ends with a later call that was not refused. */
+  #withRefusals(calls: Call[]): Call[] {
+    if (this.#refusals.size === 0) return calls;
+    const lookups = new Map([...this.#refusals.values()].filter(isLookup).map((refusal) => [callerOf(refusal), refusal]));
+    const used = new Set<Call>();
+    const explained = calls.map((call) => {
+      const isOver = ({ wallMs }: Call): boolean => call.wallMs > wallMs + (call.isFailed ? REFUSAL_EARLIER_MS : 0);
+      const refusals = [this.#refusals.get(pairOf(call)), lookups.get(callerOf(call))].filter((each) => each !== undefined);
+      for (const over of refusals.filter(isOver)) this.#refusals.delete(pairOf(over));
+      const refusal = refusals.find((each) => !isOver(each));
+      if (!refusal || !call.isFailed) return call;
+      if (!isLookup(refusal)) used.add(refusal);
+      return { ...call, policies: refusal.policies };
+    });
+    return [...[...this.#refusals.values()].filter((refusal) => !used.has(refusal)), ...explained];
+  }
+}

@@ -1,0 +1,21 @@
+/** A watch that lasts as long as the component that shows it. */
+import { untrack } from 'svelte';
+import type { Lab } from '#lab';
+import type { LabView } from './lab-view.svelte.ts';
+import type { KubeObject } from '../../model/objects.ts';
+import type { WatchedList } from './watched-list.svelte.ts';
+
+/** Follows the current list, if there is one. If the API server was away, it tries again as the clock advances. */
+export function followList(view: LabView, list: () => WatchedList<KubeObject> | undefined, fetch?: Lab['fetch']): void {
+  $effect(() => {
+    const following = list();
+    const { lab, spec } = view;
+    // Another cluster has other resource versions, so the list starts over.
+    if (!spec || !lab || !following) return;
+    following.start(fetch ?? ((input, init) => lab.fetch(input, init)));
+    return () => following.stop();
+  });
+  $effect(() => {
+    if (view.nowMs >= 0) untrack(() => list()?.nudge());
+  });
+}

@@ -1,0 +1,292 @@
+/**
+ * The page's view of a lab. It routes the lab's events to the parts that hold the state, and decides when they are redrawn: a few times
+ * a second at most, and at once for each mark on the time bar. Detaching it leaves the lab as it is.
+ */
+import type { ClusterSpec, Lab, LabFault, MachineInfo, SnapshotInfo } from '#lab';
+import { labTexts } from '../../i18n/en/lab.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import type { Translatable } from '../../i18n/text-of.ts';
+import { leadershipOf } from '../../model/failover-story.ts';
+import { isTraffic } from '../../model/trace/span-fields.ts';
+import { differsOnlyInFigures, healthyBackends, readyNodeNames } from '../../model/cluster-summary.ts';
+import { happenings, isMarked, type Fact } from '../../model/happenings.ts';
+import { errorText, needsNotice } from '../../model/lab-errors.ts';
+import type { ShownPage } from '../undo/undo.svelte.ts';
+import { ActivityLog } from './activity-log.svelte.ts';
+import { BootStatus } from './boot-status.svelte.ts';
+import { ClusterLists } from './cluster-lists.ts';
+import { FailoverTracker } from './failover-tracker.svelte.ts';
+import { FaultList } from './fault-list.svelte.ts';
+import { createPacedBatch, createSharedBatches, type Batched, type FrameBatch } from '../updates/frame-batch.ts';
+import { LabClock } from './lab-clock.svelte.ts';
+import { LatestWork } from './latest-work.svelte.ts';
+import { LazyTraffic } from './lazy-traffic.svelte.ts';
+import { LazyUndo } from '../undo/lazy-undo.svelte.ts';
+import { LogCounts } from './log-counts.ts';
+import { MachineList } from './machine-list.svelte.ts';
+import { captureMoment, restoreLists } from './moments.ts';
+import { Notices, type Notice } from './notices.svelte.ts';
+import { CLOCK_PERIOD_MS, Pace } from '../updates/pace.ts';
+import { Recording } from '../undo/recording.svelte.ts';
+import { startTicker } from '../updates/ticker.ts';
+import type { Awaitable } from './until-next.svelte.ts';
+import { UPDATE_INTERVAL_MS, UpdateScheduler } from '../updates/update-scheduler.ts';
+
+/** The state behind every component of the page. */
+export class LabView {
+  lab = $state.raw<Lab>();
+  /** It's a new object after each reset, load and restore, so whatever reads it starts over with the cluster. */
+  spec = $state.raw<ClusterSpec>();
+  /** The view keeps showing the old cluster until the restored one answers. */
+  isRestoring = $state(false);
+  /** The next `cluster` event belongs to the restore of this snapshot. */
+  #restored: SnapshotInfo | undefined;
+  /** This view shows a recorded moment: it has no lab, and its clock stands at that moment. */
+  isPast = false;
+  /** Spans from before this time on the lab's wall clock are dropped. */
+  sinceMs = 0;
+  readonly pace = new Pace();
+  readonly #scheduler = new UpdateScheduler();
+  /** What changes all the time (counters, requests, renewed leases) is redrawn with the clock's next second, in one frame. */
+  readonly #everySecond = createSharedBatches();
+  readonly everySecond: Batched = this.#everySecond.batch;
+  readonly batched: Batched = (flush) => this.#pacedBatch(flush, UPDATE_INTERVAL_MS);
+  readonly #machineBatch = this.#pacedBatch(() => this.#flush(), 2 * UPDATE_INTERVAL_MS);
+  readonly #slowBatch = this.everySecond(() => this.#flush());
+
+  readonly notices = new Notices();
+  readonly clock = new LabClock(this.notices);
+  readonly boot = new BootStatus();
+  readonly machineList = new MachineList();
+  readonly faultList = new FaultList();
+  readonly activity = new ActivityLog();
+  readonly failover = new FailoverTracker();
+  readonly work = new LatestWork();
+  readonly logs = new LogCounts(this.batched);
+  readonly recording = new Recording();
+  readonly undo = new LazyUndo();
+  readonly #lists = new ClusterLists(this.batched, this.everySecond);
+  readonly #traffic: LazyTraffic = new LazyTraffic(this);
+  readonly #subscriptions: (() => void)[] = [];
+
+  readonly machines = this.machineList.items;
+  readonly pods = this.#lists.pods;
+  readonly nodes = this.#lists.nodes;
+  readonly leases = this.#lists.leases;
+
+  get phase(): BootStatus['phase'] {
+    return this.boot.phase;
+  }
+
+  /** Why the cluster is missing or not ready. It is '' if nothing is wrong. */
+  get problem(): string {
+    return this.boot.error === undefined ? '' : reasonOf(this.boot.error);
+  }
+
+  get nowMs(): number {
+    return this.clock.nowMs;
+  }
+
+  get faults(): readonly LabFault[] {
+    return this.faultList.all;
+  }
+
+  get traffic(): LazyTraffic['loaded'] {
+    return this.#traffic.loaded;
+  }
+
+  notify(message: Translatable, tone?: Notice['tone']): void {
+    this.notices.add(message, tone);
+  }
+
+  /** Shows this lab from now on. */
+  attach(lab: Lab): void {
+    this.lab = lab;
+    this.#subscriptions.push(
+      lab.on('machine', (machine) => this.#onMachine(machine)),
+      lab.on('span', (span) => {
+        if (span.wallMs < this.sinceMs) return;
+        if (isTraffic(span)) return this.#traffic.note(span);
+        this.work.note(span);
+        this.clock.until.onSpan(span);
+        this.#slowBatch.request();
+      }),
+      lab.on('log', ({ machine, component }) => this.logs.add(`${machine}/${component}`)),
+      lab.on('time', (status) => this.clock.onStatus(status)),
+      lab.on('faults', (faults) => this.#report(this.faultList.update(faults, [...this.machines.keys()]))),
+      lab.on('raft', ({ term }) => this.clock.until.onTerm(term)),
+      lab.on('notice', ({ message, fact }) => {
+        this.notify(() => (fact ? labTexts().describeFact(fact, message) : message));
+        if (fact?.what !== 'taken-away') return;
+        this.#flush();
+        this.machineList.remove(fact.machine);
+      }),
+      lab.on('error', (error) => needsNotice(error, this.notices.all) && this.notify(() => errorText(error), 'bad')),
+      lab.on('restore', (snapshot) => (this.#restored = snapshot)),
+      lab.on('cluster', () => this.#onCluster(lab)),
+      startTicker(this.#scheduler, () => this.#tick(), CLOCK_PERIOD_MS),
+    );
+    this.#onCluster(lab);
+  }
+
+  /** Stops following the lab, which keeps running. */
+  detach(): void {
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe();
+    for (const batch of [this.#machineBatch, this.#slowBatch, this.logs.batch]) batch.cancel();
+    for (const list of this.#lists.all) list.stop();
+    this.#traffic.stop();
+  }
+
+  /** Keeps the cluster's state, and forgets how it came about. */
+  forgetPast(): void {
+    for (const list of this.#lists.all) list.catchUp();
+    this.#flush();
+    this.#clearPast(this.lab?.time.now ?? 0);
+  }
+
+  #clearPast(sinceMs: number): void {
+    this.sinceMs = sinceMs;
+    for (const part of [this.activity, this.work, this.recording, this.failover]) part.clear();
+    this.#traffic.stop();
+  }
+
+  /** Lets time run until the next election, fault or event, and then pauses it. */
+  async runUntil(awaited: Awaitable): Promise<void> {
+    this.#flush();
+    const terms = [...this.machines.values()].flatMap(({ components }) => components.map(({ raft }) => raft?.term ?? 0));
+    this.clock.until.wait(awaited, Math.max(0, ...terms));
+    if (this.clock.status.rate === 0) await this.clock.setPaused(false);
+  }
+
+  #pacedBatch(flush: () => void, intervalMs: number): FrameBatch {
+    return createPacedBatch(this.#scheduler, flush, () => this.pace.every(intervalMs, this.phase === 'booting'));
+  }
+
+  #onCluster(lab: Lab): void {
+    const restored = this.#restored;
+    const page = restored && this.undo.loaded?.pageAt(restored);
+    this.#restored = undefined;
+    this.isRestoring = restored !== undefined && !page?.isBooting;
+    if (this.isRestoring) return void this.#followRestore(lab, page);
+    this.#startOver(lab);
+    void this.#listMachines(lab);
+    this.boot.phase = 'booting';
+    // A lab announces a new cluster just before it boots it, so `ready` belongs to the new cluster only a moment later.
+    void Promise.resolve().then(() => this.#waitForBoot(lab.ready));
+  }
+
+  /** The machines restart during a restore, but that's no part of the cluster's story, so the view changes in one step at the end. */
+  async #followRestore(lab: Lab, page: ShownPage | undefined): Promise<void> {
+    for (const list of this.#lists.all) list.stop();
+    await this.boot.waitFor(Promise.resolve(), () => undefined);
+    const { ready } = lab;
+    await Promise.allSettled([ready]);
+    const machines = await lab.machines.list();
+    if (ready !== lab.ready) return;
+    this.isRestoring = false;
+    this.#startOver(lab);
+    this.recording.hasBoot = true;
+    if (page) {
+      this.recording.moments = page.marks;
+      this.activity.entries = page.moment.happened;
+      // A cluster that is paused or has no quorum can't list its objects.
+      restoreLists(this, page.moment);
+    }
+    for (const machine of machines) this.machineList.buffer(machine);
+    this.#flush();
+    this.#waitForBoot(ready);
+  }
+
+  #startOver(lab: Lab): void {
+    this.spec = { ...lab.spec };
+    this.clock.reset(lab.time);
+    this.machineList.clear();
+    this.#clearPast(0);
+    this.faultList.all = lab.faults.list();
+    this.#lists.start(lab, (facts) => this.#report(facts));
+  }
+
+  async #listMachines(lab: Lab): Promise<void> {
+    try {
+      const { spec } = this;
+      const machines = await lab.machines.list();
+      if (spec !== this.spec) return;
+      for (const machine of machines) if (!this.machineList.pending.has(machine.name)) this.#onMachine(machine);
+    } catch (error) {
+      this.notify(() => labTexts().machinesUnknown(reasonOf(error)), 'bad');
+    }
+  }
+
+  #waitForBoot(ready: Promise<void>): void {
+    void this.boot.waitFor(ready, () => {
+      this.#markBoot();
+      for (const list of this.#lists.all) list.nudge(true);
+    });
+  }
+
+  #onMachine(machine: MachineInfo): void {
+    // A stuck machine holds the restore up until the user restarts it.
+    if (this.isRestoring && machine.state !== 'stuck') return;
+    const previous = this.machineList.buffer(machine);
+    if (differsOnlyInFigures(previous, machine)) this.#slowBatch.request();
+    // A mark can't wait for the next update: at 60× that is half a minute away, and a hidden page has none. A terminal must also see a restart.
+    else if (previous?.state === 'stuck' || (this.phase !== 'booting' && happenings(previous, machine).some(isMarked))) this.#flush();
+    else this.#machineBatch.request();
+  }
+
+  /** Marks the end of the boot on the time bar, once every list of the ready cluster has arrived. */
+  #markBoot(): void {
+    if (this.recording.hasBoot || this.phase !== 'ready' || this.#lists.all.some(({ state }) => state !== 'watching')) return;
+    this.recording.hasBoot = true;
+    this.#record([{ lane: 'cluster', message: ['ready'] }]);
+  }
+
+  /** Declares a failed boot ready once the user has fixed its cause. */
+  #recoverBoot(): void {
+    if (!this.boot.isRecoverable || this.faults.some(({ kind }) => kind === 'certificates')) return;
+    if (!leadershipOf(this.machines) || healthyBackends(this.machines.values()).healthy === 0) return;
+    this.notices.dismiss(this.problem);
+    this.#waitForBoot(Promise.resolve());
+  }
+
+  #tick(): void {
+    this.pace.sample(this.pods.items.size, this.pods.changes);
+    this.#recoverBoot();
+    this.#markBoot();
+    // Without a story or a fault, only a machine's report can begin a failover.
+    if (this.failover.story || this.faults.length > 0) this.#updateFailover();
+    if (!this.clock.tick(this.pace.isInView)) return;
+    for (const list of this.#lists.all) list.nudge();
+    if (!this.pace.passSecond()) return;
+    this.clock.flush();
+    this.#everySecond.show();
+    this.#report(this.traffic?.show(this.nowMs) ?? []);
+  }
+
+  #updateFailover(): void {
+    const readyNodes = readyNodeNames(this.nodes.items.values());
+    this.failover.update({ machines: this.machines, faults: this.faults, readyNodes, nowMs: this.clock.exactMs }, this.phase === 'ready');
+  }
+
+  #flush(): void {
+    this.#report(this.machineList.flush(this.clock.exactMs));
+    this.#updateFailover();
+    this.work.show();
+  }
+
+  #report(facts: readonly Fact[]): void {
+    if (facts.length === 0 || this.isRestoring) return;
+    this.activity.add(facts, this.clock.exactMs, this.phase !== 'ready');
+    this.clock.until.onFacts(facts);
+    this.#record(facts.filter(isMarked));
+  }
+
+  #record(facts: readonly Fact[]): void {
+    const { phase } = this;
+    if (facts.length === 0 || phase === 'starting' || phase === 'booting') return;
+    // Buffered changes belong to the moment.
+    this.#flush();
+    const moment = captureMoment(this, phase);
+    for (const fact of facts) this.recording.add({ ...moment, fact });
+  }
+}

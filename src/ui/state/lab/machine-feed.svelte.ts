@@ -1,0 +1,41 @@
+/** Polls one machine, only while somebody can see them. */
+import type { Lab } from '#lab';
+import type { LabView } from './lab-view.svelte.ts';
+import { startTicker } from '../updates/ticker.ts';
+import { UpdateScheduler } from '../updates/update-scheduler.ts';
+
+/** The intervals are in real milliseconds. Faster lab time needs more samples to show a countdown at all. */
+const POLL_MS = 500;
+const FAST_POLL_MS = 125;
+
+/** The latest answer to a question that is repeated. */
+export class MachineFeed<Value> {
+  /** It is undefined until the first response arrives. */
+  value = $state.raw<Value>();
+  error = $state.raw<unknown>();
+  #isWaiting = false;
+  readonly #read: (lab: Lab, machine: string) => Promise<Value>;
+
+  constructor(read: (lab: Lab, machine: string) => Promise<Value>) {
+    this.#read = read;
+  }
+
+  /** Polls while the tab is visible, with one request at a time. Returns a function that stops it. */
+  start(view: Pick<LabView, 'lab' | 'pace'>, machine: string, isFast = false): () => void {
+    let isStopped = false;
+    const poll = async (): Promise<void> => {
+      if (this.#isWaiting || !view.lab || !view.pace.isInView) return;
+      this.#isWaiting = true;
+      const [result] = await Promise.allSettled([this.#read(view.lab, machine)]);
+      this.#isWaiting = false;
+      if (isStopped) return;
+      if (result.status === 'fulfilled') this.value = result.value;
+      this.error = result.status === 'rejected' ? result.reason : undefined;
+    };
+    const stopTicker = startTicker(new UpdateScheduler(), () => void poll(), isFast ? FAST_POLL_MS : POLL_MS);
+    return () => {
+      isStopped = true;
+      stopTicker();
+    };
+  }
+}

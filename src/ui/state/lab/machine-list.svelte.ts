@@ -1,0 +1,76 @@
+/** The machines of the cluster as the page shows them. Their reports are buffered, so that a burst of them costs one update. */
+import { SvelteMap } from 'svelte/reactivity';
+import type { ComponentInfo, MachineInfo } from '#lab';
+import { changedParts, componentOf } from '../../model/cluster-summary.ts';
+import { happenings, type Fact } from '../../model/happenings.ts';
+import { KeyedBuffer } from '../updates/keyed-buffer.ts';
+
+/** A machine without the indexes and facts of its etcd member, which change with every write. */
+const outlineOf = (machine: MachineInfo): string =>
+  JSON.stringify({
+    ...machine,
+    components: machine.components.map((each) => (each.raft ? { ...each, raft: [each.raft.role, each.raft.term], facts: 0 } : each)),
+  });
+
+/** The machines of one cluster. */
+export class MachineList {
+  /** An item stays the same object while only its etcd member's figures change, so that only those who read them are redrawn. */
+  readonly items = new SvelteMap<string, MachineInfo>();
+  /** The last applied report of each machine, as plain data. */
+  readonly reports = new SvelteMap<string, MachineInfo>();
+  /** When a machine (`name`) or a component (`name/component`) was first seen in its current state, on the lab's wall clock. */
+  readonly since = new SvelteMap<string, number>();
+  readonly pending = new KeyedBuffer<MachineInfo>();
+
+  /** Buffers a machine's report and returns its previous one. */
+  buffer(machine: MachineInfo): MachineInfo | undefined {
+    const previous = this.pending.get(machine.name) ?? this.reports.get(machine.name);
+    this.pending.set(machine.name, machine);
+    return previous;
+  }
+
+  /** Applies the buffered reports and returns what has changed. */
+  flush(nowMs: number): Fact[] {
+    return [...this.pending.take()].flatMap(([name, machine]) => {
+      const previous = this.reports.get(name);
+      this.reports.set(name, machine);
+      if (previous && outlineOf(previous) === outlineOf(machine)) return [];
+      for (const part of changedParts(previous, machine)) this.since.set(part, nowMs);
+      this.items.set(name, { ...machine, components: machine.components.map((each) => this.#withLiveFigures(name, each)) });
+      return happenings(previous, machine);
+    });
+  }
+
+  remove(name: string): void {
+    this.items.delete(name);
+    this.reports.delete(name);
+  }
+
+  clear(): void {
+    this.reports.clear();
+    this.items.clear();
+    this.since.clear();
+    this.pending.take();
+  }
+
+  #withLiveFigures(machine: string, component: ComponentInfo): ComponentInfo {
+    const { name, raft } = component;
+    if (!raft) return component;
+    const latest = (): ComponentInfo => componentOf(this.reports.get(machine), name) ?? component;
+    return {
+      ...component,
+      raft: {
+        ...raft,
+        get commit() {
+          return (latest().raft ?? raft).commit;
+        },
+        get applied() {
+          return (latest().raft ?? raft).applied;
+        },
+      },
+      get facts() {
+        return latest().facts ?? {};
+      },
+    };
+  }
+}

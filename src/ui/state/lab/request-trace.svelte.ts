@@ -1,0 +1,131 @@
+/**
+ * The requests and elections that can be followed: their spans, and the command that the Requests panel shows. While it's closed, a span
+ * costs one push. Hops are assembled only while it's open, with the page's next update.
+ */
+import type { Lab } from '#lab';
+import { hopNumbers, type FollowedRequest, type Span } from '../../model/trace/followed-request.ts';
+import type * as hops from '../../model/trace/hops.ts';
+import { endMsOf, isBackground, isTraffic, text } from '../../model/trace/span-fields.ts';
+import type { Traffic } from './traffic.svelte.ts';
+import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
+
+/** Spans that are remembered, and how many are dropped at once when they are too many. */
+const SPANS_MAX = 6_000;
+const SPANS_DROPPED = 1_500;
+const COMMANDS_MAX = 20;
+const ELECTION_SPANS_MAX = 600;
+const ELECTION_SPANS_DROPPED = 100;
+
+/** A command in the list. */
+export interface Command {
+  readonly traceId: string;
+  readonly command: string;
+  readonly wallMs: number;
+}
+
+/** Turns spans into commands and hops. The Requests panel supplies it, which keeps it out of the first paint. */
+type SpanReader = Pick<typeof hops, 'commandOf' | 'commandsIn' | 'followRequest'>;
+
+/** The command that is looked at, and what was known when it was last shown. */
+interface Shown {
+  readonly root: Span;
+  readonly spans: readonly Span[];
+  readonly loadBalancer: string | undefined;
+}
+
+/** The request trace of one page. */
+export class RequestTrace {
+  isOpen = $state(false);
+  /** Commands that can be followed, newest first; kept up to date while it is open. */
+  commands = $state.raw<readonly Command[]>([]);
+  #shown = $state.raw<Shown | undefined>(undefined);
+  /** What is looked at, in words; undefined while closed or while there is no command. */
+  readonly followed = $derived.by((): FollowedRequest | undefined => {
+    const shown = this.#shown;
+    return (
+      shown &&
+      (this.#traffic?.fetches.follow(shown.root, shown.spans) ?? this.#reader?.followRequest(shown.spans, shown.root, shown.loadBalancer))
+    );
+  });
+  /** Numbers of hops by what they stand at on the map. */
+  readonly numbers = $derived(hopNumbers(this.followed));
+  /** The command the reader chose; undefined: the newest. */
+  #chosen: string | undefined;
+  #loadBalancer: () => string | undefined = () => undefined;
+  #sinceMs = 0;
+  #traffic: Traffic | undefined;
+  #reader: SpanReader | undefined;
+  spans: Span[] = [];
+  electionSpans: Span[] = [];
+  readonly #batch: FrameBatch;
+
+  constructor(batched: Batched) {
+    this.#batch = batched(() => this.#show());
+  }
+
+  /** Listens to this lab; `loadBalancer` names its machine. Gives the way to end it. */
+  attach(lab: Pick<Lab, 'on'>, loadBalancer: () => string | undefined): () => void {
+    this.#loadBalancer = loadBalancer;
+    const ends = [lab.on('span', (span) => this.#take(span)), lab.on('cluster', () => this.forgetBefore(0))];
+    return () => {
+      for (const end of ends) end();
+      this.#batch.cancel();
+    };
+  }
+
+  /** Forgets every span, and drops those from before `wallMs` that are still on their way. */
+  forgetBefore(wallMs: number): void {
+    this.#sinceMs = wallMs;
+    this.spans = [];
+    this.electionSpans = [];
+    this.#chosen = undefined;
+    this.#batch.request();
+  }
+
+  /** Shows the hops of a command: the one named, or the newest, whatever comes. */
+  open(traceId?: string): void {
+    this.isOpen = true;
+    this.#chosen = traceId;
+    this.#show();
+  }
+
+  /** Reads the spans with `reader`, and lists the requests to applications, too; called again when they have changed. */
+  readWith(reader: SpanReader, traffic: Traffic | undefined): void {
+    this.#reader = reader;
+    this.#traffic = traffic;
+    this.#show();
+  }
+
+  close(): void {
+    this.isOpen = false;
+    this.#shown = undefined;
+    this.#batch.cancel();
+  }
+
+  #take(span: Span): void {
+    if (span.wallMs < this.#sinceMs) return;
+    if (span.name.startsWith('election.')) return this.#takeElection(span);
+    if (isTraffic(span) || isBackground(span)) return;
+    this.spans.push(span);
+    if (this.spans.length > SPANS_MAX) this.spans.splice(0, SPANS_DROPPED);
+    if (this.isOpen) this.#batch.request();
+  }
+
+  /** A member without a quorum repeats its pre-vote forever. Those repeats go first, so that the start of the election stays. */
+  #takeElection(span: Span): void {
+    const spans = this.electionSpans;
+    if (spans.push(span) <= ELECTION_SPANS_MAX) return;
+    const isRepeating = spans.slice(-2 * ELECTION_SPANS_DROPPED).every((each) => text(each, 'raft.type').startsWith('preVote'));
+    spans.splice(isRepeating ? -1.5 * ELECTION_SPANS_DROPPED : 0, ELECTION_SPANS_DROPPED);
+  }
+
+  #show(): void {
+    if (!this.isOpen || !this.#reader) return;
+    const { commandOf, commandsIn } = this.#reader;
+    if (this.#traffic) this.#traffic.chosen = this.#chosen;
+    const roots = [...(this.#traffic?.fetches.roots.reverse() ?? []), ...commandsIn(this.spans)].sort((a, b) => endMsOf(b) - endMsOf(a));
+    this.commands = roots.slice(0, COMMANDS_MAX).map((root) => ({ traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs }));
+    const root = roots.find(({ traceId }) => traceId === this.#chosen) ?? roots[0];
+    this.#shown = root && { root, spans: this.spans, loadBalancer: this.#loadBalancer() };
+  }
+}

@@ -1,0 +1,81 @@
+/** The applications' traffic as the page knows it. Loaded with the first call; read once a second, and drawn only where it has changed. */
+import type { Lab, MachineInfo } from '#lab';
+import type { Batched } from '../updates/frame-batch.ts';
+import type { PodObject } from '../../model/objects.ts';
+import { steady } from '../updates/steady.ts';
+import { WatchedList } from './watched-list.svelte.ts';
+import type { Span } from '../../model/trace/followed-request.ts';
+import type { Fact } from '../../model/happenings.ts';
+import { CallBook, edgesOf } from './call-book.ts';
+import { isRefusal, type Call } from '../../model/traffic/call.ts';
+import { Directory, type ServiceObject } from '../../model/traffic/directory.ts';
+import { Fetches } from '../../model/traffic/fetches.ts';
+
+/** What it reads of the lab's view. */
+interface TrafficSource {
+  readonly lab: Pick<Lab, 'fetch'> | undefined;
+  readonly pods: { readonly all: readonly PodObject[] };
+  readonly machines: ReadonlyMap<string, MachineInfo>;
+  readonly batched: Batched;
+}
+
+/** The traffic of one cluster. */
+export class Traffic {
+  calls = $state.raw<readonly Call[]>([]);
+  readonly edges = $derived.by(steady(() => edgesOf(this.calls)));
+  /** The map shows who calls whom in place of the machines. */
+  isGraphShown = $state(false);
+  readonly fetches = new Fetches(() => this.directory);
+  /** Counts the changes of `fetches`, as they are shown. */
+  fetchChanges = $state(0);
+  /** The request that the reader has chosen. */
+  chosen: string | undefined;
+  #hasFetched = false;
+  #hasSpans = false;
+  #isWatching = false;
+  #known: { readonly pods: unknown; readonly services: unknown; readonly directory: Directory } | undefined;
+  readonly #book = new CallBook();
+  readonly #source: TrafficSource;
+  readonly #services: WatchedList<ServiceObject>;
+
+  constructor(source: TrafficSource) {
+    this.#source = source;
+    this.#services = new WatchedList('/api/v1/services', source);
+  }
+
+  get directory(): Directory {
+    const pods = this.#source.pods.all;
+    const services = this.#services.all;
+    if (!this.#known || this.#known.pods !== pods || this.#known.services !== services)
+      this.#known = { pods, services, directory: new Directory(pods, services, this.#source.machines.values()) };
+    return this.#known.directory;
+  }
+
+  note(span: Span): void {
+    if (this.fetches.note(span, this.chosen)) this.#hasFetched = true;
+    if (span.machine === 'workstation' || (span.component === 'kernel' && !isRefusal(span))) return;
+    this.#book.note(span);
+    this.#hasSpans = true;
+  }
+
+  /** Shows what was heard; gives what is to be told of it. */
+  show(nowMs: number): Fact[] {
+    if (this.#hasFetched) this.fetchChanges++;
+    this.#hasFetched = false;
+    const { lab } = this.#source;
+    if (!lab || (!this.#hasSpans && this.calls.length === 0)) return [];
+    if (!this.#isWatching) this.#services.start((input, init) => lab.fetch(input, init));
+    this.#isWatching = true;
+    this.#services.nudge();
+    // Names wait for the Services, unless no API server tells of them.
+    if (this.#services.state === 'waiting' && this.#services.problem === '') return [];
+    this.#hasSpans = false;
+    this.calls = this.#book.read(this.directory, nowMs);
+    if (this.calls.length === 0) this.isGraphShown = false;
+    return this.#book.takeChanges(this.calls, nowMs);
+  }
+
+  stop(): void {
+    this.#services.stop();
+  }
+}

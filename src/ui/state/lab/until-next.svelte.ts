@@ -1,0 +1,50 @@
+/** "Until next": time runs until the next election, fault or event, and then pauses. */
+import type { LabEvents } from '#lab';
+import type { Fact } from '../../model/happenings.ts';
+
+/** election: a member of etcd begins a term; fault: one begins; event: an Event of Kubernetes is written. */
+export const AWAITABLE = ['election', 'fault', 'event'] as const;
+/** One of them. */
+export type Awaitable = (typeof AWAITABLE)[number];
+
+/** Watches the lab's events, and pauses once. */
+export class UntilNext {
+  awaited = $state<Awaitable | undefined>(undefined);
+  /** What time was paused for, until it goes on. */
+  reached = $state<Awaitable | undefined>(undefined);
+  #termBefore = 0;
+  readonly #pause: () => void;
+
+  constructor(pause: () => void) {
+    this.#pause = pause;
+  }
+
+  /** Waits for `awaited`, or for nothing any more. `term` is etcd's highest so far. */
+  wait(awaited: Awaitable | undefined, term = 0): void {
+    this.awaited = awaited;
+    this.reached = undefined;
+    this.#termBefore = term;
+  }
+
+  onTerm(term: number): void {
+    if (term > this.#termBefore) this.#reach('election');
+  }
+
+  onFacts(facts: readonly Fact[]): void {
+    if (facts.some(({ lane, isOver }) => lane === 'fault' && !isOver)) this.#reach('fault');
+  }
+
+  onSpan({ component, attributes }: Pick<LabEvents['span'], 'component' | 'attributes'>): void {
+    if (component !== 'kube-apiserver' || attributes['k8s.resource'] !== 'events') return;
+    // An event that repeats is counted by a patch.
+    const isWritten = ['create', 'patch'].includes(String(attributes['k8s.verb']));
+    if (isWritten && Number(attributes['http.response.status_code']) < 300) this.#reach('event');
+  }
+
+  #reach(occurred: Awaitable): void {
+    if (occurred !== this.awaited) return;
+    this.awaited = undefined;
+    this.reached = occurred;
+    this.#pause();
+  }
+}

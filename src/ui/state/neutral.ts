@@ -1,0 +1,17 @@
+/** Decides when the page must not say what's going on, because the learner is supposed to predict it or find it out. */
+import type { Lesson, SessionState } from '#lessons';
+import type { PageView } from './page-view.svelte.ts';
+
+/** In this lesson, finding out what's wrong is the learner's job. */
+const DIAGNOSIS_LESSON = 'find-the-fault';
+
+/** Whether saying what's true now could give away the answer to the open step's prediction, or the fault to find. */
+export function mustStayNeutral(lesson: Pick<Lesson, 'id' | 'steps'>, { phase, step }: Pick<SessionState, 'phase' | 'step'>): boolean {
+  return lesson.id === DIAGNOSIS_LESSON || phase === 'preparing' || lesson.steps[step]?.guess !== undefined;
+}
+
+/** Whether the learner still has to name the fault, which the status line, the scenes and the time bar would show. The last step is the repair. */
+export function mustHideFault(page: Pick<PageView, 'lesson' | 'courseChanges'>): boolean {
+  void page.courseChanges;
+  return page.lesson?.lesson.id === DIAGNOSIS_LESSON && page.lesson.session.state.step < page.lesson.lesson.steps.length - 1;
+}

@@ -1,0 +1,255 @@
+/**
+ * What the page's address asks for. Pure: text in, validated parameters and notices out. A bad value falls back to its default and
+ * says so; names that nobody knows are ignored, so that links made for a later version still open.
+ */
+import type { ClusterSpec } from '#lab';
+import { decodeBase64Url } from '#stdlib';
+import { addressTexts } from '../i18n/en/address.ts';
+import { LANGUAGES, type Language } from '../i18n/languages.ts';
+
+/** Panels that an address may name. */
+const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
+/** One of them. */
+export type NamedPanel = (typeof PANELS)[number];
+
+/** What an embedded lab shows where the address names none. */
+const EMBEDDED_PANELS: readonly NamedPanel[] = ['map', 'lesson', 'terminal'];
+
+const STARTS = ['auto', 'click', 'visible'] as const;
+
+/** `auto`: as the reader chose before, or as the system has it. */
+export const THEMES = ['auto', 'light', 'dark'] as const;
+/** One of them. */
+export type Theme = (typeof THEMES)[number];
+
+/** How strong and large the page is drawn: `projector` is for the last row. */
+export const DISPLAY_MODES = ['normal', 'contrast', 'projector'] as const;
+/** One of them. */
+export type DisplayMode = (typeof DISPLAY_MODES)[number];
+
+/** Slowest and fastest rate of time, lab milliseconds per real one. */
+const SPEED_RANGE = { least: 0.05, most: 60 } as const;
+
+/** The IDs of the lessons and tasks that a teacher has assigned. */
+export type Assignment = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
+
+/** The parameters of one visit. */
+export interface PageParameters {
+  /** Only what the address named; FIRST_CLUSTER and the lab fill in the rest. */
+  readonly spec: Partial<ClusterSpec>;
+  /** The lesson to begin with, and its step from 1; without a step it goes on where the learner was. */
+  readonly lesson: string | undefined;
+  readonly step: number | undefined;
+  /** Continues the running exam. The page sets it while one is open, so that a reload returns to it. */
+  readonly exam: boolean;
+  /** The task to begin with. It takes `seed` for its variant, and wins over `lesson`. */
+  readonly task: { readonly id: string; readonly seed: number | undefined } | undefined;
+  readonly assignment: Assignment | undefined;
+  /** Stop time once the cluster is ready. */
+  readonly paused: boolean;
+  /** Never empty; the first one opens. */
+  readonly panels: readonly NamedPanel[];
+  /** Embedded with panels that the address names: no link leads to any other. */
+  readonly isConfined: boolean;
+  /** When the machines are switched on: at once, at a click on the still picture, or when that comes into sight. */
+  readonly start: (typeof STARTS)[number];
+  readonly theme: Theme;
+  /** Undefined: as the reader chose before, or as the system prefers. */
+  readonly looks: DisplayMode | undefined;
+  /** Undefined: as the reader chose before, or as the browser prefers. */
+  readonly language: Language | undefined;
+  /** No chrome around the panels. */
+  readonly embed: boolean;
+  /** Look, don't touch. */
+  readonly readonly: boolean;
+  /** Nothing is kept after the tab closes. */
+  readonly ephemeral: boolean;
+  /** Name of the stored cluster. */
+  readonly cluster: string;
+  /** In a frame: tell of height and completion in the words of learning platforms, too. */
+  readonly compat: boolean;
+  /** Let real clients in through the server of this page. */
+  readonly bridge: boolean;
+  /** Lab milliseconds per real one, once ready. */
+  readonly speed: number;
+  /** Shell lines to type once the cluster is ready. */
+  readonly run: readonly string[];
+  /** A sentence for each value that was not understood, in the language of the moment. */
+  readonly notices: readonly string[];
+}
+
+/** More than any lesson has. */
+const STEPS_MAX = 99;
+const TRUE_VALUES = ['', '1', 'true', 'yes'];
+const FALSE_VALUES = ['0', 'false', 'no'];
+/** What a stored cluster may be called. */
+export const CLUSTER_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+/** Longer than any lesson's opening lines, shorter than what makes a browser refuse an address. */
+const RUN_BYTES_MAX = 16_384;
+
+/** The text of base64url, or undefined when it is none. */
+function decodeCommands(text: string): string | undefined {
+  if (!/^[A-Za-z0-9_-]*={0,2}$/.test(text) || text.length > RUN_BYTES_MAX) return undefined;
+  const bytes = decodeBase64Url(text);
+  try {
+    return bytes && new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch (error) {
+    if (error instanceof TypeError) return undefined;
+    throw error;
+  }
+}
+
+type Texts = ReturnType<typeof addressTexts>;
+/** A part of a notice: a value, or words that are taken when it is shown. */
+type Part<Of extends keyof Texts> = string | ((texts: Texts[Of]) => string);
+
+/** Reads single values and remembers what was wrong with them. */
+function createReader(query: URLSearchParams) {
+  const notices: (() => string)[] = [];
+  const refuse = (name: string, text: string, wanted: Part<'wanted'>, instead: Part<'instead'>): void => {
+    notices.push(() => {
+      const texts = addressTexts();
+      const part = <Of>(given: string | ((texts: Of) => string), of: Of): string => (typeof given === 'string' ? given : given(of));
+      return texts.refused(name, text.slice(0, 60), part(wanted, texts.wanted), part(instead, texts.instead));
+    });
+  };
+  return {
+    notices,
+    number(name: string, least: number, most: number, instead: Part<'instead'>, whole = true): number | undefined {
+      const text = query.get(name);
+      if (text === null) return undefined;
+      const value = Number(text);
+      if (text.trim() !== '' && Number.isFinite(value) && (!whole || Number.isSafeInteger(value)) && value >= least && value <= most)
+        return value;
+      refuse(name, text, (texts) => (whole ? texts.wholeNumber : texts.number)(least, most), instead);
+      return undefined;
+    },
+    choice<T extends string>(name: string, choices: readonly T[], instead: Part<'instead'>): T | undefined {
+      const text = query.get(name);
+      if (text === null) return undefined;
+      const found = choices.find((choice) => choice === text);
+      if (found === undefined) refuse(name, text, ({ choice }) => choice(choices.join(', ')), instead);
+      return found;
+    },
+    flag(name: string): boolean {
+      const text = query.get(name);
+      if (text === null || FALSE_VALUES.includes(text)) return false;
+      if (TRUE_VALUES.includes(text)) return true;
+      refuse(name, text, ({ flag }) => flag, '0');
+      return false;
+    },
+    list(name: string): string[] | undefined {
+      return query
+        .get(name)
+        ?.split(',')
+        .map((each) => each.trim())
+        .filter((each) => each !== '');
+    },
+    refuse,
+    text: (name: string): string | null => query.get(name),
+  };
+}
+
+type Reader = ReturnType<typeof createReader>;
+
+function readSpec(read: Reader): Partial<ClusterSpec> {
+  const shape = (others: Texts['instead']): string => others.shape;
+  const addons = read.list('addons');
+  const named = {
+    topology: read.choice('topology', ['stacked', 'external'], shape),
+    controlPlanes: read.number('controlPlanes', 1, 5, shape),
+    workers: read.number('workers', 0, 57, shape),
+    etcdMembers: read.number('etcdMembers', 1, 5, shape),
+    proxyMode: read.choice('proxyMode', ['iptables', 'ipvs', 'nftables'], shape),
+    cloudProvider: read.choice('cloudProvider', ['none', 'lab'], shape),
+    runtime: read.choice('runtime', ['containerd'], shape),
+    zones: read.number('zones', 1, 9, shape),
+    seed: read.text('task') !== null ? undefined : read.number('seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER, shape),
+    addons: addons?.every((name) => /^[a-z0-9-]+$/.test(name)) ? addons : undefined,
+  };
+  if (addons && !named.addons) read.refuse('addons', addons.join(','), ({ names }) => names, shape);
+  return Object.fromEntries(Object.entries(named).filter(([, value]) => value !== undefined));
+}
+
+function readPanels(read: Reader): readonly NamedPanel[] {
+  const requested = [...new Set(read.list('panels'))];
+  const known = requested.flatMap((name) => PANELS.filter((panel) => panel === name));
+  const unknown = requested.filter((name) => !known.some((panel) => panel === name));
+  if (unknown.length > 0) read.notices.push(() => addressTexts().noPanel(unknown.join(',').slice(0, 60), PANELS.join(', ')));
+  return known;
+}
+
+function readRun(read: Reader): readonly string[] {
+  const text = read.text('run');
+  if (text === null) return [];
+  const lines = decodeCommands(text);
+  if (lines === undefined) {
+    read.refuse(
+      'run',
+      text,
+      (texts) => texts.lines(RUN_BYTES_MAX),
+      ({ nothing }) => nothing,
+    );
+    return [];
+  }
+  return lines.split(/\r?\n/).filter((line) => line.trim() !== '');
+}
+
+function readCluster(read: Reader): string {
+  const name = read.text('cluster');
+  if (name === null || CLUSTER_NAME.test(name)) return name ?? 'default';
+  read.refuse('cluster', name, ({ clusterName }) => clusterName, 'default');
+  return 'default';
+}
+
+/** The parameters in an address's query (`?a=b`, with or without the question mark). Never throws. */
+export function readParameters(search: string): PageParameters {
+  const read = createReader(new URLSearchParams(search));
+  const [lessons, tasks] = [[...new Set(read.list('lessons'))], [...new Set(read.list('tasks'))]];
+  const assignment = lessons.length + tasks.length > 0 ? { lessons, tasks } : undefined;
+  // The compact layout has no Learn home.
+  const embed = read.flag('embed') && !assignment;
+  const named = [...readPanels(read)];
+  // In a whole page these stand at the edge of something.
+  if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api', 'browser'].includes(name))) named.push('map');
+  const task = read.text('task');
+  const lesson = read.text('lesson');
+  if (task !== null && lesson !== null) read.notices.push(() => addressTexts().taskAndLesson);
+  return {
+    spec: readSpec(read),
+    lesson: (task === null ? lesson : null) ?? undefined,
+    exam: read.flag('exam') && !embed,
+    task: task === null ? undefined : { id: task, seed: read.number('seed', 0, Number.MAX_SAFE_INTEGER, ({ variant }) => variant) },
+    step: read.number('step', 1, STEPS_MAX, ({ nothing }) => nothing),
+    assignment,
+    paused: read.flag('paused'),
+    panels: named.length > 0 ? named : embed ? EMBEDDED_PANELS : PANELS,
+    isConfined: embed && named.length > 0,
+    start: read.choice('start', STARTS, 'auto') ?? 'auto',
+    language: read.choice('lang', Object.keys(LANGUAGES) as Language[], ({ language }) => language),
+    looks: read.choice('looks', DISPLAY_MODES, ({ looks }) => looks),
+    theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
+    embed,
+    readonly: read.flag('readonly'),
+    ephemeral: read.flag('ephemeral'),
+    cluster: readCluster(read),
+    compat: !FALSE_VALUES.includes(read.text('compat') ?? ''),
+    bridge: read.flag('bridge'),
+    speed: read.number('speed', SPEED_RANGE.least, SPEED_RANGE.most, '1', false) ?? 1,
+    run: readRun(read),
+    get notices() {
+      return read.notices.map((notice) => notice());
+    },
+  };
+}
+
+/** The query of an address that asks for this shape and otherwise for what it asked before; so that the link to a cluster that was begun by form brings the same. */
+export function specAddress(search: string, shape: Partial<ClusterSpec>): string {
+  const query = new URLSearchParams(search);
+  for (const [name, value] of Object.entries(shape)) {
+    const isUsual = (name === 'proxyMode' && value === 'iptables') || (name === 'cloudProvider' && value === 'none');
+    if (value === undefined || isUsual || (name === 'etcdMembers' && shape.topology === 'stacked')) query.delete(name);
+    else query.set(name, String(value));
+  }
+  return `?${query}`;
+}

@@ -1,0 +1,205 @@
+/**
+ * Follows the commands of one shell by the marks in its output (src/os/shell/command-marks.ts). The prompts of a shell that it has
+ * opened are recognized by bracketed paste. A shell behind ssh marks its commands, but one behind kubectl exec doesn't.
+ */
+/* eslint-disable no-control-regex -- control characters are the language of a terminal */
+import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
+
+/** How many characters of a command's output are kept. Older ones are dropped. */
+const OUTPUT_MAX = 100_000;
+/** How long an escape sequence may be while it waits for its end in the next chunk. */
+const SEQUENCE_MAX = 100_000;
+const SIGNALS = /(\x1b\]133;[^\x07]*\x07|\x1b\[\?(?:2004|1049)[hl])/;
+const UNFINISHED = /\x1b(?:\[[0-9;?]*|\][^\x07]*)?$/;
+const OTHER_SEQUENCES = /\x1b(?:\[[0-9;?]*[ -/]*[@-~]|\][^\x07]*\x07|[=>78])/g;
+const CLEAR_SCREEN = '\x1b[2J';
+/** A full-screen program begins each row with this. */
+const ROW_START = /\x1b\[(\d+);1H/g;
+/** watch takes the whole screen too, but a lesson shows its output and stops it like any other command. */
+const WATCH = /(?:^|[;&|]|\s)watch\s/;
+
+/** Returns the text that a terminal of unlimited width would show since it was last cleared. */
+export function plainText(written: string): string {
+  const text = written.replace(ROW_START, (_, row: string) => (row === '1' ? CLEAR_SCREEN : '\n'));
+  const shown = text.slice(Math.max(0, text.lastIndexOf(CLEAR_SCREEN))).replace(OTHER_SEQUENCES, '');
+  const overwrite = (line: string): string => line.split('\r').reduce((below, above) => above + below.slice(above.length));
+  return shown
+    .split('\n')
+    .map((line) => overwrite(line).replace(/[^\P{Cc}\t]/gu, ''))
+    .join('\n')
+    .trimEnd();
+}
+
+/** One command line, from when it's sent until the next prompt. */
+export class ShellCommand {
+  /** What it has written, with escape sequences. */
+  written = $state('');
+  isRunning = $state(true);
+  /** It's missing if the command ran behind kubectl exec, never started, or was ended with its shell. */
+  exitCode = $state<number>();
+  /** It has opened another shell, as `ssh worker-1` does. */
+  hasLoggedIn = $state(false);
+  /** It has taken over the screen, as an editor or a pager does. */
+  isFullScreen = $state(false);
+  readonly line: string;
+
+  constructor(line: string) {
+    this.line = line;
+  }
+
+  get output(): string {
+    return plainText(this.written);
+  }
+
+  /** A login and its `exit` only pass on the exit code of the command before them. */
+  get passesOnExitCode(): boolean {
+    return this.hasLoggedIn || /^\s*(?:exit|logout)\s*$/.test(this.line);
+  }
+}
+
+export interface CommandListener {
+  onStart(command: ShellCommand): void;
+  onEnd(command: ShellCommand): void;
+}
+
+/** `ready` and `typed` are at the shell's own prompt, without and with text. `login` is at the prompt of a shell that it has opened. */
+export type ShellStatus = 'starting' | 'ready' | 'typed' | 'running' | 'login';
+
+export class CommandTracker {
+  status = $state<ShellStatus>('starting');
+  /** The command that has the terminal, innermost first. */
+  current = $state.raw<ShellCommand>();
+  readonly #listener: CommandListener;
+  readonly #batch: FrameBatch;
+  /** The command of the shell itself. `current` differs from it while a command runs in its login. */
+  #outer: ShellCommand | undefined;
+  /** It has been sent, and the shell hasn't taken it yet. */
+  #expected: ShellCommand | undefined;
+  /** Only a command's first line can be empty: the editor starts every further line without text. */
+  #isFirstLine = false;
+  /** This command is on the alternate screen. */
+  #screenOwner: ShellCommand | undefined;
+  #unfinished = '';
+  #unpublished = '';
+
+  constructor(listener: CommandListener, batched: Batched) {
+    this.#listener = listener;
+    this.#batch = batched(() => this.#publish());
+  }
+
+  /** Announces that this line is about to be sent. */
+  expect(line: string): ShellCommand {
+    this.status = 'running';
+    return (this.current = this.#expected = new ShellCommand(line));
+  }
+
+  /** Takes the next chunk of the shell's output. */
+  read(chunk: string): void {
+    const text = this.#unfinished + chunk;
+    const tail = UNFINISHED.exec(text)?.[0] ?? '';
+    this.#unfinished = tail.length > SEQUENCE_MAX ? '' : tail;
+    for (const [index, piece] of text
+      .slice(0, text.length - tail.length)
+      .split(SIGNALS)
+      .entries()) {
+      if (index % 2 === 0) this.#record(piece);
+      else if (piece[1] === ']') this.#onMark(piece.slice('\x1b]133;'.length, -1));
+      else this.#onMode(piece.slice('\x1b[?'.length));
+    }
+  }
+
+  /** Ends every command without an exit code, because the shell is gone or has started over. */
+  reset(): void {
+    this.#finish();
+    this.#unfinished = '';
+    this.status = 'starting';
+  }
+
+  #onMark(mark: string): void {
+    const [kind, value] = [mark[0], mark.slice(2)];
+    if (kind === 'A') {
+      this.#finish();
+      // Keys that were typed ahead come first. The line editor writes `typed=0` once it has read them all.
+      if (this.status !== 'starting') this.status = 'running';
+      this.#isFirstLine = true;
+    } else if (mark.startsWith('P;typed=') && !this.#outer && !this.#expected)
+      this.status = this.#isFirstLine && value === 'typed=0' ? 'ready' : 'typed';
+    else if (kind === 'C') this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
+    else if (kind === 'D') this.#finish(Number(value));
+    else if (kind === 'c' && this.#outer && this.current === this.#outer) this.#start(new ShellCommand(lineOf(value)));
+    else if (kind === 'd' && this.#outer && !this.#expected) this.#returnToLogin(Number(value));
+  }
+
+  /** Ends the command that's running in a login, if there is one. */
+  #returnToLogin(exitCode?: number): void {
+    this.#publish();
+    if (this.current && this.current !== this.#outer) {
+      this.current.exitCode = exitCode;
+      this.#end(this.current);
+    }
+    this.current = this.#outer;
+  }
+
+  #onMode(mode: string): void {
+    if (mode.startsWith('1049')) {
+      this.#screenOwner = mode === '1049h' ? this.current : undefined;
+      if (this.current) this.current.isFullScreen = mode === '1049h' && !WATCH.test(this.current.line);
+    }
+    // Full-screen programs use bracketed paste too.
+    else if (this.#screenOwner?.isRunning) return;
+    else if (mode === '2004l') {
+      this.#isFirstLine = false;
+      if (!this.#outer) return;
+      if (this.#expected) this.#start(this.#expected);
+      this.status = 'running';
+    } else if (mode === '2004h' && this.#outer && !this.#expected) {
+      this.#returnToLogin();
+      this.#outer.hasLoggedIn = true;
+      this.status = 'login';
+    }
+  }
+
+  #start(command: ShellCommand): ShellCommand {
+    this.#expected = undefined;
+    this.current = command;
+    this.status = 'running';
+    this.#listener.onStart(command);
+    return command;
+  }
+
+  #record(text: string): void {
+    const { current } = this;
+    if (text === '' || !current || this.#expected || current.hasLoggedIn || current.isFullScreen) return;
+    this.#unpublished = (this.#unpublished + text).slice(-OUTPUT_MAX);
+    this.#batch.request();
+  }
+
+  #publish(): void {
+    this.#batch.cancel();
+    if (this.current && this.#unpublished !== '') this.current.written = (this.current.written + this.#unpublished).slice(-OUTPUT_MAX);
+    this.#unpublished = '';
+  }
+
+  #finish(exitCode?: number): void {
+    this.#publish();
+    if (this.#outer) this.#outer.exitCode = exitCode;
+    if (this.current !== this.#outer) this.#end(this.current);
+    this.#end(this.#outer);
+    this.current = this.#outer = this.#expected = undefined;
+  }
+
+  #end(command: ShellCommand | undefined): void {
+    if (!command) return;
+    command.isRunning = command.isFullScreen = false;
+    this.#listener.onEnd(command);
+  }
+}
+
+/** A file that is printed to the terminal may contain anything that looks like a mark. */
+function lineOf(json: string): string {
+  try {
+    return String(JSON.parse(json));
+  } catch {
+    return json;
+  }
+}

@@ -1,0 +1,166 @@
+/** The open terminals of the workstation: their order, which one is shown, how high they are, and lines that wait to be typed into the first. */
+import type { CommandListener } from './command-tracker.svelte.ts';
+import type { ShellSession } from '../../features/workbench/terminal/terminal-session.svelte.ts';
+
+/** One tab. */
+interface TerminalTab {
+  readonly id: number;
+  readonly title: string;
+  /** Typed into each shell that it opens. */
+  readonly line?: string;
+}
+
+/** More tabs than these help nobody. */
+export const TERMINALS_MAX = 6;
+/** The bar with the tabs alone. */
+export const BAR_PX = 30;
+/** Of the page's height: what the terminal grows to by itself, and what it may take at most. */
+const GROWN = 0.4;
+const MOST = 0.8;
+const STEP_PX = 48;
+/** Some lines, where it is opened for one. */
+const SHOWN_PX = 200;
+const BELOW_EDITOR_PX = 140;
+/** A lesson points at parts of the map, which need their room. */
+const GROWN_IN_LESSON = 0.28;
+/** A full-screen program gets this share of the page, and at least about twelve rows. */
+const FOR_PROGRAM = 0.6;
+const PROGRAM_MIN_PX = 270;
+
+/** How high the terminal may be in a page of `pagePx`. */
+export const mostPx = (pagePx: number): number => Math.round(pagePx * MOST);
+
+/** The tabs of the terminal panel. */
+export class Terminals {
+  tabs = $state.raw<readonly TerminalTab[]>([{ id: 1, title: 'workstation' }]);
+  shown = $state(1);
+  /** Undefined: a few lines, as it begins. */
+  heightPx = $state<number>();
+  /** Lines to type into the first terminal once there is one; taken by it. */
+  waitingLines = $state.raw<readonly string[]>([]);
+  isTranscript = $state(false);
+  isScreenReaderMode = $state(false);
+  /** A new shell takes the keyboard, and so does the one that is shown after another was closed. */
+  isKeyboardWanted = $state(false);
+  /** The shell of the tab that is shown. A lesson runs its commands there. */
+  front = $state.raw<ShellSession>();
+  /** It hears of the commands in every shell of the cluster in front. */
+  listener: CommandListener | undefined;
+  /** Counts the requests to see the terminal, at which the dock closes its panel. */
+  showings = $state(0);
+  /** The shells of the reader's own cluster, out of sight while a lesson is open. */
+  aside = $state.raw<readonly TerminalTab[]>([]);
+  /** A lesson's first shell counts downwards, so that the numbers in titles have no gaps. */
+  #lessonIds = 0;
+  #ids = 1;
+  /** It grows by itself once; after that only the reader changes it. */
+  #mayGrow = true;
+  #isHeightChosen = false;
+
+  /** A lesson's cluster has come to the front, with one fresh shell; or the reader's own, with those it had. */
+  changeCluster(isLesson: boolean): void {
+    const own = this.aside.length > 0 ? this.aside : this.tabs;
+    this.aside = isLesson ? own : [];
+    this.tabs = isLesson ? [{ id: --this.#lessonIds, title: 'workstation' }] : own;
+    this.shown = this.tabs[0]?.id ?? 0;
+  }
+
+  /** Brings the shown shell into view, and gives it the keyboard. */
+  focus(): void {
+    this.makeRoom();
+    this.isKeyboardWanted = true;
+  }
+
+  /** Makes the terminal high enough to work in, unless the reader has chosen a height. */
+  makeRoom(): void {
+    if (this.heightPx === undefined || this.isHidden) this.heightPx = SHOWN_PX;
+    this.showings++;
+  }
+
+  /** Leaves most of the height to the editor, unless the reader has chosen one. */
+  fitBelowEditor(): void {
+    this.makeRoom();
+    if (!this.#isHeightChosen) [this.heightPx, this.#mayGrow] = [BELOW_EDITOR_PX, true];
+  }
+
+  /** Makes room for a full-screen program. The returned function gives the room back, unless the height has been changed since. */
+  fitProgram(pagePx: number): () => void {
+    const beforePx = this.heightPx;
+    const neededPx = Math.max(PROGRAM_MIN_PX, this.#isHeightChosen ? 0 : Math.round(pagePx * FOR_PROGRAM));
+    const fittedPx = (this.heightPx = Math.max(beforePx ?? 0, neededPx));
+    return () => {
+      if (this.heightPx === fittedPx) this.heightPx = beforePx;
+    };
+  }
+
+  /** Returns to its first height, unless the reader has chosen one. */
+  shrink(): void {
+    if (!this.#isHeightChosen) [this.heightPx, this.#mayGrow] = [undefined, true];
+  }
+
+  add(): void {
+    if (this.tabs.length >= TERMINALS_MAX) return;
+    const id = ++this.#ids;
+    this.tabs = [...this.tabs, { id, title: `workstation ${id}` }];
+    this.shown = id;
+    this.showings++;
+    this.isKeyboardWanted = true;
+  }
+
+  /** Opens a tab that begins with a line; false where there is no room for another. */
+  addFor(title: string, line: string): boolean {
+    if (this.tabs.length >= TERMINALS_MAX) return false;
+    this.add();
+    this.tabs = [...this.tabs.slice(0, -1), { id: this.shown, title, line }];
+    return true;
+  }
+
+  /** Closes a tab; the last one stays. */
+  close(id: number): void {
+    if (this.tabs.length === 1) return;
+    const index = this.tabs.findIndex((tab) => tab.id === id);
+    this.tabs = this.tabs.filter((tab) => tab.id !== id);
+    if (this.shown === id) this.shown = this.tabs[Math.max(0, index - 1)]?.id ?? 0;
+    this.isKeyboardWanted = true;
+  }
+
+  get isHidden(): boolean {
+    return this.heightPx === BAR_PX;
+  }
+
+  /** The reader wants it so high, in a page of `pagePx`. */
+  resize(heightPx: number, pagePx: number): void {
+    [this.#mayGrow, this.#isHeightChosen] = [false, true];
+    this.heightPx = Math.round(Math.min(mostPx(pagePx), Math.max(BAR_PX, heightPx)));
+  }
+
+  /** By a key on its edge: higher if positive. */
+  step(by: number, presentPx: number, pagePx: number): void {
+    this.resize(presentPx + by * STEP_PX, pagePx);
+  }
+
+  /** From its bar to a few lines: those it begins with, where the view gives it some. */
+  unfold(beginsOpen: boolean): void {
+    this.heightPx = beginsOpen && this.isHidden ? undefined : SHOWN_PX;
+  }
+
+  /** Something is typed into it from elsewhere: it has to be seen. */
+  show(): void {
+    this.shown = this.tabs[0]?.id ?? this.shown;
+    this.makeRoom();
+  }
+
+  /** Output did not fit for the first time. */
+  grow(pagePx: number): void {
+    if (!this.#mayGrow) return;
+    this.#mayGrow = false;
+    this.heightPx = Math.round(pagePx * (this.aside.length > 0 ? GROWN_IN_LESSON : GROWN));
+  }
+
+  /** Hands out the lines that wait, once. */
+  takeLines(): readonly string[] {
+    const lines = this.waitingLines;
+    this.waitingLines = [];
+    return lines;
+  }
+}

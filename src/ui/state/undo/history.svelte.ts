@@ -1,0 +1,245 @@
+/**
+ * What the learner did to one cluster, as steps that can be undone. Each action begins with a snapshot, which is kept only if a change
+ * follows. The lab doesn't say which action caused a change, so it counts for the newest one that is still running.
+ */
+import type { Lab, SnapshotInfo } from '#lab';
+import type { Translatable } from '../../i18n/text-of.ts';
+
+export const STEPS_MAX = 50;
+/** Commands such as `kubectl get --watch` never end, so only this many actions wait for a change. */
+const ACTIONS_MAX = 12;
+/** The lab reports a change about 100 ms late, and a busy device later. This is real time. */
+export const CHANGE_DELAY_MS = 1_500;
+/** An action waits no longer than this for its snapshot. This is real time. */
+export const SNAPSHOT_WAIT_MS = 3_000;
+
+/** The cluster as it was before something that the learner did. */
+export interface Step {
+  readonly snapshot: SnapshotInfo;
+  readonly label: Translatable;
+  /** Steps are in the order of their snapshots, which isn't always the order of their changes. */
+  readonly order: number;
+  /** The snapshot belongs to a lesson, so the history never removes it. */
+  readonly isBorrowed?: boolean;
+}
+
+/** The cluster as it was before the learner went back, and the steps that led there. */
+interface Undone {
+  readonly snapshot: SnapshotInfo;
+  readonly steps: readonly Step[];
+}
+
+/** Something that the learner is doing. */
+export interface Action {
+  /** There is a snapshot from before it. */
+  readonly isUndoable: boolean;
+  /** A command that is known to only read isn't blamed for another one's change. */
+  isReadOnly: boolean;
+  end(): void;
+  /** It continues after all, as when the shell runs a line that was typed ahead. */
+  resume(): void;
+}
+
+/** Why there is no snapshot: the cluster was still starting, the snapshot took too long, or the lab refused it. */
+export type NoSnapshot = { readonly why: 'booting' | 'slow' } | { readonly why: 'refused'; readonly error: unknown };
+
+interface OpenAction extends Action {
+  readonly label: Translatable;
+  readonly order: number;
+  readonly before: SnapshotInfo | NoSnapshot;
+  hasChanged: boolean;
+  /** It's set once the action has ended. */
+  timer?: ReturnType<typeof setTimeout> | undefined;
+}
+
+/** What a history needs of the page. */
+export interface HistoryOptions {
+  readonly snapshots: Pick<Lab['snapshots'], 'take' | 'restore' | 'remove'>;
+  isBooting(): boolean;
+  onStep(step: Step): void;
+  /** Something changed without a snapshot before it. */
+  onIrreversible(label: Translatable, reason: NoSnapshot): void;
+}
+
+/** The undo history of one cluster. Call `undo`, `goBack` and `redo` one at a time. */
+export class History {
+  /** Oldest first. */
+  steps = $state.raw<readonly Step[]>([]);
+  /** Redo returns to the last one. */
+  undone = $state.raw<readonly Undone[]>([]);
+  readonly #options: HistoryOptions;
+  #actions: OpenAction[] = [];
+  #order = 0;
+  /** A borrowed step after which nothing has happened yet. */
+  #pending: Step | undefined;
+  /** An action that begins during a restore belongs to the restored cluster, so it waits for this. */
+  #restoring: Promise<unknown> | undefined;
+
+  constructor(options: HistoryOptions) {
+    this.#options = options;
+  }
+
+  /** It's set during an Undo or a Redo, and resolves when that is over. */
+  get restoring(): Promise<unknown> | undefined {
+    return this.#restoring;
+  }
+
+  /** Resolves when the action may go ahead. It never rejects. */
+  async begin(label: Translatable): Promise<Action> {
+    await this.#restoring;
+    const before = this.#options.isBooting() ? ({ why: 'booting' } as const) : await this.#take();
+    const action: OpenAction = {
+      label,
+      before,
+      order: ++this.#order,
+      isUndoable: 'id' in before,
+      hasChanged: false,
+      isReadOnly: false,
+      // eslint-disable-next-line no-restricted-globals -- the reader's clock
+      end: () => void (action.timer ??= setTimeout(() => this.#close((each) => each === action), CHANGE_DELAY_MS)),
+      // eslint-disable-next-line no-restricted-globals -- the reader's clock
+      resume: () => (action.timer = void clearTimeout(action.timer)),
+    };
+    this.#actions.push(action);
+    this.#close((_, at) => at < this.#actions.length - ACTIONS_MAX);
+    return action;
+  }
+
+  /** Takes the lab's `change` event. */
+  noteChange(): void {
+    this.#addPending();
+    const action = this.#actions.findLast(({ isReadOnly }) => !isReadOnly);
+    if (!action || action.hasChanged) return;
+    action.hasChanged = true;
+    const { before, label, order } = action;
+    if ('id' in before) return this.#addStep({ snapshot: before, label, order });
+    this.#forgetUndone();
+    this.#options.onIrreversible(label, before);
+  }
+
+  /** Takes the lab's `restore` event. A restore that an action asked for is a change like any other, and it ends all commands. */
+  noteRestore(): void {
+    if (this.#restoring) this.#pending = undefined;
+    if (!this.#restoring) this.noteChange();
+    this.#close(() => true);
+  }
+
+  /** Adds a step whose snapshot belongs to the caller. With `isPending`, it appears once a change or another step follows. */
+  add(snapshot: SnapshotInfo, label: Translatable, isPending = false): void {
+    if (this.steps.some((step) => step.snapshot.id === snapshot.id)) return;
+    this.#addPending();
+    this.#pending = { snapshot, label, order: ++this.#order, isBorrowed: true };
+    if (!isPending) this.#addPending();
+  }
+
+  #addPending(): void {
+    const step = this.#pending;
+    this.#pending = undefined;
+    if (step) this.#addStep(step);
+  }
+
+  /** Forgets whatever needs a snapshot that the lab no longer has. */
+  keepOnly(snapshots: readonly SnapshotInfo[]): void {
+    const exists = ({ snapshot }: Step | Undone): boolean => snapshots.some(({ id }) => id === snapshot.id);
+    if (this.#pending && !exists(this.#pending)) this.#pending = undefined;
+    if (!this.steps.every(exists)) this.steps = this.steps.filter(exists);
+    this.undone = this.undone.filter(exists).map(({ snapshot, steps }) => ({ snapshot, steps: steps.filter(exists) }));
+  }
+
+  /**
+   * Goes back to before a step, by default the last one. `onBegin` gets that step. Resolves to the reason why Redo can't return, if there
+   * is one. If it rejects, the cluster and the history are as they were.
+   */
+  goBack(wanted: Step | undefined, onBegin: (step: Step) => void): Promise<NoSnapshot | undefined> {
+    return this.#whileRestoring(async () => {
+      const known = this.steps.at(-1);
+      const present = await this.#take();
+      // That snapshot has brought in any change that was still on its way, and it may have displaced older snapshots.
+      const step = wanted ?? this.steps.at(-1) ?? known;
+      try {
+        if (!step) throw new Error('there is no step to undo');
+        onBegin(step);
+        await this.#options.snapshots.restore(step.snapshot.id);
+      } catch (error) {
+        this.#remove(present);
+        throw error;
+      }
+      const steps = this.steps.filter(({ order }) => order >= step.order);
+      this.steps = this.steps.filter(({ order }) => order < step.order);
+      if ('id' in present) return void (this.undone = [...this.undone, { snapshot: present, steps }]);
+      this.#release(steps);
+      this.#forgetUndone();
+      return present;
+    });
+  }
+
+  /** Returns to where the learner last went back from. The next Undo comes back to the cluster as it is now. */
+  redo(): Promise<void> {
+    return this.#whileRestoring(async () => {
+      const target = this.undone.at(-1);
+      if (!target) return;
+      const present = await this.#take();
+      try {
+        await this.#options.snapshots.restore(target.snapshot.id);
+      } catch (error) {
+        this.#remove(present);
+        throw error;
+      }
+      this.undone = this.undone.filter(({ snapshot }) => snapshot.id !== target.snapshot.id);
+      this.#remove(target.snapshot);
+      const [first, ...rest] = target.steps;
+      const isReplaced = first && !first.isBorrowed && 'id' in present;
+      this.steps = [...this.steps, ...(isReplaced ? [{ ...first, snapshot: present }, ...rest] : target.steps)];
+      this.#remove(isReplaced ? first.snapshot : present);
+    });
+  }
+
+  async #whileRestoring<T>(work: () => Promise<T>): Promise<T> {
+    const working = work();
+    this.#restoring = Promise.allSettled([working]);
+    try {
+      return await working;
+    } finally {
+      this.#restoring = undefined;
+    }
+  }
+
+  async #take(): Promise<SnapshotInfo | NoSnapshot> {
+    const taking = this.#options.snapshots.take().catch((error: unknown): NoSnapshot => ({ why: 'refused', error }));
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    const taken = await Promise.race([taking, new Promise<void>((resolve) => setTimeout(resolve, SNAPSHOT_WAIT_MS))]);
+    if (!taken) void taking.then((tooLate) => this.#remove(tooLate));
+    // The lab has now reported every change of the actions that have ended.
+    else if ('id' in taken) this.#close(({ timer }) => timer !== undefined);
+    return taken ?? { why: 'slow' };
+  }
+
+  #addStep(step: Step): void {
+    this.#forgetUndone();
+    const steps = [...this.steps, step].sort((one, other) => one.order - other.order);
+    this.steps = steps.slice(-STEPS_MAX);
+    this.#release(steps.slice(0, -STEPS_MAX));
+    this.#options.onStep(step);
+  }
+
+  #forgetUndone(): void {
+    const { undone } = this;
+    this.undone = [];
+    this.#release(undone.flatMap(({ snapshot, steps }) => [{ snapshot }, ...steps]));
+  }
+
+  #close(isOver: (action: OpenAction, at: number) => boolean): void {
+    const over = this.#actions.filter(isOver);
+    this.#actions = this.#actions.filter((action) => !over.includes(action));
+    for (const { before, hasChanged } of over) if (!hasChanged) this.#remove(before);
+  }
+
+  #release(steps: readonly Pick<Step, 'snapshot' | 'isBorrowed'>[]): void {
+    for (const { snapshot, isBorrowed } of steps) if (!isBorrowed) this.#remove(snapshot);
+  }
+
+  /** The lab may have dropped the snapshot already, or ended. Either way it's gone. */
+  #remove(snapshot: SnapshotInfo | NoSnapshot): void {
+    if ('id' in snapshot) void Promise.allSettled([this.#options.snapshots.remove(snapshot.id)]);
+  }
+}

@@ -1,0 +1,49 @@
+/** Undo as the rest of the page uses it. Its code is fetched after the first paint, and only by a page that has a time bar. */
+import type { Lab, SnapshotInfo } from '#lab';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import type { Translatable } from '../../i18n/text-of.ts';
+import type { Action } from './history.svelte.ts';
+import type { Undo, UndoView } from './undo.svelte.ts';
+
+/** Until it's started, actions run without a snapshot. */
+export class LazyUndo {
+  loaded = $state.raw<Undo>();
+  /** Resolves to undefined if the code can't be fetched. */
+  #loading: Promise<Undo | void> | undefined;
+
+  start(view: UndoView, lab: Lab, isLesson: boolean): void {
+    this.#loading ??= import('./undo.svelte.ts').then(
+      ({ Undo }) => (this.loaded = new Undo(view, lab, isLesson)),
+      (error: unknown) => view.notify(reasonOf(error), 'bad'),
+    );
+  }
+
+  get restoring(): Promise<unknown> | undefined {
+    return this.loaded?.history.restoring;
+  }
+
+  /** Takes the snapshot for an action that the caller starts and ends. */
+  async begin(label: Translatable): Promise<Action | undefined> {
+    return (await this.#loading)?.history.begin(label);
+  }
+
+  /** Takes a snapshot and then runs the action. If the action changes something, it becomes a step that can be undone. */
+  async run<T>(label: Translatable, action: () => T | Promise<T>): Promise<T> {
+    const begun = await this.begin(label);
+    try {
+      return await action();
+    } finally {
+      begun?.end();
+    }
+  }
+
+  /** Adds a step whose snapshot the caller has taken and still owns. The label says what came after the snapshot. */
+  add(snapshot: SnapshotInfo, label: Translatable, isPending = false): void {
+    void this.#loading?.then((undo) => undo?.history.add(snapshot, label, isPending));
+  }
+
+  /** A lesson's cluster has come to the front, or the learner's own is back. */
+  changeCluster(isLesson: boolean): void {
+    void this.#loading?.then((undo) => undo?.changeCluster(isLesson));
+  }
+}

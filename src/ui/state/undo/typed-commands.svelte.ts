@@ -1,0 +1,97 @@
+/**
+ * Makes the commands of one terminal undoable. Enter at a prompt waits for a snapshot, and later keys wait behind it. Enter anywhere else,
+ * as in vi or at a question, belongs to the command that is running. So does a line that was typed ahead while that command ran.
+ */
+import { undoTexts } from '../../i18n/en/undo.ts';
+import type { LazyUndo } from './lazy-undo.svelte.ts';
+import type { Action } from './history.svelte.ts';
+
+const LABEL_LENGTH_MAX = 120;
+/** A line break in a paste doesn't run anything. */
+// eslint-disable-next-line no-control-regex -- a terminal brackets a paste with escape sequences
+const PASTE = /\x1b\[200~.*?\x1b\[201~/gs;
+/** A watch in one terminal must not be blamed for what a command in another one changes. */
+const ONLY_READS = /^(?:watch )?kubectl (?:get|describe|logs|top|events) [^;&|>`$]*$/;
+/** A background job can change something long after the prompt is back. */
+const STARTS_JOB = /(?<![&>|])&(?![&>])/;
+
+/** What was run after one snapshot. */
+class Commands {
+  text = $state('');
+  startsJob = false;
+  action: Action | undefined;
+}
+
+/** The keys of one terminal, on their way to its shell. */
+export class TypedCommands {
+  readonly #undo: Pick<LazyUndo, 'begin' | 'restoring'>;
+  readonly #send: (keys: string) => void;
+  /** It's also true before a shell's first prompt, which will take whatever is typed. */
+  #isAtPrompt = true;
+  #hasText = false;
+  /** The first line of the latest command. */
+  #firstLine = '';
+  #commands: Commands | undefined;
+  /** It's set while a snapshot is being taken or restored. */
+  #waiting: string[] | undefined;
+
+  constructor(undo: Pick<LazyUndo, 'begin' | 'restoring'>, send: (keys: string) => void) {
+    this.#undo = undo;
+    this.#send = send;
+  }
+
+  type(keys: string): void {
+    if (this.#waiting) return void this.#waiting.push(keys);
+    if (this.#undo.restoring) return void this.#typeAfterRestore(keys);
+    const hasEnter = /[\r\n]/.test(keys.replace(PASTE, ''));
+    const hasText = this.#hasText || /[^\r\n]/.test(keys);
+    this.#hasText = hasText && !/[\r\n]$/.test(keys);
+    if (hasEnter && hasText && this.#isAtPrompt) void this.#sendAfterSnapshot(keys);
+    else this.#send(keys);
+  }
+
+  /** A shell is waiting for a line. */
+  onPrompt(): void {
+    this.#isAtPrompt = true;
+    if (!this.#commands?.startsJob) this.#commands?.action?.end();
+  }
+
+  /** The shell has taken this line. */
+  onLine(line: string, isContinuation: boolean): void {
+    this.#isAtPrompt = false;
+    if (!isContinuation) this.#firstLine = line;
+    const commands = this.#commands;
+    if (!commands?.action || line === '') return;
+    const text = isContinuation ? `${commands.text || this.#firstLine} ${line}` : commands.text === '' ? line : `${commands.text}; ${line}`;
+    commands.text = text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX)}…` : text;
+    commands.startsJob ||= STARTS_JOB.test(line);
+    commands.action.isReadOnly = ONLY_READS.test(text);
+    commands.action.resume();
+  }
+
+  /** The shell has ended, or a restore has interrupted it. */
+  interrupt(): void {
+    this.#commands?.action?.end();
+    this.#commands = undefined;
+    this.#isAtPrompt = true;
+  }
+
+  /** Undo takes a snapshot for Redo before it restores. Keys that were sent meanwhile would end with the old shell. */
+  async #typeAfterRestore(keys: string): Promise<void> {
+    const waiting = (this.#waiting = [keys]);
+    await this.#undo.restoring;
+    this.#waiting = undefined;
+    for (const later of waiting) this.type(later);
+  }
+
+  async #sendAfterSnapshot(keys: string): Promise<void> {
+    const waiting: string[] = (this.#waiting = []);
+    const commands = new Commands();
+    commands.action = await this.#undo.begin(() => commands.text || undoTexts().command);
+    this.#commands = commands;
+    this.#waiting = undefined;
+    this.#isAtPrompt = false;
+    this.#send(keys);
+    for (const later of waiting) this.type(later);
+  }
+}

@@ -1,0 +1,193 @@
+/**
+ * Connects the undo history to the lab and to the time bar. The learner's cluster and a lesson's cluster each have a history of their own.
+ * For each snapshot it also remembers what the page showed, so that a restore brings back the marks and the activity of that past.
+ */
+import type { Lab, SnapshotInfo } from '#lab';
+import { undoTexts } from '../../i18n/en/undo.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import { textOf, type Translatable } from '../../i18n/text-of.ts';
+import type { Fact } from '../../model/happenings.ts';
+import { clockText } from '../../model/lab-clock.ts';
+import { captureMoment, type Recordable } from '../lab/moments.ts';
+import type { Moment, Recording } from './recording.svelte.ts';
+import { History, type NoSnapshot, type Step } from './history.svelte.ts';
+
+/** What undo needs of the page's view of the lab. */
+export interface UndoView extends Recordable {
+  readonly recording: Recording;
+  notify(message: Translatable, tone: 'bad'): void;
+}
+
+/** What the page showed when a snapshot was taken. */
+export interface ShownPage {
+  readonly moment: Omit<Moment, 'fact'>;
+  readonly marks: readonly Moment[];
+  readonly isBooting: boolean;
+}
+
+interface ClusterUndo {
+  readonly history: History;
+  /** By the snapshot's ID. */
+  readonly pages: Map<string, ShownPage>;
+}
+
+/** What the time bar announces. */
+interface Outcome {
+  readonly text: () => string;
+  readonly isWarning?: boolean;
+}
+
+const reasonText = (reason: NoSnapshot): string => (reason.why === 'refused' ? reasonOf(reason.error) : undoTexts().noSnapshot[reason.why]);
+
+/** Names the first of some steps, and counts the others. */
+export const stepsText = ([first, ...rest]: readonly Step[]): string => undoTexts().andMore(textOf(first?.label ?? '…'), rest.length);
+
+/** The undo of one page. */
+export class Undo {
+  /** The snapshots of the cluster in front. */
+  snapshots = $state.raw<readonly SnapshotInfo[]>([]);
+  isBusy = $state(false);
+  outcome = $state.raw<Outcome>();
+  #front: ClusterUndo;
+  readonly #own: ClusterUndo;
+  readonly #view: UndoView;
+  readonly #lab: Lab;
+  /** Describes the Undo or Redo that is in progress. */
+  #describe: (() => string) | undefined;
+
+  constructor(view: UndoView, lab: Lab, isLesson: boolean) {
+    this.#view = view;
+    this.#lab = lab;
+    this.#own = this.#createCluster();
+    this.#front = $state.raw(isLesson ? this.#createCluster() : this.#own);
+    lab.on('change', () => this.history.noteChange());
+    lab.on('restore', () => this.history.noteRestore());
+    lab.on('snapshots', (snapshots) => this.#onSnapshots(snapshots));
+    lab.on('cluster', () => void this.#list());
+    void this.#list();
+  }
+
+  /** The history of the cluster in front. */
+  get history(): History {
+    return this.#front.history;
+  }
+
+  changeCluster(isLesson: boolean): void {
+    this.#front = isLesson ? this.#createCluster() : this.#own;
+    this.outcome = undefined;
+  }
+
+  /** It's undefined for a snapshot from before a reload. */
+  pageAt({ id }: SnapshotInfo): ShownPage | undefined {
+    return this.#front.pages.get(id);
+  }
+
+  /** Says what the restore of this snapshot does, whoever has asked for it. */
+  restoreText({ name, wallMs }: SnapshotInfo): string {
+    return this.#describe?.() ?? (name === '' ? undoTexts().restoredAt(clockText(wallMs)) : undoTexts().restored(name));
+  }
+
+  /** Returns the first step at or after a mark. Going back to before it keeps everything that the learner had done by that mark. */
+  stepAt(mark: Moment): Step | undefined {
+    const { moments } = this.#view.recording;
+    const later = moments.slice(moments.indexOf(mark)).map(({ stepOrder }) => stepOrder);
+    return this.history.steps.find(({ order }) => later.includes(order));
+  }
+
+  /** Goes back to before a step, by default the last one. */
+  async goBack(step?: Step): Promise<void> {
+    const { history } = this;
+    if (history.steps.length === 0) return;
+    await this.#restore(async () => {
+      const noRedo = await history.goBack(step, (first) => {
+        const steps = [first, ...history.steps.filter(({ order }) => order > first.order)];
+        this.#describe = () => undoTexts().undone(stepsText(steps));
+      });
+      const text = this.#describe!;
+      return noRedo ? { text: () => `${text()}. ${undoTexts().noRedo(reasonText(noRedo))}`, isWarning: true } : { text };
+    });
+  }
+
+  async redo(): Promise<void> {
+    const undone = this.history.undone.at(-1);
+    if (!undone) return;
+    await this.#restore(async () => {
+      const text = (this.#describe = () => undoTexts().redone(stepsText(undone.steps)));
+      await this.history.redo();
+      return { text };
+    });
+  }
+
+  /** Restoring a named snapshot is a step like any other. */
+  restoreNamed({ id, name }: SnapshotInfo): Promise<void> {
+    return this.#restore(async () => {
+      const action = await this.history.begin(() => undoTexts().named.restoreNamed(name));
+      await this.#lab.snapshots.restore(id).finally(() => action.end());
+      return this.outcome ?? { text: () => undoTexts().restored(name) };
+    });
+  }
+
+  async #restore(work: () => Promise<Outcome>): Promise<void> {
+    if (this.isBusy) return;
+    const front = this.#front;
+    this.isBusy = true;
+    this.outcome = this.#view.recording.shown = undefined;
+    try {
+      const outcome = await work();
+      if (front === this.#front) this.outcome = outcome;
+    } catch (error) {
+      if (front === this.#front) this.#view.notify(() => reasonOf(error), 'bad');
+    } finally {
+      this.isBusy = false;
+      this.#describe = undefined;
+    }
+  }
+
+  async #list(): Promise<void> {
+    this.snapshots = await this.#lab.snapshots.list();
+  }
+
+  #onSnapshots(snapshots: readonly SnapshotInfo[]): void {
+    const { history, pages } = this.#front;
+    const { recording } = this.#view;
+    const { phase } = this.#view.boot;
+    const newest = snapshots.at(-1);
+    if (newest && !this.snapshots.some(({ id }) => id === newest.id)) {
+      const moment = { ...captureMoment(this.#view, phase === 'failed' ? phase : 'ready'), wallMs: newest.wallMs };
+      pages.set(newest.id, { moment, marks: recording.moments, isBooting: phase === 'booting' });
+    }
+    for (const id of pages.keys()) if (!snapshots.some((each) => each.id === id)) pages.delete(id);
+    this.snapshots = snapshots;
+    history.keepOnly(snapshots);
+  }
+
+  /** The step's mark goes before the marks of its consequences, which may be there already. */
+  #mark({ snapshot, label, order }: Step): void {
+    const page = this.pageAt(snapshot);
+    if (!page) return;
+    const { recording } = this.#view;
+    const fact: Fact = {
+      lane: 'cluster',
+      get message() {
+        return ['before', textOf(label)] as const;
+      },
+    };
+    const isEarlier = (mark: Moment): boolean => page.marks.includes(mark) || (mark.stepOrder ?? order) < order;
+    recording.add({ ...page.moment, fact, stepOrder: order }, recording.moments.findLastIndex(isEarlier) + 1);
+  }
+
+  #createCluster(): ClusterUndo {
+    const history = new History({
+      snapshots: this.#lab.snapshots,
+      isBooting: () => this.#view.boot.phase === 'booting',
+      onStep: (step) => {
+        this.outcome = undefined;
+        this.#mark(step);
+      },
+      onIrreversible: (label: Translatable, reason) =>
+        (this.outcome = { text: () => undoTexts().irreversible(textOf(label), reasonText(reason)), isWarning: true }),
+    });
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- nothing is drawn from it
+    return { history, pages: new Map() };
+  }
+}

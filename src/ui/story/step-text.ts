@@ -1,8 +1,0 @@
-/** Puts a failover's steps into words. It's separate from the story, so that the first paint doesn't need the sentences. */
-import { storyTexts } from '../language/en/story.ts';
-import { formatMessage } from '../language/message-ref.ts';
-import type { StoryStep } from './failover-story.ts';
-
-/** A part of the story in words. */
-export const stepText = ({ messages }: Pick<StoryStep, 'messages'>): string =>
-  messages.map((each) => formatMessage(storyTexts().sentences, each)).join(' ');
