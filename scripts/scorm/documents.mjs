@@ -42,7 +42,7 @@ ${files.map((file) => `      <file href="${escaped(encodeURI(file))}"/>`).join('
 `;
 }
 
-/** `described` is a ScormPackage of src/ui/app/scorm/launch.ts. */
+/** `described` is a ScormPackage of src/ui/state/course/scorm-package.ts. */
 export function launchPage(title, described) {
   return `<!doctype html>
 <html lang="en">

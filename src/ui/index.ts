@@ -1,6 +1,7 @@
 /** This module is the page. It reads the URL parameters, mounts the components, and shows the lab once it has started. */
 import { mount, unmount } from 'svelte';
 import type { Lab } from '#lab';
+import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';
 import type { Course } from '#lessons';
 import Page from './app/page.svelte';
@@ -85,7 +86,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
   const ends = [nameMissingFiles()];
   submitByHandInFrame();
   target.replaceChildren();
-  const views = { lab, page, trace, messages, terminals, parameters, ...(openLab ? { openLab } : {}) };
+  const views = { lab, page, trace, messages, terminals, parameters, panels: PANELS, ...(openLab ? { openLab } : {}) };
   const component = mount(Page, { target, props: { views } });
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
   return {

@@ -67,6 +67,12 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   workers: ['cluster', 'host', 'host/browser', 'contracts'],
 };
 
+/** Each layer of `src/ui` may import only those before it. */
+export const uiLayers: readonly string[] = ['i18n', 'components', 'model', 'state', 'features', 'app', 'index.ts'];
+
+/** Inside these folders, not even whole subfolders may import each other in a cycle. */
+export const layeredFolders: readonly string[] = ['src/ui/', 'src/lab/'];
+
 /** The top-level folders that group modules, and the modules in each. Every other module's folder is `src/` plus its name. */
 export const groups: Readonly<Record<string, readonly string[]>> = {
   'control-plane': ['apiserver', 'etcd', 'raft', 'scheduler', 'controllers'],

@@ -36,3 +36,10 @@ test('files that use the same one are innocent', () => {
   });
   expect(circleProblems(innocent, aliases)).toEqual([]);
 });
+
+test('two folders of the page may not import each other, even through different files', () => {
+  const oneWay = { 'src/ui/state/a/one.ts': `import '../b/two.ts';`, 'src/ui/state/b/two.ts': '', 'src/ui/state/a/three.ts': '' };
+  expect(circleProblems(files(oneWay), aliases)).toEqual([]);
+  const bothWays = files({ ...oneWay, 'src/ui/state/b/deep/four.ts': `import('../../a/three.ts');` });
+  expect(circleProblems(bothWays, aliases).join()).toContain('src/ui/state/a → src/ui/state/b → src/ui/state/a: these folders');
+});

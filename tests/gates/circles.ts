@@ -1,4 +1,5 @@
 /** No file needs itself: imports between files, of types too, form no circle, within a module or across entry points. */
+import { layeredFolders } from './architecture.ts';
 import { importsOf, targetOf } from './imports.ts';
 import type { SourceFile } from './source.ts';
 
@@ -41,9 +42,26 @@ function tangled(graph: Graph): Set<string> {
   return left;
 }
 
+/** An import from `a/b/c.ts` to `a/d/e.ts` becomes one from `a/b` to `a/d`. */
+function folderGraph(graph: Graph): Graph {
+  const folders = new Map<string, string[]>();
+  for (const [from, targets] of graph)
+    for (const to of targets.filter((path) => layeredFolders.some((folder) => from.startsWith(folder) && path.startsWith(folder)))) {
+      const depth = from.split('/').findIndex((name, at) => name !== to.split('/')[at]) + 1;
+      const [source = '', target = ''] = [from, to].map((path) => path.split('/', depth).join('/'));
+      folders.set(source, [...new Set(folders.get(source)).add(target)]);
+    }
+  return folders;
+}
+
 /** Reports each import cycle once. */
 export function circleProblems(files: readonly SourceFile[], aliases: Readonly<Record<string, unknown>>): string[] {
   const graph = graphOf(files, aliases);
+  const ofFiles = cyclesIn(graph, 'files');
+  return ofFiles.length > 0 ? ofFiles : cyclesIn(folderGraph(graph), 'folders');
+}
+
+function cyclesIn(graph: Graph, what: string): string[] {
   const told = new Set<string>();
   const problems: string[] = [];
   for (const path of tangled(graph)) {
@@ -55,7 +73,7 @@ export function circleProblems(files: readonly SourceFile[], aliases: Readonly<R
     if (!way) continue;
     const circle = [path, ...way];
     for (const member of circle) told.add(member);
-    problems.push(`${circle.join(' → ')}: these files need each other; move what both use into a file of its own`);
+    problems.push(`${circle.join(' → ')}: these ${what} need each other; move what both use into a file of its own`);
   }
   return problems;
 }

@@ -1,7 +1,7 @@
 /** Who imports whom: the table of architecture.ts, entry points only, packages only where they have a reason. */
 import { posix } from 'node:path';
 import ts from './typescript.ts';
-import { groups, nestedModules, isStandardLibrary, allowedImports, packages } from './architecture.ts';
+import { groups, nestedModules, isStandardLibrary, allowedImports, packages, uiLayers } from './architecture.ts';
 import { at, walk, type SourceFile } from './source.ts';
 
 /** One import of a file. */
@@ -57,11 +57,19 @@ function isTypeImport({ importClause }: ts.ImportDeclaration): boolean {
   return importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
 }
 
+function layerProblem(...paths: [from: string, to: string]): string | undefined {
+  const [from = '', to = ''] = paths.map((path) => path.split('/')[2]);
+  const unknown = [from, to].find((layer) => !uiLayers.includes(layer));
+  if (unknown !== undefined) return `src/ui/${unknown} is in no layer`;
+  return uiLayers.indexOf(to) > uiLayers.indexOf(from) ? `ui/${from} may not import ui/${to}` : undefined;
+}
+
 function relativeProblem(file: SourceFile, module: string, specifier: string): string | undefined {
   const bare = specifier.replace(/\?(raw|url|inline)$/, '');
   if (!/\.(ts|svelte|json|css|html|svg|yaml|txt|md)$/.test(bare)) return `names "${specifier}" without its ending`;
-  const target = moduleOf(posix.join(posix.dirname(file.path), bare));
-  if (target === module) return undefined;
+  const path = posix.join(posix.dirname(file.path), bare);
+  const target = moduleOf(path);
+  if (target === module) return module === 'ui' ? layerProblem(file.path, path) : undefined;
   if (target !== undefined && nestedModules[module]?.mayUseEnclosing && module.startsWith(`${target}/`)) return undefined;
   return `reaches into ${target ?? 'a place outside src and workers'} by the path "${specifier}"; import its entry point (#name)`;
 }

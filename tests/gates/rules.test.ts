@@ -37,6 +37,8 @@ describe('who imports whom', () => {
     ['src/control-plane/etcd/member.ts', `import { Member } from '#etcd';`, 'its own module'],
     ['src/control-plane/etcd/member.ts', `import { wal } from './wal';`, 'without its ending'],
     ['src/ui/state/map.svelte.ts', `const cluster = await import('#cluster');`, 'ui may not import cluster'],
+    ['src/ui/components/a.ts', `import type { Views } from '../state/context.ts';`, 'ui/components may not import ui/state'],
+    ['src/ui/app/a.ts', `const b = await import('../other/b.ts');`, 'src/ui/other is in no layer'],
     ['src/ui/Map.svelte', `<script lang="ts">\n  import { start } from '#cluster';\n</script>`, 'ui may not import cluster'],
     ['src/control-plane/scheduler/cycle.ts', `export * from '#etcd/client';`, 'scheduler may not import etcd/client'],
     ['src/control-plane/raft/log.ts', `type Now = import('#host').Clock;`, 'raft may not import host'],

@@ -2,7 +2,7 @@
 <script lang="ts">
   import '../components/styles/tokens.css';
   import '../components/styles/display-modes.css';
-  import { setViews, type Views } from '../state/context.ts';
+  import { getViews, setViews, type Views } from '../state/context.ts';
   import { followSearchKey } from '../features/inspect/dashboard/search-key.ts';
   import DropListener from '../features/workbench/files/drop-listener.svelte';
   import Lazy from '../components/lazy.svelte';
@@ -19,7 +19,7 @@
   // svelte-ignore state_referenced_locally (the views of a page never change)
   const { page, parameters } = setViews(views);
 
-  keepHistory(page, parameters.embed);
+  keepHistory(getViews());
   $effect(() => followAppearance(page.theme, page.looks));
 </script>
 

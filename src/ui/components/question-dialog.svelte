@@ -2,7 +2,6 @@
 <script lang="ts">
   import { filesTexts } from '../i18n/en/files.ts';
   import { Task } from './task.svelte.ts';
-  import { refusalText } from '../features/workbench/files/messages.ts';
   import type { Question } from './question-types.ts';
 
   const { question, onClose }: { question: Question; onClose: (answer: string) => void } = $props();
@@ -55,7 +54,7 @@
           onkeydown={submitOnEnter}
         />
       </label>
-      <p role="alert">{task.error ? refusalText(task.error) : ''}</p>
+      <p role="alert">{task.error ? question.field.errorText(task.error) : ''}</p>
     {/if}
   </div>
   <div class="answers">

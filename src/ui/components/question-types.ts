@@ -6,5 +6,5 @@ export interface Question {
   /** The buttons after Cancel. */
   readonly answers: readonly { readonly id: string; readonly label: string; readonly isDestructive?: boolean }[];
   /** Asks for a name. If `submit` rejects, the dialog stays open and shows why. */
-  readonly field?: { readonly value: string; submit(value: string): Promise<void> };
+  readonly field?: { readonly value: string; submit(value: string): Promise<void>; errorText(error: unknown): string };
 }

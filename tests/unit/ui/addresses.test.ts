@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { PANELS } from '../../../src/ui/app/shell/panels.ts';
 import { addressOf, parseRoute, type Route } from '../../../src/ui/state/router/route.ts';
 
 const sight = (more: Partial<Route>): Route => ({
@@ -32,9 +33,9 @@ test.each([
   ['#dashboard/nodes/_/worker-1', sight({ stage: 'dashboard', dashboard: { plural: 'nodes', namespace: '', name: 'worker-1' } })],
 ])('%s leads to a view and comes from it', (address, view) => {
   expect(addressOf(view)).toBe(address);
-  expect(parseRoute(address)).toEqual(view);
+  expect(parseRoute(address, PANELS)).toEqual(view);
 });
 
 test.each(['', '#', '#nowhere/at/all', '#%E0%A4%A'])('%s names no view', (hash) => {
-  expect(parseRoute(hash)).toBeUndefined();
+  expect(parseRoute(hash, PANELS)).toBeUndefined();
 });

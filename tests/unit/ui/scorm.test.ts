@@ -6,9 +6,10 @@ import { taskHeads, trackOf, type LessonProgress, type TaskResult } from '#lesso
 import { PATH } from '../../../src/lessons/content/path.ts';
 import { QUESTIONS } from '../../../src/ui/features/course/quiz/questions.ts';
 import { countedOf, resumed, standingOf, storedIn, withStored } from '../../../src/ui/app/scorm/learner-record.ts';
-import type { Counted, LearnerRecord } from '../../../src/ui/app/scorm/learner-record.ts';
+import type { LearnerRecord } from '../../../src/ui/app/scorm/learner-record.ts';
 import * as packing from '../../../src/ui/app/scorm/suspend-data.ts';
 import { beginSession, findApi } from '../../../src/ui/app/scorm/run-time.ts';
+import type { Counted } from '../../../src/ui/state/course/scorm-package.ts';
 import { allLessons } from '../../lessons/chapter.ts';
 import { openLms } from '../../page/small-lms.ts';
 

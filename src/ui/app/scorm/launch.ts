@@ -4,25 +4,11 @@
  */
 import type { Language } from '../../i18n/languages.ts';
 import { scormTexts } from '../../i18n/scorm-texts.ts';
-import type { Assignment } from '../../state/parameters.ts';
-import { countedOf, lessonLeft, resumed, standingOf, storedIn, withStored, type Counted } from './learner-record.ts';
+import type { ScormPackage } from '../../state/course/scorm-package.ts';
+import { countedOf, lessonLeft, resumed, standingOf, storedIn, withStored } from './learner-record.ts';
 import type { LabFrame, PlatformProgress } from '../../state/course/platform-progress.ts';
-import { beginSession, findApi, type ScormApi, type ScormVersion } from './run-time.ts';
-import { recordIn, suspendDataOf, type KnownIds } from './suspend-data.ts';
-
-/** What the build says about a package. */
-export interface ScormPackage {
-  readonly version: ScormVersion;
-  /** Undefined: as the browser prefers. */
-  readonly language?: Language;
-  /** Undefined: the whole path. */
-  readonly lesson?: string;
-  /** Of the lessons that count. */
-  readonly steps: Counted;
-  /** The student sees this set, and its tasks count too. */
-  readonly assignment?: Assignment;
-  readonly known: KnownIds;
-}
+import { beginSession, findApi, type ScormApi } from './run-time.ts';
+import { recordIn, suspendDataOf } from './suspend-data.ts';
 
 type ShowStatus = (text: (texts: (typeof scormTexts)[Language]) => string, tone?: 'problem') => void;
 

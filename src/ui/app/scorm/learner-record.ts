@@ -1,8 +1,6 @@
 /** What a platform keeps of a learner, and what it is worth. Pure. */
 import type { LessonProgress, TaskResult } from '#lessons';
-
-/** The number of steps of each lesson that counts. A task is here under its `taskKey`. */
-export type Counted = Readonly<Record<string, number>>;
+import type { Counted } from '../../state/course/scorm-package.ts';
 
 /** A score from 0 to 100, and progress from 0 to 1. */
 interface Standing {

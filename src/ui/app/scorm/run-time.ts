@@ -1,7 +1,5 @@
 /** SCORM's run-time environment, 1.2 and 2004: finds the platform's API, and speaks to it in the names and forms of its version. */
-
-/** The versions there are packages for. */
-export type ScormVersion = '1.2' | '2004';
+import type { ScormVersion } from '../../state/course/scorm-package.ts';
 
 /** What a platform puts into one of its windows. */
 export type ScormApi = Readonly<Record<string, (...values: string[]) => unknown>>;

@@ -7,14 +7,12 @@
 import { strFromU8, strToU8, unzlibSync, zlibSync } from 'fflate';
 import type { LessonProgress, TaskResult } from '#lessons';
 import { decodeBase64, encodeBase64 } from '#stdlib';
+import type { KnownIds } from '../../state/course/scorm-package.ts';
 import { oldestFirst, stepsIn, taskKey, type LearnerRecord } from './learner-record.ts';
 
 const WHOLE = 'tabernetes1:';
 const PACKED = 'tabernetes2:';
 const MINUTE_MS = 60_000;
-
-/** The IDs of the lessons and tasks that a package has. */
-export type KnownIds = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
 
 /** A row's `minutes` count from the row before it. `marks` has a digit for each step: 1 if it was skipped, plus 2 if it was disturbed. */
 type LessonRow = readonly [id: string, minutes: number, seed: number, seconds: number, isDone: number, marks: string, ...turn: number[]];

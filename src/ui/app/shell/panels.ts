@@ -1,13 +1,5 @@
 /** The panels that stand beside a view, in the order of their tabs. Each is fetched when it is first opened. */
-import type { Component } from 'svelte';
-import type { Language } from '../../i18n/languages.ts';
-
-interface PanelEntry {
-  /** In addresses: `#map/faults`. */
-  readonly name: string;
-  readonly title: Readonly<Record<Language, string>>;
-  readonly load: () => Promise<{ default: Component }>;
-}
+import type { PanelEntry } from '../../state/context.ts';
 
 /** A new panel is a component and a line here. */
 export const PANELS: readonly PanelEntry[] = [

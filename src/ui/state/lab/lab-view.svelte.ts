@@ -27,7 +27,7 @@ import { MachineList } from './machine-list.svelte.ts';
 import { captureMoment, restoreLists } from './moments.ts';
 import { Notices, type Notice } from './notices.svelte.ts';
 import { CLOCK_PERIOD_MS, Pace } from '../updates/pace.ts';
-import { Recording } from '../undo/recording.svelte.ts';
+import { Recording, type Moment } from '../undo/recording.svelte.ts';
 import { startTicker } from '../updates/ticker.ts';
 import type { Awaitable } from './until-next.svelte.ts';
 import { UPDATE_INTERVAL_MS, UpdateScheduler } from '../updates/update-scheduler.ts';
@@ -281,12 +281,16 @@ export class LabView {
     this.#record(facts.filter(isMarked));
   }
 
+  captureMoment(phase: Moment['phase']): ShownPage['moment'] {
+    return captureMoment(this, phase);
+  }
+
   #record(facts: readonly Fact[]): void {
     const { phase } = this;
     if (facts.length === 0 || phase === 'starting' || phase === 'booting') return;
     // Buffered changes belong to the moment.
     this.#flush();
-    const moment = captureMoment(this, phase);
+    const moment = this.captureMoment(phase);
     for (const fact of facts) this.recording.add({ ...moment, fact });
   }
 }

@@ -1,13 +1,13 @@
 /** Keeps the address and the view in step: what the reader opens can be gone back from. An embedded page adds nothing to its host's history. */
+import type { Views } from '../context.ts';
 import { addressOf, parseRoute, type Route } from './route.ts';
-import type { PageView } from '../page-view.svelte.ts';
 
 /** Follows the view; for a component that lives as long as the page. */
-export function keepHistory(page: PageView, isEmbedded: boolean): void {
+export function keepHistory({ page, panels, parameters }: Views): void {
   /** What an address without a view means: what the page began with. */
   const home: Route = { stage: page.stage, panel: page.panel, selection: page.selection, dashboard: page.dashboard };
   const read = (): void => {
-    const requested = parseRoute(location.hash);
+    const requested = parseRoute(location.hash, panels);
     const route = requested && page.reaches(requested.stage) && page.reaches(requested.panel) ? requested : home;
     if (route.stage !== page.stage) page.isLessonShown = page.isOnList || route.stage === 'task';
     page.stage = route.stage;
@@ -24,7 +24,7 @@ export function keepHistory(page: PageView, isEmbedded: boolean): void {
   $effect(() => {
     const address = addressOf(page);
     if (address === location.hash || (location.hash === '' && address === addressOf(home))) return;
-    if (isEmbedded) history.replaceState(history.state, '', address);
+    if (parameters.embed) history.replaceState(history.state, '', address);
     else history.pushState(null, '', address);
   });
   $effect(() => {

@@ -1,5 +1,4 @@
 /** What the reader looks at as the part of the address behind `#`, and back: so that Back goes through views first, and a link leads to one. Pure. */
-import { PANELS } from '../../app/shell/panels.ts';
 import { STAGES, type DashboardRoute, type Panel, type Selection, type Stage } from '../page-view.svelte.ts';
 
 /** What an address names. */
@@ -61,11 +60,8 @@ export function addressOf({ stage, panel, selection, dashboard, etcdKey, browsin
   return `#${join(stage, ...(panel === 'selected' ? selectionParts(selection) : [panel]))}`;
 }
 
-/** Whether the parts after the stage name a panel or a selection. */
-const isBeside = (parts: readonly string[]): boolean => PANELS.some(({ name }) => name === parts[0]) || selectionFrom(parts) !== undefined;
-
 /** Undefined where the address names no view of this page. */
-export function parseRoute(hash: string): Route | undefined {
+export function parseRoute(hash: string, panels: readonly { readonly name: Panel }[]): Route | undefined {
   let parts: string[];
   try {
     parts = hash.replace(/^#/, '').split('/').map(decodeURIComponent);
@@ -80,8 +76,9 @@ export function parseRoute(hash: string): Route | undefined {
     return { stage, panel: 'selected', selection: undefined, dashboard: { plural, namespace: namespace === NONE ? '' : namespace, name } };
   }
   const rest = parts.slice(1);
-  const topic = stage === 'handbook' || (['learn', 'practice'].includes(stage) && !isBeside(rest)) ? rest.splice(0).join('/') : '';
-  const panel = PANELS.find(({ name }) => name === rest[0])?.name ?? 'selected';
+  const namesPanel = panels.some(({ name }) => name === rest[0]) || selectionFrom(rest) !== undefined;
+  const topic = stage === 'handbook' || (['learn', 'practice'].includes(stage) && !namesPanel) ? rest.splice(0).join('/') : '';
+  const panel = panels.find(({ name }) => name === rest[0])?.name ?? 'selected';
   const selection = panel === 'selected' ? selectionFrom(rest) : undefined;
   const etcdKey = stage === 'etcd' && rest[0] === 'key' ? rest.slice(1).join('/') : undefined;
   return {

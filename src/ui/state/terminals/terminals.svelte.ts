@@ -1,6 +1,13 @@
 /** The open terminals of the workstation: their order, which one is shown, how high they are, and lines that wait to be typed into the first. */
-import type { CommandListener } from './command-tracker.svelte.ts';
-import type { ShellSession } from '../../features/workbench/terminal/terminal-session.svelte.ts';
+import type { CommandListener, CommandTracker, ShellCommand } from './command-tracker.svelte.ts';
+
+/** Other views can use the shell in a tab through this interface. */
+export interface Shell {
+  readonly state: 'loading' | 'waiting' | 'open' | 'ended' | 'failed';
+  readonly tracker: CommandTracker | undefined;
+  run(line: string): ShellCommand | undefined;
+  interrupt(): void;
+}
 
 /** One tab. */
 interface TerminalTab {
@@ -43,7 +50,7 @@ export class Terminals {
   /** A new shell takes the keyboard, and so does the one that is shown after another was closed. */
   isKeyboardWanted = $state(false);
   /** The shell of the tab that is shown. A lesson runs its commands there. */
-  front = $state.raw<ShellSession>();
+  front = $state.raw<Shell>();
   /** It hears of the commands in every shell of the cluster in front. */
   listener: CommandListener | undefined;
   /** Counts the requests to see the terminal, at which the dock closes its panel. */

@@ -8,13 +8,14 @@ import { reasonOf } from '../../i18n/reason-of.ts';
 import { textOf, type Translatable } from '../../i18n/text-of.ts';
 import type { Fact } from '../../model/happenings.ts';
 import { clockText } from '../../model/lab-clock.ts';
-import { captureMoment, type Recordable } from '../lab/moments.ts';
 import type { Moment, Recording } from './recording.svelte.ts';
 import { History, type NoSnapshot, type Step } from './history.svelte.ts';
 
 /** What undo needs of the page's view of the lab. */
-export interface UndoView extends Recordable {
+export interface UndoView {
+  readonly boot: { readonly phase: 'starting' | 'booting' | Moment['phase'] };
   readonly recording: Recording;
+  captureMoment(phase: Moment['phase']): ShownPage['moment'];
   notify(message: Translatable, tone: 'bad'): void;
 }
 
@@ -153,7 +154,7 @@ export class Undo {
     const { phase } = this.#view.boot;
     const newest = snapshots.at(-1);
     if (newest && !this.snapshots.some(({ id }) => id === newest.id)) {
-      const moment = { ...captureMoment(this.#view, phase === 'failed' ? phase : 'ready'), wallMs: newest.wallMs };
+      const moment = { ...this.#view.captureMoment(phase === 'failed' ? phase : 'ready'), wallMs: newest.wallMs };
       pages.set(newest.id, { moment, marks: recording.moments, isBooting: phase === 'booting' });
     }
     for (const id of pages.keys()) if (!snapshots.some((each) => each.id === id)) pages.delete(id);

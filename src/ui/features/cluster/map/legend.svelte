@@ -3,7 +3,6 @@
   import { getViews } from '../../../state/context.ts';
   import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
   import { inActiveLanguage } from '../../../i18n/languages.ts';
-  import { PANELS } from '../../../app/shell/panels.ts';
   import { keyOf, type PodObject } from '../../../model/objects.ts';
   import type { MapLayout } from './layout.ts';
   import LegendKeys from './legend-keys.svelte';
@@ -24,7 +23,7 @@
   const px = $state({ start: 0, end: 0 });
   const isFilled = $derived(px.start + px.end > 0);
   $effect(() => onFilled(isFilled));
-  const { lab, page, parameters } = getViews();
+  const { lab, page, parameters, panels } = getViews();
   const names = $derived(pending.map(({ metadata }) => metadata.name).join(', '));
   const texts = $derived(clusterSceneTexts());
 </script>
@@ -71,7 +70,7 @@
       {/if}
       {#if !parameters.isConfined && !page.hasDock && (page.session ? !page.isPanelOpen : page.isPanelOpen === false && !parameters.embed)}
         <div class="panels" role="group" aria-label={texts.closedPanels}>
-          {#each PANELS as { name, title } (name)}<button type="button" onclick={() => page.open(name)}>{inActiveLanguage(title)}</button
+          {#each panels as { name, title } (name)}<button type="button" onclick={() => page.open(name)}>{inActiveLanguage(title)}</button
             >{/each}
         </div>
       {/if}

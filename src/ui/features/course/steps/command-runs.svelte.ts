@@ -5,7 +5,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { Command, LessonSession } from '#lessons';
 import type { Views } from '../../../state/context.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-import type { ShellSession } from '../../workbench/terminal/terminal-session.svelte.ts';
+import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
 
 /** A command of the step on screen. Its key stays the same in every language. */
 export interface StepCommand {
@@ -26,7 +26,7 @@ const READY_AFTER_PASS_MS = 5_000;
 
 interface Run {
   readonly command: ShellCommand;
-  readonly shell: ShellSession | undefined;
+  readonly shell: Shell | undefined;
   /** The lab's time when it began. */
   readonly atMs: number;
 }

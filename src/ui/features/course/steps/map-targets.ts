@@ -1,6 +1,5 @@
 /** What the words of a lesson point at: things of the map (`etcd`, `worker-1`, `worker-1/kubelet`) and views (`view/dashboard`). */
 import type { Views } from '../../../state/context.ts';
-import { PANELS } from '../../../app/shell/panels.ts';
 import { keyOf } from '../../../model/objects.ts';
 import { STAGES, type Selection } from '../../../state/page-view.svelte.ts';
 
@@ -62,7 +61,7 @@ export function goTo(target: string, views: Views): void {
   if (stage) return page.go(stage);
   // In one column, the lesson has the scene in it, and the panel opens below.
   if (!page.isOneColumn || page.stage !== page.home) page.go(page.home);
-  const panel = PANELS.find(({ name }) => target === `view/${name}`);
+  const panel = views.panels.find(({ name }) => target === `view/${name}`);
   if (panel) return page.open(panel.name);
   const selection = selectionOf(target, views);
   if (selection) page.select(selection);
@@ -70,4 +69,4 @@ export function goTo(target: string, views: Views): void {
 
 /** Whether `goTo` has somewhere to go. */
 export const leadsSomewhere = (target: string, views: Views): boolean =>
-  [...STAGES, ...PANELS.map(({ name }) => name)].some((name) => target === `view/${name}`) || selectionOf(target, views) !== undefined;
+  [...STAGES, ...views.panels.map(({ name }) => name)].some((name) => target === `view/${name}`) || selectionOf(target, views) !== undefined;

@@ -7,7 +7,7 @@
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import type { Assignment } from '../../../state/parameters.ts';
-  import type { ScormVersion } from '../../../app/scorm/run-time.ts';
+  import type { ScormVersion } from '../../../state/course/scorm-package.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import { assignmentLink } from './assignment.ts';
   import CopyField from '../../../components/copy-field.svelte';

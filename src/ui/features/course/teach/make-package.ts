@@ -1,6 +1,6 @@
 /** Makes a SCORM package in the page, from the site's own files and the kit that `scripts/scorm/kit.mjs` adds to a build. */
 import { strToU8, Zip, ZipDeflate } from 'fflate';
-import type { ScormPackage } from '../../../app/scorm/launch.ts';
+import type { ScormPackage } from '../../../state/course/scorm-package.ts';
 
 interface Kit {
   /** The files to copy from the site. */

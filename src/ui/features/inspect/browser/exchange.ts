@@ -1,7 +1,7 @@
 /** One request of the browser panel, made on the workstation: by its curl, or through the API server's proxy. */
 import type { Lab } from '#lab';
-import { quoted } from '../etcd/etcdctl.ts';
 import { portOf, type Way } from '../../../model/browsable-addresses.ts';
+import { quoted } from '../../../model/shell-quote.ts';
 
 const ACCEPTED = 'text/html,*/*';
 const TIMEOUT_SECONDS = 20;

@@ -3,6 +3,7 @@ import type { Lab, LabFault, MachineInfo } from '#lab';
 import { decodeBase64Text } from '#stdlib';
 import { memberMachines, reachOf } from '../../../model/etcd-reach.ts';
 import { linkBetween } from '../../../model/fault-groups.ts';
+import { quoted } from '../../../model/shell-quote.ts';
 
 /** A key as of a revision. Its value is text: the API server of the lab stores JSON. */
 export interface StoredKey {
@@ -35,9 +36,6 @@ export interface MemberStatus {
 }
 
 const plain = (base64 = ''): string => decodeBase64Text(base64);
-/** As one word of the shell. */
-export const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
-
 /** Whom to ask. */
 export interface Source {
   readonly lab: Lab;

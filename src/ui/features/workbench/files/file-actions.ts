@@ -95,7 +95,7 @@ export class FileActions {
       await act(path);
       done = path;
     };
-    await ask({ title, answers: [{ id: 'submit', label }], field: { value, submit } });
+    await ask({ title, answers: [{ id: 'submit', label }], field: { value, submit, errorText: refusalText } });
     return done;
   }
 

@@ -3,6 +3,7 @@ import type { Lab, pageRequests, TerminalSession as LabTerminal } from '#lab';
 import { terminalTexts } from '../../../i18n/en/terminal.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import type { Translatable } from '../../../i18n/text-of.ts';
+import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
 import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
 import type { LazyUndo } from '../../../state/undo/lazy-undo.svelte.ts';
 import type { TypedCommands } from '../../../state/undo/typed-commands.svelte.ts';
@@ -19,9 +20,9 @@ const PROMPT_START = '\x1b[?2004h';
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
 
 /** A tab's shell. */
-export class ShellSession {
+export class ShellSession implements Shell {
   /** loading: no screen yet; waiting: no shell yet; open; ended: by exit or with its machine; failed: could not be opened. */
-  state = $state<'loading' | 'waiting' | 'open' | 'ended' | 'failed'>('loading');
+  state = $state<Shell['state']>('loading');
   problem = $state<Translatable>('');
   lines = $state.raw<readonly string[]>([]);
   /** The helper row's Ctrl waits for its letter. */

@@ -1,7 +1,7 @@
 /** Applies a saved file with the workstation's kubectl, after a server-side dry run and a diff. */
 import type { RunOutput } from '#lab';
-import { quoted } from '../../inspect/etcd/etcdctl.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
+import { quoted } from '../../../model/shell-quote.ts';
 import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
 import { parseDiff, type ObjectDiff } from './kubectl-diff.ts';
 import type { Tab } from './tab.svelte.ts';
