@@ -1,18 +1,57 @@
-<!-- Asks once more before something is lost. The focus goes to the harmless answer, and back afterwards. -->
+<!-- Asks before something is lost, below the button that opened it. The focus starts on Cancel, and returns to that button. -->
 <script lang="ts">
-  import { keepTexts } from '../i18n/en/keep.ts';
+  import { componentTexts } from '../i18n/en/components.ts';
 
-  const { question, verb, onAnswer }: { question: string; verb: string; onAnswer: (isSure: boolean) => void } = $props();
+  interface Props {
+    /** It may be left out if `action` says everything. */
+    question?: string | undefined;
+    /** This labels the button that confirms. */
+    action: string;
+    onAnswer: (isConfirmed: boolean) => void;
+  }
+
+  const { question, action, onAnswer }: Props = $props();
   const opener = document.activeElement;
 
-  function answer(isSure: boolean): void {
+  function answer(isConfirmed: boolean): void {
     if (opener instanceof HTMLElement) opener.focus();
-    onAnswer(isSure);
+    onAnswer(isConfirmed);
+  }
+
+  /** Escape closes only the question, and not the panel or popover around it. */
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    answer(false);
   }
 </script>
 
-<p role="alert" class="told problem">{question}</p>
-<div class="row">
-  <button type="button" class="verb destructive" onclick={() => answer(true)}>{verb}</button>
-  <button type="button" class="verb" onclick={() => answer(false)} {@attach (button) => button.focus()}>{keepTexts().cancel}</button>
+<div class="confirm">
+  {#if question}<span role="alert">{question}</span>{/if}
+  <button type="button" class="verb destructive" onclick={() => answer(true)} {onkeydown}>{action}</button>
+  <button type="button" class="verb" onclick={() => answer(false)} {onkeydown} {@attach (button) => button.focus()}>
+    {componentTexts().cancel}
+  </button>
 </div>
+
+<style>
+  .confirm {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    width: 100%;
+    margin-block: var(--s2);
+    padding-left: var(--s2);
+    border-left: 3px solid var(--warn);
+    font-size: var(--text);
+    overflow-wrap: anywhere;
+  }
+  span {
+    width: 100%;
+  }
+  button {
+    white-space: normal;
+  }
+</style>

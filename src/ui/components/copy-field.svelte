@@ -1,37 +1,63 @@
-<!-- A text with a Copy button. Where the clipboard is blocked, the text is selected so that the user can copy it. -->
+<!-- A Copy button. If the clipboard is blocked, it shows and selects the text, so that the user can copy it by hand. -->
 <script lang="ts">
-  import { teachTexts } from '../i18n/en/teach.ts';
-  import { Task } from './task.svelte.ts';
-  import TaskOutcome from './task-outcome.svelte';
+  import { tick } from 'svelte';
+  import { componentTexts } from '../i18n/en/components.ts';
 
-  const { label, text }: { label: string; text: string } = $props();
-  const task = new Task();
-  let field: HTMLInputElement;
-
-  async function copy(): Promise<() => string> {
-    try {
-      await navigator.clipboard.writeText(text);
-      return () => teachTexts().copied;
-    } catch {
-      field.select();
-      return () => teachTexts().copyByHand;
-    }
+  interface Props {
+    text: string;
+    /** With a label, the text is always shown in a field beside the button. */
+    label?: string;
+    buttonLabel?: string;
   }
 
-  $effect(() => {
-    void text;
-    task.reset();
-  });
+  const { text, label, buttonLabel }: Props = $props();
+  const id = $props.id();
+  let last = $state.raw<{ readonly text: string; readonly outcome: 'copied' | 'copyByHand' }>();
+  const outcome = $derived(last?.text === text ? last.outcome : undefined);
+  let field = $state<HTMLInputElement | HTMLTextAreaElement>();
+
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(text);
+      last = { text, outcome: 'copied' };
+    } catch {
+      last = { text, outcome: 'copyByHand' };
+      await tick();
+      field?.focus();
+    }
+  }
 </script>
 
-<div class="controls">
-  <label>{label}<input readonly value={text} bind:this={field} onfocus={() => field.select()} /></label>
-  <button type="button" class="verb" onclick={() => task.run(copy)}>{teachTexts().copy}</button>
-  <TaskOutcome {task} />
-</div>
+<span class="copy" class:labeled={label}>
+  {#if label || outcome === 'copyByHand'}
+    {@const attributes = { id, readonly: true, value: text, onfocus: () => field?.select() }}
+    <label for={id}>{label ?? componentTexts().textToCopy}</label>
+    {#if text.includes('\n')}<textarea class="verb" bind:this={field} {...attributes}></textarea>
+    {:else}<input class="verb" bind:this={field} {...attributes} />{/if}
+  {/if}
+  <button type="button" class={label ? 'verb' : 'link'} onclick={copy}>{buttonLabel ?? componentTexts().copy}</button>
+  <span class={outcome ? 'soft' : 'visually-hidden'} aria-live="polite">{outcome && componentTexts()[outcome]}</span>
+</span>
 
 <style>
-  div.controls > label {
-    flex: 1 1 180px;
+  .copy {
+    position: relative;
+    display: inline-flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s2);
+  }
+  .labeled {
+    display: flex;
+  }
+  label {
+    width: 100%;
+  }
+  input,
+  textarea {
+    flex: 1 1 120px;
+    min-width: 0;
+    color: inherit;
+    white-space: pre;
   }
 </style>

@@ -1,21 +1,21 @@
-<!-- A button that asks for a file, by default a lesson's. The same one may be chosen again. -->
+<!-- A button that asks for files. The same file can be chosen twice in a row. -->
 <script lang="ts">
   interface Props {
     label: string;
     accept?: string;
-    isMultiple?: boolean;
-    onChosen: (file: File, ...more: File[]) => unknown;
+    picks?: 'file' | 'files' | 'folder';
+    onChosen: (files: [File, ...File[]]) => unknown;
   }
 
-  const { label, accept = '.md,.markdown,.txt', isMultiple = false, onChosen }: Props = $props();
+  const { label, accept, picks = 'file', onChosen }: Props = $props();
   let input: HTMLInputElement;
 
-  function take(): void {
+  function onchange(): void {
     const [file, ...more] = input.files ?? [];
     input.value = '';
-    if (file) onChosen(file, ...more);
+    if (file) onChosen([file, ...more]);
   }
 </script>
 
 <button type="button" class="verb" onclick={() => input.click()}>{label}</button>
-<input type="file" {accept} multiple={isMultiple} hidden bind:this={input} onchange={take} />
+<input type="file" {accept} multiple={picks === 'files'} webkitdirectory={picks === 'folder'} hidden bind:this={input} {onchange} />

@@ -1,5 +1,6 @@
 <!-- What the learner can do about a cluster that doesn't become ready: renew its certificates, or delete it. -->
 <script lang="ts">
+  import Confirm from '../../components/confirm.svelte';
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
@@ -14,7 +15,9 @@
       .run(texts.renew, () => lab.lab?.machines.renewCertificates())
       .catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
 
-  async function resetCluster(): Promise<void> {
+  async function answer(isConfirmed: boolean): Promise<void> {
+    isConfirming = false;
+    if (!isConfirmed) return;
     isResetting = true;
     try {
       await lab.undo.run(texts.deleteIt, () => lab.lab?.reset());
@@ -22,7 +25,6 @@
     } catch (error) {
       lab.notify(() => frameTexts().notices.notStarted(reasonOf(error)), 'bad');
     } finally {
-      isConfirming = false;
       isResetting = false;
     }
   }
@@ -30,10 +32,7 @@
 
 {#if lab.faults.some(({ kind }) => kind === 'certificates')}
   <button type="button" class="verb" onclick={renew}>{texts.renew}</button>
-{:else if isConfirming}
-  <p>{texts.allDeleted}</p>
-  <button type="button" class="verb destructive" disabled={isResetting} onclick={resetCluster}>{texts.deleteIt}</button>
-  <button type="button" class="verb" onclick={() => (isConfirming = false)}>{texts.keepIt}</button>
 {:else}
-  <button type="button" class="verb" onclick={() => (isConfirming = true)}>{texts.startAnew}</button>
+  <button type="button" class="verb" disabled={isResetting} onclick={() => (isConfirming = true)}>{texts.startAnew}</button>
+  {#if isConfirming}<Confirm question={texts.allDeleted} action={texts.deleteIt} onAnswer={answer} />{/if}
 {/if}

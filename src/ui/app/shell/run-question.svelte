@@ -1,5 +1,6 @@
 <!-- Shows the commands of a link and asks before they run on a stored cluster. The focus starts on the harmless answer, which Escape gives too. -->
 <script lang="ts">
+  import Dialog from '../../components/dialog.svelte';
   import { getViews } from '../../state/context.ts';
   import { keepTexts } from '../../i18n/en/keep.ts';
   import { visibleParts } from '../../components/visible-text.ts';
@@ -9,25 +10,15 @@
   const lines = parameters.run.map(visibleParts);
   const hasInvisible = lines.flat().some(({ isCodePoint }) => isCodePoint);
   const id = $props.id();
-  let dialog: HTMLDialogElement;
 
   function runOnTemporaryCluster(): void {
     const address = new URL(location.href);
     address.searchParams.set('ephemeral', '1');
     location.replace(address);
   }
-
-  $effect(() => dialog.showModal());
 </script>
 
-<dialog
-  bind:this={dialog}
-  role="alertdialog"
-  aria-labelledby="{id}-title"
-  aria-describedby="{id}-why"
-  onclose={() => page.answerRun?.(dialog.returnValue === 'run')}
->
-  <h2 id="{id}-title">{texts.title(lines.length)}</h2>
+<Dialog heading={texts.title(lines.length)} size="medium" role="alertdialog" aria-describedby="{id}-why" onClose={(answer) => page.answerRun?.(answer === 'run')}>
   <p id="{id}-why">{texts.why(parameters.cluster)} {hasInvisible ? texts.invisible : ''}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long list) -->
   <ol tabindex="0" aria-label={texts.commands} style:--digits={String(lines.length).length}>
@@ -37,34 +28,15 @@
       </li>
     {/each}
   </ol>
-  <div>
+  {#snippet buttons(close)}
     <!-- svelte-ignore a11y_autofocus (a modal dialog moves the focus in any case) -->
-    <button type="button" class="verb" autofocus onclick={() => dialog.close()}>{texts.decline}</button>
+    <button type="button" class="verb" autofocus onclick={() => close()}>{texts.decline}</button>
     <button type="button" class="verb" onclick={runOnTemporaryCluster}>{texts.temporary}</button>
-    <button type="button" class="verb destructive" onclick={() => dialog.close('run')}>{texts.accept}</button>
-  </div>
-</dialog>
+    <button type="button" class="verb destructive" onclick={() => close('run')}>{texts.accept}</button>
+  {/snippet}
+</Dialog>
 
 <style>
-  dialog[open] {
-    display: flex;
-    flex-direction: column;
-    gap: var(--s3);
-    width: min(680px, 100% - 32px);
-    padding: var(--s4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
-    color: var(--ink);
-    overflow-wrap: anywhere;
-  }
-  dialog::backdrop {
-    background: rgb(0 0 0 / 0.45);
-  }
-  h2 {
-    margin: 0;
-    font-size: var(--text-read);
-  }
   ol {
     min-height: 2.5em;
     margin: 0;
@@ -89,11 +61,5 @@
     background: var(--warn-soft);
     color: var(--warn);
     white-space: nowrap;
-  }
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: end;
-    gap: var(--s2);
   }
 </style>

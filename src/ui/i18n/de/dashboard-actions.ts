@@ -3,7 +3,6 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const dashboardActions: Catalogue['dashboardActions'] = {
   label: 'Aktionen',
-  keep: 'Abbrechen',
   mayNot: (access) => `Keine Rolle erlaubt „${access}“.`,
   greyed: (user, reasons) => `Deaktiviert für ${user}: ${reasons}`,
   selected: (count) => `${count} ausgewählt`,

@@ -99,8 +99,6 @@ export const dashboard: Catalogue['dashboard'] = {
     more: (count) => `und ${count} mehr`,
     noTab: 'Im Terminal ist kein Platz für noch einen Tab. Schließe zuerst einen.',
     label: 'Entsprechender kubectl-Befehl',
-    copy: 'Kopieren',
     type: 'Ins Terminal tippen',
-    noClipboard: (reason) => `Der Browser blockiert den Zugriff auf die Zwischenablage: ${reason}`,
   },
 };

@@ -26,8 +26,6 @@ export const files: Catalogue['files'] = {
   rename: 'Umbenennen',
   delete: 'Löschen',
   create: 'Erstellen',
-  cancel: 'Abbrechen',
-  name: 'Name',
   newFileIn: (folder) => `Neue Datei ${inside(folder)}`,
   newFolderIn: (folder) => `Neuer Ordner ${inside(folder)}`,
   renameTitle: (path) => `${path} umbenennen`,

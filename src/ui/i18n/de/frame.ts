@@ -59,7 +59,6 @@ export const frame: Catalogue['frame'] = {
     startAnew: 'Neuen Cluster starten …',
     allDeleted: 'Dabei wird alles in diesem Cluster gelöscht.',
     deleteIt: 'Löschen und neu beginnen',
-    keepIt: 'Abbrechen',
     notStarted: (reason) => `Es ließ sich kein neuer Cluster starten: ${reason}`,
     putAway: (text) => `Ausblenden: ${text}`,
   },

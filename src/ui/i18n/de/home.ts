@@ -20,7 +20,6 @@ export const home: Catalogue['home'] = {
         'Das löscht deinen Fortschritt, deine Wiederholungsfragen und alle Ergebnisse aus Quiz, Aufgaben und Prüfungen. Deine Punkte bleiben.',
     },
     confirmReset: 'Fortschritt zurücksetzen',
-    cancel: 'Abbrechen',
   },
   resume: {
     place: (track, place, count) => `${track} · Lektion ${place} von ${count}`,

@@ -5,6 +5,7 @@ import { address } from './address.ts';
 import { browser } from './browser.ts';
 import { coach } from './coach.ts';
 import { compare } from './compare.ts';
+import { components } from './components.ts';
 import { editor } from './editor.ts';
 import { embed } from './embed.ts';
 import { exam } from './exam.ts';
@@ -57,6 +58,7 @@ export const de: Catalogue = {
   browser,
   coach,
   compare,
+  components,
   editor,
   embed,
   exam,

@@ -6,7 +6,6 @@ export const keep: Catalogue['keep'] = {
   inMemory: 'Dieser Cluster liegt im Arbeitsspeicher und endet, wenn du die Seite verlässt. Speichere ihn, um ihn zu behalten.',
   paused: 'Die Zeit ist angehalten, darum kann der Cluster nicht antworten. Lass sie laufen und versuche es noch einmal.',
   reading: 'Der Cluster wird gelesen …',
-  cancel: 'Abbrechen',
   run: {
     title: (count) => `${counted(count, 'Befehl', 'Befehle')} aus diesem Link ausführen?`,
     why: (cluster) =>
@@ -48,9 +47,6 @@ export const keep: Catalogue['keep'] = {
     tooLong: (length, most) =>
       `Zu lang für einen Link: ${length} Zeichen, und Webserver nehmen etwa ${most}. Lass Dateien oder Befehle weg oder speichere den Cluster als Datei.`,
     link: 'Link',
-    copy: 'Kopieren',
-    copied: 'Der Link ist kopiert.',
-    copyByHand: 'Der Browser lässt die Seite nicht kopieren. Markiere den Link und kopiere ihn selbst.',
   },
   objects: {
     title: 'Für einen echten Cluster',

@@ -193,7 +193,6 @@ export const panel: Catalogue['panel'] = {
     machines: (count, parts) => `${counted(count, 'Maschine', 'Maschinen')}: ${parts}.`,
     deletes: 'Dabei wird alles im aktuellen Cluster gelöscht.',
     confirm: 'Löschen und erstellen',
-    keep: 'Abbrechen',
     begin: 'Cluster erstellen …',
   },
 };

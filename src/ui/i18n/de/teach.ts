@@ -14,9 +14,6 @@ export const teach: Catalogue['teach'] = {
     noDownload: 'Falls kein Download startet, kopiere diesen Text in eine Datei',
   },
   saved: (file) => `Dein Browser lädt ${file} herunter.`,
-  copy: 'Kopieren',
-  copied: 'Kopiert.',
-  copyByHand: 'Der Text ist markiert. Kopiere ihn mit Strg+C oder ⌘C.',
   refused: {
     empty: 'Die Datei ist leer.',
     damaged: 'Die Datei ist beschädigt oder unvollständig.',
@@ -123,7 +120,6 @@ export const teach: Catalogue['teach'] = {
     sheet: 'Arbeitsblatt',
     key: 'Lösungsblatt',
     print: 'Drucken',
-    close: 'Schließen',
     seed: 'Seed',
     name: 'Name',
     date: 'Datum',

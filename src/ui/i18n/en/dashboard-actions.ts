@@ -3,7 +3,6 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   label: 'Actions',
-  keep: 'Cancel',
   mayNot: (access: string) => `No role allows “${access}”.`,
   greyed: (user: string, reasons: string) => `Disabled for ${user}: ${reasons}`,
   selected: (count: number) => `${count} selected`,

@@ -99,9 +99,7 @@ export const english = {
     more: (count: number) => `and ${count} more`,
     noTab: 'The terminal can’t open any more tabs. Close one first.',
     label: 'Equivalent kubectl command',
-    copy: 'Copy',
     type: 'Type it into the terminal',
-    noClipboard: (reason: string) => `The browser blocked access to the clipboard: ${reason}`,
   },
 };
 

@@ -25,8 +25,6 @@ export const english = {
   rename: 'Rename',
   delete: 'Delete',
   create: 'Create',
-  cancel: 'Cancel',
-  name: 'Name',
   newFileIn: (folder: string) => `New file in ${place(folder)}`,
   newFolderIn: (folder: string) => `New folder in ${place(folder)}`,
   renameTitle: (path: string) => `Rename ${path}`,

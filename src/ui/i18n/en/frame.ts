@@ -59,7 +59,6 @@ export const english = {
     startAnew: 'Start a new cluster…',
     allDeleted: 'This deletes everything in the cluster.',
     deleteIt: 'Delete and start over',
-    keepIt: 'Cancel',
     notStarted: (reason: string) => `Couldn’t start a new cluster: ${reason}`,
     putAway: (text: string) => `Dismiss: ${text}`,
   },

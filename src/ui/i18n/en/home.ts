@@ -18,7 +18,6 @@ export const english = {
       resetMeans: 'This deletes your lesson progress, review questions, and all quiz, task, and exam results. You keep your points.',
     },
     confirmReset: 'Reset progress',
-    cancel: 'Cancel',
   },
   resume: {
     place: (track: string, place: number, count: number) => `${track} · Lesson ${place} of ${count}`,

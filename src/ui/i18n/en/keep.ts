@@ -6,7 +6,6 @@ export const english = {
   inMemory: 'This cluster is in memory only, and is lost when you leave the page. Save it to keep it.',
   paused: 'Time is paused, so the cluster can’t respond. Resume, then try again.',
   reading: 'Reading the cluster…',
-  cancel: 'Cancel',
   run: {
     title: (count: number) => `Run ${counted(count, 'command', 'commands')} from this link?`,
     why: (cluster: string) =>
@@ -49,9 +48,6 @@ export const english = {
     tooLong: (length: number, most: number) =>
       `The link is too long: it has ${length} characters, and web servers accept about ${most}. Remove files or commands, or save the cluster as a file.`,
     link: 'Link',
-    copy: 'Copy',
-    copied: 'Link copied.',
-    copyByHand: 'The browser blocked access to the clipboard. Select the link and copy it yourself.',
   },
   objects: {
     title: 'For a real cluster',

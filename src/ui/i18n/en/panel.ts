@@ -196,7 +196,6 @@ export const english = {
     machines: (count: number, parts: string) => `${counted(count, 'machine', 'machines')}: ${parts}.`,
     deletes: 'This deletes everything in the current cluster.',
     confirm: 'Delete and create',
-    keep: 'Cancel',
     begin: 'Create cluster…',
   },
 };

@@ -14,9 +14,6 @@ export const english = {
     noDownload: 'If no download started, copy this text into a file',
   },
   saved: (file: string) => `Your browser is downloading ${file}.`,
-  copy: 'Copy',
-  copied: 'Copied.',
-  copyByHand: 'The text is selected. Press Ctrl+C or ⌘C to copy it.',
   refused: {
     empty: 'The file is empty.',
     damaged: 'The file is damaged or incomplete.',
@@ -122,7 +119,6 @@ export const english = {
     sheet: 'Worksheet',
     key: 'Answer key',
     print: 'Print',
-    close: 'Close',
     seed: 'Seed',
     name: 'Name',
     date: 'Date',

@@ -1,6 +1,5 @@
 <!-- A form for another cluster in place of this one. It asks once more before it deletes anything. -->
 <script lang="ts">
-  import { tick } from 'svelte';
   import { DEFAULT_SPEC, type ClusterSpec } from '#lab';
   import { errorMessage } from '#stdlib';
   import { getViews } from '../../../state/context.ts';
@@ -28,16 +27,15 @@
   let isConfirming = $state(false);
   let isUnderWay = $state(false);
   let problem = $state('');
-  let confirmation = $state<HTMLButtonElement>();
 
-  async function confirm(event: SubmitEvent): Promise<void> {
+  function confirm(event: SubmitEvent): void {
     event.preventDefault();
     isConfirming = true;
-    await tick();
-    confirmation?.focus();
   }
 
-  async function begin(): Promise<void> {
+  async function answer(isConfirmed: boolean): Promise<void> {
+    isConfirming = false;
+    if (!isConfirmed) return;
     isUnderWay = true;
     problem = '';
     const shape = { ...wanted, ...(seed === null ? {} : { seed }) };
@@ -55,7 +53,6 @@
       problem = errorMessage(error);
     } finally {
       isUnderWay = false;
-      isConfirming = false;
     }
   }
 </script>
@@ -87,13 +84,8 @@
   <label>{words.seed} <input class="verb" type="number" step="1" placeholder={words.noSeed} bind:value={seed} /></label>
   <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
   {#if even}<p class="even" role="status">{even}</p>{/if}
-  {#if isConfirming}
-    <p role="alert">{words.deletes}</p>
-    <button type="button" class="verb destructive" bind:this={confirmation} disabled={isUnderWay} onclick={begin}>{words.confirm}</button>
-    <button type="button" class="verb" disabled={isUnderWay} onclick={() => (isConfirming = false)}>{words.keep}</button>
-  {:else}
-    <button type="submit" class="verb">{words.begin}</button>
-  {/if}
+  <button type="submit" class="verb" disabled={isUnderWay}>{words.begin}</button>
+  {#if isConfirming}<Confirm question={words.deletes} action={words.confirm} onAnswer={answer} />{/if}
   <p role="alert" class:problem={problem !== ''}>{problem}</p>
 </form>
 

@@ -41,7 +41,7 @@
       <button type="button" class="verb" onclick={() => task.run(() => bootIfUndoable(lab))}>{texts.watch}</button>
       {#if view.undo.loaded}<span class="soft">{texts.means}</span>{/if}
     </p>
-    {#if isConfirming}<Confirm question={texts.irreversible} verb={texts.anyway} onAnswer={(isSure) => answer(lab, isSure)} />{/if}
+    {#if isConfirming}<Confirm question={texts.irreversible} action={texts.anyway} onAnswer={(isSure) => answer(lab, isSure)} />{/if}
     <!-- The page says by itself why a boot has failed. -->
     {#if view.phase !== 'failed'}<Outcome {task} />{/if}
   </div>

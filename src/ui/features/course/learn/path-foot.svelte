@@ -1,5 +1,6 @@
 <!-- The foot of the Learn home: who wrote the lessons, where progress is saved, how to reset it, and the teachers' tools. -->
 <script lang="ts">
+  import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
@@ -18,9 +19,9 @@
   });
   let isConfirming = $state(false);
 
-  async function reset(): Promise<void> {
+  async function answer(isConfirmed: boolean): Promise<void> {
     isConfirming = false;
-    await page.course?.forget();
+    if (isConfirmed) await page.course?.forget();
   }
 </script>
 
@@ -28,20 +29,14 @@
   <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem ? '' : storage.saved}</p>
   {#if page.lesson}<button type="button" class="link" onclick={() => page.course?.close()}>{learnTexts().lesson.leave}</button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
-    <button type="button" class="link" onclick={() => (isConfirming = !isConfirming)}>{isConfirming ? texts.cancel : texts.reset}</button>
-    {#if isConfirming}
-      <p class="confirm">
-        <span role="alert">{storage.resetMeans}</span>
-        <button type="button" class="verb destructive" onclick={reset}>{texts.confirmReset}</button>
-      </p>
-    {/if}
+    <button type="button" class="link" onclick={() => (isConfirming = true)}>{texts.reset}</button>
+    {#if isConfirming}<Confirm question={storage.resetMeans} action={texts.confirmReset} onAnswer={answer} />{/if}
   {/if}
   <TeachLinks />
 </footer>
 
 <style>
   footer,
-  .confirm,
   footer > :global(.teach) {
     display: flex;
     flex-wrap: wrap;
@@ -58,7 +53,6 @@
   .link {
     min-height: 28px;
   }
-  .confirm,
   footer :global(:is(.teach:has([open]), details[open])) {
     width: 100%;
     font-size: var(--text);

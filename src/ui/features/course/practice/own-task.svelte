@@ -3,8 +3,8 @@
   import { readTask } from '#lessons';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import { Task } from '../../../components/task.svelte.ts';
-  import FileButton from '../../../components/file-picker.svelte';
-  import { keepFile } from '../teach/own-lessons.ts';
+  import FilePicker from '../../../components/file-picker.svelte';
+  import { keepFile, OWN_FILE_TYPES } from '../teach/own-lessons.ts';
 
   const { onOpen }: { onOpen: (id: string) => void } = $props();
   const reading = new Task();
@@ -14,7 +14,7 @@
   }
 </script>
 
-<FileButton label={practiceTexts().list.ownFile} onChosen={(file) => reading.run(() => open(file))} />
+<FilePicker label={practiceTexts().list.ownFile} accept={OWN_FILE_TYPES} onChosen={([file]) => reading.run(() => open(file))} />
 {#if reading.errorText}<p class="lesson-note" role="alert" {@attach (note) => note.scrollIntoView()}>{reading.errorText}</p>{/if}
 
 <style>

@@ -1,5 +1,6 @@
 <!-- A teacher picks lessons and tasks, and gets a link or a SCORM package that assigns them. -->
 <script lang="ts">
+  import Dialog from '../../../components/dialog.svelte';
   import { getViews } from '../../../state/context.ts';
   import { saveFile } from '../../../components/save-file.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
@@ -13,7 +14,6 @@
   import CopyField from '../../../components/copy-field.svelte';
   import PickList from './pick-list.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
-  import TeacherDialog from './teacher-dialog.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
   const { page, parameters } = getViews();
@@ -52,7 +52,7 @@
   }
 </script>
 
-<TeacherDialog heading={texts.title} {onclose}>
+<Dialog heading={texts.title} size="full" onClose={onclose}>
   <p class="soft">{texts.lead}</p>
   {#await loading then [lessonHeads, taskHeads]}
     {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
@@ -99,7 +99,7 @@
       </div>
     {/if}
   {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
-</TeacherDialog>
+</Dialog>
 
 <style>
   .lists {

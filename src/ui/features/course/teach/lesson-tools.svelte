@@ -4,8 +4,8 @@
   import { getViews } from '../../../state/context.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
-  import FileButton from '../../../components/file-picker.svelte';
-  import { FROM_FILE, keepFile } from './own-lessons.ts';
+  import FilePicker from '../../../components/file-picker.svelte';
+  import { FROM_FILE, keepFile, OWN_FILE_TYPES } from './own-lessons.ts';
   import PaperButtons from './paper-buttons.svelte';
   import { Task } from '../../../components/task.svelte.ts';
   import { checkText } from './written.ts';
@@ -64,7 +64,7 @@
 {/each}
 <div class="controls">
   {#if id.startsWith(FROM_FILE)}
-    <FileButton label="{texts.own.again}…" onChosen={(file) => reading.run(async () => readAgain(await keepFile(file)))} />
+    <FilePicker label="{texts.own.again}…" accept={OWN_FILE_TYPES} onChosen={([file]) => reading.run(async () => readAgain(await keepFile(file)))} />
   {:else if isOwnLesson(id)}
     <button type="button" class="verb" onclick={() => reading.run(() => readAgain(id))}>{texts.own.again}</button>
   {/if}

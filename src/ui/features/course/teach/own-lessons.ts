@@ -4,6 +4,8 @@ import { keepInTab, keptInTab } from './kept-in-tab.ts';
 import { teachTexts } from '../../../i18n/en/teach.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 
+export const OWN_FILE_TYPES = '.md,.markdown,.txt';
+
 /** How the id of a lesson from a file begins. */
 export const FROM_FILE = 'file:';
 const BYTES_MAX = 1_000_000;

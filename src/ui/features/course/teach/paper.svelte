@@ -2,6 +2,8 @@
 <script lang="ts">
   import './paper.css';
   import { isOwnLesson, type Course } from '#lessons';
+  import Dialog from '../../../components/dialog.svelte';
+  import { componentTexts } from '../../../i18n/en/components.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { reasonOf } from '../../../i18n/reason-of.ts';
@@ -14,11 +16,10 @@
   const texts = $derived(teachTexts().paper);
   const kind = $derived(isKey ? texts.key : texts.sheet);
   let chosenSeed = $derived(seed);
-  let dialog: HTMLDialogElement;
+  let dialog: Dialog;
   let hasVariants = $state(false);
   const reading = $derived(read(Math.abs(Math.trunc(chosenSeed))));
   putOnPaper();
-  $effect(() => dialog.showModal());
 
   async function read(ofSeed: number) {
     const lesson = await course.lesson(id, ofSeed);
@@ -27,11 +28,11 @@
   }
 </script>
 
-<dialog class="paper" aria-label={kind} bind:this={dialog} {onclose}>
+<Dialog class="paper" heading={kind} isHeadingHidden bind:this={dialog} onClose={onclose}>
   <div class="bar">
     {#if hasVariants}<label>{texts.seed} <input type="number" min="0" bind:value={chosenSeed} /></label>{/if}
     <button type="button" class="verb main" onclick={() => print()}>{texts.print}</button>
-    <button type="button" class="verb" onclick={() => dialog.close()}>{texts.close}</button>
+    <button type="button" class="verb" onclick={() => dialog.close()}>{componentTexts().close}</button>
   </div>
   {#await reading then lesson}
     <p class="soft">{kind} · {homeTexts().path.minutes(lesson.minutes)}{hasVariants ? ` · ${texts.seed} ${chosenSeed ?? 0}` : ''}</p>
@@ -47,4 +48,4 @@
   {:catch error}
     <p role="alert">{reasonOf(error)}</p>
   {/await}
-</dialog>
+</Dialog>

@@ -5,8 +5,8 @@
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { PathView } from '../../../state/course/path-view.svelte.ts';
   import { mayLeaveTask } from '../../../state/course/leave-task.ts';
-  import FileButton from '../../../components/file-picker.svelte';
-  import { keepFile } from './own-lessons.ts';
+  import FilePicker from '../../../components/file-picker.svelte';
+  import { keepFile, OWN_FILE_TYPES } from './own-lessons.ts';
   import PaperButtons from './paper-buttons.svelte';
   import { Task } from '../../../components/task.svelte.ts';
 
@@ -52,7 +52,7 @@
 <p class="soft">{texts.own.lead}</p>
 {#if task.errorText}<p class="lesson-note" role="alert">{task.errorText}</p>{/if}
 <form class="controls" onsubmit={open}>
-  <FileButton label={texts.own.file} onChosen={(file) => task.run(async () => openOwn(await keepFile(file)))} />
+  <FilePicker label={texts.own.file} accept={OWN_FILE_TYPES} onChosen={([file]) => task.run(async () => openOwn(await keepFile(file)))} />
   <label>{texts.own.address}<input bind:value={address} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" /></label>
   <button type="submit" class="verb">{texts.own.open}</button>
 </form>

@@ -7,7 +7,7 @@
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import { platformProgress } from '../../../state/course/platform-progress.ts';
   import { Task } from '../../../components/task.svelte.ts';
-  import FileButton from '../../../components/file-picker.svelte';
+  import FilePicker from '../../../components/file-picker.svelte';
   import { exportProgress, importProgress } from './progress-file.ts';
   import { bytesOf } from './saved-file.ts';
   import TaskOutcome from '../../../components/task-outcome.svelte';
@@ -40,6 +40,6 @@
 <div class="controls">
   <button type="button" class="verb" onclick={() => task.run(save)}>{texts.export}</button>
   <!-- In a learning platform, someone else's file would earn points. -->
-  {#if !platformProgress()}<FileButton label={texts.import} accept=".json,.txt" onChosen={(file) => task.run(() => load(file))} />{/if}
+  {#if !platformProgress()}<FilePicker label={texts.import} accept=".json,.txt" onChosen={([file]) => task.run(() => load(file))} />{/if}
   <TaskOutcome {task} />
 </div>

@@ -59,7 +59,13 @@
     dialog .controls {
       margin: 0;
     }
-    label:where(:not(.tick)) {
+    label.tick {
+      display: flex;
+      align-items: center;
+      gap: var(--s2);
+      min-height: 28px;
+    }
+    label:where(:not(.tick, [for])) {
       display: grid;
       gap: 2px;
       flex: 0 1 300px;

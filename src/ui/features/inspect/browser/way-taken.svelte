@@ -1,7 +1,7 @@
 <!-- How a request got there: in words, as a line of curl, and as a trace. It listens for traces before there is a visit. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import CopyButton from '../../../components/copy-button.svelte';
+  import CopyField from '../../../components/copy-field.svelte';
   import { browserTexts } from '../../../i18n/en/browser.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import TypeLine from '../../workbench/terminal/type-line.svelte';
@@ -35,7 +35,7 @@
   <p>{browserTexts().ways[visited.way.by](visited.way.at)}</p>
   <code>{line}</code>
   <div>
-    <CopyButton text={line} />
+    <CopyField text={line} />
     <TypeLine {line} text={dashboardTexts().same.type} />
     {#if own && page.reaches('requests')}<button type="button" class="link" onclick={showTrace}>{browserTexts().trace}</button>{/if}
   </div>

@@ -3,7 +3,7 @@
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { getDashboard } from './context.ts';
-  import CopyButton from '../../../components/copy-button.svelte';
+  import CopyField from '../../../components/copy-field.svelte';
 
   const REQUESTS_SHOWN = 4;
 
@@ -16,7 +16,7 @@
 <p class="same" role="status">
   <span class="soft">{dashboardTexts().same.label}</span>
   <code>{whole}</code>
-  <CopyButton text={whole} />
+  <CopyField text={whole} />
   {#if parameters.panels.includes('terminal')}
     <button type="button" class="link" onclick={() => type(line)}>{dashboardTexts().same.type}</button>
   {/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { errorMessage } from '#stdlib';
+  import Dialog from '../../../components/dialog.svelte';
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { getDashboard } from './context.ts';
@@ -19,7 +20,6 @@
   let at = $state(0);
   let objects = $state.raw<readonly Found[]>([]);
   let problems = $state.raw<readonly string[]>([]);
-  let dialog = $state<HTMLDialogElement>();
   const resources = $derived([...RESOURCE_GROUPS.flatMap((group) => group.resources), ...defined]);
   const places = $derived(placesOf(page, resources, [...lab.machines.keys()]));
   const found = $derived.by(() => {
@@ -44,7 +44,6 @@
   }
 
   onMount(() => {
-    dialog?.showModal();
     for (const resource of resources.filter(({ plural }) => !LEFT_OUT.includes(plural)))
       readNames(resource).then(
         (names) => (objects = [...objects, ...names]),
@@ -70,7 +69,7 @@
   }
 </script>
 
-<dialog bind:this={dialog} aria-label={dashboardTexts().search.label} onclose={onClose}>
+<Dialog heading={dashboardTexts().search.label} isHeadingHidden size="medium" style="margin-top: 12vh; max-height: 84vh" {onClose}>
   <input
     class="verb"
     type="search"
@@ -97,22 +96,9 @@
   {#if problems.length > 0}
     <p class="soft" title={problems.join('\n')}>{dashboardTexts().search.notSearched(problems.length, problems[0] ?? '')}</p>
   {/if}
-</dialog>
+</Dialog>
 
 <style>
-  dialog {
-    width: min(560px, calc(100vw - 32px));
-    margin-top: 12vh;
-    padding: 12px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
-    color: var(--ink);
-    box-shadow: 0 12px 50px rgb(0 0 0 / 0.3);
-  }
-  dialog::backdrop {
-    background: rgb(0 0 0 / 0.3);
-  }
   input {
     width: 100%;
     min-height: 36px;
@@ -120,7 +106,7 @@
   }
   ul {
     list-style: none;
-    margin: 8px 0 0;
+    margin: 0;
     padding: 0;
   }
   p {

@@ -1,6 +1,7 @@
 <!-- Saves the cluster as one file, and loads one in its place. -->
 <script lang="ts">
   import type { Lab } from '#lab';
+  import FilePicker from '../../../components/file-picker.svelte';
   import { getViews } from '../../../state/context.ts';
   import { keepTexts } from '../../../i18n/en/keep.ts';
   import { clusterAddress } from './cluster-address.ts';
@@ -14,16 +15,9 @@
   const { page, lab: view } = getViews();
   const texts = $derived(keepTexts().file);
   const task = new Task();
-  let picker = $state<HTMLInputElement>();
   let chosen = $state.raw<File>();
 
   const save = () => saveCluster(lab, (page.lesson?.lesson ?? page.task?.task)?.id);
-
-  function choose({ currentTarget }: { currentTarget: HTMLInputElement }): void {
-    chosen = currentTarget.files?.[0];
-    // Or the same file could not be chosen again.
-    currentTarget.value = '';
-  }
 
   async function load(file: File): Promise<() => string> {
     const stop = lab.on('cluster', () => {
@@ -54,8 +48,7 @@
 <p class="soft">{texts.holds}</p>
 <div class="row">
   <button type="button" class="verb" onclick={() => task.run(save, () => texts.saving)}>{texts.save}</button>
-  {#if !page.session}<button type="button" class="verb" onclick={() => picker?.click()}>{texts.load}</button>{/if}
-  <input type="file" hidden bind:this={picker} onchange={choose} />
+  {#if !page.session}<FilePicker label={texts.load} onChosen={([file]) => (chosen = file)} />{/if}
 </div>
-{#if chosen && !page.session}<Confirm question={texts.replaces(chosen.name, lab.cluster)} verb={texts.replace} onAnswer={answer} />{/if}
+{#if chosen && !page.session}<Confirm question={texts.replaces(chosen.name, lab.cluster)} action={texts.replace} onAnswer={answer} />{/if}
 <Outcome {task} />

@@ -82,7 +82,7 @@
         </div>
         {#if doomed === name}<Confirm
             question={texts.deletes(name)}
-            verb={texts.forGood}
+            action={texts.forGood}
             onAnswer={(isSure) => answer(name, isSure)}
           />{/if}
       </li>

@@ -86,7 +86,7 @@
             <button type="button" class="verb" aria-label={texts.removeNamed(name)} onclick={() => (doomed = id)}>{texts.remove}</button>
           </div>
           {#if doomed === id}
-            <Confirm question={texts.removes(name)} verb={texts.remove} onAnswer={(isSure) => answer(lab, snapshot, isSure)} />
+            <Confirm question={texts.removes(name)} action={texts.remove} onAnswer={(isSure) => answer(lab, snapshot, isSure)} />
           {/if}
         </li>
       {/each}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Lab } from '#lab';
   import { LINK_LENGTH_MAX, linkTo, readWork, type Work } from '#lab/share';
+  import CopyField from '../../../components/copy-field.svelte';
   import { keepTexts } from '../../../i18n/en/keep.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import Outcome from './outcome.svelte';
@@ -23,15 +24,6 @@
     paths = work.files.filter(({ line }) => line).map(({ path }) => path);
     return undefined;
   }
-
-  async function copy(): Promise<() => string> {
-    try {
-      await navigator.clipboard.writeText(link);
-      return () => texts.copied;
-    } catch {
-      return () => texts.copyByHand;
-    }
-  }
 </script>
 
 <h3>{texts.title}</h3>
@@ -49,10 +41,7 @@
   {#if link.length > LINK_LENGTH_MAX}
     <p role="alert" class="told problem">{texts.tooLong(link.length, LINK_LENGTH_MAX)}</p>
   {:else}
-    <div class="row">
-      <input class="verb" readonly aria-label={texts.link} value={link} onfocus={({ currentTarget }) => currentTarget.select()} />
-      <button type="button" class="verb" onclick={() => task.run(copy)}>{texts.copy}</button>
-    </div>
+    <CopyField label={texts.link} text={link} />
   {/if}
 {/if}
 <Outcome {task} />

@@ -1,11 +1,11 @@
 <!-- The results of a whole class, from the files that its students handed in. Nothing is stored. -->
 <script lang="ts">
+  import Dialog from '../../../../components/dialog.svelte';
   import { getViews } from '../../../../state/context.ts';
   import { saveFile } from '../../../../components/save-file.ts';
   import { teachTexts } from '../../../../i18n/en/teach.ts';
   import { reasonOf } from '../../../../i18n/reason-of.ts';
-  import FileButton from '../../../../components/file-picker.svelte';
-  import TeacherDialog from '../teacher-dialog.svelte';
+  import FilePicker from '../../../../components/file-picker.svelte';
   import ClassQuestions from './class-questions.svelte';
   import ClassTable from './class-table.svelte';
   import { columnsOf } from './columns.ts';
@@ -40,11 +40,11 @@
   }
 </script>
 
-<TeacherDialog heading={texts.title} {onclose} data-takes-files ondragover={onDrag} ondragleave={onDrag} ondrop={onDrag}>
+<Dialog heading={texts.title} size="full" onClose={onclose} data-takes-files ondragover={onDrag} ondragleave={onDrag} ondrop={onDrag}>
   {#await loading then [lessons, tasks]}
     {@const columns = columnsOf(students, lessons, tasks)}
     <div class="controls drop" class:over={isDragging} class:empty={files.length === 0}>
-      <FileButton label={texts.open} accept=".json,.txt,.zip" isMultiple onChosen={(...chosen) => add(chosen)} />
+      <FilePicker label={texts.open} accept=".json,.txt,.zip" picks="files" onChosen={add} />
       <p class="soft" role="status">{files.length === 0 ? texts.lead : texts.count(students.length)}</p>
       {#if files.length > 0}
         <button type="button" class="verb" onclick={() => ([files, refused] = [[], []])}>{texts.clear}</button>
@@ -80,7 +80,7 @@
       </section>
     {/if}
   {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
-</TeacherDialog>
+</Dialog>
 
 <style>
   div.controls.drop {

@@ -1,6 +1,8 @@
 <!-- What can be done to an object, each with the same in kubectl; greyed with its reason where the API server would refuse it. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import Confirm from '../../../../components/confirm.svelte';
+  import { componentTexts } from '../../../../i18n/en/components.ts';
   import { runApiTask } from '../api-task.ts';
   import { getViews } from '../../../../state/context.ts';
   import { actionTexts } from '../../../../i18n/en/dashboard-actions.ts';
@@ -48,6 +50,11 @@
     task.reset();
   }
 
+  function answer(isConfirmed: boolean): void {
+    if (isConfirmed && confirming) void act(confirming);
+    else closeQuestion();
+  }
+
   async function act(action: Action): Promise<void> {
     const input = { replicas: action.question?.(shown).replicas === undefined ? undefined : replicas, nowMs: nowMs() };
     const line = action.line(shown, input);
@@ -92,23 +99,20 @@
   <Refusals refusals={[...editRefusals(), ...refusals()]} />
   {#if confirming}
     {@const question = confirming.question?.(shown)}
-    <form
-      onsubmit={(event) => {
-        event.preventDefault();
-        if (confirming) void act(confirming);
-      }}
-    >
-      {#if question?.replicas === undefined}
-        <span>{question?.text}</span>
-        <button type="submit" class="verb destructive" bind:this={field}>{actionTexts().confirm(confirming.title(), shown.name)}</button>
-      {:else}
-        <label
-          >{question.text} <input class="verb" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label
-        >
+    {#if question?.replicas === undefined}
+      {#key confirming}<Confirm question={question?.text} action={actionTexts().confirm(confirming.title(), shown.name)} onAnswer={answer} />{/key}
+    {:else}
+      <form
+        onsubmit={(event) => {
+          event.preventDefault();
+          answer(true);
+        }}
+      >
+        <label>{question.text} <input class="verb" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label>
         <button type="submit" class="verb main">{confirming.title()}</button>
-      {/if}
-      <button type="button" class="verb" onclick={closeQuestion}>{actionTexts().keep}</button>
-    </form>
+        <button type="button" class="verb" onclick={closeQuestion}>{componentTexts().cancel}</button>
+      </form>
+    {/if}
   {/if}
 {/if}
 

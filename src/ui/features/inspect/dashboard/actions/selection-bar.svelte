@@ -1,5 +1,6 @@
 <!-- The rows that are ticked, and their deletion. -->
 <script lang="ts">
+  import Confirm from '../../../../components/confirm.svelte';
   import { runApiTask } from '../api-task.ts';
   import { actionTexts } from '../../../../i18n/en/dashboard-actions.ts';
   import type { KubeObject } from '../../../../model/objects.ts';
@@ -21,7 +22,9 @@
     return `kubectl delete ${resource.plural} ${names.join(' ')}${namespaceFlag(resource, namespace)}`;
   }
 
-  function remove(): void {
+  function answer(isConfirmed: boolean): void {
+    isConfirming = false;
+    if (!isConfirmed) return;
     const paths = objects.map(({ namespace, name }) => objectPath(resource, namespace, name));
     void runApiTask(task, api, namespaces.map(lineFor).join('; '), async (client) => {
       const problems: string[] = [];
@@ -42,6 +45,6 @@
   disabled={refusals().some(Boolean)}
   onclick={() => (isConfirming = !isConfirming)}>{actionTexts().delete}</button
 >
-{#if isConfirming}<button type="button" class="verb destructive" onclick={remove}>{actionTexts().deleteSeveral(rows.length)}</button>{/if}
 <button type="button" class="verb" onclick={onDone}>{actionTexts().deselect}</button>
+{#if isConfirming}<Confirm action={actionTexts().deleteSeveral(rows.length)} onAnswer={answer} />{/if}
 <Refusals refusals={refusals()} />

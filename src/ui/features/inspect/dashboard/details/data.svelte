@@ -3,7 +3,7 @@
   import { decodeBase64Text } from '#stdlib';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import type { ShownObject } from '../context.ts';
-  import CopyButton from '../../../../components/copy-button.svelte';
+  import CopyField from '../../../../components/copy-field.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const isSecret = $derived(shown.resource.kind === 'Secret');
@@ -23,7 +23,7 @@
         >{revealed.includes(key) ? objectTexts().data.hide : objectTexts().data.show}</button
       >
     {/if}
-    <CopyButton text={isSecret ? decodeBase64Text(value) : value} />
+    <CopyField text={isSecret ? decodeBase64Text(value) : value} />
     <pre>{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>
   </div>
 {:else}

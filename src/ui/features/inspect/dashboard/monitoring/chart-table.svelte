@@ -2,7 +2,7 @@
 <script lang="ts">
   import { monitoringTexts } from '../../../../i18n/en/monitoring.ts';
   import { clockText } from '../../../../model/lab-clock.ts';
-  import CopyButton from '../../../../components/copy-button.svelte';
+  import CopyField from '../../../../components/copy-field.svelte';
   import ChartRow from './chart-row.svelte';
   import { CHARTS, type Chart } from './charts.ts';
   import type { Mark, Monitor } from './monitor.svelte.ts';
@@ -79,7 +79,7 @@
     <p><b>{texts.charts[chosen.name].title}:</b> {texts.charts[chosen.name].reading}</p>
     <span class="soft">{texts.same}</span>
     <code>{chosen.query}</code>
-    <CopyButton text={chosen.query} />
+    <CopyField text={chosen.query} />
     <button type="button" class="link" onclick={() => onEdit(chosen.query)}>{texts.change}</button>
   </div>
 </div>

@@ -1,0 +1,87 @@
+<!-- A modal dialog that is open for as long as it's mounted. The browser keeps the focus inside, and closes it on Escape. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { HTMLDialogAttributes } from 'svelte/elements';
+  import { componentTexts } from '../i18n/en/components.ts';
+
+  type Close = (answer?: string) => void;
+
+  interface Props extends Omit<HTMLDialogAttributes, 'children' | 'onclose'> {
+    heading: string;
+    /** The heading then only names the dialog for screen readers. */
+    isHeadingHidden?: boolean;
+    /** A `full` dialog fills most of the page, and has a Close button. */
+    size?: 'small' | 'medium' | 'full';
+    /** It gets the answer that was passed to `close`, or '' after Escape. */
+    onClose: (answer: string) => void;
+    children: Snippet;
+    buttons?: Snippet<[Close]>;
+  }
+
+  const { heading, isHeadingHidden = false, size = 'small', onClose, children, buttons, ...rest }: Props = $props();
+  let dialog: HTMLDialogElement;
+
+  /** Unlike unmounting the dialog, this returns the focus to where it was. */
+  export const close: Close = (answer) => dialog.close(answer);
+
+  $effect(() => dialog.showModal());
+</script>
+
+<dialog bind:this={dialog} aria-label={heading} data-size={size} onclose={({ currentTarget }) => onClose(currentTarget.returnValue)} {...rest}>
+  {#if !isHeadingHidden}
+    <header>
+      <h2>{heading}</h2>
+      {#if size === 'full'}<button type="button" class="verb" onclick={() => close()}>{componentTexts().close}</button>{/if}
+    </header>
+  {/if}
+  {@render children()}
+  {#if buttons}<div class="buttons">{@render buttons(close)}</div>{/if}
+</dialog>
+
+<style>
+  /* These selectors are weak, so that a caller's class can override them. */
+  :global {
+    :where(dialog[open]) {
+      display: flex;
+      flex-direction: column;
+      gap: var(--s3);
+      width: 440px;
+      max-width: calc(100% - var(--s4));
+      max-height: calc(100% - var(--s4));
+      padding: var(--s4);
+      border: 1px solid var(--line);
+      border-radius: var(--radius);
+      background: var(--panel);
+      color: var(--ink);
+      font-size: var(--text);
+      overflow-wrap: anywhere;
+    }
+  }
+  [data-size='medium'] {
+    width: 680px;
+  }
+  [data-size='full'] {
+    gap: var(--s2);
+    width: 1200px;
+    height: 100%;
+    padding: var(--s3) clamp(var(--s3), 3vw, var(--s5));
+    overflow-wrap: normal;
+  }
+  dialog::backdrop {
+    background: var(--backdrop);
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: end;
+    gap: var(--s2);
+  }
+  .buttons :global(button) {
+    min-height: 36px;
+  }
+</style>
