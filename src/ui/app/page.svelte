@@ -2,6 +2,7 @@
 <script lang="ts">
   import '../components/styles/tokens.css';
   import '../components/styles/display-modes.css';
+  import ErrorBoundary from '../components/error-boundary.svelte';
   import { getViews, setViews, type Views } from '../state/context.ts';
   import { followSearchKey } from '../features/inspect/dashboard/search-key.ts';
   import DropListener from '../features/workbench/files/drop-listener.svelte';
@@ -31,7 +32,7 @@
 {:else if parameters.embed}
   <Lazy load={loadEmbedded} />
 {:else}
-  <WholePage />
+  <ErrorBoundary><WholePage /></ErrorBoundary>
 {/if}
 <DropListener />
 {#if page.answerRun}<Lazy load={loadRunQuestion} />{/if}

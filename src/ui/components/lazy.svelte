@@ -1,23 +1,16 @@
-<!-- A part of the page that is fetched when it is first shown. Where it cannot be had, it says so in its place. -->
+<!-- Downloads a part of the page when it's first shown. If that fails or the part throws, a message takes its place. -->
 <script lang="ts" generics="Props extends Record<string, unknown>">
   import type { Component } from 'svelte';
-  import { frameTexts } from '../i18n/en/frame.ts';
-  import { reasonOf } from '../i18n/reason-of.ts';
-  import FailureText from './failure-text.svelte';
+  import ErrorBoundary from './error-boundary.svelte';
+  import NotLoaded from './not-loaded.svelte';
 
   const { load, props }: { load: () => Promise<{ default: Component<Props> }>; props?: Props } = $props();
   const loading = $derived(load());
 </script>
 
 {#await loading then { default: Part }}
-  <Part {...props as Props} />
+  <!-- A boundary outside of this block would miss an error in the first rendering. -->
+  {#key Part}<ErrorBoundary><Part {...props as Props} /></ErrorBoundary>{/key}
 {:catch error}
-  <p role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></p>
+  <NotLoaded {error} />
 {/await}
-
-<style>
-  p {
-    padding: var(--s4);
-    overflow-wrap: anywhere;
-  }
-</style>

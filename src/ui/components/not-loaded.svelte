@@ -8,3 +8,10 @@
 </script>
 
 <p role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></p>
+
+<style>
+  p {
+    padding: var(--s4);
+    overflow-wrap: anywhere;
+  }
+</style>

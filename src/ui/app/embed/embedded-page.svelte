@@ -1,6 +1,7 @@
 <!-- The lab in somebody else's page: status, the panels that the address names, one task, the terminal. It fills its frame, and tells how high it would like that to be. -->
 <script lang="ts">
   import './embedded.css';
+  import ErrorBoundary from '../../components/error-boundary.svelte';
   import { getViews } from '../../state/context.ts';
   import ElsewherePane from '../shell/elsewhere.svelte';
   import { LAZY_VIEWS, loadWorkspace } from '../shell/views.ts';
@@ -114,10 +115,10 @@
         {/if}
       </div>
       <div bind:offsetHeight={px.foot}>
-        {#if page.compared}{@render page.compared.foot()}{:else if hasTime}<TimeBar />{/if}
-        {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<TaskBar />{/key}{/if}
+        {#if page.compared}{@render page.compared.foot()}{:else if hasTime}<ErrorBoundary><TimeBar /></ErrorBoundary>{/if}
+        {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary>{/key}{/if}
       </div>
-      {#if hasTerminal}<TerminalPanel />{/if}
+      {#if hasTerminal}<ErrorBoundary><TerminalPanel /></ErrorBoundary>{/if}
     </main>
   {/if}
 </div>

@@ -1,6 +1,7 @@
 <!-- The whole page: head, rail of views, the stage with its time bar and terminal, the panel beside it. On a phone there is one view at a time. -->
 <script lang="ts">
   import '../../components/styles/regions.css';
+  import ErrorBoundary from '../../components/error-boundary.svelte';
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import Lazy from '../../components/lazy.svelte';
@@ -89,8 +90,8 @@
           >
         {/if}
       </div>
-      {#if page.compared}{@render page.compared.foot()}{:else if !page.isExam}<TimeBar />{/if}
-      {#if hasTerminal}<TerminalPanel isDock={isDocked} />{/if}
+      {#if page.compared}{@render page.compared.foot()}{:else if !page.isExam}<ErrorBoundary><TimeBar /></ErrorBoundary>{/if}
+      {#if hasTerminal}<ErrorBoundary><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
       {#if !page.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
     <PaneTabs />

@@ -1,6 +1,7 @@
 <!-- A machine with what runs on it: the control plane's components, etcd, the node's agents and pods. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import RestartButton from '../faults/restart-button.svelte';
   import { mapTexts } from '../../../i18n/en/map.ts';
@@ -66,7 +67,7 @@
       <div class="part">
         <Note isShown={hasNotes} text={isWorker ? texts.notes.yourPods : texts.notes.pods} />
         {#await import('./pod-lines.svelte') then { default: PodLines }}
-          <PodLines {groups} machine={machine.name} lines={podLines} {linePx} isStale={!isReporting} />
+          <ErrorBoundary><PodLines {groups} machine={machine.name} lines={podLines} {linePx} isStale={!isReporting} /></ErrorBoundary>
         {:catch error}<NotLoaded {error} />{/await}
       </div>
     {/if}

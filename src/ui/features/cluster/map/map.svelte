@@ -2,6 +2,7 @@
 <script lang="ts">
   import './sheet.css';
   import type { MachineInfo } from '#lab';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { steady } from '../../../state/updates/steady.ts';
@@ -59,7 +60,7 @@
 </script>
 
 {#if !isSmall}
-  {#await import('./cluster-headline.svelte') then { default: Headline }}<Headline />{:catch error}<NotLoaded {error} />{/await}
+  {#await import('./cluster-headline.svelte') then { default: Headline }}<ErrorBoundary><Headline /></ErrorBoundary>{:catch error}<NotLoaded {error} />{/await}
 {/if}
 <section class="map" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
@@ -75,7 +76,7 @@
       >
         {#if balancer && station}
           {#await import('./links.svelte') then { default: Links }}
-            <Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} />
+            <ErrorBoundary><Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} /></ErrorBoundary>
           {:catch error}<NotLoaded {error} />{/await}
         {/if}
         <div class="head">
@@ -94,14 +95,14 @@
   </div>
   {#if frame}<MenuHost surface={frame} />{/if}
   {#await import('./legend.svelte') then { default: Legend }}
-    <Legend
+    <ErrorBoundary><Legend
       {zoom}
       {pending}
       {isSmall}
       {layout}
       canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
       onFilled={(isFilled) => (hasFoot = isFilled)}
-    />
+    /></ErrorBoundary>
   {:catch error}<NotLoaded {error} />{/await}
 </section>
 

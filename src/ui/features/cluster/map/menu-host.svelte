@@ -1,5 +1,6 @@
 <!-- Opens the menu of the thing on the map that is asked for it; its code comes then. Where nothing may be done there is none. -->
 <script lang="ts">
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { menuGestures } from './menu-gestures.ts';
   import NotLoaded from './not-loaded.svelte';
@@ -13,6 +14,6 @@
 
 {#each asked as anchor (anchor)}
   {#await import('./action-menu.svelte') then { default: ActionMenu }}
-    <ActionMenu {anchor} close={() => (asked = [])} />
+    <ErrorBoundary><ActionMenu {anchor} close={() => (asked = [])} /></ErrorBoundary>
   {:catch error}<NotLoaded {error} />{/await}
 {/each}

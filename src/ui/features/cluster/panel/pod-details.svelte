@@ -1,5 +1,6 @@
 <!-- A pod: what it is and to whom it belongs, what follows when it goes, its containers, events and log, all asked of the API. -->
 <script lang="ts">
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { explainPod } from '../../../model/failures/pod.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
@@ -98,10 +99,10 @@
   {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
   <StateCharts subject={{ kind: 'pod', pod }} />
   {#if lab.traffic}
-    {#await import('../map/traffic/pod-calls.svelte') then { default: PodCalls }}<PodCalls
+    {#await import('../map/traffic/pod-calls.svelte') then { default: PodCalls }}<ErrorBoundary><PodCalls
         {pod}
         calls={lab.traffic?.calls ?? []}
-      />{:catch error}<NotLoaded {error} />{/await}
+      /></ErrorBoundary>{:catch error}<NotLoaded {error} />{/await}
   {/if}
   <Facts {facts} />
   {#if page.reaches('dashboard')}<p>

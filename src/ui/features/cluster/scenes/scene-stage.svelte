@@ -1,5 +1,6 @@
 <!-- The current scene, below its headline and the switcher. With `isSmall`, it's only the drawing, for the phone's lesson column. -->
 <script lang="ts">
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import Lazy from '../../../components/lazy.svelte';
   import { mapTexts } from '../../../i18n/en/map.ts';
@@ -27,7 +28,7 @@
       {/each}
     </div>
   {/if}
-  {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy {load} props={{ isSmall }} />{:else}<Map {isSmall} />{/if}
+  {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy {load} props={{ isSmall }} />{:else}<ErrorBoundary><Map {isSmall} /></ErrorBoundary>{/if}
 </div>
 
 <style>

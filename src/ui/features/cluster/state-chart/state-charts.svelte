@@ -1,5 +1,6 @@
 <!-- Loads the state charts, and with them XState and the machines' definitions, when a panel first shows them. -->
 <script lang="ts">
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import NotLoaded from '../map/not-loaded.svelte';
   import type { Subject } from './subject.ts';
 
@@ -7,7 +8,7 @@
 </script>
 
 {#await import('./lifecycles.svelte') then { default: Lifecycles }}
-  <Lifecycles {subject} {hasControls} />
+  <ErrorBoundary><Lifecycles {subject} {hasControls} /></ErrorBoundary>
 {:catch error}
   <NotLoaded {error} />
 {/await}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import '../styles/learn.css';
   import '../styles/path.css';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import FailureText from '../../../components/failure-text.svelte';
   import Lazy from '../../../components/lazy.svelte';
@@ -34,11 +35,11 @@
 {#key page.topic}<section class="home-page path" aria-label={frameTexts().views.learn} data-pane>
     {#if quizPart && page.course}
       {#await import('../quiz/quiz.svelte') then { default: Quiz }}
-        <Quiz {path} part={quizPart} course={page.course} />
+        <ErrorBoundary><Quiz {path} part={quizPart} course={page.course} /></ErrorBoundary>
       {:catch error}{@render failure(error)}{/await}
     {:else if page.topic === REVIEW_TOPIC && page.course}
       {#await import('../review/review.svelte') then { default: Review }}
-        <Review course={page.course} />
+        <ErrorBoundary><Review course={page.course} /></ErrorBoundary>
       {:catch error}{@render failure(error)}{/await}
     {:else if track}<TrackPage {path} {track} />
     {:else}

@@ -1,6 +1,8 @@
 <!-- The dashboard: what the API server serves, as any client may read and change it. A list of a kind, or the page of one object. -->
 <script lang="ts">
   import { tick } from 'svelte';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
+  import Lazy from '../../../components/lazy.svelte';
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
@@ -15,7 +17,6 @@
   import type { PodObject } from '../../../model/objects.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import { follow } from './follow.svelte.ts';
-  import NotLoaded from '../../../components/not-loaded.svelte';
 
   const { lab, page, terminals } = getViews();
   const api = new Api(lab);
@@ -74,19 +75,19 @@
   <KindsNav current={route.plural} {defined} onSearch={() => (page.isSearching = true)} />
   {#key api.user}
     {#if route.plural === OVERVIEW}
-      <Overview />
+      <ErrorBoundary><Overview /></ErrorBoundary>
     {:else if route.plural === LOGS}
-      {#await import('./logs-page.svelte') then { default: LogsPage }}<LogsPage />{:catch error}<NotLoaded {error} />{/await}
+      <Lazy load={() => import('./logs-page.svelte')} />
     {:else if route.plural === ADDONS_PAGE}
-      {#await import('./addons/addons-page.svelte') then { default: AddonsPage }}<AddonsPage />{:catch error}<NotLoaded {error} />{/await}
+      <Lazy load={() => import('./addons/addons-page.svelte')} />
     {:else if route.plural === MONITORING}
-      {#await import('./monitoring/monitoring-page.svelte') then { default: Page }}<Page />{:catch error}<NotLoaded {error} />{/await}
+      <Lazy load={() => import('./monitoring/monitoring-page.svelte')} />
     {:else if !resource}
       <p class="soft">{dashboardTexts().noKind(route.plural)}</p>
     {:else if route.name === ''}
-      {#key route.plural}<ListPage {resource} />{/key}
+      {#key route.plural}<ErrorBoundary><ListPage {resource} /></ErrorBoundary>{/key}
     {:else}
-      {#key place}<ObjectPage {resource} namespace={resource.isNamespaced ? route.namespace : ''} name={route.name} />{/key}
+      {#key place}<ErrorBoundary><ObjectPage {resource} namespace={resource.isNamespaced ? route.namespace : ''} name={route.name} /></ErrorBoundary>{/key}
     {/if}
   {/key}
 </section>

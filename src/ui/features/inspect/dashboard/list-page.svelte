@@ -1,6 +1,7 @@
 <!-- The objects of one kind, as a table of the API server's own making that follows a watch. -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
@@ -94,7 +95,7 @@
   {/if}
   {#if isMaking}
     {#await import('./create-object.svelte') then { default: CreateObject }}
-      <CreateObject {resource} namespace={namespace || 'default'} onDone={() => ((isMaking = false), createButton?.focus())} />
+      <ErrorBoundary><CreateObject {resource} namespace={namespace || 'default'} onDone={() => ((isMaking = false), createButton?.focus())} /></ErrorBoundary>
     {:catch error}<NotLoaded {error} />{/await}
   {:else if list.items.size > 0}
     <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => (menu = { row, button })} />

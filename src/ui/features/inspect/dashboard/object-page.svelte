@@ -2,6 +2,8 @@
 <script lang="ts">
   import './object-page.css';
   import { tick } from 'svelte';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
+  import Lazy from '../../../components/lazy.svelte';
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { objectTexts } from '../../../i18n/en/dashboard-objects.ts';
@@ -58,7 +60,7 @@
   {#if found.problem !== ''}<Broken list={found} />{/if}
   {#if editing}
     {#await import('./edit-object.svelte') then { default: EditObject }}
-      <EditObject opened={editing.opened} {shown} onClose={closeEditor} />
+      <ErrorBoundary><EditObject opened={editing.opened} {shown} onClose={closeEditor} /></ErrorBoundary>
     {:catch error}<NotLoaded {error} />{/await}
   {:else if !shown}
     {#if found.problem === ''}
@@ -72,7 +74,7 @@
           {#each partsFor(shown, place) as part (part)}
             <section aria-label={part.title()}>
               <h3>{part.title()} <small>{part.note?.(shown)}</small></h3>
-              {#await part.load() then { default: Part }}<Part {shown} />{:catch error}<NotLoaded {error} />{/await}
+              <Lazy load={part.load} props={{ shown }} />
             </section>
           {/each}
         </div>

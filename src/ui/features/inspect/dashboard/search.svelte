@@ -84,7 +84,7 @@
     onkeydown={takeKey}
   />
   <ul id="found" role="listbox" aria-label={dashboardTexts().search.found}>
-    {#each found as one, index (`${one.title} ${one.about}`)}
+    {#each found as one, index (index)}
       <!-- svelte-ignore a11y_click_events_have_key_events (the field takes the keys) -->
       <li id="found-{index}" role="option" aria-selected={index === at} onclick={() => choose(one)}>
         {one.title} <span class="soft">{one.about}</span>

@@ -50,7 +50,7 @@
         onclick={() => showPods(shown.namespace, selector.replaceAll(',', ''))}>{selector}</button
       >{/if}
   </p>{/if}
-{#each metadata.ownerReferences ?? [] as { kind, name } (`${kind}/${name}`)}
+{#each metadata.ownerReferences ?? [] as { kind, name }, at (at)}
   <p>
     <Linked sentence={objectTexts().about.madeBy}>
       <KindLink {kind} namespace={shown.namespace} {name} />

@@ -13,7 +13,7 @@
   );
 </script>
 
-{#each conditions as { type, status, reason, message, lastTransitionTime } (type)}
+{#each conditions as { type, status, reason, message, lastTransitionTime }, at (at)}
   <p>
     <b>{type}</b>
     {status}{reason ? `: ${reason}` : ''}

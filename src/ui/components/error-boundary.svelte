@@ -1,0 +1,43 @@
+<!-- If its content throws while rendering or in an effect, this shows the error in its place, and the rest of the page keeps working. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { errorMessage } from '#stdlib';
+  import { componentTexts } from '../i18n/en/components.ts';
+  import CopyField from './copy-field.svelte';
+
+  const { children }: { children: Snippet } = $props();
+
+  /** Only Chromium repeats the message in the stack. The query is left out, because a shared link holds the user's files. */
+  function detailsOf(error: unknown): string {
+    const stack = error instanceof Error ? error.stack?.replace(String(error), '') : undefined;
+    return [String(error), stack?.trim(), location.hash, navigator.userAgent].filter(Boolean).join('\n');
+  }
+</script>
+
+<svelte:boundary onerror={(error) => reportError(error)}>
+  {@render children()}
+  {#snippet failed(error, retry)}
+    <div class="error-boundary">
+      <p role="alert">{componentTexts().failed} <code class="soft">{errorMessage(error)}</code></p>
+      <button type="button" class="verb" onclick={retry}>{componentTexts().retry}</button>
+      <CopyField text={detailsOf(error)} buttonLabel={componentTexts().copyDetails} />
+    </div>
+  {/snippet}
+</svelte:boundary>
+
+<style>
+  .error-boundary {
+    padding: var(--s4);
+    background: var(--panel);
+    color: var(--ink);
+    overflow-wrap: anywhere;
+  }
+  code {
+    display: block;
+    margin-block: var(--s2);
+    font: var(--text-small) var(--mono);
+  }
+  button {
+    margin-right: var(--s2);
+  }
+</style>
