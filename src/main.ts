@@ -23,7 +23,7 @@ import {
   loadFollowCourse,
   type PageParameters,
 } from '#ui';
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 
 declare global {
   interface Window {
@@ -122,9 +122,9 @@ async function openLab(page: Page, parameters: PageParameters): Promise<Lab> {
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
   page.attach(lab);
-  // The lessons are fetched before the learner asks for one. If that fails, opening one tries again and reports it.
+  // The lessons are fetched before the learner asks for one.
   if (!parameters.embed && parameters.panels.includes('lesson'))
-    void Promise.allSettled([lab.ready.then(() => lessonParts()).then(({ whenQuiet }) => whenQuiet(() => lab.lessons.list()))]);
+    void ignoreFailure(lab.ready.then(() => lessonParts()).then(({ whenQuiet }) => whenQuiet(() => lab.lessons.list())), "opening a lesson tries again, and reports the error");
   if (parameters.bridge) openBridge(page, lab).catch((error: unknown) => page.notify(({ bridge }) => bridge(errorMessage(error))));
   return lab;
 }

@@ -3,6 +3,7 @@
  * public contract. It decides nothing about Kubernetes; it only operates the power switches.
  */
 import { faultActs } from '#lab/faults';
+import { ignoreFailure } from '#stdlib';
 import { addMachine, removeMachine, type MachineChanges } from './machines/add-and-remove.ts';
 import { createCertificates, freshCertificates, type Certificates } from './machines/certificates.ts';
 import { lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
@@ -59,7 +60,7 @@ class RunningLab implements Lab {
   // Certificates that are issued by a wrong clock have wrong dates. If that can't be stored, the lab has said so.
   readonly #skews = createClockSkews(
     () => this.#power,
-    () => Promise.allSettled([this.#certificates.forgetChecks()]),
+    () => ignoreFailure(this.#certificates.forgetChecks(), "the lab reports a failed save"),
     this.#onFaults,
   );
 

@@ -13,7 +13,7 @@ export {
 export { byteLength, concatBytes } from './bytes.ts';
 export { formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from './duration.ts';
 export { editDistance } from './edit-distance.ts';
-export { errorMessage } from './errors.ts';
+export { errorMessage, ignoreFailure } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
 export { declareFlags, FlagError, parseFlags, type FlagNames, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
 export { compileGlob, type Glob } from './glob.ts';

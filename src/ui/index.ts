@@ -1,6 +1,7 @@
 /** This module is the page. It reads the URL parameters, mounts the components, and shows the lab once it has started. */
 import { mount, unmount } from 'svelte';
 import type { Lab } from '#lab';
+import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';
 import type { Course } from '#lessons';
@@ -105,7 +106,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
       lab.attach(attached);
       // Only the site has a manifest, and a service worker beside it.
       if (document.querySelector('link[rel=manifest]'))
-        Promise.allSettled([attached.ready])
+        ignoreFailure(attached.ready, "the page reports a failed boot")
           .then(() => import('./app/shell/offline.ts'))
           .then(({ keepOffline }) => ends.push(keepOffline({ lab, page })))
           .catch((error: unknown) => (page.offline = { problem: reasonOf(error) }));
@@ -150,8 +151,8 @@ async function applyWhenReady(lab: Lab, { lab: view, page, terminals, parameters
   );
   // The page says by itself what keeps the cluster from being ready.
   if (!isReady) return;
-  // A lesson or task sets the pace until it is prepared, and says by itself why it is not.
-  if (parameters.lesson !== undefined) await Promise.allSettled([lab.lessons.state()]);
+  // A lesson or task sets the pace until it is prepared.
+  if (parameters.lesson !== undefined) await ignoreFailure(lab.lessons.state(), "the lesson reports a failed setup");
   if (parameters.task) await page.course?.practice.settled;
   try {
     if (parameters.paused) await lab.time.setRate(0);

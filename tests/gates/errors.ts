@@ -18,6 +18,16 @@ function doesNothing(handler: ts.Expression | undefined): boolean {
   return more.length === 0 && ts.isReturnStatement(only) && (!only.expression || isNothing(only.expression));
 }
 
+/** `Promise.allSettled([one])` hides a failure, unless its result is taken apart, as in `const [result] = await …`. */
+function discardsOneResult(node: ts.Node): boolean {
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression) || node.expression.name.text !== 'allSettled') return false;
+  const [list] = node.arguments;
+  if (!list || !ts.isArrayLiteralExpression(list) || list.elements.length !== 1 || list.elements.some(ts.isSpreadElement)) return false;
+  let isRead = false;
+  walk(ts.findAncestor(node, ts.isStatement)!, (inner) => void (isRead ||= ts.isArrayBindingPattern(inner)));
+  return !isRead;
+}
+
 /**
  * Empty catch clauses and rejection handlers that do nothing, as `path:line: what`. A waiver may excuse the rejections of a file
  * (where the same failure is sure to be heard elsewhere, and the waiver says where), never an empty catch.
@@ -25,7 +35,9 @@ function doesNothing(handler: ts.Expression | undefined): boolean {
 export function errorProblems(file: SourceFile, waivers: readonly Waiver[]): string[] {
   const problems: string[] = [];
   const excused = waivers.some(({ rejections, reason }) => rejections === file.path && reason.length >= 20);
+  const mustGiveReason = /^(src|workers)\//.test(file.path) && file.path !== 'src/stdlib/errors.ts';
   walk(file.tree, (node) => {
+    if (mustGiveReason && discardsOneResult(node)) problems.push(`${at(file, node)}: read the result, or use ignoreFailure with a reason`);
     if (ts.isCatchClause(node) && node.block.statements.length === 0) problems.push(`${at(file, node)}: an empty catch swallows the error`);
     if (excused || !ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return;
     const method = node.expression.name.text;

@@ -265,11 +265,13 @@ describe('errors', () => {
     `f().catch(function () { return; });`,
     `f().then(g, () => null);`,
     `f().catch(noop);`,
+    `await Promise.allSettled([f()]);`,
+    `const done = Promise.allSettled([f()]).then(() => g());`,
   ])('are swallowed by: %s', (code) => {
     expect(errorProblems(parse('src/a/a.ts', code), [])).toHaveLength(1);
   });
 
-  test.each([`try { f(); } catch (error) { report(error); }`, `f().catch((error) => report(error));`, `f().then(g, () => 0);`])(
+  test.each([`try { f(); } catch (error) { report(error); }`, `f().catch((error) => report(error));`, `f().then(g, () => 0);`, `const [result] = await Promise.allSettled([f()]);`])(
     'are handled by: %s',
     (code) => {
       expect(errorProblems(parse('src/a/a.ts', code), [])).toEqual([]);

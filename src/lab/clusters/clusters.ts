@@ -1,5 +1,5 @@
 /** Everything that concerns a lab's cluster as a whole: starting it, copying it, and replacing it. These operations take turns. */
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { freshCertificates } from '../machines/certificates.ts';
 import type { ClusterBoot } from './cluster-boot.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
@@ -60,8 +60,7 @@ export class Clusters {
       await time.hold(() => this.#replaceBy(saved));
       this.#startAnother();
     });
-    // A cluster that was saved without a quorum is loaded all the same.
-    if (time.open.rate > 0) await Promise.allSettled([this.boot.ready]);
+    if (time.open.rate > 0) await ignoreFailure(this.boot.ready, "a cluster without a quorum is loaded all the same");
   }
 
   /** `mayBePrepared` is false if the cluster has to boot. */
@@ -145,7 +144,7 @@ export class Clusters {
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
     const begin = (): Promise<T> => (this.parts.isClosed() ? Promise.reject(new Error('the lab was closed')) : work());
     const turn = this.#lastTurn.then(begin);
-    this.#lastTurn = Promise.allSettled([turn]).then(() => undefined);
+    this.#lastTurn = ignoreFailure(turn, "the caller gets the error").then(() => undefined);
     return turn;
   }
 
@@ -206,8 +205,8 @@ export class Clusters {
       this.#endCluster();
       time.setWallClock(snapshot.state.lastWallMs);
       this.#usePlan(snapshot.state.plan);
-      // The old disks are deleted after this turn. If that fails, the next restore overwrites them.
-      void Promise.allSettled([this.#inTurn(() => this.#wipeUnused(old, oldNames))]);
+      // The old disks are deleted after this turn.
+      void ignoreFailure(this.#inTurn(() => this.#wipeUnused(old, oldNames)), "the next restore overwrites the old disks");
     });
   }
 
@@ -219,7 +218,7 @@ export class Clusters {
   /** Resolves when the cluster answers, or when it's clear that it won't. */
   async #resume(snapshot: ClusterSnapshot): Promise<void> {
     this.boot.begin({ find: () => Promise.resolve(snapshot), isStored: true });
-    await (snapshot.bootWallMs === undefined ? Promise.allSettled([this.boot.ready]) : this.boot.started);
+    await (snapshot.bootWallMs === undefined ? ignoreFailure(this.boot.ready, "lab.ready reports a failed boot") : this.boot.started);
   }
 
   async #replaceBy(saved: SavedCluster): Promise<void> {
@@ -250,8 +249,7 @@ export class Clusters {
         { power: 'on' as const, incarnation: incarnation + 1 },
       ]),
     );
-    // Where this cannot be stored the lab says so, and deleting what there is may make room.
-    await Promise.allSettled([state.save({ machines })]);
+    await ignoreFailure(state.save({ machines }), "the lab reports it, and deleting the disks may make room");
     try {
       await time.fastForward(false);
       // A restore that was interrupted may have left disks of machines that only the new cluster has.

@@ -1,5 +1,6 @@
 /** Takes a snapshot of a running cluster. Time stands still only while the machines note their state. They send it afterward. */
 import type { management } from '#contracts';
+import { ignoreFailure } from '#stdlib';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
 import { LabError } from '../spec/facts.ts';
 import type { LabMachine } from '../machines/lab-machine.ts';
@@ -60,7 +61,7 @@ export class Capture {
     for (const machine of this.#machines) {
       const { name } = machine.planned;
       if (machine.state === 'stuck') throw new LabError({ what: 'stuck', machine: name });
-      await Promise.allSettled([machine.booted]);
+      await ignoreFailure(machine.booted, "a machine that didn't boot still has a disk");
       if (this.#isPrepared(machine)) continue;
       const incarnation = this.#incarnationOf(name);
       const disk = await options.dataCentre.readDisk(options.cluster, diskName(state.stored, name));

@@ -1,5 +1,5 @@
 /** Prepared clusters are snapshots that were taken right after a boot. A new cluster of the same shape resumes one instead of running kubeadm. */
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { freshCertificates, UNCHANGED_FOR_MS } from '../machines/certificates.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
 import { factEvent } from '../spec/facts.ts';
@@ -39,7 +39,6 @@ export async function usePrepared(parts: ClusterParts, isCurrent: () => boolean)
   } catch (error) {
     if (isCurrent()) events.emit('notice', factEvent({ what: 'not-prepared', reason: errorMessage(error) }));
   }
-  // If this can't be stored, the lab says so.
-  if (isCurrent()) await Promise.allSettled([state.save({ isUnprepared: undefined })]);
+  if (isCurrent()) await ignoreFailure(state.save({ isUnprepared: undefined }), "the lab reports a failed save");
   return undefined;
 }

@@ -2,7 +2,7 @@
  * The snapshots of one lab. They live in the page's memory, up to a bound, beyond which the oldest ones without a name are dropped. A lab
  * that stores its cluster also stores each named snapshot, in a database of its own, and lists it in its state once it's durable.
  */
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { LabError } from '../spec/facts.ts';
 import type { LabOptions } from '../api/lab-options.ts';
 import type { LabState } from '../state/lab-state.ts';
@@ -105,7 +105,7 @@ export class SnapshotStore {
       await this.state.save({ snapshots: [...before, info] });
     } catch (cause) {
       await dataCentre.wipe(cluster, [diskOf(info.id)]);
-      if (this.#stored !== before) await Promise.allSettled([this.state.save({ snapshots: before })]);
+      if (this.#stored !== before) await ignoreFailure(this.state.save({ snapshots: before }), "the first error is thrown below");
       throw new LabError({ what: 'snapshot-not-stored', reason: errorMessage(cause) }, { cause });
     }
   }

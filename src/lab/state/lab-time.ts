@@ -3,6 +3,7 @@
  * is a moment that the clock has not passed, told anew before it gets there.
  */
 import type { management } from '#contracts';
+import { ignoreFailure } from '#stdlib';
 import type { Events } from '../api/events.ts';
 import type { Lab } from '../api/lab.ts';
 import type { ClockMark, LabState } from './lab-state.ts';
@@ -95,8 +96,8 @@ export function createLabTime(options: LabTimeOptions): LabTime {
     const lastWallMs = Math.max(now + aheadMs(pace()), stepsUntilMs);
     return pace() > 1 || stepsUntilMs > now ? { lastWallMs } : { lastWallMs, pace: { wallMs: now, realMs: realWallMs() } };
   };
-  /** Stores how far time may come. Where that fails the lab has said so, and time goes on. */
-  const store = (): Promise<unknown> => Promise.allSettled([state().save({})]);
+  /** Stores how far time may come. */
+  const store = (): Promise<unknown> => ignoreFailure(state().save({}), "the lab reports a failed save");
   const fastForward = async (isOn: boolean): Promise<void> => {
     if (isOn === (fastForwardUntilMs !== undefined)) return;
     fastForwardUntilMs = isOn ? keeper.status().labMs + FAST_FORWARD_MAX_MS : undefined;

@@ -3,7 +3,7 @@
  * It follows the cluster back to a snapshot. It shows nothing; whoever shows it asks for its state after each change.
  */
 import type { ClusterSpec, SnapshotInfo } from '#lab';
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { Coach } from './coach/coach.ts';
 import { type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';
 import { Observer } from './observer.ts';
@@ -209,8 +209,8 @@ export class LessonSession {
     this.#observer.beginRestore(mark.observed, wallMs);
     this.#waits.abandon();
     this.#options.onChange();
-    // The lab's `ready` belongs to the restored cluster only after this event. The lab itself reports it if that cluster fails.
-    await Promise.allSettled([Promise.resolve().then(() => this.#options.lab.ready)]);
+    // The lab's `ready` belongs to the restored cluster only after this event.
+    await ignoreFailure(Promise.resolve().then(() => this.#options.lab.ready), "lab.ready reports a failed boot");
     if (restore !== this.#restores) return;
     await this.#observer.onAnswering();
     await this.#waits.until(() => this.#observer.isAsRestored, RESUMED_WITHIN_MS);

@@ -2,7 +2,7 @@
  * The mock exams of one learner, as `course.exam`. One exam runs at a time, and one tab has it open. Its clock is the real one, so it
  * keeps running while the exam isn't open. Every change of the record is saved at once, including each grade.
  */
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { isRecord, problemOf } from '../course/progress-store.ts';
 import type { QuizResults } from '../course/quiz-results.ts';
 import type { Review } from '../review/review.ts';
@@ -158,7 +158,7 @@ export class Exam {
 
   #inTurn(work: () => Promise<void>): Promise<void> {
     const turn = this.#lastTurn.then(work);
-    this.#lastTurn = Promise.allSettled([turn]);
+    this.#lastTurn = ignoreFailure(turn, "the caller gets the error");
     return turn;
   }
 

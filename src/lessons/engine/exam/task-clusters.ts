@@ -3,7 +3,7 @@
  * learner's changes. A snapshot that storage refuses stays in memory, so the exam continues until the page closes.
  */
 import { decodeSnapshot, encodeSnapshot, type ClusterSnapshot, type Lab } from '#lab';
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { isRecord, problemOf } from '../course/progress-store.ts';
 import type { Grade } from '../practice/grade.ts';
 import { TaskLeft, type Practice } from '../practice/practice.ts';
@@ -132,12 +132,12 @@ export class TaskClusters {
     return this.options.practice.gradeSaved(task, seed, from);
   }
 
-  /** Deletes every snapshot. What can't be deleted now is deleted when the next exam starts. */
+  /** Deletes every snapshot. */
   async clear(): Promise<void> {
     this.#unstored.clear();
     this.lostAt = undefined;
     this.problem = '';
-    await Promise.allSettled([this.options.device.clusters.clear()]);
+    await ignoreFailure(this.options.device.clusters.clear(), "the next exam deletes what is left");
   }
 
   async #detach(): Promise<void> {

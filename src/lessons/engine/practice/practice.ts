@@ -1,6 +1,6 @@
 /** The tasks of one lab, which `lab.practice` and the page share. It opens one at a time on a cluster of its own, and saves the grades. */
 import type { ClusterSnapshot, Tasks } from '#lab';
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
@@ -201,7 +201,7 @@ export class Practice implements Tasks {
       this.#update(present.session, { phase });
       return Promise.race([work(present), this.#left]).finally(() => this.#update(present.session, { phase: 'working' }));
     });
-    this.#turn = Promise.allSettled([done]);
+    this.#turn = ignoreFailure(done, "the caller gets the error");
     return done;
   }
 

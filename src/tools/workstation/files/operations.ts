@@ -5,6 +5,7 @@
 import type { workstation } from '#contracts';
 import { cleanPath, FileError, isWithin, withSpaceLimit, type FileStat, type Machine, type Process } from '#host';
 import { importZipWriter } from '#shell';
+import { ignoreFailure } from '#stdlib';
 import { refusalOf, UploadError } from './refusals.ts';
 import { transact, type Transaction } from './transaction.ts';
 import { checkCharacters, containedPath, writeUpload, type Item } from './upload.ts';
@@ -97,7 +98,7 @@ export function serveFiles(machine: Machine, init: Process, home: string): works
         (result) => ({ result }),
         (error: unknown) => ({ refusal: refusalOf(error, String(args[0]), nameOf) }),
       );
-    last = Promise.allSettled([response]).then(() => undefined);
+    last = ignoreFailure(response, "the caller gets the error").then(() => undefined);
     return response;
   };
 }

@@ -2,6 +2,7 @@
  * The rule for `run`. Its commands run unasked only on a cluster that holds no work: a new one, a lesson's, or one that isn't stored.
  * On any other cluster a link asks first. An embedded page is opened at every visit to its host, so it skips them without asking.
  */
+import { ignoreFailure } from '#stdlib';
 import type { Views } from '../../state/context.ts';
 import { addressTexts } from '../../i18n/en/address.ts';
 import { forgetChoice, keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
@@ -44,7 +45,7 @@ function linkedLines({ lab, page, parameters: { run, cluster } }: Context, isNew
   if (isNew) {
     const waits = `link-waits/${cluster}`;
     keepChoice(waits, run.join('\n'));
-    void Promise.allSettled([lab.lab?.ready]).then(() => forgetChoice(waits));
+    void ignoreFailure(lab.lab?.ready, "the page reports a failed boot").then(() => forgetChoice(waits));
     return () => {
       forgetChoice(waits);
       consumeLink();

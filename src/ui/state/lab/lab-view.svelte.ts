@@ -3,6 +3,7 @@
  * a second at most, and at once for each mark on the time bar. Detaching it leaves the lab as it is.
  */
 import type { ClusterSpec, Lab, LabFault, MachineInfo, SnapshotInfo } from '#lab';
+import { ignoreFailure } from '#stdlib';
 import { labTexts } from '../../i18n/en/lab.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import type { Translatable } from '../../i18n/text-of.ts';
@@ -180,7 +181,7 @@ export class LabView {
     for (const list of this.#lists.all) list.stop();
     await this.boot.waitFor(Promise.resolve(), () => undefined);
     const { ready } = lab;
-    await Promise.allSettled([ready]);
+    await ignoreFailure(ready, "the page reports a failed boot");
     const machines = await lab.machines.list();
     if (ready !== lab.ready) return;
     this.isRestoring = false;

@@ -3,6 +3,7 @@
  * follows. The lab doesn't say which action caused a change, so it counts for the newest one that is still running.
  */
 import type { Lab, SnapshotInfo } from '#lab';
+import { ignoreFailure } from '#stdlib';
 import type { Translatable } from '../../i18n/text-of.ts';
 
 export const STEPS_MAX = 50;
@@ -196,7 +197,7 @@ export class History {
 
   async #whileRestoring<T>(work: () => Promise<T>): Promise<T> {
     const working = work();
-    this.#restoring = Promise.allSettled([working]);
+    this.#restoring = ignoreFailure(working, "the caller gets the error");
     try {
       return await working;
     } finally {
@@ -238,8 +239,7 @@ export class History {
     for (const { snapshot, isBorrowed } of steps) if (!isBorrowed) this.#remove(snapshot);
   }
 
-  /** The lab may have dropped the snapshot already, or ended. Either way it's gone. */
   #remove(snapshot: SnapshotInfo | NoSnapshot): void {
-    if ('id' in snapshot) void Promise.allSettled([this.#options.snapshots.remove(snapshot.id)]);
+    if ('id' in snapshot) void ignoreFailure(this.#options.snapshots.remove(snapshot.id), "the lab has ended, or dropped it already");
   }
 }

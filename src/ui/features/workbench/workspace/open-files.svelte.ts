@@ -2,6 +2,7 @@
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { Lab } from '#lab';
+import { ignoreFailure } from '#stdlib';
 import type { Views } from '../../../state/context.ts';
 import { workspaceTexts } from '../../../i18n/en/workspace.ts';
 import { HOME, Tab, type FileSource } from './tab.svelte.ts';
@@ -229,7 +230,7 @@ export class OpenFiles {
   #follow(lab: Lab): () => void {
     const subscriptions = [
       lab.on('change', () => this.refresh()),
-      lab.on('cluster', () => void Promise.allSettled([Promise.resolve().then(() => lab.ready)]).then(() => this.refresh())),
+      lab.on('cluster', () => void ignoreFailure(Promise.resolve().then(() => lab.ready), "the page reports a failed boot").then(() => this.refresh())),
       lab.on('machine', ({ name, state }) => {
         if (name === 'workstation' && state === 'running' && this.tabs.some(({ readError }) => readError)) this.refresh();
         if (this.#views.lab.isRestoring || !['off', 'down', 'booting'].includes(state)) return;
