@@ -7,8 +7,6 @@ import type { OpenAside, Views } from './state/context.ts';
 import type { Course } from '#lessons';
 import Page from './app/page.svelte';
 import { memberMachines } from './model/etcd-reach.ts';
-import { meansFullStorage } from './model/lab-errors.ts';
-import { keptChoice } from './state/preferences/kept-choices.ts';
 import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
 import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
 import { linesToRun, type LinesToRun } from './app/shell/lines-to-run.ts';
@@ -18,11 +16,14 @@ import { addressTexts } from './i18n/en/address.ts';
 import { labTexts } from './i18n/en/lab.ts';
 import { reasonOf } from './i18n/reason-of.ts';
 import { machineOfRole } from './model/machine-rows.ts';
-import { DISPLAY_MODES, THEMES, type PageParameters } from './state/parameters.ts';
+import type { PageParameters } from './state/parameters.ts';
 import { LabView } from './state/lab/lab-view.svelte.ts';
-import { PageView, type Elsewhere } from './state/page-view.svelte.ts';
+import { PageView } from './state/page-view.svelte.ts';
 import { Messages } from './state/lab/messages.svelte.ts';
 import { RequestTrace } from './state/lab/request-trace.svelte.ts';
+import { Preferences } from './state/preferences/preferences.svelte.ts';
+import { Startup, type Elsewhere } from './state/startup.svelte.ts';
+import { StorageStatus, type LoadStoredClusters } from './state/storage-status.svelte.ts';
 import { Terminals } from './state/terminals/terminals.svelte.ts';
 export { platformProgress } from './state/course/platform-progress.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';
@@ -35,9 +36,6 @@ export const ownText = async (id: string): Promise<string> => (await import('./f
 /** What `teach` needs, which isn't part of the first paint. */
 export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
 
-/** The error of a disk has this code when the browser's quota is used up. */
-const isStorageFull = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'full';
-
 /** A page on screen. */
 interface MountedPage {
   /** Resolves when the machines are to be switched on, as `start` in the address has it. */
@@ -47,7 +45,7 @@ interface MountedPage {
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
   attach(lab: Lab): void;
   /** Lists these in the Cluster panel. */
-  list(stored: PageView['storedClusters']): void;
+  list(stored: LoadStoredClusters): void;
   /** Shows the lessons of this course. */
   teach(course: Course): Promise<void>;
   /** Says that no lab could be made, and why. */
@@ -66,39 +64,41 @@ interface MountedPage {
 export function mountPage(target: HTMLElement, requested: PageParameters, openLab?: OpenAside, storedSpec?: StoredSpec): MountedPage {
   const lab = new LabView();
   const page = new PageView();
+  const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];
   const trace = new RequestTrace(lab.batched);
   const messages = new Messages(lab.batched, lab.everySecond);
   const terminals = new Terminals();
   const parameters = {
     ...requested,
     get cluster() {
-      return page.cluster ?? requested.cluster;
+      return startup.cluster ?? requested.cluster;
     },
   };
   let isFresh = false;
-  page.theme = parameters.theme === 'auto' ? (keptChoice('theme', THEMES) ?? 'auto') : parameters.theme;
-  page.looks = parameters.looks ?? keptChoice('looks', DISPLAY_MODES);
   const { panels } = parameters;
   beginWithPanels(page, parameters);
-  const started = whenStarted(page, parameters);
+  const started = parameters.start === 'auto' ? Promise.resolve() : startup.waitForStart();
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
   messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
   messages.isCalm = () => lab.clock.status.rate === 1 && lab.faults.length === 0;
   const ends = [nameMissingFiles()];
   submitByHandInFrame();
   target.replaceChildren();
-  const views = { lab, page, trace, messages, terminals, parameters, panels: PANELS, ...(openLab ? { openLab } : {}) };
+  const views = { lab, page, preferences, startup, storage, trace, messages, terminals, parameters, panels: PANELS, ...(openLab ? { openLab } : {}) };
   const component = mount(Page, { target, props: { views } });
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
   return {
     started,
     async chooseCluster() {
-      if (storedSpec) ({ name: page.cluster, isFresh } = await chooseCluster({ lab, parameters }, storedSpec));
-      return parameters.cluster;
+      if (!storedSpec) return parameters.cluster;
+      const chosen = await chooseCluster({ lab, parameters }, storedSpec);
+      isFresh = chosen.isFresh;
+      startup.chooseCluster(chosen.name);
+      return chosen.name;
     },
     attach(attached) {
       ends.push(
-        attached.on('error', ({ fact }) => void (meansFullStorage(fact) && (page.storageFull = 'writing'))),
+        storage.attach(attached),
         attached.on('show', ({ view, url = '' }) => (view === 'browser' ? page.browse(url) : page.go(view))),
         trace.attach(attached, () => machineOfRole(lab.machines.values(), 'load-balancer')?.name),
         messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
@@ -108,27 +108,22 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
       if (document.querySelector('link[rel=manifest]'))
         ignoreFailure(attached.ready, "the page reports a failed boot")
           .then(() => import('./app/shell/offline.ts'))
-          .then(({ keepOffline }) => ends.push(keepOffline({ lab, page })))
-          .catch((error: unknown) => (page.offline = { problem: reasonOf(error) }));
-      page.isInMemory = attached.storage === 'memory';
-      if (storedSpec && !page.isInMemory) ends.push(followShape(attached, { lab, parameters }, storedSpec));
-      void applyWhenReady(attached, views, linesToRun({ lab, page, parameters }, isFresh));
+          .then(({ keepOffline }) => ends.push(keepOffline(views)))
+          .catch((error: unknown) => storage.reportOfflineCopy({ problem: reasonOf(error) }));
+      if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, { lab, parameters }, storedSpec));
+      void applyWhenReady(attached, views, linesToRun(views, isFresh));
     },
-    list: (stored) => void (page.storedClusters = stored),
+    list: (stored) => storage.offerClusters(stored),
     async teach(course) {
       ends.push((await loadFollowCourse()).followCourse(course, views));
     },
     fail: (error) => lab.boot.fail(error),
     notify: (message) => lab.notify(typeof message === 'string' ? message : () => message(labTexts())),
-    storesNothing(error) {
-      if (isStorageFull(error)) page.storageFull = 'opening';
-      else page.whyNotStored = reasonOf(error);
-    },
+    storesNothing: (error) => storage.reportOpenError(error),
     runsElsewhere(elsewhere) {
       // The reader may have worked on the cluster in the other tab.
       isFresh = false;
-      page.start = undefined;
-      page.elsewhere = elsewhere;
+      startup.reportElsewhere(elsewhere);
     },
     close() {
       lab.detach();
@@ -136,11 +131,6 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
       void unmount(component);
     },
   };
-}
-
-async function whenStarted(page: PageView, { start }: PageParameters): Promise<void> {
-  if (start !== 'auto') await new Promise<void>((resolve) => (page.start = resolve));
-  page.start = undefined;
 }
 
 /** Speed, pause and lines wait until the cluster of the first boot is ready: a boot that was paused would never end. */

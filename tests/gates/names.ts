@@ -11,7 +11,6 @@ export const nameExceptions: Readonly<Record<string, readonly string[]>> = {
   'src/lessons/engine/outcomes.ts': ['said'],
   // The page has the URL parameter `looks`.
   'src/ui/state/parameters.ts': ['looks'],
-  'src/ui/state/page-view.svelte.ts': ['looks'],
   // A DNS resolver looks up a name.
   'src/os/host/network/dns.ts': ['lookUp'],
   // POSIX and systemd split a command line into words.

@@ -18,16 +18,16 @@
 
   const { views }: { views: Views } = $props();
   // svelte-ignore state_referenced_locally (the views of a page never change)
-  const { page, parameters } = setViews(views);
+  const { parameters, preferences, startup } = setViews(views);
 
   keepHistory(getViews());
-  $effect(() => followAppearance(page.theme, page.looks));
+  $effect(() => followAppearance(preferences.theme, preferences.displayMode));
 </script>
 
 <svelte:document onkeydown={(event) => followSearchKey(event, views)} />
 <svelte:window onkeydown={followPaneKeys} />
 
-{#if page.start}
+{#if startup.isWaitingForStart}
   <Lazy load={loadStill} />
 {:else if parameters.embed}
   <Lazy load={loadEmbedded} />
@@ -35,4 +35,4 @@
   <ErrorBoundary><WholePage /></ErrorBoundary>
 {/if}
 <DropListener />
-{#if page.answerRun}<Lazy load={loadRunQuestion} />{/if}
+{#if startup.isAskingToRun}<Lazy load={loadRunQuestion} />{/if}

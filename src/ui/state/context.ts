@@ -7,6 +7,9 @@ import type { LabView } from './lab/lab-view.svelte.ts';
 import type { Messages } from './lab/messages.svelte.ts';
 import type { PageView } from './page-view.svelte.ts';
 import type { RequestTrace } from './lab/request-trace.svelte.ts';
+import type { Preferences } from './preferences/preferences.svelte.ts';
+import type { Startup } from './startup.svelte.ts';
+import type { StorageStatus } from './storage-status.svelte.ts';
 import type { Terminals } from './terminals/terminals.svelte.ts';
 
 /** Makes a lab of each spec. With `from`, each one starts from that snapshot instead. */
@@ -23,6 +26,9 @@ export interface PanelEntry {
 export interface Views {
   readonly lab: LabView;
   readonly page: PageView;
+  readonly preferences: Preferences;
+  readonly startup: Startup;
+  readonly storage: StorageStatus;
   readonly trace: RequestTrace;
   readonly messages: Messages;
   readonly terminals: Terminals;

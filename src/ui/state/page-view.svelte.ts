@@ -1,9 +1,7 @@
 /** What the reader looks at: the view, the thing that is selected, the panel beside it, the terminal's height. Nothing of it is the cluster's. */
-import type { StoredClusters } from './lab/stored-clusters.ts';
 import type { Snippet } from 'svelte';
 import type { SnapshotInfo } from '#lab';
 import type { Course, OpenLesson, OpenTask } from '#lessons';
-import type { DisplayMode, Theme } from './parameters.ts';
 import type { LabView } from './lab/lab-view.svelte.ts';
 import type { ClusterStatus } from '../model/cluster-status.ts';
 
@@ -43,13 +41,6 @@ export interface Scene {
 /** What stands beside the stage, by its name in the list of panels. */
 export type Panel = string;
 
-/** The cluster runs in another tab: `open`, it did before this one came; `moved`, it was taken from this one. */
-export interface Elsewhere {
-  readonly why: 'open' | 'moved';
-  /** Resolves when this page runs the cluster. */
-  takeOver(): Promise<void>;
-}
-
 /** The snapshot from which two compared clusters start. */
 export interface Fork {
   readonly snapshot: SnapshotInfo;
@@ -80,7 +71,6 @@ export class PageView {
   /** The handbook's page, or a page of Learn or Practice, as the URL names it after the stage. */
   topic = $state('');
   panel = $state<Panel>('selected');
-  isWelcomeDismissed = $state(false);
   /** Undefined: open where there is room beside the stage. */
   isPanelOpen = $state<boolean | undefined>(undefined);
   /** On a phone the terminal takes the place of the stage. */
@@ -101,19 +91,6 @@ export class PageView {
   filesStatus = $state.raw<{ readonly text: () => string; readonly isBad?: boolean; readonly path?: string | undefined }>();
   /** The address that the browser panel shows. */
   browsing = $state('');
-  theme = $state<Theme>('auto');
-  /** Undefined: as the system prefers. */
-  looks = $state<DisplayMode | undefined>();
-  /** Storage is not to be had, or was not asked for. */
-  isInMemory = $state(false);
-  /** The browser's reason, where it lets the page store nothing. */
-  whyNotStored = $state<string>();
-  /** The browser's storage had no room: for a write (`writing`), or to open the cluster (`opening`). Undefined once dismissed. */
-  storageFull = $state<'writing' | 'opening'>();
-  /** Fetches the clusters of this browser; undefined where the page is given none. */
-  storedClusters = $state.raw<() => Promise<StoredClusters>>();
-  /** Set while another tab has the cluster; there is no lab here then. */
-  elsewhere = $state.raw<Elsewhere | undefined>(undefined);
   /** Set while two clusters are compared: their status line, their views, and what stands in place of time bar and terminal. */
   compared = $state.raw<{ readonly status: () => ClusterStatus; readonly views: () => readonly LabView[]; readonly foot: Snippet }>();
 
@@ -128,8 +105,6 @@ export class PageView {
 
   /** Counts the changes of the course: who reads it follows them. */
   courseChanges = $state(0);
-  /** Whether the browser has the build; undefined where it comes without a service worker. */
-  offline = $state.raw<'fetching' | 'kept' | { readonly problem: string }>();
   lesson = $state.raw<OpenLesson | undefined>();
   /** An open task takes the lesson's column, so there's never both. */
   task = $state.raw<OpenTask | undefined>();
@@ -151,14 +126,8 @@ export class PageView {
   /** What is beside a task at first. */
   taskHome: Stage = 'task';
 
-  /** The name of the stored cluster, once it is chosen. */
-  cluster = $state<string>();
   /** The only views and panels that may be opened; undefined: all. */
   reachable: readonly string[] | undefined;
-  /** Set while a still picture stands in the lab's place: switches the machines on. */
-  start = $state.raw<() => void>();
-  /** Set while the reader is asked whether the commands in the address may run. */
-  answerRun = $state.raw<(isAllowed: boolean) => void>();
 
   /** Whether a view or a panel may be opened. */
   reaches(name: string): boolean {

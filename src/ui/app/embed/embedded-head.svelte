@@ -11,7 +11,7 @@
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
 
   const { hasPause }: { hasPause: boolean } = $props();
-  const { lab, page, parameters } = getViews();
+  const { lab, page, parameters, startup } = getViews();
   const isPaused = $derived(lab.clock.status.rate === 0);
   const tabs = $derived(
     parameters.panels.flatMap((name) => {
@@ -33,7 +33,7 @@
   {/if}
   <WholeLabLink />
 </header>
-{#if !page.elsewhere && (tabs.length > 1 || page.stage !== page.home)}
+{#if !startup.elsewhere && (tabs.length > 1 || page.stage !== page.home)}
   <nav aria-label={frameTexts().views.label}>
     {#each tabs as { name, title, isOpen, go } (name)}
       <button type="button" aria-current={isOpen ? 'page' : undefined} onclick={go}

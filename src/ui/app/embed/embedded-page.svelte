@@ -24,7 +24,7 @@
   const loadLesson = () => import('./compact-lesson.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, page, terminals, parameters } = getViews();
+  const { lab, page, terminals, parameters, startup } = getViews();
   const { panels } = parameters;
   const hasView = $derived(panels.some(isView) || page.isEditorInFront);
   const hasTerminal = panels.includes('terminal');
@@ -65,7 +65,7 @@
     const middlePx = isLessonInFront ? workPx + lessonPx : Math.max(workPx, lessonPx);
     const terminalPx = isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !page.compared ? (terminals.heightPx ?? 0) : 0;
     if (Number.isFinite(page.widthPx) && page.widthPx > 0)
-      reportHeight(px.top + (page.elsewhere ? WANTED_PX.elsewhere : middlePx + px.foot + terminalPx));
+      reportHeight(px.top + (startup.elsewhere ? WANTED_PX.elsewhere : middlePx + px.foot + terminalPx));
   });
 </script>
 
@@ -85,8 +85,8 @@
   bind:clientWidth={page.widthPx}
 >
   <div bind:offsetHeight={px.top}><EmbeddedHead hasPause={!hasTime} /><Notices /></div>
-  {#if page.elsewhere}
-    <ElsewherePane elsewhere={page.elsewhere} />
+  {#if startup.elsewhere}
+    <ElsewherePane elsewhere={startup.elsewhere} />
   {:else}
     <main>
       <h1 class="visually-hidden">{frameTexts().title}</h1>

@@ -15,9 +15,9 @@ function oneOf<Choice extends string>(choices: readonly Choice[], asked: string)
 
 /** To be called within an effect. */
 export function framedPage(views: Views): FramedPage {
-  const { lab: view, page } = views;
+  const { lab: view, page, preferences, startup } = views;
   const waiting: (() => void)[] = [];
-  const isDecided = (): boolean => view.phase !== 'starting' || page.elsewhere !== undefined;
+  const isDecided = (): boolean => view.phase !== 'starting' || startup.elsewhere !== undefined;
   $effect(() => {
     if (isDecided()) for (const goOn of waiting.splice(0)) goOn();
   });
@@ -28,7 +28,7 @@ export function framedPage(views: Views): FramedPage {
   }
   return {
     lab,
-    setTheme: (theme) => void (page.theme = oneOf(THEMES, theme)),
+    setTheme: (theme) => preferences.overrideTheme(oneOf(THEMES, theme)),
     setLanguage: (language) => switchLanguage(oneOf(Object.keys(LANGUAGES) as Language[], language)),
     async openLesson(id, step) {
       const { isOwnLesson } = await import('#lessons');

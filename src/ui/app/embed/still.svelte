@@ -15,7 +15,7 @@
   /** What a lesson's `cluster` leaves out. */
   const SMALLEST: Partial<ClusterSpec> = { controlPlanes: 1, workers: 1 };
 
-  const { page, parameters } = getViews();
+  const { parameters, startup } = getViews();
   const texts = $derived(embedTexts().still);
   const kind = parameters.task !== undefined ? 'task' : parameters.lesson !== undefined ? 'lesson' : undefined;
   const id = parameters.task?.id ?? parameters.lesson;
@@ -32,7 +32,7 @@
 
   function startWhenVisible(element: HTMLElement): () => void {
     const observer = new IntersectionObserver((entries) => {
-      if (entries.some(({ isIntersecting }) => isIntersecting)) page.start?.();
+      if (entries.some(({ isIntersecting }) => isIntersecting)) startup.start();
     });
     observer.observe(element);
     return () => observer.disconnect();
@@ -47,7 +47,7 @@
   <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
   <div><StillPicture {shape} /></div>
-  <button type="button" class="verb main" onclick={() => page.start?.()}>
+  <button type="button" class="verb main" onclick={() => startup.start()}>
     <span aria-hidden="true">▶</span>
     {kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
   </button>

@@ -7,7 +7,7 @@
   import Marked from '../../i18n/marked.svelte';
   import Differences from './differences.svelte';
 
-  const { page } = getViews();
+  const { storage } = getViews();
   const texts = $derived(helpTexts());
 </script>
 
@@ -18,8 +18,8 @@
     <p>{texts.what}</p>
     <p><Marked text={texts.begin} /></p>
     <p>{texts.handbook.lead} <a class="link" href="#handbook">{texts.handbook.open}</a></p>
-    {#if page.offline}
-      <p>{typeof page.offline === 'string' ? offlineTexts()[page.offline] : offlineTexts().notKept(page.offline.problem)}</p>
+    {#if storage.offlineCopy}
+      <p>{typeof storage.offlineCopy === 'string' ? offlineTexts()[storage.offlineCopy] : offlineTexts().notKept(storage.offlineCopy.problem)}</p>
     {/if}
     <p class="soft">{texts.madeBy}</p>
     <h3>{texts.keysTitle}</h3>

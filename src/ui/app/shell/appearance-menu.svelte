@@ -6,25 +6,17 @@
   import { LANGUAGES, switchLanguage, type Language } from '../../i18n/languages.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
   import { activeLanguage } from '../../i18n/active-language.svelte.ts';
-  import { DISPLAY_MODES, THEMES, type DisplayMode, type Theme } from '../../state/parameters.ts';
+  import { DISPLAY_MODES, THEMES } from '../../state/parameters.ts';
   import { keepChoice } from '../../state/preferences/kept-choices.ts';
   import { effectiveDisplayMode, WANTS_CONTRAST } from '../../state/preferences/appearance.ts';
 
-  const { lab, page } = getViews();
+  const { lab, preferences } = getViews();
   const id = $props.id();
   const wantsContrast = new MediaQuery(WANTS_CONTRAST);
   /** Until its texts are there, or cannot be had. */
   let requestedLanguage = $state<Language>();
   const texts = $derived(frameTexts().looks);
 
-  function chooseTheme(theme: Theme): void {
-    page.theme = theme;
-    keepChoice('theme', theme);
-  }
-  function chooseDisplayMode(looks: DisplayMode): void {
-    page.looks = looks;
-    keepChoice('looks', looks);
-  }
   async function chooseLanguage(language: Language): Promise<void> {
     requestedLanguage = language;
     try {
@@ -61,14 +53,14 @@
   {@render choices(
     texts.theme,
     THEMES.map((each) => [each, texts.themes[each]] as const),
-    page.theme,
-    chooseTheme,
+    preferences.theme,
+    (theme) => preferences.chooseTheme(theme),
   )}
   {@render choices(
     texts.looks,
     DISPLAY_MODES.map((each) => [each, texts.names[each]] as const),
-    effectiveDisplayMode(page.looks, wantsContrast.current),
-    chooseDisplayMode,
+    effectiveDisplayMode(preferences.displayMode, wantsContrast.current),
+    (mode) => preferences.chooseDisplayMode(mode),
   )}
 </div>
 

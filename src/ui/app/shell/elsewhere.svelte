@@ -4,7 +4,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import Marked from '../../i18n/marked.svelte';
   import { reasonOf } from '../../i18n/reason-of.ts';
-  import type { Elsewhere } from '../../state/page-view.svelte.ts';
+  import type { Elsewhere } from '../../state/startup.svelte.ts';
 
   const { elsewhere }: { elsewhere: Elsewhere } = $props();
   const { parameters } = getViews();

@@ -7,7 +7,7 @@ import type { Views } from '../../state/context.ts';
 import { addressTexts } from '../../i18n/en/address.ts';
 import { forgetChoice, keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
 
-type Context = Pick<Views, 'lab' | 'page' | 'parameters'>;
+type Context = Pick<Views, 'lab' | 'page' | 'parameters' | 'startup' | 'storage'>;
 
 /** Gives the commands that may run. Call it once the cluster is ready. */
 export type LinesToRun = () => readonly string[] | Promise<readonly string[]>;
@@ -41,7 +41,7 @@ function consumeLink(): void {
   addEventListener('popstate', removeRunFromAddress);
 }
 
-function linkedLines({ lab, page, parameters: { run, cluster } }: Context, isNew: boolean): LinesToRun {
+function linkedLines({ lab, startup, parameters: { run, cluster } }: Context, isNew: boolean): LinesToRun {
   if (isNew) {
     const waits = `link-waits/${cluster}`;
     keepChoice(waits, run.join('\n'));
@@ -52,25 +52,22 @@ function linkedLines({ lab, page, parameters: { run, cluster } }: Context, isNew
       return run;
     };
   }
-  const answered = new Promise<readonly string[]>((resolve) => {
-    page.answerRun = (isAllowed) => {
-      page.answerRun = undefined;
-      consumeLink();
-      resolve(isAllowed ? run : []);
-    };
+  const answered = startup.askToRun().then((isAllowed) => {
+    consumeLink();
+    return isAllowed ? run : [];
   });
   return () => answered;
 }
 
 /** Call it when the cluster begins to boot. A cluster whose first boot was interrupted is still new to the address that created it. */
 export function linesToRun(context: Context, isNew: boolean): LinesToRun {
-  const { page, parameters } = context;
+  const { page, parameters, storage } = context;
   const { run, embed, cluster } = parameters;
   const isInterrupted = keptChoice(`link-waits/${cluster}`, [run.join('\n')]) !== undefined;
-  if (!page.isInMemory || page.session) forgetChoice(`link-waits/${cluster}`);
+  if (!storage.isInMemory || page.session) forgetChoice(`link-waits/${cluster}`);
   // If the lesson was closed during its boot, the reader's own cluster is in front.
   if (page.session) return () => (page.session ? run : []);
-  if (page.isInMemory) return () => run;
+  if (storage.isInMemory) return () => run;
   if (run.length > 0 && (embed || parent !== window)) return embeddedLines(context, isNew);
   // A page that takes its cluster back from another tab may have used its link already.
   const isLinked = run.length > 0 && new URLSearchParams(location.search).has('run');

@@ -12,12 +12,12 @@
   const loadStorageFull = () => import('../../features/workbench/saved-clusters/storage-full.svelte');
   const loadRemedies = () => import('./boot-remedies.svelte');
 
-  const { lab, page, parameters } = getViews();
+  const { lab, page, parameters, storage } = getViews();
   const texts = $derived(frameTexts().notices);
   let isStorageKnown = $state(false);
   const isFileMissing = $derived(missingFileIn(lab.problem) !== undefined);
   /** The cause may lie with the browser or the host, where deleting the cluster doesn't help. */
-  const isCauseOutside = $derived(page.storageFull === 'writing' || lab.notices.all.some(({ text }) => missingFileIn(text)));
+  const isCauseOutside = $derived(storage.fullWhile === 'writing' || lab.notices.all.some(({ text }) => missingFileIn(text)));
   // What keeps the cluster from being ready is said once.
   const notices = $derived(
     lab.notices.all.filter(({ text }) => lab.phase !== 'failed' || (text !== lab.problem && !(isFileMissing && missingFileIn(text)))),
@@ -35,7 +35,7 @@
       <p>{texts.boots(waits[0] ?? '', Math.max(0, waits.length - 1))}</p>
     {/if}
   </div>
-  {#if page.storageFull && !page.session}<Lazy load={loadStorageFull} />{/if}
+  {#if storage.fullWhile && !page.session}<Lazy load={loadStorageFull} />{/if}
   {#if isFileMissing}
     <div class="notice bad" role="alert"><p><FailureText text={texts.notReady(lab.problem)} /></p></div>
   {:else if lab.phase === 'failed'}
@@ -46,10 +46,10 @@
       {/if}
     </div>
   {/if}
-  {#if page.whyNotStored !== undefined && !isStorageKnown}
+  {#if storage.refusal !== undefined && !isStorageKnown}
     {@const text = labTexts().storesNothing}
     <div class="notice calm" role="status">
-      <p title={page.whyNotStored}>{text}</p>
+      <p title={storage.refusal}>{text}</p>
       <button type="button" class="verb" aria-label={texts.putAway(text)} onclick={() => (isStorageKnown = true)}>✕</button>
     </div>
   {/if}

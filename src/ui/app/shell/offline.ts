@@ -46,19 +46,19 @@ async function newestWorker(): Promise<{ readonly worker: ServiceWorker; readonl
 }
 
 /** Looks now, and whenever the reader or the network comes back. Gives what ends it. Throws in a sandbox. */
-export function keepOffline({ lab, page }: Pick<Views, 'lab' | 'page'>): () => void {
+export function keepOffline({ lab, storage }: Pick<Views, 'lab' | 'storage'>): () => void {
   if (!navigator.serviceWorker) throw new Error(offlineTexts().denied);
   let isTold = false;
   async function checkState(): Promise<void> {
     try {
       const { worker, isNewest } = await newestWorker();
       const isSameBuild = await greet(worker);
-      page.offline = 'kept';
+      storage.reportOfflineCopy('kept');
       if (isSameBuild || !isNewest || isTold) return;
       isTold = true;
       lab.notify(() => offlineTexts().update);
     } catch (error) {
-      page.offline = { problem: reasonOf(error) };
+      storage.reportOfflineCopy({ problem: reasonOf(error) });
     }
   }
   const ended = new AbortController();
@@ -66,7 +66,7 @@ export function keepOffline({ lab, page }: Pick<Views, 'lab' | 'page'>): () => v
   addEventListener('online', checkState, { signal });
   document.addEventListener('visibilitychange', () => document.hidden || checkState(), { signal });
   navigator.serviceWorker.addEventListener('controllerchange', checkState, { signal });
-  page.offline = 'fetching';
+  storage.reportOfflineCopy('fetching');
   void checkState();
   return () => ended.abort();
 }

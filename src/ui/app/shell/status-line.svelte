@@ -9,7 +9,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import RestartButton from '../../features/cluster/faults/restart-button.svelte';
 
-  const { lab, page, parameters } = getViews();
+  const { lab, page, parameters, startup, storage } = getViews();
   const texts = $derived(frameTexts().head);
   const status = $derived(
     page.compared?.status() ??
@@ -21,13 +21,13 @@
         nodes: [...lab.nodes.items.values()],
         pods: lab.pods.all,
         isApiReachable: lab.nodes.state !== 'broken',
-        isInMemory: page.isInMemory,
+        isInMemory: storage.isInMemory,
       }),
   );
 </script>
 
 <p class="status" role="status">
-  {#if page.elsewhere}
+  {#if startup.elsewhere}
     <b>{texts.elsewhere}</b>
   {:else if !mustHideFault(page)}
     <span class="light {status.light}" aria-hidden="true"></span><b

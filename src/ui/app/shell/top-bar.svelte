@@ -8,20 +8,20 @@
 
   const loadExamBar = () => import('./exam-bar.svelte');
 
-  const { page, parameters } = getViews();
+  const { page, parameters, startup } = getViews();
   const texts = $derived(frameTexts().head);
 </script>
 
 <header data-pane>
   <div class="brand">Taber<span>netes</span></div>
   {#if page.isExam}<Lazy load={loadExamBar} />{:else}
-    <button type="button" class="verb cluster" disabled={page.elsewhere !== undefined} onclick={() => page.open('cluster')}>
+    <button type="button" class="verb cluster" disabled={startup.elsewhere !== undefined} onclick={() => page.open('cluster')}>
       <span class="word">{texts.cluster}</span>
       {page.lesson ? texts.ofLesson(page.lesson.lesson.title) : page.task ? texts.ofTask : parameters.cluster}
     </button>
 
     <StatusLine />
-    {#if !page.elsewhere}
+    {#if !startup.elsewhere}
       <button type="button" class="link simulated" onclick={() => page.go('help')}>{texts.simulated}</button>
     {/if}
 

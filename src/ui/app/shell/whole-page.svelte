@@ -25,7 +25,7 @@
   const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, page, terminals, parameters } = getViews();
+  const { lab, page, terminals, parameters, startup, storage } = getViews();
   const hasLab = $derived(parameters.panels.some(isView) || page.isEditorInFront || page.stage === 'task');
   const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
   /** Each has a cluster of its own, so views begin anew with it. */
@@ -42,7 +42,7 @@
 
   /** What is stored nowhere would be lost. A learning platform has the progress. */
   function confirmLeaving(event: BeforeUnloadEvent): void {
-    if (page.isInMemory && lab.phase === 'ready' && !platformProgress()) event.preventDefault();
+    if (storage.isInMemory && lab.phase === 'ready' && !platformProgress()) event.preventDefault();
   }
 </script>
 
@@ -69,8 +69,8 @@
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
 >
   <ThenOrNow><TopBar /></ThenOrNow>
-  {#if page.elsewhere && page.stage !== 'handbook'}
-    <Lazy load={loadElsewhere} props={{ elsewhere: page.elsewhere }} />
+  {#if startup.elsewhere && page.stage !== 'handbook'}
+    <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
   {:else}
     <Rail />
     <main>

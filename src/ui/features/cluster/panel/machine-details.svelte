@@ -22,7 +22,7 @@
   import { faultVerbs } from '../faults/verb.ts';
 
   const { machine }: { machine: MachineInfo } = $props();
-  const { lab, page } = getViews();
+  const { lab, page, storage } = getViews();
   const words = $derived(panelTexts());
   const look = $derived(stateStyle(machine.state));
   const isOn = $derived(machine.power === 'on');
@@ -42,7 +42,7 @@
     [words.facts.pods, lab.pods.all.filter(({ spec }) => spec.nodeName === machine.name).length || undefined],
   ] as const);
   const seen = $derived({ lab: lab.lab, machine, machines: [...lab.machines.keys()], faults: lab.faults });
-  const kept = $derived(page.isInMemory ? words.machine.keptInTab : words.machine.kept);
+  const kept = $derived(storage.isInMemory ? words.machine.keptInTab : words.machine.kept);
 </script>
 
 <DetailsLayout name={machine.name} sentence={machineSentence(machine)} why={whyMachine(machine, node)}>

@@ -4,21 +4,20 @@
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { FIRST_LESSON } from '../../../model/lessons-about.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
-  import { keepChoice, keptChoice } from '../../../state/preferences/kept-choices.ts';
+  import { keptChoice } from '../../../state/preferences/kept-choices.ts';
 
   const { isBrief = false }: { isBrief?: boolean } = $props();
   const views = getViews();
-  const { lab, page, parameters } = views;
+  const { lab, page, parameters, preferences } = views;
   const texts = $derived(frameTexts().lessons);
   const isNew = $derived(!page.session && !keptChoice('lessons', ['begun']));
-  const isOpen = $derived(isNew && !page.isWelcomeDismissed && !keptChoice('welcome', ['dismissed']));
+  const isOpen = $derived(isNew && !preferences.isWelcomeDismissed);
 
   function dismiss({ currentTarget }: { currentTarget: HTMLElement }): void {
     // The focused button disappears, so the focus moves to the next one.
     const buttons = [...currentTarget.closest('main')!.querySelectorAll<HTMLElement>('button:enabled')].filter((each) => each.offsetParent);
     buttons[buttons.indexOf(currentTarget) + (isBrief ? 1 : -1)]?.focus();
-    page.isWelcomeDismissed = true;
-    keepChoice('welcome', 'dismissed');
+    preferences.dismissWelcome();
   }
 </script>
 

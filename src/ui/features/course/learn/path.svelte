@@ -20,7 +20,7 @@
   import TrackPage from './track-page.svelte';
 
   const views = getViews();
-  const { page, parameters } = views;
+  const { page, parameters, storage } = views;
   const loadAssignment = () => import('../teach/assignment-card.svelte');
   const path = new PathView(views);
   const texts = $derived(homeTexts().path);
@@ -44,7 +44,7 @@
     {:else if track}<TrackPage {path} {track} />
     {:else}
       {#if path.failure !== undefined}{@render failure(path.failure)}{/if}
-      {#if path.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">
+      {#if path.problem && storage.refusal === undefined}<p class="lesson-note" role="status">
           {learnTexts().notKept(path.problem)}
         </p>{/if}
       {#if path.heads.length > 0}

@@ -26,7 +26,7 @@
   /** With `hasRecap`, the summary is in this column because there's no stage beside it. */
   const { path, hasRecap }: { path: PathView; hasRecap: boolean } = $props();
   const views = getViews();
-  const { page, parameters } = views;
+  const { page, parameters, storage } = views;
   const view = getLesson();
   const { at, now, step, lesson } = $derived(view);
   const texts = $derived(learnTexts());
@@ -73,7 +73,7 @@
 >
   <LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />
   <div class="lesson-body" bind:this={body}>
-    {#if path.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{texts.notKept(path.problem)}</p>{/if}
+    {#if path.problem && storage.refusal === undefined}<p class="lesson-note" role="status">{texts.notKept(path.problem)}</p>{/if}
     {#if parameters.readonly}<p class="lesson-note calm">{frameTexts().panel.readOnly}</p>{/if}
     {#if now.phase === 'failed'}
       <p class="lesson-note" role="alert"><FailureText text={texts.lesson.failed(now.problem)} /></p>

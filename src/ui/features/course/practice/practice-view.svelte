@@ -24,7 +24,7 @@
   const loadExam = () => import('../exam/exam-stage.svelte');
 
   const views = getViews();
-  const { page, parameters } = views;
+  const { page, parameters, storage } = views;
   const path = new PathView(views);
   const list = new TaskList(views);
   const texts = $derived(practiceTexts().list);
@@ -56,7 +56,7 @@
       <p class="soft">{texts.motto} {texts.lead}</p>
     </header>
     {#if failure !== undefined}<p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(failure))} /></p>{/if}
-    {#if list.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{texts.notKept(list.problem)}</p>{/if}
+    {#if list.problem && storage.refusal === undefined}<p class="lesson-note" role="status">{texts.notKept(list.problem)}</p>{/if}
     {#if list.heads.length > 0}
       <div class="home-card resume">
         {#if next}

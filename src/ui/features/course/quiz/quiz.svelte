@@ -12,7 +12,7 @@
   import { QuizRun } from './quiz-run.svelte.ts';
 
   const { path, part, course }: { path: PathView; part: QuizPart; course: Course } = $props();
-  const { page } = getViews();
+  const { page, storage } = getViews();
   const texts = $derived(homeTexts().quiz);
   const run = $derived(new QuizRun(part, course.quizzes));
   const question = $derived(run.questions[run.at]);
@@ -23,7 +23,7 @@
   back={homeTexts().tracks.architecture.title}
   onBack={() => page.go('learn', 'architecture')}
 >
-  {#if path.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{learnTexts().notKept(path.problem)}</p>{/if}
+  {#if path.problem && storage.refusal === undefined}<p class="lesson-note" role="status">{learnTexts().notKept(path.problem)}</p>{/if}
   <div class="home-card">
     {#if question}{#key question}<QuizQuestion {path} {run} {question} />{/key}{:else}<QuizResult {path} {part} {run} />{/if}
   </div>

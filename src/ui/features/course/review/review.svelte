@@ -17,7 +17,7 @@
   const EARLY_MAX = 5;
 
   const { course }: { course: Course } = $props();
-  const { page } = getViews();
+  const { page, storage } = getViews();
   const texts = $derived(reviewTexts());
   const quiz = $derived(homeTexts().quiz);
   let items = $state.raw<readonly ReviewItem[]>();
@@ -44,7 +44,7 @@
 
 <QuizPage title={texts.title} back={frameTexts().views.learn} onBack={() => page.go('learn')}>
   {#if failure !== undefined}<p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(failure))} /></p>{/if}
-  {#if problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">{texts.notKept(problem)}</p>{/if}
+  {#if problem && storage.refusal === undefined}<p class="lesson-note" role="status">{texts.notKept(problem)}</p>{/if}
   {#if items}
     <div class="home-card">
       {#if item}

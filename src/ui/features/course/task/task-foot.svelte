@@ -11,7 +11,7 @@
 
   const { open }: { open: OpenTask } = $props();
   const views = getViews();
-  const { page, parameters } = views;
+  const { page, parameters, storage } = views;
   const list = parameters.embed ? undefined : new TaskList(views);
   const grading = new Task();
   const texts = $derived(practiceTexts().task);
@@ -29,7 +29,7 @@
 
 {#if phase === 'failed'}<p class="lesson-note" role="alert"><FailureText text={texts.notOpened(open.problem)} /></p>{/if}
 {#if grading.errorText}<p class="lesson-note" role="alert">{texts.notGraded(grading.errorText)}</p>{/if}
-{#if list?.problem && page.whyNotStored === undefined}<p class="lesson-note" role="status">
+{#if list?.problem && storage.refusal === undefined}<p class="lesson-note" role="status">
     {practiceTexts().list.notKept(list.problem)}
   </p>{/if}
 <div role="status">

@@ -92,13 +92,13 @@ export async function upload(views: Views, folder: string, sources: readonly Upl
 }
 
 /** Whether the page takes dropped files. A lab with neither the Files view nor a terminal would have no use for them. */
-export const takesDrops = ({ parameters: { readonly, panels }, page }: Views): boolean =>
-  !readonly && !page.elsewhere && !page.start && (panels.includes('files') || panels.includes('terminal'));
+export const takesDrops = ({ parameters: { readonly, panels }, startup }: Views): boolean =>
+  !readonly && !startup.elsewhere && !startup.isWaitingForStart && (panels.includes('files') || panels.includes('terminal'));
 
 /** Uploads what was dropped, and opens the Files view unless the user is working in a terminal or a lesson. */
 export async function uploadDrop(views: Views, folder: string, sources: readonly UploadSource[], isOnTerminal: boolean): Promise<void> {
-  const { page, parameters, lab } = views;
-  if (!takesDrops(views)) return page.start ? undefined : lab.notify(() => filesTexts().noDrop);
+  const { page, parameters, lab, startup } = views;
+  if (!takesDrops(views)) return startup.isWaitingForStart ? undefined : lab.notify(() => filesTexts().noDrop);
   if (parameters.panels.includes('files') && !isOnTerminal && !page.session && !page.compared) page.go('files');
   await upload(views, folder, sources);
 }

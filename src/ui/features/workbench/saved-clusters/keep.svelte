@@ -10,7 +10,7 @@
   import OwnObjects from './own-objects.svelte';
   import ShareLink from './share-link.svelte';
 
-  const { page, lab: view } = getViews();
+  const { lab: view, storage } = getViews();
   const lab: Lab | undefined = $derived(view.lab);
   const texts = $derived(keepTexts());
 </script>
@@ -22,6 +22,6 @@
     <ClusterFile {lab} />
     <ShareLink {lab} />
     <OwnObjects {lab} />
-    {#if page.storedClusters}<ClusterList {lab} stored={page.storedClusters} />{/if}
+    {#if storage.loadClusters}<ClusterList {lab} stored={storage.loadClusters} />{/if}
   </div>
 {/if}

@@ -8,7 +8,7 @@
   import Outcome from './outcome.svelte';
   import { saveCluster } from './save-cluster.ts';
 
-  const { lab: view, page } = getViews();
+  const { lab: view, storage } = getViews();
   const { lab } = $derived(view);
   const texts = $derived(keepTexts());
   const task = new Task();
@@ -20,10 +20,10 @@
 </script>
 
 <div class="storage-full">
-  <p role="alert"><Marked text={texts.storageFull[page.storageFull ?? 'writing']} /></p>
-  {#if lab && page.storageFull === 'writing'}<button type="button" class="verb" onclick={save}>{texts.file.save}</button>{/if}
+  <p role="alert"><Marked text={texts.storageFull[storage.fullWhile ?? 'writing']} /></p>
+  {#if lab && storage.fullWhile === 'writing'}<button type="button" class="verb" onclick={save}>{texts.file.save}</button>{/if}
   <button type="button" class="verb" onclick={() => location.reload()}>{frameTexts().reload}</button>
-  <button type="button" class="verb" aria-label={texts.storageFull.dismiss} onclick={() => (page.storageFull = undefined)}>✕</button>
+  <button type="button" class="verb" aria-label={texts.storageFull.dismiss} onclick={() => storage.dismissFull()}>✕</button>
   <Outcome {task} />
 </div>
 

@@ -1,0 +1,66 @@
+/** Tracks what the browser stores for the lab, and what it has refused to store. */
+import type { Lab } from '#lab';
+import { reasonOf } from '../i18n/reason-of.ts';
+import { meansFullStorage } from '../model/lab-errors.ts';
+import type { StoredClusters } from './lab/stored-clusters.ts';
+
+export type LoadStoredClusters = () => Promise<StoredClusters>;
+type OfflineCopy = 'fetching' | 'kept' | { readonly problem: string };
+type Activity = 'writing' | 'opening';
+
+export class StorageStatus {
+  #isInMemory = $state(false);
+  #refusal = $state<string>();
+  #fullWhile = $state<Activity>();
+  #loadClusters = $state.raw<LoadStoredClusters>();
+  #offlineCopy = $state.raw<OfflineCopy>();
+
+  /** The cluster isn't stored, because the URL or the browser rules that out. */
+  get isInMemory(): boolean {
+    return this.#isInMemory;
+  }
+
+  /** This is the browser's reason if it lets the page store nothing. */
+  get refusal(): string | undefined {
+    return this.#refusal;
+  }
+
+  /** Says what the lab was doing when the storage ran out, until the user dismisses the notice. */
+  get fullWhile(): Activity | undefined {
+    return this.#fullWhile;
+  }
+
+  get loadClusters(): LoadStoredClusters | undefined {
+    return this.#loadClusters;
+  }
+
+  /** It's undefined in a build without a service worker. */
+  get offlineCopy(): OfflineCopy | undefined {
+    return this.#offlineCopy;
+  }
+
+  /** Returns a function that unsubscribes. */
+  attach(lab: Lab): () => void {
+    this.#isInMemory = lab.storage === 'memory';
+    return lab.on('error', ({ fact }) => {
+      if (meansFullStorage(fact)) this.#fullWhile = 'writing';
+    });
+  }
+
+  reportOpenError(error: unknown): void {
+    if (error instanceof Error && 'code' in error && error.code === 'full') this.#fullWhile = 'opening';
+    else this.#refusal = reasonOf(error);
+  }
+
+  dismissFull(): void {
+    this.#fullWhile = undefined;
+  }
+
+  offerClusters(load: LoadStoredClusters): void {
+    this.#loadClusters = load;
+  }
+
+  reportOfflineCopy(status: OfflineCopy): void {
+    this.#offlineCopy = status;
+  }
+}
