@@ -68,9 +68,10 @@ export default defineConfig({
     },
   },
   worker: { format: 'es' },
-  // Reached only through workers, so the first browser test would otherwise stop halfway to optimise them.
+  // Vite finds these late, so the first browser test would otherwise stop halfway to optimize them.
   optimizeDeps: {
     include: [
+      'axe-core',
       'comlink',
       'idb',
       'xstate',

@@ -332,6 +332,27 @@ describe('the dashboard', () => {
     expect(errors).toEqual([]);
   });
 
+  test('shows two kinds, conditions and owners that have the same name', async () => {
+    const apply = (object: object) => kubectl(`apply -f - <<< '${JSON.stringify(object)}'`);
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    const [names, versions] = [{ plural: 'backups', kind: 'Backup' }, [{ name: 'v1', served: true, storage: true, schema }]];
+    for (const group of ['a.example.com', 'b.example.com']) {
+      const [metadata, spec] = [{ name: `backups.${group}` }, { group, scope: 'Cluster', names, versions }];
+      await apply({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata, spec });
+    }
+    await kubectl('wait --for=condition=Established crd --all');
+    const ownerReferences = ['1', '2'].map((uid) => ({ apiVersion: 'c.example.com/v1', kind: 'Plan', name: 'daily', uid }));
+    const conditions = ['True', 'False'].map((status) => ({ type: 'Ready', status }));
+    await apply({ apiVersion: 'a.example.com/v1', kind: 'Backup', metadata: { name: 'db', ownerReferences }, status: { conditions } });
+    await open('#dashboard/backups.a.example.com/_/db');
+    await expect.poll(() => region('Conditions').innerText()).toMatch(/Ready True\s+Ready False/);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Search' }).fill('backups');
+    await expect.poll(() => page.getByRole('dialog').getByRole('option', { name: /^Backups/ }).count()).toBe(2);
+    await page.keyboard.press('Enter');
+    expect(errors).toEqual([]);
+  });
+
   test('has no action that was not tried above', () => {
     expect([...tried].sort()).toEqual(ACTIONS.map((action) => action.title()).sort());
   });
