@@ -79,7 +79,7 @@ describe('learning without a lesson', () => {
     expect(await open.page.evaluate(() => localStorage.getItem('tabernetes-progress'))).toBeNull();
     await go('learn');
     await button('Reset progress…').click();
-    await button('Reset progress').click();
+    await button(/^Reset progress$/).click();
     await button('All 18 core lessons').click();
     await says('[data-part=nodes]').toContain('7 questions');
     expect(await open.page.evaluate(() => localStorage.getItem('tabernetes-quizzes'))).not.toContain('nodes');

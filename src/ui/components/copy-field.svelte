@@ -26,7 +26,14 @@
       field?.focus();
     }
   }
+
+  /** The text may be a Secret's value, so it goes at the next click. Doing that on blur would move things under the pointer. */
+  function forget({ target }: MouseEvent): void {
+    if (target !== field) last = undefined;
+  }
 </script>
+
+<svelte:document onclickcapture={forget} />
 
 <span class="copy" class:labeled={label}>
   {#if label || outcome === 'copyByHand'}

@@ -67,6 +67,9 @@
     padding: var(--s3) clamp(var(--s3), 3vw, var(--s5));
     overflow-wrap: normal;
   }
+  [data-size='full'] h2 {
+    font-size: var(--text-title);
+  }
   dialog::backdrop {
     background: var(--backdrop);
   }

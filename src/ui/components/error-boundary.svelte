@@ -5,7 +5,8 @@
   import { componentTexts } from '../i18n/en/components.ts';
   import CopyField from './copy-field.svelte';
 
-  const { children }: { children: Snippet } = $props();
+  /** The message gets the `class`, so that a layout can put it where the content was. */
+  const { children, class: className }: { children: Snippet; class?: string | undefined } = $props();
 
   /** Only Chromium repeats the message in the stack. The query is left out, because a shared link holds the user's files. */
   function detailsOf(error: unknown): string {
@@ -17,7 +18,7 @@
 <svelte:boundary onerror={(error) => reportError(error)}>
   {@render children()}
   {#snippet failed(error, retry)}
-    <div class="error-boundary">
+    <div class={['error-boundary', className]}>
       <p role="alert">{componentTexts().failed} <code class="soft">{errorMessage(error)}</code></p>
       <button type="button" class="verb" onclick={retry}>{componentTexts().retry}</button>
       <CopyField text={detailsOf(error)} buttonLabel={componentTexts().copyDetails} />
@@ -30,6 +31,7 @@
     padding: var(--s4);
     background: var(--panel);
     color: var(--ink);
+    overflow: auto;
     overflow-wrap: anywhere;
   }
   code {

@@ -4,13 +4,13 @@
   import ErrorBoundary from './error-boundary.svelte';
   import NotLoaded from './not-loaded.svelte';
 
-  const { load, props }: { load: () => Promise<{ default: Component<Props> }>; props?: Props } = $props();
+  const { load, props, failedClass }: { load: () => Promise<{ default: Component<Props> }>; props?: Props; failedClass?: string } = $props();
   const loading = $derived(load());
 </script>
 
 {#await loading then { default: Part }}
   <!-- A boundary outside of this block would miss an error in the first rendering. -->
-  {#key Part}<ErrorBoundary><Part {...props as Props} /></ErrorBoundary>{/key}
+  {#key Part}<ErrorBoundary class={failedClass}><Part {...props as Props} /></ErrorBoundary>{/key}
 {:catch error}
   <NotLoaded {error} />
 {/await}

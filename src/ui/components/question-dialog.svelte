@@ -1,6 +1,7 @@
 <!-- A modal question. The focus starts in the name field or on Cancel, and Escape cancels. -->
 <script lang="ts">
   import { componentTexts } from '../i18n/en/components.ts';
+  import Dialog from './dialog.svelte';
   import { Task } from './task.svelte.ts';
   import type { Question } from './question-types.ts';
 

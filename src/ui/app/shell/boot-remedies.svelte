@@ -33,6 +33,6 @@
 {#if lab.faults.some(({ kind }) => kind === 'certificates')}
   <button type="button" class="verb" onclick={renew}>{texts.renew}</button>
 {:else}
-  <button type="button" class="verb" disabled={isResetting} onclick={() => (isConfirming = true)}>{texts.startAnew}</button>
+  <button type="button" class="verb" aria-disabled={isResetting} onclick={() => (isConfirming = !isResetting)}>{texts.startAnew}</button>
   {#if isConfirming}<Confirm question={texts.allDeleted} action={texts.deleteIt} onAnswer={answer} />{/if}
 {/if}

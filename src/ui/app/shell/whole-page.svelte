@@ -75,7 +75,7 @@
     <Rail />
     <main>
       <h1 class="visually-hidden">{frameTexts().title}</h1>
-      {#if hasLesson && page.task}<Lazy load={loadTask} />{:else if hasLesson}{#key session}<Lazy load={loadLesson} />{/key}{/if}
+      {#if hasLesson && page.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy load={loadLesson} failedClass="lesson-pane" />{/key}{/if}
       <div class="stage">
         <Notices />
         {#if page.isEditorInFront}
@@ -90,8 +90,8 @@
           >
         {/if}
       </div>
-      {#if page.compared}{@render page.compared.foot()}{:else if !page.isExam}<ErrorBoundary><TimeBar /></ErrorBoundary>{/if}
-      {#if hasTerminal}<ErrorBoundary><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
+      {#if page.compared}{@render page.compared.foot()}{:else if !page.isExam}<ErrorBoundary class="time"><TimeBar /></ErrorBoundary>{/if}
+      {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
       {#if !page.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
     <PaneTabs />

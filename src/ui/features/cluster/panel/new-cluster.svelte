@@ -2,6 +2,7 @@
 <script lang="ts">
   import { DEFAULT_SPEC, type ClusterSpec } from '#lab';
   import { errorMessage } from '#stdlib';
+  import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';
   import { specAddress } from '../../../state/parameters.ts';
   import { evenNotice, machineCosts } from '../../../model/topology.ts';
@@ -30,7 +31,7 @@
 
   function confirm(event: SubmitEvent): void {
     event.preventDefault();
-    isConfirming = true;
+    isConfirming = !isUnderWay;
   }
 
   async function answer(isConfirmed: boolean): Promise<void> {
@@ -84,7 +85,7 @@
   <label>{words.seed} <input class="verb" type="number" step="1" placeholder={words.noSeed} bind:value={seed} /></label>
   <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
   {#if even}<p class="even" role="status">{even}</p>{/if}
-  <button type="submit" class="verb" disabled={isUnderWay}>{words.begin}</button>
+  <button type="submit" class="verb" aria-disabled={isUnderWay}>{words.begin}</button>
   {#if isConfirming}<Confirm question={words.deletes} action={words.confirm} onAnswer={answer} />{/if}
   <p role="alert" class:problem={problem !== ''}>{problem}</p>
 </form>

@@ -1,6 +1,7 @@
 <!-- A teacher picks lessons and tasks, and gets a link or a SCORM package that assigns them. -->
 <script lang="ts">
   import Dialog from '../../../components/dialog.svelte';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { saveFile } from '../../../components/save-file.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
@@ -55,6 +56,7 @@
 <Dialog heading={texts.title} size="full" onClose={onclose}>
   <p class="soft">{texts.lead}</p>
   {#await loading then [lessonHeads, taskHeads]}
+<ErrorBoundary>
     {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
     <div class="lists">
       <PickList
@@ -98,6 +100,7 @@
         <TaskOutcome task={packing} />
       </div>
     {/if}
+</ErrorBoundary>
   {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
 </Dialog>
 

@@ -1,6 +1,7 @@
 <!-- The lessons and tasks that the URL assigns, with the student's progress. It leads the Learn home. -->
 <script lang="ts">
   import { isOwnLesson } from '#lessons';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
@@ -60,6 +61,7 @@
 </script>
 
 {#await loading then found}
+<ErrorBoundary>
   {@const rows = rowsOf(found)}
   {@const left = rows.filter(({ isDone }) => !isDone)}
   <section class="home-card" aria-labelledby="assignment" data-assignment>
@@ -86,6 +88,7 @@
     </ol>
     {#if !platformProgress()}<TeachLinks isForStudents />{/if}
   </section>
+</ErrorBoundary>
 {:catch error}
   <p class="lesson-note" role="alert">{reasonOf(error)}</p>
 {/await}

@@ -3,6 +3,7 @@
   import './paper.css';
   import { isOwnLesson, type Course } from '#lessons';
   import Dialog from '../../../components/dialog.svelte';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { componentTexts } from '../../../i18n/en/components.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
@@ -35,6 +36,7 @@
     <button type="button" class="verb" onclick={() => dialog.close()}>{componentTexts().close}</button>
   </div>
   {#await reading then lesson}
+<ErrorBoundary>
     <p class="soft">{kind} · {homeTexts().path.minutes(lesson.minutes)}{hasVariants ? ` · ${texts.seed} ${chosenSeed ?? 0}` : ''}</p>
     <h2>{lesson.title}</h2>
     <p>{lesson.question}</p>
@@ -45,6 +47,7 @@
     <!-- The things to remember would answer the worksheet's questions. -->
     <div class="recap"><LessonRecap lesson={isKey ? lesson : { ...lesson, remember: [], terms: [] }} /></div>
     <p class="soft foot">{texts.blanks} {isOwnLesson(id) ? '' : homeTexts().path.made}</p>
+</ErrorBoundary>
   {:catch error}
     <p role="alert">{reasonOf(error)}</p>
   {/await}

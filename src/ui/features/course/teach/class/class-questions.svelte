@@ -1,5 +1,6 @@
 <!-- The predictions and quiz questions that most students got wrong. -->
 <script lang="ts">
+  import ErrorBoundary from '../../../../components/error-boundary.svelte';
   import { getViews } from '../../../../state/context.ts';
   import { german } from '../../../../i18n/de/quiz-questions.ts';
   import { english } from '../../../../i18n/en/quiz-questions.ts';
@@ -27,6 +28,7 @@
 {#await finding}
   <p class="soft" role="status">{texts.reading}</p>
 {:then questions}
+<ErrorBoundary>
   <p class="soft">{questions.length > 0 ? texts.questionsLead : texts.noneWrong}</p>
   {#each questions as { key, source, ask, chose, wrong, answered } (key)}
     <div class="lesson-row" data-question>
@@ -39,6 +41,7 @@
       </div>
     </div>
   {/each}
+</ErrorBoundary>
 {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
 
 <style>

@@ -1,6 +1,7 @@
 <!-- The results of a whole class, from the files that its students handed in. Nothing is stored. -->
 <script lang="ts">
   import Dialog from '../../../../components/dialog.svelte';
+  import ErrorBoundary from '../../../../components/error-boundary.svelte';
   import { getViews } from '../../../../state/context.ts';
   import { saveFile } from '../../../../components/save-file.ts';
   import { teachTexts } from '../../../../i18n/en/teach.ts';
@@ -42,6 +43,7 @@
 
 <Dialog heading={texts.title} size="full" onClose={onclose} data-takes-files ondragover={onDrag} ondragleave={onDrag} ondrop={onDrag}>
   {#await loading then [lessons, tasks]}
+<ErrorBoundary>
     {@const columns = columnsOf(students, lessons, tasks)}
     <div class="controls drop" class:over={isDragging} class:empty={files.length === 0}>
       <FilePicker label={texts.open} accept=".json,.txt,.zip" picks="files" onChosen={add} />
@@ -79,6 +81,7 @@
         {:else}{#key tab}<ClassTable {students} columns={columns[tab]} hasTotals={tab !== 'overview'} />{/key}{/if}
       </section>
     {/if}
+</ErrorBoundary>
   {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
 </Dialog>
 
