@@ -124,7 +124,10 @@ async function openLab(page: Page, parameters: PageParameters): Promise<Lab> {
   page.attach(lab);
   // The lessons are fetched before the learner asks for one.
   if (!parameters.embed && parameters.panels.includes('lesson'))
-    void ignoreFailure(lab.ready.then(() => lessonParts()).then(({ whenQuiet }) => whenQuiet(() => lab.lessons.list())), "opening a lesson tries again, and reports the error");
+    void ignoreFailure(
+      lab.ready.then(() => lessonParts()).then(({ whenQuiet }) => whenQuiet(() => lab.lessons.list())),
+      'opening a lesson tries again, and reports the error',
+    );
   if (parameters.bridge) openBridge(page, lab).catch((error: unknown) => page.notify(({ bridge }) => bridge(errorMessage(error))));
   return lab;
 }

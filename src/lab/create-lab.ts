@@ -60,7 +60,7 @@ class RunningLab implements Lab {
   // Certificates that are issued by a wrong clock have wrong dates. If that can't be stored, the lab has said so.
   readonly #skews = createClockSkews(
     () => this.#power,
-    () => ignoreFailure(this.#certificates.forgetChecks(), "the lab reports a failed save"),
+    () => ignoreFailure(this.#certificates.forgetChecks(), 'the lab reports a failed save'),
     this.#onFaults,
   );
 

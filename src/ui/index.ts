@@ -84,7 +84,19 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
   const ends = [nameMissingFiles()];
   submitByHandInFrame();
   target.replaceChildren();
-  const views = { lab, page, preferences, startup, storage, trace, messages, terminals, parameters, panels: PANELS, ...(openLab ? { openLab } : {}) };
+  const views = {
+    lab,
+    page,
+    preferences,
+    startup,
+    storage,
+    trace,
+    messages,
+    terminals,
+    parameters,
+    panels: PANELS,
+    ...(openLab ? { openLab } : {}),
+  };
   const component = mount(Page, { target, props: { views } });
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
   return {
@@ -106,7 +118,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
       lab.attach(attached);
       // Only the site has a manifest, and a service worker beside it.
       if (document.querySelector('link[rel=manifest]'))
-        ignoreFailure(attached.ready, "the page reports a failed boot")
+        ignoreFailure(attached.ready, 'the page reports a failed boot')
           .then(() => import('./app/shell/offline.ts'))
           .then(({ keepOffline }) => ends.push(keepOffline(views)))
           .catch((error: unknown) => storage.reportOfflineCopy({ problem: reasonOf(error) }));
@@ -142,7 +154,7 @@ async function applyWhenReady(lab: Lab, { lab: view, page, terminals, parameters
   // The page says by itself what keeps the cluster from being ready.
   if (!isReady) return;
   // A lesson or task sets the pace until it is prepared.
-  if (parameters.lesson !== undefined) await ignoreFailure(lab.lessons.state(), "the lesson reports a failed setup");
+  if (parameters.lesson !== undefined) await ignoreFailure(lab.lessons.state(), 'the lesson reports a failed setup');
   if (parameters.task) await page.course?.practice.settled;
   try {
     if (parameters.paused) await lab.time.setRate(0);

@@ -20,7 +20,8 @@ function doesNothing(handler: ts.Expression | undefined): boolean {
 
 /** `Promise.allSettled([one])` hides a failure, unless its result is taken apart, as in `const [result] = await …`. */
 function discardsOneResult(node: ts.Node): boolean {
-  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression) || node.expression.name.text !== 'allSettled') return false;
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression) || node.expression.name.text !== 'allSettled')
+    return false;
   const [list] = node.arguments;
   if (!list || !ts.isArrayLiteralExpression(list) || list.elements.length !== 1 || list.elements.some(ts.isSpreadElement)) return false;
   let isRead = false;

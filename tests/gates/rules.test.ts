@@ -271,12 +271,14 @@ describe('errors', () => {
     expect(errorProblems(parse('src/a/a.ts', code), [])).toHaveLength(1);
   });
 
-  test.each([`try { f(); } catch (error) { report(error); }`, `f().catch((error) => report(error));`, `f().then(g, () => 0);`, `const [result] = await Promise.allSettled([f()]);`])(
-    'are handled by: %s',
-    (code) => {
-      expect(errorProblems(parse('src/a/a.ts', code), [])).toEqual([]);
-    },
-  );
+  test.each([
+    `try { f(); } catch (error) { report(error); }`,
+    `f().catch((error) => report(error));`,
+    `f().then(g, () => 0);`,
+    `const [result] = await Promise.allSettled([f()]);`,
+  ])('are handled by: %s', (code) => {
+    expect(errorProblems(parse('src/a/a.ts', code), [])).toEqual([]);
+  });
 });
 
 test('a waiver excuses unheard rejections of one file, and never an empty catch', () => {

@@ -348,7 +348,14 @@ describe('the dashboard', () => {
     await expect.poll(() => region('Conditions').innerText()).toMatch(/Ready True\s+Ready False/);
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Search' }).fill('backups');
-    await expect.poll(() => page.getByRole('dialog').getByRole('option', { name: /^Backups/ }).count()).toBe(2);
+    await expect
+      .poll(() =>
+        page
+          .getByRole('dialog')
+          .getByRole('option', { name: /^Backups/ })
+          .count(),
+      )
+      .toBe(2);
     await page.keyboard.press('Enter');
     expect(errors).toEqual([]);
   });

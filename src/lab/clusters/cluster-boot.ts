@@ -78,7 +78,7 @@ export class ClusterBoot {
     this.sinceWallMs = time.nowMs;
     try {
       const starting = origin ? this.#resume(on, origin, isCurrent, demandCurrent) : this.#switchOn(on, isCurrent, demandCurrent);
-      this.started = ignoreFailure(starting, "the next line throws the error");
+      this.started = ignoreFailure(starting, 'the next line throws the error');
       const snapshot = await starting;
       demandCurrent();
       if (snapshot && snapshot.bootWallMs === undefined) await this.#awaitAnswer(on);
@@ -146,7 +146,7 @@ export class ClusterBoot {
     found.catch(() => undefined);
     return time.hold(async () => {
       start(Promise.all([found, warmedUp]));
-      const [snapshot] = await Promise.all([found, ignoreFailure(booted, "each machine reports its own failed boot")]);
+      const [snapshot] = await Promise.all([found, ignoreFailure(booted, 'each machine reports its own failed boot')]);
       demandCurrent();
       this.#memories.clear();
       this.sinceWallMs = snapshot ? snapshot.bootWallMs : time.nowMs;

@@ -60,7 +60,7 @@ export class Clusters {
       await time.hold(() => this.#replaceBy(saved));
       this.#startAnother();
     });
-    if (time.open.rate > 0) await ignoreFailure(this.boot.ready, "a cluster without a quorum is loaded all the same");
+    if (time.open.rate > 0) await ignoreFailure(this.boot.ready, 'a cluster without a quorum is loaded all the same');
   }
 
   /** `mayBePrepared` is false if the cluster has to boot. */
@@ -144,7 +144,7 @@ export class Clusters {
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
     const begin = (): Promise<T> => (this.parts.isClosed() ? Promise.reject(new Error('the lab was closed')) : work());
     const turn = this.#lastTurn.then(begin);
-    this.#lastTurn = ignoreFailure(turn, "the caller gets the error").then(() => undefined);
+    this.#lastTurn = ignoreFailure(turn, 'the caller gets the error').then(() => undefined);
     return turn;
   }
 
@@ -206,7 +206,10 @@ export class Clusters {
       time.setWallClock(snapshot.state.lastWallMs);
       this.#usePlan(snapshot.state.plan);
       // The old disks are deleted after this turn.
-      void ignoreFailure(this.#inTurn(() => this.#wipeUnused(old, oldNames)), "the next restore overwrites the old disks");
+      void ignoreFailure(
+        this.#inTurn(() => this.#wipeUnused(old, oldNames)),
+        'the next restore overwrites the old disks',
+      );
     });
   }
 
@@ -218,7 +221,7 @@ export class Clusters {
   /** Resolves when the cluster answers, or when it's clear that it won't. */
   async #resume(snapshot: ClusterSnapshot): Promise<void> {
     this.boot.begin({ find: () => Promise.resolve(snapshot), isStored: true });
-    await (snapshot.bootWallMs === undefined ? ignoreFailure(this.boot.ready, "lab.ready reports a failed boot") : this.boot.started);
+    await (snapshot.bootWallMs === undefined ? ignoreFailure(this.boot.ready, 'lab.ready reports a failed boot') : this.boot.started);
   }
 
   async #replaceBy(saved: SavedCluster): Promise<void> {
@@ -249,7 +252,7 @@ export class Clusters {
         { power: 'on' as const, incarnation: incarnation + 1 },
       ]),
     );
-    await ignoreFailure(state.save({ machines }), "the lab reports it, and deleting the disks may make room");
+    await ignoreFailure(state.save({ machines }), 'the lab reports it, and deleting the disks may make room');
     try {
       await time.fastForward(false);
       // A restore that was interrupted may have left disks of machines that only the new cluster has.

@@ -39,6 +39,6 @@ export async function usePrepared(parts: ClusterParts, isCurrent: () => boolean)
   } catch (error) {
     if (isCurrent()) events.emit('notice', factEvent({ what: 'not-prepared', reason: errorMessage(error) }));
   }
-  if (isCurrent()) await ignoreFailure(state.save({ isUnprepared: undefined }), "the lab reports a failed save");
+  if (isCurrent()) await ignoreFailure(state.save({ isUnprepared: undefined }), 'the lab reports a failed save');
   return undefined;
 }

@@ -105,7 +105,7 @@ export class SnapshotStore {
       await this.state.save({ snapshots: [...before, info] });
     } catch (cause) {
       await dataCentre.wipe(cluster, [diskOf(info.id)]);
-      if (this.#stored !== before) await ignoreFailure(this.state.save({ snapshots: before }), "the first error is thrown below");
+      if (this.#stored !== before) await ignoreFailure(this.state.save({ snapshots: before }), 'the first error is thrown below');
       throw new LabError({ what: 'snapshot-not-stored', reason: errorMessage(cause) }, { cause });
     }
   }

@@ -97,7 +97,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
     return pace() > 1 || stepsUntilMs > now ? { lastWallMs } : { lastWallMs, pace: { wallMs: now, realMs: realWallMs() } };
   };
   /** Stores how far time may come. */
-  const store = (): Promise<unknown> => ignoreFailure(state().save({}), "the lab reports a failed save");
+  const store = (): Promise<unknown> => ignoreFailure(state().save({}), 'the lab reports a failed save');
   const fastForward = async (isOn: boolean): Promise<void> => {
     if (isOn === (fastForwardUntilMs !== undefined)) return;
     fastForwardUntilMs = isOn ? keeper.status().labMs + FAST_FORWARD_MAX_MS : undefined;

@@ -210,7 +210,10 @@ export class LessonSession {
     this.#waits.abandon();
     this.#options.onChange();
     // The lab's `ready` belongs to the restored cluster only after this event.
-    await ignoreFailure(Promise.resolve().then(() => this.#options.lab.ready), "lab.ready reports a failed boot");
+    await ignoreFailure(
+      Promise.resolve().then(() => this.#options.lab.ready),
+      'lab.ready reports a failed boot',
+    );
     if (restore !== this.#restores) return;
     await this.#observer.onAnswering();
     await this.#waits.until(() => this.#observer.isAsRestored, RESUMED_WITHIN_MS);

@@ -27,7 +27,13 @@
   $effect(() => dialog.showModal());
 </script>
 
-<dialog bind:this={dialog} aria-label={heading} data-size={size} onclose={({ currentTarget }) => onClose(currentTarget.returnValue)} {...rest}>
+<dialog
+  bind:this={dialog}
+  aria-label={heading}
+  data-size={size}
+  onclose={({ currentTarget }) => onClose(currentTarget.returnValue)}
+  {...rest}
+>
   {#if !isHeadingHidden}
     <header>
       <h2>{heading}</h2>

@@ -4,7 +4,8 @@
   import ErrorBoundary from './error-boundary.svelte';
   import NotLoaded from './not-loaded.svelte';
 
-  const { load, props, failedClass }: { load: () => Promise<{ default: Component<Props> }>; props?: Props; failedClass?: string } = $props();
+  const { load, props, failedClass }: { load: () => Promise<{ default: Component<Props> }>; props?: Props; failedClass?: string } =
+    $props();
   const loading = $derived(load());
 </script>
 

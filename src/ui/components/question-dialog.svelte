@@ -30,7 +30,13 @@
   });
 </script>
 
-<Dialog bind:this={dialog} heading={question.title} role={question.field ? undefined : 'alertdialog'} aria-describedby="{id}-text" {onClose}>
+<Dialog
+  bind:this={dialog}
+  heading={question.title}
+  role={question.field ? undefined : 'alertdialog'}
+  aria-describedby="{id}-text"
+  {onClose}
+>
   <div id="{id}-text">
     {#each question.lines ?? [] as line, at (at)}<p>{line}</p>{/each}
     {#if question.field}

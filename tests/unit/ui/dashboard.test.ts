@@ -8,7 +8,14 @@ import {
   resourceOf,
   severalOf,
 } from '../../../src/ui/features/inspect/dashboard/resources.ts';
-import { arranged, cellText, statusStyle, tableForm, type Column, type TableRow } from '../../../src/ui/features/inspect/dashboard/table-rows.ts';
+import {
+  arranged,
+  cellText,
+  statusStyle,
+  tableForm,
+  type Column,
+  type TableRow,
+} from '../../../src/ui/features/inspect/dashboard/table-rows.ts';
 
 const column = (name: string, priority = 0): Column => ({ name, type: 'string', priority });
 const columns = [column('Name'), column('Status'), column('Restarts'), column('Age')];

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { serviceHeadline } from '../../../src/ui/features/cluster/scenes/service/service-headline.ts';
-import { chooseService, entriesOf, entryId, type KernelRule, type Service } from '../../../src/ui/features/cluster/scenes/service/service-objects.ts';
+import {
+  chooseService,
+  entriesOf,
+  entryId,
+  type KernelRule,
+  type Service,
+} from '../../../src/ui/features/cluster/scenes/service/service-objects.ts';
 import { mostTelling, servicePaths, type ServiceFacts } from '../../../src/ui/features/cluster/scenes/service/service-paths.ts';
 import type { PodObject } from '../../../src/ui/model/objects.ts';
 

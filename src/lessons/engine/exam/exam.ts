@@ -158,7 +158,7 @@ export class Exam {
 
   #inTurn(work: () => Promise<void>): Promise<void> {
     const turn = this.#lastTurn.then(work);
-    this.#lastTurn = ignoreFailure(turn, "the caller gets the error");
+    this.#lastTurn = ignoreFailure(turn, 'the caller gets the error');
     return turn;
   }
 

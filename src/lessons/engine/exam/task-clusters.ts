@@ -137,7 +137,7 @@ export class TaskClusters {
     this.#unstored.clear();
     this.lostAt = undefined;
     this.problem = '';
-    await ignoreFailure(this.options.device.clusters.clear(), "the next exam deletes what is left");
+    await ignoreFailure(this.options.device.clusters.clear(), 'the next exam deletes what is left');
   }
 
   async #detach(): Promise<void> {

@@ -201,7 +201,7 @@ export class Practice implements Tasks {
       this.#update(present.session, { phase });
       return Promise.race([work(present), this.#left]).finally(() => this.#update(present.session, { phase: 'working' }));
     });
-    this.#turn = ignoreFailure(done, "the caller gets the error");
+    this.#turn = ignoreFailure(done, 'the caller gets the error');
     return done;
   }
 

@@ -98,7 +98,7 @@ export function serveFiles(machine: Machine, init: Process, home: string): works
         (result) => ({ result }),
         (error: unknown) => ({ refusal: refusalOf(error, String(args[0]), nameOf) }),
       );
-    last = ignoreFailure(response, "the caller gets the error").then(() => undefined);
+    last = ignoreFailure(response, 'the caller gets the error').then(() => undefined);
     return response;
   };
 }

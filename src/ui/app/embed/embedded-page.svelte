@@ -116,7 +116,8 @@
       </div>
       <div bind:offsetHeight={px.foot}>
         {#if page.compared}{@render page.compared.foot()}{:else if hasTime}<ErrorBoundary><TimeBar /></ErrorBoundary>{/if}
-        {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary>{/key}{/if}
+        {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary
+            >{/key}{/if}
       </div>
       {#if hasTerminal}<ErrorBoundary><TerminalPanel /></ErrorBoundary>{/if}
     </main>

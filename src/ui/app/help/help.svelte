@@ -19,7 +19,11 @@
     <p><Marked text={texts.begin} /></p>
     <p>{texts.handbook.lead} <a class="link" href="#handbook">{texts.handbook.open}</a></p>
     {#if storage.offlineCopy}
-      <p>{typeof storage.offlineCopy === 'string' ? offlineTexts()[storage.offlineCopy] : offlineTexts().notKept(storage.offlineCopy.problem)}</p>
+      <p>
+        {typeof storage.offlineCopy === 'string'
+          ? offlineTexts()[storage.offlineCopy]
+          : offlineTexts().notKept(storage.offlineCopy.problem)}
+      </p>
     {/if}
     <p class="soft">{texts.madeBy}</p>
     <h3>{texts.keysTitle}</h3>

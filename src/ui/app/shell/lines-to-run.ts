@@ -45,7 +45,7 @@ function linkedLines({ lab, startup, parameters: { run, cluster } }: Context, is
   if (isNew) {
     const waits = `link-waits/${cluster}`;
     keepChoice(waits, run.join('\n'));
-    void ignoreFailure(lab.lab?.ready, "the page reports a failed boot").then(() => forgetChoice(waits));
+    void ignoreFailure(lab.lab?.ready, 'the page reports a failed boot').then(() => forgetChoice(waits));
     return () => {
       forgetChoice(waits);
       consumeLink();

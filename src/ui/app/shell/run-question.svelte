@@ -18,7 +18,13 @@
   }
 </script>
 
-<Dialog heading={texts.title(lines.length)} size="medium" role="alertdialog" aria-describedby="{id}-why" onClose={(answer) => startup.answerRun(answer === 'run')}>
+<Dialog
+  heading={texts.title(lines.length)}
+  size="medium"
+  role="alertdialog"
+  aria-describedby="{id}-why"
+  onClose={(answer) => startup.answerRun(answer === 'run')}
+>
   <p id="{id}-why">{texts.why(parameters.cluster)} {hasInvisible ? texts.invisible : ''}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long list) -->
   <ol tabindex="0" aria-label={texts.commands} style:--digits={String(lines.length).length}>

@@ -75,7 +75,10 @@
     <Rail />
     <main>
       <h1 class="visually-hidden">{frameTexts().title}</h1>
-      {#if hasLesson && page.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy load={loadLesson} failedClass="lesson-pane" />{/key}{/if}
+      {#if hasLesson && page.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy
+            load={loadLesson}
+            failedClass="lesson-pane"
+          />{/key}{/if}
       <div class="stage">
         <Notices />
         {#if page.isEditorInFront}

@@ -181,7 +181,7 @@ export class LabView {
     for (const list of this.#lists.all) list.stop();
     await this.boot.waitFor(Promise.resolve(), () => undefined);
     const { ready } = lab;
-    await ignoreFailure(ready, "the page reports a failed boot");
+    await ignoreFailure(ready, 'the page reports a failed boot');
     const machines = await lab.machines.list();
     if (ready !== lab.ready) return;
     this.isRestoring = false;

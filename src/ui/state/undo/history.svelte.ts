@@ -197,7 +197,7 @@ export class History {
 
   async #whileRestoring<T>(work: () => Promise<T>): Promise<T> {
     const working = work();
-    this.#restoring = ignoreFailure(working, "the caller gets the error");
+    this.#restoring = ignoreFailure(working, 'the caller gets the error');
     try {
       return await working;
     } finally {
@@ -240,6 +240,6 @@ export class History {
   }
 
   #remove(snapshot: SnapshotInfo | NoSnapshot): void {
-    if ('id' in snapshot) void ignoreFailure(this.#options.snapshots.remove(snapshot.id), "the lab has ended, or dropped it already");
+    if ('id' in snapshot) void ignoreFailure(this.#options.snapshots.remove(snapshot.id), 'the lab has ended, or dropped it already');
   }
 }

@@ -60,7 +60,9 @@
 </script>
 
 {#if !isSmall}
-  {#await import('./cluster-headline.svelte') then { default: Headline }}<ErrorBoundary><Headline /></ErrorBoundary>{:catch error}<NotLoaded {error} />{/await}
+  {#await import('./cluster-headline.svelte') then { default: Headline }}<ErrorBoundary><Headline /></ErrorBoundary>{:catch error}<NotLoaded
+      {error}
+    />{/await}
 {/if}
 <section class="map" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
@@ -76,7 +78,18 @@
       >
         {#if balancer && station}
           {#await import('./links.svelte') then { default: Links }}
-            <ErrorBoundary><Links {boxes} {rows} balancer={balancer.name} station={station.name} {layout} {widthPx} {groupOf} {textWidth} /></ErrorBoundary>
+            <ErrorBoundary
+              ><Links
+                {boxes}
+                {rows}
+                balancer={balancer.name}
+                station={station.name}
+                {layout}
+                {widthPx}
+                {groupOf}
+                {textWidth}
+              /></ErrorBoundary
+            >
           {:catch error}<NotLoaded {error} />{/await}
         {/if}
         <div class="head">
@@ -95,14 +108,16 @@
   </div>
   {#if frame}<MenuHost surface={frame} />{/if}
   {#await import('./legend.svelte') then { default: Legend }}
-    <ErrorBoundary><Legend
-      {zoom}
-      {pending}
-      {isSmall}
-      {layout}
-      canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
-      onFilled={(isFilled) => (hasFoot = isFilled)}
-    /></ErrorBoundary>
+    <ErrorBoundary
+      ><Legend
+        {zoom}
+        {pending}
+        {isSmall}
+        {layout}
+        canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
+        onFilled={(isFilled) => (hasFoot = isFilled)}
+      /></ErrorBoundary
+    >
   {:catch error}<NotLoaded {error} />{/await}
 </section>
 

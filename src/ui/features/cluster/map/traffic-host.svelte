@@ -10,7 +10,6 @@
 </script>
 
 {#if lab.traffic?.edges.length}
-  {#await import('./traffic/on-map.svelte') then { default: OnMap }}<ErrorBoundary><OnMap {boxes} {available} /></ErrorBoundary>{:catch error}<NotLoaded
-      {error}
-    />{/await}
+  {#await import('./traffic/on-map.svelte') then { default: OnMap }}<ErrorBoundary><OnMap {boxes} {available} /></ErrorBoundary
+    >{:catch error}<NotLoaded {error} />{/await}
 {/if}

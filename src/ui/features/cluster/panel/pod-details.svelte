@@ -99,10 +99,9 @@
   {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
   <StateCharts subject={{ kind: 'pod', pod }} />
   {#if lab.traffic}
-    {#await import('../map/traffic/pod-calls.svelte') then { default: PodCalls }}<ErrorBoundary><PodCalls
-        {pod}
-        calls={lab.traffic?.calls ?? []}
-      /></ErrorBoundary>{:catch error}<NotLoaded {error} />{/await}
+    {#await import('../map/traffic/pod-calls.svelte') then { default: PodCalls }}<ErrorBoundary
+        ><PodCalls {pod} calls={lab.traffic?.calls ?? []} /></ErrorBoundary
+      >{:catch error}<NotLoaded {error} />{/await}
   {/if}
   <Facts {facts} />
   {#if page.reaches('dashboard')}<p>

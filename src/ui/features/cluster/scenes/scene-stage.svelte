@@ -28,7 +28,9 @@
       {/each}
     </div>
   {/if}
-  {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy {load} props={{ isSmall }} />{:else}<ErrorBoundary><Map {isSmall} /></ErrorBoundary>{/if}
+  {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy {load} props={{ isSmall }} />{:else}<ErrorBoundary
+      ><Map {isSmall} /></ErrorBoundary
+    >{/if}
 </div>
 
 <style>

@@ -69,4 +69,5 @@ export function goTo(target: string, views: Views): void {
 
 /** Whether `goTo` has somewhere to go. */
 export const leadsSomewhere = (target: string, views: Views): boolean =>
-  [...STAGES, ...views.panels.map(({ name }) => name)].some((name) => target === `view/${name}`) || selectionOf(target, views) !== undefined;
+  [...STAGES, ...views.panels.map(({ name }) => name)].some((name) => target === `view/${name}`) ||
+  selectionOf(target, views) !== undefined;

@@ -56,51 +56,51 @@
 <Dialog heading={texts.title} size="full" onClose={onclose}>
   <p class="soft">{texts.lead}</p>
   {#await loading then [lessonHeads, taskHeads]}
-<ErrorBoundary>
-    {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
-    <div class="lists">
-      <PickList
-        title={texts.lessons}
-        heads={lessonHeads}
-        groupOf={({ part }) => groups[part].title}
-        ids={lessons}
-        onPicked={(ids) => (lessons = ids)}
-      />
-      <PickList
-        title={texts.tasks}
-        heads={taskHeads}
-        groupOf={({ domain }) => learnTexts().end.domains[domain]}
-        ids={tasks}
-        onPicked={(ids) => (tasks = ids)}
-      />
-    </div>
-    <p role="status">
-      <b
-        >{texts.chosen(
-          lessons.length,
-          tasks.length,
-          chosen.reduce((sum, { minutes }) => sum + minutes, 0),
-        )}</b
-      >
-    </p>
-    {#if chosen.length > 0}
-      <CopyField label={texts.link} text={assignmentLink(location.href, { lessons, tasks })} />
-      <div class="controls">
-        {#each isSite ? (['1.2', '2004'] as const) : [] as version (version)}
-          <button
-            type="button"
-            class="verb"
-            onclick={() =>
-              packing.run(
-                () => savePackage(version),
-                () => texts.packing,
-              )}>{texts.scorm(version)}</button
-          >
-        {:else}<p class="soft">{texts.noScorm}</p>{/each}
-        <TaskOutcome task={packing} />
+    <ErrorBoundary>
+      {@const chosen = [...lessonHeads.filter(({ id }) => lessons.includes(id)), ...taskHeads.filter(({ id }) => tasks.includes(id))]}
+      <div class="lists">
+        <PickList
+          title={texts.lessons}
+          heads={lessonHeads}
+          groupOf={({ part }) => groups[part].title}
+          ids={lessons}
+          onPicked={(ids) => (lessons = ids)}
+        />
+        <PickList
+          title={texts.tasks}
+          heads={taskHeads}
+          groupOf={({ domain }) => learnTexts().end.domains[domain]}
+          ids={tasks}
+          onPicked={(ids) => (tasks = ids)}
+        />
       </div>
-    {/if}
-</ErrorBoundary>
+      <p role="status">
+        <b
+          >{texts.chosen(
+            lessons.length,
+            tasks.length,
+            chosen.reduce((sum, { minutes }) => sum + minutes, 0),
+          )}</b
+        >
+      </p>
+      {#if chosen.length > 0}
+        <CopyField label={texts.link} text={assignmentLink(location.href, { lessons, tasks })} />
+        <div class="controls">
+          {#each isSite ? (['1.2', '2004'] as const) : [] as version (version)}
+            <button
+              type="button"
+              class="verb"
+              onclick={() =>
+                packing.run(
+                  () => savePackage(version),
+                  () => texts.packing,
+                )}>{texts.scorm(version)}</button
+            >
+          {:else}<p class="soft">{texts.noScorm}</p>{/each}
+          <TaskOutcome task={packing} />
+        </div>
+      {/if}
+    </ErrorBoundary>
   {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
 </Dialog>
 

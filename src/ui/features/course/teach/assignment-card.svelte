@@ -61,34 +61,34 @@
 </script>
 
 {#await loading then found}
-<ErrorBoundary>
-  {@const rows = rowsOf(found)}
-  {@const left = rows.filter(({ isDone }) => !isDone)}
-  <section class="home-card" aria-labelledby="assignment" data-assignment>
-    <header>
-      <div>
-        <h2 id="assignment">{learnTexts().assignment.title}</h2>
-        <p class="soft">{texts.standing(rows.length - left.length, rows.length)} {found.tasks.length > 0 ? texts.taskRule : ''}</p>
-      </div>
-      {#if left[0]}
-        <button type="button" class="verb main home-verb" title={left[0].title} onclick={left[0].open}>
-          {texts.next} <span aria-hidden="true">→</span>
-        </button>
-      {/if}
-    </header>
-    {#if found.unknown.length > 0}<p class="lesson-note" role="alert">{texts.unknown(found.unknown.join(', '))}</p>{/if}
-    <ol>
-      {#each rows as { title, kind, status, isDone, open }, at (at)}
-        <li class="lesson-row">
-          <span class="lesson-mark" class:done={isDone} aria-hidden="true">{isDone ? '✓' : at + 1}</span>
-          <button type="button" class="link" onclick={open}>{title}</button>
-          <span class="soft">{kind} · {status}</span>
-        </li>
-      {/each}
-    </ol>
-    {#if !platformProgress()}<TeachLinks isForStudents />{/if}
-  </section>
-</ErrorBoundary>
+  <ErrorBoundary>
+    {@const rows = rowsOf(found)}
+    {@const left = rows.filter(({ isDone }) => !isDone)}
+    <section class="home-card" aria-labelledby="assignment" data-assignment>
+      <header>
+        <div>
+          <h2 id="assignment">{learnTexts().assignment.title}</h2>
+          <p class="soft">{texts.standing(rows.length - left.length, rows.length)} {found.tasks.length > 0 ? texts.taskRule : ''}</p>
+        </div>
+        {#if left[0]}
+          <button type="button" class="verb main home-verb" title={left[0].title} onclick={left[0].open}>
+            {texts.next} <span aria-hidden="true">→</span>
+          </button>
+        {/if}
+      </header>
+      {#if found.unknown.length > 0}<p class="lesson-note" role="alert">{texts.unknown(found.unknown.join(', '))}</p>{/if}
+      <ol>
+        {#each rows as { title, kind, status, isDone, open }, at (at)}
+          <li class="lesson-row">
+            <span class="lesson-mark" class:done={isDone} aria-hidden="true">{isDone ? '✓' : at + 1}</span>
+            <button type="button" class="link" onclick={open}>{title}</button>
+            <span class="soft">{kind} · {status}</span>
+          </li>
+        {/each}
+      </ol>
+      {#if !platformProgress()}<TeachLinks isForStudents />{/if}
+    </section>
+  </ErrorBoundary>
 {:catch error}
   <p class="lesson-note" role="alert">{reasonOf(error)}</p>
 {/await}

@@ -64,7 +64,11 @@
 {/each}
 <div class="controls">
   {#if id.startsWith(FROM_FILE)}
-    <FilePicker label="{texts.own.again}…" accept={OWN_FILE_TYPES} onChosen={([file]) => reading.run(async () => readAgain(await keepFile(file)))} />
+    <FilePicker
+      label="{texts.own.again}…"
+      accept={OWN_FILE_TYPES}
+      onChosen={([file]) => reading.run(async () => readAgain(await keepFile(file)))}
+    />
   {:else if isOwnLesson(id)}
     <button type="button" class="verb" onclick={() => reading.run(() => readAgain(id))}>{texts.own.again}</button>
   {/if}

@@ -36,18 +36,18 @@
     <button type="button" class="verb" onclick={() => dialog.close()}>{componentTexts().close}</button>
   </div>
   {#await reading then lesson}
-<ErrorBoundary>
-    <p class="soft">{kind} · {homeTexts().path.minutes(lesson.minutes)}{hasVariants ? ` · ${texts.seed} ${chosenSeed ?? 0}` : ''}</p>
-    <h2>{lesson.title}</h2>
-    <p>{lesson.question}</p>
-    {#if !isKey}<p class="ruled who"><span>{texts.name}</span><span>{texts.date}</span></p>{/if}
-    <LessonIntro {lesson} />
-    {#each lesson.steps as step, at (at)}<PaperStep {step} {at} {isKey} />{/each}
-    {#if lesson.yourTurn}<PaperStep step={lesson.yourTurn} at={lesson.steps.length} {isKey} isYourTurn />{/if}
-    <!-- The things to remember would answer the worksheet's questions. -->
-    <div class="recap"><LessonRecap lesson={isKey ? lesson : { ...lesson, remember: [], terms: [] }} /></div>
-    <p class="soft foot">{texts.blanks} {isOwnLesson(id) ? '' : homeTexts().path.made}</p>
-</ErrorBoundary>
+    <ErrorBoundary>
+      <p class="soft">{kind} · {homeTexts().path.minutes(lesson.minutes)}{hasVariants ? ` · ${texts.seed} ${chosenSeed ?? 0}` : ''}</p>
+      <h2>{lesson.title}</h2>
+      <p>{lesson.question}</p>
+      {#if !isKey}<p class="ruled who"><span>{texts.name}</span><span>{texts.date}</span></p>{/if}
+      <LessonIntro {lesson} />
+      {#each lesson.steps as step, at (at)}<PaperStep {step} {at} {isKey} />{/each}
+      {#if lesson.yourTurn}<PaperStep step={lesson.yourTurn} at={lesson.steps.length} {isKey} isYourTurn />{/if}
+      <!-- The things to remember would answer the worksheet's questions. -->
+      <div class="recap"><LessonRecap lesson={isKey ? lesson : { ...lesson, remember: [], terms: [] }} /></div>
+      <p class="soft foot">{texts.blanks} {isOwnLesson(id) ? '' : homeTexts().path.made}</p>
+    </ErrorBoundary>
   {:catch error}
     <p role="alert">{reasonOf(error)}</p>
   {/await}

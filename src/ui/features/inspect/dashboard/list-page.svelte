@@ -95,7 +95,13 @@
   {/if}
   {#if isMaking}
     {#await import('./create-object.svelte') then { default: CreateObject }}
-      <ErrorBoundary><CreateObject {resource} namespace={namespace || 'default'} onDone={() => ((isMaking = false), createButton?.focus())} /></ErrorBoundary>
+      <ErrorBoundary
+        ><CreateObject
+          {resource}
+          namespace={namespace || 'default'}
+          onDone={() => ((isMaking = false), createButton?.focus())}
+        /></ErrorBoundary
+      >
     {:catch error}<NotLoaded {error} />{/await}
   {:else if list.items.size > 0}
     <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => (menu = { row, button })} />

@@ -1,6 +1,13 @@
 /** How an object does, in a few words beside its name, and how far its rollout is. Pure. */
 import { objectTexts } from '../../../i18n/en/dashboard-objects.ts';
-import { conditionHolds, nodeStatusLabels, podStatusLabel, type Condition, type NodeObject, type PodObject } from '../../../model/objects.ts';
+import {
+  conditionHolds,
+  nodeStatusLabels,
+  podStatusLabel,
+  type Condition,
+  type NodeObject,
+  type PodObject,
+} from '../../../model/objects.ts';
 import type { AnyObject, ShownObject } from './context.ts';
 import { namespaceFlag } from './resources.ts';
 

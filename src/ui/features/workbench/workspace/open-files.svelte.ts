@@ -230,7 +230,14 @@ export class OpenFiles {
   #follow(lab: Lab): () => void {
     const subscriptions = [
       lab.on('change', () => this.refresh()),
-      lab.on('cluster', () => void ignoreFailure(Promise.resolve().then(() => lab.ready), "the page reports a failed boot").then(() => this.refresh())),
+      lab.on(
+        'cluster',
+        () =>
+          void ignoreFailure(
+            Promise.resolve().then(() => lab.ready),
+            'the page reports a failed boot',
+          ).then(() => this.refresh()),
+      ),
       lab.on('machine', ({ name, state }) => {
         if (name === 'workstation' && state === 'running' && this.tabs.some(({ readError }) => readError)) this.refresh();
         if (this.#views.lab.isRestoring || !['off', 'down', 'booting'].includes(state)) return;

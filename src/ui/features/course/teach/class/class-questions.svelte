@@ -28,20 +28,20 @@
 {#await finding}
   <p class="soft" role="status">{texts.reading}</p>
 {:then questions}
-<ErrorBoundary>
-  <p class="soft">{questions.length > 0 ? texts.questionsLead : texts.noneWrong}</p>
-  {#each questions as { key, source, ask, chose, wrong, answered } (key)}
-    <div class="lesson-row" data-question>
-      <b class="count">{texts.wrong(wrong, answered)}</b>
-      <div>
-        <p><Marked text={ask} /></p>
-        <p class="soft">
-          {source}{#if chose}&nbsp;· {texts.chose} <Marked text={chose} />{/if}
-        </p>
+  <ErrorBoundary>
+    <p class="soft">{questions.length > 0 ? texts.questionsLead : texts.noneWrong}</p>
+    {#each questions as { key, source, ask, chose, wrong, answered } (key)}
+      <div class="lesson-row" data-question>
+        <b class="count">{texts.wrong(wrong, answered)}</b>
+        <div>
+          <p><Marked text={ask} /></p>
+          <p class="soft">
+            {source}{#if chose}&nbsp;· {texts.chose} <Marked text={chose} />{/if}
+          </p>
+        </div>
       </div>
-    </div>
-  {/each}
-</ErrorBoundary>
+    {/each}
+  </ErrorBoundary>
 {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
 
 <style>

@@ -43,45 +43,45 @@
 
 <Dialog heading={texts.title} size="full" onClose={onclose} data-takes-files ondragover={onDrag} ondragleave={onDrag} ondrop={onDrag}>
   {#await loading then [lessons, tasks]}
-<ErrorBoundary>
-    {@const columns = columnsOf(students, lessons, tasks)}
-    <div class="controls drop" class:over={isDragging} class:empty={files.length === 0}>
-      <FilePicker label={texts.open} accept=".json,.txt,.zip" picks="files" onChosen={add} />
-      <p class="soft" role="status">{files.length === 0 ? texts.lead : texts.count(students.length)}</p>
-      {#if files.length > 0}
-        <button type="button" class="verb" onclick={() => ([files, refused] = [[], []])}>{texts.clear}</button>
-        <button
-          type="button"
-          class="verb main"
-          onclick={() => saveFile('class-results.csv', [csvOf(students, Object.values(columns).flat(), navigator.language)])}
-          >{texts.csv}</button
-        >
+    <ErrorBoundary>
+      {@const columns = columnsOf(students, lessons, tasks)}
+      <div class="controls drop" class:over={isDragging} class:empty={files.length === 0}>
+        <FilePicker label={texts.open} accept=".json,.txt,.zip" picks="files" onChosen={add} />
+        <p class="soft" role="status">{files.length === 0 ? texts.lead : texts.count(students.length)}</p>
+        {#if files.length > 0}
+          <button type="button" class="verb" onclick={() => ([files, refused] = [[], []])}>{texts.clear}</button>
+          <button
+            type="button"
+            class="verb main"
+            onclick={() => saveFile('class-results.csv', [csvOf(students, Object.values(columns).flat(), navigator.language)])}
+            >{texts.csv}</button
+          >
+        {/if}
+      </div>
+      {#if refused.length > 0}
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long list scrolls) -->
+        <div class="lesson-note list" role="alert" tabindex="0">
+          <b>{texts.refused(refused.length)}</b>
+          {#each refused as { file, problem }, at (at)}<p>{file}: {problem}</p>{/each}
+        </div>
       {/if}
-    </div>
-    {#if refused.length > 0}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long list scrolls) -->
-      <div class="lesson-note list" role="alert" tabindex="0">
-        <b>{texts.refused(refused.length)}</b>
-        {#each refused as { file, problem }, at (at)}<p>{file}: {problem}</p>{/each}
-      </div>
-    {/if}
-    {#if repeated.length > 0}
-      <label class="tick"><input type="checkbox" bind:checked={combinesNames} />{texts.combine(repeated.map(({ name }) => name))}</label>
-    {/if}
-    {#if files.length > 0}
-      <div class="controls">
-        {#each TABS as name (name)}
-          <button type="button" class="verb" aria-pressed={tab === name} onclick={() => (tab = name)}>{texts.tabs[name]}</button>
-        {/each}
-      </div>
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-      <section aria-label={texts.tabs[tab]} tabindex="0">
-        {#if tab === 'questions'}<ClassQuestions {students} />
-        {:else if columns[tab].length === 0}<p class="soft">{texts.nothing}</p>
-        {:else}{#key tab}<ClassTable {students} columns={columns[tab]} hasTotals={tab !== 'overview'} />{/key}{/if}
-      </section>
-    {/if}
-</ErrorBoundary>
+      {#if repeated.length > 0}
+        <label class="tick"><input type="checkbox" bind:checked={combinesNames} />{texts.combine(repeated.map(({ name }) => name))}</label>
+      {/if}
+      {#if files.length > 0}
+        <div class="controls">
+          {#each TABS as name (name)}
+            <button type="button" class="verb" aria-pressed={tab === name} onclick={() => (tab = name)}>{texts.tabs[name]}</button>
+          {/each}
+        </div>
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+        <section aria-label={texts.tabs[tab]} tabindex="0">
+          {#if tab === 'questions'}<ClassQuestions {students} />
+          {:else if columns[tab].length === 0}<p class="soft">{texts.nothing}</p>
+          {:else}{#key tab}<ClassTable {students} columns={columns[tab]} hasTotals={tab !== 'overview'} />{/key}{/if}
+        </section>
+      {/if}
+    </ErrorBoundary>
   {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
 </Dialog>
 

@@ -100,7 +100,11 @@
   {#if confirming}
     {@const question = confirming.question?.(shown)}
     {#if question?.replicas === undefined}
-      {#key confirming}<Confirm question={question?.text} action={actionTexts().confirm(confirming.title(), shown.name)} onAnswer={answer} />{/key}
+      {#key confirming}<Confirm
+          question={question?.text}
+          action={actionTexts().confirm(confirming.title(), shown.name)}
+          onAnswer={answer}
+        />{/key}
     {:else}
       <form
         onsubmit={(event) => {
@@ -108,7 +112,9 @@
           answer(true);
         }}
       >
-        <label>{question.text} <input class="verb" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label>
+        <label
+          >{question.text} <input class="verb" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label
+        >
         <button type="submit" class="verb main">{confirming.title()}</button>
         <button type="button" class="verb" onclick={closeQuestion}>{componentTexts().cancel}</button>
       </form>
