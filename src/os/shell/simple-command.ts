@@ -245,8 +245,9 @@ export async function runSimpleCommand(node: Command, shell: RunningShell): Prom
       return 0;
     });
   }
-  shell.state.lastArgument = rest.at(-1) ?? name;
-  return withAssignments(shell, assignments, () =>
+  const status = await withAssignments(shell, assignments, () =>
     withRedirections(node, name, shell, (redirected) => runNamed(name, rest, redirected, { functions: true })),
   );
+  shell.state.lastArgument = rest.at(-1) ?? name;
+  return status;
 }
