@@ -1,4 +1,5 @@
 /** A lazy view that can't be downloaded, or that throws. */
+import { SvelteMap } from 'svelte/reactivity';
 import { afterEach, expect, test, vi } from 'vitest';
 import { render } from 'vitest-browser-svelte';
 import { page, userEvent } from 'vitest/browser';
@@ -13,19 +14,19 @@ const alert = () => expect.element(page.getByRole('alert'));
 test('a view that throws shows the error with its details, and comes back on Retry, the second time too', async () => {
   const report = vi.spyOn(window, 'reportError').mockReturnValue();
   const write = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
-  const { rerender } = await render(Lazy, { props: { load, props: { names: ['web', 'web'] } } });
-  const show = (...names: string[]) => rerender({ props: { props: { names } } });
+  const names = new SvelteMap(['web', 'web'].entries());
+  await render(Lazy, { props: { load, props: { names } } });
   for (const round of [1, 2]) {
     await alert().toHaveTextContent(/has stopped .* each_key_duplicate/);
     expect(report).toHaveBeenCalledTimes(round);
     expect(await violations()).toEqual([]);
     await userEvent.type(page.getByRole('button', { name: 'Copy details' }), '{Enter}');
     expect(write.mock.lastCall?.[0]).toMatch(/each_key_duplicate[^]*Mozilla/);
-    await show('web', 'redis');
+    names.set(1, 'redis');
     await userEvent.keyboard('{Shift>}{Tab}{/Shift}{Enter}');
     await expect.element(page.getByText('redis')).toBeVisible();
     await alert().not.toBeInTheDocument();
-    if (round === 1) await show('web', 'web');
+    if (round === 1) names.set(1, 'web');
   }
 });
 

@@ -1,6 +1,6 @@
 <!-- This view throws if a name occurs twice. -->
 <script lang="ts">
-  const { names }: { names: string[] } = $props();
+  const { names }: { names: ReadonlyMap<number, string> } = $props();
 </script>
 
-{#each names as name (name)}<p>{name}</p>{/each}
+{#each names.values() as name (name)}<p>{name}</p>{/each}
