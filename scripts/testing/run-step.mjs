@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
-import { HEAP_FLAGS } from '../engine-flags.mjs';
+import { STARTUP_FLAGS } from '../engine-flags.mjs';
 import { root } from '../paths.mjs';
 import { NOTHING, resultOfReport } from './results.mjs';
 
@@ -82,7 +82,7 @@ export class StepRun {
    */
   #node(args) {
     const env = { ...process.env, NO_COLOR: '1', ...this.step.env };
-    const child = spawn(process.execPath, [...HEAP_FLAGS, ...args], { cwd: root, env });
+    const child = spawn(process.execPath, [...STARTUP_FLAGS, ...args], { cwd: root, env });
     // A cluster in a browser uses the CPU for as long as its test lasts, so browsers go first and simulations fill the gaps.
     const low = constants.priority.PRIORITY_BELOW_NORMAL;
     if (this.step.name === 'simulation' && child.pid && getPriority() < low) setPriority(child.pid, low);

@@ -29,7 +29,7 @@ export const END_TO_END = named('simulation', 'one-pod services workloads');
 
 /** The smoke run has the cheapest broad tests of each subsystem. A new file runs only in the full suite until it's listed here. */
 export const SMOKE = Object.values({
-  endToEnd: END_TO_END,
+  endToEnd: [...END_TO_END, ...named('simulation', 'edge-cases')],
   etcd: named('simulation', 'raft-cluster linearizability etcd-auth member-loss quorum-loss etcd-restore'),
   availability: named('simulation', 'high-availability-stacked high-availability-external load-balancer-loss kills broken-watches'),
   apiServer: [...named('real', 'sample'), ...named('conformance', 'http behaviours document')],

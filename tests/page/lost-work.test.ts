@@ -81,6 +81,13 @@ describe('the learner’s work', () => {
     expect(await asksBeforeClosing(open.page)).toBe(true);
   });
 
+  test('a draft in a background tab makes the browser ask before it closes the page', async () => {
+    await start(SMALL);
+    await draft('a.txt', 'mine');
+    await draft('b.txt', '');
+    expect(await asksBeforeClosing(open.page)).toBe(true);
+  });
+
   test('an older tab doesn’t erase a lesson that another tab has finished', async () => {
     const query = `?ephemeral&lesson=${STORE_LESSON}`;
     const saved = async (page: Page): Promise<unknown> => {

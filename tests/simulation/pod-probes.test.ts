@@ -25,6 +25,8 @@ const health = (command: string, probe: object = { exec: { command: ['cat', '/tm
   command: ['sh', '-c', command],
   ...liveness(probe),
 });
+/** It fails and passes in turn. */
+const flapping = { exec: { command: ['sh', '-c', 'rm /tmp/turn || ! touch /tmp/turn'] }, periodSeconds: 10 };
 const init = (name: string, command: string): object => ({ name, image: 'busybox:1.36', command: ['sh', '-c', command] });
 const phase = (wanted: string) => (pod: Seen) => void expect(pod.status.phase).toBe(wanted);
 const initialized = (pod: Seen): string =>
@@ -36,6 +38,16 @@ const WATCHED: readonly Watched[] = [
     name: 'Pod liveness probe, using local file, restart',
     container: health('echo ok > /tmp/health; sleep 10; rm /tmp/health; sleep 600'),
     holds: once,
+  },
+  {
+    name: 'only consecutive failures restart a container',
+    container: health('sleep 600', { ...flapping, failureThreshold: 2 }),
+    holds: never,
+  },
+  {
+    name: 'only consecutive successes make a container ready',
+    container: { command: ['sleep', '600'], readinessProbe: { ...flapping, successThreshold: 2 } },
+    holds: (pod) => expect(isReady(pod)).toBe(false),
   },
   {
     name: 'a container that takes its time to end is not probed meanwhile',

@@ -104,6 +104,15 @@ describe('a named snapshot', () => {
     expect([[...dataCentre.disks.keys()].filter((name) => name.startsWith('.')), (await store.load())?.snapshots]).toEqual([[], []]);
   });
 
+  test('keeps the others when it is taken or removed', async () => {
+    const store = memoryStore();
+    const { lab, dataCentre, snapshot } = await takenAndChanged(store);
+    const [second, third] = [await lab.snapshots.take('second'), await lab.snapshots.take('third')];
+    await lab.snapshots.remove(second.id);
+    lab.close();
+    expect(await (await open(store, dataCentre)).lab.snapshots.list()).toEqual([snapshot, third]);
+  });
+
   test('is refused whole where it cannot be stored', async () => {
     const store = memoryStore();
     const { lab, dataCentre } = await open(store);
