@@ -197,7 +197,7 @@ export class Clusters {
         if (this.parts.isClosed()) throw new Error('the lab was closed');
         await state.replace(after());
       } catch (cause) {
-        await Promise.allSettled([wipeDisks(options, after(), namesOf(snapshot.state.plan))]);
+        await ignoreFailure(wipeDisks(options, after(), namesOf(snapshot.state.plan)), 'the first error is thrown below');
         throw new LabError({ what: 'not-restored', reason: errorMessage(cause) }, { cause });
       }
       // This follows the commit at once, so no boot of the old cluster can continue with the new state.

@@ -33,7 +33,10 @@ export async function usePrepared(parts: ClusterParts, isCurrent: () => boolean)
       time.setWallClock(options.realWallMs());
       const { createdWallMs } = snapshot.state;
       const checkedWallMs = time.nowMs - createdWallMs < UNCHANGED_FOR_MS ? Math.ceil(time.nowMs) : createdWallMs;
-      await Promise.allSettled([state.save({ createdWallMs, certificates: freshCertificates(checkedWallMs), isUnprepared: undefined })]);
+      await ignoreFailure(
+        state.save({ createdWallMs, certificates: freshCertificates(checkedWallMs), isUnprepared: undefined }),
+        'the lab reports a failed save',
+      );
       return snapshot;
     }
   } catch (error) {

@@ -52,8 +52,8 @@ export class WorkerPool {
 
   /** Takes back a worker whose machine has ended. */
   retire(used: PooledWorker): void {
-    const reset = Promise.allSettled([withinDeadline(used.remote.reset(), `${used.name} resets`, RESET_WITHIN_MS)]);
-    this.#keep({ ...used, isUsable: reset.then(([{ status }]) => status === 'fulfilled') }, LINGER_MS.retired);
+    const reset = withinDeadline(used.remote.reset(), `${used.name} resets`, RESET_WITHIN_MS);
+    this.#keep({ ...used, isUsable: Promise.allSettled([reset]).then(([{ status }]) => status === 'fulfilled') }, LINGER_MS.retired);
   }
 
   /** Makes sure that a worker is waiting for each of these machines. If the page has no room, the machine's own boot reports that. */
