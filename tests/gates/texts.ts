@@ -77,11 +77,12 @@ function shownIn(node: Node): Shown[] {
   return below.flatMap(shownIn);
 }
 
-/** Phrases that a script holds, but for errors of the impossible. */
+/** Finds the phrases in a script, except in assertions and in the reasons for ignored failures, which only developers read. */
 function phrasesOf(file: SourceFile): string[] {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isTypeNode(node) || (ts.isNewExpression(node) && node.expression.getText(file.tree) === 'Error')) return;
+    if (ts.isCallExpression(node) && node.expression.getText(file.tree) === 'ignoreFailure') return visit(node.arguments[0]!);
     const isText = ts.isStringLiteralLike(node) || ts.isTemplateHead(node) || ts.isTemplateMiddle(node) || ts.isTemplateTail(node);
     if (isText && phrase.test(node.text) && !notRead.test(node.text)) found.push(`${at(file, node)}: "${node.text.trim()}"`);
     ts.forEachChild(node, visit);
