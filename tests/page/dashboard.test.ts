@@ -342,7 +342,7 @@ describe('the dashboard', () => {
     }
     await kubectl('wait --for=condition=Established crd --all');
     const ownerReferences = ['1', '2'].map((uid) => ({ apiVersion: 'c.example.com/v1', kind: 'Plan', name: 'daily', uid }));
-    const conditions = ['True', 'False'].map((status) => ({ type: 'Ready', status }));
+    const conditions = [{ type: 'Ready', status: 'True' }, null, { type: 'Ready', status: 'False' }];
     await apply({ apiVersion: 'a.example.com/v1', kind: 'Backup', metadata: { name: 'db', ownerReferences }, status: { conditions } });
     await open('#dashboard/backups.a.example.com/_/db');
     await expect.poll(() => region('Conditions').innerText()).toMatch(/Ready True\s+Ready False/);

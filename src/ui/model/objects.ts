@@ -121,6 +121,10 @@ export function podStatusLabel(pod: PodObject): string {
   return reason ?? pod.status?.reason ?? pod.status?.phase ?? 'Unknown';
 }
 
+/** A custom resource's status may hold anything, so this leaves out what isn't a condition. */
+export const conditionsIn = (list: unknown): readonly Condition[] =>
+  Array.isArray(list) ? list.filter((each) => typeof each?.type === 'string') : [];
+
 /** Whether a condition holds. */
 export function conditionHolds(conditions: readonly Condition[] | undefined, type: string): boolean {
   return conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;

@@ -1,6 +1,6 @@
 /** Explains what's wrong with an object other than a pod, from its conditions and events. Pure. */
 import { failureTexts } from '../../i18n/en/failures.ts';
-import type { Condition, EventObject } from '../objects.ts';
+import { conditionsIn, type Condition, type EventObject } from '../objects.ts';
 import { explainBy, latestEvent, referenceRules } from './messages.ts';
 
 const isAmiss = ({ type, status }: Condition): boolean =>
@@ -57,7 +57,7 @@ function explainEvents(events: readonly EventObject[], isPending: boolean): stri
 
 /** One explanation for each problem. `events` are the object's own, oldest first. */
 export function explainObject(status: Readonly<Record<string, unknown>> | undefined, events: readonly EventObject[]): string[] {
-  const conditions = Array.isArray(status?.conditions) ? (status.conditions as readonly Condition[]) : [];
+  const conditions = conditionsIn(status?.conditions);
   const explained = [...new Set(conditions.filter(isAmiss).flatMap(explainCondition))];
   return explained.length > 0 ? explained : explainEvents(events, status?.phase === 'Pending');
 }

@@ -1,16 +1,14 @@
 <!-- The conditions of an object, with why. -->
 <script lang="ts">
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
-  import type { Condition } from '../../../../model/objects.ts';
+  import { conditionsIn, type Condition } from '../../../../model/objects.ts';
   import type { ShownObject } from '../context.ts';
   import { getViews } from '../../../../state/context.ts';
   import { ageText } from '../../../../model/lab-clock.ts';
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
-  const conditions = $derived(
-    (shown.object.status?.conditions as readonly (Condition & { lastTransitionTime?: string })[] | undefined) ?? [],
-  );
+  const conditions: readonly (Condition & { lastTransitionTime?: string })[] = $derived(conditionsIn(shown.object.status?.conditions));
 </script>
 
 {#each conditions as { type, status, reason, message, lastTransitionTime }, at (at)}
