@@ -7,7 +7,7 @@
   import { activeGlossary, headingOf } from '../../inspect/glossary/glossary.ts';
   import { handbookTexts } from './pages.ts';
   import { TERMS, type TermId } from '../../inspect/glossary/terms.ts';
-  import { termTopic } from '../../../state/router/handbook-topics.ts';
+  import { termTopic } from '../../../state/router/topics.ts';
 
   const { page } = getViews();
   const entries = $derived(

@@ -5,7 +5,7 @@
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { handbookTexts } from './pages.ts';
-  import { queryOf, searchTopic } from '../../../state/router/handbook-topics.ts';
+  import { queryOf, searchTopic } from '../../../state/router/topics.ts';
 
   const { titles, current }: { titles: Readonly<Record<string, string>>; current: string } = $props();
   const { page } = getViews();

@@ -13,7 +13,7 @@
   import HandbookPage from './handbook-page.svelte';
   import { activePages, handbookTexts } from './pages.ts';
   import SearchResults from './search-results.svelte';
-  import { queryOf } from '../../../state/router/handbook-topics.ts';
+  import { queryOf } from '../../../state/router/topics.ts';
 
   const { lab, page } = getViews();
   const texts = $derived(handbookTexts());

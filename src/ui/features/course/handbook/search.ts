@@ -2,7 +2,7 @@
 import MiniSearch from 'minisearch';
 import { headingOf, type Glossary } from '../../inspect/glossary/glossary.ts';
 import { stringsOf, type Pages } from './pages.ts';
-import { termTopic } from '../../../state/router/handbook-topics.ts';
+import { termTopic } from '../../../state/router/topics.ts';
 
 const RESULTS_MAX = 20;
 const QUERY_LENGTH_MAX = 100;

@@ -1,7 +1,7 @@
 <!-- The cards for practice and reference: Practice, Review, and the handbook with its search. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import { searchTopic } from '../../../state/router/handbook-topics.ts';
+  import { searchTopic } from '../../../state/router/topics.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import PracticeCard from './practice-card.svelte';
   import ReviewCard from '../review/review-card.svelte';

@@ -8,7 +8,7 @@
   import DocsLink from './docs-link.svelte';
   import { activeGlossary, headingOf } from './glossary.ts';
   import { TERMS, type TermId } from './terms.ts';
-  import { termTopic } from '../../../state/router/handbook-topics.ts';
+  import { termTopic } from '../../../state/router/topics.ts';
 
   const WIDTH_MAX_PX = 360;
   const GAP_PX = 8;
