@@ -1,6 +1,6 @@
 /**
  * Makes ordinary mistakes in a lesson's steps. After each, the coach must speak or the step must still pass, and "Reset this step"
- * followed by the solution must pass.
+ * must restore the step. The solution must pass after a step's last reset, and in the long run after each.
  */
 import { stepAt, type Lesson, type LessonSession } from '#lessons';
 import { expect, it } from 'vitest';
@@ -56,6 +56,9 @@ const MISTAKES: Readonly<Record<string, (learner: Visit, lesson: Lesson, at: num
   },
 };
 
+/** The solution is played after each round. Every reset of a step restores the same snapshot, so the full suite needs only one. */
+const ROUNDS = process.env['EVERY_LESSON'] ? Object.keys(MISTAKES).map((mistake) => [mistake]) : [Object.keys(MISTAKES)];
+
 const hasPassed = ({ state }: LessonSession, at: number): boolean => state.step > at || state.yourTurn === 'passed';
 
 /** Plays the open step's solution until it has passed, or until `isOver`. */
@@ -87,8 +90,6 @@ async function recover(learner: Visit, lesson: Lesson, at: number, mistake: stri
   await settle(lab.lessons.resetStep(at + 1));
   const { state } = sessionOf(learner);
   expect([state.step, state.advice, state.isDisturbed], `${where}: after the reset`).toEqual([at, undefined, false]);
-  await solve(learner, `${where}: the solution after the reset`);
-  expect(hasPassed(sessionOf(learner), at), where).toBe(true);
 }
 
 async function play(lesson: Lesson): Promise<void> {
@@ -98,11 +99,13 @@ async function play(lesson: Lesson): Promise<void> {
     await settle(lab.lessons.open(lesson.id));
     for (let at = 0; at < allSteps(lesson).length; at++) {
       if (at === lesson.steps.length) await settle(lab.lessons.yourTurn());
-      for (const mistake of Object.keys(MISTAKES)) {
+      for (const mistakes of ROUNDS) {
         if (hasPassed(sessionOf(learner), at)) await settle(lab.lessons.resetStep(at + 1));
-        await recover(learner, lesson, at, mistake);
+        for (const mistake of mistakes) await recover(learner, lesson, at, mistake);
+        const where = `the solution of step ${at + 1} after resetting ${mistakes.join(', ')}`;
+        await solve(learner, where);
+        expect(hasPassed(sessionOf(learner), at), where).toBe(true);
       }
-      if (!hasPassed(sessionOf(learner), at)) await settle(sessionOf(learner).solve());
     }
   } finally {
     lab.close();

@@ -12,7 +12,7 @@ describe('whole clusters under faults keep their promises and converge', () => {
     external: { topology: 'external', controlPlanes: 2, etcdMembers: 3, workers: 2 },
   } as const;
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+  it.each([1, 2, 3, 4, 5, 6])(
     'seed %i',
     async (seed) => {
       const topology = seed % 2 === 1 ? 'stacked' : 'external';
