@@ -59,6 +59,8 @@ export default defineConfig({
     chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
       checks: BUNDLER_CHECKS,
+      // bits-ui has one entry for hundreds of components, and only those in use should be compiled.
+      experimental: { lazyBarrel: true },
       output: {
         entryFileNames: 'page/[name]-[hash].js',
         chunkFileNames: 'page/[name]-[hash].js',

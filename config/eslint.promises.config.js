@@ -6,6 +6,7 @@ import ts from 'typescript-eslint';
 
 const ownProjects = [
   'src/main.ts',
+  'src/start/**',
   'src/lab/browser/**',
   'src/lab/simulated/**',
   'src/lab/library/**',

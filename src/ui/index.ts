@@ -11,20 +11,24 @@ import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
 import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
 import { linesToRun, type LinesToRun } from './app/shell/lines-to-run.ts';
 import { nameMissingFiles } from './components/missing-files.ts';
-import { beginWithPanels } from './state/named-panels.ts';
 import { addressTexts } from './i18n/en/address.ts';
 import { labTexts } from './i18n/en/lab.ts';
 import { reasonOf } from './i18n/reason-of.ts';
 import { machineOfRole } from './model/machine-rows.ts';
 import type { PageParameters } from './state/parameters.ts';
 import { LabView } from './state/lab/lab-view.svelte.ts';
-import { PageView } from './state/page-view.svelte.ts';
 import { Messages } from './state/lab/messages.svelte.ts';
 import { RequestTrace } from './state/lab/request-trace.svelte.ts';
 import { Preferences } from './state/preferences/preferences.svelte.ts';
 import { Startup, type Elsewhere } from './state/startup.svelte.ts';
 import { StorageStatus, type LoadStoredClusters } from './state/storage-status.svelte.ts';
 import { Terminals } from './state/terminals/terminals.svelte.ts';
+import { Router } from './state/router/router.svelte.ts';
+import { AddressBar } from './state/router/address-bar.svelte.ts';
+import { Layout } from './state/layout.svelte.ts';
+import { Learning } from './state/learning.svelte.ts';
+import { Workbench } from './state/workbench.svelte.ts';
+import { Comparing } from './state/comparing.svelte.ts';
 export { platformProgress } from './state/course/platform-progress.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';
 export { FIRST_CLUSTER } from './model/first-cluster.ts';
@@ -37,7 +41,7 @@ export const ownText = async (id: string): Promise<string> => (await import('./f
 export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
 
 /** A page on screen. */
-interface MountedPage {
+export interface MountedPage {
   /** Resolves when the machines are to be switched on, as `start` in the address has it. */
   readonly started: Promise<void>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
@@ -63,7 +67,9 @@ interface MountedPage {
 /** Puts the page into `target` (emptied first), before there is a lab; what it shows then says so. */
 export function mountPage(target: HTMLElement, requested: PageParameters, openLab?: OpenAside, storedSpec?: StoredSpec): MountedPage {
   const lab = new LabView();
-  const page = new PageView();
+  const [layout, learning] = [new Layout(requested.embed, target.clientWidth), new Learning()];
+  const router = new Router(requested, layout, learning);
+  const addressBar = new AddressBar(router, PANELS);
   const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];
   const trace = new RequestTrace(lab.batched);
   const messages = new Messages(lab.batched, lab.everySecond);
@@ -76,17 +82,21 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
   };
   let isFresh = false;
   const { panels } = parameters;
-  beginWithPanels(page, parameters);
   const started = parameters.start === 'auto' ? Promise.resolve() : startup.waitForStart();
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
   messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
   messages.isCalm = () => lab.clock.status.rate === 1 && lab.faults.length === 0;
-  const ends = [nameMissingFiles()];
+  const ends = [nameMissingFiles(), addressBar.follow(parameters.embed)];
   submitByHandInFrame();
   target.replaceChildren();
   const views = {
     lab,
-    page,
+    router,
+    addressBar,
+    layout,
+    learning,
+    workbench: new Workbench(),
+    comparing: new Comparing(),
     preferences,
     startup,
     storage,
@@ -103,7 +113,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
     started,
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
-      const chosen = await chooseCluster({ lab, parameters }, storedSpec);
+      const chosen = await chooseCluster(views, storedSpec);
       isFresh = chosen.isFresh;
       startup.chooseCluster(chosen.name);
       return chosen.name;
@@ -111,18 +121,20 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
     attach(attached) {
       ends.push(
         storage.attach(attached),
-        attached.on('show', ({ view, url = '' }) => (view === 'browser' ? page.browse(url) : page.go(view))),
+        attached.on('show', ({ view, url = '' }) => (view === 'browser' ? router.browse(url) : router.go(view))),
         trace.attach(attached, () => machineOfRole(lab.machines.values(), 'load-balancer')?.name),
         messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
       );
       lab.attach(attached);
+      // Back can lead to a lesson before the course has loaded.
+      if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && location.reload()));
       // Only the site has a manifest, and a service worker beside it.
       if (document.querySelector('link[rel=manifest]'))
         ignoreFailure(attached.ready, 'the page reports a failed boot')
           .then(() => import('./app/shell/offline.ts'))
           .then(({ keepOffline }) => ends.push(keepOffline(views)))
           .catch((error: unknown) => storage.reportOfflineCopy({ problem: reasonOf(error) }));
-      if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, { lab, parameters }, storedSpec));
+      if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
       void applyWhenReady(attached, views, linesToRun(views, isFresh));
     },
     list: (stored) => storage.offerClusters(stored),
@@ -146,7 +158,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
 }
 
 /** Speed, pause and lines wait until the cluster of the first boot is ready: a boot that was paused would never end. */
-async function applyWhenReady(lab: Lab, { lab: view, page, terminals, parameters }: Views, lines: LinesToRun): Promise<void> {
+async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parameters }: Views, lines: LinesToRun): Promise<void> {
   const isReady = await lab.ready.then(
     () => true,
     () => false,
@@ -155,7 +167,7 @@ async function applyWhenReady(lab: Lab, { lab: view, page, terminals, parameters
   if (!isReady) return;
   // A lesson or task sets the pace until it is prepared.
   if (parameters.lesson !== undefined) await ignoreFailure(lab.lessons.state(), 'the lesson reports a failed setup');
-  if (parameters.task) await page.course?.practice.settled;
+  if (parameters.task) await learning.course?.practice.settled;
   try {
     if (parameters.paused) await lab.time.setRate(0);
     // Any other lab began at that speed, and may have been given another since.

@@ -63,7 +63,8 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'lab/library': ['lab', 'lab/browser', 'lab/simulated'],
   'lab/simulated': ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
   'lab/browser': ['lab', 'lab/fetch', 'lab/file', 'host/browser'],
-  main: ['lab', 'lessons', 'lab/browser', 'ui', 'lab/bridge', 'host/browser'],
+  main: ['start', 'ui'],
+  start: ['lab', 'lessons', 'lab/browser', 'ui', 'lab/bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts'],
 };
 
@@ -128,6 +129,8 @@ export const packages: readonly PackageRule[] = [
   },
   { name: 'comlink', modules: ['host/browser', 'workers'], why: 'calls between page and workers' },
   { name: 'idb', modules: ['host/browser'], why: 'IndexedDB with promises, for the disk of a machine' },
+  { name: 'bits-ui', modules: ['ui'], why: 'keyboard and focus in tabs and toggle groups' },
+  { name: '@lucide/svelte', modules: ['ui'], why: 'the icons' },
   { name: 'svelte', modules: ['ui'], why: 'the page' },
   { name: '@xterm/xterm', modules: ['ui'], why: 'the terminal, loaded after first paint' },
   { name: '@xterm/addon-unicode11', modules: ['ui'], why: 'emoji take two cells, as the shell expects' },

@@ -25,7 +25,7 @@ const changing = new Set([
 ]);
 /** A document speaks one language, whatever labs it holds. */
 const ofTheDocument = ['src/ui/i18n/active-language.svelte.ts'];
-const startsThings = ['src/main.ts', 'workers/'];
+const startsThings = ['src/main.ts', 'src/start/', 'workers/'];
 
 function typeText(declaration: ts.VariableDeclaration, file: SourceFile): string {
   const { type, initializer } = declaration;

@@ -3,14 +3,15 @@
   import '../components/styles/tokens.css';
   import '../components/styles/display-modes.css';
   import ErrorBoundary from '../components/error-boundary.svelte';
-  import { getViews, setViews, type Views } from '../state/context.ts';
+  import { setViews, type Views } from '../state/context.ts';
   import { followSearchKey } from '../features/inspect/dashboard/search-key.ts';
   import DropListener from '../features/workbench/files/drop-listener.svelte';
   import Lazy from '../components/lazy.svelte';
   import { followAppearance } from '../state/preferences/appearance.ts';
-  import { keepHistory } from '../state/router/page-history.svelte.ts';
   import { followPaneKeys } from './shell/pane-keys.ts';
   import WholePage from './shell/whole-page.svelte';
+  import { tabTitle } from './shell/tab-title.ts';
+  import { tick } from 'svelte';
 
   const loadStill = () => import('./embed/still.svelte');
   const loadEmbedded = () => import('./embed/embedded-page.svelte');
@@ -20,7 +21,16 @@
   // svelte-ignore state_referenced_locally (the views of a page never change)
   const { parameters, preferences, startup } = setViews(views);
 
-  keepHistory(getViews());
+  // The address bar writes first, so that the previous entry of the history keeps its title.
+  $effect(() => {
+    const title = tabTitle(views);
+    void tick().then(() => (document.title = title));
+  });
+  // The URL of a task's desk can outlive the task.
+  $effect(() => {
+    const { lab, router, learning, addressBar } = views;
+    if (router.stage === 'task' && lab.lab && !learning.task && !addressBar.isSwitching) router.adjust({ stage: 'practice' });
+  });
   $effect(() => followAppearance(preferences.theme, preferences.displayMode));
 </script>
 

@@ -5,12 +5,17 @@ import type { Language } from '../i18n/languages.ts';
 import type { PageParameters } from './parameters.ts';
 import type { LabView } from './lab/lab-view.svelte.ts';
 import type { Messages } from './lab/messages.svelte.ts';
-import type { PageView } from './page-view.svelte.ts';
 import type { RequestTrace } from './lab/request-trace.svelte.ts';
 import type { Preferences } from './preferences/preferences.svelte.ts';
 import type { Startup } from './startup.svelte.ts';
 import type { StorageStatus } from './storage-status.svelte.ts';
 import type { Terminals } from './terminals/terminals.svelte.ts';
+import type { Router } from './router/router.svelte.ts';
+import type { AddressBar } from './router/address-bar.svelte.ts';
+import type { Layout } from './layout.svelte.ts';
+import type { Learning } from './learning.svelte.ts';
+import type { Workbench } from './workbench.svelte.ts';
+import type { Comparing } from './comparing.svelte.ts';
 
 /** Makes a lab of each spec. With `from`, each one starts from that snapshot instead. */
 export type OpenAside = (specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']) => Promise<readonly Lab[]>;
@@ -22,10 +27,15 @@ export interface PanelEntry {
   readonly load: () => Promise<{ default: Component }>;
 }
 
-/** The views of one page. */
+/** These stores live as long as the page. */
 export interface Views {
   readonly lab: LabView;
-  readonly page: PageView;
+  readonly router: Router;
+  readonly addressBar: AddressBar;
+  readonly layout: Layout;
+  readonly learning: Learning;
+  readonly workbench: Workbench;
+  readonly comparing: Comparing;
   readonly preferences: Preferences;
   readonly startup: Startup;
   readonly storage: StorageStatus;

@@ -1,6 +1,6 @@
 /** Decides when the page must not say what's going on, because the learner is supposed to predict it or find it out. */
 import type { Lesson, SessionState } from '#lessons';
-import type { PageView } from './page-view.svelte.ts';
+import type { Learning } from './learning.svelte.ts';
 
 /** In this lesson, finding out what's wrong is the learner's job. */
 const DIAGNOSIS_LESSON = 'find-the-fault';
@@ -11,7 +11,7 @@ export function mustStayNeutral(lesson: Pick<Lesson, 'id' | 'steps'>, { phase, s
 }
 
 /** Whether the learner still has to name the fault, which the status line, the scenes and the time bar would show. The last step is the repair. */
-export function mustHideFault(page: Pick<PageView, 'lesson' | 'courseChanges'>): boolean {
-  void page.courseChanges;
-  return page.lesson?.lesson.id === DIAGNOSIS_LESSON && page.lesson.session.state.step < page.lesson.lesson.steps.length - 1;
+export function mustHideFault(learning: Learning): boolean {
+  const open = learning.watch(learning.lesson);
+  return open?.lesson.id === DIAGNOSIS_LESSON && open.session.state.step < open.lesson.steps.length - 1;
 }

@@ -7,7 +7,7 @@
   import { PathView } from '../../state/course/path-view.svelte.ts';
 
   const views = getViews();
-  setLesson(new LessonView(views, views.page.lesson!));
+  setLesson(new LessonView(views, views.learning.lesson!));
   const path = new PathView(views);
 </script>
 

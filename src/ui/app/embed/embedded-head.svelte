@@ -11,14 +11,14 @@
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
 
   const { hasPause }: { hasPause: boolean } = $props();
-  const { lab, page, parameters, startup } = getViews();
+  const { lab, router, layout, parameters, startup } = getViews();
   const isPaused = $derived(lab.clock.status.rate === 0);
   const tabs = $derived(
     parameters.panels.flatMap((name) => {
       const panel = PANELS.find((each) => each.name === BESIDE[name]);
-      const open = page.isPanelOpen && page.panel !== 'selected' ? page.panel : page.isEditorInFront ? '' : page.stage;
-      if (panel) return [{ name, title: inActiveLanguage(panel.title), isOpen: open === panel.name, go: () => page.open(panel.name) }];
-      return isView(name) ? [{ name, title: frameTexts().views[name], isOpen: open === name, go: () => page.go(name) }] : [];
+      const open = router.panel && router.panel !== 'selected' ? router.panel : layout.isEditorInFront ? '' : router.stage;
+      if (panel) return [{ name, title: inActiveLanguage(panel.title), isOpen: open === panel.name, go: () => router.open(panel.name) }];
+      return isView(name) ? [{ name, title: frameTexts().views[name], isOpen: open === name, go: () => router.go(name) }] : [];
     }),
   );
 </script>
@@ -33,7 +33,7 @@
   {/if}
   <WholeLabLink />
 </header>
-{#if !startup.elsewhere && (tabs.length > 1 || page.stage !== page.home)}
+{#if !startup.elsewhere && (tabs.length > 1 || router.stage !== router.home)}
   <nav aria-label={frameTexts().views.label}>
     {#each tabs as { name, title, isOpen, go } (name)}
       <button type="button" aria-current={isOpen ? 'page' : undefined} onclick={go}

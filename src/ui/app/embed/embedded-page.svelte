@@ -20,52 +20,51 @@
   import { mapHeightPx, reportHeight, WANTED_PX } from './heights.ts';
   import TaskBar from './task-bar.svelte';
 
-  const TWO_COLUMNS_PX = 720;
   const loadLesson = () => import('./compact-lesson.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, page, terminals, parameters, startup } = getViews();
+  const { lab, router, layout, learning, comparing, terminals, parameters, startup } = getViews();
   const { panels } = parameters;
-  const hasView = $derived(panels.some(isView) || page.isEditorInFront);
+  const hasView = $derived(panels.some(isView) || layout.isEditorInFront);
   const hasTerminal = panels.includes('terminal');
   const firstBeside = panels.map((name) => BESIDE[name]).find(Boolean);
   const hasWork = $derived(hasView || firstBeside !== undefined);
-  const session = $derived(page.session);
+  const session = $derived(learning.session);
   const isLearning = $derived(session !== undefined || ((parameters.task ?? parameters.lesson) !== undefined && !lab.lab));
   const hasLesson = $derived(isLearning && panels.includes('lesson'));
   /** Lessons ask to step and to change the speed. */
   const hasTime = $derived(panels.includes('timeline') || (isLearning && !parameters.isConfined));
   const isTerminalAlone = $derived(hasTerminal && !hasWork && !hasLesson);
   const px = $state({ workWidth: 0, top: 0, foot: 0 });
-  const isSideBySide = $derived(hasLesson && hasWork && !page.isOneColumn);
+  const isSideBySide = $derived(hasLesson && hasWork && !layout.isOneColumn);
   /** In one column, the lesson has a small scene of its own, and a view takes the lesson's place. */
-  const isLessonInFront = $derived(hasLesson && !isSideBySide && (page.isLessonShown || !session || !hasView));
+  const isLessonInFront = $derived(hasLesson && !isSideBySide && (layout.isLessonShown || !session || !hasView));
   const showsView = $derived(hasView && !isLessonInFront);
   /** A panel never covers the view. If they don't fit side by side, it goes below. */
   const isPanelBelow = $derived(px.workWidth < (hasLesson ? 900 : 700));
   const workPx = $derived.by(() => {
     if (!hasWork) return 0;
-    if (isLessonInFront) return page.isPanelOpen ? WANTED_PX.panelBelow : 0;
+    if (isLessonInFront) return router.panel ? WANTED_PX.panelBelow : 0;
     const mapPx =
-      hasView && page.current !== 'files' && page.stage === 'map' ? mapHeightPx(lab.spec ?? parameters.spec, px.workWidth) : WANTED_PX.view;
-    if (!page.isPanelOpen || !hasView) return mapPx;
+      hasView && router.current !== 'files' && router.stage === 'map'
+        ? mapHeightPx(lab.spec ?? parameters.spec, px.workWidth)
+        : WANTED_PX.view;
+    if (!router.panel || !hasView) return mapPx;
     return isPanelBelow ? mapPx + WANTED_PX.panelBelow : Math.max(mapPx, WANTED_PX.panel);
   });
 
-  page.twoColumnsPx = TWO_COLUMNS_PX;
   terminals.resize(BAR_PX, Infinity);
   if (panels[0] === 'terminal') terminals.show();
 
   // With no view behind it, a panel cannot be closed.
   $effect(() => {
-    if (!hasView && firstBeside && !page.isPanelOpen) page.open(firstBeside);
+    if (!hasView && firstBeside && !router.panel) router.adjust({ panel: firstBeside });
   });
   $effect(() => {
     const lessonPx = hasLesson ? WANTED_PX.lesson : 0;
     const middlePx = isLessonInFront ? workPx + lessonPx : Math.max(workPx, lessonPx);
-    const terminalPx = isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !page.compared ? (terminals.heightPx ?? 0) : 0;
-    if (Number.isFinite(page.widthPx) && page.widthPx > 0)
-      reportHeight(px.top + (startup.elsewhere ? WANTED_PX.elsewhere : middlePx + px.foot + terminalPx));
+    const terminalPx = isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !comparing.pair ? (terminals.heightPx ?? 0) : 0;
+    if (px.top > 0) reportHeight(px.top + (startup.elsewhere ? WANTED_PX.elsewhere : middlePx + px.foot + terminalPx));
   });
 </script>
 
@@ -75,14 +74,14 @@
   class:lesson-behind={hasLesson && !isSideBySide && !isLessonInFront}
   class:lesson-in-front={isLessonInFront}
   class:panel-below={isPanelBelow}
-  class:setting-up={page.task?.phase === 'preparing'}
+  class:setting-up={learning.task?.phase === 'preparing'}
   class:no-view={!hasView}
-  class:comparing={page.compared}
+  class:comparing={comparing.pair}
   class:terminal-alone={isTerminalAlone}
   class:terminal-shut={terminals.isHidden && !isTerminalAlone}
   style:--terminal="{terminals.heightPx}px"
   style:--work="{workPx}px"
-  bind:clientWidth={page.widthPx}
+  bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
 >
   <div bind:offsetHeight={px.top}><EmbeddedHead hasPause={!hasTime} /><Notices /></div>
   {#if startup.elsewhere}
@@ -93,29 +92,29 @@
       <div class="embedded-middle">
         {#if hasLesson}
           <div class="embedded-lesson">
-            {#if page.task}<Lazy load={loadTask} />{:else if session}{#key session}<Lazy load={loadLesson} />{/key}{/if}
+            {#if learning.task}<Lazy load={loadTask} />{:else if session}{#key session}<Lazy load={loadLesson} />{/key}{/if}
           </div>
         {/if}
         {#if hasWork}
           <div class="embedded-work" bind:clientWidth={px.workWidth}>
             {#if showsView}
               <div class="stage">
-                {#if page.isEditorInFront}
+                {#if layout.isEditorInFront}
                   <Lazy load={loadWorkspace} />
-                {:else if page.stage === 'map'}
+                {:else if router.stage === 'map'}
                   <PastSentence />
                   <ThenOrNow><SceneStage /></ThenOrNow>
                 {:else}
-                  {#key session}{#key page.stage}<Lazy load={LAZY_VIEWS[page.stage]} />{/key}{/key}
+                  {#key session}{#key router.stage}<Lazy load={LAZY_VIEWS[router.stage]} />{/key}{/key}
                 {/if}
               </div>
             {/if}
-            {#if page.isPanelOpen}<ThenOrNow><Panel /></ThenOrNow>{/if}
+            {#if router.panel}<ThenOrNow><Panel /></ThenOrNow>{/if}
           </div>
         {/if}
       </div>
       <div bind:offsetHeight={px.foot}>
-        {#if page.compared}{@render page.compared.foot()}{:else if hasTime}<ErrorBoundary><TimeBar /></ErrorBoundary>{/if}
+        {#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<ErrorBoundary><TimeBar /></ErrorBoundary>{/if}
         {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary
             >{/key}{/if}
       </div>

@@ -15,7 +15,7 @@ function oneOf<Choice extends string>(choices: readonly Choice[], asked: string)
 
 /** To be called within an effect. */
 export function framedPage(views: Views): FramedPage {
-  const { lab: view, page, preferences, startup } = views;
+  const { lab: view, learning, preferences, startup } = views;
   const waiting: (() => void)[] = [];
   const isDecided = (): boolean => view.phase !== 'starting' || startup.elsewhere !== undefined;
   $effect(() => {
@@ -50,6 +50,6 @@ export function framedPage(views: Views): FramedPage {
       if (!leadsSomewhere(target, views)) throw new Error(`there is no "${target.slice(0, 60)}" to show`);
       goTo(target, views);
     },
-    progress: () => progressOf(page.lesson),
+    progress: () => progressOf(learning.lesson),
   };
 }

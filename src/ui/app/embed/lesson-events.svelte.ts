@@ -14,7 +14,7 @@ export function progressOf(open: OpenLesson | undefined): Progress | undefined {
 }
 
 /** To be called within an effect. */
-export function emitLessonEvents(link: ParentLink, { lab, page }: Views): void {
+export function emitLessonEvents(link: ParentLink, { lab, learning }: Views): void {
   let emitted: { readonly session: OpenLesson['session']; readonly step: number } | undefined;
   function emitStep(open: OpenLesson): void {
     const { session } = open;
@@ -26,28 +26,28 @@ export function emitLessonEvents(link: ParentLink, { lab, page }: Views): void {
     const { lesson, step, score, done } = progress;
     link.emit('progress', progress);
     if (done) {
-      const seconds = Math.round((page.course?.progress.lessons.get(lesson)?.spentMs ?? 0) / 1_000);
+      const seconds = Math.round((learning.course?.progress.lessons.get(lesson)?.spentMs ?? 0) / 1_000);
       return link.emit('lessonCompleted', { lesson, score, seconds, hintsUsed: session.hintsOpened.size });
     }
     link.emit('stepChanged', { lesson, step });
     if (!isFirst && !document.hasFocus()) link.emit('needsFocus', { lesson, step });
   }
-  if (page.lesson) emitStep(page.lesson);
+  if (learning.lesson) emitStep(learning.lesson);
   $effect(() =>
     lab.lab?.on('lesson', (event) => {
       link.emit('lesson', event);
       if (event.check !== undefined) link.emit('check', { lesson: event.id, id: event.check, pass: true });
-      if (page.lesson) emitStep(page.lesson);
+      if (learning.lesson) emitStep(learning.lesson);
     }),
   );
 }
 
 /** To be called within an effect. An exam's grades stay in the exam. */
-export function emitTaskEvents(link: ParentLink, { page }: Views): void {
-  const grade = $derived(page.task?.isExam ? undefined : page.task?.grade);
+export function emitTaskEvents(link: ParentLink, { learning }: Views): void {
+  const grade = $derived(learning.task?.isExam ? undefined : learning.task?.grade);
   $effect(() => {
     if (!grade) return;
-    const { task, seed, hints, isRevealed } = untrack(() => page.task!);
+    const { task, seed, hints, isRevealed } = untrack(() => learning.task!);
     link.emit('taskGraded', { task: task.id, seed, points: grade.points, of: grade.of, hintsUsed: hints, sawSolution: isRevealed });
   });
 }

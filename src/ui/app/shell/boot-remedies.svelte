@@ -5,7 +5,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
 
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(frameTexts().notices);
   let isConfirming = $state(false);
   let isResetting = $state(false);
@@ -21,7 +21,7 @@
     isResetting = true;
     try {
       await lab.undo.run(texts.deleteIt, () => lab.lab?.reset());
-      page.deselect();
+      router.deselect();
     } catch (error) {
       lab.notify(() => frameTexts().notices.notStarted(reasonOf(error)), 'bad');
     } finally {

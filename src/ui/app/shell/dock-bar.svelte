@@ -14,12 +14,12 @@
     onToggle: () => void;
   }
   const { isDock, showsPanel, isShut, onTaller, onToggle }: Props = $props();
-  const { page, terminals, parameters } = getViews();
+  const { router, layout, workbench, terminals, parameters } = getViews();
   const texts = $derived(terminalTexts());
 
   function choose(id: number): void {
     terminals.shown = id;
-    if (showsPanel) page.isPanelOpen = undefined;
+    if (showsPanel) router.open(undefined);
     else if (isShut) onToggle();
   }
 </script>
@@ -38,8 +38,8 @@
     {#if isDock}<PanelTabs isDocked />{/if}
   </div>
   <div class="ways">
-    {#if page.editorTabs > 0 && !page.isEditorInFront && page.stage !== 'files' && page.stage !== 'task'}
-      <button type="button" onclick={() => page.showEditor()}>{texts.editor}</button>
+    {#if workbench.hasTabs && !layout.isEditorInFront && router.stage !== 'files' && router.stage !== 'task'}
+      <button type="button" onclick={() => layout.show({ editor: true, lesson: false, terminal: false })}>{texts.editor}</button>
     {/if}
     {#if !showsPanel}
       <button type="button" disabled={terminals.tabs.length >= TERMINALS_MAX} onclick={() => terminals.add()}>+ {texts.add}</button>
@@ -54,7 +54,7 @@
     {/if}
     <button type="button" class="height" onclick={onTaller}><span aria-hidden="true">▴</span> {texts.taller}</button>
     {#if showsPanel}
-      <button type="button" aria-label={frameTexts().panel.close} onclick={() => page.deselect()}>✕</button>
+      <button type="button" aria-label={frameTexts().panel.close} onclick={() => router.deselect()}>✕</button>
     {:else}
       <button type="button" class="height" onclick={onToggle}
         ><span aria-hidden="true">{isShut ? '▴' : '▾'}</span> {isShut ? (parameters.embed ? texts.open : texts.show) : texts.hide}</button

@@ -7,12 +7,10 @@ import type { Views } from '../../state/context.ts';
 import { addressTexts } from '../../i18n/en/address.ts';
 import { forgetChoice, keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
 
-type Context = Pick<Views, 'lab' | 'page' | 'parameters' | 'startup' | 'storage'>;
-
 /** Gives the commands that may run. Call it once the cluster is ready. */
 export type LinesToRun = () => readonly string[] | Promise<readonly string[]>;
 
-function embeddedLines({ lab, parameters: { run, cluster } }: Context, isNew: boolean): LinesToRun {
+function embeddedLines({ lab, parameters: { run, cluster } }: Views, isNew: boolean): LinesToRun {
   const lines = run.join('\n');
   const [waits, ran] = [`run-waits/${cluster}`, `run-done/${cluster}`];
   const isWaiting = keptChoice(waits, ['yes']) !== undefined;
@@ -28,45 +26,32 @@ function embeddedLines({ lab, parameters: { run, cluster } }: Context, isNew: bo
   };
 }
 
-function removeRunFromAddress(): void {
-  const address = new URL(location.href);
-  if (!address.searchParams.has('run')) return;
-  address.searchParams.delete('run');
-  history.replaceState(history.state, '', address);
-}
-
-/** Removes `run` from this history entry, and from the earlier ones of this page as the reader goes back to them. */
-function consumeLink(): void {
-  removeRunFromAddress();
-  addEventListener('popstate', removeRunFromAddress);
-}
-
-function linkedLines({ lab, startup, parameters: { run, cluster } }: Context, isNew: boolean): LinesToRun {
+function linkedLines({ lab, addressBar, startup, parameters: { run, cluster } }: Views, isNew: boolean): LinesToRun {
   if (isNew) {
     const waits = `link-waits/${cluster}`;
     keepChoice(waits, run.join('\n'));
     void ignoreFailure(lab.lab?.ready, 'the page reports a failed boot').then(() => forgetChoice(waits));
     return () => {
       forgetChoice(waits);
-      consumeLink();
+      addressBar.setQuery({ run: undefined });
       return run;
     };
   }
   const answered = startup.askToRun().then((isAllowed) => {
-    consumeLink();
+    addressBar.setQuery({ run: undefined });
     return isAllowed ? run : [];
   });
   return () => answered;
 }
 
 /** Call it when the cluster begins to boot. A cluster whose first boot was interrupted is still new to the address that created it. */
-export function linesToRun(context: Context, isNew: boolean): LinesToRun {
-  const { page, parameters, storage } = context;
+export function linesToRun(context: Views, isNew: boolean): LinesToRun {
+  const { learning, parameters, storage } = context;
   const { run, embed, cluster } = parameters;
   const isInterrupted = keptChoice(`link-waits/${cluster}`, [run.join('\n')]) !== undefined;
-  if (!storage.isInMemory || page.session) forgetChoice(`link-waits/${cluster}`);
+  if (!storage.isInMemory || learning.session) forgetChoice(`link-waits/${cluster}`);
   // If the lesson was closed during its boot, the reader's own cluster is in front.
-  if (page.session) return () => (page.session ? run : []);
+  if (learning.session) return () => (learning.session ? run : []);
   if (storage.isInMemory) return () => run;
   if (run.length > 0 && (embed || parent !== window)) return embeddedLines(context, isNew);
   // A page that takes its cluster back from another tab may have used its link already.

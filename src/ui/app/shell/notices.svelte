@@ -12,7 +12,7 @@
   const loadStorageFull = () => import('../../features/workbench/saved-clusters/storage-full.svelte');
   const loadRemedies = () => import('./boot-remedies.svelte');
 
-  const { lab, page, parameters, storage } = getViews();
+  const { lab, learning, parameters, storage } = getViews();
   const texts = $derived(frameTexts().notices);
   let isStorageKnown = $state(false);
   const isFileMissing = $derived(missingFileIn(lab.problem) !== undefined);
@@ -35,13 +35,13 @@
       <p>{texts.boots(waits[0] ?? '', Math.max(0, waits.length - 1))}</p>
     {/if}
   </div>
-  {#if storage.fullWhile && !page.session}<Lazy load={loadStorageFull} />{/if}
+  {#if storage.fullWhile && !learning.session}<Lazy load={loadStorageFull} />{/if}
   {#if isFileMissing}
     <div class="notice bad" role="alert"><p><FailureText text={texts.notReady(lab.problem)} /></p></div>
   {:else if lab.phase === 'failed'}
     <div class="notice bad" role="alert">
       <p><Marked text={texts.notReady(lab.problem)} /></p>
-      {#if lab.lab && !parameters.readonly && !page.session && !isCauseOutside}
+      {#if lab.lab && !parameters.readonly && !learning.session && !isCauseOutside}
         <Lazy load={loadRemedies} />
       {/if}
     </div>

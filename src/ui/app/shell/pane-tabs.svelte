@@ -5,9 +5,9 @@
   import { TERMINAL_ICON, viewsOf } from './view-links.ts';
   import ViewIcon from '../../components/view-icon.svelte';
 
-  const { page, parameters } = getViews();
+  const { router, layout, learning, parameters } = getViews();
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
-  const views = $derived(viewsOf(parameters, page.isExam));
+  const views = $derived(viewsOf(parameters, learning.isExam));
 </script>
 
 {#if views.length + (hasTerminal ? 1 : 0) > 1}
@@ -15,8 +15,8 @@
     {#each views as { stage, icon } (stage)}
       <button
         type="button"
-        aria-current={!page.isTerminalShown && page.current === stage ? 'page' : undefined}
-        onclick={() => page.choose(stage)}
+        aria-current={!layout.isTerminalShown && router.current === stage ? 'page' : undefined}
+        onclick={() => router.choose(stage)}
       >
         <ViewIcon path={icon} />
         {frameTexts().views[stage]}
@@ -26,8 +26,8 @@
       <button
         type="button"
         class="terminal-tab"
-        aria-current={page.isTerminalShown ? 'page' : undefined}
-        onclick={() => (page.isTerminalShown = true)}
+        aria-current={layout.isTerminalShown ? 'page' : undefined}
+        onclick={() => router.showTerminal()}
       >
         <ViewIcon path={TERMINAL_ICON} />
         {frameTexts().views.terminal}

@@ -8,16 +8,16 @@
   import { PANELS } from './panels.ts';
 
   const { isDocked = false }: { isDocked?: boolean } = $props();
-  const { lab, page } = getViews();
-  const open = $derived(isDocked && !page.isPanelOpen ? undefined : page.panel);
+  const { lab, router, learning } = getViews();
+  const open = $derived(router.panel);
   /** The dock is short of room, and the page's header opens the Cluster panel too. */
-  const panels = $derived(PANELS.filter(({ name }) => page.reaches(name) && !(isDocked && name === 'cluster' && open !== name)));
+  const panels = $derived(PANELS.filter(({ name }) => router.reaches(name) && !(isDocked && name === 'cluster' && open !== name)));
   const faults = $derived(groupFaults([...lab.machines.keys()], lab.faults).length + faultsOf(lab.machines.values(), lab.pods.all).length);
 </script>
 
 {#each panels as { name, title } (name)}
-  <button type="button" data-panel={name} aria-pressed={open === name} onclick={() => page.open(name)}
-    >{inActiveLanguage(title)}{#if name === 'faults' && faults > 0 && !mustHideFault(page)}&nbsp;<span class="count">{faults}</span
+  <button type="button" data-panel={name} aria-pressed={open === name} onclick={() => router.open(name)}
+    >{inActiveLanguage(title)}{#if name === 'faults' && faults > 0 && !mustHideFault(learning)}&nbsp;<span class="count">{faults}</span
       >{/if}</button
   >
 {/each}

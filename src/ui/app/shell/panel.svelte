@@ -9,20 +9,20 @@
   import PanelTabs from './panel-tabs.svelte';
 
   const { isDocked = false }: { isDocked?: boolean } = $props();
-  const { page, parameters } = getViews();
+  const { router, learning, parameters } = getViews();
   const words = $derived(frameTexts().panel);
-  const shown = $derived(PANELS.find(({ name }) => name === page.panel));
+  const shown = $derived(PANELS.find(({ name }) => name === router.panel));
   /** What had the focus when the panel last changed. */
   let opener: Element | null = null;
 
   $effect(() => {
-    void [page.panel, page.selection, page.isPanelOpen];
+    void [router.panel, router.selection];
     if (!document.activeElement?.closest('aside')) opener = document.activeElement;
   });
 
   function closeOnEscape({ key, target }: KeyboardEvent): void {
     if (key !== 'Escape' || !(target instanceof Element) || !target.closest('aside, [data-panel]')) return;
-    page.deselect();
+    router.deselect();
     if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
   }
 </script>
@@ -33,13 +33,13 @@
   {#if !isDocked}
     <div class="tabs" role="group" aria-label={words.tabs}>
       <PanelTabs />
-      <button type="button" class="shut" aria-label={words.close} onclick={() => page.shut()}>×</button>
+      <button type="button" class="shut" aria-label={words.close} onclick={() => router.open(undefined)}>×</button>
     </div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the dock is low, and what scrolls must be reachable by keyboard) -->
   <div class="body" tabindex={isDocked ? 0 : undefined} data-pane-focus={isDocked ? '' : undefined}>
     {#if parameters.readonly}<p class="soft">{words.readOnly}</p>{/if}
-    {#if mustHideFault(page) && page.panel !== 'browser'}<p class="soft">{mapTexts().panelHidden}</p>
+    {#if mustHideFault(learning) && router.panel !== 'browser'}<p class="soft">{mapTexts().panelHidden}</p>
     {:else if shown}<Lazy load={shown.load} />{/if}
   </div>
 </aside>

@@ -5,12 +5,12 @@
   import { HELP, viewsOf, type ViewLink } from './view-links.ts';
   import ViewIcon from '../../components/view-icon.svelte';
 
-  const { page, parameters } = getViews();
-  const views = $derived(viewsOf(parameters, page.isExam));
+  const { router, learning, parameters } = getViews();
+  const views = $derived(viewsOf(parameters, learning.isExam));
 </script>
 
 {#snippet link({ stage, icon }: ViewLink)}
-  <button type="button" aria-current={page.current === stage ? 'page' : undefined} onclick={() => page.choose(stage)}>
+  <button type="button" aria-current={router.current === stage ? 'page' : undefined} onclick={() => router.choose(stage)}>
     <ViewIcon path={icon} />
     {frameTexts().views[stage]}
   </button>

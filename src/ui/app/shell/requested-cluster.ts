@@ -35,15 +35,9 @@ function* namesFor(cluster: string, { topology, controlPlanes, workers }: Shape)
 /** The host of a frame gives it the same address again, so the shape that the reader made of it is remembered here. */
 const reshapedKey = (cluster: string, requested: Shape): string => `reshaped/${cluster}/${JSON.stringify(requested)}`;
 
-function writeAddress(change: (address: URL) => void): void {
-  const address = new URL(location.href);
-  change(address);
-  history.replaceState(history.state, '', address);
-}
-
 /** The first name whose cluster is as asked, or that is free. Says so where that is not the name in the address. */
 export async function chooseCluster(
-  { lab, parameters }: Pick<Views, 'lab' | 'parameters'>,
+  { lab, parameters, addressBar }: Views,
   storedSpec: StoredSpec,
 ): Promise<{ name: string; isFresh: boolean }> {
   const { cluster, spec, embed } = parameters;
@@ -54,7 +48,7 @@ export async function chooseCluster(
     const stored = read.value;
     if (stored && differences(spec, stored).length > 0 && !keptChoice(reshapedKey(name, spec), [JSON.stringify(stored)])) continue;
     if (name !== cluster) {
-      writeAddress(({ searchParams }) => searchParams.set('cluster', name));
+      addressBar.setQuery({ cluster: name });
       if (!embed || !stored) lab.notify(() => addressTexts().otherShape(cluster, name));
     }
     return { name, isFresh: !stored };
@@ -62,17 +56,17 @@ export async function chooseCluster(
   throw new Error(addressTexts().noName(cluster));
 }
 
-async function noteShape({ cluster, spec, embed }: Views['parameters'], storedSpec: StoredSpec): Promise<void> {
+async function noteShape({ parameters: { cluster, spec, embed }, addressBar }: Views, storedSpec: StoredSpec): Promise<void> {
   const stored = await storedSpec(cluster);
   if (!stored) return;
   if ((embed || parent !== window) && differences(spec, stored).length > 0) keepChoice(reshapedKey(cluster, spec), JSON.stringify(stored));
   const changed = differences(readParameters(location.search).spec, stored).map((name) => [name, stored[name]] as const);
-  if (changed.length > 0) writeAddress((address) => (address.search = specAddress(address.search, Object.fromEntries(changed))));
+  if (changed.length > 0) addressBar.replaceQuery(specAddress(location.search, Object.fromEntries(changed)));
 }
 
 /** After a reset or a load the address goes on meaning this cluster, whatever its shape. What is stored counts: the event may be a lesson's. Gives what ends it. */
-export function followShape(followed: Lab, { lab, parameters }: Pick<Views, 'lab' | 'parameters'>, storedSpec: StoredSpec): () => void {
+export function followShape(followed: Lab, views: Views, storedSpec: StoredSpec): () => void {
   return followed.on('cluster', () => {
-    noteShape(parameters, storedSpec).catch((error: unknown) => lab.notify(reasonOf(error), 'bad'));
+    noteShape(views, storedSpec).catch((error: unknown) => views.lab.notify(reasonOf(error), 'bad'));
   });
 }

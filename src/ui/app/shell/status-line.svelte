@@ -9,10 +9,10 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import RestartButton from '../../features/cluster/faults/restart-button.svelte';
 
-  const { lab, page, parameters, startup, storage } = getViews();
+  const { lab, learning, comparing, parameters, startup, storage } = getViews();
   const texts = $derived(frameTexts().head);
   const status = $derived(
-    page.compared?.status() ??
+    comparing.pair?.status() ??
       clusterStatus({
         isFileMissing: missingFileIn(lab.problem) !== undefined,
         phase: lab.phase,
@@ -29,13 +29,13 @@
 <p class="status" role="status">
   {#if startup.elsewhere}
     <b>{texts.elsewhere}</b>
-  {:else if !mustHideFault(page)}
+  {:else if !mustHideFault(learning)}
     <span class="light {status.light}" aria-hidden="true"></span><b
       >{lab.isPast ? timeTexts().at(clockText(lab.nowMs)) : ''}{status.label}</b
     >{#each [...status.more, ...(parameters.readonly ? [texts.readonly] : [])] as part (part)}{` · ${part}`}{/each}
   {/if}
 </p>
-<RestartButton views={page.compared?.views()} />
+<RestartButton views={comparing.pair?.views()} />
 
 <style>
   .status {

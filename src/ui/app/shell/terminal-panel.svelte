@@ -11,7 +11,7 @@
   import Shell from '../../features/workbench/terminal/shell.svelte';
 
   const { isDock = false }: { isDock?: boolean } = $props();
-  const { lab, page, terminals, parameters } = getViews();
+  const { lab, router, learning, terminals, parameters } = getViews();
   const isPaused = $derived(lab.clock.status.rate === 0);
   let panel = $state<HTMLElement>();
   let heightPx = $state(0);
@@ -19,14 +19,14 @@
   const texts = $derived(terminalTexts());
   /** By its true height: under some views it begins as a bar. */
   const isShut = $derived(heightPx > 0 && heightPx <= BAR_PX);
-  const showsPanel = $derived(isDock && page.isPanelOpen === true);
+  const showsPanel = $derived(isDock && router.panel !== undefined);
 
   $effect(() => {
-    if (terminals.showings > 0 && untrack(() => showsPanel)) page.isPanelOpen = undefined;
+    if (terminals.showings > 0 && untrack(() => showsPanel)) router.adjust({ panel: undefined });
   });
 
   function unfold(): void {
-    if (isShut) terminals.unfold(page.stage === 'map' && !parameters.embed && !page.session);
+    if (isShut) terminals.unfold(router.stage === 'map' && !parameters.embed && !learning.session);
   }
   const onTaller = (): void => terminals.step(3, heightPx, pagePx());
   const onToggle = (): void => (isShut ? unfold() : terminals.resize(BAR_PX, pagePx()));

@@ -8,24 +8,24 @@
 
   const loadExamBar = () => import('./exam-bar.svelte');
 
-  const { page, parameters, startup } = getViews();
+  const { router, learning, parameters, startup } = getViews();
   const texts = $derived(frameTexts().head);
 </script>
 
 <header data-pane>
   <div class="brand">Taber<span>netes</span></div>
-  {#if page.isExam}<Lazy load={loadExamBar} />{:else}
-    <button type="button" class="verb cluster" disabled={startup.elsewhere !== undefined} onclick={() => page.open('cluster')}>
+  {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
+    <button type="button" class="verb cluster" disabled={startup.elsewhere !== undefined} onclick={() => router.open('cluster')}>
       <span class="word">{texts.cluster}</span>
-      {page.lesson ? texts.ofLesson(page.lesson.lesson.title) : page.task ? texts.ofTask : parameters.cluster}
+      {learning.lesson ? texts.ofLesson(learning.lesson.lesson.title) : learning.task ? texts.ofTask : parameters.cluster}
     </button>
 
     <StatusLine />
     {#if !startup.elsewhere}
-      <button type="button" class="link simulated" onclick={() => page.go('help')}>{texts.simulated}</button>
+      <button type="button" class="link simulated" onclick={() => router.go('help')}>{texts.simulated}</button>
     {/if}
 
-    <button type="button" class="verb help" aria-label={frameTexts().views.help} title={texts.simulated} onclick={() => page.go('help')}
+    <button type="button" class="verb help" aria-label={frameTexts().views.help} title={texts.simulated} onclick={() => router.go('help')}
       >?</button
     >
     <AppearanceMenu />

@@ -1,7 +1,7 @@
 /** The views of the page, for the rail and for the tabs of a phone: name, icon, and which panels of the address bring them. */
 import type { PageParameters } from '../../state/parameters.ts';
 import type { frameTexts } from '../../i18n/en/frame.ts';
-import type { Stage } from '../../state/page-view.svelte.ts';
+import type { Stage } from '../../state/router/route.ts';
 
 /** A view one can go to. */
 export interface ViewLink {

@@ -25,20 +25,22 @@
   const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, page, terminals, parameters, startup, storage } = getViews();
-  const hasLab = $derived(parameters.panels.some(isView) || page.isEditorInFront || page.stage === 'task');
+  const { lab, router, layout, learning, comparing, terminals, parameters, startup, storage } = getViews();
+  const hasLab = $derived(parameters.panels.some(isView) || layout.isEditorInFront || router.stage === 'task');
   const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
   /** Each has a cluster of its own, so views begin anew with it. */
-  const session = $derived(page.session);
+  const session = $derived(learning.session);
   const hasLesson = $derived(session !== undefined && parameters.panels.includes('lesson'));
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
-  const isLearning = $derived(hasLesson && !page.isOnList);
-  /** The panels are in the dock when their column would cover or squeeze the scene. A phone has no dock. */
+  const isLearning = $derived(hasLesson && !router.isOnList);
+  /** The panels are in the dock when their column is closed, or would squeeze the scene. A phone has no dock. */
   const isDocked = $derived(
-    page.widthPx >= 600 && !page.isExam && !page.compared && (isLearning || (hasStage && page.stage === 'map' && page.widthPx < 1100)),
+    !layout.isPhone &&
+      !learning.isExam &&
+      !comparing.pair &&
+      (isLearning || (hasStage && router.stage === 'map' && !(layout.hasRoomForPanel && router.panel))),
   );
-  const isLessonInFront = $derived(isLearning && page.isOneColumn && (page.isLessonShown || !hasLab));
-  $effect(() => void (page.hasDock = isDocked && hasTerminal));
+  const isLessonInFront = $derived(isLearning && layout.isOneColumn && (layout.isLessonShown || !hasLab));
 
   /** What is stored nowhere would be lost. A learning platform has the progress. */
   function confirmLeaving(event: BeforeUnloadEvent): void {
@@ -50,41 +52,40 @@
 
 <div
   class="page"
-  class:whole={page.stage !== 'map' || page.isEditorInFront}
-  class:on-path={!page.isEditorInFront && (page.isOnList || (page.stage === 'handbook' && !hasLesson))}
-  class:editing={page.isEditorInFront}
-  class:in-exam={page.isExam}
+  class:whole={router.stage !== 'map' || layout.isEditorInFront}
+  class:on-path={!layout.isEditorInFront && (router.isOnList || (router.stage === 'handbook' && !hasLesson))}
+  class:editing={layout.isEditorInFront}
+  class:in-exam={learning.isExam}
   class:learning={isLearning}
-  class:setting-up={page.task?.phase === 'preparing'}
+  class:setting-up={learning.task?.phase === 'preparing'}
   class:docked={isDocked}
-  class:lesson-shown={page.isLessonShown}
-  class:lesson-alone={!hasLab && page.stage === 'map'}
+  class:lesson-shown={layout.isLessonShown}
+  class:lesson-alone={!hasLab && router.stage === 'map'}
   class:no-stage={!hasStage}
   class:no-terminal={!hasTerminal}
-  class:panel-open={page.isPanelOpen === true}
-  class:explains={page.panel === 'selected'}
-  class:panel-shut={page.isPanelOpen === false}
-  class:terminal-shown={page.isTerminalShown || !hasStage}
-  bind:clientWidth={page.widthPx}
+  class:panel-open={router.panel}
+  class:explains={router.panel === 'selected'}
+  class:terminal-shown={layout.isTerminalShown || !hasStage}
+  bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
 >
   <ThenOrNow><TopBar /></ThenOrNow>
-  {#if startup.elsewhere && page.stage !== 'handbook'}
+  {#if startup.elsewhere && router.stage !== 'handbook'}
     <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
   {:else}
     <Rail />
     <main>
       <h1 class="visually-hidden">{frameTexts().title}</h1>
-      {#if hasLesson && page.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy
+      {#if hasLesson && learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy
             load={loadLesson}
             failedClass="lesson-pane"
           />{/key}{/if}
       <div class="stage">
         <Notices />
-        {#if page.isEditorInFront}
+        {#if layout.isEditorInFront}
           <Lazy load={loadWorkspace} />
-        {:else if page.stage !== 'map'}
-          {#key session}{#key page.stage}<Lazy load={LAZY_VIEWS[page.stage]} />{/key}{/key}
+        {:else if router.stage !== 'map'}
+          {#key session}{#key router.stage}<Lazy load={LAZY_VIEWS[router.stage]} />{/key}{/key}
         {:else if hasLab && !isLessonInFront}
           <PastSentence />
           <ThenOrNow
@@ -93,9 +94,10 @@
           >
         {/if}
       </div>
-      {#if page.compared}{@render page.compared.foot()}{:else if !page.isExam}<ErrorBoundary class="time"><TimeBar /></ErrorBoundary>{/if}
+      {#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<ErrorBoundary class="time"><TimeBar /></ErrorBoundary
+        >{/if}
       {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
-      {#if !page.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
+      {#if !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
     <PaneTabs />
   {/if}

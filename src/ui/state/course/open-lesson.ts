@@ -5,11 +5,11 @@ import { reasonOf } from '../../i18n/reason-of.ts';
 
 /** Without a step it goes on where the learner was. What goes wrong is said in the page. */
 export async function openLesson(views: Views, id: string, step?: number): Promise<void> {
-  const { lab, page } = views;
-  const hasFailed = (): boolean => page.lesson?.lesson.id === id && page.lesson.session.state.phase === 'failed';
-  if (page.lesson?.lesson.id === id && step === undefined && !hasFailed()) return page.showLesson();
+  const { lab, router, learning } = views;
+  const hasFailed = (): boolean => learning.lesson?.lesson.id === id && learning.lesson.session.state.phase === 'failed';
+  if (learning.lesson?.lesson.id === id && step === undefined && !hasFailed()) return router.showLesson();
   try {
-    if (page.task && !(await (await import('./leave-task.ts')).mayLeaveTask(views))) return;
+    if (learning.task && !(await (await import('./leave-task.ts')).mayLeaveTask(views))) return;
     await lab.lab?.lessons.open(id, step);
   } catch (error) {
     // A lesson that is on screen tells of its failure itself.

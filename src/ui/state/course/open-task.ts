@@ -7,14 +7,15 @@ import { mayLeaveTask } from './leave-task.ts';
 
 /** Always starts on a fresh cluster, and without a seed with the next variant. The page says what goes wrong. */
 export async function openTask(views: Views, id: string, seed?: number): Promise<void> {
-  const { lab, page } = views;
+  const { lab, learning } = views;
   if (!(await mayLeaveTask(views))) return;
-  const before = page.session;
+  const before = learning.session;
   try {
     await lab.lab?.practice.open(id, seed);
   } catch (error) {
     if (error instanceof TaskLeft) return;
     // A task that is on screen reports its own failure.
-    if (page.session === before || page.task?.phase !== 'failed') lab.notify(() => practiceTexts().task.notOpened(reasonOf(error)), 'bad');
+    if (learning.session === before || learning.task?.phase !== 'failed')
+      lab.notify(() => practiceTexts().task.notOpened(reasonOf(error)), 'bad');
   }
 }

@@ -34,11 +34,11 @@ export class PathView {
   }
 
   async #load(language: string): Promise<void> {
-    const { lab, page } = this.#views;
+    const { lab, learning } = this.#views;
     try {
       // Asking the lab brings the course, and the progress with it.
-      if (!page.course) return void (await lab.lab?.lessons.list());
-      const heads = await page.course.heads(language);
+      if (!learning.course) return void (await lab.lab?.lessons.list());
+      const heads = await learning.course.heads(language);
       if (language === activeLanguage()) this.heads = heads;
     } catch (error) {
       this.failure = error;
@@ -46,19 +46,19 @@ export class PathView {
   }
 
   get #progress() {
-    void this.#views.page.courseChanges;
-    return this.#views.page.course?.progress;
+    const { learning } = this.#views;
+    return learning.watch(learning.course)?.progress;
   }
 
   /** Why progress is not stored; empty while it is. */
   get problem(): string {
-    return this.#progress?.problem || (this.#views.page.course?.quizzes.problem ?? '');
+    return this.#progress?.problem || (this.#views.learning.course?.quizzes.problem ?? '');
   }
 
   /** By part. */
   get quizzes(): ReadonlyMap<string, QuizResult> {
-    void this.#views.page.courseChanges;
-    return this.#views.page.course?.quizzes.all ?? NO_QUIZZES;
+    const { learning } = this.#views;
+    return learning.watch(learning.course)?.quizzes.all ?? NO_QUIZZES;
   }
 
   /** Of the lessons that were begun. */

@@ -13,13 +13,13 @@ export class TaskList {
   constructor(views: Views) {
     this.#views = views;
     $effect(() => {
-      if (views.page.course) void this.#load(activeLanguage());
+      if (views.learning.course) void this.#load(activeLanguage());
     });
   }
 
   async #load(language: string): Promise<void> {
     try {
-      const heads = await this.#views.page.course!.practice.heads();
+      const heads = await this.#views.learning.course!.practice.heads();
       if (language === activeLanguage()) [this.heads, this.failure] = [heads, undefined];
     } catch (error) {
       this.failure = error;
@@ -27,8 +27,8 @@ export class TaskList {
   }
 
   get #results() {
-    void this.#views.page.courseChanges;
-    return this.#views.page.course?.practice.results;
+    const { learning } = this.#views;
+    return learning.watch(learning.course)?.practice.results;
   }
 
   /** Why results aren't saved. It's empty while they are. */

@@ -1,93 +1,77 @@
-/** What the reader looks at as the part of the address behind `#`, and back: so that Back goes through views first, and a link leads to one. Pure. */
-import { STAGES, type DashboardRoute, type Panel, type Selection, type Stage } from '../page-view.svelte.ts';
+/** These types say what the page shows. `hash.ts` turns them into a URL and back. */
 
-/** What an address names. */
+/** A thing that the panel explains. */
+export type Selection =
+  | { readonly kind: 'machine'; readonly machine: string }
+  | { readonly kind: 'component'; readonly machine: string; readonly component: string }
+  | { readonly kind: 'link'; readonly machine: string; readonly other: string }
+  | { readonly kind: 'container'; readonly machine: string; readonly pod: string; readonly container: string }
+  | { readonly kind: 'pod'; readonly key: string };
+
+/** What the dashboard shows: a kind of one namespace or of all (''), or one object by its name. */
+export interface DashboardRoute {
+  readonly plural: string;
+  readonly namespace: string;
+  /** '': the list. */
+  readonly name: string;
+}
+
+/** What fills the stage. `task` is the editor and the terminal beside an open task. */
+export const STAGES = ['learn', 'practice', 'task', 'map', 'dashboard', 'etcd', 'files', 'compare', 'help', 'handbook'] as const;
+export type Stage = (typeof STAGES)[number];
+
+/** What the map's stage draws. A scene chooses for itself whatever isn't named here. */
+export interface Scene {
+  readonly show: 'cluster' | 'node' | 'service';
+  readonly node?: string;
+  /** A pod's name, or the start of one. */
+  readonly pod?: string;
+  readonly service?: string;
+}
+
+/** The recording that a replay shows: the latest election or request, or the command with this trace ID. */
+export interface ReplayChoice {
+  readonly of: 'election' | 'request';
+  readonly traceId?: string;
+  /** Waits for an election that begins after this time on the lab's wall clock. */
+  readonly afterMs?: number;
+  /** Runs an example if there's no request yet. */
+  readonly mayRunExample?: boolean;
+}
+
+/** Whether two selections mean the same thing. */
+export function isSame(a: Selection | undefined, b: Selection): boolean {
+  return a !== undefined && JSON.stringify(a) === JSON.stringify(b);
+}
+
+/** The fields of other stages keep their values, so that each view reopens where the user left it. */
 export interface Route {
   readonly stage: Stage;
-  readonly panel: Panel;
-  readonly selection: Selection | undefined;
+  /** This is the page within the handbook, Learn or Practice. */
+  readonly topic: string;
+  readonly scene: Scene;
+  /** A replay takes the scene's place. */
+  readonly replay: ReplayChoice | undefined;
   readonly dashboard: DashboardRoute;
-  readonly topic?: string;
-  readonly browsing?: string;
-  readonly etcdKey?: string | undefined;
+  readonly etcdKey: string | undefined;
+  /** This is the open panel's name. */
+  readonly panel: string | undefined;
+  readonly selection: Selection | undefined;
+  /** The Browser panel shows this address. */
+  readonly browsing: string;
 }
 
-const join = (...parts: readonly string[]): string => parts.map(encodeURIComponent).join('/');
-/** Objects that have no namespace, and all namespaces, have a word that no namespace can have. */
-const NONE = '_';
+/** On a narrow page, the terminal can cover the view, and a view can cover the lesson. */
+export type Front = 'terminal' | 'view' | undefined;
 
-function selectionParts(selection: Selection | undefined): readonly string[] {
-  switch (selection?.kind) {
-    case undefined:
-      return [];
-    case 'machine':
-      return ['machine', selection.machine];
-    case 'component':
-      return ['machine', selection.machine, selection.component];
-    case 'link':
-      return ['link', selection.machine, selection.other];
-    case 'container':
-      return ['container', selection.machine, ...selection.pod.split('/'), selection.container];
-    case 'pod':
-      return ['pod', ...selection.key.split('/')];
-  }
-}
-
-function selectionFrom([kind, ...rest]: readonly string[]): Selection | undefined {
-  const [first, second, pod, container] = rest;
-  if (kind === 'machine' && first && second) return { kind: 'component', machine: first, component: second };
-  if (kind === 'machine' && first) return { kind: 'machine', machine: first };
-  if (kind === 'link' && first && second) return { kind: 'link', machine: first, other: second };
-  if (kind === 'container' && first && second && pod && container) return { kind, machine: first, pod: `${second}/${pod}`, container };
-  if (kind === 'pod' && first && second) return { kind: 'pod', key: `${first}/${second}` };
-  return undefined;
-}
-
-const placeOf = ({ plural, namespace, name }: DashboardRoute): readonly string[] => [
-  'dashboard',
-  plural,
-  namespace || NONE,
-  ...(name === '' ? [] : [name]),
-];
-
-/** `#map`, `#map/machine/worker-1/kubelet`, `#map/faults`, `#dashboard/deployments/default/web`. */
-export function addressOf({ stage, panel, selection, dashboard, etcdKey, browsing, topic }: Route): string {
-  if (topic) return `#${join(stage, ...topic.split('/'))}`;
-  if (stage === 'etcd' && etcdKey !== undefined && panel === 'selected' && !selection)
-    return `#${join('etcd', 'key', ...etcdKey.split('/'))}`;
-  if (stage === 'dashboard') return `#${join(...placeOf(dashboard))}`;
-  if (panel === 'browser' && browsing) return `#${join(stage, panel, browsing)}`;
-  return `#${join(stage, ...(panel === 'selected' ? selectionParts(selection) : [panel]))}`;
-}
-
-/** Undefined where the address names no view of this page. */
-export function parseRoute(hash: string, panels: readonly { readonly name: Panel }[]): Route | undefined {
-  let parts: string[];
-  try {
-    parts = hash.replace(/^#/, '').split('/').map(decodeURIComponent);
-  } catch (error) {
-    if (error instanceof URIError) return undefined;
-    throw error;
-  }
-  const stage = STAGES.find((each) => each === parts[0]);
-  if (!stage) return undefined;
-  if (stage === 'dashboard') {
-    const [, plural = 'pods', namespace = NONE, name = ''] = parts;
-    return { stage, panel: 'selected', selection: undefined, dashboard: { plural, namespace: namespace === NONE ? '' : namespace, name } };
-  }
-  const rest = parts.slice(1);
-  const namesPanel = panels.some(({ name }) => name === rest[0]) || selectionFrom(rest) !== undefined;
-  const topic = stage === 'handbook' || (['learn', 'practice'].includes(stage) && !namesPanel) ? rest.splice(0).join('/') : '';
-  const panel = panels.find(({ name }) => name === rest[0])?.name ?? 'selected';
-  const selection = panel === 'selected' ? selectionFrom(rest) : undefined;
-  const etcdKey = stage === 'etcd' && rest[0] === 'key' ? rest.slice(1).join('/') : undefined;
-  return {
-    stage,
-    panel,
-    selection,
-    etcdKey,
-    ...(topic && { topic }),
-    ...(panel === 'browser' && { browsing: rest.slice(1).join('/') }),
-    dashboard: { plural: 'pods', namespace: '', name: '' },
-  };
-}
+export const FIRST_ROUTE: Route = {
+  stage: 'map',
+  topic: '',
+  scene: { show: 'cluster' },
+  replay: undefined,
+  dashboard: { plural: 'pods', namespace: '', name: '' },
+  etcdKey: undefined,
+  panel: undefined,
+  selection: undefined,
+  browsing: '',
+};

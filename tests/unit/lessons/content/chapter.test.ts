@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { taskHeads } from '#lessons';
 import { expect, it } from 'vitest';
 import { PANELS } from '../../../../src/ui/app/shell/panels.ts';
-import { addressOf, parseRoute } from '../../../../src/ui/state/router/route.ts';
+import { hashOf, parseHash } from '../../../../src/ui/state/router/hash.ts';
 import { readParameters } from '../../../../src/ui/state/parameters.ts';
 import { allLessons, STATEMENTS } from '../../../lessons/chapter.ts';
 import { competencySection } from '../../../lessons/competency-map.ts';
@@ -29,5 +29,5 @@ it('has a lesson for each statement, and lessons name no other', () => {
 
 it.each([...new Set(Object.values(STATEMENTS).map(([, screen]) => screen))])('%s is an address of the page', (screen) => {
   if (screen.startsWith('?')) expect(readParameters(screen).notices).toEqual([]);
-  else expect(addressOf(parseRoute(screen, PANELS)!)).toContain(screen);
+  else expect(hashOf(parseHash(screen, PANELS)!.route)).toContain(screen);
 });

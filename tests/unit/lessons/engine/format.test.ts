@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { translateLesson } from '../../../../src/lessons/engine/file/translate.ts';
 import { VIEWS } from '../../../../src/lessons/engine/file/warnings.ts';
 import { PANELS } from '../../../../src/ui/app/shell/panels.ts';
-import { STAGES } from '../../../../src/ui/state/page-view.svelte.ts';
+import { STAGES } from '../../../../src/ui/state/router/route.ts';
 
 const file = (body: string, head = ''): string => `---\nid: one\ntitle: One\nminutes: 5\n${head}\n---\n${body}\n`;
 const read = (body: string, head = '', name = 'one.md') => readLesson(file(body, head), name);

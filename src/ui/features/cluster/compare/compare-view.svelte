@@ -13,16 +13,16 @@
   import Twin from './twin.svelte';
   import FailureText from '../../../components/failure-text.svelte';
 
-  const { lab, page, parameters, openLab } = getViews();
+  const { lab, comparing, parameters, openLab } = getViews();
   const comparison = new Comparison(lab);
 
   $effect(() => {
     if (comparison.sides.length === 0) return;
-    page.compared = { status: () => comparison.status, views: () => comparison.sides.map(({ view }) => view), foot };
-    return () => (page.compared = undefined);
+    comparing.show({ status: () => comparison.status, views: () => comparison.sides.map(({ view }) => view), foot });
+    return () => comparing.show(undefined);
   });
   $effect(() => {
-    const { fork } = page;
+    const { fork } = comparing;
     if (!fork || !openLab) return;
     untrack(() => {
       comparison.end();
@@ -31,7 +31,7 @@
   });
   onDestroy(() => {
     comparison.end();
-    page.fork = undefined;
+    comparing.startFrom(undefined);
   });
 </script>
 
@@ -45,8 +45,8 @@
 {/snippet}
 
 <section class="compare" aria-label={compareTexts().label} data-pane>
-  {#if page.fork}
-    <ForkView {comparison} fork={page.fork} />
+  {#if comparing.fork}
+    <ForkView {comparison} fork={comparing.fork} />
     {@render failure()}
   {:else}
     <header>

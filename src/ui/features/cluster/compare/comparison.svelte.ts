@@ -4,7 +4,7 @@ import { compareTexts } from '../../../i18n/en/compare.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
 import { stuckStatus, type ClusterStatus } from '../../../model/cluster-status.ts';
-import type { Fork } from '../../../state/page-view.svelte.ts';
+import type { Fork } from '../../../state/comparing.svelte.ts';
 import { pairLabels, PAIRS, type Pair } from './shapes.ts';
 import { Side, type Verdict } from './side.svelte.ts';
 

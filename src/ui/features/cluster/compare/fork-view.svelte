@@ -4,10 +4,10 @@
   import { compareTexts } from '../../../i18n/en/compare.ts';
   import type { Comparison } from './comparison.svelte.ts';
   import ForkSide from './fork-side.svelte';
-  import type { Fork } from '../../../state/page-view.svelte.ts';
+  import type { Fork } from '../../../state/comparing.svelte.ts';
 
   const { comparison, fork }: { comparison: Comparison; fork: Fork } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(compareTexts().fork);
 </script>
 
@@ -16,7 +16,7 @@
     <h2 tabindex="-1" {@attach (heading) => heading.focus()}>{texts.title}</h2>
     <p class="soft">{texts.lead(fork.origin())}</p>
   </div>
-  <button type="button" class="verb" onclick={() => page.go(page.home)}>{texts.end}</button>
+  <button type="button" class="verb" onclick={() => router.go(router.home)}>{texts.end}</button>
 </header>
 <p role="status">{comparison.phase === 'starting' ? texts.starting : ''}</p>
 <div class="sides">

@@ -10,7 +10,7 @@
   const BOTH_FROM_PX = 720;
 
   const { comparison }: { comparison: Comparison } = $props();
-  const { page } = getViews();
+  const { layout } = getViews();
   const texts = $derived(compareTexts().shells);
   const titles = $derived(comparison.labels.names.map(texts.tab));
   const begun = new SvelteSet<number>();
@@ -19,7 +19,7 @@
   let widthPx = $state(0);
   const showsBoth = $derived(comparison.fork !== undefined && widthPx >= BOTH_FROM_PX);
   /** On a phone the terminal is a view of its own, which is never empty. */
-  const shown = $derived(chosen ?? (page.isTerminalShown ? 0 : undefined));
+  const shown = $derived(chosen ?? (layout.isTerminalShown ? 0 : undefined));
   const isShown = (at: number): boolean => shown === at || (showsBoth && shown !== undefined);
 
   $effect(() => {

@@ -10,7 +10,7 @@
   const loadReport = () => import('./failover-report.svelte');
 
   const { isBrief = false }: { isBrief?: boolean } = $props();
-  const { lab, page, parameters } = getViews();
+  const { lab, router, learning, parameters } = getViews();
   const texts = $derived(invitationTexts());
   const story = $derived(lab.failover.story);
   const leader = $derived(etcdLeader(lab.machines.values()));
@@ -33,7 +33,7 @@
     const hasPeers = members.length > 1;
     const afterMs = lab.clock.exactMs;
     await lab.lab?.machines.powerOff(machine);
-    if (hasPeers && page.reaches('map')) page.openReplay({ of: 'election', afterMs });
+    if (hasPeers && router.reaches('map')) router.openReplay({ of: 'election', afterMs });
   }
 </script>
 
@@ -43,11 +43,11 @@
   >
 {/snippet}
 
-{#if !parameters.embed && !parameters.readonly && !page.session && (story || (lab.phase === 'ready' && leader))}
+{#if !parameters.embed && !parameters.readonly && !learning.session && (story || (lab.phase === 'ready' && leader))}
   <section
     class="invitation"
     class:brief={isBrief}
-    class:told={isBrief && isUnderWay && (page.selection !== undefined || page.panel !== 'selected' || page.isPanelOpen === false)}
+    class:told={isBrief && isUnderWay && (router.selection !== undefined || router.panel !== 'selected')}
     aria-label={isBrief ? texts.inBrief : texts.invitation}
   >
     {#if story}<Lazy load={loadReport} props={{ story, isBrief, act, isBusy }} />{/if}

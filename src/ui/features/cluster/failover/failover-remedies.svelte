@@ -12,7 +12,7 @@
     isBusy: boolean;
   }
   const { story, withoutPower, act, isBusy }: Props = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const isCut = $derived(story.loss === 'links' && lab.faults.some(({ kind }) => kind === 'link'));
 </script>
 
@@ -29,8 +29,8 @@
     >{storyTexts().heal}</button
   >
 {/if}
-{#if story.phase === 'led' && !page.replay && page.reaches('map')}
-  <button type="button" class="verb" onclick={() => page.openReplay({ of: 'election' })}>{storyTexts().replay}</button>
+{#if story.phase === 'led' && !router.replay && router.reaches('map')}
+  <button type="button" class="verb" onclick={() => router.openReplay({ of: 'election' })}>{storyTexts().replay}</button>
 {/if}
 
 <style>

@@ -5,7 +5,7 @@
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { electionLease } from '../../../model/leases.ts';
   import { componentLabel, shortName } from '../../../model/state-styles.ts';
-  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../state/router/route.ts';
   import HopBadge from './hop-badge.svelte';
   import SlimLabel from './slim-label.svelte';
   import { componentDisplay } from './component-display.ts';
@@ -18,7 +18,7 @@
     hasLongNames?: boolean;
   }
   const { machine, name, isSlim = false, hasLongNames = false }: Props = $props();
-  const { lab, page, trace } = getViews();
+  const { lab, router, trace } = getViews();
   const { component: shown, style, acts } = $derived(componentDisplay(machine, name));
   const selection = $derived({ kind: 'component', machine: machine.name, component: name } as const);
   // The lease is the API's, so it stays on view as last heard when its holder dies: that is what the standbys wait for.
@@ -39,8 +39,8 @@
   data-thing="component"
   data-machine={machine.name}
   data-component={name}
-  aria-pressed={isSame(page.selection, selection)}
-  onclick={() => page.select(selection)}
+  aria-pressed={isSame(router.selection, selection)}
+  onclick={() => router.select(selection)}
 >
   <HopBadge at="{machine.name}/{name}" />
   {#if isSlim}

@@ -5,7 +5,7 @@
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { memberProgress } from '../../../model/etcd-reach.ts';
   import { RAFT_MARKS, roleLabel } from '../../../model/state-styles.ts';
-  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import HopBadge from './hop-badge.svelte';
   import LogCells from './log-cells.svelte';
@@ -23,7 +23,7 @@
   /** The edges of machine and member. */
   const EDGES_PX = 35;
 
-  const { lab, page, trace } = getViews();
+  const { lab, router, trace } = getViews();
   const { component: shown, style, acts } = $derived(componentDisplay(machine, 'etcd'));
   const progress = $derived(style.tone === 'serving' || style.tone === 'frozen' ? memberProgress(machine.name, lab.machines) : undefined);
   const role = $derived(style.tone === 'serving' ? progress?.role : undefined);
@@ -45,8 +45,8 @@
   data-thing="component"
   data-machine={machine.name}
   data-component="etcd"
-  aria-pressed={isSame(page.selection, selection)}
-  onclick={() => page.select(selection)}
+  aria-pressed={isSame(router.selection, selection)}
+  onclick={() => router.select(selection)}
   {@attach boxes.box(`etcd/${boxName}`)}
 >
   <HopBadge at="{machine.name}/etcd" />

@@ -23,7 +23,9 @@
   const px = $state({ start: 0, end: 0 });
   const isFilled = $derived(px.start + px.end > 0);
   $effect(() => onFilled(isFilled));
-  const { lab, page, parameters, panels } = getViews();
+  const { lab, router, learning, layout: pageLayout, parameters, panels } = getViews();
+  /** Without the dock's tabs, this line leads to the panels. */
+  const hasDock = $derived(parameters.embed ? !learning.session : !pageLayout.isPhone && parameters.panels.includes('terminal'));
   const names = $derived(pending.map(({ metadata }) => metadata.name).join(', '));
   const texts = $derived(clusterSceneTexts());
 </script>
@@ -37,7 +39,7 @@
       </p>
     {:else if pending.length > 0}
       <p class="wrong" role="status" title={names}>
-        <button type="button" onclick={() => page.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
+        <button type="button" onclick={() => router.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
           <span aria-hidden="true">◌</span>
           {texts.legend.pending(pending.length, names)}
         </button>
@@ -68,9 +70,9 @@
         </div>
         <span class="visually-hidden" role="status">{zoom.isNear ? texts.zoom.isNear : texts.zoom.isWhole}</span>
       {/if}
-      {#if !parameters.isConfined && !page.hasDock && (page.session ? !page.isPanelOpen : page.isPanelOpen === false && !parameters.embed)}
+      {#if !parameters.isConfined && !router.panel && !hasDock}
         <div class="panels" role="group" aria-label={texts.closedPanels}>
-          {#each panels as { name, title } (name)}<button type="button" onclick={() => page.open(name)}>{inActiveLanguage(title)}</button
+          {#each panels as { name, title } (name)}<button type="button" onclick={() => router.open(name)}>{inActiveLanguage(title)}</button
             >{/each}
         </div>
       {/if}

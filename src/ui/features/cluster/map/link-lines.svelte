@@ -4,7 +4,7 @@
   import type { LinkPath } from './link-paths.ts';
 
   const { paths, up }: { paths: readonly LinkPath[]; up: ReadonlySet<string> } = $props();
-  const { page, messages } = getViews();
+  const { router, messages } = getViews();
   /** What several links share is one line, and drawn once; a link that is ill or dead is so behind it, on its own branch. */
   const isWhole = ({ isDead, fault }: LinkPath): boolean => !isDead && fault === '';
   const wires = $derived(
@@ -15,7 +15,7 @@
   );
   const raft = $derived(paths.filter(({ kind }) => kind === 'raft'));
   const requests = $derived(paths.filter(({ kind }) => kind === 'request'));
-  const selected = $derived(page.selection?.kind === 'link' ? [page.selection.machine, page.selection.other] : []);
+  const selected = $derived(router.selection?.kind === 'link' ? [router.selection.machine, router.selection.other] : []);
 </script>
 
 {#snippet marked(links: readonly LinkPath[])}
@@ -29,7 +29,7 @@
       class="target"
       class:selected={selected.includes(a) && selected.includes(b)}
       data-link={key}
-      onclick={() => page.select({ kind: 'link', machine: a, other: b })}
+      onclick={() => router.select({ kind: 'link', machine: a, other: b })}
     />
   {/each}
 {/snippet}

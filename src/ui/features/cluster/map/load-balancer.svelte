@@ -5,12 +5,12 @@
   import { getViews } from '../../../state/context.ts';
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { stateStyle } from '../../../model/state-styles.ts';
-  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import HopBadge from './hop-badge.svelte';
 
   const { machine, boxes }: { machine: MachineInfo; boxes: Boxes } = $props();
-  const { lab, page, trace } = getViews();
+  const { lab, router, trace } = getViews();
   const backends = $derived(healthyBackends(lab.machines.values()));
   const style = $derived(stateStyle(machine.state));
   const texts = $derived(mapTexts().balancer);
@@ -27,8 +27,8 @@
   data-thing="machine"
   data-machine={machine.name}
   data-component="load-balancer"
-  aria-pressed={isSame(page.selection, selection)}
-  onclick={() => page.select(selection)}
+  aria-pressed={isSame(router.selection, selection)}
+  onclick={() => router.select(selection)}
   {@attach boxes.box(boxName)}
 >
   <HopBadge at={machine.name} />

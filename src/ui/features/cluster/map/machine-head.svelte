@@ -3,12 +3,12 @@
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../../state/context.ts';
   import { stateStyle } from '../../../model/state-styles.ts';
-  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../state/router/route.ts';
   import { countedName } from '../../../model/machine-rows.ts';
   import { isUrgent, type MachineTag } from './machine-tag.ts';
 
   const { machine, tag, isNarrow }: { machine: MachineInfo; tag: MachineTag; isNarrow: boolean } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
   /** If the name has to be cut, its number stays. */
   const { stem } = $derived(countedName(machine.name));
@@ -19,9 +19,9 @@
   tabindex="-1"
   class="title"
   class:narrow={isNarrow}
-  aria-pressed={isSame(page.selection, selection)}
+  aria-pressed={isSame(router.selection, selection)}
   title="{tag.label}{tag.more ?? ''}"
-  onclick={() => page.select(selection)}
+  onclick={() => router.select(selection)}
 >
   <b><span class="stem">{stem}</span>{machine.name.slice(stem.length)}</b>
   <span class="visually-hidden">, {stateStyle(machine.state).label},</span>

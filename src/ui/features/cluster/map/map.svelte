@@ -25,7 +25,7 @@
   import { Zoom } from './zoom.svelte.ts';
 
   const { isSmall = false }: { isSmall?: boolean } = $props();
-  const { lab, page } = getViews();
+  const { lab, router, learning } = getViews();
   const boxes = new Boxes();
   const zoom = new Zoom();
   const textWidth = createTextWidth();
@@ -34,7 +34,7 @@
   let widthPx = $state(0);
   let heightPx = $state(0);
   let hasFoot = $state(false);
-  const subjects = $derived.by(steady(() => [...(page.lesson?.lesson.about ?? []), ...(page.scene.pod ? [page.scene.pod] : [])]));
+  const subjects = $derived.by(steady(() => [...(learning.lesson?.lesson.about ?? []), ...(router.scene.pod ? [router.scene.pod] : [])]));
   const machines = $derived([...lab.machines.values()]);
   const rows = $derived(machineRows(machines));
   const balancer = $derived(machineOfRole(machines, 'load-balancer'));
@@ -54,7 +54,7 @@
   const pending = $derived(pods.get('') ?? []);
 
   function takeKey(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
-    if (event.key === 'Escape' && page.selection) page.deselect();
+    if (event.key === 'Escape' && router.selection) router.deselect();
     else if (!zoom.takeKey(event)) moveByArrow(event);
   }
 </script>

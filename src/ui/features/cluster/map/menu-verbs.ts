@@ -4,7 +4,7 @@ import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
 import { requestApi } from '../../../state/lab/api.ts';
 import { faultVerbs, type Verb } from '../faults/verb.ts';
 import type { PodObject } from '../../../model/objects.ts';
-import type { Selection } from '../../../state/page-view.svelte.ts';
+import type { Selection } from '../../../state/router/route.ts';
 
 /** The name of a thing, and what can be done to it now. */
 interface Menu {
@@ -14,7 +14,7 @@ interface Menu {
 
 const way = (title: string, go: () => void, isPossible = true, does = ''): Verb => ({ title, does, isPossible, act: () => void go() });
 
-function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metadata, status }: PodObject): Verb[] {
+function podVerbs({ lab: { lab }, router, terminals, parameters }: Views, { metadata, status }: PodObject): Verb[] {
   const texts = clusterSceneTexts().menu;
   const { name, namespace = 'default' } = metadata;
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
@@ -23,7 +23,7 @@ function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metada
     const type = (): void => {
       terminals.show();
       if (!hasOwnTab || !terminals.addFor(name, line)) terminals.waitingLines = [line];
-      page.isTerminalShown = true;
+      router.showTerminal();
     };
     return way(title, type, isPossible && parameters.panels.includes('terminal'), line);
   };
@@ -37,7 +37,7 @@ function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metada
   });
   const body = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } });
   return [
-    way(texts.page, () => page.showObject('pods', namespace, name), parameters.panels.includes('dashboard')),
+    way(texts.page, () => router.showObject('pods', namespace, name), parameters.panels.includes('dashboard')),
     typed(texts.logs, `kubectl logs ${named} --tail=20`),
     typed(texts.describe, `kubectl describe pod ${named}`),
     typed(texts.shell, `kubectl exec -it ${named} -- sh`, { isPossible: status?.phase === 'Running', hasOwnTab: true }),
@@ -48,10 +48,10 @@ function podVerbs({ lab: { lab }, page, terminals, parameters }: Views, { metada
 
 /** The menu of the element with these `data-` attributes; undefined when the thing is gone. */
 export function menuOf(views: Views, { thing: anchor, machine = '', component = '', pod: key = '' }: DOMStringMap): Menu | undefined {
-  const { lab, page } = views;
+  const { lab, router } = views;
   const menu = (name: string, selection: Selection, verbs: readonly Verb[]): Menu => ({
     name,
-    verbs: [way(clusterSceneTexts().menu.explain, () => page.select(selection)), ...verbs.filter(({ isPossible }) => isPossible)],
+    verbs: [way(clusterSceneTexts().menu.explain, () => router.select(selection)), ...verbs.filter(({ isPossible }) => isPossible)],
   });
   if (anchor === 'pod') {
     const pod = lab.pods.items.get(key);

@@ -3,14 +3,14 @@
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../../state/context.ts';
   import { mapTexts } from '../../../i18n/en/map.ts';
-  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../state/router/route.ts';
   import { componentDisplay } from './component-display.ts';
   import HopBadge from './hop-badge.svelte';
   import { agentLines } from './layout.ts';
   import Note from './note.svelte';
 
   const { machine, hasNotes, width }: { machine: MachineInfo; hasNotes: boolean; width: number } = $props();
-  const { page, trace } = getViews();
+  const { router, trace } = getViews();
   const texts = $derived(mapTexts());
   const node = $derived(machine.name);
   const isWorker = $derived(machine.roles.includes('worker'));
@@ -32,8 +32,8 @@
       data-thing="component"
       data-machine={node}
       data-component={name}
-      aria-pressed={isSame(page.selection, selection)}
-      onclick={() => page.select(selection)}
+      aria-pressed={isSame(router.selection, selection)}
+      onclick={() => router.select(selection)}
       ><span class="mark" aria-hidden="true">{style.mark}</span>{name}<span class="visually-hidden"
         >{texts.parts.on(node)} {style.label}</span
       ><HopBadge at="{node}/{name}" /></button

@@ -5,11 +5,11 @@
   import { componentOf } from '../../../model/cluster-summary.ts';
   import { stateStyle } from '../../../model/state-styles.ts';
   import { keyOf, podSimulation, podStatusLabel, podTone, tileName, type PodObject } from '../../../model/objects.ts';
-  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../state/router/route.ts';
   import { podEnd } from './pod-owners.ts';
 
   const { pod, isSquare, isStale }: { pod: PodObject; isSquare: boolean; isStale: boolean } = $props();
-  const { lab, page, trace, parameters } = getViews();
+  const { lab, router, trace, parameters } = getViews();
   const status = $derived(podStatusLabel(pod));
   const simulation = $derived(podSimulation(pod));
   const texts = $derived(mapTexts().pods);
@@ -39,10 +39,10 @@
   data-machine={pod.spec.nodeName}
   data-component={component}
   data-pod={keyOf(pod)}
-  aria-pressed={isSame(page.selection, selection)}
+  aria-pressed={isSame(router.selection, selection)}
   aria-label={texts.label(pod.metadata.name, pod.metadata.namespace ?? '', summary)}
   title={`${pod.metadata.name}: ${summary}${parameters.readonly ? '' : `\n${texts.menuHint}`}`}
-  onclick={() => page.select(selection)}>{isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : podEnd(pod)}</button
+  onclick={() => router.select(selection)}>{isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : podEnd(pod)}</button
 >
 
 <style>

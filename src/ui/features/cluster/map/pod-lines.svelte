@@ -16,7 +16,7 @@
     isStale: boolean;
   }
   const { groups, machine, lines, linePx, isStale }: Props = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(mapTexts().pods);
   /** With more pods than this in the cluster, only the cards in or near the view draw theirs. */
   const MANY_PODS = 300;
@@ -35,7 +35,7 @@
 {#snippet count(pods: readonly PodObject[])}
   {@const ready = pods.filter(({ status }) => conditionHolds(status?.conditions, 'Ready')).length}
   {@const label = texts.counted(ready, pods.length, machine)}
-  <button type="button" tabindex="-1" class="count" title={label} aria-label={label} onclick={() => page.showKind('pods', '')}
+  <button type="button" tabindex="-1" class="count" title={label} aria-label={label} onclick={() => router.showKind('pods', '')}
     >{ready}/{pods.length}</button
   >
 {/snippet}

@@ -4,12 +4,11 @@
   import { mustStayNeutral } from '../../../state/neutral.ts';
 
   const { now, neutral }: { now: string; neutral: string } = $props();
-  const { page } = getViews();
+  const { learning } = getViews();
   const text = $derived.by(() => {
-    void page.courseChanges;
-    if (!page.lesson) return now;
-    const { phase, step } = page.lesson.session.state;
-    return mustStayNeutral(page.lesson.lesson, { phase, step: page.isOnPassedStep ? -1 : step }) ? neutral : now;
+    if (!learning.lesson) return now;
+    const { phase, step } = learning.watch(learning.lesson.session).state;
+    return mustStayNeutral(learning.lesson.lesson, { phase, step: learning.isOnPassedStep ? -1 : step }) ? neutral : now;
   });
 </script>
 

@@ -3,12 +3,12 @@
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../../state/context.ts';
   import { stateStyle } from '../../../model/state-styles.ts';
-  import { isSame } from '../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import HopBadge from './hop-badge.svelte';
 
   const { machine, boxes }: { machine: MachineInfo; boxes: Boxes } = $props();
-  const { page, trace } = getViews();
+  const { router, trace } = getViews();
   const style = $derived(stateStyle(machine.state));
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
   const boxName = $derived(machine.name);
@@ -21,8 +21,8 @@
   class:faded={trace.followed !== undefined && !trace.numbers.has(machine.name)}
   data-thing="machine"
   data-machine={machine.name}
-  aria-pressed={isSame(page.selection, selection)}
-  onclick={() => page.select(selection)}
+  aria-pressed={isSame(router.selection, selection)}
+  onclick={() => router.select(selection)}
   {@attach boxes.box(boxName)}
 >
   <HopBadge at={machine.name} />

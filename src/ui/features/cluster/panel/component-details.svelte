@@ -27,7 +27,7 @@
   const HIDDEN_FACTS = ['leader', 'raft', 'isFsyncOff', 'memberId'];
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const words = $derived(panelTexts());
   const component = $derived(componentOf(machine, name));
   const look = $derived(stateStyle(component?.state ?? 'absent'));
@@ -68,7 +68,7 @@
 >
   {#snippet place()}
     {words.component.on}
-    <button type="button" onclick={() => page.select({ kind: 'machine', machine: machine.name })}>{machine.name}</button>
+    <button type="button" onclick={() => router.select({ kind: 'machine', machine: machine.name })}>{machine.name}</button>
   {/snippet}
   <TalksTo {machine} {name} />
   <RecentActivity machine={machine.name} {name} />

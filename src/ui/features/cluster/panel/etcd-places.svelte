@@ -7,7 +7,7 @@
   import { etcdPlaces } from '../../../model/topology.ts';
 
   const { spec }: { spec: ClusterSpec } = $props();
-  const { page, parameters, openLab } = getViews();
+  const { router, parameters, openLab } = getViews();
   const words = $derived(topologyTexts().places);
 </script>
 
@@ -21,7 +21,7 @@
   {/each}
 </dl>
 {#if openLab && !parameters.readonly}
-  <p><button type="button" class="verb" onclick={() => page.go('compare')}>{panelTexts().cluster.compare}</button></p>
+  <p><button type="button" class="verb" onclick={() => router.go('compare')}>{panelTexts().cluster.compare}</button></p>
 {/if}
 
 <style>

@@ -10,7 +10,7 @@
   const id = $derived(Object.hasOwn(LESSONS_ABOUT, thing) ? LESSONS_ABOUT[thing] : undefined);
 </script>
 
-{#if id && views.lab.lab && !views.page.lesson && !views.parameters.embed && views.parameters.panels.includes('lesson')}
+{#if id && views.lab.lab && !views.learning.lesson && !views.parameters.embed && views.parameters.panels.includes('lesson')}
   <button type="button" class="link" onclick={() => openLesson(views, id)}>{frameTexts().lessons.about}</button>
 {/if}
 

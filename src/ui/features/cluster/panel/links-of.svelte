@@ -5,7 +5,7 @@
   import { linkBetween, linkFaultLabel } from '../../../model/fault-groups.ts';
 
   const { machine }: { machine: string } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const others = $derived([...lab.machines.keys()].filter((name) => name !== machine));
 </script>
 
@@ -14,7 +14,7 @@
   {#each others as other (other)}
     {@const fault = linkBetween(lab.faults, machine, other)}
     <li>
-      <button type="button" class="link" onclick={() => page.select({ kind: 'link', machine, other })}>{other}</button>{#if fault}<span
+      <button type="button" class="link" onclick={() => router.select({ kind: 'link', machine, other })}>{other}</button>{#if fault}<span
           >&nbsp;{linkFaultLabel(fault)}</span
         >{/if}
     </li>

@@ -22,7 +22,7 @@
   import { faultVerbs } from '../faults/verb.ts';
 
   const { machine }: { machine: MachineInfo } = $props();
-  const { lab, page, storage } = getViews();
+  const { lab, router, storage } = getViews();
   const words = $derived(panelTexts());
   const look = $derived(stateStyle(machine.state));
   const isOn = $derived(machine.power === 'on');
@@ -61,7 +61,7 @@
           <button
             type="button"
             class="link"
-            onclick={() => page.select({ kind: 'component', machine: machine.name, component: component.name })}>{component.name}</button
+            onclick={() => router.select({ kind: 'component', machine: machine.name, component: component.name })}>{component.name}</button
           >
           <span>{stateStyle(component.state).mark} {componentLabel(component)}</span>
         </li>

@@ -10,7 +10,7 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
 
   const { present }: { present: ClusterSpec } = $props();
-  const { lab, page } = getViews();
+  const { lab, router, addressBar } = getViews();
   const words = $derived(panelTexts().newCluster);
   // svelte-ignore state_referenced_locally (the form begins with the present cluster, and is made anew for another)
   const wanted = $state({
@@ -44,8 +44,8 @@
       await lab.undo.run(
         () => undoTexts().newCluster,
         () => {
-          history.replaceState(null, '', specAddress(location.search, { seed: undefined, ...shape }));
-          page.deselect();
+          addressBar.replaceQuery(specAddress(location.search, { seed: undefined, ...shape }));
+          router.deselect();
           return lab.lab?.reset(shape);
         },
       );

@@ -10,12 +10,12 @@
 
   const SHOWN = 40;
 
-  const { lab, page, parameters } = getViews();
+  const { lab, router, parameters } = getViews();
   const since = $derived(lab.activity.entries.filter(({ isBoot }) => !isBoot));
   const boot = $derived(lab.activity.entries.filter(({ isBoot }) => isBoot));
 
   /** Without a scene to play it in, the request is listed in its panel. */
-  const follow = (): void => (page.reaches('map') ? page.openReplay({ of: 'request', mayRunExample: true }) : page.open('requests'));
+  const follow = (): void => (router.reaches('map') ? router.openReplay({ of: 'request', mayRunExample: true }) : router.open('requests'));
 </script>
 
 {#snippet entry(happening: (typeof lab.activity.entries)[number])}
@@ -26,7 +26,7 @@
 <h2>{panelTexts().overview.title}</h2>
 <p class="soft">{panelTexts().overview.select}</p>
 <FailoverInvitation />
-{#if !lab.isPast && page.reaches('requests')}<p class="follow">
+{#if !lab.isPast && router.reaches('requests')}<p class="follow">
     <button type="button" class="verb" onclick={follow}>{panelTexts().overview.follow}</button>
     <span class="soft">{panelTexts().overview.followWhere}</span>
   </p>{/if}

@@ -33,7 +33,7 @@
   const LOG_LINES = 60;
 
   const { pod }: { pod: PodObject } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const words = $derived(panelTexts());
   const { name, namespace = 'default' } = $derived(pod.metadata);
   const path = $derived(`/api/v1/namespaces/${namespace}/pods/${name}`);
@@ -104,8 +104,8 @@
       >{:catch error}<NotLoaded {error} />{/await}
   {/if}
   <Facts {facts} />
-  {#if page.reaches('dashboard')}<p>
-      <button type="button" class="link" onclick={() => page.showObject('pods', namespace, name)}>{words.pod.page}</button>
+  {#if router.reaches('dashboard')}<p>
+      <button type="button" class="link" onclick={() => router.showObject('pods', namespace, name)}>{words.pod.page}</button>
     </p>{/if}
   <PodEvents {pod} onRead={(read) => (events = read)} />
   {#if names.length > 1}

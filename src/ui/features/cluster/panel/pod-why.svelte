@@ -15,7 +15,7 @@
   };
 
   const { pod }: { pod: PodObject } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const words = $derived(panelTexts().pod);
   const owner = $derived(pod.metadata.ownerReferences?.[0]);
   const { namespace = 'default' } = $derived(pod.metadata);
@@ -38,13 +38,13 @@
 {#if plural}
   <p>
     {words.belongsTo}
-    <button type="button" class="link" disabled={!page.reaches('dashboard')} onclick={() => page.showObject(plural, namespace, name)}
+    <button type="button" class="link" disabled={!router.reaches('dashboard')} onclick={() => router.showObject(plural, namespace, name)}
       >{name}</button
     >{#if siblings.length > 0}{words.with}
       {#each siblings as sibling, at (keyOf(sibling))}{at > 0 ? ', ' : ''}<button
           type="button"
           class="link"
-          onclick={() => page.select({ kind: 'pod', key: keyOf(sibling) })}>{sibling.metadata.name}</button
+          onclick={() => router.select({ kind: 'pod', key: keyOf(sibling) })}>{sibling.metadata.name}</button
         >{/each}{/if}.
   </p>
 {/if}

@@ -9,10 +9,10 @@
   import HopList from './hop-list.svelte';
   import { panelTexts } from '../../../i18n/en/panel.ts';
 
-  const { lab, page, trace, parameters } = getViews();
+  const { lab, router, learning, trace, parameters } = getViews();
   const words = $derived(panelTexts().requests);
   const followed = $derived(trace.followed);
-  const canReplay = $derived(page.reaches('map') && !lab.isPast);
+  const canReplay = $derived(router.reaches('map') && !lab.isPast);
 
   $effect(() => {
     void lab.traffic?.fetchChanges;
@@ -26,7 +26,7 @@
   /** Wherever the focus is; in the terminal Escape is the shell's. */
   function closeOnEscape({ key, target }: KeyboardEvent): void {
     const isTerminals = target instanceof Element && target.closest('.terminal') !== null;
-    if (key === 'Escape' && !isTerminals) page.deselect();
+    if (key === 'Escape' && !isTerminals) router.deselect();
   }
 </script>
 
@@ -37,8 +37,8 @@
   <p class="soft">
     {lab.isPast ? timeTexts().notRecorded : lab.phase === 'ready' ? words.empty : words.notReady}
   </p>
-  {#if canReplay && lab.phase === 'ready' && !parameters.readonly && !page.session}
-    <button type="button" class="verb" onclick={() => page.openReplay({ of: 'request', mayRunExample: true })}
+  {#if canReplay && lab.phase === 'ready' && !parameters.readonly && !learning.session}
+    <button type="button" class="verb" onclick={() => router.openReplay({ of: 'request', mayRunExample: true })}
       >{replayTexts().player.runExample}</button
     >
   {/if}
@@ -52,7 +52,7 @@
     </select>
   </label>
   {#if canReplay && followed.hops[0]?.span}
-    <button type="button" class="verb" onclick={() => page.openReplay({ of: 'request', traceId: followed.traceId })}
+    <button type="button" class="verb" onclick={() => router.openReplay({ of: 'request', traceId: followed.traceId })}
       >{replayTexts().player.replayRequest}</button
     >
   {/if}

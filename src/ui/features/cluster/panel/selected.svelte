@@ -9,8 +9,8 @@
   import Overview from './overview.svelte';
   import PodDetails from './pod-details.svelte';
 
-  const { lab, page } = getViews();
-  const selection = $derived(page.selection);
+  const { lab, router } = getViews();
+  const selection = $derived(router.selection);
   const machine = $derived(selection && selection.kind !== 'pod' ? lab.machines.get(selection.machine) : undefined);
   const other = $derived(selection?.kind === 'link' ? lab.machines.get(selection.other) : undefined);
   const pod = $derived(selection?.kind === 'pod' ? lab.pods.items.get(selection.key) : undefined);

@@ -7,13 +7,13 @@
   import { panelTexts } from '../../../i18n/en/panel.ts';
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const others = $derived(partnersOf(name, machine.name, [...lab.machines.values()], lab.spec?.topology ?? 'stacked'));
   const isBalancer = ({ component }: TalkedTo): boolean => component === 'load-balancer';
 
   function open(other: TalkedTo): void {
-    if (isBalancer(other)) page.select({ kind: 'machine', machine: other.machine });
-    else page.select({ kind: 'component', machine: other.machine, component: other.component });
+    if (isBalancer(other)) router.select({ kind: 'machine', machine: other.machine });
+    else router.select({ kind: 'component', machine: other.machine, component: other.component });
   }
 </script>
 

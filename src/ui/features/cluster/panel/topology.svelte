@@ -10,7 +10,7 @@
   import NewCluster from './new-cluster.svelte';
   import WatchBoot from './watch-boot.svelte';
 
-  const { lab, page, parameters } = getViews();
+  const { lab, learning, parameters } = getViews();
   const words = $derived(panelTexts());
   const loadKeep = () => import('../../workbench/saved-clusters/keep.svelte');
   let isKeepOpen = $state(false);
@@ -32,7 +32,7 @@
   );
 </script>
 
-<h2>{words.cluster.title((page.lesson?.lesson ?? page.task?.task)?.id ?? parameters.cluster)}</h2>
+<h2>{words.cluster.title((learning.lesson?.lesson ?? learning.task?.task)?.id ?? parameters.cluster)}</h2>
 {#if spec}
   <p class="soft">{topologyText(spec)}</p>
   {#if !parameters.readonly}
@@ -54,7 +54,7 @@
       </li>
     {/each}
   </ul>
-  {#if lab.lab && !parameters.readonly && !page.session}
+  {#if lab.lab && !parameters.readonly && !learning.session}
     <h3>{words.cluster.another}</h3>
     <WatchBoot />
     {#key spec}<NewCluster present={spec} />{/key}

@@ -8,13 +8,13 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
   import { Task } from '../../../components/task.svelte.ts';
 
-  const { lab: view, page, parameters } = getViews();
+  const { lab: view, router, learning, parameters } = getViews();
   const texts = $derived(undoTexts().boot);
   const task = new Task();
   let isConfirming = $state(false);
 
   async function boot(lab: Lab): Promise<void> {
-    page.go('map');
+    router.go('map');
     await lab.reset({ seed: lab.spec.seed });
   }
 
@@ -34,7 +34,7 @@
   }
 </script>
 
-{#if view.lab && !parameters.readonly && !page.session}
+{#if view.lab && !parameters.readonly && !learning.session}
   {@const { lab } = view}
   <div class="keep">
     <p>

@@ -8,9 +8,9 @@
 
   const { isBrief = false }: { isBrief?: boolean } = $props();
   const views = getViews();
-  const { lab, page, parameters, preferences } = views;
+  const { lab, router, learning, parameters, preferences } = views;
   const texts = $derived(frameTexts().lessons);
-  const isNew = $derived(!page.session && !keptChoice('lessons', ['begun']));
+  const isNew = $derived(!learning.session && !keptChoice('lessons', ['begun']));
   const isOpen = $derived(isNew && !preferences.isWelcomeDismissed);
 
   function dismiss({ currentTarget }: { currentTarget: HTMLElement }): void {
@@ -21,7 +21,7 @@
   }
 </script>
 
-{#if !page.session && !lab.failover.story && !parameters.embed && !parameters.readonly && parameters.panels.includes('lesson') && (isOpen || !isBrief)}
+{#if !learning.session && !lab.failover.story && !parameters.embed && !parameters.readonly && parameters.panels.includes('lesson') && (isOpen || !isBrief)}
   <div class="welcome" class:open={isOpen} class:brief={isBrief}>
     {#if isOpen}<p><b>Tabernetes</b> {texts.invitation}</p>{/if}
     <button
@@ -29,7 +29,7 @@
       class="verb"
       class:main={isNew && lab.clock.status.rate > 0}
       disabled={!lab.lab}
-      onclick={() => (isNew ? openLesson(views, FIRST_LESSON) : page.go('learn'))}>{isNew ? texts.start : texts.goOn}</button
+      onclick={() => (isNew ? openLesson(views, FIRST_LESSON) : router.go('learn'))}>{isNew ? texts.start : texts.goOn}</button
     >
     {#if isOpen}<button type="button" class="verb" onclick={dismiss}>{texts.dismiss}</button>{/if}
   </div>

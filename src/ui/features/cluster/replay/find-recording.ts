@@ -1,7 +1,7 @@
 /** Looks up the recording that a replay asks for, among the spans that the page has kept. */
 import type { Views } from '../../../state/context.ts';
 import { machineOfRole } from '../../../model/machine-rows.ts';
-import type { ReplayChoice } from '../../../state/page-view.svelte.ts';
+import type { ReplayChoice } from '../../../state/router/route.ts';
 import { followRequest } from '../../../model/trace/hops.ts';
 import { electionRecording } from './election-recording.ts';
 import { isElectionSettled, latestElection } from './election-spans.ts';

@@ -5,21 +5,21 @@ import { labTexts } from '../../../i18n/en/lab.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 
 /** Pauses the cluster, and returns the function that resumes it. A cluster that was already paused stays paused. */
-export function pauseCluster(lab: Lab, { lab: view, page }: Pick<Views, 'lab' | 'page'>): () => void {
+export function pauseCluster(lab: Lab, { lab: view, learning }: Pick<Views, 'lab' | 'learning'>): () => void {
   const { rate } = lab.time;
   if (rate === 0) return () => undefined;
   const setRate = (wanted: number): void =>
     void lab.time.setRate(wanted).catch((error: unknown) => view.notify(() => labTexts().time(reasonOf(error)), 'bad'));
   const resume = (): void => void (lab.time.rate === 0 && setRate(rate));
-  const session = page.course?.present?.session;
+  const session = learning.course?.present?.session;
   setRate(0);
   return () => {
-    const present = page.course?.present?.session;
+    const present = learning.course?.present?.session;
     if (present === session) return resume();
     // A lesson's cluster ends with its lesson. The learner's own comes back as it left, which was paused.
     if (session) return;
     const unsubscribe = lab.on('cluster', () => {
-      if (page.course?.present) return;
+      if (learning.course?.present) return;
       unsubscribe();
       resume();
     });

@@ -7,13 +7,13 @@
   import { phaseRuns, type Recording } from './recording.ts';
 
   const { recording, playback }: { recording: Recording; playback: Playback } = $props();
-  const { page } = getViews();
+  const { learning } = getViews();
   const texts = $derived(replayTexts().player);
   let next: HTMLButtonElement;
 
   // In a lesson, the replay opens by itself, and Continue keeps the focus.
   onMount(() => {
-    if (!page.lesson || document.activeElement === document.body) next.focus({ preventScroll: true });
+    if (!learning.lesson || document.activeElement === document.body) next.focus({ preventScroll: true });
   });
 </script>
 

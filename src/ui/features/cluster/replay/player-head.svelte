@@ -8,15 +8,15 @@
   const KINDS = ['election', 'request'] as const;
 
   const { recording }: { recording: Recording } = $props();
-  const { lab, page } = getViews();
+  const { lab, router, layout, learning } = getViews();
   const texts = $derived(replayTexts().player);
 </script>
 
 <header>
   <!-- In one column, the page has its own way back to the lesson. -->
-  {#if !page.lesson || !page.isOneColumn}
-    <button type="button" class="link" onclick={() => page.closeReplay()}
-      ><span aria-hidden="true">‹</span> {page.lesson ? texts.backToLesson : texts.back}</button
+  {#if !learning.lesson || !layout.isOneColumn}
+    <button type="button" class="link" onclick={() => router.closeReplay()}
+      ><span aria-hidden="true">‹</span> {learning.lesson ? texts.backToLesson : texts.back}</button
     >
   {/if}
   <div class="titles">
@@ -25,7 +25,7 @@
   </div>
   <div class="switch" role="group" aria-label={texts.recordings}>
     {#each KINDS as of (of)}
-      <button type="button" aria-pressed={page.replay?.of === of} onclick={() => page.replay?.of !== of && page.openReplay({ of })}
+      <button type="button" aria-pressed={router.replay?.of === of} onclick={() => router.replay?.of !== of && router.openReplay({ of })}
         >{texts.kinds[of]}</button
       >
     {/each}

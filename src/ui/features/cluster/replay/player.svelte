@@ -14,21 +14,21 @@
 
   const { recording }: { recording: Recording } = $props();
   const views = getViews();
-  const { lab, page } = views;
+  const { lab, router } = views;
   const playback = new Playback(untrack(() => recording.steps.length));
 
   onMount(() => lab.lab && pauseCluster(lab.lab, views));
   $effect(() => playback.schedule());
   // The player hides the details panel, so it makes way when a lesson's link selects something.
-  const { selection } = page;
+  const { selection } = router;
   $effect(() => {
-    if (page.selection && page.selection !== selection) page.closeReplay();
+    if (router.selection && router.selection !== selection) router.adjust({ replay: undefined });
   });
 
   function onKey(event: KeyboardEvent): void {
     const target = event.target as Element;
     if (event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented || target.closest('select')) return;
-    if (event.key === 'Escape') return page.closeReplay();
+    if (event.key === 'Escape') return router.closeReplay();
     // Elsewhere, Space presses whatever has the focus.
     if (event.key === ' ' && !target.closest('footer') && !target.closest('.diagram') && target !== event.currentTarget) return;
     if (playback.press(event.key)) event.preventDefault();

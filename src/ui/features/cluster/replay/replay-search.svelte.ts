@@ -3,7 +3,7 @@ import type { Lab } from '#lab';
 import type { Views } from '../../../state/context.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import type { KubeObject } from '../../../model/objects.ts';
-import type { ReplayChoice } from '../../../state/page-view.svelte.ts';
+import type { ReplayChoice } from '../../../state/router/route.ts';
 import { refusalOf } from '../../../state/lab/refusal.ts';
 import { startTicker } from '../../../state/updates/ticker.ts';
 import { UpdateScheduler } from '../../../state/updates/update-scheduler.ts';
@@ -49,8 +49,8 @@ export class ReplaySearch {
 
   /** An example would disturb a lesson's cluster. */
   get canRunExample(): boolean {
-    const { lab, page, parameters } = this.#views;
-    return this.#choice.of === 'request' && !parameters.readonly && !page.session && lab.phase === 'ready';
+    const { lab, learning, parameters } = this.#views;
+    return this.#choice.of === 'request' && !parameters.readonly && !learning.session && lab.phase === 'ready';
   }
 
   /** Keeps looking until the returned function is called. */

@@ -8,10 +8,11 @@
   import { ReplaySearch } from './replay-search.svelte.ts';
 
   const views = getViews();
-  const { lab, page } = views;
+  const { lab, router, layout } = views;
   const texts = $derived(replayTexts().player);
-  const choice = $derived(page.replay);
+  const choice = $derived(router.replay);
   let search = $state.raw<ReplaySearch>();
+  const dropReplay = (): void => router.adjust({ replay: undefined });
   const opener = document.activeElement;
 
   $effect(() => {
@@ -21,11 +22,11 @@
   $effect(() => (search?.status === 'waiting' ? untrack(() => search?.watch()) : undefined));
   // On a phone, the terminal takes the replay's place.
   $effect(() => {
-    if (page.isTerminalShown) page.closeReplay();
+    if (layout.isTerminalShown) dropReplay();
   });
-  onMount(() => lab.lab?.on('cluster', () => page.closeReplay()));
+  onMount(() => lab.lab?.on('cluster', dropReplay));
   onMount(() => () => {
-    page.closeReplay();
+    dropReplay();
     const isFocusLost = document.activeElement === document.body;
     // The opener may be in a panel that is hidden until the page has been laid out again.
     if (isFocusLost && opener instanceof HTMLElement) void tick().then(() => opener.focus());
@@ -49,7 +50,7 @@
     {:else if search.status === 'none' && search.canRunExample}
       <button type="button" class="verb" onclick={() => search?.runExample()}>{texts.runExample}</button>
     {/if}
-    <button type="button" class="verb" onclick={() => page.closeReplay()}>{search.status === 'none' ? texts.close : texts.cancel}</button>
+    <button type="button" class="verb" onclick={() => router.closeReplay()}>{search.status === 'none' ? texts.close : texts.cancel}</button>
   </div>
 {/if}
 

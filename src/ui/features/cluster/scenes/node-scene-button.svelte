@@ -4,11 +4,11 @@
   import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
 
   const { node, pod }: { node: string; pod?: string } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
 </script>
 
-{#if page.reaches('map')}
-  <button type="button" class="verb" data-does="look-inside" onclick={() => page.showScene({ show: 'node', node, ...(pod && { pod }) })}
+{#if router.reaches('map')}
+  <button type="button" class="verb" data-does="look-inside" onclick={() => router.showScene({ show: 'node', node, ...(pod && { pod }) })}
     >{clusterSceneTexts().lookInside}</button
   >
 {/if}

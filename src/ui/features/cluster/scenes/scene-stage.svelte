@@ -5,24 +5,24 @@
   import Lazy from '../../../components/lazy.svelte';
   import { mapTexts } from '../../../i18n/en/map.ts';
   import Map from '../map/map.svelte';
-  import type { Scene } from '../../../state/page-view.svelte.ts';
+  import type { Scene } from '../../../state/router/route.ts';
   import { LAZY_SCENES } from './lazy-scenes.ts';
   import { mustHideFault } from '../../../state/neutral.ts';
 
   const { isSmall = false }: { isSmall?: boolean } = $props();
-  const { lab, page } = getViews();
+  const { lab, router, learning } = getViews();
   const loadReplay = () => import('../replay/replay.svelte');
   const names = [...Object.keys(LAZY_SCENES), 'cluster'] as Scene['show'][];
-  const load = $derived(LAZY_SCENES[page.scene.show]);
-  const isHidden = $derived(mustHideFault(page));
+  const load = $derived(LAZY_SCENES[router.scene.show]);
+  const isHidden = $derived(mustHideFault(learning));
 </script>
 
-{#if page.replay && !isSmall && !lab.isPast}<Lazy load={loadReplay} />{/if}
+{#if router.replay && !isSmall && !lab.isPast}<Lazy load={loadReplay} />{/if}
 <div class="scene-stage" class:small={isSmall}>
   {#if !isSmall && !isHidden}
     <div class="switcher" role="group" aria-label={mapTexts().scenes.label}>
       {#each names as show (show)}
-        <button type="button" aria-pressed={page.scene.show === show} onclick={() => page.showScene({ ...page.scene, show })}
+        <button type="button" aria-pressed={router.scene.show === show} onclick={() => router.showScene({ ...router.scene, show })}
           >{mapTexts().scenes[show]}</button
         >
       {/each}

@@ -11,7 +11,7 @@
   const loadPastVerbs = () => import('./past-verbs.svelte');
   const loadUndoVerbs = () => import('./undo-verbs.svelte');
 
-  const { lab, page, parameters } = getViews();
+  const { lab, router, layout, learning, parameters } = getViews();
   const { recording } = lab;
   const texts = $derived(timeTexts());
   let bar: HTMLElement;
@@ -32,11 +32,11 @@
 
   // Only the map can show the past: whoever goes elsewhere is back in the present.
   $effect(() => {
-    if (page.stage !== 'map' || page.isTerminalShown) recording.shown = undefined;
+    if (router.stage !== 'map' || layout.isTerminalShown) recording.shown = undefined;
   });
 
   $effect(() => {
-    if (lab.lab && !parameters.readonly) lab.undo.start(lab, lab.lab, page.session !== undefined);
+    if (lab.lab && !parameters.readonly) lab.undo.start(lab, lab.lab, learning.session !== undefined);
   });
 
   function comeBack(): void {
@@ -64,7 +64,7 @@
     </div>
   </div>
   <div class="strip">
-    {#if !mustHideFault(page)}<TimeMarks />{/if}
+    {#if !mustHideFault(learning)}<TimeMarks />{/if}
   </div>
   {#if lab.lab}<div><time datetime={new Date(shownMs).toISOString()} title={dateText(shownMs)}>{clockText(shownMs)}</time></div>{/if}
 </section>

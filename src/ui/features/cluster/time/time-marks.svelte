@@ -14,7 +14,7 @@
   /** A mark's line, and the room before and behind its words. */
   const AROUND_PX = 18;
 
-  const { lab, page, parameters } = getViews();
+  const { lab, router, layout, parameters } = getViews();
   const { recording } = lab;
   const textWidth = createTextWidth();
   let strip: HTMLElement;
@@ -31,7 +31,7 @@
   const placed = $derived(placeMarks(marks, stripPx, nowMs, chosen));
 
   function show(moment: Moment): void {
-    if (page.stage !== 'map' || page.isTerminalShown) page.go('map');
+    if (router.stage !== 'map' || layout.isTerminalShown) router.go('map');
     recording.shown = moment;
   }
 

@@ -22,7 +22,7 @@
 </script>
 
 {#if record}
-  {@const task = taskOf(record, views.page.task)}
+  {@const task = taskOf(record, views.learning.task)}
   <section class="lesson-column" aria-label={examTexts().kinds[record.kind]} data-pane data-phase={isReady ? 'working' : 'preparing'}>
     <div class="head"><ExamPlaces {record} /></div>
     {#key record.at}

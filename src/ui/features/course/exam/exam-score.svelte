@@ -26,7 +26,7 @@
 
 <div class="home-card score">
   <p class="exam-row apart">
-    <button type="button" class="link" onclick={() => views.page.go('practice')}
+    <button type="button" class="link" onclick={() => views.router.go('practice')}
       ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
     >
     <span class="soft">{examTexts().kinds[record.kind]} · {homeTexts().path.minutes(minutes)}</span>

@@ -14,14 +14,16 @@
   import { ExamView } from './exam-view.svelte.ts';
 
   const views = getViews();
-  const { page } = views;
+  const { router, learning } = views;
   const view = new ExamView(views);
-  const [, start] = $derived(page.topic.split('/'));
+  const [, start] = $derived(router.topic.split('/'));
   const open = $derived(view.exam.isOpen && !start ? view.running : undefined);
   const result = $derived.by(() => {
     const { all } = view.exam.results;
     return start ? all.find(({ startedMs }) => `${startedMs}` === start) : view.running ? undefined : all[0];
   });
+
+  $effect(() => router.nameTopic(frameTexts().views.exam));
 </script>
 
 <div class="exam" class:wide={result}>
@@ -29,8 +31,8 @@
   {:else if open?.endedMs !== undefined}<ExamGrading record={open} />
   {:else if open?.kind === 'architecture'}<ExamQuestion record={open} />
   {:else}
-    <p class="exam-row" hidden={page.isExam}>
-      <button type="button" class="link" onclick={() => page.go('practice')}
+    <p class="exam-row" hidden={learning.isExam}>
+      <button type="button" class="link" onclick={() => router.go('practice')}
         ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
       >
     </p>

@@ -13,7 +13,7 @@
   import { ExamView, TEST_QUESTIONS } from './exam-view.svelte.ts';
 
   const views = getViews();
-  const { page, parameters } = views;
+  const { router, learning, parameters } = views;
   const view = new ExamView(views);
   const { kinds, start: texts, result, sitting } = $derived(examTexts());
   const about = $derived({ ...texts, architecture: texts.architecture(TEST_QUESTIONS.length, EXAM_MINUTES.architecture) });
@@ -22,18 +22,18 @@
   const id = $props.id();
   let isDiscarding = $state(false);
 
-  const refresh = (): void => page.course?.exam.refresh();
+  const refresh = (): void => learning.course?.exam.refresh();
   $effect(() => untrack(refresh));
 
   function onClose(answer: string): void {
     isDiscarding = false;
-    if (answer) void view.exam.discard().then(() => page.go('practice'));
+    if (answer) void view.exam.discard().then(() => router.go('practice'));
   }
 </script>
 
 <svelte:window onfocus={refresh} />
 
-{#if page.course}
+{#if learning.course}
   {#if view.running}
     {@const isOver = view.exam.leftMs === 0}
     <div class="home-card" data-exam="running">
@@ -77,7 +77,7 @@
       {#each view.exam.results.all as record (record.startedMs)}
         {@const { percent, isPassed } = examScore(record)}
         <p class="exam-row">
-          <button type="button" class="link" onclick={() => page.go('practice', `exam/${record.startedMs}`)}
+          <button type="button" class="link" onclick={() => router.go('practice', `exam/${record.startedMs}`)}
             >{kinds[record.kind]}, {dates.format(record.startedMs)}</button
           >
           <span class="exam-tone" class:good={isPassed}>{result.percent(percent)} · {isPassed ? result.passed : result.failed}</span>

@@ -32,8 +32,8 @@ export class ExamView {
   }
 
   get course(): Course {
-    void this.#views.page.courseChanges;
-    return this.#views.page.course!;
+    const { learning } = this.#views;
+    return learning.watch(learning.course)!;
   }
 
   /** It's always the same object, so read its fields here instead of keeping it in a `$derived`. */
@@ -58,16 +58,16 @@ export class ExamView {
   }
 
   async resume(): Promise<void> {
-    const { page } = this.#views;
-    if (page.task?.isExam) return page.showLesson();
+    const { router, learning } = this.#views;
+    if (learning.task?.isExam) return router.showLesson();
     if (!(await mayLeaveTask(this.#views))) return;
-    page.go('practice', 'exam');
+    router.go('practice', 'exam');
     await this.exam.resume();
   }
 
   /** A task's cluster brings its own view to the front. */
   #showWithoutCluster(): void {
-    const { page } = this.#views;
-    if (this.exam.isOpen && !page.task?.isExam) page.go('practice', 'exam');
+    const { router, learning } = this.#views;
+    if (this.exam.isOpen && !learning.task?.isExam) router.go('practice', 'exam');
   }
 }

@@ -27,7 +27,7 @@
   const loading = $derived.by(() => {
     void activeLanguage();
     // The course learns of a new language in an effect, which comes after this.
-    return isTest ? undefined : Promise.resolve([id, seed] as const).then((task) => views.page.course!.practice.task(...task));
+    return isTest ? undefined : Promise.resolve([id, seed] as const).then((task) => views.learning.course!.practice.task(...task));
   });
   putOnPaper();
 </script>

@@ -9,7 +9,7 @@
   import { TERMS, type TermId } from '../../inspect/glossary/terms.ts';
   import { termTopic } from '../../../state/router/topics.ts';
 
-  const { page } = getViews();
+  const { router } = getViews();
   const entries = $derived(
     Object.entries(activeGlossary())
       .map(([id, definition]) => ({ id, name: headingOf(definition), says: definition[1], ...TERMS[id as TermId] }))
@@ -21,7 +21,7 @@
 <h2 data-topic="glossary" tabindex="-1">{handbookTexts().glossary}</h2>
 <dl>
   {#each entries as { id, name, says, topic, docs } (id)}
-    <div data-topic={termTopic(id)} tabindex="-1" class:named={page.topic === termTopic(id)}>
+    <div data-topic={termTopic(id)} tabindex="-1" class:named={router.topic === termTopic(id)}>
       <dt>{name}</dt>
       <dd>
         <Marked text={says} />

@@ -1,30 +1,30 @@
 <!-- The handbook's search field and its list of pages. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import { addressOf } from '../../../state/router/route.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { handbookTexts } from './pages.ts';
   import { queryOf, searchTopic } from '../../../state/router/topics.ts';
 
   const { titles, current }: { titles: Readonly<Record<string, string>>; current: string } = $props();
-  const { page } = getViews();
+  const { router, layout, learning } = getViews();
   const texts = $derived(homeTexts().handbook);
   /** The page to come back to when the field is cleared. */
   let beforeSearch = '';
 
   /** A search is one entry in the browser's history, however many keys it takes. */
   function search(query: string): void {
-    const wasSearching = queryOf(page.topic) !== '';
-    if (!wasSearching) beforeSearch = page.topic;
-    page.topic = searchTopic(query) || beforeSearch;
-    if (wasSearching) history.replaceState(history.state, '', addressOf(page));
+    const wasSearching = queryOf(router.topic) !== '';
+    if (!wasSearching) beforeSearch = router.topic;
+    const topic = searchTopic(query) || beforeSearch;
+    if (wasSearching) router.adjust({ topic });
+    else router.navigate({ topic });
   }
 </script>
 
 <nav aria-label={handbookTexts().contents}>
-  {#if page.lesson && !page.isOneColumn}
-    <button type="button" class="link back" onclick={() => page.showLesson()}
+  {#if learning.lesson && !layout.isOneColumn}
+    <button type="button" class="link back" onclick={() => router.showLesson()}
       ><span aria-hidden="true">‹</span> {learnTexts().lesson.back}</button
     >
   {/if}
@@ -34,14 +34,14 @@
     aria-label={texts.search}
     placeholder={texts.search}
     maxlength="100"
-    bind:value={() => queryOf(page.topic), search}
+    bind:value={() => queryOf(router.topic), search}
   />
   <ul>
     {#each Object.entries(titles) as [id, title] (id)}
       <li><a href="#handbook/{id}" aria-current={id === current ? 'page' : undefined}>{title}</a></li>
     {/each}
   </ul>
-  <select aria-label={handbookTexts().contents} bind:value={() => current, (id) => page.go('handbook', id)}>
+  <select aria-label={handbookTexts().contents} bind:value={() => current, (id) => router.go('handbook', id)}>
     <option value="" hidden>{handbookTexts().contents}</option>
     {#each Object.entries(titles) as [id, title] (id)}<option value={id}>{title}</option>{/each}
   </select>

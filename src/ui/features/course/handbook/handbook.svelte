@@ -15,7 +15,7 @@
   import SearchResults from './search-results.svelte';
   import { queryOf } from '../../../state/router/topics.ts';
 
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(handbookTexts());
   const pages = $derived(activePages());
   const titles: Readonly<Record<string, string>> = $derived({
@@ -24,13 +24,14 @@
     all: texts.all,
   });
   const ids = $derived(Object.keys(titles));
-  const query = $derived(queryOf(page.topic));
-  const requested = $derived(page.topic.split('/')[0] || ids[0]!);
+  const query = $derived(queryOf(router.topic));
+  const requested = $derived(router.topic.split('/')[0] || ids[0]!);
   const current = $derived(query ? '' : ids.includes(requested) ? requested : ids[0]!);
   const next = $derived(ids.slice(1, -1)[ids.indexOf(current)]);
   let heads = $state.raw<readonly LessonHead[]>([]);
   let article: HTMLElement;
 
+  $effect(() => router.nameTopic(query || titles[current]));
   // The lessons are a large download, and only their titles are needed, so the text doesn't wait for them.
   $effect(() => {
     const language = activeLanguage();
@@ -40,7 +41,7 @@
       .catch((error: unknown) => lab.notify(() => frameTexts().notLoaded(reasonOf(error)), 'bad'));
   });
   $effect(() => {
-    const { topic } = page;
+    const { topic } = router;
     const target = [...article.querySelectorAll<HTMLElement>('[data-topic]')].find(({ dataset }) => dataset.topic === topic);
     article.scrollTop = target && topic.includes('/') ? target.offsetTop - 16 : 0;
     // Someone who is typing a query or choosing a page keeps the focus.

@@ -6,13 +6,13 @@
   import PracticeCard from './practice-card.svelte';
   import ReviewCard from '../review/review-card.svelte';
 
-  const { page } = getViews();
+  const { router } = getViews();
   const handbook = $derived(homeTexts().handbook);
   let query = $state('');
 
   function search(event: SubmitEvent): void {
     event.preventDefault();
-    page.go('handbook', searchTopic(query));
+    router.go('handbook', searchTopic(query));
   }
 </script>
 

@@ -9,25 +9,25 @@
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
 
   const { path }: { path: PathView } = $props();
-  const { page, parameters } = getViews();
+  const { learning, parameters } = getViews();
   const texts = $derived(homeTexts().path);
   const storage = $derived(platformProgress() ? texts.inCourse : texts);
   const minutes = $derived(Math.round(path.begun.reduce((sum, { spentMs }) => sum + spentMs, 0) / 60_000));
   const hasResults = $derived.by(() => {
-    const { course } = page;
+    const course = learning.watch(learning.course);
     return path.begun.length + path.quizzes.size + (course?.practice.results.tasks.size ?? 0) + (course?.exam.results.all.length ?? 0) > 0;
   });
   let isConfirming = $state(false);
 
   async function answer(isConfirmed: boolean): Promise<void> {
     isConfirming = false;
-    if (isConfirmed) await page.course?.forget();
+    if (isConfirmed) await learning.course?.forget();
   }
 </script>
 
 <footer>
   <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem ? '' : storage.saved}</p>
-  {#if page.lesson}<button type="button" class="link" onclick={() => page.course?.close()}>{learnTexts().lesson.leave}</button>{/if}
+  {#if learning.lesson}<button type="button" class="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
     <button type="button" class="link" onclick={() => (isConfirming = true)}>{texts.reset}</button>
     {#if isConfirming}<Confirm question={storage.resetMeans} action={texts.confirmReset} onAnswer={answer} />{/if}

@@ -7,11 +7,11 @@
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
 
   const { path, part }: { path: PathView; part: QuizPart } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(homeTexts());
   const advanced = $derived(path.advancedOf('architecture').filter((head) => head.part === part));
   const best = $derived(path.quizzes.get(part)?.best);
-  const isLinked = page.topic.endsWith('/advanced');
+  const isLinked = router.topic.endsWith('/advanced');
   let isOpen = $state(isLinked);
 
   /** The link to the advanced lessons leads to the first part's. */
@@ -25,7 +25,7 @@
   <p class="soft">{texts.parts[part].lead}</p>
   <LessonList {path} heads={path.core.filter((head) => head.part === part)} />
   <div class="home-rows">
-    <button type="button" class="home-row" onclick={() => page.go('learn', quizTopic(part))}>
+    <button type="button" class="home-row" onclick={() => router.go('learn', quizTopic(part))}>
       <span>{texts.quiz.name} <i aria-hidden="true">›</i></span>
       <span class="soft">{best ? texts.quiz.best(best.right, best.questions) : texts.quiz.questions(QUESTIONS[part].length)}</span>
     </button>

@@ -14,7 +14,7 @@
   const progress = $derived(next && path.progressOf(next.id));
   const seed = $derived(progress?.seed);
   // The steps' titles are only in the whole lesson.
-  const lesson = $derived(next && seed !== undefined ? views.page.course?.lesson(next.id, seed) : undefined);
+  const lesson = $derived(next && seed !== undefined ? views.learning.course?.lesson(next.id, seed) : undefined);
 </script>
 
 {#snippet summary(question: string, minutes: number)}{question}

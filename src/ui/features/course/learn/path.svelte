@@ -20,26 +20,26 @@
   import TrackPage from './track-page.svelte';
 
   const views = getViews();
-  const { page, parameters, storage } = views;
+  const { router, learning, parameters, storage } = views;
   const loadAssignment = () => import('../teach/assignment-card.svelte');
   const path = new PathView(views);
   const texts = $derived(homeTexts().path);
-  const track = $derived(path.tracks.find((each) => each === page.topic.split('/')[0]));
-  const quizPart = $derived(path.parts.filter(hasQuiz).find((part) => quizTopic(part) === page.topic));
+  const track = $derived(path.tracks.find((each) => each === router.topic.split('/')[0]));
+  const quizPart = $derived(path.parts.filter(hasQuiz).find((part) => quizTopic(part) === router.topic));
 </script>
 
 {#snippet failure(error: unknown)}
   <p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></p>
 {/snippet}
 
-{#key page.topic}<section class="home-page path" aria-label={frameTexts().views.learn} data-pane>
-    {#if quizPart && page.course}
+{#key router.topic}<section class="home-page path" aria-label={frameTexts().views.learn} data-pane>
+    {#if quizPart && learning.course}
       {#await import('../quiz/quiz.svelte') then { default: Quiz }}
-        <ErrorBoundary><Quiz {path} part={quizPart} course={page.course} /></ErrorBoundary>
+        <ErrorBoundary><Quiz {path} part={quizPart} course={learning.course} /></ErrorBoundary>
       {:catch error}{@render failure(error)}{/await}
-    {:else if page.topic === REVIEW_TOPIC && page.course}
+    {:else if router.topic === REVIEW_TOPIC && learning.course}
       {#await import('../review/review.svelte') then { default: Review }}
-        <ErrorBoundary><Review course={page.course} /></ErrorBoundary>
+        <ErrorBoundary><Review course={learning.course} /></ErrorBoundary>
       {:catch error}{@render failure(error)}{/await}
     {:else if track}<TrackPage {path} {track} />
     {:else}

@@ -8,7 +8,7 @@
   import { TaskList } from '../../../state/course/task-list.svelte.ts';
 
   const views = getViews();
-  const { page } = views;
+  const { router, learning } = views;
   const list = new TaskList(views);
   const texts = $derived(practiceTexts().list);
 </script>
@@ -19,14 +19,14 @@
   <h3>{frameTexts().views.practice}</h3>
   <p class="soft lead">{texts.motto}</p>
   <div class="home-rows">
-    <button type="button" class="home-row" onclick={() => page.go('practice', 'tasks')}>
+    <button type="button" class="home-row" onclick={() => router.go('practice', 'tasks')}>
       {@render name(texts.tasks)}
       {#if list.heads.length > 0}<span class="soft">{texts.solved(list.countSolved(), list.heads.length)}</span>{/if}
     </button>
-    <button type="button" class="home-row" onclick={() => page.go('practice')}>
-      {@render name(homeTexts().extras.fault.title)} <span class="soft">{solvedFaultsText(page)}</span>
+    <button type="button" class="home-row" onclick={() => router.go('practice')}>
+      {@render name(homeTexts().extras.fault.title)} <span class="soft">{solvedFaultsText(learning)}</span>
     </button>
-    <button type="button" class="home-row" onclick={() => page.go('practice', 'mock')}>
+    <button type="button" class="home-row" onclick={() => router.go('practice', 'mock')}>
       {@render name(texts.exam)} <span class="soft">{texts.examSize}</span>
     </button>
   </div>

@@ -7,13 +7,13 @@
   import ProgressCells from './progress-cells.svelte';
 
   const { path, track }: { path: PathView; track: Track } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(homeTexts());
   const advanced = $derived(path.advancedOf(track).length);
 </script>
 
 {#snippet link(text: string, topic: string)}
-  <button type="button" class="link" aria-describedby="track-{track}" onclick={() => page.go('learn', topic)}
+  <button type="button" class="link" aria-describedby="track-{track}" onclick={() => router.go('learn', topic)}
     >{text} <span aria-hidden="true">›</span></button
   >
 {/snippet}

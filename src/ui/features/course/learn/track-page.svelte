@@ -14,13 +14,16 @@
 
   const { path, track }: { path: PathView; track: Track } = $props();
   const views = getViews();
-  const { page } = views;
+  const { router } = views;
   const { title, lead } = $derived(homeTexts().tracks[track]);
   const compare = $derived(homeTexts().extras.compare);
+
+  $effect(() => router.nameTopic(title));
 </script>
 
 <header class="home-title">
-  <button type="button" class="link" onclick={() => page.go('learn')}><span aria-hidden="true">‹</span> {frameTexts().views.learn}</button>
+  <button type="button" class="link" onclick={() => router.go('learn')}><span aria-hidden="true">‹</span> {frameTexts().views.learn}</button
+  >
   <h2 tabindex="-1" {@attach (heading) => heading.focus({ preventScroll: true })}>{title}</h2>
   <p class="soft">{lead}</p>
   <ProgressCells {path} {track} />
@@ -37,7 +40,7 @@
   <div class="home-card compare">
     <h3>{compare.title}</h3>
     <p class="soft">{compare.lead}</p>
-    <button type="button" class="verb" onclick={() => page.go('compare')}>{compare.open}</button>
+    <button type="button" class="verb" onclick={() => router.go('compare')}>{compare.open}</button>
   </div>
 {/if}
 

@@ -8,7 +8,7 @@ import type { LessonView } from '../steps/lesson-view.svelte.ts';
 const SUMMARY_TERMINAL_PX = 88;
 
 /** Shows the step's scene. Returns false if one of its values isn't known yet. */
-function showScene({ page, parameters }: Views, view: LessonView): boolean {
+function showScene({ router, layout, parameters }: Views, view: LessonView, keepsView: boolean): boolean {
   const scene = view.step?.scene;
   const show = scene?.show ?? 'cluster';
   const stage = show === 'dashboard' || show === 'etcd' ? show : 'map';
@@ -16,18 +16,21 @@ function showScene({ page, parameters }: Views, view: LessonView): boolean {
     scene?.[field] ? [[field, view.wholeText(scene[field], view.at)]] : [],
   );
   untrack(() => {
-    page.closeReplay();
-    if (show !== 'dashboard' && show !== 'etcd') page.scene = { show, ...Object.fromEntries(named.filter(([, value]) => value)) };
-    if (!scene || stage === page.stage || page.isOnList || !parameters.panels.includes(stage)) return;
-    const { isLessonShown } = page;
-    page.go(stage);
-    page.isLessonShown = isLessonShown;
+    // The names in a restored URL are those of the previous cluster, so the step's own scene is shown again.
+    if (keepsView && router.scene.show !== show) return;
+    if (show !== 'dashboard' && show !== 'etcd')
+      router.adjust({ scene: { show, ...Object.fromEntries(named.filter(([, value]) => value)) } });
+    if (keepsView) return;
+    router.adjust({ replay: undefined });
+    if (!scene || stage === router.stage || router.isOnList || !parameters.panels.includes(stage)) return;
+    router.adjust({ stage, topic: '', panel: undefined, selection: undefined });
+    layout.show({ terminal: false, editor: false });
   });
   return named.every(([, value]) => value !== undefined);
 }
 
 /** Opens the step's replay once the learner has passed the step and run its commands. */
-function followReplay({ page }: Views, view: LessonView): void {
+function followReplay({ router, layout }: Views, view: LessonView): void {
   // A replay pauses the cluster, so it opens only for a person. A script that plays the lesson would hang.
   let isLearnerHere = false;
   let awaitedAt = -1;
@@ -46,26 +49,27 @@ function followReplay({ page }: Views, view: LessonView): void {
     else if (of && awaitedAt === view.at && view.tasksLeft.length === 0 && !view.commands.some(({ key }) => view.runs.isBusy(key))) {
       awaitedAt = -1;
       // In one column, the replay would take the place of the step's result.
-      untrack(() => isLearnerHere && page.reaches('map') && !page.isOneColumn && page.openReplay({ of }));
+      untrack(() => isLearnerHere && router.reaches('map') && !layout.isOneColumn && router.openReplay({ of }));
     }
   });
 }
 
 /** Its effects last as long as the component that calls it. */
 export function followStep(views: Views, view: LessonView): void {
-  const { page, parameters, terminals } = views;
+  const { router, layout, learning, parameters, terminals } = views;
   const isPrepared = $derived(view.isPrepared);
   const isOpen = $derived(view.isOpen);
   const hasSummary = $derived(view.hasSummary);
   const isTaskClosed = $derived(view.isPrepared && view.isAtEnd && view.now.yourTurn === 'closed' && !view.failure);
   /** After a step has shown its scene, the choice is the learner's. */
   let sceneAt = $state(-1);
+  const { isReturning } = views.addressBar;
   $effect(() => {
-    if (sceneAt !== view.at && showScene(views, view) && isPrepared) sceneAt = view.at;
+    if (sceneAt !== view.at && showScene(views, view, isReturning && sceneAt < 0) && isPrepared) sceneAt = view.at;
   });
   let shownAt = view.at;
   $effect(() => {
-    if (view.at !== shownAt) untrack(() => page.deselect());
+    if (view.at !== shownAt) untrack(() => router.adjust({ panel: undefined, selection: undefined }));
     shownAt = view.at;
   });
   $effect(() => {
@@ -80,12 +84,12 @@ export function followStep(views: Views, view: LessonView): void {
     if (isOpen && view.at === view.session.lesson.steps.length) untrack(() => terminals.makeRoom());
   });
   $effect(() => {
-    if (hasSummary) page.isLessonShown = true;
+    if (hasSummary) layout.show({ lesson: true });
     untrack(() => {
       if (!parameters.embed) terminals.shrink();
       else if (hasSummary) terminals.resize(Math.min(terminals.heightPx ?? Infinity, SUMMARY_TERMINAL_PX), Infinity);
     });
   });
-  $effect(() => void (page.isOnPassedStep = view.isPassed));
+  $effect(() => learning.setOnPassedStep(view.isPassed));
   followReplay(views, view);
 }

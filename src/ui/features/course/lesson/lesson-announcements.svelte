@@ -5,7 +5,7 @@
   import { getLesson } from '../steps/lesson-view.svelte.ts';
   import Line from '../steps/line.svelte';
 
-  const { page } = getViews();
+  const { router } = getViews();
   const view = getLesson();
   const { at, step } = $derived(view);
   const texts = $derived(learnTexts());
@@ -14,8 +14,8 @@
   const task = $derived(view.isAtEnd ? step?.text.find((block) => block.kind === 'paragraph') : undefined);
 
   function goBack(): void {
-    page.closeReplay();
-    page.showLesson();
+    router.closeReplay();
+    router.showLesson();
   }
 </script>
 

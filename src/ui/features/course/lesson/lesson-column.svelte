@@ -26,11 +26,11 @@
   /** With `hasRecap`, the summary is in this column because there's no stage beside it. */
   const { path, hasRecap }: { path: PathView; hasRecap: boolean } = $props();
   const views = getViews();
-  const { page, parameters, storage } = views;
+  const { router, layout, learning, parameters, storage } = views;
   const view = getLesson();
   const { at, now, step, lesson } = $derived(view);
   const texts = $derived(learnTexts());
-  let isMenuOpen = $state(page.isAuthoring);
+  let isMenuOpen = $state(learning.isAuthoring);
   let body = $state<HTMLElement>();
   followStep(views, view);
 
@@ -59,17 +59,17 @@
 <svelte:document onpointerover={point} onfocusin={point} />
 
 {#snippet scene()}
-  {#if page.isOneColumn || (view.hasSummary && !hasRecap)}<SmallScene />{/if}
+  {#if layout.isOneColumn || (view.hasSummary && !hasRecap)}<SmallScene />{/if}
 {/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the panel's button) -->
 <section
   class="lesson-column"
-  class:touch={page.isOneColumn}
+  class:touch={layout.isOneColumn}
   aria-label={texts.lesson.label}
   data-pane
   data-phase={now.phase}
-  onkeydown={({ key, defaultPrevented }) => key === 'Escape' && !defaultPrevented && page.isPanelOpen && page.deselect()}
+  onkeydown={({ key, defaultPrevented }) => key === 'Escape' && !defaultPrevented && router.panel && router.deselect()}
 >
   <LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />
   <div class="lesson-body" bind:this={body}>

@@ -8,11 +8,11 @@
   import Stepper from './stepper.svelte';
 
   const { path, isMenuOpen, onMenu }: { path: PathView; isMenuOpen: boolean; onMenu: (isOpen: boolean) => void } = $props();
-  const { page, parameters } = getViews();
+  const { router, layout, parameters } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().lesson);
   const { id, title } = $derived(view.lesson);
-  const isPhone = $derived(page.widthPx < 600 && !parameters.embed);
+  const isPhone = $derived(layout.isPhone && !parameters.embed);
   const core = $derived(path.placeOf(id));
   const place = $derived(core ? texts.place(core.place, core.count) : path.deeper.some((head) => head.id === id) ? texts.deeper : '');
 </script>
@@ -25,12 +25,13 @@
         class="link"
         data-does="all"
         aria-label={isPhone ? frameTexts().views.learn : undefined}
-        onclick={() => page.go('learn')}><span aria-hidden="true">‹</span> {isPhone ? '' : frameTexts().views.learn}</button
+        onclick={() => router.go('learn')}><span aria-hidden="true">‹</span> {isPhone ? '' : frameTexts().views.learn}</button
       >
     {/if}
     <div class="title">
       <h2 {title}>{title}</h2>
-      {#if isPhone}<button type="button" class="link simulated" onclick={() => page.go('help')}>{frameTexts().head.simulated}</button>{/if}
+      {#if isPhone}<button type="button" class="link simulated" onclick={() => router.go('help')}>{frameTexts().head.simulated}</button
+        >{/if}
     </div>
     {#if isPhone && parameters.panels.includes('terminal')}
       <button type="button" class="link" data-does="terminal" onclick={() => view.showTerminal()}>{frameTexts().views.terminal}</button>

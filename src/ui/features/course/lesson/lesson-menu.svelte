@@ -8,15 +8,15 @@
   import TeachLinks from '../teach/teach-links.svelte';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
 
-  const { page, parameters } = getViews();
+  const { router, learning, parameters } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().lesson);
 
   async function leave(): Promise<void> {
-    page.go('learn');
+    router.go('learn');
     // A comparison gives its pace back to the cluster that it took it from.
     await tick();
-    await page.course?.close();
+    await learning.course?.close();
   }
 </script>
 

@@ -11,17 +11,17 @@
   import { PathView } from '../../../state/course/path-view.svelte.ts';
 
   const views = getViews();
-  const { page, parameters } = views;
-  const view = setLesson(new LessonView(views, page.lesson!));
+  const { router, layout, learning, comparing, parameters } = views;
+  const view = setLesson(new LessonView(views, learning.lesson!));
   const path = new PathView(views);
-  const hasStage = $derived(!page.isOneColumn && parameters.panels.some(isView));
+  const hasStage = $derived(!layout.isOneColumn && parameters.panels.some(isView));
   const { remember, terms, docs } = $derived(view.lesson);
   /** A lesson without a frame has nothing to show there, so it keeps its scene. */
   const isRecapBeside = $derived(hasStage && remember.length + terms.length + docs.length > 0);
 </script>
 
 <div class="lesson-pane"><LessonColumn {path} hasRecap={!isRecapBeside} /></div>
-{#if view.hasSummary && isRecapBeside && page.isLessonShown && !page.isOnList && !page.compared}
+{#if view.hasSummary && isRecapBeside && layout.isLessonShown && !router.isOnList && !comparing.pair}
   <section class="lesson-summary beside" aria-label={learnTexts().end.summary} data-pane>
     <LessonRecap lesson={view.lesson} />
     <NextLesson {path} />

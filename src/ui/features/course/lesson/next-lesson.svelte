@@ -25,7 +25,7 @@
 
   const { path, isBrief = false }: { path: PathView; isBrief?: boolean } = $props();
   const views = getViews();
-  const { page, parameters } = views;
+  const { router, learning, parameters } = views;
   const view = getLesson();
   const texts = $derived(learnTexts().end);
 
@@ -35,7 +35,13 @@
     if (id === FIND_THE_FAULT) {
       const { counted, notCounted } = reviewTexts().fault;
       const lead = isFaultSolved(view.now.passed) ? counted : notCounted;
-      return { does: 'another', lead, title: solvedFaultsText(page), button: homeTexts().extras.fault.again, open: () => view.restart() };
+      return {
+        does: 'another',
+        lead,
+        title: solvedFaultsText(learning),
+        button: homeTexts().extras.fault.again,
+        open: () => view.restart(),
+      };
     }
     const lead = texts.variant(variant.ids.indexOf(variant.id) + 1, variant.ids.length);
     return { does: 'another', lead, title, button: texts.another, open: () => view.restart() };
@@ -46,7 +52,7 @@
     if (parameters.embed || !hasQuiz(part) || path.core.findLast((head) => head.part === part)?.id !== id) return undefined;
     const { quiz, parts } = homeTexts();
     const lead = `${texts.upNext} · ${quiz.questions(QUESTIONS[part].length)}`;
-    return { does: 'quiz', lead, title: quiz.title(parts[part].title), button: quiz.take, open: () => page.go('learn', quizTopic(part)) };
+    return { does: 'quiz', lead, title: quiz.title(parts[part].title), button: quiz.take, open: () => router.go('learn', quizTopic(part)) };
   }
 
   function lessonOffer(): Offer | undefined {
@@ -63,7 +69,7 @@
   function assignmentOffer(): Offer | undefined {
     if (!parameters.assignment) return undefined;
     const { title, back } = learnTexts().assignment;
-    return { does: 'assignment', lead: texts.upNext, title, button: back, open: () => page.go('learn') };
+    return { does: 'assignment', lead: texts.upNext, title, button: back, open: () => router.go('learn') };
   }
 
   const offers = $derived([assignmentOffer(), variantOffer(), quizOffer(), parameters.assignment ? undefined : lessonOffer()]);

@@ -6,20 +6,21 @@
   import ThenOrNow from '../../cluster/time/then-or-now.svelte';
   import { reveal } from '../steps/step-focus.ts';
 
-  const { page, parameters } = getViews();
+  const { router, layout, parameters } = getViews();
   const texts = $derived(learnTexts().lesson);
-  const isDrawn = $derived(page.stage === 'map' && parameters.panels.includes('map') && page.isLessonShown);
-  const view = $derived(page.stage === 'dashboard' || page.stage === 'etcd' ? page.stage : isDrawn ? 'map' : undefined);
+  const isDrawn = $derived(router.stage === 'map' && parameters.panels.includes('map') && layout.isLessonShown);
+  const view = $derived(router.stage === 'dashboard' || router.stage === 'etcd' ? router.stage : isDrawn ? 'map' : undefined);
   let scene = $state<HTMLElement>();
 
   // The panel takes room from the column, and what it explains should stay in view.
   $effect(() => {
-    if (page.selection && page.isPanelOpen) reveal(scene);
+    if (router.selection && router.panel) reveal(scene);
   });
 </script>
 
 {#if isDrawn}<div class="scene" bind:this={scene}><ThenOrNow><SceneStage isSmall /></ThenOrNow></div>{/if}
-{#if view && page.isOneColumn}<button type="button" class="link" data-does="view" onclick={() => page.go(view)}>{texts.open[view]}</button
+{#if view && layout.isOneColumn}<button type="button" class="link" data-does="view" onclick={() => router.go(view)}
+    >{texts.open[view]}</button
   >{/if}
 
 <style>

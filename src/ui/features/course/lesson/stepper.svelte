@@ -4,7 +4,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
 
-  const { page, parameters } = getViews();
+  const { learning, parameters } = getViews();
   const view = getLesson();
   const { now, lesson } = $derived(view);
   const texts = $derived(learnTexts());
@@ -16,9 +16,9 @@
     now.step === 0 &&
       !!lesson.yourTurn &&
       !parameters.readonly &&
-      page.course?.progress.lessons.get(lesson.id)?.passed.length === lesson.steps.length,
+      learning.course?.progress.lessons.get(lesson.id)?.passed.length === lesson.steps.length,
   );
-  const go = (at: number): unknown => (at > reached ? view.attempt(() => page.course?.yourTurn()) : view.show(at));
+  const go = (at: number): unknown => (at > reached ? view.attempt(() => learning.course?.yourTurn()) : view.show(at));
 </script>
 
 <ol aria-label={texts.lesson.steps}>

@@ -9,13 +9,13 @@
   import type { TaskList } from '../../../state/course/task-list.svelte.ts';
 
   const { list, domain, onChoose }: { list: TaskList; domain: TaskHead['domain']; onChoose: (id: string) => void } = $props();
-  const { page } = getViews();
+  const { learning } = getViews();
   const texts = $derived(practiceTexts().list);
   const heads = $derived(list.heads.filter((head) => head.domain === domain));
 
   function statusOf({ id, minutes }: TaskHead): string {
     const best = list.bestOf(id);
-    if (page.task?.task.id === id) return texts.isOpen;
+    if (learning.task?.task.id === id) return texts.isOpen;
     return !best ? homeTexts().path.minutes(minutes) : list.isSolved(id) ? texts.isSolved : texts.best(best.points, best.of);
   }
 </script>
@@ -28,7 +28,7 @@
       <ListItem
         mark={at + 1}
         isDone={list.isSolved(head.id)}
-        isCurrent={page.task?.task.id === head.id}
+        isCurrent={learning.task?.task.id === head.id}
         title={head.title}
         status={statusOf(head)}
         onclick={() => onChoose(head.id)}

@@ -12,7 +12,7 @@
 
   const { path }: { path: PathView } = $props();
   const views = getViews();
-  const { page } = views;
+  const { learning } = views;
   const texts = $derived(homeTexts().extras.fault);
   const progress = $derived(path.progressOf(FIND_THE_FAULT));
   const isUnderWay = $derived(progress !== undefined && !progress.passed.some(({ checks }) => checks.includes(REPAIRED)));
@@ -21,7 +21,7 @@
 <div class="home-card" data-card="fault">
   <h3>{texts.title}</h3>
   <p class="soft lead">{texts.lead}</p>
-  <p><b>{solvedFaultsText(page)}</b></p>
+  <p><b>{solvedFaultsText(learning)}</b></p>
   <div>
     {#if isUnderWay}<button type="button" class="verb" onclick={() => openLesson(views, FIND_THE_FAULT)}>{texts.resume}</button>{/if}
     <!-- Starting at step 1 draws the next fault. -->

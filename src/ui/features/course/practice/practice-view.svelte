@@ -24,30 +24,30 @@
   const loadExam = () => import('../exam/exam-stage.svelte');
 
   const views = getViews();
-  const { page, parameters, storage } = views;
+  const { router, learning, parameters, storage } = views;
   const path = new PathView(views);
   const list = new TaskList(views);
   const texts = $derived(practiceTexts().list);
-  const next = $derived(page.task?.task ?? list.next);
+  const next = $derived(learning.task?.task ?? list.next);
   const failure = $derived(path.failure ?? list.failure);
   const domains = $derived(DOMAINS.filter((domain) => list.heads.some((head) => head.domain === domain)));
 
   /** The Learn home links to a heading. What's above it has its final height once the tasks are listed. */
   const leadsHere = (topic: string) => (heading: HTMLElement) => {
-    if (page.topic === topic && list.heads.length > 0) heading.scrollIntoView();
+    if (router.topic === topic && list.heads.length > 0) heading.scrollIntoView();
   };
 
   async function leave(): Promise<void> {
-    if (await mayLeaveTask(views)) await page.course?.practice.close();
+    if (await mayLeaveTask(views)) await learning.course?.practice.close();
   }
 
   function choose(id: string): void {
-    if (page.task?.task.id === id) page.showLesson();
+    if (learning.task?.task.id === id) router.showLesson();
     else void openTask(views, id);
   }
 </script>
 
-{#if page.course && (page.isExam || page.topic.startsWith('exam'))}
+{#if learning.course && (learning.isExam || router.topic.startsWith('exam'))}
   <section class="home-page" aria-label={texts.exam} data-pane><Lazy load={loadExam} /></section>
 {:else}
   <section class="home-page practice" aria-label={frameTexts().views.practice} data-pane>
@@ -62,20 +62,22 @@
         {#if next}
           <div>
             <p class="soft">
-              {page.task ? texts.isOpen : texts.next} · {learnTexts().end.domains[next.domain]} · {homeTexts().path.minutes(next.minutes)}
+              {learning.task ? texts.isOpen : texts.next} · {learnTexts().end.domains[next.domain]} · {homeTexts().path.minutes(
+                next.minutes,
+              )}
             </p>
             <h2>{next.title}</h2>
           </div>
-          {#if page.task}
+          {#if learning.task}
             <button type="button" class="verb home-verb" onclick={leave}>{practiceTexts().task.leave}</button>
           {/if}
           <button type="button" class="verb main home-verb" onclick={() => choose(next.id)}>
-            {page.task ? texts.resume : texts.start} <span aria-hidden="true">→</span>
+            {learning.task ? texts.resume : texts.start} <span aria-hidden="true">→</span>
           </button>
         {:else}<h2>✓ {texts.allSolved}</h2>{/if}
       </div>
     {:else if failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
-    {#if page.course}
+    {#if learning.course}
       <div class="home-cards others">
         <FaultCard {path} />
       </div>

@@ -8,27 +8,27 @@
 
   const loadExam = () => import('../exam/exam-column.svelte');
 
-  const { lab, page, parameters } = getViews();
-  const session = $derived(page.session);
+  const { lab, router, learning, parameters } = getViews();
+  const session = $derived(learning.session);
 
   /** Outside an exam, a task's cluster isn't stored. */
   function confirmLeaving(event: BeforeUnloadEvent): void {
-    const { grade, isExam } = page.task ?? {};
+    const { grade, isExam } = learning.task ?? {};
     if (!isExam && !(grade && grade.points === grade.of) && lab.undo.loaded?.history.steps.length) event.preventDefault();
   }
 </script>
 
 <svelte:window onbeforeunload={confirmLeaving} />
 
-{#if page.task}
+{#if learning.task}
   <div class={parameters.embed ? 'compact-lesson' : 'lesson-pane'}>
-    {#if page.isExam}<Lazy load={loadExam} />{:else}{#key session}<TaskColumn open={page.task} />{/key}{/if}
+    {#if learning.isExam}<Lazy load={loadExam} />{:else}{#key session}<TaskColumn open={learning.task} />{/key}{/if}
   </div>
   <div class="lesson-back">
-    <button type="button" class="verb" onclick={() => page.showLesson()}
+    <button type="button" class="verb" onclick={() => router.showLesson()}
       ><span aria-hidden="true">‹</span> {practiceTexts().task.back}</button
     >
-    <p>{page.task.task.title}</p>
+    <p>{learning.task.task.title}</p>
   </div>
 {/if}
 

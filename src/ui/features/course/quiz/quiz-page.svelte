@@ -1,8 +1,12 @@
 <!-- The page around a quiz or a review: the way back, the title and one column. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { getViews } from '../../../state/context.ts';
 
   const { title, back, onBack, children }: { title: string; back: string; onBack(): void; children: Snippet } = $props();
+  const { router } = getViews();
+
+  $effect(() => router.nameTopic(title));
 </script>
 
 <div class="quiz">

@@ -9,7 +9,7 @@
   import { textsOf, type QuizRun } from './quiz-run.svelte.ts';
 
   const { path, part, run }: { path: PathView; part: QuizPart; run: QuizRun } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(homeTexts().quiz);
   const best = $derived(path.quizzes.get(part)?.best);
   let heading: HTMLElement;
@@ -19,7 +19,8 @@
 <h3 tabindex="-1" bind:this={heading}>{texts.score(run.questions.length - run.missed.length, run.questions.length)}</h3>
 {#if best}<p class="soft">{texts.best(best.right, best.questions)}</p>{/if}
 <div class="verbs">
-  <button type="button" class="verb main home-verb" onclick={() => page.go('learn', 'architecture')}>{homeTexts().resume.continue}</button>
+  <button type="button" class="verb main home-verb" onclick={() => router.go('learn', 'architecture')}>{homeTexts().resume.continue}</button
+  >
   <button type="button" class="verb home-verb" onclick={() => run.restart()}>{texts.again}</button>
 </div>
 {#if run.missed.length > 0}

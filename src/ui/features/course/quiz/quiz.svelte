@@ -12,7 +12,7 @@
   import { QuizRun } from './quiz-run.svelte.ts';
 
   const { path, part, course }: { path: PathView; part: QuizPart; course: Course } = $props();
-  const { page, storage } = getViews();
+  const { router, storage } = getViews();
   const texts = $derived(homeTexts().quiz);
   const run = $derived(new QuizRun(part, course.quizzes));
   const question = $derived(run.questions[run.at]);
@@ -21,7 +21,7 @@
 <QuizPage
   title={texts.title(homeTexts().parts[part].title)}
   back={homeTexts().tracks.architecture.title}
-  onBack={() => page.go('learn', 'architecture')}
+  onBack={() => router.go('learn', 'architecture')}
 >
   {#if path.problem && storage.refusal === undefined}<p class="lesson-note" role="status">{learnTexts().notKept(path.problem)}</p>{/if}
   <div class="home-card">

@@ -6,11 +6,10 @@
 
   const QUESTIONS_PER_MINUTE = 2;
 
-  const { page } = getViews();
+  const { router, learning } = getViews();
   const texts = $derived(reviewTexts());
   const { due, days } = $derived.by(() => {
-    void page.courseChanges;
-    const review = page.course?.review;
+    const review = learning.watch(learning.course)?.review;
     if (!review || review.cards.size === 0) return { due: 0, days: undefined };
     const nextMs = Math.min(...[...review.cards.values()].map(({ dueMs }) => dueMs));
     return { due: [...review.cards.keys()].filter((key) => isDue(review, key)).length, days: daysUntil(nextMs, review.nowMs()) };
@@ -25,7 +24,7 @@
     {:else}{days === undefined ? texts.empty : texts.nextDue(days)}{/if}
   </p>
   {#if days !== undefined}
-    <button type="button" class="verb" onclick={() => page.go('learn', REVIEW_TOPIC)}>{due > 0 ? texts.start : texts.early}</button>
+    <button type="button" class="verb" onclick={() => router.go('learn', REVIEW_TOPIC)}>{due > 0 ? texts.start : texts.early}</button>
   {/if}
 </div>
 

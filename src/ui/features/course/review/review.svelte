@@ -17,7 +17,7 @@
   const EARLY_MAX = 5;
 
   const { course }: { course: Course } = $props();
-  const { page, storage } = getViews();
+  const { router, learning, storage } = getViews();
   const texts = $derived(reviewTexts());
   const quiz = $derived(homeTexts().quiz);
   let items = $state.raw<readonly ReviewItem[]>();
@@ -25,8 +25,7 @@
   let failure = $state.raw<unknown>();
   const item = $derived(items?.[answers.length]);
   const { problem, hasMore } = $derived.by(() => {
-    void page.courseChanges;
-    const { review } = course;
+    const { review } = learning.watch(course);
     return { problem: review.problem, hasMore: [...review.cards.keys()].some((key) => isDue(review, key)) };
   });
 
@@ -42,7 +41,7 @@
   $effect(() => void untrack(begin));
 </script>
 
-<QuizPage title={texts.title} back={frameTexts().views.learn} onBack={() => page.go('learn')}>
+<QuizPage title={texts.title} back={frameTexts().views.learn} onBack={() => router.go('learn')}>
   {#if failure !== undefined}<p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(failure))} /></p>{/if}
   {#if problem && storage.refusal === undefined}<p class="lesson-note" role="status">{texts.notKept(problem)}</p>{/if}
   {#if items}
@@ -64,7 +63,7 @@
         </h3>
         <p class="soft">{texts.lead}</p>
         <div class="buttons">
-          <button type="button" class="verb main home-verb" onclick={() => page.go('learn')}>{quiz.back}</button>
+          <button type="button" class="verb main home-verb" onclick={() => router.go('learn')}>{quiz.back}</button>
           {#if hasMore && items.length > 0}<button type="button" class="verb home-verb" onclick={begin}>{texts.more}</button>{/if}
         </div>
       {/if}

@@ -14,7 +14,7 @@
   /** How often the coach.wakes while the cluster reports nothing. */
   const LOOK_MS = 2_000;
 
-  const { lab, page, parameters } = getViews();
+  const { lab, learning, parameters } = getViews();
   const view = getLesson();
   const { session } = view;
   const texts = $derived(coachTexts());
@@ -31,7 +31,7 @@
 
   async function apply(fix: Fix): Promise<void> {
     if ('play' in fix) return session.play([fix.play], 'lesson');
-    if (fix.do === 'reset') return page.course?.resetStep(fix.step + 1);
+    if (fix.do === 'reset') return learning.course?.resetStep(fix.step + 1);
     if (fix.do === 'run') return view.runLine(fix.line);
     if (fix.do === 'act') return view.act();
     if (fix.do === 'resume') return lab.lab?.time.setRate(1);

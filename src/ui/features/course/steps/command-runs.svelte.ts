@@ -127,7 +127,7 @@ export class CommandRuns {
 
   /** It's undefined for a command that isn't waiting, or can start now. */
   obstacleOf(key: string): Obstacle | undefined {
-    const { lab, page, terminals } = this.#views;
+    const { lab, learning, terminals } = this.#views;
     const place = this.#queue.indexOf(key);
     if (place !== 0) return place > 0 ? 'queued' : undefined;
     const command = this.#commands().find((each) => each.key === key);
@@ -140,9 +140,9 @@ export class CommandRuns {
     // A lesson that logs in means its next commands for that login.
     if (tracker.status === 'login' && !this.#isKnown(tracker.current)) return 'login';
     if (command?.awaits) return command.awaits;
-    void page.courseChanges;
     const hasWaited = lab.nowMs - this.#waitingSinceMs > READY_AFTER_PASS_MS || this.#runs.has(key);
-    const isReady = command?.line !== undefined && (this.#session.isReady(command.block) || (command.isStepPassed && hasWaited));
+    const isReady =
+      command?.line !== undefined && (learning.watch(this.#session).isReady(command.block) || (command.isStepPassed && hasWaited));
     return isReady ? undefined : 'ready';
   }
 

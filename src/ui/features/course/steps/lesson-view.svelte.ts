@@ -45,14 +45,11 @@ export class LessonView {
   #failure = $state.raw<{ readonly at: number; readonly restores: number; readonly error: unknown }>();
 
   constructor(views: Views, open: OpenLesson) {
-    const { page } = views;
+    const { learning } = views;
     this.#views = views;
     this.session = open.session;
-    this.lesson = $derived(page.lesson?.session === open.session ? page.lesson.lesson : open.lesson);
-    this.now = $derived.by(() => {
-      void page.courseChanges;
-      return open.session.state;
-    });
+    this.lesson = $derived(learning.lesson?.session === open.session ? learning.lesson.lesson : open.lesson);
+    this.now = $derived(learning.watch(open.session).state);
     this.at = $derived(this.isPrepared ? Math.min(this.#chosen, this.now.step) : open.session.firstStep);
     this.step = $derived(stepAt(this.lesson, this.at));
     this.commands = $derived(this.#listCommands());
@@ -63,7 +60,7 @@ export class LessonView {
     $effect(() => void (this.#chosen = this.at));
     $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase === 'finished'));
     $effect(() => {
-      void page.courseChanges;
+      learning.watch(open.session);
       untrack(() => this.#addUndoSteps());
     });
   }
@@ -155,12 +152,12 @@ export class LessonView {
 
   /** A screen has one blue button. It's the time bar's while time is paused or the past is shown, and Compare and the coach have their own. */
   get mayLead(): boolean {
-    const { lab, page } = this.#views;
+    const { lab, router } = this.#views;
     return (
       this.isPrepared &&
-      (lab.clock.status.rate > 0 || page.replay !== undefined) &&
+      (lab.clock.status.rate > 0 || router.replay !== undefined) &&
       !lab.recording.shown &&
-      page.stage !== 'compare' &&
+      router.stage !== 'compare' &&
       !this.now.advice
     );
   }
@@ -211,7 +208,7 @@ export class LessonView {
 
   async resetStep(): Promise<void> {
     await this.#uncover();
-    await this.attempt(() => this.#views.page.course?.resetStep(this.at + 1));
+    await this.attempt(() => this.#views.learning.course?.resetStep(this.at + 1));
   }
 
   /** Presses the step's button. */
@@ -239,16 +236,16 @@ export class LessonView {
 
   /** Brings the terminal into view, with the keyboard. */
   showTerminal(): void {
-    this.#views.page.isTerminalShown = true;
+    this.#views.router.showTerminal();
     this.#views.terminals.focus();
   }
 
   /** A replay and a comparison both pause the lesson's cluster. */
   async #uncover(): Promise<void> {
-    const { page } = this.#views;
-    if (page.stage !== 'compare' && !page.replay) return;
-    if (page.stage === 'compare') page.stage = page.home;
-    page.closeReplay();
+    const { router } = this.#views;
+    if (router.stage !== 'compare' && !router.replay) return;
+    if (router.stage === 'compare') router.navigate({ stage: router.home });
+    router.closeReplay();
     await tick();
   }
 }

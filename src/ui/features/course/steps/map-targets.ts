@@ -1,7 +1,7 @@
 /** What the words of a lesson point at: things of the map (`etcd`, `worker-1`, `worker-1/kubelet`) and views (`view/dashboard`). */
 import type { Views } from '../../../state/context.ts';
 import { keyOf } from '../../../model/objects.ts';
-import { STAGES, type Selection } from '../../../state/page-view.svelte.ts';
+import { STAGES, type Selection } from '../../../state/router/route.ts';
 
 /** A thing on the map. */
 export interface MapTarget {
@@ -56,15 +56,15 @@ function selectionOf(target: string, { lab }: Views): Selection | undefined {
 
 /** Goes to the view, or selects the thing on the map. */
 export function goTo(target: string, views: Views): void {
-  const { page } = views;
+  const { router, layout } = views;
   const stage = STAGES.find((name) => target === `view/${name}`);
-  if (stage) return page.go(stage);
+  if (stage) return router.go(stage);
   // In one column, the lesson has the scene in it, and the panel opens below.
-  if (!page.isOneColumn || page.stage !== page.home) page.go(page.home);
+  if (!layout.isOneColumn || router.stage !== router.home) router.go(router.home);
   const panel = views.panels.find(({ name }) => target === `view/${name}`);
-  if (panel) return page.open(panel.name);
+  if (panel) return router.open(panel.name);
   const selection = selectionOf(target, views);
-  if (selection) page.select(selection);
+  if (selection) router.select(selection);
 }
 
 /** Whether `goTo` has somewhere to go. */

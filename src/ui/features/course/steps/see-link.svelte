@@ -8,7 +8,7 @@
   const { target, isOneWord, children }: { target: string; isOneWord: boolean; children: Snippet } = $props();
   const views = getViews();
   const view = getLesson();
-  const isReachable = $derived(views.page.reaches(target.startsWith('view/') ? target.slice('view/'.length) : 'map'));
+  const isReachable = $derived(views.router.reaches(target.startsWith('view/') ? target.slice('view/'.length) : 'map'));
   let isPointed = $state(false);
   const point = (): boolean => (isPointed = true);
   const leave = (): boolean => (isPointed = false);

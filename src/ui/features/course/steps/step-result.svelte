@@ -12,15 +12,15 @@
   const loadSolution = () => import('./solution.svelte');
 
   const { step }: { step: Step } = $props();
-  const { page, parameters } = getViews();
+  const { router, layout, parameters } = getViews();
   const view = getLesson();
   const { at } = $derived(view);
   const texts = $derived(learnTexts());
   const replay = $derived(parameters.panels.includes('map') ? step.scene?.replay : undefined);
 
   function watch(of: NonNullable<typeof replay>): void {
-    if (page.isOneColumn) page.isLessonShown = false;
-    page.openReplay({ of });
+    if (layout.isOneColumn) layout.show({ lesson: false });
+    router.openReplay({ of });
   }
 
   function onToggle({ currentTarget }: { currentTarget: HTMLDetailsElement }): void {

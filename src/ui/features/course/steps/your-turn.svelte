@@ -7,7 +7,7 @@
   import { getLesson } from './lesson-view.svelte.ts';
 
   const { step }: { step: Step } = $props();
-  const { page, parameters } = getViews();
+  const { layout, parameters } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().yourTurn);
 </script>
@@ -18,7 +18,7 @@
   {#if view.isPassed}<h4>✓ {texts.passed(view.now.yourTurnResult?.hints ?? 0)}</h4>{/if}
   <Checks {step} />
 </div>
-{#if view.isOpen && view.mayRun && page.widthPx < 600 && !parameters.embed}
+{#if view.isOpen && view.mayRun && layout.isPhone && !parameters.embed}
   <button type="button" class="verb lesson-verb" class:main={view.mayLead && !view.hasSummary} onclick={() => view.showTerminal()}
     >{texts.terminal}</button
   >

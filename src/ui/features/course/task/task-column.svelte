@@ -13,11 +13,11 @@
   import TaskText from './task-text.svelte';
 
   const { open }: { open: OpenTask } = $props();
-  const { page, terminals, parameters } = getViews();
+  const { router, layout, terminals, parameters } = getViews();
   const texts = $derived(practiceTexts().task);
   const grade = $derived(open.grade);
   const view = parameters.panels.find(isView);
-  const isPhone = $derived(page.widthPx < 600 && !parameters.embed);
+  const isPhone = $derived(layout.isPhone && !parameters.embed);
 
   /** The title takes the focus from the button that opened the task, but not from a page that embeds the lab. */
   function focusTitle(column: HTMLElement): void {
@@ -26,17 +26,17 @@
   }
 
   function showTerminal(): void {
-    page.isTerminalShown = true;
+    router.showTerminal();
     terminals.focus();
   }
 
   // A task is solved in the terminal, which would start closed in a frame or in a lesson's height.
-  $effect(() => untrack(() => (parameters.embed || (page.isOneColumn && !isPhone) ? terminals.makeRoom() : terminals.shrink())));
+  $effect(() => untrack(() => (parameters.embed || (layout.isOneColumn && !isPhone) ? terminals.makeRoom() : terminals.shrink())));
 </script>
 
 <section
   class="lesson-column task-column"
-  class:touch={page.isOneColumn}
+  class:touch={layout.isOneColumn}
   aria-label={texts.label}
   data-pane
   data-phase={open.phase}
@@ -44,18 +44,18 @@
 >
   {#if !parameters.embed}
     <div class="head">
-      <button type="button" class="link" data-does="all" onclick={() => page.go('practice')}
+      <button type="button" class="link" data-does="all" onclick={() => router.go('practice')}
         ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
       >
-      {#if page.isOneColumn}
-        <button type="button" class="link" data-does="editor" onclick={() => page.go('task')}>{texts.editor}</button>
+      {#if layout.isOneColumn}
+        <button type="button" class="link" data-does="editor" onclick={() => router.go('task')}>{texts.editor}</button>
       {/if}
       {#if isPhone && parameters.panels.includes('terminal')}
         <button type="button" class="link" data-does="terminal" onclick={showTerminal}>{frameTexts().views.terminal}</button>
       {/if}
     </div>
-  {:else if page.isOneColumn && view}
-    <div class="head"><button type="button" class="link" onclick={() => page.go(view)}>{frameTexts().views[view]}</button></div>
+  {:else if layout.isOneColumn && view}
+    <div class="head"><button type="button" class="link" onclick={() => router.go(view)}>{frameTexts().views[view]}</button></div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard scrolls it) -->
   <div class="lesson-body" tabindex="0">

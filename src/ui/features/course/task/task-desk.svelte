@@ -3,10 +3,10 @@
   import { getViews } from '../../../state/context.ts';
   import Workspace from '../../workbench/workspace/workspace.svelte';
 
-  const { page } = getViews();
+  const { workbench } = getViews();
 </script>
 
-<div class="task-desk" class:unused={page.editorTabs === 0}><Workspace /></div>
+<div class="task-desk" class:unused={!workbench.hasTabs}><Workspace /></div>
 
 <style>
   .task-desk {

@@ -11,7 +11,7 @@
 
   const { open }: { open: OpenTask } = $props();
   const views = getViews();
-  const { page, parameters, storage } = views;
+  const { router, parameters, storage } = views;
   const list = parameters.embed ? undefined : new TaskList(views);
   const grading = new Task();
   const texts = $derived(practiceTexts().task);
@@ -53,7 +53,7 @@
       >
     {/if}
     {#if grade && parameters.assignment}
-      <button type="button" class="verb" class:main={isFull} data-does="assignment" onclick={() => page.go('learn')}
+      <button type="button" class="verb" class:main={isFull} data-does="assignment" onclick={() => router.go('learn')}
         >{learnTexts().assignment.back}</button
       >
     {:else if next}

@@ -9,13 +9,13 @@
   import { fillTaskValues } from './task-values.ts';
 
   const { open }: { open: OpenTask } = $props();
-  const { page, parameters } = getViews();
+  const { learning, parameters } = getViews();
   const { hints } = $derived(open.task);
   let element: HTMLElement;
   fillTaskValues(() => open.task);
 
   async function showHint(): Promise<void> {
-    page.course?.practice.showHint();
+    learning.course?.practice.showHint();
     await tick();
     [...element.querySelectorAll<HTMLElement>('[data-hint]')].at(-1)?.focus();
   }

@@ -7,7 +7,7 @@
   import GradedTask from './graded-task.svelte';
 
   const { open, grade }: { open: OpenTask; grade: Grade } = $props();
-  const { page } = getViews();
+  const { learning } = getViews();
   const texts = $derived(practiceTexts());
   const isFull = $derived(grade.points === grade.of);
   let element: HTMLElement;
@@ -16,7 +16,7 @@
   const scrollTo = (heading: HTMLElement | null): void => heading?.closest('.lesson-body')?.scrollTo({ top: heading.offsetTop - 12 });
 
   async function reveal(): Promise<void> {
-    page.course?.practice.reveal();
+    learning.course?.practice.reveal();
     await tick();
     const heading = element.querySelector<HTMLElement>('[data-solution]');
     heading?.focus({ preventScroll: true });

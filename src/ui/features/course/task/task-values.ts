@@ -5,9 +5,9 @@ import { putOnPaper } from '../steps/on-paper.ts';
 
 /** For a component and all below it. The values are blanks unless that task is the open one. */
 export function fillTaskValues(task: () => Task): (template: Template) => string | undefined {
-  const { page } = getViews();
+  const { learning } = getViews();
   const fill = (template: Template): string | undefined =>
-    page.task?.task.id === task().id ? page.task.session.textOf(template) : undefined;
+    learning.task?.task.id === task().id ? learning.task.session.textOf(template) : undefined;
   putOnPaper(fill);
   return fill;
 }

@@ -17,8 +17,8 @@
   import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
-  const { page, parameters } = getViews();
-  const course = page.course!;
+  const { learning, parameters } = getViews();
+  const course = learning.course!;
   const texts = $derived(teachTexts().assign);
   const groups = $derived({ ...homeTexts().tracks, ...homeTexts().parts });
   const loading = load();

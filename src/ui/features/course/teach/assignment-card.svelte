@@ -16,8 +16,8 @@
   type Heads = readonly { readonly id: string; readonly title: string; readonly minutes: number }[];
 
   const views = getViews();
-  const { page, parameters } = views;
-  const course = page.course!;
+  const { router, learning, parameters } = views;
+  const course = learning.course!;
   const { lessons, tasks } = parameters.assignment!;
   const texts = $derived(teachTexts().assignment);
   const loading = $derived(load(activeLanguage()));
@@ -39,12 +39,12 @@
   }
 
   function resume(id: string): void {
-    if (page.task?.task.id === id && page.task.phase !== 'failed') page.showLesson();
+    if (learning.task?.task.id === id && learning.task.phase !== 'failed') router.showLesson();
     else void openTask(views, id);
   }
 
   function rowsOf(found: { lessons: Heads; tasks: Heads }) {
-    void page.courseChanges;
+    learning.watch(course);
     const { minutes, done, atStep } = homeTexts().path;
     const lessonRows = found.lessons.map((head) => {
       const kept = course.progress.lessons.get(head.id);

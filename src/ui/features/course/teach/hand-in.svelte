@@ -9,7 +9,7 @@
   import { refresh } from './progress-file.ts';
   import TaskOutcome from '../../../components/task-outcome.svelte';
 
-  const course = getViews().page.course!;
+  const course = getViews().learning.course!;
   const texts = $derived(teachTexts().results);
   const task = new Task();
   let name = $state('');

@@ -12,9 +12,9 @@
 
   const EXAMPLE = 'pods.map(p, p.metadata.name)';
 
-  const { page, lab } = getViews();
-  const course = page.course!;
-  const { seed } = page.lesson!;
+  const { learning, lab } = getViews();
+  const course = learning.course!;
+  const { seed } = learning.lesson!;
   const view = getLesson();
   const { id } = view.lesson;
   const texts = $derived(teachTexts());

@@ -6,7 +6,7 @@
   import Paper from './paper.svelte';
 
   const { id, seed }: { id: string; seed: number } = $props();
-  const course = getViews().page.course!;
+  const course = getViews().learning.course!;
 
   /** Beside the page, which is one screen high and would cut off all but the first leaf. */
   function show(isKey: boolean): void {

@@ -14,7 +14,7 @@
   const DIALOGS = { assign: () => import('./assign-dialog.svelte'), class: () => import('./class/class-view.svelte') };
 
   const views = getViews();
-  const course = views.page.course!;
+  const course = views.learning.course!;
   const path = new PathView(views);
   const texts = $derived(teachTexts());
   const task = new Task();

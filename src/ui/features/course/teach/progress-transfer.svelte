@@ -14,7 +14,7 @@
 
   const FILE = 'tabernetes-progress.json';
 
-  const course = getViews().page.course!;
+  const course = getViews().learning.course!;
   const texts = $derived(teachTexts().transfer);
   const task = new Task();
 

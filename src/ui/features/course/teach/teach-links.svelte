@@ -6,16 +6,16 @@
 
   /** With `isForStudents`, there's only "Hand in results". */
   const { isInLesson = false, isForStudents = false }: { isInLesson?: boolean; isForStudents?: boolean } = $props();
-  const { page, parameters } = getViews();
+  const { learning, parameters } = getViews();
   const loadResults = () => import('./hand-in.svelte');
   const loadTransfer = () => import('./progress-transfer.svelte');
   const loadTools = () => (isInLesson ? import('./lesson-tools.svelte') : import('./path-tools.svelte'));
   let isHandingIn = $state(false);
   let isTransferring = $state(false);
-  let isTeaching = $derived(isInLesson && page.isAuthoring);
+  let isTeaching = $derived(isInLesson && learning.isAuthoring);
 
   function setTeaching(isOpen: boolean): void {
-    if (isInLesson) page.isAuthoring = isOpen;
+    if (isInLesson) learning.setAuthoring(isOpen);
     else isTeaching = isOpen;
   }
 </script>

@@ -15,7 +15,7 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
 
   const CURL_UNTRUSTED = 60;
-  const { lab, page, parameters } = getViews();
+  const { lab, router, parameters } = getViews();
   const words = $derived(browserTexts());
   const tab = new Tab();
   const { visited } = $derived(tab);
@@ -42,7 +42,7 @@
       (list) => list.state === 'watching' || (lab.phase === 'ready' && list.problem !== ''),
     ),
   );
-  const hasMoved = $derived(visited && !tab.isLoading && visited.request.url.href !== urlOf(page.browsing)?.href);
+  const hasMoved = $derived(visited && !tab.isLoading && visited.request.url.href !== urlOf(router.browsing)?.href);
   let refusal = $state<'notHttp' | 'readOnly'>();
   let loaded = '';
   let status = $state<HTMLElement>();
@@ -61,7 +61,8 @@
   }
 
   function open(address: string): void {
-    page.browsing = loaded = address;
+    loaded = address;
+    if (address !== router.browsing) router.navigate({ browsing: address });
     const url = urlOf(address);
     tab.stop();
     refusal = undefined;
@@ -83,7 +84,7 @@
   }
 
   $effect(() => {
-    if (page.browsing !== loaded && isInformed) untrack(() => open(page.browsing));
+    if (router.browsing !== loaded && isInformed) untrack(() => open(router.browsing));
   });
   onDestroy(() => tab.stop());
 </script>
@@ -92,10 +93,10 @@
   {#if lab.isPast}
     <p>{timeTexts().notRecorded}</p>
   {:else}
-    <AddressBar address={hasMoved ? visited!.request.url.href : page.browsing} {known} {open} />
+    <AddressBar address={hasMoved ? visited!.request.url.href : router.browsing} {known} {open} />
     <p role="status" tabindex="-1" bind:this={status}>
       {#if refusal}{words[refusal]}
-      {:else if !page.browsing}{words.intro}
+      {:else if !router.browsing}{words.intro}
       {:else if tab.isLoading || !visited}{words.waiting}
       {:else if visited.answer.status}<b>{visited.answer.status}</b> {words.statuses[parseInt(visited.answer.status)]}
       {:else}<b>{words.noAnswer}</b> {words.failures[visited.answer.exitCode ?? 0]}{/if}

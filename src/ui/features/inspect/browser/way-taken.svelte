@@ -13,7 +13,7 @@
 
   const SPANS_KEPT = 20;
   const { visited }: { visited: Visited | undefined } = $props();
-  const { lab, page, trace } = getViews();
+  const { lab, router, trace } = getViews();
   let spans = $state.raw<readonly Span[]>([]);
   const target = $derived(visited && urlOf(targetOf(visited.request.url, visited.way))?.href);
   const own = $derived(spans.find((span) => text(span, 'url.full') === target));
@@ -26,7 +26,7 @@
 
   function showTrace(): void {
     trace.open(own?.traceId);
-    page.open('requests');
+    router.open('requests');
   }
 </script>
 
@@ -37,7 +37,7 @@
   <div>
     <CopyField text={line} />
     <TypeLine {line} text={dashboardTexts().same.type} />
-    {#if own && page.reaches('requests')}<button type="button" class="link" onclick={showTrace}>{browserTexts().trace}</button>{/if}
+    {#if own && router.reaches('requests')}<button type="button" class="link" onclick={showTrace}>{browserTexts().trace}</button>{/if}
   </div>
 {/if}
 

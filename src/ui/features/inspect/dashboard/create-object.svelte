@@ -12,11 +12,11 @@
     onDone: () => void;
   }
   const { resource, namespace, onDone }: Props = $props();
-  const { page } = getViews();
+  const { router } = getViews();
 
   function close(answer = ''): void {
     const name = /^ {2}name: "?(.+?)"?$/m.exec(answer)?.[1];
-    if (name) page.showObject(resource.plural, resource.isNamespaced ? namespace : '', name);
+    if (name) router.showObject(resource.plural, resource.isNamespaced ? namespace : '', name);
     onDone();
   }
 </script>

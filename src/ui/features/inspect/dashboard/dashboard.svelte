@@ -18,11 +18,11 @@
   import { Task } from '../../../components/task.svelte.ts';
   import { follow } from './follow.svelte.ts';
 
-  const { lab, page, terminals } = getViews();
+  const { lab, router, layout, terminals } = getViews();
   const api = new Api(lab);
   const definitions = new WatchedList<Definition>('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', lab);
   const defined = $derived([...definitions.items.values()].map(definedResource));
-  const route = $derived(page.dashboard);
+  const route = $derived(router.dashboard);
   const resource = $derived(resourceOf(route.plural, defined));
 
   const filter = $state({ query: '' });
@@ -37,7 +37,7 @@
 
   function showTerminal(): void {
     terminals.show();
-    page.isTerminalShown = true;
+    router.showTerminal();
   }
 
   setDashboard({
@@ -45,7 +45,7 @@
     task,
     filter,
     async showPods(namespace, labels) {
-      page.showKind('pods', namespace);
+      router.showKind('pods', namespace);
       await tick();
       filter.query = labels;
     },
@@ -72,7 +72,7 @@
 </script>
 
 <section class="dashboard" aria-label={dashboardTexts().label} data-pane>
-  <KindsNav current={route.plural} {defined} onSearch={() => (page.isSearching = true)} />
+  <KindsNav current={route.plural} {defined} onSearch={() => layout.show({ search: true })} />
   {#key api.user}
     {#if route.plural === OVERVIEW}
       <ErrorBoundary><Overview /></ErrorBoundary>
@@ -93,7 +93,7 @@
     {/if}
   {/key}
 </section>
-{#if page.isSearching}<Search {defined} onClose={() => (page.isSearching = false)} />{/if}
+{#if layout.isSearching}<Search {defined} onClose={() => layout.show({ search: false })} />{/if}
 
 <style>
   .dashboard {

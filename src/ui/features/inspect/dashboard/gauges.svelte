@@ -12,7 +12,7 @@
   import { ADDONS_PAGE } from './resources.ts';
 
   const { nodes, pods }: { nodes: readonly NodeObject[]; pods: readonly PodObject[] } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const usage = new NodeUsage();
   const living = $derived(pods.filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed'));
   const containers = $derived<Container[]>(living.flatMap(({ spec }) => (spec.nodeName ? spec.containers : [])));
@@ -51,7 +51,7 @@
 {#if usage.addon.phase === 'absent' || usage.addon.phase === 'unready'}
   <small class="soft"
     ><Linked sentence={addonTexts().usage.missing}
-      ><button type="button" class="link" onclick={() => page.showKind(ADDONS_PAGE)}>{usage.addon.name}</button></Linked
+      ><button type="button" class="link" onclick={() => router.showKind(ADDONS_PAGE)}>{usage.addon.name}</button></Linked
     ></small
   >
 {:else if usage.problem}<small class="soft">{usage.addon.name}: {usage.problem}</small>{/if}

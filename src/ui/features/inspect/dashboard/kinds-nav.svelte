@@ -6,7 +6,7 @@
   import { ADDONS_PAGE, LOGS, MONITORING, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
 
   const { current, defined, onSearch }: { current: string; defined: readonly Resource[]; onSearch: () => void } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const PAGES = [MONITORING, LOGS, ADDONS_PAGE] as const;
   const groups = $derived<readonly ResourceGroup[]>([...RESOURCE_GROUPS, { name: 'custom', resources: defined }]);
   /** As the reader left them; the others are open where most of the work is, and where one stands. */
@@ -17,7 +17,7 @@
 
 {#snippet place(plural: string, title: string)}
   <li>
-    <button type="button" aria-current={plural === current ? 'page' : undefined} onclick={() => page.showKind(plural)}>{title}</button>
+    <button type="button" aria-current={plural === current ? 'page' : undefined} onclick={() => router.showKind(plural)}>{title}</button>
   </li>
 {/snippet}
 
@@ -28,7 +28,7 @@
     class="verb narrow"
     aria-label={dashboardTexts().nav.kind}
     value={current}
-    onchange={(event) => page.showKind(event.currentTarget.value)}
+    onchange={(event) => router.showKind(event.currentTarget.value)}
   >
     <option value={OVERVIEW}>{dashboardTexts().nav.overview}</option>
     {#each PAGES as name (name)}<option value={name}>{dashboardTexts().nav[name]}</option>{/each}

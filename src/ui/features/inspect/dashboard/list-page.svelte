@@ -25,8 +25,8 @@
   const EDGES_PX = 76;
 
   const { resource }: { resource: Resource } = $props();
-  const { lab, page, parameters } = getViews();
-  const namespace = $derived(page.dashboard.namespace);
+  const { lab, router, parameters } = getViews();
+  const namespace = $derived(router.dashboard.namespace);
   let columns = $state.raw<readonly Column[]>([]);
   const { filter } = getDashboard();
   let isWide = $state(false);

@@ -10,8 +10,8 @@
   import NamespaceChoice from './namespace-choice.svelte';
   import { resourceOf } from './resources.ts';
 
-  const { page } = getViews();
-  const name = $derived(page.dashboard.namespace);
+  const { router } = getViews();
+  const name = $derived(router.dashboard.namespace);
   const addon = new Addon('logging');
   let wantsStore = $state(true);
   const isStored = $derived(wantsStore && addon.phase === 'ready');

@@ -7,12 +7,12 @@
   import { getDashboard } from './context.ts';
   import { follow } from './follow.svelte.ts';
 
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const { api } = getDashboard();
   const namespaces = new WatchedList<KubeObject>('/api/v1/namespaces', lab);
   /** A service account that may not list them still knows its own. */
   const names = $derived(
-    [...new Set([...namespaces.items.keys(), page.dashboard.namespace, api.user.split(':')[2]])].filter(Boolean).sort(),
+    [...new Set([...namespaces.items.keys(), router.dashboard.namespace, api.user.split(':')[2]])].filter(Boolean).sort(),
   );
   follow(() => namespaces);
 </script>
@@ -20,8 +20,8 @@
 <select
   class="verb"
   aria-label={dashboardTexts().list.namespace}
-  value={page.dashboard.namespace}
-  onchange={(event) => page.showKind(page.dashboard.plural, event.currentTarget.value)}
+  value={router.dashboard.namespace}
+  onchange={(event) => router.showKind(router.dashboard.plural, event.currentTarget.value)}
 >
   <option value="">{dashboardTexts().list.allNamespaces}</option>
   {#each names as name (name)}<option value={name}>{name}</option>{/each}

@@ -3,10 +3,10 @@
   import { getViews } from '../../../state/context.ts';
 
   const { plural, namespace, name }: { plural: string; namespace: string; name: string } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
 </script>
 
-<button type="button" class="link" onclick={() => page.showObject(plural, namespace, name)}>{name}</button>
+<button type="button" class="link" onclick={() => router.showObject(plural, namespace, name)}>{name}</button>
 
 <style>
   button {

@@ -23,7 +23,7 @@
   import NotLoaded from '../../../components/not-loaded.svelte';
 
   const { resource, namespace, name }: { resource: Resource; namespace: string; name: string } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const { task } = getDashboard();
   const path = $derived(watchPath(resource, namespace, name));
   const found = $derived(new WatchedList<AnyObject>(path, lab));
@@ -44,9 +44,9 @@
 
 <article class="object" class:editing aria-label="{resource.kind} {name}">
   <p class="soft">
-    <button type="button" class="link" onclick={() => page.showKind(resource.plural)}>{severalOf(resource.kind)}</button>
+    <button type="button" class="link" onclick={() => router.showKind(resource.plural)}>{severalOf(resource.kind)}</button>
     {#if resource.isNamespaced}{objectTexts().in}
-      <button type="button" class="link" onclick={() => page.showKind(resource.plural, namespace)}>{namespace}</button>{/if}
+      <button type="button" class="link" onclick={() => router.showKind(resource.plural, namespace)}>{namespace}</button>{/if}
   </p>
   <header>
     <h2>{name}</h2>

@@ -6,13 +6,13 @@
   import type { ShownObject } from './context.ts';
 
   const { shown }: { shown: ShownObject } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const addressesOf = $derived(
     shown.resource.kind === 'Service' ? serviceAddresses : shown.resource.kind === 'Ingress' ? ingressAddresses : undefined,
   );
   const address = $derived(addressesOf?.(shown.object as Reachable)[0]);
 </script>
 
-{#if address && page.reaches('browser')}<button type="button" class="verb" title={address} onclick={() => page.browse(address)}
+{#if address && router.reaches('browser')}<button type="button" class="verb" title={address} onclick={() => router.browse(address)}
     >{browserTexts().open}</button
   >{/if}

@@ -21,7 +21,7 @@
   type Warning = EventObject & { readonly involvedObject?: { readonly kind?: string; readonly name?: string } };
   const SHOWN = 12;
 
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const { pods } = getDashboard();
   const workloads = ['deployments', 'statefulsets', 'daemonsets']
     .flatMap((plural) => resourceOf(plural) ?? [])
@@ -60,14 +60,14 @@
   {#if lab.phase === 'booting'}<Starting />{:else if broken}<Broken list={broken} />{/if}
   <Gauges {nodes} pods={[...pods().items.values()]} />
   <section>
-    <h3><button type="button" class="link" onclick={() => page.showKind('nodes')}>{severalOf('Node')}</button></h3>
+    <h3><button type="button" class="link" onclick={() => router.showKind('nodes')}>{severalOf('Node')}</button></h3>
     <p>{nodeList.state === 'waiting' ? '–' : objectTexts().overview.nodes(ready.ready, ready.all)}</p>
     {#each nodes.filter((node) => nodeStatusLabels(node).length > 0) as node (node.metadata.name)}
       <p><ObjectLink plural="nodes" namespace="" name={node.metadata.name} /> {nodeStatusLabels(node).join(', ')}</p>
     {/each}
   </section>
   <section>
-    <h3><button type="button" class="link" onclick={() => page.showKind('pods', '')}>{severalOf('Pod')}</button></h3>
+    <h3><button type="button" class="link" onclick={() => router.showKind('pods', '')}>{severalOf('Pod')}</button></h3>
     <p>
       {#each statuses as [word, count] (word)}
         <span class="status"><span class={statusStyle(word).tone} aria-hidden="true">{statusStyle(word).mark}</span> {count} {word}</span>

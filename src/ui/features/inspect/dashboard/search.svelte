@@ -14,14 +14,14 @@
   const LEFT_OUT = ['events'];
 
   const { defined, onClose }: { defined: readonly Resource[]; onClose: () => void } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const { api } = getDashboard();
   let query = $state('');
   let at = $state(0);
   let objects = $state.raw<readonly Found[]>([]);
   let problems = $state.raw<readonly string[]>([]);
   const resources = $derived([...RESOURCE_GROUPS.flatMap((group) => group.resources), ...defined]);
-  const places = $derived(placesOf(page, resources, [...lab.machines.keys()]));
+  const places = $derived(placesOf(router, resources, [...lab.machines.keys()]));
   const found = $derived.by(() => {
     const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
     const matches = [...places, ...objects].filter(({ title, about }) =>
@@ -39,7 +39,7 @@
     return items.map(({ metadata: { name, namespace = '' } }) => ({
       title: name,
       about: dashboardTexts().search.object(resource.kind, namespace),
-      go: () => page.showObject(resource.plural, namespace, name),
+      go: () => router.showObject(resource.plural, namespace, name),
     }));
   }
 

@@ -19,7 +19,7 @@
     onMenu: (row: TableRow, button: HTMLElement) => void;
   }
   const { plural, row, at, columns, selected, onFocus, onMenu }: Props = $props();
-  const { lab, page, parameters } = getViews();
+  const { lab, router, parameters } = getViews();
   const { pluralOf } = getDashboard();
   const { name, namespace = '' } = $derived(row.metadata);
   const isSelected = $derived(selected.has(idOf(row)));
@@ -42,12 +42,12 @@
     {@const texts = column.index < 0 ? namespace : cellText(column, column.index, row, lab.nowMs)}
     <td title={texts}>
       {#if column.index === 0 || column.name === 'Name'}
-        <button type="button" class="link name" onclick={() => page.showObject(plural, namespace, name)}>{texts || name}</button>
+        <button type="button" class="link name" onclick={() => router.showObject(plural, namespace, name)}>{texts || name}</button>
       {:else if plural === 'pods' && column.name === 'Node' && texts !== '<none>'}
-        <button type="button" class="link" onclick={() => page.showObject('nodes', namespace, texts)}>{texts}</button>
+        <button type="button" class="link" onclick={() => router.showObject('nodes', namespace, texts)}>{texts}</button>
       {:else if plural === 'events' && column.name === 'Object'}
         {@const [kind = '', object = ''] = texts.split('/')}
-        <button type="button" class="link" onclick={() => page.showObject(pluralOf(kind), namespace, object)}>{texts}</button>
+        <button type="button" class="link" onclick={() => router.showObject(pluralOf(kind), namespace, object)}>{texts}</button>
       {:else if column.name === 'Status'}
         <span class={statusStyle(texts).tone}><span aria-hidden="true">{statusStyle(texts).mark}</span> {texts}</span>
         {#if plural === 'pods'}<SimulatedMark pod={lab.pods.items.get(`${namespace}/${name}`)} />{/if}

@@ -4,11 +4,9 @@
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
 
-  const { page } = getViews();
+  const { addressBar } = getViews();
   const href = $derived.by(() => {
-    // The lesson in the address follows the course.
-    void page.courseChanges;
-    const address = new URL(location.href);
+    const address = new URL(addressBar.href);
     // There `run` would act on whatever cluster the reader has.
     for (const name of ['readonly', 'embed', 'panels', 'start', 'run']) address.searchParams.delete(name);
     address.searchParams.set('lang', activeLanguage());

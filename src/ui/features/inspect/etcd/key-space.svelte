@@ -13,14 +13,14 @@
   import KeyBranches from './key-branches.svelte';
   import KeyValue from './key-value.svelte';
 
-  const { lab, page, parameters } = getViews();
+  const { lab, router, parameters } = getViews();
   const texts = $derived(etcdTexts().keys);
   const broken = $derived(dashboardTexts().broken);
   let read = $state.raw<{ readonly keys: readonly string[]; readonly wallMs: number }>();
   let failure = $state.raw<unknown>();
   let isReading = $state(true);
   let isCopyWanted = $state(false);
-  const chosen = $derived(page.etcdKey);
+  const chosen = $derived(router.etcdKey);
   let turn = $state(0);
   const hasQuorum = $derived(etcdReach(lab.machines, lab.faults).hasQuorum);
   const endpoint = $derived(bestEndpoint(lab.machines, lab.faults));
@@ -62,7 +62,7 @@
       <code class="bad">{reasonOf(failure)}</code>
       <div class="ways">
         {#if parameters.panels.includes('map')}
-          <button type="button" class="verb main" onclick={() => page.go('map')}>{broken.showOnMap}</button>
+          <button type="button" class="verb main" onclick={() => router.go('map')}>{broken.showOnMap}</button>
         {/if}
         {#if !hasQuorum && endpoint && !isCopyWanted}
           <button type="button" class="verb" onclick={() => (isCopyWanted = true)}>{texts.readCopy(endpoint.machine)}</button>
@@ -81,7 +81,7 @@
     </StateBox>
   {:else if read && source}
     <div class="both">
-      <KeyBranches keys={read.keys} {chosen} onChoose={(key) => (page.etcdKey = key)} />
+      <KeyBranches keys={read.keys} {chosen} onChoose={(key) => router.navigate({ etcdKey: key })} />
       {#if chosen === undefined}<p class="soft">{texts.what} {texts.choose}</p>{:else}{#key chosen}<KeyValue
             key={chosen}
             {source}

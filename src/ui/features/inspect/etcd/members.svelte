@@ -11,7 +11,7 @@
   import type { Insides } from './side-by-side.ts';
 
   const { insides, indexes }: { insides: Insides; indexes: readonly number[] } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(etcdTexts().members);
   const reach = $derived(etcdReach(lab.machines, lab.faults));
   const columns = $derived(
@@ -52,7 +52,7 @@
         <th scope="col"><b>{texts.title}</b></th>
         {#each columns as { name, look, reaches } (name)}
           <th scope="col">
-            <button type="button" class="link" onclick={() => page.select({ kind: 'component', machine: name, component: 'etcd' })}
+            <button type="button" class="link" onclick={() => router.select({ kind: 'component', machine: name, component: 'etcd' })}
               >{name}</button
             >
             {#if look.tone !== 'serving'}

@@ -15,7 +15,7 @@
 
   /** With `isBrief`, the card has only the definition's first sentence, because the rest may answer a prediction. */
   const { id, cardId, anchor, isBrief }: { id: TermId; cardId: string; anchor: HTMLElement; isBrief: boolean } = $props();
-  const { page, parameters } = getViews();
+  const { router, parameters } = getViews();
   const definition = $derived(activeGlossary()[id]);
   const topic = $derived(TERMS[id].topic ?? termTopic(id));
   const title = $derived(homeTexts().handbook.title);
@@ -49,8 +49,8 @@
 <span class="term-card" {@attach place}>
   <span id={cardId}><b>{headingOf(definition)}.</b> <Marked text={isBrief ? definition[1].replace(/\. .*/, '.') : definition[1]} /></span>
   <span class="links">
-    {#if page.reaches('handbook') && !parameters.embed}
-      <button type="button" class="link" onclick={() => page.go('handbook', topic)}>{title}</button>
+    {#if router.reaches('handbook') && !parameters.embed}
+      <button type="button" class="link" onclick={() => router.go('handbook', topic)}>{title}</button>
     {:else}
       <a class="link" href="?ephemeral&lang={activeLanguage()}#handbook/{topic}" target="_blank" rel="noopener">{title}</a>
     {/if}

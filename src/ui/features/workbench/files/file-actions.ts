@@ -1,4 +1,4 @@
-/** What the buttons of the Files view do. Each change is a step that Undo can take back, and its outcome goes to `page.filesStatus`. */
+/** What the buttons of the Files view do. Each change is a step that Undo can take back, and its outcome goes to `workbench.status`. */
 import type { Lab } from '#lab';
 import type { Views } from '../../../state/context.ts';
 import { filesTexts } from '../../../i18n/en/files.ts';
@@ -28,7 +28,7 @@ export class FileActions {
   ) {}
 
   open(path: string): Promise<void> {
-    this.views.page.isEditorShown = true;
+    this.views.workbench.showEditor(true);
     return this.#reporting(() => openFile(this.views, path));
   }
 
@@ -51,7 +51,7 @@ export class FileActions {
       );
     });
     if (created === undefined) return;
-    this.views.page.filesStatus = { text: () => filesTexts().created(shownName(created)), path: created };
+    this.views.workbench.report({ text: () => filesTexts().created(shownName(created)), path: created });
     if (!isFolder) await this.open(created);
   }
 
@@ -62,7 +62,7 @@ export class FileActions {
     });
     if (renamed === undefined || renamed === path) return;
     openFilesOf(this.views).followRename(path, renamed);
-    this.views.page.filesStatus = { text: () => filesTexts().renamed(shownName(renamed)), path: renamed };
+    this.views.workbench.report({ text: () => filesTexts().renamed(shownName(renamed)), path: renamed });
   }
 
   async remove({ path, isFolder, isLink }: Row): Promise<void> {
@@ -77,7 +77,7 @@ export class FileActions {
         () => filesTexts().steps.delete(name),
         () => this.lab.files.remove(path),
       );
-      this.views.page.filesStatus = { text: () => filesTexts().deleted(name), path: neighbor?.path };
+      this.views.workbench.report({ text: () => filesTexts().deleted(name), path: neighbor?.path });
     });
   }
 
@@ -100,12 +100,12 @@ export class FileActions {
   }
 
   async #reporting(work: () => Promise<unknown>): Promise<void> {
-    if (this.views.page.filesStatus?.isBad) this.views.page.filesStatus = undefined;
+    if (this.views.workbench.status?.isBad) this.views.workbench.report(undefined);
     try {
       await work();
     } catch (error) {
-      this.views.page.filesStatus = { text: () => refusalText(error), isBad: true };
-      this.views.page.isEditorShown = false;
+      this.views.workbench.report({ text: () => refusalText(error), isBad: true });
+      this.views.workbench.showEditor(false);
     }
   }
 }

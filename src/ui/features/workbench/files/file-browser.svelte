@@ -12,7 +12,7 @@
 
   const { lab }: { lab: Lab } = $props();
   const views = getViews();
-  const { page, parameters } = views;
+  const { workbench, parameters } = views;
   const tree = untrack(() => new FileTree(lab));
   const actions = untrack(() => new FileActions(views, lab, tree));
   const texts = $derived(filesTexts());
@@ -63,7 +63,7 @@
 
   $effect(() => tree.follow());
   $effect(() => {
-    const path = page.filesStatus?.path;
+    const path = workbench.status?.path;
     if (path) untrack(() => void show(path));
   });
 </script>

@@ -6,23 +6,23 @@
   import Workspace from '../workspace/workspace.svelte';
   import FileBrowser from './file-browser.svelte';
 
-  const { lab, page, parameters } = getViews();
+  const { lab, learning, workbench, parameters } = getViews();
   const texts = $derived(filesTexts());
   const switches: HTMLElement[] = $state([]);
 
   /** The button that was clicked is hidden with its half, so the other half's button takes the focus. */
   function showEditor(isShown: boolean): void {
-    page.isEditorShown = isShown;
+    workbench.showEditor(isShown);
     requestAnimationFrame(() => switches[Number(isShown)]?.focus());
   }
 
   // An outcome is no longer true after Undo or in another cluster.
-  $effect(() => lab.lab?.on('cluster', () => (page.filesStatus = undefined)));
-  $effect(() => () => (page.filesStatus = undefined));
+  $effect(() => lab.lab?.on('cluster', () => workbench.report(undefined)));
+  $effect(() => () => workbench.report(undefined));
 </script>
 
-<div class="files" class:editor-shown={page.isEditorShown}>
-  {#if page.session && !page.isExam}<p class="files-note files-warning">{texts.inLesson}</p>{/if}
+<div class="files" class:editor-shown={workbench.isEditorShown}>
+  {#if learning.session && !learning.isExam}<p class="files-note files-warning">{texts.inLesson}</p>{/if}
   <section class="files-tree" aria-label={texts.title} data-pane>
     <div class="files-head">
       <h2>{texts.title}</h2>
@@ -32,8 +32,8 @@
     </div>
     {#if lab.lab}<FileBrowser lab={lab.lab} />{/if}
     <div class="files-foot">
-      <p role="status" class:bad={page.filesStatus?.isBad}>{page.filesStatus?.text()}</p>
-      {#if !page.filesStatus && !parameters.readonly}<p class="soft files-hint">{texts.hint}</p>{/if}
+      <p role="status" class:bad={workbench.status?.isBad}>{workbench.status?.text()}</p>
+      {#if !workbench.status && !parameters.readonly}<p class="soft files-hint">{texts.hint}</p>{/if}
     </div>
   </section>
   <div class="files-editor">

@@ -48,13 +48,13 @@ function askToReplace(paths: readonly string[], maySkip: boolean): Promise<strin
 
 /** Resolves to the files that it wrote, or to undefined if the user canceled. */
 async function write(views: Views, lab: Lab, directory: string, sources: readonly UploadSource[]): Promise<string[] | undefined> {
-  const session = views.page.session;
+  const session = views.learning.session;
   const entries = await entriesOf(sources);
   const attempt = (existing: 'refuse' | 'replace' | 'skip'): Promise<string[]> =>
     views.lab.undo.run(
       () => filesTexts().steps.upload(shownName(directory)),
       () => {
-        if (views.page.session !== session) throw new Error(filesTexts().otherCluster);
+        if (views.learning.session !== session) throw new Error(filesTexts().otherCluster);
         return lab.files.upload(entries, { directory, existing });
       },
     );
@@ -69,19 +69,24 @@ async function write(views: Views, lab: Lab, directory: string, sources: readonl
 
 /** Uploads into `folder`, which starts with `~`. It never rejects: the outcome appears in the Files view, or else as a notice. */
 export async function upload(views: Views, folder: string, sources: readonly UploadSource[]): Promise<void> {
-  const { page, lab } = views;
+  const { router, learning, workbench, lab } = views;
   const report = (text: () => string, isBad: boolean, path?: string): void => {
-    if (page.stage === 'files') [page.filesStatus, page.isEditorShown] = [{ text, isBad, path }, false];
-    else {
-      page.filesStatus = undefined;
-      lab.notify(page.session && !page.isExam && !isBad ? () => `${text()} ${filesTexts().inLesson}` : text, isBad ? 'bad' : 'plain');
+    if (router.stage === 'files') {
+      workbench.report({ text, isBad, path });
+      workbench.showEditor(false);
+    } else {
+      workbench.report(undefined);
+      lab.notify(
+        learning.session && !learning.isExam && !isBad ? () => `${text()} ${filesTexts().inLesson}` : text,
+        isBad ? 'bad' : 'plain',
+      );
     }
   };
   if (!lab.lab) return report(() => filesTexts().notStarted, true);
-  page.filesStatus = { text: () => filesTexts().uploading };
+  workbench.report({ text: () => filesTexts().uploading });
   try {
     const written = await write(views, lab.lab, folder, sources);
-    if (!written) return void (page.filesStatus = undefined);
+    if (!written) return workbench.report(undefined);
     const first = written[0] && `${folder}/${written[0]}`;
     const text = (): string =>
       first && written.length === 1 ? filesTexts().uploadedOne(shownName(first)) : filesTexts().uploaded(written.length, shownName(folder));
@@ -97,8 +102,8 @@ export const takesDrops = ({ parameters: { readonly, panels }, startup }: Views)
 
 /** Uploads what was dropped, and opens the Files view unless the user is working in a terminal or a lesson. */
 export async function uploadDrop(views: Views, folder: string, sources: readonly UploadSource[], isOnTerminal: boolean): Promise<void> {
-  const { page, parameters, lab, startup } = views;
+  const { router, learning, comparing, parameters, lab, startup } = views;
   if (!takesDrops(views)) return startup.isWaitingForStart ? undefined : lab.notify(() => filesTexts().noDrop);
-  if (parameters.panels.includes('files') && !isOnTerminal && !page.session && !page.compared) page.go('files');
+  if (parameters.panels.includes('files') && !isOnTerminal && !learning.session && !comparing.pair) router.go('files');
   await upload(views, folder, sources);
 }

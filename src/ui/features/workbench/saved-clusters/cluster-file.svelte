@@ -12,17 +12,17 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
 
   const { lab }: { lab: Lab } = $props();
-  const { page, lab: view } = getViews();
+  const { addressBar, learning, lab: view } = getViews();
   const texts = $derived(keepTexts().file);
   const task = new Task();
   let chosen = $state.raw<File>();
 
-  const save = () => saveCluster(lab, (page.lesson?.lesson ?? page.task?.task)?.id);
+  const save = () => saveCluster(lab, (learning.lesson?.lesson ?? learning.task?.task)?.id);
 
   async function load(file: File): Promise<() => string> {
     const stop = lab.on('cluster', () => {
       // A reload must find this cluster, whatever shape the address asked for.
-      if (lab.storage !== 'memory') history.replaceState(history.state, '', clusterAddress(location.search, lab.cluster) + location.hash);
+      if (lab.storage !== 'memory') addressBar.replaceQuery(clusterAddress(location.search, lab.cluster));
     });
     await view.undo
       .run(
@@ -48,7 +48,11 @@
 <p class="soft">{texts.holds}</p>
 <div class="row">
   <button type="button" class="verb" onclick={() => task.run(save, () => texts.saving)}>{texts.save}</button>
-  {#if !page.session}<FilePicker label={texts.load} onChosen={([file]) => (chosen = file)} />{/if}
+  {#if !learning.session}<FilePicker label={texts.load} onChosen={([file]) => (chosen = file)} />{/if}
 </div>
-{#if chosen && !page.session}<Confirm question={texts.replaces(chosen.name, lab.cluster)} action={texts.replace} onAnswer={answer} />{/if}
+{#if chosen && !learning.session}<Confirm
+    question={texts.replaces(chosen.name, lab.cluster)}
+    action={texts.replace}
+    onAnswer={answer}
+  />{/if}
 <Outcome {task} />

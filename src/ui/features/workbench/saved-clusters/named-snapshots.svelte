@@ -13,7 +13,7 @@
   /** `onChoose` is called before a snapshot is restored or compared. */
   const { onChoose }: { onChoose?: () => void } = $props();
   const views = getViews();
-  const { lab: view, page } = views;
+  const { lab: view, learning } = views;
   const undo = $derived(view.undo.loaded);
   const texts = $derived(undoTexts().named);
   const named = $derived(undo?.snapshots.filter(({ name }) => name !== '').toReversed() ?? []);
@@ -63,7 +63,7 @@
   {@const { lab } = view}
   <div class="keep">
     <h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>
-    <p class="soft">{page.session ? texts.inLesson : lab.storage === 'memory' ? texts.inMemory : texts.stored}</p>
+    <p class="soft">{learning.session ? texts.inLesson : lab.storage === 'memory' ? texts.inMemory : texts.stored}</p>
     <form class="row" onsubmit={(event) => submit(event, lab)}>
       <input class="verb" aria-label={texts.field} placeholder={texts.name} maxlength="100" bind:value={wanted} />
       <button type="submit" class="verb">{texts.take}</button>

@@ -25,7 +25,7 @@
   }
   const { isShown, isFirst, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
   const views = getViews();
-  const { lab, page, terminals, parameters } = views;
+  const { lab, router, terminals, parameters } = views;
   const session = new ShellSession(lab.undo, async (request, command) =>
     (await import('../workspace/terminal-requests.ts')).serveRequest(views, request, command),
   );
@@ -50,7 +50,7 @@
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
       // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
       onFull: () =>
-        page.current !== 'files' && (terminals.aside.length === 0 || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
+        router.current !== 'files' && (terminals.aside.length === 0 || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
       onStart: (command) => isAside || terminals.listener?.onStart(command),
       onEnd: (command) => isAside || terminals.listener?.onEnd(command),
     });

@@ -3,12 +3,12 @@
   import { getViews } from '../../../state/context.ts';
 
   const { line, text, isButton = false }: { line: string; text: string; isButton?: boolean } = $props();
-  const { page, terminals, parameters } = getViews();
+  const { router, terminals, parameters } = getViews();
 
   function type(): void {
     terminals.waitingLines = [line];
     terminals.show();
-    page.isTerminalShown = true;
+    router.showTerminal();
   }
 </script>
 

@@ -43,14 +43,13 @@ export class OpenFiles {
   }
 
   #startEffects(): void {
-    const { lab, page } = this.#views;
+    const { lab } = this.#views;
     $effect.root(() => {
       $effect(() => (lab.lab && this.#all.length > 0 ? this.#follow(lab.lab) : undefined));
       $effect(() => {
         const alive = [this.#lesson, ...this.#examTasks];
         untrack(() => this.#all.filter(({ lesson }) => lesson && !alive.includes(lesson)).forEach((tab) => this.detach(tab)));
       });
-      $effect(() => void (page.editorTabs = this.tabs.length));
       $effect(() => {
         if (!this.#all.some(({ isDirty }) => isDirty)) return;
         const confirmLeaving = (event: Event): void => event.preventDefault();
@@ -78,16 +77,15 @@ export class OpenFiles {
   }
 
   get #lesson(): Tab['lesson'] {
-    const { task, session, course } = this.#views.page;
+    const { task, session, course } = this.#views.learning;
     const exam = task?.isExam && course?.exam.running;
     return exam ? examTaskKey(exam.startedMs, task.task.id) : session;
   }
 
   /** The keys of the tasks that the user can still return to. */
   get #examTasks(): readonly Tab['lesson'][] {
-    const { page } = this.#views;
-    void page.courseChanges;
-    const exam = page.course?.exam.running;
+    const { learning } = this.#views;
+    const exam = learning.watch(learning.course)?.exam.running;
     return exam && exam.endedMs === undefined ? exam.items.map(({ id }) => examTaskKey(exam.startedMs, id)) : [];
   }
 
@@ -128,8 +126,9 @@ export class OpenFiles {
 
   /** Puts the editor above the terminal. */
   reveal(): void {
-    const { page, terminals } = this.#views;
-    page.showEditor();
+    const { router, layout, workbench, terminals } = this.#views;
+    if (router.stage === 'files') workbench.showEditor(true);
+    layout.show({ editor: router.stage !== 'files' && router.stage !== 'task', lesson: false, terminal: false });
     terminals.fitBelowEditor();
   }
 
@@ -148,7 +147,7 @@ export class OpenFiles {
 
   /** Closes a tab without asking. */
   discard(tab: Tab): void {
-    const { page, terminals } = this.#views;
+    const { layout, terminals } = this.#views;
     const { tabs, active } = this;
     tab.source?.release?.();
     tab.source = undefined;
@@ -156,12 +155,12 @@ export class OpenFiles {
     if (tab !== active) return;
     this.#chosen = tabs[tabs.indexOf(tab) - 1] ?? this.tabs[0];
     if (tab.machine === undefined && this.#chosen) return this.show(this.#chosen, true);
-    if (tab.machine === undefined && !page.isEditorInFront) return this.element?.focus();
+    if (tab.machine === undefined && !layout.isEditorInFront) return this.element?.focus();
     // The user came from the terminal, and continues there.
     const wasInView = Boolean(this.element?.offsetHeight);
-    if (!this.#chosen) page.isEditorInFront = false;
+    if (!this.#chosen) layout.show({ editor: false });
     if (!wasInView) return;
-    page.isTerminalShown = page.widthPx < 600;
+    layout.show({ terminal: layout.isPhone });
     terminals.focus();
   }
 
@@ -251,10 +250,7 @@ export class OpenFiles {
   }
 }
 
-export function openFilesOf(views: Views): OpenFiles {
-  const { page } = views;
-  return page.openFiles instanceof OpenFiles ? page.openFiles : (page.openFiles = new OpenFiles(views));
-}
+export const openFilesOf = (views: Views): OpenFiles => views.workbench.editor(() => new OpenFiles(views));
 
 /** Opens a file of the workstation in a tab, or shows the tab that it already has. Rejects with a sentence for the user. */
 export const openFile = (views: Views, path: string): Promise<void> => openFilesOf(views).open(path);

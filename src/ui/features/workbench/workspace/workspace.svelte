@@ -12,7 +12,7 @@
   import type { Tab } from './tab.svelte.ts';
 
   const views = getViews();
-  const { page, terminals, parameters } = views;
+  const { layout, terminals, parameters } = views;
   const files = openFilesOf(views);
   const texts = $derived(workspaceTexts());
   const tab = $derived(files.active);
@@ -27,7 +27,7 @@
   }
 
   function hide(): void {
-    page.isEditorInFront = false;
+    layout.show({ editor: false });
     terminals.focus();
   }
 
@@ -54,7 +54,7 @@
           <button type="button" class="verb" onclick={() => panes.get(tab)?.startReview()}>{texts.apply}</button>
         {/if}
       {/if}
-      {#if page.isEditorInFront}
+      {#if layout.isEditorInFront}
         <button type="button" class="verb" onclick={hide}>{texts.hide}</button>
       {/if}
     </div>

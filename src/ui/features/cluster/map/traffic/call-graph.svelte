@@ -12,7 +12,7 @@
 
   const { traffic, chosen, widthPx, heightPx }: { traffic: Traffic; chosen: string | undefined; widthPx: number; heightPx: number } =
     $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   /** Kept free for the beginning of the list, so that nothing moves when a call fails. */
   const LIST_PX = 92;
   const texts = $derived(trafficTexts());
@@ -21,9 +21,9 @@
 
   function open(part: string): void {
     const [pod] = traffic.directory.podsOf(part);
-    if (pod) page.select({ kind: 'pod', key: keyOf(pod) });
-    else if (lab.machines.has(part)) page.select({ kind: 'machine', machine: part });
-    else page.showKind('services', namespaceOf(part));
+    if (pod) router.select({ kind: 'pod', key: keyOf(pod) });
+    else if (lab.machines.has(part)) router.select({ kind: 'machine', machine: part });
+    else router.showKind('services', namespaceOf(part));
   }
 </script>
 

@@ -11,14 +11,14 @@
   const SHOWN = 24;
   /** `named`: the end that is named; undefined: both. */
   const { title, calls, named }: { title: string; calls: readonly Call[]; named?: 'from' | 'to' } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(trafficTexts());
   const rows = $derived(onePerEdge(calls).sort((a, b) => Number(b.isFailed) - Number(a.isFailed)));
 </script>
 
 {#snippet end({ part, pod }: End)}
   {@const found = lab.pods.items.get(pod ?? '') ?? lab.traffic?.directory.podsOf(part)[0]}
-  {#if found}<button type="button" class="link" onclick={() => page.select({ kind: 'pod', key: keyOf(found) })}>{nameOf(part)}</button>
+  {#if found}<button type="button" class="link" onclick={() => router.select({ kind: 'pod', key: keyOf(found) })}>{nameOf(part)}</button>
   {:else}{nameOf(part)}{part.includes('/') ? ` (${texts.pods(0, 0)})` : ''}{/if}
 {/snippet}
 

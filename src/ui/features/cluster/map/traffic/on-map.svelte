@@ -9,9 +9,9 @@
 
   /** With `boxes` it is over the machines, with `available` in their place, else in the legend. */
   const { boxes, available }: { boxes?: Boxes; available?: readonly [width: number, height: number] } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const { traffic } = $derived(lab);
-  const pod = $derived(page.selection?.kind === 'pod' ? lab.pods.items.get(page.selection.key) : undefined);
+  const pod = $derived(router.selection?.kind === 'pod' ? lab.pods.items.get(router.selection.key) : undefined);
   const chosen = $derived(pod && partOf(pod));
 </script>
 

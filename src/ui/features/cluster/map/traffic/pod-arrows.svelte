@@ -12,7 +12,7 @@
   import type { Traffic } from '../../../../state/lab/traffic.svelte.ts';
 
   const { traffic, chosen, boxes }: { traffic: Traffic; chosen: string | undefined; boxes: Boxes } = $props();
-  const { lab, page, trace } = getViews();
+  const { lab, router, trace } = getViews();
   let chips = $state.raw<Readonly<Record<string, Box>>>({});
   let behind = $state.raw<readonly Box[]>([]);
   const hops = $derived(trace.followed?.hops ?? []);
@@ -26,7 +26,7 @@
 
   /** One pod stands for its part: the selected one, else the first that is seen. */
   function boxOf(part: string, taken?: Box): Box | undefined {
-    const selected = part === chosen && page.selection?.kind === 'pod' ? [page.selection.key] : [];
+    const selected = part === chosen && router.selection?.kind === 'pod' ? [router.selection.key] : [];
     return [...selected, ...traffic.directory.podsOf(part).map(keyOf)].map((key) => chips[key]).find((box) => box && box !== taken);
   }
 

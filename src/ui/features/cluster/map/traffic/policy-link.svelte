@@ -5,15 +5,15 @@
   import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
 
   const { policy }: { policy: string } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
 </script>
 
-{#if page.reaches('dashboard')}
+{#if router.reaches('dashboard')}
   <button
     type="button"
     class="link"
     title="{trafficTexts().refusedBy} {policy}"
-    onclick={() => page.showObject('networkpolicies', namespaceOf(policy), nameOf(policy))}>{nameOf(policy)}</button
+    onclick={() => router.showObject('networkpolicies', namespaceOf(policy), nameOf(policy))}>{nameOf(policy)}</button
   >
 {:else}<span>{nameOf(policy)}</span>{/if}
 

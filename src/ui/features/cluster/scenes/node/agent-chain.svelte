@@ -4,10 +4,10 @@
   import { getViews } from '../../../../state/context.ts';
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import { componentDisplay } from '../../map/component-display.ts';
-  import { isSame } from '../../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../../state/router/route.ts';
 
   const { machine, runtime }: { machine: MachineInfo; runtime: nodeInside.Runtime | undefined } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(nodeSceneTexts().agents);
   const isServing = (name: string): boolean => componentDisplay(machine, name).style.tone === 'serving';
 </script>
@@ -24,8 +24,8 @@
     data-thing="component"
     data-machine={machine.name}
     data-component={component}
-    aria-pressed={isSame(page.selection, selection)}
-    onclick={() => page.select(selection)}
+    aria-pressed={isSame(router.selection, selection)}
+    onclick={() => router.select(selection)}
   >
     <b>{component}</b>
     {#if style.tone === 'serving'}<span class="caption">{texts[component]}</span>

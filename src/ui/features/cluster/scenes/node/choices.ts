@@ -2,7 +2,7 @@
 import type { MachineInfo } from '#lab';
 import { isSystemPod } from '../../map/pod-groups.ts';
 import { keyOf, type PodObject } from '../../../../model/objects.ts';
-import type { Scene } from '../../../../state/page-view.svelte.ts';
+import type { Scene } from '../../../../state/router/route.ts';
 import type { PodView } from './node-pods.ts';
 
 /** `wanted` is `namespace/name`, a name, or the start of a name. An exact match wins, and then a pod that isn't being deleted. */

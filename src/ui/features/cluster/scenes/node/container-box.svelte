@@ -2,14 +2,14 @@
 <script lang="ts">
   import { getViews } from '../../../../state/context.ts';
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
-  import { isSame } from '../../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../../state/router/route.ts';
   import type { ContainerView } from './node-pods.ts';
 
   const MARKS = { running: '✓', frozen: '‖', waiting: '◌', exited: '✕', completed: '✓' };
   const PROBE_MARKS = { passing: '✓', failing: '✕', pending: '', idle: '', unattended: '‖' };
 
   const { node, pod, container }: { node: string; pod: string; container: ContainerView } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(nodeSceneTexts());
   const { name, image, role, reason, exitCode, restarts, retrySeconds, isFailing, probes } = $derived(container);
   const selection = $derived({ kind: 'container', machine: node, pod, container: name } as const);
@@ -30,8 +30,8 @@
   class:hatched={container.state === 'frozen'}
   data-container={name}
   title={texts.container.hint}
-  aria-pressed={isSame(page.selection, selection)}
-  onclick={() => page.select(selection)}
+  aria-pressed={isSame(router.selection, selection)}
+  onclick={() => router.select(selection)}
 >
   <span class="pair">
     <span

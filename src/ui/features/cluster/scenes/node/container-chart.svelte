@@ -4,37 +4,31 @@
   import { getViews } from '../../../../state/context.ts';
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import StateCharts from '../../state-chart/state-charts.svelte';
-  import { isSame } from '../../../../state/page-view.svelte.ts';
   import type { PodView } from './node-pods.ts';
 
-  /** From this width on, free play has the Details column. */
-  const COLUMN_PX = 1100;
-
   const { node, pod, scene }: { node: string; pod: PodView; scene: HTMLElement | undefined } = $props();
-  const { page, parameters } = getViews();
+  const { router, layout, learning, parameters } = getViews();
   /** The first container that fails stays in front, so that the chart doesn't switch back and forth during a crash loop. */
   let failed = $state<string>();
   const key = $derived(pod.key);
-  const selected = $derived(page.selection?.kind === 'container' && page.selection.pod === key ? page.selection.container : undefined);
+  const selected = $derived(
+    router.selection?.kind === 'container' && router.selection.pod === key ? router.selection.container : undefined,
+  );
   const failing = $derived(failed ?? pod.containers.find(({ isFailing }) => isFailing)?.name);
   const suggested = $derived(failing ?? pod.containers.find(({ role }) => role === 'app')?.name);
   const name = $derived(selected ?? suggested);
-  const isColumnOpen = $derived(page.widthPx >= COLUMN_PX && !page.session && !parameters.embed && page.isPanelOpen !== false);
-  const hasColumn = $derived(isColumnOpen && page.panel === 'selected');
-  const isInDetails = $derived(hasColumn || (page.isPanelOpen === true && page.panel === 'selected' && selected !== undefined));
+  const hasColumn = $derived(layout.hasRoomForPanel && !learning.session && !parameters.embed && router.panel === 'selected');
+  const isInDetails = $derived(hasColumn || (router.panel === 'selected' && selected !== undefined));
 
   $effect(() => void (failed = failing));
   $effect(() => {
     if (!hasColumn || suggested === undefined || untrack(() => selected)) return;
     const selection = { kind: 'container', machine: node, pod: key, container: suggested } as const;
-    untrack(() => {
+    return untrack(() => {
       // "Look inside" is about to leave the column, and would take the focus with it.
       if (document.activeElement?.closest('aside .body')) scene?.querySelector('select')?.focus();
-      page.selection = selection;
+      return router.suggest(selection);
     });
-    return () => {
-      if (isSame(page.selection, selection)) page.selection = undefined;
-    };
   });
 </script>
 

@@ -7,7 +7,7 @@
 
   /** `pod` has the form `namespace/name`. */
   const { machine, pod, container }: { machine: string; pod: string; container: string } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(nodeSceneTexts().container);
 </script>
 
@@ -16,7 +16,7 @@
 <DetailsLayout name={container} {place} sentence="">
   <div><StateCharts subject={{ kind: 'container', machine, name: `${pod}/${container}` }} /></div>
   {#if lab.pods.items.has(pod)}
-    <button type="button" class="link" onclick={() => page.select({ kind: 'pod', key: pod })}>{texts.podDetails}</button>
+    <button type="button" class="link" onclick={() => router.select({ kind: 'pod', key: pod })}>{texts.podDetails}</button>
   {/if}
 </DetailsLayout>
 

@@ -8,7 +8,7 @@
   import { conditionHolds } from '../../../../model/objects.ts';
 
   const { machine, machines }: { machine: MachineInfo; machines: readonly MachineInfo[] } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const node = $derived(lab.nodes.items.get(machine.name));
   const apart = $derived(partitionGroups([...lab.machines.keys()], lab.faults).slice(1));
   const tag = $derived(machineTag(machine, node, lab.faults, apart.find((group) => group.includes(machine.name)) ?? [], false));
@@ -18,7 +18,7 @@
   <select
     aria-label={nodeSceneTexts().chooseNode}
     value={machine.name}
-    onchange={({ currentTarget }) => page.showScene({ show: 'node', node: currentTarget.value })}
+    onchange={({ currentTarget }) => router.showScene({ show: 'node', node: currentTarget.value })}
   >
     {#each machines as { name } (name)}<option value={name}>{name}</option>{/each}
   </select>

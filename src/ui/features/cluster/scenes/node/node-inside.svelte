@@ -22,7 +22,7 @@
   import PodSandbox from './pod-sandbox.svelte';
 
   const { machine, machines, isSmall }: { machine: MachineInfo; machines: readonly MachineInfo[]; isSmall: boolean } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   /** Below this height, the captions go. */
   const LOW_PX = 400;
   let frame = $state<HTMLElement>();
@@ -36,13 +36,13 @@
   const reading = $derived(feed?.value);
   const inApi = $derived(lab.pods.all.filter(({ spec }) => spec.nodeName === node));
   const pods = $derived.by(steady(() => (reading ? nodePods(reading, inApi, machine) : [])));
-  const pod = $derived(choosePod(page.scene, pods));
+  const pod = $derived(choosePod(router.scene, pods));
   const notice = $derived.by(() => {
     if (lab.isPast) return texts.notRecorded;
     if (machine.state !== 'running' && machine.state !== 'frozen') return texts.machineStates[machine.state](node);
     if (feed?.error !== undefined) return texts.notRead(reasonOf(feed.error));
     if (!reading) return texts.loading;
-    return pod ? undefined : page.scene.pod === undefined ? texts.noPods(node) : texts.noSuchPod(page.scene.pod, node);
+    return pod ? undefined : router.scene.pod === undefined ? texts.noPods(node) : texts.noSuchPod(router.scene.pod, node);
   });
 
   $effect(() => {
@@ -51,7 +51,7 @@
   });
 
   function takeKey(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
-    if (event.key === 'Escape' && page.selection) page.deselect();
+    if (event.key === 'Escape' && router.selection) router.deselect();
     else moveByArrow(event);
   }
 </script>

@@ -8,10 +8,10 @@
   import NodeInside from './node-inside.svelte';
 
   const { isSmall = false }: { isSmall?: boolean } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(nodeSceneTexts());
   const machines = $derived(machineRows(lab.machines.values()).flatMap((row) => row.machines));
-  const machine = $derived(chooseNode(page.scene, machines, lab.pods.all));
+  const machine = $derived(chooseNode(router.scene, machines, lab.pods.all));
 </script>
 
 {#if machine}

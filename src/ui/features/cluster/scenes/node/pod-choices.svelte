@@ -7,7 +7,7 @@
   const MARKS = { ready: '', waiting: '◌ ', bad: '✕ ', done: '✓ ' };
 
   const { node, pods, shown }: { node: string; pods: readonly PodView[]; shown: PodView | undefined } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(nodeSceneTexts().pods);
   /** The kubelet appends the node's name to that of a static pod. */
   const shortName = ({ name, isStatic }: PodView): string =>
@@ -23,7 +23,7 @@
       tabindex="-1"
       class="box mono {tone}"
       aria-current={pod.key === shown?.key}
-      onclick={() => page.showScene({ show: 'node', node, pod: pod.key })}
+      onclick={() => router.showScene({ show: 'node', node, pod: pod.key })}
       ><span aria-hidden="true">{MARKS[tone]}</span>{shortName(pod)}<span class="visually-hidden">, {texts.tones[tone]}</span></button
     >
   {/each}

@@ -5,13 +5,13 @@
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import { componentDisplay } from '../../map/component-display.ts';
   import { stateText } from '../../state-chart/texts.ts';
-  import { isSame } from '../../../../state/page-view.svelte.ts';
+  import { isSame } from '../../../../state/router/route.ts';
   import ContainerBox from './container-box.svelte';
   import type { PodView } from './node-pods.ts';
   import PodVolumes from './pod-volumes.svelte';
 
   const { machine, pod }: { machine: MachineInfo; pod: PodView } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(nodeSceneTexts());
   const { sandbox } = $derived(pod);
   const selection = $derived({ kind: 'pod', key: pod.key } as const);
@@ -36,8 +36,8 @@
           data-thing="pod"
           data-machine={machine.name}
           data-pod={pod.key}
-          aria-pressed={isSame(page.selection, selection)}
-          onclick={() => page.select(selection)}>{pod.name}</button
+          aria-pressed={isSame(router.selection, selection)}
+          onclick={() => router.select(selection)}>{pod.name}</button
         >
       {:else}<span class="mono">{pod.name}</span>{/if}
       {#if pod.isStatic}<span class="soft">{texts.sandbox.isStatic}</span>

@@ -6,7 +6,7 @@
   import type { Path } from './service-paths.ts';
 
   const { path, row, node, isWide }: { path: Path; row: number; node: string; isWide: boolean } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(serviceSceneTexts());
   const { pod, status, address } = $derived(path);
   const owner = $derived([...lab.machines.values()].find((machine) => machine.address === address)?.name);
@@ -25,7 +25,7 @@
   tabindex="-1"
   title={name}
   disabled={!pod}
-  onclick={() => pod && page.select({ kind: 'pod', key: keyOf(pod) })}
+  onclick={() => pod && router.select({ kind: 'pod', key: keyOf(pod) })}
 >
   <code class="name clipped">{isWide ? name : shortName}</code>
   {#if isWide}<span class="where soft clipped"><code>{address}</code>{elsewhere ? ` · ${elsewhere}` : ''}</span>{/if}

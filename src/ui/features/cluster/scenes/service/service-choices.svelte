@@ -13,7 +13,7 @@
     chooseEntry: (id: string) => void;
   }
   const { keys, nodes, entries, facts, chooseEntry }: Props = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(serviceSceneTexts());
   const options = $derived((keys.includes(facts.key) ? keys : [...keys, facts.key]).toSorted());
 </script>
@@ -23,7 +23,7 @@
     class="verb"
     aria-label={texts.choose.service}
     value={facts.key}
-    onchange={({ currentTarget }) => page.showScene({ ...page.scene, service: currentTarget.value })}
+    onchange={({ currentTarget }) => router.showScene({ ...router.scene, service: currentTarget.value })}
   >
     {#each options as key (key)}<option value={key}>{key}</option>{/each}
   </select>
@@ -32,7 +32,7 @@
     tabindex="-1"
     aria-label={texts.choose.node}
     value={facts.node}
-    onchange={({ currentTarget }) => page.showScene({ ...page.scene, node: currentTarget.value })}
+    onchange={({ currentTarget }) => router.showScene({ ...router.scene, node: currentTarget.value })}
   >
     {#each nodes as { name } (name)}<option value={name}>{name}</option>{/each}
   </select>

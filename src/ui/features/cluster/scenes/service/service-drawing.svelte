@@ -26,7 +26,7 @@
     heightPx: number;
   }
   const { facts, found, machine, isSmall, isWide, heightPx }: Props = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(serviceSceneTexts());
   const rowsMax = $derived(isWide ? Math.min(ROWS.max, Math.max(ROWS.min, Math.floor((heightPx - FIXED_PX) / ROW_PX))) : ROWS.stacked);
   const proxy = $derived(stateStyle(machine.state === 'running' ? (componentOf(machine, 'kube-proxy')?.state ?? 'absent') : machine.state));
@@ -64,7 +64,7 @@
     class="box proxy"
     class:fault={isProxyDown}
     class:hatched={isProxyDown}
-    onclick={() => page.select({ kind: 'component', machine: machine.name, component: 'kube-proxy' })}
+    onclick={() => router.select({ kind: 'component', machine: machine.name, component: 'kube-proxy' })}
   >
     <b>kube-proxy</b>
     <span class="status"><span aria-hidden="true">{proxy.mark}</span> {proxy.label}</span>

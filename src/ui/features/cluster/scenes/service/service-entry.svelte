@@ -7,7 +7,7 @@
   import type { ServiceFacts, ServicePaths } from './service-paths.ts';
 
   const { facts, found, machine, isWide }: { facts: ServiceFacts; found: ServicePaths; machine: MachineInfo; isWide: boolean } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const texts = $derived(serviceSceneTexts());
   const { service, entry } = $derived(facts);
   const kind = $derived(entry?.kind ?? (!service ? 'missing' : service.spec?.externalName ? 'ExternalName' : 'headless'));
@@ -15,7 +15,7 @@
   /** Any pod on the node could be the client. The scene names one only if the lesson does, or if that's what the pod is called. */
   const client = $derived.by(() => {
     const candidates = facts.pods.filter((pod) => pod.spec.nodeName === machine.name && !found.paths.some((path) => path.pod === pod));
-    return isFromOutside ? undefined : candidates.find(({ metadata }) => metadata.name.startsWith(page.scene.pod ?? 'client'));
+    return isFromOutside ? undefined : candidates.find(({ metadata }) => metadata.name.startsWith(router.scene.pod ?? 'client'));
   });
   const address = $derived(
     entry ? `${entry.kind === 'NodePort' ? machine.address : entry.address}:${entry.port}` : service?.spec?.externalName,

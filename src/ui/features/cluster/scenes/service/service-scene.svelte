@@ -21,7 +21,7 @@
   const WIDE_PX = 700;
 
   const { isSmall = false }: { isSmall?: boolean } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const texts = $derived(serviceSceneTexts());
   const px = $state({ width: 0, height: 0 });
   let chosenEntry = $state<string>();
@@ -29,14 +29,14 @@
     [...lab.machines.values()].filter(({ roles }) => roles.includes('worker') || roles.includes('control-plane')).sort(byCountedName),
   );
   const machine = $derived(
-    nodes.find(({ name }) => name === page.scene.node) ?? nodes.find(({ roles }) => roles.includes('worker')) ?? nodes[0],
+    nodes.find(({ name }) => name === router.scene.node) ?? nodes.find(({ roles }) => roles.includes('worker')) ?? nodes[0],
   );
   const feed = new ServiceFeed(
     lab,
     () => machine?.name,
     () => px.width > 0,
   );
-  const key = $derived(chooseService(feed.services.all, page.scene.service));
+  const key = $derived(chooseService(feed.services.all, router.scene.service));
   const service = $derived(feed.services.items.get(key));
   const entries = $derived(service ? entriesOf(service) : []);
   const facts: ServiceFacts = $derived({

@@ -12,7 +12,7 @@
   import type { Student } from './students.ts';
 
   const { students }: { students: readonly Student[] } = $props();
-  const course = getViews().page.course!;
+  const course = getViews().learning.course!;
   const texts = $derived(teachTexts().class);
   const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }) }));
 

@@ -17,7 +17,7 @@
   const TABS = ['overview', 'lessons', 'tasks', 'questions'] as const;
 
   const { onclose }: { onclose: () => void } = $props();
-  const course = getViews().page.course!;
+  const course = getViews().learning.course!;
   const texts = $derived(teachTexts().class);
   const loading = Promise.all([course.heads(), course.practice.heads()]);
   let files = $state.raw<readonly ResultFile[]>([]);

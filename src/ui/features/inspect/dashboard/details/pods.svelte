@@ -16,7 +16,7 @@
   const columns = ['name', 'ready', 'status', 'restarts', 'node', 'ip', 'age'] as const;
 
   const { shown }: { shown: ShownObject } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const dashboard = getDashboard();
   const own = $derived(podsOf(shown, dashboard.pods().items.values()));
   const path = $derived(shown.resource.kind === 'Deployment' && `/apis/apps/v1/namespaces/${shown.namespace}/replicasets`);
@@ -56,7 +56,7 @@
           {#if pods.length > SHOWN_MAX}
             <tr>
               <td colspan="8">
-                <button type="button" class="link" onclick={() => page.showKind('pods', shown.namespace)}
+                <button type="button" class="link" onclick={() => router.showKind('pods', shown.namespace)}
                   >{objectTexts().pods.more(pods.length - SHOWN_MAX)}</button
                 >
               </td>

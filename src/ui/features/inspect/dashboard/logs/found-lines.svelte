@@ -9,11 +9,11 @@
   import type { Found, Source } from './stored-search.svelte.ts';
 
   const { lines, query }: { lines: Found['lines']; query: string } = $props();
-  const { page } = getViews();
+  const { router } = getViews();
   const { api, pods } = getDashboard();
 
   function isDeleted({ namespace, pod, uid }: Source): boolean {
-    const isVisible = api.user === '' || ['', namespace].includes(page.dashboard.namespace);
+    const isVisible = api.user === '' || ['', namespace].includes(router.dashboard.namespace);
     if (!isVisible || pods().state === 'waiting') return false;
     const metadata = pods().items.get(`${namespace}/${pod}`)?.metadata;
     // On its node a static pod has another uid than its mirror.

@@ -21,11 +21,11 @@
   /** Each move begins their search anew. */
   const LOGS_MOVE_MS = 300_000;
   const { minutes }: { minutes: number } = $props();
-  const { lab, page } = getViews();
+  const { lab, router } = getViews();
   const monitor = new Monitor(getDashboard().api.fetch);
   const texts = $derived(monitoringTexts());
   const { reading, failure, chosenMs } = $derived(monitor);
-  const own = $derived(page.dashboard.name);
+  const own = $derived(router.dashboard.name);
   const result = $derived(reading?.results.get(own));
   /** Zero behind the terminal of a narrow page. */
   let widthPx = $state(0);

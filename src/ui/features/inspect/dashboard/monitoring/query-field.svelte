@@ -6,8 +6,8 @@
   const EXAMPLE = 'sum(up) by (job)';
   /** Each new `draft` is put into the field, to be changed. */
   const { draft }: { draft: { query: string } | undefined } = $props();
-  const { page } = getViews();
-  let text = $derived(page.dashboard.name);
+  const { router } = getViews();
+  let text = $derived(router.dashboard.name);
   let input: HTMLInputElement;
 
   $effect(() => {
@@ -18,7 +18,7 @@
 
   function run(event: SubmitEvent): void {
     event.preventDefault();
-    page.dashboard = { ...page.dashboard, name: text.trim() };
+    router.navigate({ dashboard: { ...router.dashboard, name: text.trim() } });
   }
 </script>
 

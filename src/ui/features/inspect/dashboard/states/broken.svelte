@@ -11,7 +11,7 @@
   import StateBox from './state-box.svelte';
 
   const { list }: { list: WatchedList<KubeObject> } = $props();
-  const { lab, page, parameters } = getViews();
+  const { lab, router, parameters } = getViews();
   /** This stands here since the watch has ended. */
   const seenMs = untrack(() => lab.nowMs);
   const isRefused = $derived(list.problemCode === 401 || list.problemCode === 403);
@@ -33,7 +33,7 @@
   {#if !isRefused}
     <div class="ways">
       {#if parameters.panels.includes('map')}
-        <button type="button" class="verb main" onclick={() => page.go('map')}>{dashboardTexts().broken.showOnMap}</button>
+        <button type="button" class="verb main" onclick={() => router.go('map')}>{dashboardTexts().broken.showOnMap}</button>
       {/if}
       {#if list.triesIn > 0}<span class="soft" aria-live="off">{dashboardTexts().broken.triesIn(list.triesIn)}</span>{/if}
     </div>

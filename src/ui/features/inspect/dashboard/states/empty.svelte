@@ -9,7 +9,7 @@
   import StateBox from './state-box.svelte';
 
   const { resource, namespace }: { resource: Resource; namespace: string } = $props();
-  const { page, parameters } = getViews();
+  const { router, parameters } = getViews();
   const { type } = getDashboard();
   const line = $derived(parameters.readonly ? undefined : firstLine(resource, namespace));
 </script>
@@ -22,7 +22,8 @@
       <button type="button" class="verb main" onclick={() => type(line)}>{dashboardTexts().same.type}</button>
     {/if}
     {#if namespace !== ''}
-      <button type="button" class="verb" onclick={() => page.showKind(resource.plural, '')}>{dashboardTexts().empty.allNamespaces}</button>
+      <button type="button" class="verb" onclick={() => router.showKind(resource.plural, '')}>{dashboardTexts().empty.allNamespaces}</button
+      >
     {/if}
   </div>
 </StateBox>

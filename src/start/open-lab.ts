@@ -1,0 +1,71 @@
+/** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
+import type { ClusterSpec, Lab, LabOptions, LabStore } from '#lab';
+import { lessonParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared } from '#lab/browser';
+import { FIRST_CLUSTER, type PageParameters, type MountedPage } from '#ui';
+import { errorMessage, ignoreFailure } from '#stdlib';
+import { lessonsOf } from './lessons.ts';
+
+declare global {
+  interface Window {
+    /** The lab of this page; there once its machines begin to boot. */
+    lab: Lab;
+  }
+}
+
+const workers = pageWorkers();
+
+async function buildLab(parameters: PageParameters, page: MountedPage): Promise<Lab> {
+  let store: LabStore | undefined;
+  if (!parameters.ephemeral) {
+    try {
+      store = await openStore(parameters.cluster, (reason) => page.notify(reason));
+    } catch (error) {
+      page.storesNothing(error);
+    }
+  }
+  return makeLab({
+    workers,
+    prepared,
+    spec: { ...FIRST_CLUSTER, ...parameters.spec },
+    cluster: parameters.cluster,
+    storage: store ? 'indexeddb' : 'memory',
+    rate: parameters.speed,
+    lessons: lessonsOf(parameters, page, workers),
+    ...(store ? { store } : {}),
+  });
+}
+
+/**
+ * Clusters to compare are stored nowhere. They have one keeper of time and begin at one moment, so their clocks are equal. Neither is
+ * a prepared cluster, because that would begin at another time than one that boots.
+ */
+export async function openAside(specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']): Promise<readonly Lab[]> {
+  const pool = await workers();
+  const clock = await import('#host/browser').then(({ createSharedClock }) => createSharedClock(pool.connect('clock')));
+  const beganMs = realWallMs();
+  return Promise.all(
+    specs.map((spec) => makeLab({ workers, spec, from, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs })),
+  );
+}
+
+async function openBridge(page: MountedPage, lab: Lab): Promise<void> {
+  const { attachBridge } = await import('#lab/bridge');
+  attachBridge(lab, ({ state, detail }) => {
+    if (state !== 'connecting') page.notify(({ bridge }) => bridge(detail));
+  });
+}
+
+export async function openLab(page: MountedPage, parameters: PageParameters): Promise<Lab> {
+  const lab = await buildLab(parameters, page);
+  window.lab = lab;
+  page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
+  page.attach(lab);
+  // The lessons are fetched before the learner asks for one.
+  if (!parameters.embed && parameters.panels.includes('lesson'))
+    void ignoreFailure(
+      lab.ready.then(() => lessonParts()).then(({ whenQuiet }) => whenQuiet(() => lab.lessons.list())),
+      'opening a lesson tries again, and reports the error',
+    );
+  if (parameters.bridge) openBridge(page, lab).catch((error: unknown) => page.notify(({ bridge }) => bridge(errorMessage(error))));
+  return lab;
+}

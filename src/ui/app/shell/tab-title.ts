@@ -1,0 +1,22 @@
+/** Names the current screen for the browser's tab and history, with the most specific part first. */
+import { frameTexts } from '../../i18n/en/frame.ts';
+import { mapTexts } from '../../i18n/en/map.ts';
+import { inActiveLanguage } from '../../i18n/languages.ts';
+import type { Views } from '../../state/context.ts';
+import { isReading, type Router } from '../../state/router/router.svelte.ts';
+
+function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Router): string | undefined {
+  if (stage === 'dashboard') return [dashboard.plural, dashboard.name].filter(Boolean).join('/');
+  if (stage !== 'map') return stage === 'etcd' ? etcdKey : topicTitle;
+  if (replay) return frameTexts().replays[replay.of];
+  return scene.show === 'cluster' ? undefined : `${mapTexts().scenes[scene.show]} ${scene[scene.show] ?? ''}`.trim();
+}
+
+export function tabTitle({ router, learning, panels }: Views): string {
+  const { views } = frameTexts();
+  const open = isReading(router.stage) ? undefined : (learning.lesson?.lesson ?? learning.task?.task)?.title;
+  const panel = panels.find(({ name }) => name === router.panel);
+  const screen =
+    router.front === 'terminal' ? [views.terminal] : [panel && inActiveLanguage(panel.title), pageName(router), views[router.stage]];
+  return [learning.isExam ? views.exam : open, ...screen, 'Tabernetes'].filter(Boolean).join(' · ');
+}

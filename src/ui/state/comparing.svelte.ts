@@ -1,0 +1,36 @@
+/** Holds what the rest of the page needs to know while two clusters are compared. */
+import type { Snippet } from 'svelte';
+import type { SnapshotInfo } from '#lab';
+import type { ClusterStatus } from '../model/cluster-status.ts';
+import type { LabView } from './lab/lab-view.svelte.ts';
+
+/** The snapshot from which two compared clusters start. */
+export interface Fork {
+  readonly snapshot: SnapshotInfo;
+  /** Names the snapshot, in the page's language. */
+  readonly origin: () => string;
+}
+
+interface Pair {
+  readonly status: () => ClusterStatus;
+  readonly views: () => readonly LabView[];
+  /** This replaces the time bar and the terminal. */
+  readonly foot: Snippet;
+}
+
+export class Comparing {
+  #pair = $state.raw<Pair>();
+  #fork = $state.raw<Fork>();
+
+  readonly pair = $derived(this.#pair);
+  /** Without a fork, the comparison is of two topologies. */
+  readonly fork = $derived(this.#fork);
+
+  show(pair: Pair | undefined): void {
+    this.#pair = pair;
+  }
+
+  startFrom(fork: Fork | undefined): void {
+    this.#fork = fork;
+  }
+}

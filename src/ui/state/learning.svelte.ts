@@ -1,0 +1,41 @@
+/** Holds the course, and the lesson or task that is open. */
+import type { Course, OpenLesson, OpenTask } from '#lessons';
+
+export class Learning {
+  #course = $state.raw<Course>();
+  #open = $state.raw<{ readonly lesson?: OpenLesson | undefined; readonly task?: OpenTask | undefined }>({});
+  #isOnPassedStep = $state(false);
+  #isAuthoring = $state(false);
+
+  /** The course loads when `lab.lessons` is first used. */
+  readonly course = $derived(this.#course);
+  readonly lesson = $derived(this.#open.lesson);
+  /** A task takes the lesson's column, so they are never both open. */
+  readonly task = $derived(this.#open.task);
+  /** This is undefined while the learner's own cluster is in front. */
+  readonly session: object | undefined = $derived((this.lesson ?? this.task)?.session);
+  readonly isExam = $derived(this.task?.isExam === true);
+  /** The learner is reading a step that has passed, so the next step's question isn't on screen yet. */
+  readonly isOnPassedStep = $derived(this.#isOnPassedStep);
+  /** The author's tools stay open when the lesson's file is read again. */
+  readonly isAuthoring = $derived(this.#isAuthoring);
+
+  /** The course's objects change in place. This returns one of them, and makes the caller run again after each change. */
+  watch<Part>(part: Part): Part {
+    void this.#open;
+    return part;
+  }
+
+  update(course: Course): void {
+    this.#course = course;
+    this.#open = { lesson: course.present, task: course.practice.present };
+  }
+
+  setOnPassedStep(isPassed: boolean): void {
+    this.#isOnPassedStep = isPassed;
+  }
+
+  setAuthoring(isAuthoring: boolean): void {
+    this.#isAuthoring = isAuthoring;
+  }
+}

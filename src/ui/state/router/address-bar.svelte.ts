@@ -1,0 +1,99 @@
+/** Keeps the browser's URL and history in step with the router. Nothing else writes to the history. */
+import { untrack } from 'svelte';
+import { on } from 'svelte/events';
+import { hashOf, parseHash } from './hash.ts';
+import type { Router } from './router.svelte.ts';
+
+/** An undefined value removes the parameter. */
+type Query = Readonly<Record<string, string | number | undefined>>;
+
+/** This state marks the entries that the page has written, so that a reload or Back can be told from a link. */
+const VISITED = 'visited';
+
+export class AddressBar {
+  readonly #router: Router;
+  readonly #panels: readonly { readonly name: string }[];
+  #query = $state.raw<Query>({});
+  #href = $state(location.href);
+  /** Back or Forward is changing the cluster. The URL stays as it is meanwhile. */
+  #isSwitching = $state(false);
+  #isReturning = history.state === VISITED;
+  #switchCluster: (() => Promise<void> | undefined) | undefined;
+
+  readonly href = $derived(this.#href);
+
+  constructor(router: Router, panels: readonly { readonly name: string }[]) {
+    [this.#router, this.#panels] = [router, panels];
+    this.read();
+  }
+
+  /** The user came by a reload, Back or Forward, and hasn't navigated since. A lesson that opens then leaves the view as it is. */
+  get isReturning(): boolean {
+    return this.#isReturning;
+  }
+
+  get isSwitching(): boolean {
+    return this.#isSwitching;
+  }
+
+  read(): void {
+    this.#router.restore(parseHash(location.hash, this.#panels, this.#router.route));
+  }
+
+  /** Sets parameters in this entry, and in every entry that the user goes back to. */
+  setQuery(query: Query): void {
+    this.#query = { ...untrack(() => this.#query), ...query };
+  }
+
+  /** Replaces the whole query of this entry. */
+  replaceQuery(search: string): void {
+    const url = Object.assign(new URL(location.href), { search });
+    history.replaceState(history.state, '', url);
+    this.#query = Object.fromEntries(Object.keys(this.#query).map((name) => [name, url.searchParams.get(name) ?? undefined]));
+    this.#href = url.href;
+  }
+
+  /** After Back or Forward, the callback opens the lesson or task that the URL names. It returns undefined if nothing has to change. */
+  onVisit(switchCluster: () => Promise<void> | undefined): void {
+    this.#switchCluster = switchCluster;
+  }
+
+  /** Returns the function that stops following. An embedded lab adds nothing to its host's history. */
+  follow(isEmbedded: boolean): () => void {
+    return $effect.root(() => {
+      $effect(() => this.#write(isEmbedded));
+      return on(window, 'popstate', () => this.#visit());
+    });
+  }
+
+  #visit(): void {
+    this.#isReturning = true;
+    this.read();
+    const { href } = location;
+    const switching = this.#isSwitching ? undefined : this.#switchCluster?.();
+    if (!switching) return;
+    this.#isSwitching = true;
+    void switching.finally(() => {
+      this.#isSwitching = false;
+      // The user may have gone further in the meantime.
+      if (location.href !== href) this.#visit();
+    });
+  }
+
+  #write(isEmbedded: boolean): void {
+    if (this.isSwitching) return;
+    const { hash, start } = this.#router;
+    const url = new URL(location.href);
+    for (const [name, value] of Object.entries(this.#query)) {
+      if (url.searchParams.get(name) === (value?.toString() ?? null)) continue;
+      if (value === undefined) url.searchParams.delete(name);
+      else url.searchParams.set(name, String(value));
+    }
+    if (url.hash !== '' || hash !== hashOf(start.route)) url.hash = hash;
+    const hasNavigated = this.#router.takeNavigation();
+    if (hasNavigated) this.#isReturning = false;
+    if (url.href !== location.href) history[hasNavigated && !isEmbedded ? 'pushState' : 'replaceState'](VISITED, '', url);
+    else if (history.state !== VISITED && this.#isReturning) history.replaceState(VISITED, '');
+    this.#href = url.href;
+  }
+}

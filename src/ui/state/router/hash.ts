@@ -1,0 +1,111 @@
+/** Converts between a route and the URL's fragment, such as `#map/machine/worker-1/kubelet` or `#map?scene=node&node=worker-1`. */
+import { FIRST_ROUTE, STAGES, type Front, type Route, type Selection } from './route.ts';
+
+/** Any other question mark belongs to a search or to the Browser panel's address. */
+const OPTIONS = /\?(?=(?:scene|replay|panel|front)=)/;
+const SUBJECTS = ['node', 'pod', 'service'] as const;
+
+const join = (...parts: readonly string[]): string => parts.map(encodeURIComponent).join('/');
+/** Objects that have no namespace, and all namespaces, have a word that no namespace can have. */
+const NONE = '_';
+
+function selectionParts(selection: Selection | undefined): readonly string[] {
+  switch (selection?.kind) {
+    case undefined:
+      return [];
+    case 'machine':
+      return ['machine', selection.machine];
+    case 'component':
+      return ['machine', selection.machine, selection.component];
+    case 'link':
+      return ['link', selection.machine, selection.other];
+    case 'container':
+      return ['container', selection.machine, ...selection.pod.split('/'), selection.container];
+    case 'pod':
+      return ['pod', ...selection.key.split('/')];
+  }
+}
+
+function selectionFrom([kind, ...rest]: readonly string[]): Selection | undefined {
+  const [first, second, pod, container] = rest;
+  if (kind === 'machine' && first && second) return { kind: 'component', machine: first, component: second };
+  if (kind === 'machine' && first) return { kind: 'machine', machine: first };
+  if (kind === 'link' && first && second) return { kind: 'link', machine: first, other: second };
+  if (kind === 'container' && first && second && pod && container) return { kind, machine: first, pod: `${second}/${pod}`, container };
+  if (kind === 'pod' && first && second) return { kind: 'pod', key: `${first}/${second}` };
+  return undefined;
+}
+
+function pageParts({ stage, topic, dashboard, etcdKey }: Route): readonly string[] {
+  if (stage === 'dashboard') return [dashboard.plural, dashboard.namespace || NONE, dashboard.name].filter(Boolean);
+  if (stage === 'etcd' && etcdKey !== undefined) return ['key', ...etcdKey.split('/')];
+  return topic ? topic.split('/') : [];
+}
+
+function panelParts({ panel, selection, browsing }: Route): readonly string[] {
+  if (panel === 'selected' && selection) return selectionParts(selection);
+  return panel === 'browser' && browsing ? [panel, browsing] : panel ? [panel] : [];
+}
+
+/** The panel follows the stage in the path, unless the stage's own page is there. */
+export function hashOf(route: Route, front?: Front): string {
+  const { stage, scene, replay } = route;
+  const [page, panel] = [pageParts(route), panelParts(route)];
+  const hasPage = page.length > 0 || stage === 'handbook';
+  const options = Object.entries({
+    ...(stage === 'map' && scene.show !== 'cluster' && { scene: scene.show, node: scene.node, pod: scene.pod, service: scene.service }),
+    ...(stage === 'map' && { replay: replay?.of, trace: replay?.traceId }),
+    panel: hasPage ? panel.join('/') : undefined,
+    front,
+  }).flatMap(([name, value]) => (value ? [`${name}=${encodeURIComponent(value)}`] : []));
+  return `#${join(stage, ...(hasPage ? page : panel))}${options.length > 0 ? `?${options.join('&')}` : ''}`;
+}
+
+function decodePath(path: string): string[] {
+  try {
+    return path.split('/').map(decodeURIComponent);
+  } catch (error) {
+    if (error instanceof URIError) return [];
+    throw error;
+  }
+}
+
+function panelFrom(parts: readonly string[], panels: readonly { readonly name: string }[]): Partial<Route> {
+  const selection = selectionFrom(parts);
+  const panel = selection ? 'selected' : panels.find(({ name }) => name === parts[0])?.name;
+  return { panel, selection, ...(panel === 'browser' && { browsing: parts.slice(1).join('/') }) };
+}
+
+function sceneFrom(options: URLSearchParams): Partial<Route> {
+  const show = (['node', 'service'] as const).find((name) => name === options.get('scene')) ?? 'cluster';
+  const of = (['election', 'request'] as const).find((name) => name === options.get('replay'));
+  const subjects = [...options].filter(([name]) => SUBJECTS.some((subject) => subject === name));
+  const traceId = options.get('trace');
+  return { scene: { show, ...Object.fromEntries(subjects) }, replay: of && { of, ...(traceId && { traceId }) } };
+}
+
+/** Returns undefined if the fragment names no view. The fields of other stages come from `previous`. */
+export function parseHash(
+  hash: string,
+  panels: readonly { readonly name: string }[],
+  previous = FIRST_ROUTE,
+): { readonly route: Route; readonly front: Front } | undefined {
+  const [path = '', query] = hash.replace(/^#/, '').split(OPTIONS);
+  const options = new URLSearchParams(query);
+  const [first, ...rest] = decodePath(path);
+  const stage = STAGES.find((each) => each === first);
+  if (!stage) return undefined;
+  const hasPage = stage === 'dashboard' || stage === 'handbook' || !panelFrom(rest, panels).panel;
+  const [plural, namespace = NONE, name = ''] = rest;
+  const route: Route = {
+    ...previous,
+    stage,
+    replay: undefined,
+    topic: hasPage && ['learn', 'practice', 'handbook'].includes(stage) ? rest.join('/') : '',
+    ...panelFrom(hasPage ? (options.get('panel')?.split('/') ?? []) : rest, panels),
+    ...(stage === 'map' && sceneFrom(options)),
+    ...(stage === 'etcd' && { etcdKey: rest[0] === 'key' ? rest.slice(1).join('/') : undefined }),
+    ...(stage === 'dashboard' && { dashboard: { plural: plural || 'pods', namespace: namespace === NONE ? '' : namespace, name } }),
+  };
+  return { route, front: (['terminal', 'view'] as const).find((each) => each === options.get('front')) };
+}

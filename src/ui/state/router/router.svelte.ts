@@ -1,0 +1,194 @@
+/** Owns the route. `adjust` and `restore` change the current entry of the browser's history, and the other methods add one. */
+import type { Layout } from '../layout.svelte.ts';
+import type { Learning } from '../learning.svelte.ts';
+import { BESIDE, isView } from '../named-panels.ts';
+import type { PageParameters } from '../parameters.ts';
+import { hashOf } from './hash.ts';
+import { FIRST_ROUTE, type Front, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
+
+/** An exam's task has no view that shows the cluster. The browser's Back button may still lead to Learn. */
+const IN_EXAM = ['learn', 'practice', 'task', 'files', 'help', 'selected'];
+
+/** These stages look the same whichever cluster is in front. */
+export const isReading = (stage: Stage): boolean => ['learn', 'practice', 'help', 'handbook'].includes(stage);
+
+export class Router {
+  readonly #layout: Layout;
+  readonly #learning: Learning;
+  readonly #reachable: readonly string[] | undefined;
+  readonly #taskHome: Stage;
+  #route = $state.raw(FIRST_ROUTE);
+  /** The methods read this copy, because Svelte gives an effect's teardown the old value of a state. */
+  #latest = FIRST_ROUTE;
+  #hasNavigated = false;
+  #topicTitle = $state.raw<readonly [page: string, title: string]>();
+
+  /** This view is beside a lesson at first. */
+  readonly home: Stage;
+  /** A URL without a fragment leads here. */
+  readonly start: { readonly route: Route; readonly front: Front };
+  readonly route = $derived(this.#route);
+  readonly stage = $derived(this.#route.stage);
+  readonly topic = $derived(this.#route.topic);
+  readonly scene = $derived(this.#route.scene);
+  readonly replay = $derived(this.#route.replay);
+  readonly dashboard = $derived(this.#route.dashboard);
+  readonly etcdKey = $derived(this.#route.etcdKey);
+  readonly panel = $derived(this.#route.panel);
+  readonly selection = $derived(this.#route.selection);
+  readonly browsing = $derived(this.#route.browsing);
+  /** Learn and Practice take the whole width. */
+  readonly isOnList = $derived(this.stage === 'learn' || this.stage === 'practice');
+  readonly topicTitle = $derived(this.#topicTitle?.[0] === `${this.stage}/${this.topic}` ? this.#topicTitle[1] : undefined);
+
+  constructor({ panels, embed, isConfined, assignment }: PageParameters, layout: Layout, learning: Learning) {
+    [this.#layout, this.#learning] = [layout, learning];
+    const first = panels.find((panel) => isView(panel) || BESIDE[panel]);
+    const hasCourse = !embed && panels.includes('lesson');
+    this.#reachable = isConfined ? ['selected', ...panels.map((panel) => BESIDE[panel] ?? panel)] : undefined;
+    this.home = panels.find(isView) ?? 'map';
+    this.#taskHome = hasCourse ? 'task' : this.home;
+    const stage = hasCourse && (panels[0] === 'lesson' || !first || assignment) ? 'learn' : this.home;
+    this.start = {
+      route: { ...FIRST_ROUTE, stage, panel: first && BESIDE[first] },
+      front: panels[0] === 'terminal' ? 'terminal' : undefined,
+    };
+  }
+
+  get front(): Front {
+    const { isPhone, isTerminalShown, isOneColumn, isLessonShown } = this.#layout;
+    if (isPhone && isTerminalShown) return 'terminal';
+    return this.#learning.session && isOneColumn && !isLessonShown && !isReading(this.stage) ? 'view' : undefined;
+  }
+
+  get hash(): string {
+    return hashOf(this.#route, this.front);
+  }
+
+  /** The navigation marks this view. */
+  get current(): Stage {
+    const { isEditorInFront, isLessonShown } = this.#layout;
+    if (isEditorInFront) return 'files';
+    if ((isLessonShown && this.#learning.task) || this.stage === 'task') return 'practice';
+    return (isLessonShown && this.#learning.lesson) || this.stage === 'handbook' ? 'learn' : this.stage;
+  }
+
+  /** Returns whether a view or a panel may be opened. */
+  reaches(name: string): boolean {
+    return (!this.#learning.isExam || IN_EXAM.includes(name)) && (this.#reachable?.includes(name) ?? true);
+  }
+
+  /** Use this for changes that the user didn't ask for. If they added entries, Back would lead to the same screen again. */
+  adjust(change: Partial<Route>): void {
+    this.#route = this.#latest = { ...this.#latest, ...change };
+  }
+
+  navigate(change: Partial<Route>): void {
+    this.#hasNavigated = true;
+    this.adjust(change);
+  }
+
+  /** Returns whether the user has navigated since the last call. */
+  takeNavigation(): boolean {
+    const hasNavigated = this.#hasNavigated;
+    this.#hasNavigated = false;
+    return hasNavigated;
+  }
+
+  /** Shows what a URL names, or the first screen if that isn't available. */
+  restore({ route, front } = this.start): void {
+    const isAllowed =
+      route === this.start.route ? !this.#learning.isExam : this.reaches(route.stage) && this.reaches(route.panel ?? 'selected');
+    this.adjust(isAllowed ? route : { ...this.start.route, ...(this.#learning.isExam && { stage: this.#taskHome, panel: undefined }) });
+    const { stage } = this.#latest;
+    const isAtLesson = this.#layout.isOneColumn ? !isReading(stage) : stage === (this.#learning.task ? this.#taskHome : this.home);
+    this.#layout.show({ terminal: front === 'terminal', lesson: isAtLesson && front !== 'view', editor: false, search: false });
+    this.#hasNavigated = false;
+  }
+
+  go(stage: Stage, topic = ''): void {
+    if (!this.reaches(stage)) return;
+    this.navigate({ stage, topic, panel: undefined, ...(stage !== this.#latest.stage && { selection: undefined, replay: undefined }) });
+    this.#layout.show({ terminal: false, lesson: false, editor: false });
+  }
+
+  /** In the navigation, Learn leads to the open lesson first and Practice to the open task, and from there to their lists. */
+  choose(stage: Stage): void {
+    const isOpen = stage === 'learn' ? this.#learning.lesson : stage === 'practice' && this.#learning.task;
+    if (isOpen && (!this.#layout.isLessonShown || this.front === 'terminal')) this.showLesson();
+    else this.go(stage);
+  }
+
+  /** Returns to the open lesson or task. */
+  showLesson(): void {
+    const { stage } = this.#latest;
+    this.go(this.#learning.task ? this.#taskHome : isReading(stage) || stage === 'task' ? this.home : stage);
+    this.#layout.show({ lesson: true });
+  }
+
+  showTerminal(): void {
+    this.navigate({});
+    this.#layout.show({ terminal: true });
+  }
+
+  /** Opens a panel, or closes it with `undefined`. The selection stays. */
+  open(panel: string | undefined): void {
+    if (panel && !this.reaches(panel)) return;
+    this.navigate({ panel });
+    if (panel) this.#layout.show({ terminal: false });
+  }
+
+  select(selection: Selection): void {
+    this.adjust({ selection });
+    this.open('selected');
+  }
+
+  deselect(): void {
+    this.navigate({ selection: undefined, panel: undefined });
+  }
+
+  /** Selects something on the user's behalf, until the returned function is called. */
+  suggest(selection: Selection): () => void {
+    this.adjust({ selection });
+    return () => this.#latest.selection === selection && this.adjust({ selection: undefined });
+  }
+
+  /** Opens an address in the Browser panel, beside the map that shows its traffic. */
+  browse(browsing: string): void {
+    this.adjust({ browsing });
+    this.go('map');
+    this.open('browser');
+  }
+
+  /** In one column, a lesson stays in front, because it has a small copy of the scene. */
+  showScene(scene: Scene): void {
+    const lesson = this.#layout.isLessonShown;
+    if (this.#latest.stage !== 'map') this.go('map');
+    this.#layout.show({ lesson });
+    this.navigate({ scene, replay: undefined });
+  }
+
+  openReplay(replay: ReplayChoice): void {
+    this.showScene(this.#latest.scene);
+    this.adjust({ replay });
+    this.#layout.show({ terminal: false, editor: false });
+  }
+
+  closeReplay(): void {
+    this.navigate({ replay: undefined });
+  }
+
+  showKind(plural: string, namespace = this.#latest.dashboard.namespace): void {
+    this.showObject(plural, namespace, '');
+  }
+
+  showObject(plural: string, namespace: string, name: string): void {
+    this.adjust({ dashboard: { plural, namespace, name } });
+    this.go('dashboard');
+  }
+
+  /** A view calls this in an effect to name its current page in the tab's title. */
+  nameTopic(title: string | undefined): void {
+    this.#topicTitle = title === undefined ? undefined : [`${this.stage}/${this.topic}`, title];
+  }
+}

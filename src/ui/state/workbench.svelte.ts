@@ -1,0 +1,37 @@
+/** Holds the editor's tabs and the state of the Files view. Their code loads on first use. */
+import { untrack } from 'svelte';
+
+interface EditorTabs {
+  readonly tabs: readonly unknown[];
+}
+
+/** This is the outcome of the last action on files. The tree shows the row at `path`. */
+interface FilesStatus {
+  readonly text: () => string;
+  readonly isBad?: boolean;
+  readonly path?: string | undefined;
+}
+
+export class Workbench {
+  #editor = $state.raw<EditorTabs>();
+  #status = $state.raw<FilesStatus>();
+  #isEditorShown = $state(false);
+
+  readonly hasTabs = $derived(Boolean(this.#editor?.tabs.length));
+  readonly status = $derived(this.#status);
+  /** Where the Files view has room for only one half, it shows the editor instead of the tree. */
+  readonly isEditorShown = $derived(this.#isEditorShown);
+
+  /** Creates the tabs at the first call. */
+  editor<Tabs extends EditorTabs>(create: () => Tabs): Tabs {
+    return untrack(() => (this.#editor ??= create())) as Tabs;
+  }
+
+  report(status: FilesStatus | undefined): void {
+    this.#status = status;
+  }
+
+  showEditor(isShown: boolean): void {
+    this.#isEditorShown = isShown;
+  }
+}
