@@ -81,7 +81,7 @@ export const screens = [
       await page.goto(new URL('?embed&ephemeral', page.url()).href);
       await status(page, /^Healthy/);
       await run(page, 'kubectl create deployment web --image=nginx:1.27 --replicas=4; kubectl rollout status deployment/web');
-      await page.getByRole('button', { name: '1 to 3 s' }).click();
+      await page.getByRole('radio', { name: '1 to 3 s' }).click();
     },
   },
 ];

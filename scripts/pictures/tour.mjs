@@ -7,7 +7,7 @@ async function type(page, line) {
 }
 
 const goTo = (page, name) => page.getByRole('navigation', { name: 'Views' }).first().getByRole('button', { name }).click();
-const openPanel = (page, name) => page.getByRole('group', { name: 'Panels' }).getByRole('button', { name }).click();
+const openPanel = (page, name) => page.getByRole('tab', { name }).click();
 
 /** The stations of the tour, one after the other on the same cluster; each leaves the page as its picture shows it. */
 export const tour = [
@@ -34,7 +34,7 @@ export const tour = [
     name: 'failover',
     async go(page) {
       await openPanel(page, 'Details');
-      await page.getByRole('button', { name: /^Kill the leader/ }).click();
+      await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
       await page.getByRole('button', { name: 'Back to the cluster' }).click();
       for (const told of ['is elected leader for term', 'The load balancer sends requests to 2 of 3'])
         await page.getByRole('log', { name: 'Failover timeline' }).getByText(told).waitFor();

@@ -50,7 +50,7 @@ async function storageOf(frame: Frame): Promise<string> {
 
 const sh = (frame: Frame, line: string): Promise<string> =>
   frame.evaluate((text) => lab.ready.then(() => lab.run(text)).then(({ stdout, stderr }) => stdout + stderr), line);
-const said = (frame: Frame): Promise<string[]> => frame.locator('.notice p, .lesson-note[role=status]').allInnerTexts();
+const said = (frame: Frame): Promise<string[]> => frame.locator('.notice p, .notice:not(.banner)[role=status]').allInnerTexts();
 
 /** Runs in the page before the lab does. */
 function deny(how: string): void {

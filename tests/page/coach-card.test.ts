@@ -30,7 +30,7 @@ describe('the coach’s card', () => {
     await lesson.type(`kubectl create configmap ${typo}`);
     await card.getByText(`The name is ${typo}, not first`).waitFor();
     expect(await open.page.locator('.xterm:focus-within').count()).toBe(1);
-    expect(await open.page.locator('.verb.main:visible').allInnerTexts()).toEqual([`Delete ${typo}`]);
+    expect(await open.page.locator('.control.primary:visible').allInnerTexts()).toEqual([`Delete ${typo}`]);
     expect(await seriousViolations(open.page)).toEqual([]);
     await card.getByRole('button', { name: button }).click();
     await card.waitFor({ state: 'detached' });

@@ -3,6 +3,7 @@ import type { Frame } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, PATIENCE_MS, until, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
+import { terminalMenu } from './dock.ts';
 
 const RUN = `run=${Buffer.from('kubectl create configmap first').toString('base64url')}`;
 const TINY = 'controlPlanes=1&workers=0';
@@ -41,7 +42,7 @@ describe('embedded', () => {
     await until('the line has run', () => succeeds('kubectl label configmap first mine=yes'));
     await button('Open the terminal').click();
     await wants(730);
-    await button('Hide').click();
+    await terminalMenu(frame, 'Hide');
   });
 
   test('its task measures the next write', async () => {
@@ -73,7 +74,7 @@ describe('embedded', () => {
     await says('The cluster isn’t ready.');
     await button('Power on control-plane').click();
     await says(/^Healthy/);
-    expect(await frame.locator('.notice.bad').count()).toBe(0);
+    expect(await frame.locator('.notice[data-tone=error]').count()).toBe(0);
   });
 
   test('the first of its panels opens, no other can be reached, and the old cluster is as it was', async () => {

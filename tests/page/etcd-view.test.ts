@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
+import { terminalMenu } from './dock.ts';
 
 describe('the view of etcd', () => {
   let open: LabPage;
@@ -20,7 +21,7 @@ describe('the view of etcd', () => {
   afterAll(() => open?.close());
 
   test('shows one leader, and who is really connected and watches', async () => {
-    await seen(async () => (await row('Role')).sort()).toEqual(['○ follower', '○ follower', '♛ leader']);
+    await seen(async () => (await row('Role')).sort()).toEqual(['follower', 'follower', 'leader']);
     await says('Clients').toMatch(/control-plane\S* connected to etcd on etcd-1, etcd-2, etcd-3 CN=kube-apiserver-etcd-client/);
     await says('Clients').toContain('workstation disconnected');
     await seen(() => part('Watchers').textContent()).toContain('/registry/pods/');
@@ -41,7 +42,7 @@ describe('the view of etcd', () => {
         return JSON.stringify(await lab.machines.inspect('etcd-1', 'etcd', { indexes: [lastIndex, lastIndex - 1] }));
       }),
     ).toContain('put mark');
-    await seen(() => row('put mark')).toEqual(Array(3).fill(expect.stringMatching(/term \d+\s+✓ committed/)));
+    await seen(() => row('put mark')).toEqual(Array(3).fill(expect.stringMatching(/term \d+\s+committed/)));
     await open.page.evaluate(() => lab.time.setRate(1));
   });
 
@@ -61,7 +62,7 @@ describe('the view of etcd', () => {
 
   test('a new shell opens the shut terminal and has the keyboard', async () => {
     await part('Terminal').getByRole('button', { name: 'Show' }).waitFor();
-    await click('+ New shell');
+    await terminalMenu(open.page, 'New shell');
     await seen(height).toBe(200);
     await open.page.keyboard.type('seq 4200 4242\n');
     await says('Terminal').toContain('4241');
@@ -75,14 +76,14 @@ describe('the view of etcd', () => {
     await says('Compaction').toMatch(/Revisions before [\d ]+ have been compacted/);
     await click('Refresh');
     await says('Stored keys').toContain('Compaction has removed the older revisions.');
-    await click('Hide');
+    await terminalMenu(open.page, 'Hide');
   });
 
   test('a member that is cut off lacks entries; without a quorum only a copy can be read', async () => {
     await open.page.evaluate(() => lab.faults.begin('isolate', { machine: 'etcd-1' }));
-    await says('etcd').toMatch(/2 of 3 members.*etcd-1 reaches 1 of 3.*missing term \d+ ✓ committed/);
+    await says('etcd').toMatch(/2 of 3 members.*etcd-1 reaches 1 of 3.*missing term \d+ committed/);
     await open.page.evaluate(() => lab.machines.powerOff('etcd-2'));
-    await says('etcd').toMatch(/All writes fail.*etcd-2 ✕ off/);
+    await says('etcd').toMatch(/All writes fail.*etcd-2 off/);
     await says('Stored keys').toMatch(/This data is from.*etcd has no quorum. Error: /);
     await click('Read the local copy on etcd-3');
     await says('Stored keys').toContain('This is the local copy on etcd-3');

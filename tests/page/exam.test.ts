@@ -72,10 +72,10 @@ describe('mock exams', () => {
     await end();
     await part('[data-grading]').waitFor();
     await open.page.reload();
-    await says('[data-score]').toMatch(/^0%\s+✕ Not passed/);
+    await says('[data-score]').toMatch(/^0%\s+Not passed/);
     await says('.score').toContain('the score doesn’t predict your real result');
     await says('details[open]').toMatch(/What was checked[^]*Model solution/);
-    expect(await part('details[open] .lesson-note').count()).toBe(0);
+    expect(await part('details[open] .notice').count()).toBe(0);
     expect(await seriousViolations(open.page)).toEqual([]);
     expect(await databases()).not.toContain('tabernetes-exam');
     expect(open.page.url()).not.toContain('exam=');

@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, type LabPage } from './lab-page.ts';
+import { openTab } from './dock.ts';
 
 const viewport = { width: 1280, height: 720 };
 
@@ -35,11 +36,22 @@ describe('a first visit', () => {
   ])('what is this, and where do I start? On %s', async (_, size) => {
     await visit.page.setViewportSize(size);
     const welcome = visit.page.locator('.welcome:visible');
-    expect(await read(welcome)).toMatch(/^Tabernetes is a simulated Kubernetes cluster[^.]*\.\s+Start lesson 1/);
-    const offers = visit.page.getByRole('button', { name: /^(Start lesson 1|Kill the leader)/ });
+    expect(await read(welcome)).toMatch(/^Learn Kubernetes by [^.]*simulated cluster\.\s+New to Kubernetes\?.*\s+Start lesson 1/);
+    const offers = visit.page.getByRole('button', { name: /^(Start lesson 1|Power off the etcd leader)/ });
     expect(await offers.first().innerText()).toBe('Start lesson 1');
     const [box, scene] = [(await welcome.boundingBox())!, (await visit.page.locator('.scene-stage').boundingBox())!];
     expect(box.y + box.height <= scene.y || box.x >= scene.x + scene.width).toBe(true);
+  });
+
+  test('sees row captions and at most 25 controls outside the map, and can skip to Start', async () => {
+    const { page } = visit;
+    await read(onMap('Stores every object'));
+    const controls = page.locator(':is(button, a[href], select, input, .xterm, [role=separator]):not(.map *, .skip):visible');
+    expect(await controls.count()).toBeLessThanOrEqual(25);
+    await page.keyboard.press('Tab');
+    expect(await read(page.locator(':focus'))).toBe('Skip to main content');
+    await page.keyboard.press('Enter');
+    expect(await read(page.locator(':focus'))).toBe('Start lesson 1');
   });
 
   test('what does the scheduler do?', async () => {
@@ -76,7 +88,7 @@ describe('a first visit', () => {
   });
 
   test('what differs between stacked and external etcd, and what does it cost?', async () => {
-    await visit.page.locator('header').getByText('Cluster:').click();
+    await visit.page.locator('header').getByText('Settings').click();
     expect(await inPanel(/Each control plane node runs/)).toContain('its own etcd member');
     expect(await inPanel(/etcd runs on separate hosts/)).toContain('connects to all members');
     for (const cost of [/Needs 3 machines/, /Needs 6 machines/]) expect(await inPanel(cost)).toContain('plus the load balancer');
@@ -85,17 +97,16 @@ describe('a first visit', () => {
 
   test('is told what became of its pods', async () => {
     await visit.page.locator('aside').getByRole('button').first().press('Escape');
+    await openTab(visit.page, 'Details');
     await visit.sh('kubectl delete pod other --now');
     const told = visit.page.getByRole('log', { name: 'Recent activity' });
     await expect.poll(() => told.textContent()).toMatch(/pod other: deleted.*pod [^:]*: Ready/s);
   });
 
-  test('can dismiss the welcome, and still finds lesson 1 after a reload', async () => {
-    await visit.page.getByRole('button', { name: 'Explore on my own' }).press('Enter');
-    await visit.page.locator('button:focus', { hasText: 'Start lesson 1' }).waitFor();
+  test('no longer sees the welcome, and still finds lesson 1 after a reload', async () => {
     await visit.reload();
     await visit.page.getByRole('button', { name: 'Start lesson 1' }).waitFor();
-    expect(await visit.page.getByText('is a simulated Kubernetes cluster').count()).toBe(0);
+    expect(await visit.page.locator('.welcome').count()).toBe(0);
   });
 
   test('can begin in German', async () => {

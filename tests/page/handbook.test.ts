@@ -65,7 +65,7 @@ describe('learning without a lesson', () => {
     await part('[data-part=nodes]').getByRole('button', { name: 'Quiz' }).click();
     for (const [at, { id, answer }] of QUESTIONS.nodes.entries()) {
       await says('.quiz h3:focus').toBe(questions[id].ask.replaceAll('`', ''));
-      await part(`input[value="${at === 0 ? 'cni' : answer}"]`).press('Space');
+      await part(`[data-choice="${at === 0 ? 'cni' : answer}"]`).press('Space');
       await open.page.keyboard.press('Enter');
       await says('.quiz form [role=status]').toMatch(at === 0 ? /^Not quite\. The kubelet calls[^]*Lesson: \w/ : /^Correct!/);
       if (at === 0) expect(await seriousViolations(open.page)).toEqual([]);

@@ -45,19 +45,19 @@ describe('Learn', () => {
     await enter('MINE=kept; kubectl create configmap mine');
     await says('.xterm-rows').toContain('configmap/mine created');
     await open.page.evaluate(() => lab.time.setRate(0.5));
-    await says('.verb.main').toBe('Start lesson 1');
+    await says('.control.primary').toBe('Start lesson 1');
     await showsOnClick('Start lesson 1', '[data-phase=preparing]', first.steps[0]!.title);
     await atStep(1);
     expect(open.page.url()).toContain('lesson=who-is-who');
     await says('.page > header').toMatch(new RegExp(`lesson “${first.title}”.*3 of 3 nodes`));
-    expect(await open.page.getByText('Kill the leader').count()).toBe(0);
+    expect(await open.page.getByText('Power off the etcd leader').count()).toBe(0);
     expect(await open.sh('kubectl get configmaps')).not.toContain('mine');
   });
 
   test('a step is passed by its buttons, and shows how the prediction turned out', async () => {
     expect(await lesson.part('[data-checks]').count()).toBe(0);
     await lesson.predict('5');
-    await says('.verb.main').toBe('▶ Run');
+    await says('.control.primary').toBe('Run');
     await lesson.run(lesson.commands.first());
     await lesson.passed();
     await says('[data-output] mark').toMatch(/^control-plane Ready/);
@@ -150,7 +150,7 @@ describe('Learn', () => {
     await lesson.button('all').click();
     await button('Reset progress…').click();
     await button('Reset progress').click();
-    await says('.verb.main').toBe('Start lesson 1 →');
+    await says('.control.primary').toBe('Start lesson 1');
     await open.page.evaluate(() => (location.hash = 'map/machine/control-plane/kube-scheduler'));
     await button('Related lesson').click();
     await seen(async () => open.page.url()).toContain('lesson=scheduler-writes-a-name');

@@ -38,17 +38,15 @@ export class LessonPage {
   /** Answers the step's question with the given choices, or with the first ones. */
   async predict(answer?: string | number | readonly string[]): Promise<void> {
     const ids = answer === undefined ? [] : [answer].flat();
-    const choice = (at: number): string => (ids[at] === undefined ? '[data-choice][aria-pressed=false]' : `[data-choice="${ids[at]}"]`);
+    const choice = (at: number): string => (ids[at] === undefined ? '[data-choice][data-state=off]' : `[data-choice="${ids[at]}"]`);
     const field = this.part('fieldset input');
     if ((await field.count()) > 0) {
       await field.fill(String(answer ?? 1));
       return field.press('Enter');
     }
-    const rows = await this.part('fieldset [role=group]').all();
+    const rows = await this.part('fieldset .lesson-row').all();
     const clicks =
-      rows.length > 0
-        ? rows
-        : Array.from({ length: (await this.part('fieldset .order button').count()) || 1 }, () => this.part('fieldset'));
+      rows.length > 0 ? rows : Array.from({ length: (await this.part('fieldset .place').count()) || 1 }, () => this.part('fieldset'));
     for (const [at, group] of clicks.entries()) await group.locator(choice(at)).first().click();
   }
 

@@ -95,7 +95,7 @@ describe('the lesson view', () => {
     await textOf(part('.xterm-rows')).toMatch(/echo unfinished unfinished \S+\$$/);
     await run(0).press('Enter');
     await hasFocus(run(1));
-    await textOf(part('.verb.main')).toBe('▶ Run');
+    await textOf(part('.control.primary')).toBe('Run');
   });
 
   test('runs a waiting command after the lines that were typed ahead, and not into an unfinished one', async () => {
@@ -125,7 +125,7 @@ describe('the lesson view', () => {
     await lesson.type('kubectl  create configmap   first');
     await textOf(command(1).locator('[data-output]')).toBe('configmap/first created');
     await textOf(lesson.part('[data-result]')).toMatch(/Correct!.*The first explanation/);
-    await textOf(part('.verb.main')).toBe('Continue');
+    await textOf(part('.control.primary')).toBe('Continue');
     expect(await seriousViolations(open.page)).toEqual([]);
   });
 
@@ -135,7 +135,7 @@ describe('the lesson view', () => {
     await lesson.button('continue').click();
     await lesson.atStep(2);
     await hasFocus(lesson.part('.lesson-title'));
-    await textOf(part('.scene-stage .switcher [aria-pressed=true]')).toBe('Node');
+    await textOf(part('.scene-stage .switcher [aria-checked=true]')).toBe('Node');
     await lesson.button('back').click();
     await textOf(command(1).locator('[data-output]')).toBe('configmap/first created');
     await lesson.button('continue').click();
@@ -180,11 +180,11 @@ describe('the lesson view', () => {
     await textOf(command(1).locator('[data-output]')).toContain('configmap/passing');
     await command(1).locator('[data-output]').click();
     await press('Control+c');
-    await textOf(run(1)).toBe('↻ Run');
+    await textOf(run(1)).toBe('Run');
     await run(1).click();
     await textOf(command(1).locator('[data-output]')).toBe('configmap/first configmap/kube-root-ca.crt');
     await press('Control+c');
-    await textOf(run(1)).toBe('↻ Run');
+    await textOf(run(1)).toBe('Run');
   });
 
   test('holds a command until it’s ready, streams a watch until Stop, and forgets both when the step is reset', async () => {
@@ -220,7 +220,7 @@ describe('the lesson view', () => {
     await lesson.part('[data-solution] summary').click();
     await textOf(lesson.part('[data-solution] pre')).toBe('kubectl create configmap own');
     await lesson.type('kubectl create configmap own');
-    await textOf(lesson.part('.passed h4')).toBe('✓ Passed, with 1 hint');
+    await textOf(lesson.part('.passed h4')).toBe('Passed, with 1 hint');
     expect(await isInView(part('[data-does=next-lesson]'))).toBe(true);
     expect(await seriousViolations(open.page)).toEqual([]);
   });

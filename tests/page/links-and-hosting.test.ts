@@ -163,7 +163,7 @@ describe('links and hosting', () => {
     await openWithout(/\/shared\/tools-|\/page\/help-/, TINY);
     expect(await sh('cat count')).toBe('first\nsecond\n');
     await sh('ssh control-plane crictl ps');
-    await notices().toMatch(/^The browser couldn’t download the file tools-\S{8}\.js\..* Reload ✕$/);
+    await notices().toMatch(/^The browser couldn’t download the file tools-\S{8}\.js\..* Reload$/);
     await button('Help').click();
     const view = page.getByRole('alert').filter({ hasText: /Couldn’t load this part of the page\..* help-\S{8}\.js/ });
     await view.getByRole('button', { name: 'Reload' }).waitFor();

@@ -53,7 +53,7 @@ describe('the learner’s work', () => {
 
     await goToTask(1);
     await says('.cm-content').toBe('first');
-    await says('.notice-line').toBe('');
+    await says('.workspace .notice').toBe('');
     await part('.cm-content').press('ControlOrMeta+s');
     await says('.workspace').toContain('· saved');
     expect(await open.sh('cat a.txt')).toMatch(/^first\n?$/);

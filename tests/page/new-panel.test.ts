@@ -27,7 +27,7 @@ test('a new panel gets its tab and its address, is fetched when first opened, an
     await served.close();
   });
   await page.goto(served.url);
-  const tab = page.getByRole('group', { name: 'Panels', exact: true }).getByRole('button', { name: 'Zones' });
+  const tab = page.getByRole('tab', { name: 'Zones' });
   await tab.waitFor();
   await page.route('**/zones-*.js', (route) => route.abort(), { times: 1 });
   await tab.click();

@@ -54,7 +54,7 @@ const hasPassed = (limitMs: number): Promise<boolean> =>
 async function press(): Promise<void> {
   if (await hasPassed(1)) return;
   await lesson.button('act').click();
-  await until('the button has done its work', async () => /✓/.test(await lesson.button('act').innerText()));
+  await until('the button has done its work', async () => (await lesson.button('act').locator('.lucide-check').count()) > 0);
 }
 
 /** Lets a watch run while `meanwhile` happens, and stops it once the step has passed. */

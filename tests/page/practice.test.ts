@@ -7,6 +7,7 @@ import { seriousViolations } from './axe.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
+import { openTab } from './dock.ts';
 
 const OWN_TASK = readFileSync(new URL('broken-web.task.md', import.meta.url), 'utf8');
 const BUILT_IN = 'deployment-with-probe';
@@ -62,7 +63,7 @@ describe('Practice', () => {
     await column.type('kubectl apply -f app.yaml');
     await says('.xterm-rows').toContain('created');
     await column.button('grade').click();
-    await says('[data-result] h2:focus').toBe('5 of 5 points ✓ Solved');
+    await says('[data-result] h2:focus').toBe('5 of 5 points Solved');
     await says('[data-result]').toMatch(/What was checked.*Model solution kubectl apply.*Why The scheduler/);
     expect(await seriousViolations(open.page)).toEqual([]);
   });
@@ -109,15 +110,15 @@ describe('Practice', () => {
     expect(await part('.time').getByRole('button', { name: /Undo/, disabled: false }).count()).toBe(0);
     await button('Map').click();
     await expect.poll(() => part('.time [role=radio]').count()).toBe(1);
-    await button('Details').click();
+    await openTab(open.page, 'Details');
     await says('aside [role=log]').not.toBe('');
     expect(await part('aside [role=log]').textContent()).not.toMatch(/kubelet|roll/);
-    await button('Requests').click();
+    await openTab(open.page, 'Requests');
     await says('aside').toContain('Run a kubectl');
     await button('Terminal').click();
     await column.type('kubectl get nodes');
     await says('.xterm-rows').toContain('worker-1');
-    await button('Requests').click();
+    await openTab(open.page, 'Requests');
     await expect.poll(() => part('aside select').locator('option').allInnerTexts()).toEqual([expect.stringMatching(/kubectl get/)]);
     await button('Practice').click();
   });

@@ -3,6 +3,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, type LabPage } from './lab-page.ts';
+import { openTab } from './dock.ts';
 
 describe('in free play', () => {
   let open: LabPage;
@@ -24,6 +25,7 @@ describe('in free play', () => {
 
   test('Follow a request runs an example, pauses the cluster, and obeys the keys', async () => {
     const { keyboard } = open.page;
+    await openTab(open.page, 'Details');
     await button('Follow a request').click();
     await player()
       .getByRole('heading', { name: /^kubectl create deployment example/ })
@@ -51,12 +53,14 @@ describe('in free play', () => {
 
   test('says that no election was recorded, and a restore or another view resumes the cluster', async () => {
     const { id } = await open.page.evaluate(() => lab.snapshots.take());
+    await openTab(open.page, 'Details');
     await button('Follow a request').click();
-    await button('Leader election').click();
+    await open.page.getByRole('radio', { name: 'Leader election' }).click();
     await open.page.getByText('No leader election has been recorded yet.').waitFor();
     await expect.poll(rate).toBe(1);
     for (const close of [() => button('Help').first().click(), () => open.page.evaluate((to) => lab.snapshots.restore(to), id)]) {
       await button('Map').first().click();
+      await openTab(open.page, 'Details');
       await button('Follow a request').click();
       await expect.poll(rate).toBe(0);
       await close();
@@ -72,7 +76,7 @@ describe('in free play', () => {
     const realRules = async (): Promise<string[]> =>
       (await open.sh("ssh worker-2 iptables-save | grep -o 'default/example -> [0-9.:]*' | cut -d' ' -f3")).trim().split('\n');
     await open.sh('kubectl expose deployment example --port=80');
-    await button('Service').click();
+    await open.page.getByRole('radio', { name: 'Service', exact: true }).click();
     await scene.getByLabel('Node').selectOption('worker-2');
     await open.page.getByRole('heading', { name: 'worker-2 routes traffic for example to 1 endpoint' }).waitFor();
     await open.page.evaluate(() => lab.machines.freeze('worker-2', 'kube-proxy'));
@@ -92,16 +96,17 @@ describe('in free play', () => {
     await scene.getByLabel('Service').selectOption('kube-system/kube-dns');
     await open.page.getByRole('heading', { name: 'worker-1 routes traffic for kube-dns to 2 endpoints' }).waitFor();
     expect(await open.page.evaluate(() => lab.snapshots.take().then(() => document.body.dataset['changed']))).toBeUndefined();
-    await open.page.locator('.switcher').getByRole('button', { name: 'Cluster' }).click();
+    await open.page.locator('.switcher').getByRole('radio', { name: 'Cluster' }).click();
   });
 
-  test('Kill the leader opens the election that really took place, on a phone too', async () => {
+  test('Power off the etcd leader opens the election that really took place, on a phone too', async () => {
     const raft = async (): Promise<{ name: string; term: number }> =>
       (await open.page.evaluate(() => lab.machines.list())).flatMap(({ name, components }) =>
         components.flatMap((each) => (each.raft?.role === 'leader' ? { name, term: each.raft.term } : [])),
       )[0]!;
     const old = await raft();
-    await button(/^Kill the leader/).click();
+    await openTab(open.page, 'Details');
+    await button(/^Power off the etcd leader/).click();
     await player()
       .getByRole('heading', { name: /^A new leader in/ })
       .waitFor();

@@ -14,7 +14,7 @@ test('Review asks what was missed, explains it and schedules it', async () => {
   const click = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
   const shows = (selector: string) => expect.poll(() => page.locator(selector).last().innerText(), { timeout: PATIENCE_MS });
   await open.ready();
-  await page.locator('.quiz input[type=radio]:not([value=cri])').first().check();
+  await page.locator('.quiz [data-choice]:not([data-choice=cri])').first().check();
   await click('Check answer');
 
   // The prediction was missed yesterday, in the format that earlier versions saved.
@@ -28,7 +28,7 @@ test('Review asks what was missed, explains it and schedules it', async () => {
   await shows('[data-review]').toContain('1 question due');
   await click('Start review');
   await shows('.quiz h3').toBe(prediction.ask.replaceAll('`', ''));
-  await page.locator('input[value=right]').check();
+  await page.locator('[data-choice=right]').check();
   await page.keyboard.press('Enter');
   await shows('.quiz [role=status]').toMatch(/Correct![^]*This question comes back (tomorrow|in \d days)/);
   expect(await page.locator('.quiz').innerText()).toContain(prediction.why.replaceAll('`', ''));

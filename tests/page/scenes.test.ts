@@ -84,7 +84,7 @@ describe('the scenes', () => {
     await page.evaluate(() => Promise.all(['worker-2', 'worker-3'].map((name) => lab.machines.powerOff(name))));
     await page.getByText('worker-3 is powered off, so no containers are running on it.').waitFor();
     await page.locator('header').getByText('worker-2 and worker-3 are off').waitFor();
-    await page.getByRole('group', { name: 'Scene' }).getByRole('button', { name: 'Cluster' }).click();
+    await page.getByRole('radiogroup', { name: 'Scene' }).getByRole('radio', { name: 'Cluster' }).click();
     await poll(() => inSight('[data-component="kubelet"]')).toBe(6);
     expect(await seriousViolations(page)).toEqual([]);
   });

@@ -130,7 +130,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     await launch('2004', { 'cmi.exit': 'suspend', 'cmi.suspend_data': earlierRecords[0]!.suspendData });
     await frame.locator('[data-track=architecture] button').first().click();
     await frame.locator('[data-part=nodes]').getByRole('button', { name: 'Quiz' }).click();
-    await frame.locator('input[value=cri]').check();
+    await frame.locator('[data-choice=cri]').check();
     await frame.getByRole('button', { name: 'Antwort prüfen' }).click();
     await leave();
     const { committed } = await lms();

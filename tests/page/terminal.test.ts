@@ -46,7 +46,7 @@ describe('the terminal', () => {
   afterAll(() => open?.close());
 
   test('grows for a full-screen program, even from a height that the reader chose, and shrinks after it', async () => {
-    await button('Hide').click();
+    await button('Shorter').click();
     await button('Show').click();
     await part('.xterm').click();
     await vim('tall');

@@ -18,13 +18,15 @@ describe('the time bar', () => {
     opened = await openLab(`${SMALL}&ephemeral=1`, { viewport: { width: 1280, height: 1000 } });
     ({ page } = opened);
     await opened.ready();
+    // The marks replace the welcome after the first action on the map.
+    await page.locator('.etcd').click();
     await mark('boot finished').waitFor();
   });
   afterAll(() => opened?.close());
 
   test('runs until the next Event', async () => {
     await button('Until').click();
-    await button(/^Until next event/).click();
+    await page.getByRole('menuitem', { name: /^Until next event/ }).click();
     const created = opened.sh('kubectl create deployment web --image=nginx');
     await page.getByText('An Event was recorded').waitFor();
     await expect.poll(rate).toBe(0);
@@ -35,7 +37,7 @@ describe('the time bar', () => {
 
   test('runs until the next fault', async () => {
     await button('Until').click();
-    await button(/^Until next fault/).click();
+    await page.getByRole('menuitem', { name: /^Until next fault/ }).click();
     await page.evaluate(() => lab.machines.freeze('worker-1', 'kubelet'));
     await page.getByText('A fault occurred').waitFor();
     await expect.poll(rate).toBe(0);

@@ -3,6 +3,7 @@ import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { serveLab } from './serve.ts';
+import { openTab } from './dock.ts';
 
 const lines = (...each: string[]): string => Buffer.from(each.join('\n'), 'utf8').toString('base64url');
 
@@ -66,7 +67,7 @@ describe('the page over a real cluster', () => {
     const { exitCode, stderr } = await page.evaluate(() => lab.run('kubectl run traced --image=nginx'));
     expect([exitCode, stderr]).toEqual([0, '']);
     await page.evaluate(() => lab.run('kubectl wait --for=condition=Ready pod/traced'));
-    await page.getByRole('button', { name: 'Requests' }).click();
+    await page.getByRole('tab', { name: 'Requests' }).click();
     await page
       .getByLabel('Command')
       .selectOption({ label: (await page.getByLabel('Command').locator('option', { hasText: 'run traced' }).textContent()) ?? '' });
@@ -79,7 +80,7 @@ describe('the page over a real cluster', () => {
     await expect.poll(() => page.locator('.map .badge').count()).toBeGreaterThanOrEqual(7);
     await expect.poll(() => page.locator('.map .faded').count()).toBeGreaterThan(5);
     await page.keyboard.press('Escape');
-    await page.getByRole('heading', { name: 'This cluster' }).waitFor();
+    await hops.waitFor({ state: 'detached' });
     await expect.poll(() => page.locator('.map .faded').count()).toBe(0);
     await page.evaluate(() => lab.run('kubectl delete pod traced --wait=false'));
   });
@@ -88,7 +89,8 @@ describe('the page over a real cluster', () => {
     const pods = () => page.evaluate(async () => (await lab.run('kubectl get pods -A --field-selector=spec.nodeName!=x -o name')).stdout);
     await expect.poll(pods).not.toContain('traced');
     const before = await pods();
-    await page.getByRole('button', { name: /^Kill the leader/ }).click();
+    await openTab(page, 'Details');
+    await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
     await page.getByRole('button', { name: 'Back to the cluster' }).click();
     const told = page.getByRole('log', { name: 'Failover timeline' });
     await told.getByText(/^\S+ s control-plane-\d, the etcd leader in term \d+, has lost power\..* between 1 and 2\ss/).waitFor();
@@ -103,7 +105,7 @@ describe('the page over a real cluster', () => {
       .locator('aside')
       .getByText(/control-plane-\d is back\. control-plane-\d stays the leader/)
       .waitFor();
-    await page.getByRole('button', { name: /^Kill the leader/ }).waitFor();
+    await page.getByRole('button', { name: /^Power off the etcd leader/ }).waitFor();
   });
 
   test('stands still when time is paused, and moves by steps', async () => {

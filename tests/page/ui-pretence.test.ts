@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
+import { terminalMenu } from './dock.ts';
 
 describe('the page', () => {
   let served: Awaited<ReturnType<typeof servePretence>>;
@@ -26,6 +27,7 @@ describe('the page', () => {
 
   async function open(query = '', width = 1440, height = 900): Promise<void> {
     await page.setViewportSize({ width, height });
+    if (page.url().startsWith(served.url)) await page.evaluate(() => localStorage.clear());
     await page.goto(`${served.url}${query}`);
     // A narrow screen shows the map first, and a terminal that is not shown writes nothing.
     const isMapFirst = (width < 600 || query.includes('embed')) && !query.includes('panels');
@@ -88,7 +90,7 @@ describe('the page', () => {
 
   test('shows the terminal as plain text and takes lines there', async () => {
     await open();
-    await page.getByRole('button', { name: 'Transcript' }).click();
+    await terminalMenu(page, 'Transcript');
     await page.getByLabel('Command').fill('kubectl get pods');
     await page.getByLabel('Command').press('Enter');
     await page.getByRole('log', { name: 'Transcript of workstation' }).getByText('you said: kubectl get pods').waitFor();
@@ -185,7 +187,7 @@ describe('the page', () => {
 
   test('partitions machines by keyboard alone', async () => {
     await open();
-    await page.getByRole('button', { name: 'Faults', exact: true }).press('Enter');
+    await page.getByRole('tab', { name: 'Faults', exact: true }).press('Enter');
     for (const name of ['control-plane-1', 'worker-1']) await page.getByRole('checkbox', { name }).press('Space');
     await page.getByRole('button', { name: 'Create partition' }).press('Enter');
     await expect.poll(status).toContain('control-plane-1, worker-1 are partitioned from the rest');
@@ -194,7 +196,7 @@ describe('the page', () => {
 
   test('shows what the topology costs and survives, and asks before it begins another cluster', async () => {
     await open();
-    await page.getByRole('button', { name: 'Cluster: default' }).click();
+    await page.getByRole('button', { name: 'Settings' }).click();
     await page.getByText('2, more than half of 3').waitFor();
     await page.getByLabel('Topology').selectOption('external');
     await page.getByLabel('etcd members').fill('4');
@@ -220,7 +222,7 @@ describe('the page', () => {
     await open();
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByRole('button', { name: 'Until', exact: true }).click();
-    await page.getByRole('button', { name: 'Until next election' }).click();
+    await page.getByRole('menuitem', { name: 'Until next election' }).click();
     await page.getByRole('button', { name: 'Until election' }).waitFor();
     await page.getByRole('button', { name: 'Pause' }).waitFor();
     await elect(4);
@@ -244,9 +246,8 @@ describe('the page', () => {
     ['on a phone', 360],
   ])('invites to kill the leader and tells what follows: %s', async (_name, width) => {
     await open('', width, 740);
-    if (width < 600) await page.getByRole('button', { name: 'Explore on my own' }).click();
     const inSight = page.locator('.invitation:visible');
-    await inSight.getByRole('button', { name: /^Kill the leader ?: power off control-plane-2$/ }).click();
+    await page.getByRole('button', { name: /^Power off the etcd leader$/ }).click();
     await inSight.getByText('control-plane-2, the etcd leader in term 4, has lost power.').waitFor();
     await elect(5);
     await inSight.getByText('The election timeout expires on control-plane-3').waitFor();
@@ -263,7 +264,7 @@ describe('the page', () => {
 
   test('goes on telling while the inspector explains something else', async () => {
     await open();
-    await page.getByRole('button', { name: /^Kill the leader/ }).click();
+    await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
     await page.locator('.etcd').first().click();
     await page
       .locator('.stage')
@@ -317,7 +318,7 @@ describe('the page', () => {
     await page.getByRole('heading', { name: 'etcd on control-plane-1' }).waitFor();
     expect(new URL(page.url()).hash).toBe('#map/machine/control-plane-1/etcd');
     await page.goBack();
-    await page.getByRole('heading', { name: 'This cluster' }).waitFor();
+    await page.getByRole('heading', { name: 'etcd on control-plane-1' }).waitFor({ state: 'detached' });
     await page.goto(`${served.url}#map/faults`);
     await page.reload();
     await page.getByRole('heading', { name: 'Faults' }).waitFor();
@@ -330,7 +331,7 @@ describe('the page', () => {
     await page.locator('.xterm-helper-textarea').focus();
     for (let line = 0; line < 9; line++) await page.keyboard.type(`line ${line}\n`);
     await expect.poll(height).toBe(360);
-    await page.getByRole('button', { name: 'Hide' }).click();
+    await terminalMenu(page, 'Hide');
     await expect.poll(height).toBe(30);
     await page.getByRole('button', { name: 'Show' }).click();
     await expect.poll(height).toBe(before);
@@ -342,7 +343,7 @@ describe('the page', () => {
     await page.mouse.move(grip.x + 40, 500);
     await page.mouse.up();
     await expect.poll(height).toBe(400);
-    await page.getByRole('button', { name: '+ New shell' }).click();
+    await terminalMenu(page, 'New shell');
     const fresh = page.locator('.shell:not(.hidden) .xterm-rows');
     await fresh.getByText('student@workstation').waitFor();
     await page.keyboard.type('typed without a click');
@@ -356,7 +357,7 @@ describe('the page', () => {
     const names = () => table.locator('.name').allTextContents();
     await table.getByText('crash-7f9c6d5b8-q2xkd').waitFor();
     expect(await table.locator('thead').textContent()).toMatch(/^NameNamespace ↑ReadyStatusRestartsAgeNode$/);
-    expect(await table.getByText('✕ CrashLoopBackOff').count()).toBe(1);
+    expect(await table.getByText('CrashLoopBackOff').count()).toBe(1);
     expect(await seriousViolations(page)).toEqual([]);
     await table.getByRole('button', { name: 'Restarts' }).click();
     await table.getByRole('button', { name: 'Restarts' }).click();

@@ -3,6 +3,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, type LabPage } from './lab-page.ts';
+import { openTab } from './dock.ts';
 
 const WAIT_MS = 40_000;
 
@@ -39,7 +40,6 @@ describe('undo', () => {
     tab = await openLab('', { viewport: { width: 1280, height: 900 } });
     tab.page.setDefaultTimeout(WAIT_MS);
     await tab.ready();
-    await button('Undo').waitFor();
     await tab.sh('kubectl create ns shop && kubectl -n shop create cm stock');
   });
   afterAll(() => tab?.close());
@@ -121,6 +121,7 @@ describe('undo', () => {
   });
 
   test('boots a cluster from cold with one click, and undoes that halfway', async () => {
+    await openTab(tab.page, 'Details');
     await tab.page.getByRole('button', { name: 'Watch a real boot' }).click();
     await status().toMatch(/^Starting/);
     await press('Undo', 'Undone: Watch a real boot');

@@ -1,6 +1,7 @@
 <!-- The page in one of its forms: whole, embedded in another, or as a still picture until it is started. -->
 <script lang="ts">
   import '../components/styles/tokens.css';
+  import '../components/styles/controls.css';
   import '../components/styles/display-modes.css';
   import ErrorBoundary from '../components/error-boundary.svelte';
   import { setViews, type Views } from '../state/context.ts';

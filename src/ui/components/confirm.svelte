@@ -1,6 +1,7 @@
 <!-- Asks before something is lost, below the button that opened it. The focus starts on Cancel, and returns to that button. -->
 <script lang="ts">
   import { componentTexts } from '../i18n/en/components.ts';
+  import Button from './button.svelte';
 
   interface Props {
     /** It may be left out if `action` says everything. */
@@ -29,10 +30,10 @@
 
 <div class="confirm">
   {#if question}<span role="alert">{question}</span>{/if}
-  <button type="button" class="verb destructive" onclick={() => answer(true)} {onkeydown}>{action}</button>
-  <button type="button" class="verb" onclick={() => answer(false)} {onkeydown} {@attach (button) => button.focus()}>
+  <Button variant="destructive" onclick={() => answer(true)} {onkeydown}>{action}</Button>
+  <Button onclick={() => answer(false)} {onkeydown} {@attach (button) => button.focus()}>
     {componentTexts().cancel}
-  </button>
+  </Button>
 </div>
 
 <style>
@@ -51,7 +52,7 @@
   span {
     width: 100%;
   }
-  button {
+  .confirm > :global(button) {
     white-space: normal;
   }
 </style>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { componentTexts } from '../i18n/en/components.ts';
+  import Button from './button.svelte';
 
   interface Props {
     text: string;
@@ -39,10 +40,10 @@
   {#if label || outcome === 'copyByHand'}
     {@const attributes = { id, readonly: true, value: text, onfocus: () => field?.select() }}
     <label for={id}>{label ?? componentTexts().textToCopy}</label>
-    {#if text.includes('\n')}<textarea class="verb" bind:this={field} {...attributes}></textarea>
-    {:else}<input class="verb" bind:this={field} {...attributes} />{/if}
+    {#if text.includes('\n')}<textarea class="control" bind:this={field} {...attributes}></textarea>
+    {:else}<input class="control" bind:this={field} {...attributes} />{/if}
   {/if}
-  <button type="button" class={label ? 'verb' : 'link'} onclick={copy}>{buttonLabel ?? componentTexts().copy}</button>
+  <Button variant={!label && 'link'} onclick={copy}>{buttonLabel ?? componentTexts().copy}</Button>
   <span class={outcome ? 'soft' : 'visually-hidden'} aria-live="polite">{outcome && componentTexts()[outcome]}</span>
 </span>
 

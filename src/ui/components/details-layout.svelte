@@ -4,6 +4,8 @@
   import { panelTexts } from '../i18n/en/panel.ts';
   import { reasonTexts } from '../i18n/en/reasons.ts';
   import Marked from '../i18n/marked.svelte';
+  import Button from './button.svelte';
+  import Icon from './icon.svelte';
 
   interface Props {
     name: string;
@@ -28,7 +30,7 @@
 <div class="details">
   <h2>{name} <span>{@render place?.()}</span></h2>
   {#if sentence}<p class="lead">{sentence}</p>{/if}
-  <button type="button" class="verb" onclick={goToVerbs}>{panelTexts().breakIt} ↓</button>
+  <Button class="to-faults" onclick={goToVerbs}>{panelTexts().breakIt} <Icon name="ArrowDown" /></Button>
   {#if why}<p class="why"><b>{reasonTexts().why}</b> <Marked text={why} /></p>{/if}
   {@render children()}
 </div>
@@ -42,20 +44,23 @@
     font-weight: 400;
   }
   .lead {
-    margin: 6px 0 12px;
+    margin: var(--s1h) 0 var(--s3);
     font-size: var(--text-read);
     line-height: 1.4;
   }
   .why {
-    margin: 0 0 12px;
-    font-size: 13px;
+    margin: 0 0 var(--s3);
+    font-size: var(--text-compact);
     overflow-wrap: anywhere;
   }
-  button {
+  .details > :global(.to-faults) {
     display: none;
   }
+  .details > :global([data-does='look-inside']) {
+    margin-bottom: var(--s3);
+  }
   /* The dock is low, so its first line leads to the faults. */
-  :global(aside.docked:has([data-breaks] button)) button {
+  :global(aside.docked:where(:has([data-breaks] button))) .details > :global(.to-faults) {
     position: absolute;
     top: 8px;
     right: var(--s4);
@@ -80,18 +85,18 @@
       grid-area: 1 / 2;
       margin: 0;
     }
-    :global(aside.docked) .details > button.verb {
+    :global(aside.docked) .details > :global(.to-faults) {
       position: static;
       grid-area: 1 / 3;
-      margin-left: 6px;
+      margin-left: var(--s1h);
     }
     /* The faults are already in view. */
-    :global(aside.docked) .details > button.verb:has(:global(+ [data-breaks], + * + [data-breaks], + p + button + [data-breaks])) {
+    :global(aside.docked) .details > :global(.to-faults:has(+ [data-breaks], + * + [data-breaks], + p + button + [data-breaks])) {
       display: none;
     }
     .details > :global(dl:first-of-type) {
       grid-area: 1 / 4 / span 99;
-      row-gap: 2px;
+      row-gap: var(--s0h);
       width: 40cqw;
       margin-left: var(--s5);
     }
@@ -100,7 +105,7 @@
     }
     .lead,
     .why {
-      margin: 2px 0 4px;
+      margin: var(--s0h) 0 var(--s1);
     }
     .lead {
       font-size: inherit;
@@ -108,9 +113,9 @@
   }
   /* A phone's sheet shows little more than the first sentence. */
   @container page (max-width: 599.98px) {
-    :global(aside:has([data-breaks] button)) button {
+    :global(aside:has([data-breaks] button)) .details > :global(.to-faults) {
       display: block;
-      margin-bottom: 12px;
+      margin-bottom: var(--s3);
     }
   }
 </style>

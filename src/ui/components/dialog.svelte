@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { HTMLDialogAttributes } from 'svelte/elements';
   import { componentTexts } from '../i18n/en/components.ts';
+  import Button from './button.svelte';
 
   type Close = (answer?: string) => void;
 
@@ -37,7 +38,7 @@
   {#if !isHeadingHidden}
     <header>
       <h2>{heading}</h2>
-      {#if size === 'full'}<button type="button" class="verb" onclick={() => close()}>{componentTexts().close}</button>{/if}
+      {#if size === 'full'}<Button onclick={() => close()}>{componentTexts().close}</Button>{/if}
     </header>
   {/if}
   {@render children()}

@@ -4,6 +4,7 @@
   import { errorMessage } from '#stdlib';
   import { componentTexts } from '../i18n/en/components.ts';
   import CopyField from './copy-field.svelte';
+  import Button from './button.svelte';
 
   /** The message gets the `class`, so that a layout can put it where the content was. */
   const { children, class: className }: { children: Snippet; class?: string | undefined } = $props();
@@ -20,7 +21,7 @@
   {#snippet failed(error, retry)}
     <div class={['error-boundary', className]}>
       <p role="alert">{componentTexts().failed} <code class="soft">{errorMessage(error)}</code></p>
-      <button type="button" class="verb" onclick={retry}>{componentTexts().retry}</button>
+      <Button onclick={retry}>{componentTexts().retry}</Button>
       <CopyField text={detailsOf(error)} buttonLabel={componentTexts().copyDetails} />
     </div>
   {/snippet}
@@ -39,7 +40,7 @@
     margin-block: var(--s2);
     font: var(--text-small) var(--mono);
   }
-  button {
+  div > :global(button) {
     margin-right: var(--s2);
   }
 </style>

@@ -21,9 +21,9 @@
   dl {
     display: grid;
     grid-template-columns: minmax(80px, 108px) minmax(0, 1fr);
-    gap: 5px 10px;
-    margin: 0 0 14px;
-    font-size: 13px;
+    gap: 5px var(--s2h);
+    margin: 0 0 var(--s3h);
+    font-size: var(--text-compact);
   }
   dt {
     color: var(--ink-soft);

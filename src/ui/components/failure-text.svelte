@@ -3,6 +3,7 @@
   import { frameTexts } from '../i18n/en/frame.ts';
   import Marked from '../i18n/marked.svelte';
   import { missingFileIn } from './missing-files.ts';
+  import Button from './button.svelte';
 
   const { text }: { text: string } = $props();
   const missing = $derived(missingFileIn(text));
@@ -10,5 +11,5 @@
 
 {#if missing}
   <Marked text="{missing.introduction} {frameTexts().missingFile(missing.name)}" />
-  <button type="button" class="verb" onclick={() => location.reload()}>{frameTexts().reload}</button>
+  <Button onclick={() => location.reload()}>{frameTexts().reload}</Button>
 {:else}{text}{/if}

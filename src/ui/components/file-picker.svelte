@@ -1,5 +1,7 @@
 <!-- A button that asks for files. The same file can be chosen twice in a row. -->
 <script lang="ts">
+  import Button from './button.svelte';
+
   interface Props {
     label: string;
     accept?: string;
@@ -17,5 +19,5 @@
   }
 </script>
 
-<button type="button" class="verb" onclick={() => input.click()}>{label}</button>
+<Button onclick={() => input.click()}>{label}</Button>
 <input type="file" {accept} multiple={picks === 'files'} webkitdirectory={picks === 'folder'} hidden bind:this={input} {onchange} />

@@ -3,15 +3,9 @@
   import { frameTexts } from '../i18n/en/frame.ts';
   import { reasonOf } from '../i18n/reason-of.ts';
   import FailureText from './failure-text.svelte';
+  import Notice from './notice.svelte';
 
   const { error }: { error: unknown } = $props();
 </script>
 
-<p role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></p>
-
-<style>
-  p {
-    padding: var(--s4);
-    overflow-wrap: anywhere;
-  }
-</style>
+<Notice tone="error"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></Notice>

@@ -4,6 +4,7 @@
   import Dialog from './dialog.svelte';
   import { Task } from './task.svelte.ts';
   import type { Question } from './question-types.ts';
+  import Button from './button.svelte';
 
   const { question, onClose }: { question: Question; onClose: (answer: string) => void } = $props();
   const id = $props.id();
@@ -57,11 +58,11 @@
     {/if}
   </div>
   {#snippet buttons(close)}
-    <button type="button" class="verb" onclick={() => close()}>{componentTexts().cancel}</button>
+    <Button onclick={() => close()}>{componentTexts().cancel}</Button>
     {#each question.answers as { id, label, isDestructive } (id)}
-      <button type="button" class="verb" class:destructive={isDestructive} class:main={question.field} onclick={() => answer(id)}>
+      <Button variant={question.field ? 'primary' : isDestructive && 'destructive'} onclick={() => answer(id)}>
         {label}
-      </button>
+      </Button>
     {/each}
   {/snippet}
 </Dialog>
@@ -70,12 +71,12 @@
   input {
     width: 100%;
     margin-block: var(--s1);
-    padding: 6px var(--s2);
+    padding: var(--s1h) var(--s2);
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--bg);
     /* Safari on a phone zooms into a field with smaller text. */
-    font: 16px var(--mono);
+    font: var(--text-field) var(--mono);
   }
   [role='alert'] {
     color: var(--bad);

@@ -1,12 +1,13 @@
 <!-- The message or the error of something that the user started. -->
 <script lang="ts">
   import type { Task } from './task.svelte.ts';
+  import Notice from './notice.svelte';
 
   const { task }: { task: Task } = $props();
 </script>
 
 <p role="status">{task.message?.() ?? ''}</p>
-{#if task.errorText}<p class="lesson-note" role="alert">{task.errorText}</p>{/if}
+{#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
 
 <style>
   p {

@@ -4,6 +4,7 @@
  */
 import type { ComponentInfo } from '#lab';
 import { stateTexts } from '../i18n/en/states.ts';
+import type { IconName } from '../components/icons.ts';
 
 /** serving: does its work; waiting: on its way; frozen: stopped by a signal; failed: ended badly; off: not running on purpose. */
 export type Tone = 'serving' | 'waiting' | 'frozen' | 'failed' | 'off';
@@ -11,32 +12,32 @@ export type Tone = 'serving' | 'waiting' | 'frozen' | 'failed' | 'off';
 /** A state as it is shown. */
 interface StateStyle {
   readonly label: string;
-  readonly mark: string;
+  readonly mark: IconName | '';
   readonly tone: Tone;
 }
 
 const STYLES: Readonly<Record<keyof ReturnType<typeof stateTexts>['words'], Omit<StateStyle, 'label'>>> = {
   running: { mark: '', tone: 'serving' },
   ready: { mark: '', tone: 'serving' },
-  unready: { mark: '◌', tone: 'waiting' },
+  unready: { mark: 'CircleDashed', tone: 'waiting' },
   serving: { mark: '', tone: 'serving' },
-  recovering: { mark: '◌', tone: 'waiting' },
-  joining: { mark: '◌', tone: 'waiting' },
-  'no-space': { mark: '✕', tone: 'failed' },
-  corrupt: { mark: '✕', tone: 'failed' },
-  removed: { mark: '✕', tone: 'off' },
-  starting: { mark: '◌', tone: 'waiting' },
-  booting: { mark: '◌', tone: 'waiting' },
-  stopping: { mark: '◌', tone: 'waiting' },
-  frozen: { mark: '‖', tone: 'frozen' },
-  stuck: { mark: '‖', tone: 'failed' },
-  failed: { mark: '✕', tone: 'failed' },
-  exited: { mark: '✕', tone: 'failed' },
-  down: { mark: '✕', tone: 'failed' },
-  'back-off': { mark: '↻', tone: 'failed' },
-  stopped: { mark: '✕', tone: 'off' },
-  off: { mark: '✕', tone: 'off' },
-  absent: { mark: '◌', tone: 'waiting' },
+  recovering: { mark: 'CircleDashed', tone: 'waiting' },
+  joining: { mark: 'CircleDashed', tone: 'waiting' },
+  'no-space': { mark: 'X', tone: 'failed' },
+  corrupt: { mark: 'X', tone: 'failed' },
+  removed: { mark: 'X', tone: 'off' },
+  starting: { mark: 'CircleDashed', tone: 'waiting' },
+  booting: { mark: 'CircleDashed', tone: 'waiting' },
+  stopping: { mark: 'CircleDashed', tone: 'waiting' },
+  frozen: { mark: 'Pause', tone: 'frozen' },
+  stuck: { mark: 'Pause', tone: 'failed' },
+  failed: { mark: 'X', tone: 'failed' },
+  exited: { mark: 'X', tone: 'failed' },
+  down: { mark: 'X', tone: 'failed' },
+  'back-off': { mark: 'RotateCw', tone: 'failed' },
+  stopped: { mark: 'X', tone: 'off' },
+  off: { mark: 'X', tone: 'off' },
+  absent: { mark: 'CircleDashed', tone: 'waiting' },
 };
 
 const isKnown = (state: string): state is keyof typeof STYLES => Object.hasOwn(STYLES, state);
@@ -47,17 +48,17 @@ export const outerState = (state: string): string => state.split('.')[0] ?? stat
 /** How a lifecycle state looks; an unknown one is shown by its own name. Nested states (`frozen.running`) look as their parent. */
 export function stateStyle(state: string): StateStyle {
   const outer = outerState(state);
-  if (!isKnown(outer)) return { label: state, mark: '◌', tone: 'waiting' };
+  if (!isKnown(outer)) return { label: state, mark: 'CircleDashed', tone: 'waiting' };
   return { ...STYLES[outer], label: stateTexts().words[outer] };
 }
 
 /** Roles in Raft: leader a crown, follower a ring, candidate an hourglass, learner a half ring. */
-export const RAFT_MARKS: Readonly<Record<string, string>> = {
-  leader: '♛',
-  follower: '○',
-  candidate: '⋈',
-  'pre-candidate': '⋈',
-  learner: '◐',
+export const RAFT_MARKS: Readonly<Record<string, IconName>> = {
+  leader: 'Crown',
+  follower: 'Circle',
+  candidate: 'Hand',
+  'pre-candidate': 'Hand',
+  learner: 'Contrast',
 };
 
 /** The word for a role in Raft. */

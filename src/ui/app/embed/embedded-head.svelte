@@ -9,6 +9,9 @@
   import { inActiveLanguage } from '../../i18n/languages.ts';
   import { PANELS } from '../shell/panels.ts';
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
+  import Tabs from '../../components/tabs.svelte';
 
   const { hasPause }: { hasPause: boolean } = $props();
   const { lab, router, layout, parameters, startup } = getViews();
@@ -26,21 +29,19 @@
 <header data-pane>
   <ThenOrNow><StatusLine /></ThenOrNow>
   {#if hasPause && !parameters.readonly}
-    <button type="button" class="verb" class:main={isPaused} disabled={!lab.lab} onclick={() => lab.clock.setPaused(!isPaused)}>
-      <span aria-hidden="true">{isPaused ? '▶' : '❚❚'}</span>
+    <Button variant={isPaused && 'primary'} disabled={!lab.lab} onclick={() => lab.clock.setPaused(!isPaused)}>
+      <Icon name={isPaused ? 'Play' : 'Pause'} />
       <span class="word">{isPaused ? timeTexts().goOn : timeTexts().pause}</span>
-    </button>
+    </Button>
   {/if}
   <WholeLabLink />
 </header>
 {#if !startup.elsewhere && (tabs.length > 1 || router.stage !== router.home)}
   <nav aria-label={frameTexts().views.label}>
-    {#each tabs as { name, title, isOpen, go } (name)}
-      <button type="button" aria-current={isOpen ? 'page' : undefined} onclick={go}
-        >{#if tabs.length === 1}<span aria-hidden="true">‹</span>{/if}
-        {title}</button
-      >
-    {/each}
+    <Tabs label={frameTexts().views.label} items={tabs} chosen={tabs.find(({ isOpen }) => isOpen)} onChoose={({ go }) => go()}>
+      {#snippet children({ title })}{#if tabs.length === 1}<Icon name="ChevronLeft" />{/if}
+        {title}{/snippet}
+    </Tabs>
   </nav>
 {/if}
 
@@ -55,7 +56,7 @@
     white-space: nowrap;
   }
   header {
-    gap: 2px 10px;
+    gap: var(--s0h) var(--s2h);
     min-height: 38px;
     padding: var(--s1) var(--s3);
   }
@@ -64,25 +65,10 @@
     font-size: var(--text-small);
     line-height: 24px;
   }
-  nav button {
-    height: 30px;
-    padding: 0 var(--s3);
-    border: 0;
-    background: none;
-    color: var(--ink-soft);
-    outline-offset: -2px;
-  }
-  nav [aria-current] {
-    box-shadow: inset 0 -2px var(--accent);
-    color: var(--ink);
-  }
   @container page (max-width: 599.98px) {
     .word {
       position: absolute;
       clip-path: inset(50%);
-    }
-    nav button {
-      padding: 0 var(--s2);
     }
   }
 </style>

@@ -87,9 +87,9 @@
     flex: 1;
     min-width: 0;
     display: grid;
-    gap: 6px;
-    margin: 0 clamp(3px, 3cqw - 9px, 14px);
-    padding: 7px clamp(5px, 1.3cqw, 10px) 10px;
+    gap: var(--s1h);
+    margin: 0 clamp(3px, 3cqw - 9px, var(--s3h));
+    padding: 7px clamp(5px, 1.3cqw, var(--s2h)) var(--s2h);
   }
   b,
   span {

@@ -9,6 +9,8 @@
   import { mapHeightPx, reportHeight } from './heights.ts';
   import { STILL_HEADS, type StillHead } from './still-heads.ts';
   import StillPicture from './still-picture.svelte';
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
 
   /** Head, task and closed terminal of the lab that follows, so that the host's page need not move when it starts. */
   const AROUND_MAP_PX = 148;
@@ -47,10 +49,10 @@
   <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
   <div><StillPicture {shape} /></div>
-  <button type="button" class="verb main" onclick={() => startup.start()}>
-    <span aria-hidden="true">▶</span>
+  <Button variant="primary" onclick={() => startup.start()}>
+    <Icon name="Play" />
     {kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
-  </button>
+  </Button>
   <p class="soft">{texts.means}</p>
 </main>
 
@@ -68,7 +70,7 @@
     padding-bottom: var(--s4);
     overflow: hidden;
   }
-  button {
+  main > :global(button) {
     flex: none;
     align-self: center;
     min-height: 44px;
@@ -76,7 +78,7 @@
     font-size: var(--text-read);
   }
   /* A click anywhere on the picture is one on the button. */
-  button::after {
+  main > :global(button::after) {
     content: '';
     position: absolute;
     inset: 0;

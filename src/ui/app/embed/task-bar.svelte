@@ -5,6 +5,8 @@
   import Marked from '../../i18n/marked.svelte';
   import { LeaderTask } from './leader-task.svelte.ts';
   import { GUESSES } from './next-write.ts';
+  import Button from '../../components/button.svelte';
+  import ChoiceCards from '../../components/choice-cards.svelte';
 
   const STEPS = 3;
 
@@ -25,22 +27,20 @@
   </div>
   <div class="line">
     {#if step.number === 1}
-      <div class="choices" role="group" aria-labelledby={id}>
-        {#each GUESSES as guess (guess)}
-          <button type="button" class="verb" aria-pressed={task.guess === guess} onclick={() => (task.guess = guess)}
-            >{texts.choices[guess]}</button
-          >
-        {/each}
+      <div role="group" aria-labelledby={id}>
+        <ChoiceCards
+          isInline
+          choices={GUESSES.map((id) => ({ id }))}
+          chosen={task.guess}
+          onChoose={(id) => (task.guess = GUESSES.find((guess) => guess === id))}
+          >{#snippet children({ id })}{texts.choices[id]}{/snippet}</ChoiceCards
+        >
       </div>
     {:else}
       <p class="told soft" aria-live="polite">{task.statusText}</p>
     {/if}
-    <button
-      type="button"
-      class="verb act"
-      class:main={step.act && lab.clock.status.rate > 0}
-      aria-disabled={!step.act}
-      onclick={() => task.press()}>{step.verb}</button
+    <Button variant={step.act && lab.clock.status.rate > 0 && 'primary'} class="act" aria-disabled={!step.act} onclick={() => task.press()}
+      >{step.verb}</Button
     >
   </div>
 </section>
@@ -48,7 +48,7 @@
 <style>
   .task {
     display: grid;
-    padding: 5px 14px 6px;
+    padding: 5px var(--s3h) var(--s1h);
     border-top: 1px solid var(--line);
     background: var(--panel);
   }
@@ -56,33 +56,19 @@
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: 6px var(--s3);
+    gap: var(--s1h) var(--s3);
     min-height: 34px;
   }
   .says {
     font-size: var(--text-read);
   }
   span,
-  .act {
+  .line > :global(.act) {
     flex: none;
   }
   .told {
-    font-size: 12.5px;
+    font-size: var(--text-small);
     line-height: 17px;
-  }
-  .choices {
-    display: flex;
-    gap: 6px;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--accent);
-    background: var(--accent-soft);
-    font-weight: 600;
-  }
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink-soft);
-    cursor: default;
   }
   @container page (min-width: 600px) and (max-width: 759.98px) {
     .title {
@@ -91,8 +77,8 @@
   }
   @container page (max-width: 599.98px) {
     .task {
-      gap: 6px;
-      padding-inline: 10px;
+      gap: var(--s1h);
+      padding-inline: var(--s2h);
     }
     .line {
       display: grid;
@@ -102,13 +88,13 @@
       gap: 0;
     }
     .says {
-      font-size: 13px;
+      font-size: var(--text-compact);
     }
     span {
       order: -1;
       font-size: var(--text-small);
     }
-    button {
+    .line > :global(button) {
       flex: 1;
       min-height: 32px;
     }

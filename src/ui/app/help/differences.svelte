@@ -39,21 +39,18 @@
 <style>
   h2 {
     padding-right: 30px;
-    margin-bottom: 8px;
+    margin-bottom: var(--s2);
   }
   h3 {
-    margin: 16px 0 4px;
+    margin: var(--s4) 0 var(--s1);
   }
   p {
-    font-size: 13px;
-    margin-bottom: 6px;
+    font-size: var(--text-compact);
+    margin-bottom: var(--s1h);
     overflow-wrap: anywhere;
   }
   .item {
-    padding-left: 12px;
+    padding-left: var(--s3);
     border-left: 2px solid var(--line);
-  }
-  .soft {
-    color: var(--ink-soft);
   }
 </style>

@@ -59,7 +59,7 @@
     padding: 1px 5px;
     border-radius: 5px;
     background: var(--sunk);
-    font: 13px var(--mono);
+    font: var(--text-compact) var(--mono);
     overflow-wrap: anywhere;
   }
   dl {

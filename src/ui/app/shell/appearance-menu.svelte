@@ -9,6 +9,9 @@
   import { DISPLAY_MODES, THEMES } from '../../state/parameters.ts';
   import { keepChoice } from '../../state/preferences/kept-choices.ts';
   import { effectiveDisplayMode, WANTS_CONTRAST } from '../../state/preferences/appearance.ts';
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
+  import Popover from '../../components/popover.svelte';
 
   const { lab, preferences } = getViews();
   const id = $props.id();
@@ -39,11 +42,11 @@
   </fieldset>
 {/snippet}
 
-<button type="button" class="open" popovertarget="{id}-looks" title={texts.open}>
-  <span aria-hidden="true">◐</span>
-  {activeLanguage().toUpperCase()}<span class="visually-hidden">: {texts.open}</span>
-</button>
-<div id="{id}-looks" class="menu" popover>
+<Popover label={texts.open}>
+  {#snippet trigger(props)}<Button variant="quiet" title={texts.open} {...props}>
+      <Icon name="Contrast" />
+      {activeLanguage().toUpperCase()}<span class="visually-hidden">: {texts.open}</span>
+    </Button>{/snippet}
   {@render choices(
     texts.language,
     Object.entries(LANGUAGES) as [Language, string][],
@@ -62,29 +65,9 @@
     effectiveDisplayMode(preferences.displayMode, wantsContrast.current),
     (mode) => preferences.chooseDisplayMode(mode),
   )}
-</div>
+</Popover>
 
 <style>
-  .open {
-    height: 28px;
-    padding: 0 9px;
-    border: 1px solid var(--line-control);
-    border-radius: 14px;
-    background: none;
-    font-size: var(--text-small);
-    line-height: 1;
-  }
-  .menu {
-    position: fixed;
-    inset: var(--head) var(--s2) auto auto;
-    margin: 4px 0 0;
-    padding: var(--s3) var(--s4);
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius-small);
-    background: var(--panel);
-    color: var(--ink);
-    box-shadow: var(--shadow);
-  }
   fieldset {
     display: flex;
     flex-direction: column;
@@ -96,7 +79,7 @@
     margin-top: var(--s3);
   }
   legend {
-    padding: 0 0 2px;
+    padding: 0 0 var(--s0h);
     font-size: var(--text-small);
     color: var(--ink-soft);
   }

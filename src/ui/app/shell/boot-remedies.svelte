@@ -4,6 +4,7 @@
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
+  import Button from '../../components/button.svelte';
 
   const { lab, router } = getViews();
   const texts = $derived(frameTexts().notices);
@@ -31,8 +32,8 @@
 </script>
 
 {#if lab.faults.some(({ kind }) => kind === 'certificates')}
-  <button type="button" class="verb" onclick={renew}>{texts.renew}</button>
+  <Button onclick={renew}>{texts.renew}</Button>
 {:else}
-  <button type="button" class="verb" aria-disabled={isResetting} onclick={() => (isConfirming = !isResetting)}>{texts.startAnew}</button>
+  <Button aria-disabled={isResetting} onclick={() => (isConfirming = !isResetting)}>{texts.startAnew}</Button>
   {#if isConfirming}<Confirm question={texts.allDeleted} action={texts.deleteIt} onAnswer={answer} />{/if}
 {/if}

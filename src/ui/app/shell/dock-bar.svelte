@@ -3,63 +3,83 @@
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { terminalTexts } from '../../i18n/en/terminal.ts';
-  import PanelTabs from './panel-tabs.svelte';
   import { TERMINALS_MAX } from '../../state/terminals/terminals.svelte.ts';
+  import PanelTitle from './panel-title.svelte';
+  import { focusPanelTab } from './pane-keys.ts';
+  import { PANELS } from './panels.ts';
+  import { inActiveLanguage } from '../../i18n/languages.ts';
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
+  import Tabs from '../../components/tabs.svelte';
+  import Menu from '../../components/menu.svelte';
 
   interface Props {
     isDock: boolean;
     showsPanel: boolean;
     isShut: boolean;
-    onTaller: () => void;
+    onResize: (steps: number) => void;
     onToggle: () => void;
   }
-  const { isDock, showsPanel, isShut, onTaller, onToggle }: Props = $props();
+  const { isDock, showsPanel, isShut, onResize, onToggle }: Props = $props();
   const { router, layout, workbench, terminals, parameters } = getViews();
   const texts = $derived(terminalTexts());
 
-  function choose(id: number): void {
-    terminals.shown = id;
+  const isFullHeight = $derived(parameters.embed ? parameters.panels.length === 1 && !layout.isEditorInFront : layout.isPhone);
+  const panels = $derived(PANELS.filter(({ name }) => isDock && router.reaches(name)));
+  /** Browser opens from the menu, and Settings from the page's header. */
+  const tabs = $derived([
+    ...terminals.tabs,
+    ...panels.filter(({ name }) => name === router.panel || !['browser', 'cluster'].includes(name)),
+  ]);
+  const browser = $derived(panels.find(({ name }) => name === 'browser'));
+  const items = $derived([
+    terminals.tabs.length < TERMINALS_MAX && { title: texts.add, onChoose: () => terminals.add() },
+    browser !== undefined && { title: inActiveLanguage(browser.title), onChoose: () => choose(browser) },
+    { title: texts.transcript.title, isChecked: terminals.isTranscript, onChoose: () => terminals.toggleTranscript() },
+    { title: texts.screenReader, isChecked: terminals.isScreenReaderMode, onChoose: () => terminals.toggleScreenReaderMode() },
+    !isShut && !showsPanel && !isFullHeight && { title: texts.hide, onChoose: onToggle },
+  ]);
+
+  function choose(tab: (typeof tabs)[number]): void {
+    if ('name' in tab) {
+      router.open(tab.name);
+      return void focusPanelTab(tab.name);
+    }
+    terminals.choose(tab.id);
     if (showsPanel) router.open(undefined);
     else if (isShut) onToggle();
   }
 </script>
 
 <div class="bar" class:light={showsPanel}>
-  <div role="group" aria-label={isDock ? frameTexts().panel.tabs : texts.shells}>
-    {#each terminals.tabs as { id, title }, index (id)}
-      {@const isShown = id === terminals.shown && !showsPanel}
-      <span class:shown={isShown}>
-        <button type="button" aria-pressed={isShown} onclick={() => choose(id)}>{isDock && index === 0 ? texts.title : title}</button>
-        {#if terminals.tabs.length > 1}
-          <button type="button" class="close" aria-label={texts.close(title)} onclick={() => terminals.close(id)}>✕</button>
-        {/if}
-      </span>
-    {/each}
-    {#if isDock}<PanelTabs isDocked />{/if}
-  </div>
-  <div class="ways">
+  <Tabs
+    label={isDock ? frameTexts().panel.tabs : texts.shells}
+    items={tabs}
+    chosen={tabs.find((tab) => ('name' in tab ? tab.name === router.panel : tab.id === terminals.shown && !showsPanel))}
+    onChoose={choose}
+    closeLabel={(tab) => ('id' in tab && terminals.tabs.length > 1 ? texts.close(tab.title) : undefined)}
+    onClose={(tab) => 'id' in tab && terminals.close(tab.id)}
+  >
+    {#snippet children(tab)}{#if 'name' in tab}<PanelTitle panel={tab} />{:else}{tab === tabs[0] ? texts.title : tab.title}{/if}{/snippet}
+  </Tabs>
+  <div class="tools">
     {#if workbench.hasTabs && !layout.isEditorInFront && router.stage !== 'files' && router.stage !== 'task'}
-      <button type="button" onclick={() => layout.show({ editor: true, lesson: false, terminal: false })}>{texts.editor}</button>
+      <Button variant="quiet" onclick={() => layout.show({ editor: true, lesson: false, terminal: false })}>{texts.editor}</Button>
     {/if}
-    {#if !showsPanel}
-      <button type="button" disabled={terminals.tabs.length >= TERMINALS_MAX} onclick={() => terminals.add()}>+ {texts.add}</button>
-      <button type="button" aria-pressed={terminals.isTranscript} onclick={() => (terminals.isTranscript = !terminals.isTranscript)}
-        >{texts.transcript.title}</button
+    {#if !isFullHeight}
+      <Button variant="quiet" onclick={() => (isShut ? onToggle() : onResize(3))}
+        ><Icon name="ChevronUp" /> {isShut ? (parameters.embed ? texts.open : texts.show) : texts.taller}</Button
       >
-      <button
-        type="button"
-        aria-pressed={terminals.isScreenReaderMode}
-        onclick={() => (terminals.isScreenReaderMode = !terminals.isScreenReaderMode)}>{texts.screenReader}</button
-      >
+      <Button variant="quiet" aria-disabled={isShut} onclick={() => onResize(-3)}><Icon name="ChevronDown" /> {texts.shorter}</Button>
     {/if}
-    <button type="button" class="height" onclick={onTaller}><span aria-hidden="true">▴</span> {texts.taller}</button>
-    {#if showsPanel}
-      <button type="button" aria-label={frameTexts().panel.close} onclick={() => router.deselect()}>✕</button>
-    {:else}
-      <button type="button" class="height" onclick={onToggle}
-        ><span aria-hidden="true">{isShut ? '▴' : '▾'}</span> {isShut ? (parameters.embed ? texts.open : texts.show) : texts.hide}</button
-      >
-    {/if}
+    <Menu label={texts.more} {items}>
+      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}
+          ><Icon name="Ellipsis" /></Button
+        >{/snippet}
+    </Menu>
+    {#if showsPanel}<Button variant="quiet" aria-label={frameTexts().panel.close} onclick={() => router.deselect()}
+        ><Icon name="X" /></Button
+      >{/if}
   </div>
 </div>
 
@@ -68,59 +88,26 @@
     flex: none;
     display: flex;
     justify-content: space-between;
-    align-items: flex-end;
     height: 30px;
     padding: 0 var(--s2);
+    font-size: var(--text-small);
+  }
+  .bar:not(.light) {
+    --bar-ink: var(--term-ink);
+    --bar-soft: var(--term-soft);
+    --focus: var(--term-accent);
     background: var(--term-bar);
-    white-space: nowrap;
-    overflow: auto hidden;
-    scrollbar-width: none;
   }
   .light {
-    --term-bar: var(--panel);
-    --term-soft: var(--ink-soft);
+    background: var(--panel);
     box-shadow:
       inset 0 1px var(--line),
       inset 0 -1px var(--line);
   }
-  .bar > div {
+  .tools {
     display: flex;
   }
-  .bar :global(button) {
-    height: 26px;
-    padding: 0 8px;
-    border: 0;
-    background: none;
-    color: var(--term-soft);
-    font-size: var(--text-small);
-    outline-offset: -2px;
-  }
-  .bar:not(.light) :global(:focus-visible) {
-    outline-color: #8fb1ff;
-  }
-  .shown {
-    --term-soft: var(--term-ink);
-    background: var(--term);
-    border-radius: 6px 6px 0 0;
-  }
-  .light :global([aria-pressed='true']) {
-    box-shadow: inset 0 -2px var(--accent);
-    color: var(--ink);
-    font-weight: 600;
-  }
-  .ways [aria-pressed='true'] {
-    color: #fff;
-    text-decoration: underline;
-  }
-  .close {
-    min-width: 24px;
-  }
-  @container page (max-width: 599.98px) {
-    .bar :global(button) {
-      padding: 0 6px;
-    }
-    .height {
-      display: none;
-    }
+  .tools > :global([aria-disabled='true']) {
+    opacity: 0.5;
   }
 </style>

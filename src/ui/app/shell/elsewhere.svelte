@@ -5,6 +5,8 @@
   import Marked from '../../i18n/marked.svelte';
   import { reasonOf } from '../../i18n/reason-of.ts';
   import type { Elsewhere } from '../../state/startup.svelte.ts';
+  import Button from '../../components/button.svelte';
+  import Notice from '../../components/notice.svelte';
 
   const { elsewhere }: { elsewhere: Elsewhere } = $props();
   const { parameters } = getViews();
@@ -27,36 +29,29 @@
   }
 </script>
 
-<main class="elsewhere" data-pane>
+<main id="main" class="elsewhere" data-pane>
   <h1>{told.title}</h1>
   <p role="status">{told.why(parameters.cluster)}</p>
   <p>{told.means}</p>
-  <button type="button" class="verb main" disabled={isUnderWay} onclick={takeOver}>{isUnderWay ? texts.underWay : told.act}</button>
+  <Button variant="primary" disabled={isUnderWay} onclick={takeOver}>{isUnderWay ? texts.underWay : told.act}</Button>
   <p class="soft"><Marked text={texts.two} /></p>
-  <p role="alert" class:problem={problem !== ''}>{problem}</p>
+  {#if problem}<Notice tone="error">{problem}</Notice>{/if}
 </main>
 
 <style>
   .elsewhere {
     grid-area: 2 / 1 / -1 / -1;
     overflow: auto;
-    padding: 12vh 24px 24px;
+    padding: 12vh var(--s5) var(--s5);
     max-width: 60ch;
     margin: 0 auto;
     display: flex;
     flex-direction: column;
     align-items: flex-start;
-    gap: 14px;
+    gap: var(--s3h);
   }
   h1 {
-    font-size: 20px;
+    font-size: var(--text-title);
     font-weight: 650;
-  }
-  .soft {
-    color: var(--ink-soft);
-  }
-  .problem {
-    border-left: 3px solid var(--bad);
-    padding-left: 8px;
   }
 </style>

@@ -6,6 +6,7 @@
   import EndExam from '../../features/course/exam/end-exam.svelte';
   import ExamClock from '../../features/course/exam/exam-clock.svelte';
   import { ExamView } from '../../features/course/exam/exam-view.svelte.ts';
+  import Button from '../../components/button.svelte';
 
   const view = new ExamView(getViews());
   const texts = $derived(examTexts());
@@ -18,7 +19,7 @@
   </p>
   <ExamClock />
   <div class="ways">
-    <button type="button" class="link" title={texts.sitting.leaveMeans} onclick={() => view.exam.leave()}>{texts.sitting.leave}</button>
+    <Button variant="link" title={texts.sitting.leaveMeans} onclick={() => view.exam.leave()}>{texts.sitting.leave}</Button>
     <EndExam />
     <span class="looks"><AppearanceMenu /></span>
   </div>
@@ -41,7 +42,7 @@
   .ways :global(dialog) {
     white-space: normal;
   }
-  .link {
+  .ways > :global(.link) {
     min-height: 28px;
     font-size: var(--text-small);
   }

@@ -61,10 +61,10 @@
     height: 4px;
     border: 4px solid transparent;
     border-radius: 6px;
-    background: #6b7180 padding-box;
+    background: var(--term-line) padding-box;
   }
   .grip:focus-visible {
-    outline-color: #8fb1ff;
+    outline-color: var(--term-accent);
     outline-offset: -2px;
   }
   @container page (max-width: 599.98px) {

@@ -8,6 +8,9 @@
   import FailureText from '../../components/failure-text.svelte';
   import Lazy from '../../components/lazy.svelte';
   import { missingFileIn } from '../../components/missing-files.ts';
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
+  import Notice from '../../components/notice.svelte';
 
   const loadStorageFull = () => import('../../features/workbench/saved-clusters/storage-full.svelte');
   const loadRemedies = () => import('./boot-remedies.svelte');
@@ -37,27 +40,29 @@
   </div>
   {#if storage.fullWhile && !learning.session}<Lazy load={loadStorageFull} />{/if}
   {#if isFileMissing}
-    <div class="notice bad" role="alert"><p><FailureText text={texts.notReady(lab.problem)} /></p></div>
+    <Notice isBanner tone="error"><p><FailureText text={texts.notReady(lab.problem)} /></p></Notice>
   {:else if lab.phase === 'failed'}
-    <div class="notice bad" role="alert">
+    <Notice isBanner tone="error">
       <p><Marked text={texts.notReady(lab.problem)} /></p>
       {#if lab.lab && !parameters.readonly && !learning.session && !isCauseOutside}
         <Lazy load={loadRemedies} />
       {/if}
-    </div>
+    </Notice>
   {/if}
   {#if storage.refusal !== undefined && !isStorageKnown}
     {@const text = labTexts().storesNothing}
-    <div class="notice calm" role="status">
+    <Notice isBanner tone="info" role="status">
       <p title={storage.refusal}>{text}</p>
-      <button type="button" class="verb" aria-label={texts.putAway(text)} onclick={() => (isStorageKnown = true)}>✕</button>
-    </div>
+      <Button variant="quiet" aria-label={texts.putAway(text)} onclick={() => (isStorageKnown = true)}><Icon name="X" /></Button>
+    </Notice>
   {/if}
   {#each notices as notice (notice.id)}
-    <div class="notice" class:bad={notice.tone === 'bad'} role="status">
+    <Notice isBanner tone={notice.tone === 'bad' ? 'error' : 'warning'} role="status">
       <p><FailureText text={notice.text} /></p>
-      <button type="button" class="verb" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}>✕</button>
-    </div>
+      <Button variant="quiet" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}
+        ><Icon name="X" /></Button
+      >
+    </Notice>
   {/each}
 </div>
 
@@ -69,32 +74,10 @@
     max-height: 40vh;
     overflow: auto;
   }
-  .boot p,
-  .notice {
-    padding: 6px 16px;
+  .boot p {
+    padding: var(--s1h) var(--s4);
     border-bottom: 1px solid var(--line);
     background: var(--panel);
-  }
-  .boot p {
     color: var(--ink-soft);
-  }
-  .notice {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 10px;
-    border-left: 3px solid var(--warn);
-  }
-  .notice :global(p) {
-    flex: 1 1 200px;
-    overflow-wrap: anywhere;
-  }
-  .calm {
-    padding-block: 2px;
-    border-left: 0;
-    color: var(--ink-soft);
-  }
-  .bad {
-    border-left-color: var(--bad);
   }
 </style>

@@ -1,4 +1,5 @@
 /** F6 and Shift+F6 cycle through the page's regions, as in desktop applications. No program in the terminal can intercept them. */
+import { tick } from 'svelte';
 
 /** What gets the focus in a region, in order of preference. */
 const TARGETS = [
@@ -17,6 +18,21 @@ function enter(pane: HTMLElement): void {
   }
   if (!pane.hasAttribute('tabindex')) pane.tabIndex = -1;
   pane.focus();
+}
+
+/** The skip link calls this. */
+export function enterMain(event: Event): void {
+  event.preventDefault();
+  const pane = [...document.querySelectorAll<HTMLElement>('main[data-pane], main [data-pane]')].find(
+    ({ offsetHeight }) => offsetHeight > 0,
+  );
+  if (pane) enter(pane);
+}
+
+/** On a wide page, the panels' tabs move between the dock and the side column, and the focus has to follow. */
+export async function focusPanelTab(name: string | undefined): Promise<void> {
+  await tick();
+  (document.querySelector(`[data-panel="${name}"]`) ?? document.querySelector('[data-panel]'))?.closest('button')?.focus();
 }
 
 /** Moves the focus to the next visible element with `data-pane`. It handles the window's `keydown`. */

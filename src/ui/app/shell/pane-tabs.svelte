@@ -2,8 +2,8 @@
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
-  import { TERMINAL_ICON, viewsOf } from './view-links.ts';
-  import ViewIcon from '../../components/view-icon.svelte';
+  import { viewsOf } from './view-links.ts';
+  import Icon from '../../components/icon.svelte';
 
   const { router, layout, learning, parameters } = getViews();
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
@@ -18,7 +18,7 @@
         aria-current={!layout.isTerminalShown && router.current === stage ? 'page' : undefined}
         onclick={() => router.choose(stage)}
       >
-        <ViewIcon path={icon} />
+        <Icon name={icon} />
         {frameTexts().views[stage]}
       </button>
     {/each}
@@ -29,7 +29,7 @@
         aria-current={layout.isTerminalShown ? 'page' : undefined}
         onclick={() => router.showTerminal()}
       >
-        <ViewIcon path={TERMINAL_ICON} />
+        <Icon name="SquareTerminal" />
         {frameTexts().views.terminal}
       </button>
     {/if}
@@ -49,6 +49,9 @@
       padding-bottom: env(safe-area-inset-bottom);
     }
     button {
+      --icon: 20px;
+      --icon-stroke: 1.7;
+
       flex: auto;
       display: flex;
       flex-direction: column;

@@ -6,12 +6,20 @@
   import { mapTexts } from '../../i18n/en/map.ts';
   import { mustHideFault } from '../../state/neutral.ts';
   import { PANELS } from './panels.ts';
-  import PanelTabs from './panel-tabs.svelte';
+  import PanelTitle from './panel-title.svelte';
+  import { focusPanelTab } from './pane-keys.ts';
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
+  import Tabs from '../../components/tabs.svelte';
 
   const { isDocked = false }: { isDocked?: boolean } = $props();
   const { router, learning, parameters } = getViews();
   const words = $derived(frameTexts().panel);
   const shown = $derived(PANELS.find(({ name }) => name === router.panel));
+  /** The page's header opens Settings. An embedded lab has no such button. */
+  const tabs = $derived(
+    PANELS.filter(({ name }) => router.reaches(name) && (name !== 'cluster' || name === router.panel || parameters.embed)),
+  );
   /** What had the focus when the panel last changed. */
   let opener: Element | null = null;
 
@@ -20,10 +28,16 @@
     if (!document.activeElement?.closest('aside')) opener = document.activeElement;
   });
 
+  function close(navigate: () => void): void {
+    const name = router.panel;
+    navigate();
+    if (opener?.isConnected && opener !== document.body) (opener as HTMLElement).focus();
+    else void focusPanelTab(name);
+  }
+
   function closeOnEscape({ key, target }: KeyboardEvent): void {
-    if (key !== 'Escape' || !(target instanceof Element) || !target.closest('aside, [data-panel]')) return;
-    router.deselect();
-    if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
+    if (key === 'Escape' && target instanceof Element && target.closest('aside, [role=tab]:has([data-panel])'))
+      close(() => router.deselect());
   }
 </script>
 
@@ -31,9 +45,11 @@
 
 <aside aria-label={words.label} class:docked={isDocked} data-pane>
   {#if !isDocked}
-    <div class="tabs" role="group" aria-label={words.tabs}>
-      <PanelTabs />
-      <button type="button" class="shut" aria-label={words.close} onclick={() => router.open(undefined)}>×</button>
+    <div class="tabs">
+      <Tabs label={words.tabs} items={tabs} chosen={shown} onChoose={({ name }) => router.open(name)}
+        >{#snippet children(panel)}<PanelTitle {panel} />{/snippet}</Tabs
+      >
+      <Button variant="quiet" aria-label={words.close} onclick={() => close(() => router.open(undefined))}><Icon name="X" /></Button>
     </div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the dock is low, and what scrolls must be reachable by keyboard) -->
@@ -62,35 +78,16 @@
   .tabs {
     flex: none;
     display: flex;
-    flex-wrap: wrap;
+    --tab-padding: var(--s1);
+    justify-content: space-between;
+    min-height: 34px;
+    font-size: var(--text-small);
     padding-left: var(--s1);
     border-bottom: 1px solid var(--line);
   }
-  .tabs :global(button) {
-    margin-bottom: -1px;
-    flex: auto;
-    padding: 8px 0 7px;
-    font-size: 12px;
-    border: 0;
-    border-bottom: 2px solid transparent;
-    background: none;
-    color: var(--ink-soft);
-    white-space: nowrap;
-  }
-  .tabs :global([aria-pressed='true']) {
-    border-bottom-color: var(--accent);
-    color: var(--ink);
-    font-weight: 600;
-  }
-  .tabs button.shut {
-    flex: 0 0 24px;
-    margin-left: auto;
-    font-size: 17px;
-    line-height: 18px;
-  }
   .soft {
-    margin-bottom: 10px;
-    font-size: 12.5px;
+    margin-bottom: var(--s2h);
+    font-size: var(--text-small);
     color: var(--ink-soft);
   }
   .body {

@@ -7,5 +7,5 @@ export const PANELS: readonly PanelEntry[] = [
   { name: 'faults', title: { en: 'Faults', de: 'Störungen' }, load: () => import('../../features/cluster/faults/faults.svelte') },
   { name: 'requests', title: { en: 'Requests', de: 'Anfragen' }, load: () => import('../../features/cluster/panel/requests.svelte') },
   { name: 'browser', title: { en: 'Browser', de: 'Browser' }, load: () => import('../../features/inspect/browser/browser.svelte') },
-  { name: 'cluster', title: { en: 'Cluster', de: 'Cluster' }, load: () => import('../../features/cluster/panel/topology.svelte') },
+  { name: 'cluster', title: { en: 'Settings', de: 'Einstellungen' }, load: () => import('../../features/cluster/panel/topology.svelte') },
 ];

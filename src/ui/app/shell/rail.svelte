@@ -3,7 +3,7 @@
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { HELP, viewsOf, type ViewLink } from './view-links.ts';
-  import ViewIcon from '../../components/view-icon.svelte';
+  import Icon from '../../components/icon.svelte';
 
   const { router, learning, parameters } = getViews();
   const views = $derived(viewsOf(parameters, learning.isExam));
@@ -11,7 +11,7 @@
 
 {#snippet link({ stage, icon }: ViewLink)}
   <button type="button" aria-current={router.current === stage ? 'page' : undefined} onclick={() => router.choose(stage)}>
-    <ViewIcon path={icon} />
+    <Icon name={icon} />
     {frameTexts().views[stage]}
   </button>
 {/snippet}
@@ -27,8 +27,8 @@
     display: flex;
     flex-direction: column;
     align-items: center;
-    gap: 4px;
-    padding: 10px 2px;
+    gap: var(--s1);
+    padding: var(--s2h) var(--s0h);
     border-right: 1px solid var(--line);
     background: var(--panel);
   }
@@ -36,12 +36,15 @@
     flex: 1;
   }
   button {
+    --icon: 20px;
+    --icon-stroke: 1.7;
+
     display: flex;
     flex-direction: column;
     align-items: center;
     gap: 3px;
     width: 100%;
-    padding: 7px 0 6px;
+    padding: 7px 0 var(--s1h);
     border: 0;
     border-radius: var(--radius-small);
     background: none;

@@ -4,6 +4,7 @@
   import { getViews } from '../../state/context.ts';
   import { keepTexts } from '../../i18n/en/keep.ts';
   import { visibleParts } from '../../components/visible-text.ts';
+  import Button from '../../components/button.svelte';
 
   const { parameters, startup } = getViews();
   const texts = $derived(keepTexts().run);
@@ -36,9 +37,9 @@
   </ol>
   {#snippet buttons(close)}
     <!-- svelte-ignore a11y_autofocus (a modal dialog moves the focus in any case) -->
-    <button type="button" class="verb" autofocus onclick={() => close()}>{texts.decline}</button>
-    <button type="button" class="verb" onclick={runOnTemporaryCluster}>{texts.temporary}</button>
-    <button type="button" class="verb destructive" onclick={() => close('run')}>{texts.accept}</button>
+    <Button autofocus onclick={() => close()}>{texts.decline}</Button>
+    <Button onclick={runOnTemporaryCluster}>{texts.temporary}</Button>
+    <Button variant="destructive" onclick={() => close('run')}>{texts.accept}</Button>
   {/snippet}
 </Dialog>
 
@@ -50,7 +51,7 @@
     overflow: auto;
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font: 12.5px/1.5 var(--mono);
+    font: var(--text-small)/1.5 var(--mono);
   }
   /* Right-to-left letters must not reorder a command. */
   li {
@@ -61,7 +62,7 @@
     color: var(--ink-soft);
   }
   mark {
-    margin-inline: 2px;
+    margin-inline: var(--s0h);
     border: 1px solid;
     border-radius: 3px;
     background: var(--warn-soft);

@@ -60,7 +60,7 @@
     display: inline-block;
     width: 9px;
     height: 9px;
-    margin-right: 8px;
+    margin-right: var(--s2);
     border-radius: 50%;
     background: var(--ok);
   }

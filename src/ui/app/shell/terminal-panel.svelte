@@ -28,13 +28,13 @@
   function unfold(): void {
     if (isShut) terminals.unfold(router.stage === 'map' && !parameters.embed && !learning.session);
   }
-  const onTaller = (): void => terminals.step(3, heightPx, pagePx());
+  const onResize = (steps: number): void => terminals.step(steps, heightPx, pagePx());
   const onToggle = (): void => (isShut ? unfold() : terminals.resize(BAR_PX, pagePx()));
 </script>
 
 <section class="terminal" aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
   <Grip {panel} {heightPx} />
-  <DockBar {isDock} {showsPanel} {isShut} {onTaller} {onToggle} />
+  <DockBar {isDock} {showsPanel} {isShut} {onResize} {onToggle} />
   {#if showsPanel}
     <ThenOrNow><Panel isDocked /></ThenOrNow>
   {:else if isPaused}
@@ -69,9 +69,9 @@
     overflow: clip;
   }
   .paused {
-    padding: 0 16px;
-    background: #3a2f14;
-    color: #f3d9a4;
+    padding: 0 var(--s4);
+    background: var(--term-warn-soft);
+    color: var(--term-warn);
     font-size: var(--text-small);
   }
   button {
@@ -79,7 +79,7 @@
     border: 0;
     background: none;
     text-decoration: underline;
-    outline-color: #8fb1ff;
+    outline-color: var(--term-accent);
     outline-offset: -2px;
   }
 </style>

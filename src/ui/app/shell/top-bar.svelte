@@ -5,28 +5,34 @@
   import AppearanceMenu from './appearance-menu.svelte';
   import Lazy from '../../components/lazy.svelte';
   import StatusLine from './status-line.svelte';
+  import { enterMain } from './pane-keys.ts';
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
 
   const loadExamBar = () => import('./exam-bar.svelte');
 
   const { router, learning, parameters, startup } = getViews();
   const texts = $derived(frameTexts().head);
+  const cluster = $derived(
+    learning.lesson ? texts.ofLesson(learning.lesson.lesson.title) : learning.task ? texts.ofTask : parameters.cluster,
+  );
 </script>
 
 <header data-pane>
+  <a class="control primary skip" href="#main" onclick={enterMain}>{texts.skip}</a>
   <div class="brand">Taber<span>netes</span></div>
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
-    <button type="button" class="verb cluster" disabled={startup.elsewhere !== undefined} onclick={() => router.open('cluster')}>
-      <span class="word">{texts.cluster}</span>
-      {learning.lesson ? texts.ofLesson(learning.lesson.lesson.title) : learning.task ? texts.ofTask : parameters.cluster}
-    </button>
-
     <StatusLine />
+    {#if cluster !== 'default'}<span class="soft cluster">{texts.cluster} {cluster}</span>{/if}
     {#if !startup.elsewhere}
-      <button type="button" class="link simulated" onclick={() => router.go('help')}>{texts.simulated}</button>
+      <Button variant="link" class="simulated" onclick={() => router.go('help')}>{texts.simulated}</Button>
     {/if}
 
-    <button type="button" class="verb help" aria-label={frameTexts().views.help} title={texts.simulated} onclick={() => router.go('help')}
-      >?</button
+    <Button variant="quiet" class="help" aria-label={frameTexts().views.help} title={texts.simulated} onclick={() => router.go('help')}
+      ><Icon name="CircleQuestionMark" /></Button
+    >
+    <Button variant="quiet" class="settings" disabled={startup.elsewhere !== undefined} onclick={() => router.open('cluster')}
+      >{texts.settings}</Button
     >
     <AppearanceMenu />
   {/if}
@@ -36,15 +42,22 @@
   header {
     display: flex;
     align-items: center;
-    gap: var(--s4);
+    gap: var(--s3);
     height: var(--head);
     padding: 0 var(--s4);
     border-bottom: 1px solid var(--line);
     background: var(--panel);
     white-space: nowrap;
   }
+  .skip {
+    position: absolute;
+    z-index: 10;
+  }
+  .skip:not(:focus) {
+    top: -100px;
+  }
   .brand {
-    font-size: 16px;
+    font-size: var(--text-field);
     font-weight: 700;
     letter-spacing: -0.01em;
   }
@@ -53,40 +66,37 @@
   }
   .cluster {
     max-width: 220px;
+    font-size: var(--text-small);
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .simulated {
+  header > :global(.simulated) {
     font-size: var(--text-small);
     color: var(--ink-soft);
   }
-  .help {
+  header > :global(.help) {
     display: none;
   }
   /* Where there is no rail. */
   @container page (max-width: 599.98px) or ((max-width: 899.98px) and (min-height: 800px)) {
-    .help {
+    header > :global(.help) {
       display: block;
     }
   }
   @container page (max-width: 899.98px) {
-    .word {
+    .cluster {
       display: none;
     }
   }
   @container page (max-width: 599.98px) {
     header {
-      gap: var(--s2);
-      padding: 0 var(--s2) 0 14px;
+      gap: 0;
+      padding: 0 var(--s2) 0 var(--s3h);
     }
     .brand,
-    .simulated,
-    header:has(:global(.restart)) :is(.cluster, .help) {
+    header > :global(.simulated),
+    header:has(:global(.restart)) > :global(:is(.settings, .help)) {
       display: none;
-    }
-    .cluster {
-      order: 1;
-      max-width: 96px;
     }
   }
 </style>

@@ -5,7 +5,6 @@
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import Lazy from '../../components/lazy.svelte';
-  import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
   import Notices from './notices.svelte';
   import { LAZY_VIEWS, loadWorkspace } from './views.ts';
   import { isView } from '../../state/named-panels.ts';
@@ -18,14 +17,13 @@
   import TimeBar from '../../features/cluster/time/time-bar.svelte';
   import TopBar from './top-bar.svelte';
   import { platformProgress } from '../../state/course/platform-progress.ts';
+  import MapStage from './map-stage.svelte';
 
-  const loadWelcome = () => import('../../features/cluster/panel/welcome.svelte');
-  const loadInvitation = () => import('../../features/cluster/failover/failover-invitation.svelte');
   const loadElsewhere = () => import('./elsewhere.svelte');
   const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, router, layout, learning, comparing, terminals, parameters, startup, storage } = getViews();
+  const { lab, router, layout, learning, comparing, terminals, parameters, preferences, startup, storage } = getViews();
   const hasLab = $derived(parameters.panels.some(isView) || layout.isEditorInFront || router.stage === 'task');
   const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
   /** Each has a cluster of its own, so views begin anew with it. */
@@ -41,6 +39,12 @@
       (isLearning || (hasStage && router.stage === 'map' && !(layout.hasRoomForPanel && router.panel))),
   );
   const isLessonInFront = $derived(isLearning && layout.isOneColumn && (layout.isLessonShown || !hasLab));
+
+  $effect(() => {
+    const hasUsedMap = router.selection || router.replay || router.scene.show !== 'cluster' || lab.failover.story || lab.faults.length > 0;
+    const isPaused = lab.phase === 'ready' && lab.clock.status.rate === 0;
+    if (hasUsedMap || isPaused || lab.undo.loaded?.history.steps.length) preferences.dismissWelcome();
+  });
 
   /** What is stored nowhere would be lost. A learning platform has the progress. */
   function confirmLeaving(event: BeforeUnloadEvent): void {
@@ -74,7 +78,7 @@
     <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
   {:else}
     <Rail />
-    <main>
+    <main id="main">
       <h1 class="visually-hidden">{frameTexts().title}</h1>
       {#if hasLesson && learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy
             load={loadLesson}
@@ -88,16 +92,13 @@
           {#key session}{#key router.stage}<Lazy load={LAZY_VIEWS[router.stage]} />{/key}{/key}
         {:else if hasLab && !isLessonInFront}
           <PastSentence />
-          <ThenOrNow
-            ><Lazy load={loadWelcome} props={{ isBrief: true }} /><Lazy load={loadInvitation} props={{ isBrief: true }} /><SceneStage
-            /></ThenOrNow
-          >
+          <ThenOrNow><MapStage /></ThenOrNow>
         {/if}
       </div>
       {#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<ErrorBoundary class="time"><TimeBar /></ErrorBoundary
         >{/if}
       {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
-      {#if !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
+      {#if router.panel && !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
     <PaneTabs />
   {/if}

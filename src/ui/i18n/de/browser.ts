@@ -17,6 +17,7 @@ export const browser: Catalogue['browser'] = {
   deaf: 'In dieser Einbettung funktionieren Links und Formulare der Seite nicht.',
   cut: 'Die Antwort ist gekürzt.',
   trace: 'Dieser Anfrage folgen',
+  showAs: 'Antwort anzeigen als',
   forms: { page: 'Seite', text: 'Quelltext', headers: 'Header' },
   statuses: {
     401: 'Ein Passwort wird verlangt. Schreibe name:passwort@ vor den Host.',

@@ -10,6 +10,8 @@ export const components: Catalogue['components'] = {
   textToCopy: 'Text zum Kopieren',
   copyByHand: 'Der Browser blockiert den Zugriff auf die Zwischenablage. Kopiere den markierten Text mit Strg+C oder ⌘C.',
   failed: 'Dieser Teil der Seite ist wegen eines Fehlers im Lab ausgefallen.',
+  rightAnswer: 'Richtige Antwort',
+  yourAnswer: 'Deine Antwort',
   retry: 'Erneut versuchen',
   copyDetails: 'Details kopieren',
 };

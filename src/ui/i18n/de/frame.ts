@@ -20,6 +20,8 @@ export const frame: Catalogue['frame'] = {
   },
   replays: { election: 'Aufzeichnung der Wahl', request: 'Aufzeichnung der Anfrage' },
   head: {
+    skip: 'Zum Hauptinhalt springen',
+    settings: 'Einstellungen',
     cluster: 'Cluster:',
     ofLesson: (title) => `Lektion „${title}“`,
     ofTask: 'Aufgabe',
@@ -30,10 +32,9 @@ export const frame: Catalogue['frame'] = {
   },
   lessons: {
     start: 'Lektion 1 starten',
-    goOn: 'Weiterlernen',
     about: 'Passende Lektion',
-    invitation: 'ist ein simulierter Kubernetes-Cluster in deinem Browser, den du zum Lernen bedienst, kaputt machst und reparierst.',
-    dismiss: 'Selbst erkunden',
+    invitation: 'Lerne Kubernetes: Mach diesen simulierten Cluster kaputt und repariere ihn.',
+    basics: 'Neu bei Kubernetes? Beginne mit den Grundlagen',
     notOpened: (reason) => `Die Lektion ließ sich nicht öffnen: ${reason}`,
   },
   panel: {

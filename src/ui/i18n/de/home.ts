@@ -81,8 +81,6 @@ export const home: Catalogue['home'] = {
     check: 'Antwort prüfen',
     right: 'Richtig!',
     wrong: 'Nicht ganz.',
-    rightAnswer: 'Richtige Antwort',
-    yourAnswer: 'Deine Antwort',
     revisit: 'Lektion:',
     next: 'Nächste Frage',
     finish: 'Ergebnis anzeigen',

@@ -6,9 +6,7 @@ export const invitation: Catalogue['invitation'] = {
   inBrief: 'Failover-Experiment, Kurzfassung',
   tryIt: 'Probier es aus.',
   onceMore: 'Probier es noch einmal.',
-  cutLeader: (machine) =>
-    `Schalte ${machine} aus, den etcd-Leader, und sieh zu, wie ein anderes Member übernimmt. Deine Pods laufen weiter.`,
-  cutOnly: (machine) => `Schalte ${machine} aus, das einzige etcd-Member, und sieh zu, wie kubectl ausfällt. Deine Pods laufen weiter.`,
-  kill: 'Leader ausschalten',
-  killMeans: (machine) => `: ${machine}`,
+  cutLeader: (machine) => `Schalte ${machine} aus, den etcd-Leader, und sieh zu, wie ein anderes Member übernimmt.`,
+  cutOnly: (machine) => `Schalte ${machine} aus, das einzige etcd-Member, und sieh zu, wie kubectl ausfällt.`,
+  kill: 'etcd-Leader ausschalten',
 };

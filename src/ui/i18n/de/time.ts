@@ -3,6 +3,7 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const time: Catalogue['time'] = {
   title: 'Zeit',
+  legend: 'Legende',
   pause: 'Pause',
   goOn: 'Fortsetzen',
   paused: 'Angehalten',

@@ -35,6 +35,7 @@ export const english = {
   deaf: 'The page’s links and forms don’t work in this embedded lab.',
   cut: 'The response is truncated.',
   trace: 'Follow this request',
+  showAs: 'Show the response as',
   forms: { page: 'Page', text: 'Text', headers: 'Headers' },
   statuses,
   failures,

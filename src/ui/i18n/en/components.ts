@@ -10,6 +10,8 @@ export const english = {
   textToCopy: 'Text to copy',
   copyByHand: 'The browser blocked access to the clipboard. Press Ctrl+C or ⌘C to copy the selected text.',
   failed: 'This part of the page has stopped because of an error in the lab.',
+  rightAnswer: 'Correct answer',
+  yourAnswer: 'Your answer',
   retry: 'Retry',
   copyDetails: 'Copy details',
 };

@@ -20,6 +20,8 @@ export const english = {
   },
   replays: { election: 'Election replay', request: 'Request replay' },
   head: {
+    skip: 'Skip to main content',
+    settings: 'Settings',
     cluster: 'Cluster:',
     ofLesson: (title: string) => `lesson “${title}”`,
     ofTask: 'task',
@@ -30,11 +32,9 @@ export const english = {
   },
   lessons: {
     start: 'Start lesson 1',
-    goOn: 'Continue learning',
     about: 'Related lesson',
-    /** Follows the product's name. */
-    invitation: 'is a simulated Kubernetes cluster in your browser, where you learn by running it, breaking it and repairing it.',
-    dismiss: 'Explore on my own',
+    invitation: 'Learn Kubernetes by breaking and repairing this simulated cluster.',
+    basics: 'New to Kubernetes? Start with the basics',
     notOpened: (reason: string) => `Couldn’t open the lesson: ${reason}`,
   },
   panel: {

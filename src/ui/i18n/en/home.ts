@@ -79,8 +79,6 @@ export const english = {
     check: 'Check answer',
     right: 'Correct!',
     wrong: 'Not quite.',
-    rightAnswer: 'Correct answer',
-    yourAnswer: 'Your answer',
     revisit: 'Lesson:',
     next: 'Next question',
     finish: 'Show result',

@@ -6,10 +6,9 @@ export const english = {
   inBrief: 'Failover experiment, summary',
   tryIt: 'Try it.',
   onceMore: 'Try it again.',
-  cutLeader: (machine: string) => `Power off ${machine}, the etcd leader, and watch another member take over. Your pods keep running.`,
-  cutOnly: (machine: string) => `Power off ${machine}, the only etcd member, and watch kubectl stop working. Your pods keep running.`,
-  kill: 'Kill the leader',
-  killMeans: (machine: string) => `: power off ${machine}`,
+  cutLeader: (machine: string) => `Power off ${machine}, the etcd leader, and watch another member take over.`,
+  cutOnly: (machine: string) => `Power off ${machine}, the only etcd member, and watch kubectl stop working.`,
+  kill: 'Power off the etcd leader',
 };
 
 export const invitationTexts = defineTexts('invitation', english);

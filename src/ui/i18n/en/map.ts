@@ -11,16 +11,17 @@ export const english = {
     waiting: 'The machines are starting.',
   },
   rows: { 'control-plane': 'Control plane nodes', etcd: 'etcd hosts', worker: 'Worker nodes' },
-  /** A note has room for two lines of about 19 characters. */
+  /** A note has room for two lines of about 26 characters. */
   notes: {
-    apiServer: 'Every API request goes through here',
-    loops: 'One of each is active at a time',
-    etcd: 'Stores the cluster state',
-    agents: 'Every node runs these three',
-    agentsAgain: 'Worker nodes run them too',
+    workstation: 'Your terminal runs here',
+    apiServer: 'Serves the Kubernetes API',
+    loops: 'Schedules pods and maintains the desired state',
+    etcd: 'Stores every object',
+    agents: 'Every node has these three',
+    agentsAgain: 'Start containers, route traffic',
     kubelets: 'Worker nodes connect here too',
     pods: 'Pods, by owner',
-    yourPods: 'Your pods',
+    yourPods: 'Run your pods and add-ons',
   },
   tags: {
     silent: ': unreachable',

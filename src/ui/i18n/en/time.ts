@@ -3,6 +3,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   title: 'Time',
+  legend: 'Legend',
   pause: 'Pause',
   goOn: 'Resume',
   paused: 'Paused',

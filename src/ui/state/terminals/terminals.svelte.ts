@@ -105,6 +105,19 @@ export class Terminals {
     if (!this.#isHeightChosen) [this.heightPx, this.#mayGrow] = [undefined, true];
   }
 
+  choose(id: number): void {
+    this.shown = id;
+  }
+
+  toggleTranscript(): void {
+    this.isTranscript = !this.isTranscript;
+    this.showings++;
+  }
+
+  toggleScreenReaderMode(): void {
+    this.isScreenReaderMode = !this.isScreenReaderMode;
+  }
+
   add(): void {
     if (this.tabs.length >= TERMINALS_MAX) return;
     const id = ++this.#ids;

@@ -5,6 +5,8 @@
   import { clockText, rateText } from '../../../model/lab-clock.ts';
   import type { Comparison } from './comparison.svelte.ts';
   import type { Side } from './side.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { comparison, side }: { comparison: Comparison; side: Side } = $props();
   const SPEEDS = [0.1, 0.5, 1, 5, 20, 60];
@@ -29,12 +31,12 @@
 </script>
 
 <section class="time" aria-label={compareTexts().time.label} aria-busy={isStepping} data-pane>
-  <button type="button" class="verb" class:main={isPaused} {disabled} onclick={() => view.clock.setPaused(!isPaused)}>
-    <span aria-hidden="true">{isPaused ? '▶' : '❚❚'}</span>
+  <Button variant={isPaused && 'primary'} {disabled} onclick={() => view.clock.setPaused(!isPaused)}>
+    <Icon name={isPaused ? 'Play' : 'Pause'} />
     {isPaused ? texts.goOn : texts.pause}
-  </button>
-  <button type="button" class="verb" disabled={!isPaused} onclick={step}>{texts.step(texts.seconds(STEP_MS))}</button>
-  <select class="verb" aria-label={texts.speed} {disabled} bind:value={() => view.clock.chosenRate, choose}>
+  </Button>
+  <Button disabled={!isPaused} onclick={step}>{texts.step(texts.seconds(STEP_MS))}</Button>
+  <select class="control" aria-label={texts.speed} {disabled} bind:value={() => view.clock.chosenRate, choose}>
     {#each SPEEDS as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
   </select>
   {#if view.clock.status.rate > 1 && view.clock.status.trueRate < view.clock.status.rate * 0.9}<small class="soft"
@@ -58,9 +60,10 @@
     white-space: nowrap;
     font-variant-numeric: tabular-nums;
   }
-  .verb {
+  .control,
+  .time > :global(.control) {
     min-height: 26px;
-    padding-block: 2px;
+    padding-block: var(--s0h);
   }
   select {
     background: var(--panel);

@@ -12,6 +12,7 @@
   import Shells from './shells.svelte';
   import Twin from './twin.svelte';
   import FailureText from '../../../components/failure-text.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { lab, comparing, parameters, openLab } = getViews();
   const comparison = new Comparison(lab);
@@ -41,7 +42,7 @@
 {/snippet}
 
 {#snippet failure()}
-  {#if comparison.failure !== undefined}<p role="alert"><FailureText text={reasonOf(comparison.failure)} /></p>{/if}
+  {#if comparison.failure !== undefined}<Notice tone="error"><FailureText text={reasonOf(comparison.failure)} /></Notice>{/if}
 {/snippet}
 
 <section class="compare" aria-label={compareTexts().label} data-pane>
@@ -76,7 +77,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 2px 14px;
+    gap: var(--s0h) var(--s3h);
     margin-bottom: var(--s2);
   }
   h2 {
@@ -84,7 +85,7 @@
   }
   .twins {
     display: grid;
-    gap: var(--s3) 20px;
+    gap: var(--s3) var(--s4h);
     grid-template: 'controls' 'left' 'right' / minmax(0, 1fr);
   }
   @container compare (min-width: 620px) {
@@ -96,8 +97,5 @@
     .twins {
       grid-template: 'left controls right' / minmax(0, 1fr) 208px minmax(0, 1fr);
     }
-  }
-  [role='alert'] {
-    color: var(--bad);
   }
 </style>

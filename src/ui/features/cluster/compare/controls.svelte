@@ -5,6 +5,8 @@
   import type { Comparison } from './comparison.svelte.ts';
   import { PAIRS } from './shapes.ts';
   import Switches from './switches.svelte';
+  import Button from '../../../components/button.svelte';
+  import ToggleGroup from '../../../components/toggle-group.svelte';
 
   const { comparison }: { comparison: Comparison } = $props();
   const { lab, openLab, parameters } = getViews();
@@ -27,21 +29,22 @@
 <div role="group" aria-label={isChoosing ? choice.title : switches.title}>
   <h3>{isChoosing ? choice.title : switches.title}</h3>
   {#if isChoosing}
-    {#each QUESTIONS as pair (pair)}
-      <button type="button" class="verb" aria-pressed={comparison.shapes === PAIRS[pair]} onclick={() => (comparison.shapes = PAIRS[pair])}
-        >{choice.pairs[pair]}</button
-      >
-    {/each}
+    <ToggleGroup
+      label={choice.title}
+      items={QUESTIONS}
+      labelOf={(pair) => choice.pairs[pair]}
+      chosen={QUESTIONS.find((pair) => comparison.shapes === PAIRS[pair])}
+      onChoose={(pair) => (comparison.shapes = PAIRS[pair])}
+    />
     <p class="soft">{hindrance ?? choice.kept}</p>
   {:else}
     <Switches {comparison} />
-    <button type="button" class="verb" disabled={!isRunning} onclick={() => comparison.power(comparison.off, true)}>{switches.allOn}</button
-    >
-    <button type="button" class="verb main" disabled={!isRunning} onclick={() => comparison.runOnBoth()}>{switches.ask}</button>
+    <Button disabled={!isRunning} onclick={() => comparison.power(comparison.off, true)}>{switches.allOn}</Button>
+    <Button variant="primary" disabled={!isRunning} onclick={() => comparison.runOnBoth()}>{switches.ask}</Button>
   {/if}
   <!-- One button for both, so that the keyboard keeps its place. -->
-  <button type="button" class="verb" class:main={isChoosing} disabled={isChoosing && hindrance !== undefined} onclick={startOrEnd}
-    >{isChoosing ? choice.start : switches.end}</button
+  <Button variant={isChoosing && 'primary'} disabled={isChoosing && hindrance !== undefined} onclick={startOrEnd}
+    >{isChoosing ? choice.start : switches.end}</Button
   >
   {#if isRunning}<b>{comparison.briefs.join(' · ')}</b>{/if}
 </div>
@@ -53,8 +56,8 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px;
-    padding: 10px 12px;
+    gap: var(--s1h);
+    padding: var(--s2h) var(--s3);
     border: 1px solid var(--line);
     border-radius: var(--radius);
     background: var(--panel);
@@ -65,11 +68,6 @@
   }
   p {
     font-size: var(--text-small);
-  }
-  [aria-pressed='true'] {
-    border-color: var(--accent);
-    background: var(--accent-soft);
-    font-weight: 600;
   }
   @container compare (min-width: 1000px) {
     div {

@@ -3,6 +3,7 @@
   import { compareTexts } from '../../../i18n/en/compare.ts';
   import { casesOf, LOSSES, type Loss } from './cases.ts';
   import { machinesOf, type Pair } from './shapes.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { shapes, names }: { shapes: Pair; names: readonly string[] } = $props();
   const texts = $derived(compareTexts().table);
@@ -22,7 +23,7 @@
       </span>
       {#if told}
         <span
-          ><span class={told.isSurvived ? 'yes' : 'no'} aria-hidden="true">{told.isSurvived ? '✓' : '✕'}</span>
+          ><span class={told.isSurvived ? 'yes' : 'no'} aria-hidden="true"><Icon name={told.isSurvived ? 'Check' : 'X'} /></span>
           {texts.outcomes[told.outcome]}</span
         >
       {:else}<b>{steering.length}</b>{/if}
@@ -43,7 +44,7 @@
 <style>
   table {
     width: 100%;
-    margin-top: 6px;
+    margin-top: var(--s1h);
     border-collapse: collapse;
     table-layout: fixed;
     line-height: 16px;
@@ -52,7 +53,7 @@
     width: min(248px, 32cqw);
   }
   tbody tr > * {
-    padding: clamp(2px, 4cqh - 23px, 8px) 0;
+    padding: clamp(var(--s0h), 4cqh - 23px, var(--s2)) 0;
     border-top: 1px solid var(--line);
   }
   tbody th {
@@ -66,22 +67,22 @@
   div {
     display: flex;
     align-items: center;
-    gap: 3px 12px;
+    gap: 3px var(--s3);
   }
   .left {
     flex-direction: row-reverse;
   }
   b {
-    font-size: 19px;
+    font-size: var(--text-title);
   }
   .machines {
     display: grid;
-    gap: 2px;
+    gap: var(--s0h);
     height: 24px;
   }
   .machines span {
     display: flex;
-    gap: 2px;
+    gap: var(--s0h);
   }
   i {
     display: grid;
@@ -97,7 +98,7 @@
   .lost::after {
     content: '×';
     color: var(--bad);
-    font: 700 13px / 0 var(--sans);
+    font: 700 var(--text-compact) / 0 var(--sans);
   }
   .yes {
     color: var(--ok);
@@ -109,7 +110,7 @@
     div,
     .left {
       flex-direction: column;
-      padding: 4px;
+      padding: var(--s1);
       text-align: center;
     }
   }

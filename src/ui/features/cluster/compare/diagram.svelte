@@ -38,13 +38,13 @@
     display: flex;
     flex-direction: column;
     min-height: clamp(204px, 100cqh - 490px, 300px);
-    margin: 6px -3px;
+    margin: var(--s1h) -3px;
     font-size: var(--text-small);
     line-height: 15px;
   }
   p {
     align-self: center;
-    padding: 4px 14px;
+    padding: var(--s1) var(--s3h);
     border: 1px solid var(--line);
     border-radius: var(--radius);
     background: var(--panel);

@@ -71,11 +71,11 @@
 
 <style>
   h3 {
-    font-size: 17px;
+    font-size: var(--text-heading);
   }
   p {
     min-height: 2lh;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   ul {
     margin: 0;
@@ -83,18 +83,18 @@
     border: 1px solid var(--line);
     border-radius: var(--radius);
     background: var(--panel);
-    font-size: 13px;
+    font-size: var(--text-compact);
     list-style: none;
   }
   li,
   label {
     display: flex;
     align-items: center;
-    gap: 2px 7px;
+    gap: var(--s0h) 7px;
   }
   li {
     flex-wrap: wrap;
-    padding: 1px 10px;
+    padding: 1px var(--s2h);
   }
   li + li {
     border-top: 1px solid var(--line);
@@ -111,7 +111,7 @@
     accent-color: var(--accent);
   }
   .pod {
-    padding: 0 6px;
+    padding: 0 var(--s1h);
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--panel);

@@ -5,6 +5,7 @@
   import type { Comparison } from './comparison.svelte.ts';
   import ForkSide from './fork-side.svelte';
   import type { Fork } from '../../../state/comparing.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { comparison, fork }: { comparison: Comparison; fork: Fork } = $props();
   const { router } = getViews();
@@ -16,7 +17,7 @@
     <h2 tabindex="-1" {@attach (heading) => heading.focus()}>{texts.title}</h2>
     <p class="soft">{texts.lead(fork.origin())}</p>
   </div>
-  <button type="button" class="verb" onclick={() => router.go(router.home)}>{texts.end}</button>
+  <Button onclick={() => router.go(router.home)}>{texts.end}</Button>
 </header>
 <p role="status">{comparison.phase === 'starting' ? texts.starting : ''}</p>
 <div class="sides">
@@ -28,7 +29,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: start;
-    gap: var(--s2) 14px;
+    gap: var(--s2) var(--s3h);
     margin-bottom: var(--s2);
   }
   header div {
@@ -42,7 +43,7 @@
   .sides {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--s3) 20px;
+    gap: var(--s3) var(--s4h);
   }
   @container compare (min-width: 620px) {
     .sides {

@@ -7,6 +7,7 @@
   import { memberProgress } from '../../../model/etcd-reach.ts';
   import { componentLabel, stateStyle, RAFT_MARKS, shortName } from '../../../model/state-styles.ts';
   import type { Side } from './side.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { name, side, isPlane, hasMember }: { name: string; side: Side | undefined; isPlane: boolean; hasMember: boolean } = $props();
   const machine = $derived(side?.view.machines.get(name));
@@ -20,7 +21,7 @@
 <div class="machine" class:hatched={isOff}>
   <b>{name}</b>
   {#if machine && isOff}
-    <span><span aria-hidden="true">{stateStyle(machine.state).mark}</span> {stateStyle(machine.state).label}</span>
+    <span><Icon name={stateStyle(machine.state).mark} /> {stateStyle(machine.state).label}</span>
   {:else}
     {#if isPlane}
       <p class:waits={server && server.tone !== 'serving'}>{shortName('kube-apiserver')} <span class="soft">{server?.label}</span></p>
@@ -30,7 +31,7 @@
       <p class:acts={member?.acts} class:waits={member && !progress}>
         <span>
           <b>{shortName('etcd')}</b>
-          {#if isUnled}{compareTexts().noLeader}{:else if member}<span aria-hidden="true">{progress && RAFT_MARKS[progress.role]}</span>
+          {#if isUnled}{compareTexts().noLeader}{:else if member}<Icon name={progress && RAFT_MARKS[progress.role]} />
             {componentLabel(member.component)}{/if}
         </span>
         {#if progress && !isUnled}<span class="figure soft">{member?.acts ? mapTexts().parts.term(progress.term) : progress.label}</span
@@ -46,7 +47,7 @@
     flex-direction: column;
     min-height: 57px;
     margin: 0 3px;
-    padding: 6px min(6px, 3%);
+    padding: var(--s1h) min(var(--s1h), 3%);
     border: 1px solid var(--line);
     border-radius: 12px;
     background-color: var(--panel);
@@ -66,7 +67,7 @@
     display: flex;
     flex-wrap: wrap;
     justify-content: space-between;
-    gap: 0 4px;
+    gap: 0 var(--s1);
     padding: 3px min(5px, 3%);
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
@@ -76,8 +77,8 @@
   .way {
     flex: 1;
     min-height: 12px;
-    margin-right: 6px;
-    padding: 4px 3px 4px 0;
+    margin-right: var(--s1h);
+    padding: var(--s1) 3px var(--s1) 0;
     border-right: 1px solid var(--link);
   }
   /* To hosts of etcd it leaves by the middle of the machine's foot. */
@@ -92,7 +93,7 @@
     border-width: 1px 0 0 1px;
   }
   .loops {
-    padding-inline: 2px;
+    padding-inline: var(--s0h);
     justify-content: center;
     background: none;
   }

@@ -3,9 +3,11 @@
   import { untrack } from 'svelte';
   import { compareTexts } from '../../../i18n/en/compare.ts';
   import type { Side, Verdict } from './side.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { side, line, onverdict }: { side: Side; line: string; onverdict: (verdict: Verdict) => void } = $props();
-  const MARKS = { starts: '◌', works: '✓', noLeader: '⋈', noQuorum: '✕', noServer: '✕' } as const;
+  const MARKS = { starts: 'CircleDashed', works: 'Check', noLeader: 'Hand', noQuorum: 'X', noServer: 'X' } as const;
   const texts = $derived(compareTexts());
   const { verdict, reach, answer, view } = $derived(side);
 
@@ -19,7 +21,7 @@
   {verdict === 'works' || verdict === 'starts' ? '' : texts.lastHeard}
 </p>
 <p class="verdict" role="status">
-  <span class={verdict} aria-hidden="true">{MARKS[verdict]}</span>
+  <span class={verdict} aria-hidden="true"><Icon name={MARKS[verdict]} /></span>
   <b>{texts.verdicts[verdict]}</b>
   {texts.because[verdict](reach.together, reach.members, side.servers)}
 </p>
@@ -32,30 +34,29 @@
     {#if answer.exitCode !== 0 && verdict === 'works'}<p class="none">{texts.answer.again}</p>{/if}
   {/if}
 </div>
-{#each view.notices.all.filter(({ tone }) => tone === 'bad') as { id, text } (id)}<p role="alert">{text}</p>{/each}
+{#each view.notices.all.filter(({ tone }) => tone === 'bad') as { id, text } (id)}<Notice tone="error">{text}</Notice>{/each}
 
 <style>
   .pods {
     font-size: var(--text-small);
   }
   .verdict {
-    margin: 2px 0 5px;
+    margin: var(--s0h) 0 5px;
     font-size: var(--text-read);
   }
   .works {
     color: var(--ok);
   }
   .noQuorum,
-  .noServer,
-  [role='alert'] {
+  .noServer {
     color: var(--bad);
   }
   .asked {
-    padding: 6px 12px;
+    padding: var(--s1h) var(--s3);
     border-radius: var(--radius-small);
     background: var(--term);
     color: var(--term-ink);
-    font: 12px / 1.45 var(--mono);
+    font: var(--text-small) / 1.45 var(--mono);
     overflow-wrap: anywhere;
   }
   .prompt {

@@ -13,7 +13,7 @@
 {#snippet count(field: 'controlPlanes' | 'etcdMembers')}
   <label
     >{texts[field]}
-    <select class="verb" bind:value={() => shape[field], (chosen) => onchange({ ...shape, [field]: chosen })}>
+    <select class="control" bind:value={() => shape[field], (chosen) => onchange({ ...shape, [field]: chosen })}>
       {#each COUNTS as each (each)}<option value={each}>{each}</option>{/each}
     </select>
   </label>
@@ -22,7 +22,7 @@
 <div>
   <label
     >{texts.topology}
-    <select class="verb" bind:value={() => shape.topology, (topology) => onchange({ ...shape, topology })}>
+    <select class="control" bind:value={() => shape.topology, (topology) => onchange({ ...shape, topology })}>
       {#each Object.entries(topologyTexts().places.names) as [value, name] (value)}<option {value}>{name}</option>{/each}
     </select>
   </label>
@@ -40,7 +40,7 @@
   }
   label {
     display: grid;
-    gap: 2px;
+    gap: var(--s0h);
   }
   select {
     background: var(--panel);

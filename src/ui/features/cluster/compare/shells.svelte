@@ -6,6 +6,8 @@
   import { compareTexts } from '../../../i18n/en/compare.ts';
   import type { Comparison } from './comparison.svelte.ts';
   import SideShell from './side-shell.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const BOTH_FROM_PX = 720;
 
@@ -37,8 +39,8 @@
 >
   <div class="tabs">
     {#each titles as title, at (at)}
-      <button type="button" aria-pressed={isShown(at)} onclick={() => (chosen = isShown(at) ? undefined : at)}
-        ><span aria-hidden="true">{isShown(at) ? '▾' : '▴'}</span> {title}</button
+      <Button variant="quiet" aria-expanded={isShown(at)} onclick={() => (chosen = isShown(at) ? undefined : at)}
+        ><Icon name={isShown(at) ? 'ChevronDown' : 'ChevronUp'} /> {title}</Button
       >
     {/each}
   </div>
@@ -69,7 +71,12 @@
     color: var(--term-ink);
   }
   .tabs {
-    padding: 4px var(--s2) 0;
+    --bar-ink: var(--term-ink);
+    --bar-soft: var(--term-soft);
+    --focus: var(--term-accent);
+    justify-items: start;
+    padding: 1px var(--s2);
+    font-size: var(--text-small);
     background: var(--term-bar);
   }
   .shells {
@@ -82,28 +89,8 @@
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
   }
-  .both button {
-    justify-self: start;
-  }
-  button {
-    height: 26px;
-    padding: 0 10px;
-    border: 0;
-    border-radius: 6px 6px 0 0;
-    background: none;
-    color: var(--term-soft);
-    font-size: var(--text-small);
-  }
-  button:focus-visible {
-    outline-color: var(--term-ink);
-    outline-offset: -2px;
-  }
-  [aria-pressed='true'] {
-    background: var(--term);
-    color: var(--term-ink);
-  }
   [role='status'] {
-    padding: 4px 14px 0;
+    padding: var(--s1) var(--s3h) 0;
     font-size: var(--text-small);
   }
   @container page (min-width: 600px) {

@@ -33,12 +33,12 @@
     flex-basis: 100%;
     display: flex;
     flex-wrap: wrap;
-    gap: 0 14px;
+    gap: 0 var(--s3h);
   }
   label {
     display: flex;
     gap: 7px;
-    padding: 4px 0;
+    padding: var(--s1) 0;
     line-height: 17px;
   }
   input {

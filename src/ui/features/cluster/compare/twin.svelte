@@ -50,14 +50,14 @@
     align-items: baseline;
   }
   h3 {
-    font-size: 17px;
+    font-size: var(--text-heading);
   }
   time {
     font-size: var(--text-small);
     font-variant-numeric: tabular-nums;
   }
   p {
-    font-size: 13px;
+    font-size: var(--text-compact);
     line-height: 17px;
   }
   /* Room for the longer text, so that both diagrams begin at one height. */

@@ -6,6 +6,7 @@
   import { invitationTexts } from '../../../i18n/en/invitation.ts';
   import Lazy from '../../../components/lazy.svelte';
   import { memberMachines } from '../../../model/etcd-reach.ts';
+  import PowerOffLeader from './power-off-leader.svelte';
 
   const loadReport = () => import('./failover-report.svelte');
 
@@ -16,6 +17,7 @@
   const leader = $derived(etcdLeader(lab.machines.values()));
   const members = $derived(memberMachines(lab.machines));
   const isUnderWay = $derived(story !== undefined && story.phase !== 'over');
+  const isInPanel = $derived(router.panel === 'selected' && !router.selection);
   let isBusy = $state(false);
 
   async function act(what: string, action: () => Promise<void> | undefined): Promise<void> {
@@ -28,35 +30,17 @@
       isBusy = false;
     }
   }
-
-  async function killLeader(machine: string): Promise<void> {
-    const hasPeers = members.length > 1;
-    const afterMs = lab.clock.exactMs;
-    await lab.lab?.machines.powerOff(machine);
-    if (hasPeers && router.reaches('map')) router.openReplay({ of: 'election', afterMs });
-  }
 </script>
 
-{#snippet kill(machine: string)}
-  <button type="button" class="verb destructive" disabled={isBusy} onclick={() => act(texts.kill, () => killLeader(machine))}
-    >{texts.kill}<span class="visually-hidden">{texts.killMeans(machine)}</span></button
-  >
-{/snippet}
-
-{#if !parameters.embed && !parameters.readonly && !learning.session && (story || (lab.phase === 'ready' && leader))}
-  <section
-    class="invitation"
-    class:brief={isBrief}
-    class:told={isBrief && isUnderWay && (router.selection !== undefined || router.panel !== 'selected')}
-    aria-label={isBrief ? texts.inBrief : texts.invitation}
-  >
+{#if !parameters.embed && !parameters.readonly && !learning.session && (isBrief ? isUnderWay && !isInPanel : story || (lab.phase === 'ready' && leader))}
+  <section class="invitation" class:brief={isBrief} aria-label={isBrief ? texts.inBrief : texts.invitation}>
     {#if story}<Lazy load={loadReport} props={{ story, isBrief, act, isBusy }} />{/if}
     {#if !isUnderWay && leader}
       <p>
         <b>{story ? texts.onceMore : texts.tryIt}</b>
         {(members.length > 1 ? texts.cutLeader : texts.cutOnly)(leader.machine)}
       </p>
-      {@render kill(leader.machine)}
+      <PowerOffLeader />
     {/if}
   </section>
 {/if}
@@ -64,33 +48,24 @@
 <style>
   .invitation {
     border-top: 1px solid var(--line);
-    padding: 12px 0 2px;
+    padding: var(--s3) 0 var(--s0h);
   }
   .invitation :global(p) {
-    margin-bottom: 8px;
+    margin-bottom: var(--s2);
   }
   .brief {
-    display: none;
+    display: flex;
     align-items: center;
     flex-wrap: wrap;
-    gap: 4px 12px;
-    padding: 6px 16px;
+    gap: var(--s1) var(--s3);
+    padding: var(--s1h) var(--s4);
     border: 0;
     border-bottom: 1px solid var(--line);
     background: var(--panel);
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   .brief :global(p) {
     margin: 0;
     flex: 1 1 160px;
-  }
-  /* Where the inspector is a sheet, or explains something else, the map says it itself. */
-  .told {
-    display: flex;
-  }
-  @container page (max-width: 1099.98px) {
-    :global(.page:not(.panel-open)) .brief {
-      display: flex;
-    }
   }
 </style>

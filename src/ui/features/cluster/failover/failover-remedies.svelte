@@ -4,6 +4,7 @@
   import { getViews } from '../../../state/context.ts';
   import { storyTexts } from '../../../i18n/en/story.ts';
   import type { FailoverStory } from '../../../model/failover-story.ts';
+  import Button from '../../../components/button.svelte';
 
   interface Props {
     story: FailoverStory;
@@ -16,25 +17,26 @@
   const isCut = $derived(story.loss === 'links' && lab.faults.some(({ kind }) => kind === 'link'));
 </script>
 
-{#each withoutPower as { name } (name)}
-  <button
-    type="button"
-    class="verb main"
-    disabled={isBusy}
-    onclick={() => act(storyTexts().switchOn(name), () => lab.lab?.machines.powerOn(name))}>{storyTexts().switchOn(name)}</button
-  >
-{/each}
-{#if isCut}
-  <button type="button" class="verb main" disabled={isBusy} onclick={() => act(storyTexts().heal, () => lab.lab?.network.heal())}
-    >{storyTexts().heal}</button
-  >
-{/if}
-{#if story.phase === 'led' && !router.replay && router.reaches('map')}
-  <button type="button" class="verb" onclick={() => router.openReplay({ of: 'election' })}>{storyTexts().replay}</button>
-{/if}
+<div>
+  {#each withoutPower as { name } (name)}
+    <Button variant="primary" disabled={isBusy} onclick={() => act(storyTexts().switchOn(name), () => lab.lab?.machines.powerOn(name))}
+      >{storyTexts().switchOn(name)}</Button
+    >
+  {/each}
+  {#if isCut}
+    <Button variant="primary" disabled={isBusy} onclick={() => act(storyTexts().heal, () => lab.lab?.network.heal())}
+      >{storyTexts().heal}</Button
+    >
+  {/if}
+  {#if story.phase === 'led' && !router.replay && router.reaches('map')}
+    <Button onclick={() => router.openReplay({ of: 'election' })}>{storyTexts().replay}</Button>
+  {/if}
+</div>
 
 <style>
-  button {
-    margin: 0 6px 6px 0;
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1h);
   }
 </style>

@@ -7,6 +7,7 @@
   import FailoverSteps from './failover-steps.svelte';
   import type { FailoverStory } from '../../../model/failover-story.ts';
   import { stepText } from './step-text.ts';
+  import Icon from '../../../components/icon.svelte';
 
   type Props = {
     story: FailoverStory;
@@ -34,10 +35,8 @@
   {/if}
   {#if withoutPower.length > 0 && !isBrief && story.phase === 'led'}<p><b>{texts.next}</b> {texts.switchItOn}</p>{/if}
   <FailoverRemedies {story} {withoutPower} {act} {isBusy} />
-{:else if isBrief}
-  <p class="done"><span aria-hidden="true">✓</span> {stepText(last)}</p>
 {:else}
-  <p class="head" aria-hidden="true"><b>✓ {texts.heads.over}</b></p>
+  <p class="head" aria-hidden="true"><b><Icon name="Check" /> {texts.heads.over}</b></p>
   <FailoverSteps {story} />
 {/if}
 
@@ -46,18 +45,15 @@
     display: flex;
     flex-wrap: wrap;
     justify-content: space-between;
-    gap: 0 10px;
+    gap: 0 var(--s2h);
   }
   .clock {
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
-    font-size: 12.5px;
-  }
-  .done span {
-    color: var(--ok);
+    font-size: var(--text-small);
   }
   :global(.invitation.brief) .head {
     flex: none;
-    gap: 0 8px;
+    gap: 0 var(--s2);
   }
 </style>

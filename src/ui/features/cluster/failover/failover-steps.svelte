@@ -18,12 +18,12 @@
 <style>
   ol {
     list-style: none;
-    margin: 0 0 10px;
+    margin: 0 0 var(--s2h);
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   li {
-    padding: 4px 0 4px 52px;
+    padding: var(--s1) 0 var(--s1) 52px;
     color: var(--ink-soft);
     overflow-wrap: anywhere;
   }
@@ -34,7 +34,7 @@
     text-align: right;
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
-    font-size: 12.5px;
+    font-size: var(--text-small);
   }
   .now {
     color: var(--ink);

@@ -16,14 +16,14 @@
 
 <style>
   section {
-    margin: 0 0 14px;
-    padding: 10px 12px 2px;
+    margin: 0 0 var(--s3h);
+    padding: var(--s2h) var(--s3) var(--s0h);
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
   }
   p {
-    margin: 2px 0 8px;
-    font-size: 13px;
+    margin: var(--s0h) 0 var(--s2);
+    font-size: var(--text-compact);
   }
   /* The dock is low, so the buttons are beside the title. */
   @container dock (min-width: 640px) {
@@ -31,9 +31,9 @@
       display: grid;
       grid-template-columns: auto minmax(0, 1fr);
       align-items: baseline;
-      column-gap: 10px;
-      margin: 4px 0;
-      padding: 8px 0 0;
+      column-gap: var(--s2h);
+      margin: var(--s1) 0;
+      padding: var(--s2) 0 0;
       border-width: 1px 0 0;
       border-radius: 0;
     }

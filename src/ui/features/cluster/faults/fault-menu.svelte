@@ -41,16 +41,16 @@
 </script>
 
 <div class="choices">
-  <select class="verb" aria-label={words.fault} value={fault.name} onchange={(event) => (name = event.currentTarget.value)}>
+  <select class="control" aria-label={words.fault} value={fault.name} onchange={(event) => (name = event.currentTarget.value)}>
     {#each everyFault as each (each.name)}<option value={each.name}>{inActiveLanguage(each.texts).title}</option>{/each}
   </select>
   {#if fault.of !== 'cluster'}
-    <select class="verb" aria-label={words.machine} value={machine} onchange={(event) => (pickedMachine = event.currentTarget.value)}>
+    <select class="control" aria-label={words.machine} value={machine} onchange={(event) => (pickedMachine = event.currentTarget.value)}>
       {#each names as each (each)}<option>{each}</option>{/each}
     </select>
   {/if}
   {#if parts.length > 0}
-    <select class="verb" aria-label={words.part} value={part} onchange={(event) => (pickedPart = event.currentTarget.value)}>
+    <select class="control" aria-label={words.part} value={part} onchange={(event) => (pickedPart = event.currentTarget.value)}>
       {#if fault.of === 'links'}<option value={ALL}>{words.allLinks}</option>{/if}
       {#each parts as each (each)}<option value={each}>{fault.of === 'links' ? words.oneLink(each) : each}</option>{/each}
     </select>
@@ -75,9 +75,9 @@
   .choices {
     display: flex;
     flex-wrap: wrap;
-    gap: 6px 8px;
-    margin-bottom: 6px;
-    font-size: 13px;
+    gap: var(--s1h) var(--s2);
+    margin-bottom: var(--s1h);
+    font-size: var(--text-compact);
   }
   select {
     background: var(--panel);
@@ -85,6 +85,6 @@
   }
   .soft {
     color: var(--ink-soft);
-    font-size: 12.5px;
+    font-size: var(--text-small);
   }
 </style>

@@ -93,34 +93,34 @@
 <style>
   .soft {
     color: var(--ink-soft);
-    font-size: 12.5px;
-    margin-bottom: 10px;
+    font-size: var(--text-small);
+    margin-bottom: var(--s2h);
   }
   ul {
     list-style: none;
-    margin: 8px 0;
+    margin: var(--s2) 0;
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
     overflow-wrap: anywhere;
   }
   h3 {
     border-top: 1px solid var(--line);
-    padding-top: 10px;
-    margin-bottom: 6px;
+    padding-top: var(--s2h);
+    margin-bottom: var(--s1h);
   }
   fieldset {
     display: flex;
     flex-wrap: wrap;
-    gap: 2px 14px;
-    margin: 0 0 8px;
+    gap: var(--s0h) var(--s3h);
+    margin: 0 0 var(--s2);
     padding: 0;
     border: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   label {
     display: inline-flex;
     align-items: center;
-    gap: 6px;
+    gap: var(--s1h);
     min-height: 26px;
   }
   input {

@@ -5,6 +5,7 @@
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
   import { stuckNames } from '../../../model/cluster-summary.ts';
+  import Button from '../../../components/button.svelte';
 
   interface Props {
     /** The clusters to look in; by default the one in front. */
@@ -32,12 +33,12 @@
 </script>
 
 {#if stuck.length > 0}
-  <button
-    type="button"
-    class="verb main restart"
+  <Button
+    variant="primary"
+    class="restart"
     aria-label={texts.restartOf(stuck.map(({ name }) => name).join(', '))}
     title={texts.why}
     {tabindex}
-    onclick={restart}>{texts.restart}</button
+    onclick={restart}>{texts.restart}</Button
   >
 {/if}

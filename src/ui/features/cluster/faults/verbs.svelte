@@ -4,6 +4,8 @@
   import { getViews } from '../../../state/context.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { perform, type Verb } from './verb.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { verbs, label }: { verbs: readonly Verb[]; label?: string } = $props();
   const { lab, parameters } = getViews();
@@ -26,32 +28,24 @@
 {#if !parameters.readonly}
   <div class="verbs" role="group" aria-label={label ?? panelTexts().verbs}>
     {#each verbs as verb (verb.title)}
-      <button
-        type="button"
-        class="verb"
-        class:destructive={verb.isDestructive}
+      <Button
+        variant={verb.isDestructive && 'destructive'}
         title={verb.does}
         disabled={!verb.isPossible || underWay !== '' || !lab.lab}
         onclick={() => act(verb)}
       >
         {verb.title}
-      </button>
+      </Button>
     {/each}
   </div>
 {/if}
-<p role="alert" class:problem={problem !== ''}>{problem}</p>
+{#if problem}<Notice tone="error">{problem}</Notice>{/if}
 
 <style>
   .verbs {
     display: flex;
     flex-wrap: wrap;
-    gap: 6px;
-    margin-bottom: 10px;
-  }
-  .problem {
-    border-left: 3px solid var(--bad);
-    padding-left: 8px;
-    margin-bottom: 10px;
-    overflow-wrap: anywhere;
+    gap: var(--s1h);
+    margin-bottom: var(--s2h);
   }
 </style>

@@ -9,6 +9,7 @@
   import HopBadge from './hop-badge.svelte';
   import SlimLabel from './slim-label.svelte';
   import { componentDisplay } from './component-display.ts';
+  import Icon from '../../../components/icon.svelte';
 
   interface Props {
     machine: MachineInfo;
@@ -44,7 +45,7 @@
 >
   <HopBadge at="{machine.name}/{name}" />
   {#if isSlim}
-    <SlimLabel name={shortName(name)} machine={machine.name} mark={acts ? '●' : style.mark} label={componentLabel(shown)} />
+    <SlimLabel name={shortName(name)} machine={machine.name} mark={acts ? 'CircleDot' : style.mark} label={componentLabel(shown)} />
   {:else}
     <span
       >{hasLongNames && name === 'kube-controller-manager' ? texts.controllerManager : shortName(name)}<span class="visually-hidden"
@@ -53,9 +54,8 @@
     >
     <small
       ><span
-        >{#if style.mark}<span aria-hidden="true">{`${style.mark} `}</span>{/if}{componentLabel(shown)}{#if lease}<span title={texts.lease}
-            >{` · ${Math.ceil(lease.leftMs / 1_000)} s`}</span
-          >{/if}</span
+        ><Icon name={style.mark} />
+        {componentLabel(shown)}{#if lease}<span title={texts.lease}>{` · ${Math.ceil(lease.leftMs / 1_000)} s`}</span>{/if}</span
       ></small
     >
   {/if}

@@ -20,7 +20,7 @@
 
 <style>
   text {
-    font-size: 12px;
+    font-size: var(--text-small);
     text-anchor: end;
     fill: var(--ink-soft);
   }

@@ -11,6 +11,7 @@
   import LogCells from './log-cells.svelte';
   import SlimLabel from './slim-label.svelte';
   import { componentDisplay } from './component-display.ts';
+  import Icon from '../../../components/icon.svelte';
 
   interface Props {
     machine: MachineInfo;
@@ -54,7 +55,7 @@
     <SlimLabel name="etcd" machine={machine.name} {mark} label={shown.facts?.isFsyncOff ? `${label}, ${texts.unsafe}` : label} />
   {:else}
     <span class="line">
-      <span><b>etcd</b><span class="visually-hidden">{texts.on(machine.name)}</span> <span aria-hidden="true">{mark}</span> {label}</span>
+      <span><b>etcd</b><span class="visually-hidden">{texts.on(machine.name)}</span> <Icon name={mark} /> {label}</span>
       {#if shown.facts?.isFsyncOff}<span class="unsafe" title={texts.unsafeMeans}>{texts.unsafe}</span>
       {:else if progress}<small>{progress.role === 'leader' ? texts.term(progress.term) : progress.label}</small>{/if}
     </span>

@@ -31,7 +31,7 @@
     border-radius: 10px;
     background: var(--accent);
     color: var(--on-accent);
-    font: 600 12px / 16px var(--sans);
+    font: 600 var(--text-small) / 16px var(--sans);
     font-variant-numeric: tabular-nums;
     text-align: center;
   }

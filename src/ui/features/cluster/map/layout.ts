@@ -5,7 +5,7 @@
  */
 
 /** The details that go as space gets short, in that order. */
-const DETAILS = ['log', 'notes', 'addresses', 'legend', 'systemPods'] as const;
+const DETAILS = ['log', 'addresses', 'legend', 'systemPods', 'notes'] as const;
 
 /** Which details are drawn. */
 export type Detail = Readonly<Record<(typeof DETAILS)[number], boolean>>;
@@ -73,7 +73,7 @@ interface Size {
 }
 
 /** These sizes repeat those of the map's style sheets. A part's height includes the gap above it. */
-const EDGES = { wide: 50, phone: 24, notes: 130 };
+const EDGES = { wide: 50, phone: 24, notes: 195 };
 const GAP = { card: 30, slim: 8 };
 export const LEGEND_PX = 30;
 /** The workstation's row with the links below it, and the links between two rows. */

@@ -4,6 +4,7 @@
   import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { podSimulation } from '../../../model/objects.ts';
+  import Icon from '../../../components/icon.svelte';
 
   /** The etcd members' logs are drawn. */
   const { hasLog }: { hasLog: boolean } = $props();
@@ -22,7 +23,7 @@
       ><span class="key dot"></span>{texts.message} <span class="key dot ring"></span>{texts.reply}</button
     >
   </li>
-  {#if lab.pods.all.some(podSimulation)}<li>≈ {mapTexts().pods.simulated.checked}</li>{/if}
+  {#if lab.pods.all.some(podSimulation)}<li><Icon name="EqualApproximately" /> {mapTexts().pods.simulated.checked}</li>{/if}
 </ul>
 
 <style>
@@ -55,6 +56,11 @@
   }
   button {
     padding: 0;
+  }
+  :global([popover]) ul {
+    display: block;
+    height: auto;
+    font-size: var(--text-small);
   }
   button[aria-pressed='false'] {
     text-decoration: line-through;

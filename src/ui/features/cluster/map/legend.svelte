@@ -8,6 +8,8 @@
   import LegendKeys from './legend-keys.svelte';
   import TrafficHost from './traffic-host.svelte';
   import type { Zoom } from './zoom.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
+  import { isWelcoming } from '../../../state/welcome.ts';
 
   interface Props {
     zoom: Zoom;
@@ -23,7 +25,8 @@
   const px = $state({ start: 0, end: 0 });
   const isFilled = $derived(px.start + px.end > 0);
   $effect(() => onFilled(isFilled));
-  const { lab, router, learning, layout: pageLayout, parameters, panels } = getViews();
+  const views = getViews();
+  const { lab, router, learning, layout: pageLayout, parameters, panels } = views;
   /** Without the dock's tabs, this line leads to the panels. */
   const hasDock = $derived(parameters.embed ? !learning.session : !pageLayout.isPhone && parameters.panels.includes('terminal'));
   const names = $derived(pending.map(({ metadata }) => metadata.name).join(', '));
@@ -34,13 +37,13 @@
   <div class="start" bind:clientWidth={px.start}>
     {#if lab.pods.state === 'broken'}
       <p class="wrong" role="status" title={lab.pods.problem}>
-        <span aria-hidden="true">✕</span>
+        <Icon name="X" />
         {texts.legend.unheard}
       </p>
     {:else if pending.length > 0}
       <p class="wrong" role="status" title={names}>
         <button type="button" onclick={() => router.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
-          <span aria-hidden="true">◌</span>
+          <Icon name="CircleDashed" />
           {texts.legend.pending(pending.length, names)}
         </button>
       </p>
@@ -57,20 +60,20 @@
             aria-label={texts.zoom.further}
             title="{texts.zoom.further} (−)"
             disabled={!zoom.isNear}
-            onclick={() => zoom.step(-1)}>−</button
+            onclick={() => zoom.step(-1)}><Icon name="Minus" /></button
           >
           <button
             type="button"
             aria-label={texts.zoom.nearer}
             title="{texts.zoom.nearer} (+)"
             disabled={zoom.isNear}
-            onclick={() => zoom.step(1)}>+</button
+            onclick={() => zoom.step(1)}><Icon name="Plus" /></button
           >
           <button type="button" disabled={!zoom.isNear} title="{texts.zoom.fit} (0)" onclick={() => zoom.fit()}>{texts.zoom.fit}</button>
         </div>
         <span class="visually-hidden" role="status">{zoom.isNear ? texts.zoom.isNear : texts.zoom.isWhole}</span>
       {/if}
-      {#if !parameters.isConfined && !router.panel && !hasDock}
+      {#if !parameters.isConfined && !router.panel && !isWelcoming(views) && !hasDock}
         <div class="panels" role="group" aria-label={texts.closedPanels}>
           {#each panels as { name, title } (name)}<button type="button" onclick={() => router.open(name)}>{inActiveLanguage(title)}</button
             >{/each}

@@ -84,7 +84,7 @@
     z-index: 2;
   }
   text {
-    font-size: 12px;
+    font-size: var(--text-small);
     font-weight: 600;
     text-anchor: middle;
     fill: var(--warn);

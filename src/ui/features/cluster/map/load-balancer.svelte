@@ -8,6 +8,7 @@
   import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import HopBadge from './hop-badge.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { machine, boxes }: { machine: MachineInfo; boxes: Boxes } = $props();
   const { lab, router, trace } = getViews();
@@ -37,7 +38,7 @@
     <span class="address">{machine.address}:6443 ·</span>
     {#if style.tone === 'serving'}<span aria-hidden="true">{texts.ready(backends.healthy, backends.all)}</span><span class="visually-hidden"
         >{texts.serversReady(backends.healthy, backends.all)}</span
-      >{:else}<span aria-hidden="true">{style.mark}</span>
+      >{:else}<Icon name={style.mark} />
       {style.label}{/if}
   </span>
 </button>

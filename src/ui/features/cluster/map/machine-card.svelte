@@ -15,6 +15,7 @@
   import Note from './note.svelte';
   import { linesNeeded, type PodGroup } from './pod-fit.ts';
   import SteeringParts from './steering-parts.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   interface Props {
     machine: MachineInfo;
@@ -56,8 +57,11 @@
   style:width="{width}px"
   {@attach boxes.box(boxName)}
 >
+  {#if hasNotes}<b class="row-title"
+      ><Note isShown text={texts.rows[isWorker ? 'worker' : machine.roles.includes('control-plane') ? 'control-plane' : 'etcd']} /></b
+    >{/if}
   <MachineHead {machine} {tag} {isNarrow} />
-  {#if isNarrow && isUrgent(tag)}<p class="urgent {tag.tone}" aria-hidden="true">{tag.mark} {tag.label}</p>{/if}
+  {#if isNarrow && isUrgent(tag)}<p class="urgent {tag.tone}" aria-hidden="true"><Icon name={tag.mark} /> {tag.label}</p>{/if}
   {#if machine.state === 'stuck'}
     <RestartButton machine={machine.name} tabindex={-1} />
   {:else}
@@ -129,5 +133,12 @@
     border-style: dashed;
     border-color: var(--line-control);
     box-shadow: none;
+  }
+  .row-title {
+    --ink-soft: var(--ink);
+    position: absolute;
+    top: 16px;
+    left: 10px;
+    font-size: var(--text);
   }
 </style>

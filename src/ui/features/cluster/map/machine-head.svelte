@@ -6,6 +6,7 @@
   import { isSame } from '../../../state/router/route.ts';
   import { countedName } from '../../../model/machine-rows.ts';
   import { isUrgent, type MachineTag } from './machine-tag.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { machine, tag, isNarrow }: { machine: MachineInfo; tag: MachineTag; isNarrow: boolean } = $props();
   const { router } = getViews();
@@ -27,10 +28,12 @@
   <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
   {#if isNarrow}
     {#if isUrgent(tag)}<span class="visually-hidden"> {tag.label}</span>
-    {:else if tag.tone === 'note'}<span class="mark">{tag.mark}<span class="visually-hidden"> {tag.label}</span></span>{/if}
+    {:else if tag.tone === 'note'}<span class="mark"><Icon name={tag.mark} /><span class="visually-hidden"> {tag.label}</span></span>{/if}
   {:else}
     <span class="tag {tag.tone}" class:address={tag.tone === 'plain'}
-      ><strong><span aria-hidden="true">{tag.mark}</span> {tag.label}</strong>{#if tag.more}<span class="more">{tag.more}</span>{/if}</span
+      ><strong><span aria-hidden="true"><Icon name={tag.mark} /></span> {tag.label}</strong>{#if tag.more}<span class="more"
+          >{tag.more}</span
+        >{/if}</span
     >
   {/if}
 </button>
@@ -61,7 +64,7 @@
   }
   b {
     flex: none;
-    font-size: 13px;
+    font-size: var(--text-compact);
     font-weight: 600;
     letter-spacing: -0.01em;
   }

@@ -23,6 +23,7 @@
   import TrafficHost from './traffic-host.svelte';
   import Workstation from './workstation.svelte';
   import { Zoom } from './zoom.svelte.ts';
+  import Note from './note.svelte';
 
   const { isSmall = false }: { isSmall?: boolean } = $props();
   const { lab, router, learning } = getViews();
@@ -93,6 +94,7 @@
           {:catch error}<NotLoaded {error} />{/await}
         {/if}
         <div class="head">
+          <div class="caption"><Note isShown={layout.notes} text={mapTexts().notes.workstation} /></div>
           {#if station}<Workstation machine={station} {boxes} />{/if}
           {#if balancer}<LoadBalancer machine={balancer} {boxes} />{/if}
         </div>
@@ -142,5 +144,9 @@
     margin: auto;
     text-align: center;
     color: var(--ink-soft);
+  }
+  .caption {
+    position: absolute;
+    inset: 0 auto 0 11px;
   }
 </style>

@@ -8,6 +8,7 @@
   import HopBadge from './hop-badge.svelte';
   import { agentLines } from './layout.ts';
   import Note from './note.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { machine, hasNotes, width }: { machine: MachineInfo; hasNotes: boolean; width: number } = $props();
   const { router, trace } = getViews();
@@ -34,7 +35,7 @@
       data-component={name}
       aria-pressed={isSame(router.selection, selection)}
       onclick={() => router.select(selection)}
-      ><span class="mark" aria-hidden="true">{style.mark}</span>{name}<span class="visually-hidden"
+      ><span class="mark" aria-hidden="true"><Icon name={style.mark} /></span>{name}<span class="visually-hidden"
         >{texts.parts.on(node)} {style.label}</span
       ><HopBadge at="{node}/{name}" /></button
     >

@@ -8,11 +8,11 @@
 <style>
   span {
     position: absolute;
-    right: calc(100% + 24px);
+    right: calc(100% + 18px);
     top: 50%;
-    width: 116px;
+    width: 182px;
     transform: translateY(-50%);
-    text-align: right;
+    text-align: left;
     white-space: normal;
     line-height: 15px;
     color: var(--ink-soft);

@@ -34,7 +34,7 @@
     overflow: hidden;
     overflow-wrap: anywhere;
   }
-  :global(.scene-stage.small) > h2 {
+  :global(.scene-stage.headless) > h2 {
     display: none;
   }
   @container page (max-width: 599.98px) {

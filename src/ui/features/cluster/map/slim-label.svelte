@@ -1,13 +1,15 @@
 <!-- A component's name and state in a slim card. The word for the state is only seen if it fits, and the mark always is. -->
 <script lang="ts">
   import { mapTexts } from '../../../i18n/en/map.ts';
+  import type { IconName } from '../../../components/icons.ts';
+  import Icon from '../../../components/icon.svelte';
 
-  const { name, machine, mark, label }: { name: string; machine: string; mark: string; label: string } = $props();
+  const { name, machine, mark, label }: { name: string; machine: string; mark: IconName | ''; label: string } = $props();
 </script>
 
 <span class="label">
   <span class="name">{name}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span>
-  <span aria-hidden="true">{mark}</span>
+  <Icon name={mark} />
   <span class="soft">{label}</span>
 </span>
 

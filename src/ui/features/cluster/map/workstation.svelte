@@ -6,6 +6,7 @@
   import { isSame } from '../../../state/router/route.ts';
   import type { Boxes } from './boxes.svelte.ts';
   import HopBadge from './hop-badge.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { machine, boxes }: { machine: MachineInfo; boxes: Boxes } = $props();
   const { router, trace } = getViews();
@@ -30,7 +31,7 @@
   <span class="words">
     {#if style.tone === 'serving'}kubectl<span class="address">{` · ${machine.address}`}</span><span class="visually-hidden"
         >{`, ${style.label}`}</span
-      >{:else}<span aria-hidden="true">{style.mark}</span>
+      >{:else}<Icon name={style.mark} />
       {style.label}{/if}
   </span>
 </button>
@@ -72,9 +73,6 @@
     flex-direction: row;
     gap: 6px;
     height: 24px;
-  }
-  :global(.notes) button {
-    left: -130px;
   }
   @container scene (max-width: 599.98px) {
     button {

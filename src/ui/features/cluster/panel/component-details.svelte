@@ -9,7 +9,7 @@
   import { ageText, clockText, groupedNumber } from '../../../model/lab-clock.ts';
   import { electionLease, nodeLease } from '../../../model/leases.ts';
   import { leaseSentence, whyComponent } from '../../../model/reasons.ts';
-  import { componentLabel, stateStyle, RAFT_MARKS, roleLabel } from '../../../model/state-styles.ts';
+  import { componentLabel, stateStyle, roleLabel } from '../../../model/state-styles.ts';
   import { withoutComponent } from '../../../model/without.ts';
   import LessonAbout from './lesson-about.svelte';
   import BreakIt from '../faults/break-it.svelte';
@@ -41,9 +41,9 @@
   const election = $derived(electionLease(lab.leases.items, name, lab.nowMs));
   const lease = $derived(name === 'kubelet' ? nodeLease(lab.leases.items, machine.name, lab.nowMs) : election);
   const facts = $derived([
-    [words.facts.state, component ? `${look.mark} ${componentLabel(component)}`.trim() : words.component.notStarted(look.label)],
+    [words.facts.state, component ? componentLabel(component) : words.component.notStarted(look.label)],
     [words.facts.since, since === undefined ? undefined : `${clockText(since)} (${ageText(lab.nowMs - since)})`],
-    [words.facts.role, raft ? `${RAFT_MARKS[raft.role] ?? ''} ${roleLabel(raft.role)}`.trim() : undefined],
+    [words.facts.role, raft ? roleLabel(raft.role) : undefined],
     [words.facts.term, raft?.term],
     [words.facts.entries, raft ? `${groupedNumber(raft.commit)} / ${groupedNumber(raft.applied)}` : undefined],
     ['Fsync', component?.facts?.isFsyncOff ? words.component.fsync : undefined],

@@ -5,6 +5,7 @@
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { topologyTexts } from '../../../i18n/en/topology.ts';
   import { etcdPlaces } from '../../../model/topology.ts';
+  import Button from '../../../components/button.svelte';
 
   const { spec }: { spec: ClusterSpec } = $props();
   const { router, parameters, openLab } = getViews();
@@ -21,13 +22,13 @@
   {/each}
 </dl>
 {#if openLab && !parameters.readonly}
-  <p><button type="button" class="verb" onclick={() => router.go('compare')}>{panelTexts().cluster.compare}</button></p>
+  <p><Button onclick={() => router.go('compare')}>{panelTexts().cluster.compare}</Button></p>
 {/if}
 
 <style>
   dl {
-    margin: 4px 0 10px;
-    font-size: 13px;
+    margin: var(--s1) 0 var(--s2h);
+    font-size: var(--text-compact);
   }
   dt {
     font-weight: 600;
@@ -37,9 +38,9 @@
     color: var(--ink-soft);
   }
   dd {
-    margin: 0 0 8px;
+    margin: 0 0 var(--s2);
   }
   p {
-    margin-bottom: 14px;
+    margin-bottom: var(--s3h);
   }
 </style>

@@ -39,13 +39,13 @@
   }
   ol {
     list-style: none;
-    margin: 0 0 12px;
+    margin: 0 0 var(--s3);
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   .hop {
     position: relative;
-    padding: 0 0 10px 22px;
+    padding: 0 0 var(--s2h) 22px;
     border-left: 2px solid var(--line);
     margin-left: 11px;
   }
@@ -53,7 +53,7 @@
     border-color: transparent;
   }
   .part {
-    padding: 4px 0 8px;
+    padding: var(--s1) 0 var(--s2);
   }
   .number {
     position: absolute;
@@ -63,12 +63,12 @@
     border-radius: 11px;
     background: var(--accent);
     color: var(--on-accent);
-    font: 600 12px / 22px var(--sans);
+    font: 600 var(--text-small) / 22px var(--sans);
     text-align: center;
   }
   .time {
     color: var(--ink-soft);
-    font-size: 12px;
+    font-size: var(--text-small);
     font-variant-numeric: tabular-nums;
     display: block;
   }

@@ -4,6 +4,7 @@
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { LESSONS_ABOUT } from '../../../model/lessons-about.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
+  import Button from '../../../components/button.svelte';
 
   const { thing }: { thing: string } = $props();
   const views = getViews();
@@ -11,13 +12,12 @@
 </script>
 
 {#if id && views.lab.lab && !views.learning.lesson && !views.parameters.embed && views.parameters.panels.includes('lesson')}
-  <button type="button" class="link" onclick={() => openLesson(views, id)}>{frameTexts().lessons.about}</button>
+  <p class="action"><Button variant="link" onclick={() => openLesson(views, id)}>{frameTexts().lessons.about}</Button></p>
 {/if}
 
 <style>
-  button {
-    display: block;
-    min-height: 24px;
-    margin-bottom: 10px;
+  .action {
+    margin-bottom: var(--s2h);
+    line-height: 24px;
   }
 </style>

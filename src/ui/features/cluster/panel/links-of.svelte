@@ -3,6 +3,7 @@
   import { getViews } from '../../../state/context.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { linkBetween, linkFaultLabel } from '../../../model/fault-groups.ts';
+  import Button from '../../../components/button.svelte';
 
   const { machine }: { machine: string } = $props();
   const { lab, router } = getViews();
@@ -14,7 +15,7 @@
   {#each others as other (other)}
     {@const fault = linkBetween(lab.faults, machine, other)}
     <li>
-      <button type="button" class="link" onclick={() => router.select({ kind: 'link', machine, other })}>{other}</button>{#if fault}<span
+      <Button variant="link" onclick={() => router.select({ kind: 'link', machine, other })}>{other}</Button>{#if fault}<span
           >&nbsp;{linkFaultLabel(fault)}</span
         >{/if}
     </li>
@@ -23,18 +24,18 @@
 
 <style>
   p {
-    margin: 0 0 4px;
-    font-size: 13px;
+    margin: 0 0 var(--s1);
+    font-size: var(--text-compact);
     color: var(--ink-soft);
   }
   ul {
     display: flex;
     flex-wrap: wrap;
-    gap: 2px 12px;
+    gap: var(--s0h) var(--s3);
     list-style: none;
-    margin: 0 0 14px;
+    margin: 0 0 var(--s3h);
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   span {
     color: var(--warn);

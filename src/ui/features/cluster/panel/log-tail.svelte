@@ -5,6 +5,8 @@
   import { getViews } from '../../../state/context.ts';
   import { followEnd } from '../../../components/follow-end.svelte.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   interface Props {
     title: string;
@@ -51,7 +53,7 @@
 <div class="head">
   <h3>{title}</h3>
   {@render way?.()}
-  {#if lab.lab}<button type="button" class="verb" aria-label={panelTexts().log.again(title)} onclick={readAgain}>↻</button>{/if}
+  {#if lab.lab}<Button aria-label={panelTexts().log.again(title)} onclick={readAgain}><Icon name="RotateCw" /></Button>{/if}
 </div>
 {#if !lab.lab}
   <p class="soft">{panelTexts().log.notRecorded}</p>
@@ -69,26 +71,26 @@
   .head {
     display: flex;
     align-items: center;
-    gap: 8px;
-    margin-top: 4px;
+    gap: var(--s2);
+    margin-top: var(--s1);
     border-top: 1px solid var(--line);
-    padding-top: 10px;
+    padding-top: var(--s2h);
   }
   h3 {
     margin-right: auto;
   }
-  .head .verb {
+  .head :global(.control) {
     border-color: transparent;
   }
   pre {
-    margin: 6px 0 0;
+    margin: var(--s1h) 0 0;
     max-height: 320px;
     overflow: auto;
-    padding: 8px 10px;
+    padding: var(--s2) var(--s2h);
     border: 1px solid var(--line-soft);
     border-radius: var(--radius-small);
     background: var(--bg);
-    font: 11.5px / 1.5 var(--mono);
+    font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

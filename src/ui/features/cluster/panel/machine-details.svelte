@@ -20,6 +20,8 @@
   import StateCharts from '../state-chart/state-charts.svelte';
   import DetailsLayout from '../../../components/details-layout.svelte';
   import { faultVerbs } from '../faults/verb.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { machine }: { machine: MachineInfo } = $props();
   const { lab, router, storage } = getViews();
@@ -30,7 +32,7 @@
   const since = $derived(lab.machineList.since.get(machine.name));
   const lease = $derived(nodeLease(lab.leases.items, machine.name, lab.nowMs));
   const facts = $derived([
-    [words.facts.state, `${look.mark} ${look.label}`.trim()],
+    [words.facts.state, look.label],
     [words.facts.since, since === undefined ? undefined : `${clockText(since)} (${ageText(lab.nowMs - since)})`],
     [words.facts.roles, machine.roles.join(', ')],
     [words.facts.address, machine.address],
@@ -58,12 +60,10 @@
     <ul>
       {#each machine.components as component (component.name)}
         <li>
-          <button
-            type="button"
-            class="link"
-            onclick={() => router.select({ kind: 'component', machine: machine.name, component: component.name })}>{component.name}</button
+          <Button variant="link" onclick={() => router.select({ kind: 'component', machine: machine.name, component: component.name })}
+            >{component.name}</Button
           >
-          <span>{stateStyle(component.state).mark} {componentLabel(component)}</span>
+          <span><Icon name={stateStyle(component.state).mark} /> {componentLabel(component)}</span>
         </li>
       {/each}
     </ul>
@@ -82,16 +82,16 @@
 
 <style>
   .restart {
-    margin-bottom: 14px;
+    margin-bottom: var(--s3h);
   }
   h3 {
-    margin-bottom: 4px;
+    margin-bottom: var(--s1);
   }
   ul {
     list-style: none;
-    margin: 0 0 14px;
+    margin: 0 0 var(--s3h);
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   li {
     display: flex;

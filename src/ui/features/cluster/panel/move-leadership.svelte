@@ -29,7 +29,7 @@
 
 <style>
   p {
-    margin-bottom: 12px;
-    font-size: 13px;
+    margin-bottom: var(--s3);
+    font-size: var(--text-compact);
   }
 </style>

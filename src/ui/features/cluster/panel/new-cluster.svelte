@@ -8,6 +8,8 @@
   import { evenNotice, machineCosts } from '../../../model/topology.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { undoTexts } from '../../../i18n/en/undo.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { present }: { present: ClusterSpec } = $props();
   const { lab, router, addressBar } = getViews();
@@ -61,33 +63,33 @@
 <form onsubmit={confirm}>
   <label
     >{words.topology}
-    <select class="verb" bind:value={wanted.topology}
+    <select class="control" bind:value={wanted.topology}
       ><option value="stacked">{words.stacked}</option><option value="external">{words.external}</option></select
     ></label
   >
-  <label>{words.planes} <input class="verb" type="number" min="1" max="5" required bind:value={wanted.controlPlanes} /></label>
+  <label>{words.planes} <input class="control" type="number" min="1" max="5" required bind:value={wanted.controlPlanes} /></label>
   {#if wanted.topology === 'external'}
-    <label>{words.members} <input class="verb" type="number" min="1" max="5" required bind:value={wanted.etcdMembers} /></label>
+    <label>{words.members} <input class="control" type="number" min="1" max="5" required bind:value={wanted.etcdMembers} /></label>
   {/if}
-  <label>{words.workers} <input class="verb" type="number" min="0" max="57" required bind:value={wanted.workers} /></label>
+  <label>{words.workers} <input class="control" type="number" min="0" max="57" required bind:value={wanted.workers} /></label>
   <label
     >{words.proxyMode}
-    <select class="verb" required bind:value={wanted.proxyMode}
+    <select class="control" required bind:value={wanted.proxyMode}
       >{#each ['iptables', 'ipvs', 'nftables'] as mode (mode)}<option value={mode}>{mode}</option>{/each}</select
     ></label
   >
   <label
     >{words.cloud}
-    <select class="verb" required bind:value={wanted.cloudProvider}
+    <select class="control" required bind:value={wanted.cloudProvider}
       ><option value="none">{words.noCloud}</option><option value="lab">{words.labCloud}</option></select
     ></label
   >
-  <label>{words.seed} <input class="verb" type="number" step="1" placeholder={words.noSeed} bind:value={seed} /></label>
+  <label>{words.seed} <input class="control" type="number" step="1" placeholder={words.noSeed} bind:value={seed} /></label>
   <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
   {#if even}<p class="even" role="status">{even}</p>{/if}
-  <button type="submit" class="verb" aria-disabled={isUnderWay}>{words.begin}</button>
+  <Button type="submit" aria-disabled={isUnderWay}>{words.begin}</Button>
   {#if isConfirming}<Confirm question={words.deletes} action={words.confirm} onAnswer={answer} />{/if}
-  <p role="alert" class:problem={problem !== ''}>{problem}</p>
+  {#if problem}<Notice tone="error">{problem}</Notice>{/if}
 </form>
 
 <style>
@@ -95,11 +97,12 @@
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: 10px;
-    padding: 2px 0;
-    font-size: 13px;
+    gap: var(--s2h);
+    padding: var(--s0h) 0;
+    font-size: var(--text-compact);
   }
-  .verb {
+  .control,
+  form > :global(.control) {
     background: var(--panel);
   }
   input {
@@ -107,14 +110,13 @@
   }
   .soft {
     color: var(--ink-soft);
-    font-size: 12.5px;
-    margin: 6px 0;
+    font-size: var(--text-small);
+    margin: var(--s1h) 0;
   }
-  .even,
-  .problem {
+  .even {
     border-left: 3px solid var(--warn);
-    padding-left: 8px;
-    margin: 6px 0;
-    font-size: 13px;
+    padding-left: var(--s2);
+    margin: var(--s1h) 0;
+    font-size: var(--text-compact);
   }
 </style>

@@ -4,9 +4,9 @@
   import FailoverInvitation from '../failover/failover-invitation.svelte';
   import { factText } from '../../../model/happenings.ts';
   import { clockText } from '../../../model/lab-clock.ts';
-  import Welcome from './welcome.svelte';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import WatchBoot from './watch-boot.svelte';
+  import Button from '../../../components/button.svelte';
 
   const SHOWN = 40;
 
@@ -22,12 +22,11 @@
   <li><time datetime={new Date(happening.wallMs).toISOString()}>{clockText(happening.wallMs)}</time> {factText(happening)}</li>
 {/snippet}
 
-<Welcome />
 <h2>{panelTexts().overview.title}</h2>
 <p class="soft">{panelTexts().overview.select}</p>
 <FailoverInvitation />
 {#if !lab.isPast && router.reaches('requests')}<p class="follow">
-    <button type="button" class="verb" onclick={follow}>{panelTexts().overview.follow}</button>
+    <Button onclick={follow}>{panelTexts().overview.follow}</Button>
     <span class="soft">{panelTexts().overview.followWhere}</span>
   </p>{/if}
 {#if !parameters.embed}<WatchBoot />{/if}
@@ -53,27 +52,27 @@
 <style>
   .soft {
     color: var(--ink-soft);
-    margin: 4px 0 12px;
+    margin: var(--s1) 0 var(--s3);
   }
   .follow {
-    margin-top: 12px;
+    margin-top: var(--s3);
   }
   h3 {
     border-top: 1px solid var(--line);
-    margin-top: 14px;
-    padding-top: 12px;
+    margin-top: var(--s3h);
+    padding-top: var(--s3);
   }
   summary {
     min-height: 24px;
-    margin-top: 6px;
-    font-size: 13px;
+    margin-top: var(--s1h);
+    font-size: var(--text-compact);
     color: var(--ink-soft);
   }
   ol {
     list-style: none;
-    margin: 6px 0 0;
+    margin: var(--s1h) 0 0;
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   li {
     padding: 3px 0;
@@ -82,6 +81,6 @@
   time {
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
-    margin-right: 6px;
+    margin-right: var(--s1h);
   }
 </style>

@@ -1,6 +1,5 @@
 <!-- A pod: what it is and to whom it belongs, what follows when it goes, its containers, events and log, all asked of the API. -->
 <script lang="ts">
-  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { explainPod } from '../../../model/failures/pod.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
@@ -18,7 +17,6 @@
   import { withoutPod } from '../../../model/without.ts';
   import { requestApi } from '../../../state/lab/api.ts';
   import LessonAbout from './lesson-about.svelte';
-  import NotLoaded from '../map/not-loaded.svelte';
   import NodeSceneButton from '../scenes/node-scene-button.svelte';
   import BreakIt from '../faults/break-it.svelte';
   import Facts from '../../../components/facts.svelte';
@@ -29,6 +27,8 @@
   import StateCharts from '../state-chart/state-charts.svelte';
   import DetailsLayout from '../../../components/details-layout.svelte';
   import TypeLine from '../../workbench/terminal/type-line.svelte';
+  import Button from '../../../components/button.svelte';
+  import Lazy from '../../../components/lazy.svelte';
 
   const LOG_LINES = 60;
 
@@ -99,19 +99,17 @@
   {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
   <StateCharts subject={{ kind: 'pod', pod }} />
   {#if lab.traffic}
-    {#await import('../map/traffic/pod-calls.svelte') then { default: PodCalls }}<ErrorBoundary
-        ><PodCalls {pod} calls={lab.traffic?.calls ?? []} /></ErrorBoundary
-      >{:catch error}<NotLoaded {error} />{/await}
+    <Lazy load={() => import('../map/traffic/pod-calls.svelte')} props={{ pod, calls: lab.traffic?.calls ?? [] }} />
   {/if}
   <Facts {facts} />
   {#if router.reaches('dashboard')}<p>
-      <button type="button" class="link" onclick={() => router.showObject('pods', namespace, name)}>{words.pod.page}</button>
+      <Button variant="link" onclick={() => router.showObject('pods', namespace, name)}>{words.pod.page}</Button>
     </p>{/if}
   <PodEvents {pod} onRead={(read) => (events = read)} />
   {#if names.length > 1}
     <label
       >{words.pod.container}
-      <select class="verb" value={container} onchange={(change) => (picked = change.currentTarget.value)}
+      <select class="control" value={container} onchange={(change) => (picked = change.currentTarget.value)}
         >{#each names as each (each)}<option>{each}</option>{/each}</select
       ></label
     >
@@ -121,11 +119,11 @@
 
 <style>
   p {
-    margin-bottom: 14px;
-    font-size: 13px;
+    margin-bottom: var(--s3h);
+    font-size: var(--text-compact);
   }
   label {
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   select {
     background: var(--panel);

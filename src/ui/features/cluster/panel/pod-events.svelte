@@ -51,11 +51,11 @@
 
 <style>
   h3 {
-    margin-bottom: 4px;
+    margin-bottom: var(--s1);
   }
   p {
-    margin-bottom: 6px;
-    font-size: 13px;
+    margin-bottom: var(--s1h);
+    font-size: var(--text-compact);
     overflow-wrap: anywhere;
   }
 </style>

@@ -5,6 +5,7 @@
   import { reasonTexts } from '../../../i18n/en/reasons.ts';
   import { keyOf, tileName, type PodObject } from '../../../model/objects.ts';
   import { verdictOf } from '../../../model/activity.ts';
+  import Button from '../../../components/button.svelte';
 
   const PLURALS: Readonly<Record<string, string>> = {
     ReplicaSet: 'deployments',
@@ -38,13 +39,11 @@
 {#if plural}
   <p>
     {words.belongsTo}
-    <button type="button" class="link" disabled={!router.reaches('dashboard')} onclick={() => router.showObject(plural, namespace, name)}
-      >{name}</button
+    <Button variant="link" disabled={!router.reaches('dashboard')} onclick={() => router.showObject(plural, namespace, name)}>{name}</Button
     >{#if siblings.length > 0}{words.with}
-      {#each siblings as sibling, at (keyOf(sibling))}{at > 0 ? ', ' : ''}<button
-          type="button"
-          class="link"
-          onclick={() => router.select({ kind: 'pod', key: keyOf(sibling) })}>{sibling.metadata.name}</button
+      {#each siblings as sibling, at (keyOf(sibling))}{at > 0 ? ', ' : ''}<Button
+          variant="link"
+          onclick={() => router.select({ kind: 'pod', key: keyOf(sibling) })}>{sibling.metadata.name}</Button
         >{/each}{/if}.
   </p>
 {/if}
@@ -64,8 +63,8 @@
 <style>
   p,
   details {
-    margin-bottom: 12px;
-    font-size: 13px;
+    margin-bottom: var(--s3);
+    font-size: var(--text-compact);
     overflow-wrap: anywhere;
   }
   summary {

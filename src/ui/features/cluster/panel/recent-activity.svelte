@@ -29,21 +29,21 @@
 
 <style>
   h3 {
-    margin-bottom: 4px;
+    margin-bottom: var(--s1);
   }
   ol {
     list-style: none;
-    margin: 0 0 14px;
+    margin: 0 0 var(--s3h);
     padding: 0;
   }
   /* One line each: the buttons below must not move with every entry. */
   li {
     display: flex;
     align-items: baseline;
-    gap: 6px;
+    gap: var(--s1h);
     padding: 3px 0;
     border-top: 1px solid var(--line-soft);
-    font-size: 12.5px;
+    font-size: var(--text-small);
     white-space: nowrap;
   }
   time,

@@ -8,6 +8,7 @@
   import { commandOf, commandsIn, followRequest } from '../../../model/trace/hops.ts';
   import HopList from './hop-list.svelte';
   import { panelTexts } from '../../../i18n/en/panel.ts';
+  import Button from '../../../components/button.svelte';
 
   const { lab, router, learning, trace, parameters } = getViews();
   const words = $derived(panelTexts().requests);
@@ -38,23 +39,23 @@
     {lab.isPast ? timeTexts().notRecorded : lab.phase === 'ready' ? words.empty : words.notReady}
   </p>
   {#if canReplay && lab.phase === 'ready' && !parameters.readonly && !learning.session}
-    <button type="button" class="verb" onclick={() => router.openReplay({ of: 'request', mayRunExample: true })}
-      >{replayTexts().player.runExample}</button
-    >
+    <p class="action">
+      <Button onclick={() => router.openReplay({ of: 'request', mayRunExample: true })}>{replayTexts().player.runExample}</Button>
+    </p>
   {/if}
 {:else}
   <label class="soft">
     {words.command}
-    <select class="verb" value={followed.traceId} onchange={(event) => trace.open(event.currentTarget.value)}>
+    <select class="control" value={followed.traceId} onchange={(event) => trace.open(event.currentTarget.value)}>
       {#each trace.commands as { traceId, command, wallMs } (traceId)}
         <option value={traceId}>{clockText(wallMs)} {command}</option>
       {/each}
     </select>
   </label>
   {#if canReplay && followed.hops[0]?.span}
-    <button type="button" class="verb" onclick={() => router.openReplay({ of: 'request', traceId: followed.traceId })}
-      >{replayTexts().player.replayRequest}</button
-    >
+    <p class="action">
+      <Button onclick={() => router.openReplay({ of: 'request', traceId: followed.traceId })}>{replayTexts().player.replayRequest}</Button>
+    </p>
   {/if}
   <HopList {followed} />
   <p class="soft">
@@ -68,20 +69,20 @@
 <style>
   h2 {
     padding-right: 30px;
-    margin-bottom: 8px;
+    margin-bottom: var(--s2);
   }
   .soft {
     color: var(--ink-soft);
-    font-size: 12.5px;
+    font-size: var(--text-small);
   }
   select {
     display: block;
     width: 100%;
-    margin: 4px 0 12px;
+    margin: var(--s1) 0 var(--s3);
     background: var(--panel);
     color: var(--ink);
   }
-  button {
+  .action {
     margin: var(--s1) 0 var(--s3);
   }
 </style>

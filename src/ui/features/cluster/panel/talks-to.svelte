@@ -5,6 +5,7 @@
   import { partnersOf, type TalkedTo } from '../../../model/explanations.ts';
   import { shortName } from '../../../model/state-styles.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
+  import Button from '../../../components/button.svelte';
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
   const { lab, router } = getViews();
@@ -22,8 +23,8 @@
   <ul>
     {#each others as other (`${other.machine}/${other.component}`)}
       <li>
-        <button type="button" class="link" onclick={() => open(other)}
-          >{isBalancer(other) ? panelTexts().talks.balancer : shortName(other.component)}</button
+        <Button variant="link" onclick={() => open(other)}
+          >{isBalancer(other) ? panelTexts().talks.balancer : shortName(other.component)}</Button
         >
         <span
           >{isBalancer(other)
@@ -40,11 +41,11 @@
 
 <style>
   h3 {
-    margin-bottom: 4px;
+    margin-bottom: var(--s1);
   }
   ul {
     list-style: none;
-    margin: 0 0 14px;
+    margin: 0 0 var(--s3h);
     padding: 0;
   }
   li {
@@ -52,7 +53,7 @@
     gap: 5px;
     padding: 3px 0;
     border-top: 1px solid var(--line-soft);
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   span {
     color: var(--ink-soft);
@@ -60,5 +61,8 @@
   .about {
     margin-left: auto;
     text-align: right;
+  }
+  li :global(.link) {
+    flex: none;
   }
 </style>

@@ -9,6 +9,7 @@
   import Facts from '../../../components/facts.svelte';
   import NewCluster from './new-cluster.svelte';
   import WatchBoot from './watch-boot.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { lab, learning, parameters } = getViews();
   const words = $derived(panelTexts());
@@ -49,7 +50,9 @@
     {#each losses(spec) as loss (loss.of)}
       <li>
         <b>{loss.of}</b> ·
-        <span class:no={!loss.isSurvived}>{loss.isSurvived ? `✓ ${words.cluster.goesOn}` : `✕ ${words.cluster.stops}`}</span>
+        <span class:no={!loss.isSurvived}
+          ><Icon name={loss.isSurvived ? 'Check' : 'X'} /> {loss.isSurvived ? words.cluster.goesOn : words.cluster.stops}</span
+        >
         <span class="effect">{loss.effect}</span>
       </li>
     {/each}
@@ -66,41 +69,41 @@
 <style>
   .soft {
     color: var(--ink-soft);
-    font-size: 12.5px;
-    margin-bottom: 12px;
+    font-size: var(--text-small);
+    margin-bottom: var(--s3);
   }
   details {
-    margin: -4px 0 8px;
+    margin: -4px 0 var(--s2);
     border-block: 1px solid var(--line);
   }
   details[open] {
-    padding-bottom: 12px;
+    padding-bottom: var(--s3);
   }
   summary {
-    padding: 4px 0;
-    font-size: 13px;
+    padding: var(--s1) 0;
+    font-size: var(--text-compact);
     font-weight: 600;
     cursor: pointer;
   }
   .even {
     border-left: 3px solid var(--warn);
-    padding-left: 8px;
-    margin-bottom: 12px;
-    font-size: 13px;
+    padding-left: var(--s2);
+    margin-bottom: var(--s3);
+    font-size: var(--text-compact);
   }
   h3 {
     border-top: 1px solid var(--line);
-    padding-top: 10px;
-    margin-bottom: 6px;
+    padding-top: var(--s2h);
+    margin-bottom: var(--s1h);
   }
   ul {
     list-style: none;
-    margin: 0 0 12px;
+    margin: 0 0 var(--s3);
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   li {
-    padding: 4px 0;
+    padding: var(--s1) 0;
   }
   .effect {
     display: block;

@@ -4,9 +4,10 @@
   import { getViews } from '../../../state/context.ts';
   import Confirm from '../../../components/confirm.svelte';
   import '../../workbench/saved-clusters/keep.css';
-  import Outcome from '../../workbench/saved-clusters/outcome.svelte';
   import { undoTexts } from '../../../i18n/en/undo.ts';
   import { Task } from '../../../components/task.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { lab: view, router, learning, parameters } = getViews();
   const texts = $derived(undoTexts().boot);
@@ -38,11 +39,11 @@
   {@const { lab } = view}
   <div class="keep">
     <p>
-      <button type="button" class="verb" onclick={() => task.run(() => bootIfUndoable(lab))}>{texts.watch}</button>
+      <Button onclick={() => task.run(() => bootIfUndoable(lab))}>{texts.watch}</Button>
       {#if view.undo.loaded}<span class="soft">{texts.means}</span>{/if}
     </p>
     {#if isConfirming}<Confirm question={texts.irreversible} action={texts.anyway} onAnswer={(isSure) => answer(lab, isSure)} />{/if}
     <!-- The page says by itself why a boot has failed. -->
-    {#if view.phase !== 'failed'}<Outcome {task} />{/if}
+    {#if view.phase !== 'failed'}<TaskOutcome {task} />{/if}
   </div>
 {/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { replayTexts } from '../../../i18n/en/replay.ts';
   import { placesOf, type Lane, type Recording } from './recording.ts';
+  import Icon from '../../../components/icon.svelte';
 
   /** From this width on, the role fits beside the name, and every machine's name fits below it. */
   const WIDE_PX = 150;
@@ -16,7 +17,7 @@
     const machines = [...new Set(byStep.slice(0, index + 1).findLast(isUsed) ?? byStep.find(isUsed))];
     return machines.length > 1 ? replayTexts().player.machines(machines.length) : machines[0];
   });
-  const mark = $derived(laneState?.tone === 'leader' ? '♛ ' : laneState?.tone === 'down' ? '✕ ' : '');
+  const mark = $derived(laneState?.tone === 'leader' ? 'Crown' : laneState?.tone === 'down' ? 'X' : '');
 </script>
 
 <div class="lane" style:width="{width}px">
@@ -29,7 +30,7 @@
   >
     <b
       >{lane.name}
-      {#if laneState}<span class="role">{mark}{laneState.label}</span>{/if}</b
+      {#if laneState}<span class="role"><Icon name={mark} /> {laneState.label}</span>{/if}</b
     >
     {#if laneState || width >= MACHINE_PX}<span class="soft">{machine}</span>{/if}
   </p>

@@ -5,32 +5,32 @@
   import { replayTexts } from '../../../i18n/en/replay.ts';
   import { SECONDS_PER_STEP, type Playback } from './playback.svelte.ts';
   import { phaseRuns, type Recording } from './recording.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { recording, playback }: { recording: Recording; playback: Playback } = $props();
   const { learning } = getViews();
   const texts = $derived(replayTexts().player);
-  let next: HTMLButtonElement;
+  let next = $state<HTMLElement>();
 
   // In a lesson, the replay opens by itself, and Continue keeps the focus.
   onMount(() => {
-    if (!learning.lesson || document.activeElement === document.body) next.focus({ preventScroll: true });
+    if (!learning.lesson || document.activeElement === document.body) next?.focus({ preventScroll: true });
   });
 </script>
 
 <footer>
-  <button type="button" class="verb" aria-disabled={playback.index === 0} onclick={() => playback.go(playback.index - 1)}
-    ><span aria-hidden="true">‹</span> {texts.previous}</button
+  <Button aria-disabled={playback.index === 0} onclick={() => playback.go(playback.index - 1)}
+    ><Icon name="ChevronLeft" /> {texts.previous}</Button
   >
-  <button type="button" class="verb play" onclick={() => playback.toggle()}
-    ><span aria-hidden="true">{playback.isPlaying ? '❚❚' : '▶'}</span> {playback.isPlaying ? texts.pause : texts.play}</button
+  <Button class="play" onclick={() => playback.toggle()}
+    ><Icon name={playback.isPlaying ? 'Pause' : 'Play'} /> {playback.isPlaying ? texts.pause : texts.play}</Button
   >
-  <button
-    type="button"
-    class="verb"
-    class:main={!playback.isAtEnd}
+  <Button
+    variant={!playback.isAtEnd && 'primary'}
     aria-disabled={playback.isAtEnd}
-    bind:this={next}
-    onclick={() => playback.go(playback.index + 1)}>{texts.next} <span aria-hidden="true">›</span></button
+    bind:element={next}
+    onclick={() => playback.go(playback.index + 1)}>{texts.next} <Icon name="ChevronRight" /></Button
   >
   <ol aria-hidden="true">
     {#each phaseRuns(recording.steps) as { phase, indexes } (indexes[0])}
@@ -42,7 +42,7 @@
       </li>
     {/each}
   </ol>
-  <select class="verb" aria-label={texts.speed} bind:value={playback.seconds}>
+  <select class="control" aria-label={texts.speed} bind:value={playback.seconds}>
     {#each SECONDS_PER_STEP as seconds (seconds)}<option value={seconds}>{texts.perMessage(seconds)}</option>{/each}
   </select>
 </footer>
@@ -52,21 +52,16 @@
     display: flex;
     align-items: center;
     gap: var(--s2);
-    padding: 10px var(--s4);
+    padding: var(--s2h) var(--s4);
     border-top: 1px solid var(--line);
     background: var(--panel);
   }
-  button {
+  footer > :global(button) {
     min-height: 36px;
     padding-inline: var(--s3);
   }
-  .play {
+  footer > :global(.play) {
     min-width: 84px;
-  }
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink-soft);
-    cursor: default;
   }
   select {
     background: var(--panel);
@@ -98,8 +93,8 @@
   }
   li div {
     display: flex;
-    gap: 2px;
-    margin: 4px 0 3px;
+    gap: var(--s0h);
+    margin: var(--s1) 0 3px;
   }
   i {
     flex: 1;
@@ -120,9 +115,9 @@
   }
   @container replay (max-width: 599.98px) {
     footer {
-      padding: 6px var(--s2);
+      padding: var(--s1h) var(--s2);
     }
-    button {
+    footer > :global(button) {
       flex: 1;
       min-height: 44px;
     }

@@ -4,6 +4,9 @@
   import { replayTexts } from '../../../i18n/en/replay.ts';
   import { clockText } from '../../../model/lab-clock.ts';
   import type { Recording } from './recording.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import ToggleGroup from '../../../components/toggle-group.svelte';
 
   const KINDS = ['election', 'request'] as const;
 
@@ -15,33 +18,33 @@
 <header>
   <!-- In one column, the page has its own way back to the lesson. -->
   {#if !learning.lesson || !layout.isOneColumn}
-    <button type="button" class="link" onclick={() => router.closeReplay()}
-      ><span aria-hidden="true">‹</span> {learning.lesson ? texts.backToLesson : texts.back}</button
+    <Button variant="link" onclick={() => router.closeReplay()}
+      ><Icon name="ChevronLeft" /> {learning.lesson ? texts.backToLesson : texts.back}</Button
     >
   {/if}
   <div class="titles">
     <h2 title={recording.title}>{recording.title}</h2>
     <p class="soft">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>
   </div>
-  <div class="switch" role="group" aria-label={texts.recordings}>
-    {#each KINDS as of (of)}
-      <button type="button" aria-pressed={router.replay?.of === of} onclick={() => router.replay?.of !== of && router.openReplay({ of })}
-        >{texts.kinds[of]}</button
-      >
-    {/each}
-  </div>
+  <ToggleGroup
+    label={texts.recordings}
+    items={KINDS}
+    labelOf={(of) => texts.kinds[of]}
+    chosen={router.replay?.of}
+    onChoose={(of) => router.openReplay({ of })}
+  />
 </header>
 
 <style>
   header {
     display: flex;
     align-items: center;
-    gap: 2px var(--s4);
-    padding: 6px var(--s4);
+    gap: var(--s0h) var(--s4);
+    padding: var(--s1h) var(--s4);
     border-bottom: 1px solid var(--line);
     background: var(--panel);
   }
-  .link {
+  header > :global(.link) {
     flex: none;
     min-height: 26px;
   }
@@ -57,27 +60,6 @@
   }
   p {
     font-size: var(--text-small);
-  }
-  .switch {
-    flex: none;
-    display: flex;
-    border-radius: var(--radius-small);
-    box-shadow: 0 0 0 1px var(--line);
-    background: var(--sunk);
-  }
-  .switch button {
-    height: 26px;
-    padding: 0 9px;
-    border: 1px solid transparent;
-    border-radius: inherit;
-    background: none;
-    color: var(--ink-soft);
-  }
-  .switch [aria-pressed='true'] {
-    border-color: var(--line-control);
-    background: var(--panel);
-    color: var(--ink);
-    font-weight: 600;
   }
   @container replay (max-width: 599.98px) {
     header {

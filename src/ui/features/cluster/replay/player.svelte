@@ -62,7 +62,7 @@
   }
   /* The player takes the place of the scene, and of everything that needs a running cluster. */
   .replay ~ :global(.scene-stage),
-  :global(#page .page:has(.replay) :is(main > .time, main > .terminal, main > aside, .invitation.brief, .welcome.brief)),
+  :global(#page .page:has(.replay) :is(main > .time, main > .terminal, main > aside, .invitation.brief)),
   :global(#page .embedded:has(.replay) .embedded-work > aside) {
     display: none !important;
   }
@@ -71,8 +71,8 @@
     --side: 0px !important;
   }
   /* The lesson stays, and so does an embedded lab's time bar, to keep its height. Next is still the only blue button. */
-  :global(#page:has(.replay .verb.main) :is(.lesson-column, .lesson-back) .verb.main),
-  :global(#page .embedded:has(.replay) .time .verb.main) {
+  :global(#page:has(.replay .control.primary) :is(.lesson-column, .lesson-back) .control.primary),
+  :global(#page .embedded:has(.replay) .time .control.primary) {
     border-color: var(--line-control);
     background: none;
     color: inherit;

@@ -6,6 +6,8 @@
   import Marked from '../../../i18n/marked.svelte';
   import Player from './player.svelte';
   import { ReplaySearch } from './replay-search.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const views = getViews();
   const { lab, router, layout } = views;
@@ -36,7 +38,7 @@
 {#if search?.status === 'found' && search.found}
   {#key search}<Player recording={search.found.recording()} />{/key}
 {:else if search && choice}
-  <div class="notice">
+  <Notice isBanner tone="info">
     <p role="status">
       {#if search.status === 'none'}
         {search.problem === undefined ? texts.none[choice.of] : texts.exampleFailed(search.problem)}
@@ -46,27 +48,10 @@
       {/if}
     </p>
     {#if search.status === 'waiting' && search.found}
-      <button type="button" class="verb" onclick={() => search?.stopWaiting()}>{texts.showNow}</button>
+      <Button onclick={() => search?.stopWaiting()}>{texts.showNow}</Button>
     {:else if search.status === 'none' && search.canRunExample}
-      <button type="button" class="verb" onclick={() => search?.runExample()}>{texts.runExample}</button>
+      <Button onclick={() => search?.runExample()}>{texts.runExample}</Button>
     {/if}
-    <button type="button" class="verb" onclick={() => router.closeReplay()}>{search.status === 'none' ? texts.close : texts.cancel}</button>
-  </div>
+    <Button onclick={() => router.closeReplay()}>{search.status === 'none' ? texts.close : texts.cancel}</Button>
+  </Notice>
 {/if}
-
-<style>
-  .notice {
-    flex: none;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s1) var(--s2);
-    padding: 6px var(--s4);
-    border-bottom: 1px solid var(--line);
-    background: var(--accent-soft);
-  }
-  p {
-    flex: 1 1 200px;
-    overflow-wrap: anywhere;
-  }
-</style>

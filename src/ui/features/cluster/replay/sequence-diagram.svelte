@@ -49,7 +49,7 @@
     scrollbar-gutter: stable;
   }
   .sheet {
-    margin: 0 4px 4px;
+    margin: 0 var(--s1) var(--s1);
   }
   .heads {
     position: sticky;

@@ -52,7 +52,7 @@
     min-width: 0;
     min-height: 0;
     overflow-y: auto;
-    padding: var(--s2) 14px;
+    padding: var(--s2) var(--s3h);
     border: 1px solid var(--accent);
     border-radius: var(--radius);
     background: var(--panel);
@@ -91,11 +91,11 @@
   @container replay (min-width: 1080px) {
     .caption {
       flex-grow: 0;
-      padding: 14px 18px;
+      padding: var(--s3h) 18px;
     }
     h3 {
-      margin: var(--s1) 0 6px;
-      font-size: 19px;
+      margin: var(--s1) 0 var(--s1h);
+      font-size: var(--text-title);
     }
     .text {
       font-size: var(--text-read);

@@ -2,19 +2,14 @@
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
+  import Button from '../../../components/button.svelte';
 
   const { node, pod }: { node: string; pod?: string } = $props();
   const { router } = getViews();
 </script>
 
 {#if router.reaches('map')}
-  <button type="button" class="verb" data-does="look-inside" onclick={() => router.showScene({ show: 'node', node, ...(pod && { pod }) })}
-    >{clusterSceneTexts().lookInside}</button
+  <Button data-does="look-inside" onclick={() => router.showScene({ show: 'node', node, ...(pod && { pod }) })}
+    >{clusterSceneTexts().lookInside}</Button
   >
 {/if}
-
-<style>
-  button {
-    margin-bottom: 12px;
-  }
-</style>

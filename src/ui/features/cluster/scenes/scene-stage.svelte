@@ -8,8 +8,10 @@
   import type { Scene } from '../../../state/router/route.ts';
   import { LAZY_SCENES } from './lazy-scenes.ts';
   import { mustHideFault } from '../../../state/neutral.ts';
+  import type { Snippet } from 'svelte';
+  import ToggleGroup from '../../../components/toggle-group.svelte';
 
-  const { isSmall = false }: { isSmall?: boolean } = $props();
+  const { isSmall = false, hasHead = !isSmall, action }: { isSmall?: boolean; hasHead?: boolean; action?: Snippet | undefined } = $props();
   const { lab, router, learning } = getViews();
   const loadReplay = () => import('../replay/replay.svelte');
   const names = [...Object.keys(LAZY_SCENES), 'cluster'] as Scene['show'][];
@@ -18,14 +20,17 @@
 </script>
 
 {#if router.replay && !isSmall && !lab.isPast}<Lazy load={loadReplay} />{/if}
-<div class="scene-stage" class:small={isSmall}>
-  {#if !isSmall && !isHidden}
-    <div class="switcher" role="group" aria-label={mapTexts().scenes.label}>
-      {#each names as show (show)}
-        <button type="button" aria-pressed={router.scene.show === show} onclick={() => router.showScene({ ...router.scene, show })}
-          >{mapTexts().scenes[show]}</button
-        >
-      {/each}
+<div class="scene-stage" class:small={isSmall} class:headless={!hasHead} class:has-action={action}>
+  {#if hasHead && !isHidden}
+    <div class="switcher">
+      {@render action?.()}
+      <ToggleGroup
+        label={mapTexts().scenes.label}
+        items={names}
+        labelOf={(show) => mapTexts().scenes[show]}
+        chosen={router.scene.show}
+        onChoose={(show) => router.showScene({ ...router.scene, show })}
+      />
     </div>
   {/if}
   {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy {load} props={{ isSmall }} />{:else}<ErrorBoundary
@@ -55,32 +60,20 @@
     grid-area: switcher;
     align-self: start;
     display: flex;
-    margin: 6px 12px 0 0;
-    border-radius: var(--radius-small);
-    box-shadow: 0 0 0 1px var(--line);
-    background: var(--sunk);
-  }
-  button {
-    height: 26px;
-    padding: 0 9px;
-    border: 1px solid transparent;
-    border-radius: inherit;
-    background: none;
-    color: var(--ink-soft);
-  }
-  [aria-pressed='true'] {
-    border-color: var(--line-control);
-    background: var(--panel);
-    color: var(--ink);
-    font-weight: 600;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s3);
+    margin: var(--s1) var(--s3) 0 0;
+    min-height: 28px;
   }
   @container page (max-width: 599.98px) {
-    .switcher {
-      margin-right: 6px;
-      font-size: var(--text-small);
+    .has-action {
+      grid-template: 'switcher' auto 'headline' auto 'scene' minmax(0, 1fr) / minmax(0, 1fr);
     }
-    button {
-      padding: 0 5px;
+    .switcher {
+      --tab-padding: 5px;
+      margin-inline: var(--s1h);
+      font-size: var(--text-small);
     }
   }
 </style>

@@ -73,20 +73,20 @@
     column-gap: var(--s5);
   }
   .now {
-    margin-bottom: 4px;
+    margin-bottom: var(--s1);
   }
   h4 {
-    margin: 0 0 4px;
+    margin: 0 0 var(--s1);
     font-weight: 600;
   }
   ol {
-    margin: 0 0 8px;
+    margin: 0 0 var(--s2);
     padding: 0;
     list-style: none;
   }
   li {
     display: flex;
-    gap: 10px;
+    gap: var(--s2h);
     padding: 3px 0;
     border-top: 1px solid var(--line-soft);
     font-size: var(--text-small);
@@ -104,7 +104,7 @@
     margin: 0;
   }
   dt {
-    margin-top: 6px;
+    margin-top: var(--s1h);
     font-weight: 600;
   }
 </style>

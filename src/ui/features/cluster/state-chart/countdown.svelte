@@ -41,7 +41,7 @@
     display: block;
     width: 100%;
     height: 8px;
-    margin: 4px 0 8px;
+    margin: var(--s1) 0 var(--s2);
     overflow: hidden;
     border: 0;
     border-radius: 4px;
@@ -58,7 +58,7 @@
     background: var(--accent);
   }
   .steps {
-    margin-bottom: 10px;
+    margin-bottom: var(--s2h);
     font-size: var(--text-small);
   }
   .steps :global(b) {

@@ -90,7 +90,7 @@
     color: var(--ink-soft);
   }
   .parent b {
-    padding: 4px 0 0 6px;
+    padding: var(--s1) 0 0 var(--s1h);
     color: var(--ink-soft);
   }
   .parent.current {
@@ -111,8 +111,8 @@
   p {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 12px;
-    margin: 0 8px 10px;
+    gap: 0 var(--s3);
+    margin: 0 var(--s2) var(--s2h);
     font-size: var(--text-small);
   }
   i {

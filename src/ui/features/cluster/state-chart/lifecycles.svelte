@@ -8,6 +8,7 @@
   import { MachineFeed } from '../../../state/lab/machine-feed.svelte.ts';
   import Chart from './chart.svelte';
   import { caveatOf, containerName, isFailing, lifecyclesOf, machineOf, type Subject } from './subject.ts';
+  import ToggleGroup from '../../../components/toggle-group.svelte';
 
   const { subject, hasControls }: { subject: Subject; hasControls: boolean } = $props();
   const { lab } = getViews();
@@ -24,6 +25,11 @@
   const isFast = $derived(lab.clock.status.rate > 1);
   const choices = $derived(lifecyclesOf(subject, feed.value ?? []));
   const shown = $derived(choices.find((each) => idOf(each) === (picked ?? failed)) ?? choices[0]);
+
+  function labelOf(id: string): string {
+    const lifecycle = choices.find((each) => idOf(each) === id)!;
+    return `${texts.kinds[lifecycle.kind]}${lifecycle.kind === 'container' ? ` ${containerName(lifecycle)}` : ''}`;
+  }
 
   $effect(() => {
     const options = [machine, isFast] as const;
@@ -48,12 +54,14 @@
         {subject.kind === 'pod' || subject.kind === 'container' ? texts.unknownPod(machine) : texts.notStarted}
       </p>{/if}
     {#if choices.length > 1}
-      <div class="choices" role="group" aria-label={texts.choose}>
-        {#each choices as each (idOf(each))}
-          <button type="button" class="verb" aria-pressed={each === shown} onclick={() => (picked = idOf(each))}
-            >{texts.kinds[each.kind]}{each.kind === 'container' ? ` ${containerName(each)}` : ''}</button
-          >
-        {/each}
+      <div class="choices">
+        <ToggleGroup
+          label={texts.choose}
+          items={choices.map(idOf)}
+          {labelOf}
+          chosen={shown && idOf(shown)}
+          onChoose={(id) => (picked = id)}
+        />
       </div>
     {/if}
     {#if shown && widthPx > 0}<Chart lifecycle={shown} {widthPx} {hasControls} />{/if}
@@ -63,32 +71,19 @@
 <style>
   section {
     position: relative;
-    margin-bottom: 14px;
-    font-size: 13px;
+    margin-bottom: var(--s3h);
+    font-size: var(--text-compact);
   }
   h3 {
-    margin-bottom: 4px;
+    margin-bottom: var(--s1);
   }
   .caveat {
-    margin-bottom: 8px;
-    padding: 4px 8px;
+    margin-bottom: var(--s2);
+    padding: var(--s1) var(--s2);
     border-radius: var(--radius-small);
     background: var(--warn-soft);
   }
   .choices {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s1);
-    margin-bottom: 8px;
-  }
-  button {
-    max-width: 100%;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  button[aria-pressed='true'] {
-    border-color: var(--accent);
-    background: var(--accent-soft);
-    font-weight: 600;
+    margin-bottom: var(--s2);
   }
 </style>

@@ -15,7 +15,7 @@
 
 <style>
   h4 {
-    margin: 0 0 4px;
+    margin: 0 0 var(--s1);
     font-weight: 600;
   }
   p {
@@ -23,8 +23,8 @@
     align-items: center;
     justify-content: space-between;
     gap: var(--s2);
-    margin-bottom: 8px;
-    padding: 4px 4px 4px 8px;
+    margin-bottom: var(--s2);
+    padding: var(--s1) var(--s1) var(--s1) var(--s2);
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
     background: var(--sunk);

@@ -1,14 +1,9 @@
 <!-- Loads the state charts, and with them XState and the machines' definitions, when a panel first shows them. -->
 <script lang="ts">
-  import ErrorBoundary from '../../../components/error-boundary.svelte';
-  import NotLoaded from '../map/not-loaded.svelte';
   import type { Subject } from './subject.ts';
+  import Lazy from '../../../components/lazy.svelte';
 
   const { subject, hasControls = true }: { subject: Subject; hasControls?: boolean } = $props();
 </script>
 
-{#await import('./lifecycles.svelte') then { default: Lifecycles }}
-  <ErrorBoundary><Lifecycles {subject} {hasControls} /></ErrorBoundary>
-{:catch error}
-  <NotLoaded {error} />
-{/await}
+<Lazy load={() => import('./lifecycles.svelte')} props={{ subject, hasControls }} />

@@ -5,40 +5,35 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
   import type { Moment } from '../../../state/undo/recording.svelte.ts';
   import StepVerbs from './step-verbs.svelte';
+  import type { IconName } from '../../../components/icons.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { recording, undo } = getViews().lab;
-  let now: HTMLElement;
+  let now = $state<HTMLElement>();
   const step = $derived(recording.shown && undo.loaded?.stepAt(recording.shown));
   const at = $derived(recording.moments.findIndex((moment) => moment === recording.shown));
 
   /** These buttons are about to go, so the time bar takes the focus. */
   function comeBack(): void {
-    now.closest('section')?.focus();
+    now?.closest('section')?.focus();
     recording.shown = undefined;
   }
 </script>
 
-{#snippet goTo(moment: Moment | undefined, name: string, sign: string)}
-  <button
-    type="button"
-    class="verb"
-    aria-label={name}
-    title={name}
-    aria-disabled={!moment}
-    onclick={() => moment && (recording.shown = moment)}>{sign}</button
+{#snippet goTo(moment: Moment | undefined, name: string, icon: IconName)}
+  <Button aria-label={name} title={name} aria-disabled={!moment} onclick={() => moment && (recording.shown = moment)}
+    ><Icon name={icon} /></Button
   >
 {/snippet}
 
-<button type="button" class="verb main" bind:this={now} onclick={comeBack}>{timeTexts().now}</button>
-{@render goTo(recording.moments[at - 1], timeTexts().earlier, '←')}
-{@render goTo(recording.moments[at + 1], timeTexts().later, '→')}
+<Button variant="primary" bind:element={now} onclick={comeBack}>{timeTexts().now}</Button>
+{@render goTo(recording.moments[at - 1], timeTexts().earlier, 'ArrowLeft')}
+{@render goTo(recording.moments[at + 1], timeTexts().later, 'ArrowRight')}
 <span>{at + 1}/{recording.moments.length}</span>
 {#if step}<StepVerbs {step} onChoose={comeBack} />{:else if undo.loaded}<span>· {undoTexts().noChangeSince}</span>{/if}
 
 <style>
-  [aria-disabled='true'] {
-    border-style: dashed;
-  }
   span {
     color: var(--ink-soft);
     font-size: var(--text-small);

@@ -5,6 +5,7 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
   import { textOf } from '../../../i18n/text-of.ts';
   import type { Step } from '../../../state/undo/history.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { step, onChoose }: { step: Step; onChoose: () => void } = $props();
   const views = getViews();
@@ -23,20 +24,9 @@
   const compare = ({ snapshot, label }: Step) => compareFrom(views, { snapshot, origin: () => undoTexts().before(textOf(label)) });
 </script>
 
-<button
-  type="button"
-  class="verb"
-  title={texts.undoesFrom(textOf(step.label))}
-  aria-disabled={!isPossible}
-  onclick={() => choose((chosen) => undo?.goBack(chosen))}>{texts.goBack}</button
+<Button title={texts.undoesFrom(textOf(step.label))} aria-disabled={!isPossible} onclick={() => choose((chosen) => undo?.goBack(chosen))}
+  >{texts.goBack}</Button
 >
 {#if mayCompare(views)}
-  <button type="button" class="verb" aria-disabled={!isPossible} onclick={() => choose(compare)}>{texts.compare}</button>
+  <Button aria-disabled={!isPossible} onclick={() => choose(compare)}>{texts.compare}</Button>
 {/if}
-
-<style>
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink-soft);
-  }
-</style>

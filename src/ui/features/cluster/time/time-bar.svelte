@@ -7,11 +7,15 @@
   import { mustHideFault } from '../../../state/neutral.ts';
   import TimeMarks from './time-marks.svelte';
   import TimeVerbs from './time-verbs.svelte';
+  import { isWelcoming } from '../../../state/welcome.ts';
+  import Popover from '../../../components/popover.svelte';
+  import Button from '../../../components/button.svelte';
 
   const loadPastVerbs = () => import('./past-verbs.svelte');
   const loadUndoVerbs = () => import('./undo-verbs.svelte');
 
-  const { lab, router, layout, learning, parameters } = getViews();
+  const views = getViews();
+  const { lab, router, layout, learning, parameters } = views;
   const { recording } = lab;
   const texts = $derived(timeTexts());
   let bar: HTMLElement;
@@ -64,9 +68,15 @@
     </div>
   </div>
   <div class="strip">
-    {#if !mustHideFault(learning)}<TimeMarks />{/if}
+    {#if !mustHideFault(learning) && !isWelcoming(views)}<TimeMarks />{/if}
   </div>
   {#if lab.lab}<div><time datetime={new Date(shownMs).toISOString()} title={dateText(shownMs)}>{clockText(shownMs)}</time></div>{/if}
+  {#if router.stage === 'map' && router.scene.show === 'cluster' && !layout.isOneColumn && !learning.session && !parameters.embed}
+    <Popover label={texts.legend}>
+      {#snippet trigger(props)}<Button variant="quiet" {...props}>{texts.legend}</Button>{/snippet}
+      <Lazy load={() => import('../map/legend-keys.svelte')} props={{ hasLog: true }} />
+    </Popover>
+  {/if}
 </section>
 
 <style>
@@ -82,9 +92,9 @@
     white-space: nowrap;
     outline-offset: -2px;
   }
-  .time :global(.verb) {
+  .time :global(.control) {
     min-height: 26px;
-    padding: 2px var(--s2);
+    padding: var(--s0h) var(--s2);
   }
   .controls {
     display: grid;
@@ -95,7 +105,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--s1) 6px;
+    gap: var(--s1) var(--s1h);
     min-width: 0;
   }
   /* They keep their room, so that no mark moves away from under the pointer. */

@@ -76,7 +76,7 @@
   button {
     position: absolute;
     height: 25px;
-    padding: 0 0 4px 6px;
+    padding: 0 0 var(--s1) var(--s1h);
     border: 0;
     border-left: 2px solid var(--accent);
     border-radius: 0;

@@ -6,10 +6,14 @@
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import { rateText } from '../../../model/lab-clock.ts';
   import UntilNext from './until-next.svelte';
+  import { isWelcoming } from '../../../state/welcome.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const SPEEDS = [0.1, 0.5, 1, 5, 20, 60];
 
-  const { lab } = getViews();
+  const views = getViews();
+  const { lab } = views;
   const texts = $derived(timeTexts());
   let isStepping = $state(false);
   const isPaused = $derived(lab.clock.status.rate === 0);
@@ -36,24 +40,19 @@
 </script>
 
 {#snippet stepBy(ms: number, text: string)}
-  <button
-    type="button"
-    class="verb step"
-    aria-label={texts.step(texts.seconds(ms))}
-    aria-disabled={isStepping || undefined}
-    disabled={!isPaused}
-    onclick={() => step(ms)}>{text}</button
-  >
+  <Button aria-label={texts.step(texts.seconds(ms))} aria-disabled={isStepping || undefined} onclick={() => step(ms)}>{text}</Button>
 {/snippet}
 
-<button type="button" class="verb" class:main={isPaused} disabled={!lab.lab} onclick={() => lab.clock.setPaused(!isPaused)}>
-  <span aria-hidden="true">{isPaused ? '▶' : '❚❚'}</span>
+<Button variant={isPaused ? 'primary' : 'quiet'} disabled={!lab.lab} onclick={() => lab.clock.setPaused(!isPaused)}>
+  <Icon name={isPaused ? 'Play' : 'Pause'} />
   {isPaused ? texts.goOn : texts.pause}
-</button>
-{@render stepBy(100, texts.step(texts.seconds(100)))}
-{@render stepBy(1_000, texts.seconds(1_000))}
+</Button>
+{#if isPaused}
+  {@render stepBy(100, texts.step(texts.seconds(100)))}
+  {@render stepBy(1_000, texts.seconds(1_000))}
+{/if}
 <select
-  class="verb"
+  class="control quiet"
   aria-label={texts.speed}
   disabled={!lab.lab}
   value={lab.clock.chosenRate}
@@ -61,19 +60,10 @@
 >
   {#each choices as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
 </select>
-<UntilNext />
+{#if !isWelcoming(views)}<UntilNext />{/if}
 
 <style>
   select {
     background: var(--panel);
-  }
-  [aria-disabled] {
-    border-style: dashed;
-    cursor: progress;
-  }
-  @container page (max-width: 1499.98px) {
-    .step:disabled {
-      display: none;
-    }
   }
 </style>

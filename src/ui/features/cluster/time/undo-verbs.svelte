@@ -4,6 +4,8 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
   import HistoryMenu from './history-menu.svelte';
   import { stepsText } from '../../../state/undo/undo.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   /** In real time. */
   const SHOWN_MS = { result: 5_000, warning: 12_000 };
@@ -26,39 +28,23 @@
   });
 </script>
 
-<!-- The buttons are never disabled outright, or they would lose the focus. -->
-<button
-  type="button"
-  class="verb"
-  aria-label={texts.undo}
-  title={undoName}
-  aria-disabled={!last || undo?.isBusy}
-  onclick={() => undo?.goBack()}
->
-  <span aria-hidden="true">↶</span>
-  <span class="word">{texts.undo}</span>
-</button>
-<button
-  type="button"
-  class="verb"
-  aria-label={texts.redo}
-  title={redoName}
-  aria-disabled={!undone || undo?.isBusy}
-  onclick={() => undo?.redo()}
->
-  <span aria-hidden="true">↷</span>
-  {#if undone}<span class="word">{texts.redo}</span>{/if}
-</button>
-<HistoryMenu />
+{#if last || undone || undo?.isBusy}
+  <!-- The buttons are never disabled outright, or they would lose the focus. -->
+  <Button aria-label={texts.undo} title={undoName} aria-disabled={!last || undo?.isBusy} onclick={() => undo?.goBack()}>
+    <Icon name="Undo" />
+    <span class="word">{texts.undo}</span>
+  </Button>
+  <Button aria-label={texts.redo} title={redoName} aria-disabled={!undone || undo?.isBusy} onclick={() => undo?.redo()}>
+    <Icon name="Redo" />
+    {#if undone}<span class="word">{texts.redo}</span>{/if}
+  </Button>
+  <HistoryMenu />
+{/if}
 <div role="status">
   {#if message}<p class:warning={undo?.outcome?.isWarning}>{message}</p>{/if}
 </div>
 
 <style>
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink-soft);
-  }
   div {
     position: absolute;
     inset: auto var(--s3) calc(100% + var(--s2));

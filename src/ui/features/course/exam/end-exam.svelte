@@ -5,6 +5,7 @@
   import { examTexts } from '../../../i18n/en/exam.ts';
   import { openFilesOf } from '../../workbench/workspace/open-files.svelte.ts';
   import { ExamView } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { isMain = false }: { isMain?: boolean } = $props();
   const views = getViews();
@@ -35,5 +36,5 @@
   }
 </script>
 
-<button type="button" class="verb" class:main={isMain} onclick={() => (isAsking = true)}>{texts.end}</button>
+<Button variant={isMain && 'primary'} onclick={() => (isAsking = true)}>{texts.end}</Button>
 {#if isAsking}<QuestionDialog {question} {onClose} />{/if}

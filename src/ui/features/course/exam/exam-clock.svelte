@@ -35,7 +35,7 @@
     white-space: nowrap;
   }
   b {
-    font-size: 17px;
+    font-size: var(--text-heading);
     font-variant-numeric: tabular-nums;
   }
   .soon {

@@ -11,6 +11,8 @@
   import ExamProblem from './exam-problem.svelte';
   import ExamSteps from './exam-steps.svelte';
   import { ExamView } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const views = getViews();
   const view = new ExamView(views);
@@ -29,10 +31,10 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long task) -->
       <div class="lesson-body" tabindex="0">
         <ExamProblem />
-        {#if view.exam.clusters.lostAt === record.at}<p class="lesson-note" role="alert">{texts.lost}</p>{/if}
+        {#if view.exam.clusters.lostAt === record.at}<Notice tone="error">{texts.lost}</Notice>{/if}
         {#if view.exam.failure}
-          <p class="lesson-note" role="alert"><FailureText text={texts.notOpened(view.exam.failure)} /></p>
-          <button type="button" class="verb lesson-verb" onclick={() => view.exam.resume()}>{texts.retry}</button>
+          <Notice tone="error"><FailureText text={texts.notOpened(view.exam.failure)} /></Notice>
+          <Button class="lesson-button" onclick={() => view.exam.resume()}>{texts.retry}</Button>
         {/if}
         {#if task}<div><TaskText {task} note={texts.weight(Math.round(record.items[record.at]!.weight))} /></div>{/if}
         <p class="soft rule">{texts.rule}</p>
@@ -40,7 +42,7 @@
     {/key}
     <div role="status">
       {#if isReady}<span class="visually-hidden">{task?.title}</span>
-      {:else if !view.exam.failure}<p class="lesson-note calm">{texts.preparing}</p>{/if}
+      {:else if !view.exam.failure}<Notice tone="info">{texts.preparing}</Notice>{/if}
     </div>
     <div class="foot"><ExamSteps {record} next={texts.nextTask} /></div>
   </section>
@@ -49,7 +51,7 @@
 <style>
   .head,
   .foot {
-    padding: 10px var(--lesson-side);
+    padding: var(--s2h) var(--lesson-side);
     border-bottom: 1px solid var(--line-soft);
   }
   .foot {
@@ -64,8 +66,5 @@
   .rule {
     margin-top: auto;
     padding-top: var(--s4);
-  }
-  .calm {
-    margin: 0;
   }
 </style>

@@ -6,6 +6,8 @@
   import { examTexts } from '../../../i18n/en/exam.ts';
   import ExamProblem from './exam-problem.svelte';
   import { ExamView } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { record }: { record: ExamRecord } = $props();
   const view = new ExamView(getViews());
@@ -20,10 +22,10 @@
   <h2 tabindex="-1" {@attach (heading) => heading.focus()}>{record.endedMs === deadlineOf(record) ? texts.timeUp : texts.ended}</h2>
   <progress max={count} value={done} aria-label={progress}></progress>
   {#if view.exam.failure}
-    <p class="lesson-note" role="alert"><FailureText text={texts.failed(done + 1, view.exam.failure)} /></p>
+    <Notice tone="error"><FailureText text={texts.failed(done + 1, view.exam.failure)} /></Notice>
     <div class="exam-row">
-      <button type="button" class="verb main" onclick={() => view.exam.resume()}>{examTexts().sitting.retry}</button>
-      <button type="button" class="verb" onclick={() => view.exam.skip()}>{texts.skip}</button>
+      <Button variant="primary" onclick={() => view.exam.resume()}>{examTexts().sitting.retry}</Button>
+      <Button onclick={() => view.exam.skip()}>{texts.skip}</Button>
     </div>
   {:else}<p role="status">{progress}</p>{/if}
 </div>

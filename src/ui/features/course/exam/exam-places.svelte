@@ -5,6 +5,8 @@
   import { examTexts } from '../../../i18n/en/exam.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { ExamView } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { record }: { record: ExamRecord } = $props();
   const view = new ExamView(getViews());
@@ -15,10 +17,10 @@
 
 <div class="exam-row apart">
   <b>{placeOf(record.at)}</b>
-  <button type="button" class="verb flag" aria-pressed={record.items[record.at]!.isFlagged === true} onclick={() => view.exam.toggleFlag()}>
-    <span aria-hidden="true">{record.items[record.at]!.isFlagged ? '⚑' : '⚐'}</span>
+  <Button class="flag" aria-pressed={record.items[record.at]!.isFlagged === true} onclick={() => view.exam.toggleFlag()}>
+    <Icon name="Flag" />
     {texts.flag}
-  </button>
+  </Button>
 </div>
 <div class="places">
   {#each record.items as { isBegun, isFlagged }, at (at)}
@@ -30,13 +32,13 @@
       aria-label={[placeOf(at), isBegun && (isTest ? texts.answered : texts.visited), isFlagged && texts.flagged]
         .filter(Boolean)
         .join(', ')}
-      onclick={() => view.exam.go(at)}>{isFlagged ? '⚑ ' : ''}{at + 1}</button
+      onclick={() => view.exam.go(at)}><Icon name={isFlagged ? 'Flag' : ''} /> {at + 1}</button
     >
   {/each}
 </div>
 
 <style>
-  .exam-row .flag {
+  .exam-row :global(.flag) {
     min-height: 28px;
   }
   .places {
@@ -46,7 +48,7 @@
     margin-top: var(--s2);
     font-size: var(--text-small);
   }
-  .places button {
+  .places :global(button) {
     min-height: 28px;
     padding: 0;
     border: 1px dashed var(--line-control);
@@ -59,7 +61,7 @@
     background: var(--line-soft);
   }
   .places .flagged,
-  .flag[aria-pressed='true'] {
+  .exam-row > :global(.flag[aria-pressed='true']) {
     border-color: var(--warn);
     background: var(--warn-soft);
     color: var(--warn);

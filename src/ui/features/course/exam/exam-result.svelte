@@ -7,6 +7,8 @@
   import ExamScore from './exam-score.svelte';
   import { ExamView } from './exam-view.svelte.ts';
   import ResultItem from './result-item.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import ToggleGroup from '../../../components/toggle-group.svelte';
 
   const { record }: { record: ExamRecord } = $props();
   const views = getViews();
@@ -18,16 +20,19 @@
   let isAllShown = $state(false);
 </script>
 
-{#if view.exam.results.problem}<p class="lesson-note" role="status">{examTexts().start.resultsNotKept(view.exam.results.problem)}</p>{/if}
+{#if view.exam.results.problem}<Notice role="status">{examTexts().start.resultsNotKept(view.exam.results.problem)}</Notice>{/if}
 <div class="result">
   <ExamScore {record} />
   <div class="home-card items">
     <header class="exam-row apart">
       <h2>{texts.lost}</h2>
-      <span class="switch">
-        <button type="button" aria-pressed={!isAllShown} onclick={() => (isAllShown = false)}>{texts.toRevisit(lost.length)}</button>
-        <button type="button" aria-pressed={isAllShown} onclick={() => (isAllShown = true)}>{texts.all(all.length)}</button>
-      </span>
+      <ToggleGroup
+        label={texts.lost}
+        items={['lost', 'all']}
+        labelOf={(each) => (each === 'all' ? texts.all(all.length) : texts.toRevisit(lost.length))}
+        chosen={isAllShown ? 'all' : 'lost'}
+        onChoose={(each) => (isAllShown = each === 'all')}
+      />
     </header>
     {#each isAllShown ? all : lost as at (at)}
       <ResultItem {path} {record} {at} isFirst={at === lost[0]} />
@@ -40,7 +45,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-items: start;
-    gap: 20px;
+    gap: var(--s4h);
   }
   .items {
     gap: 0;
@@ -48,24 +53,7 @@
   }
   header,
   .soft {
-    padding: var(--s3) 20px;
-  }
-  .switch {
-    display: flex;
-    border-radius: var(--radius-small);
-    background: var(--sunk);
-  }
-  button {
-    min-height: 30px;
-    padding: 0 10px;
-    border: 1px solid transparent;
-    border-radius: inherit;
-    background: none;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--line-control);
-    background: var(--panel);
-    font-weight: 700;
+    padding: var(--s3) var(--s4h);
   }
   @container page (min-width: 900px) {
     .result {

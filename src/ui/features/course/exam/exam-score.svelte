@@ -8,6 +8,8 @@
   import { openTask } from '../../../state/course/open-task.ts';
   import { TaskList } from '../../../state/course/task-list.svelte.ts';
   import { ExamView, groupName } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { record }: { record: ExamRecord } = $props();
   const views = getViews();
@@ -26,14 +28,12 @@
 
 <div class="home-card score">
   <p class="exam-row apart">
-    <button type="button" class="link" onclick={() => views.router.go('practice')}
-      ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
-    >
+    <Button variant="link" onclick={() => views.router.go('practice')}><Icon name="ChevronLeft" /> {frameTexts().views.practice}</Button>
     <span class="soft">{examTexts().kinds[record.kind]} · {homeTexts().path.minutes(minutes)}</span>
   </p>
   <h2 tabindex="-1" data-score {@attach (heading) => heading.focus()}>
     {texts.percent(percent)}
-    <span class="exam-tone" class:good={isPassed}>{isPassed ? `✓ ${texts.passed}` : `✕ ${texts.failed}`}</span>
+    <span class="exam-tone" class:good={isPassed}><Icon name={isPassed ? 'Check' : 'X'} /> {isPassed ? texts.passed : texts.failed}</span>
   </h2>
   <div class="meter total" class:low={!isPassed} style:--share="{percent}%" style:--mark="{PASS_MARK}%">
     <b>{texts.passMark(PASS_MARK)}</b>
@@ -52,8 +52,8 @@
   {/each}
   {#if !views.parameters.readonly}
     <div class="exam-row next">
-      {#if next}<button type="button" class="verb main" onclick={() => openTask(views, next.id)}>{texts.practice}</button>{/if}
-      {#if !view.running}<button type="button" class="verb" onclick={() => view.start(record.kind)}>{texts.again}</button>{/if}
+      {#if next}<Button variant="primary" onclick={() => openTask(views, next.id)}>{texts.practice}</Button>{/if}
+      {#if !view.running}<Button onclick={() => view.start(record.kind)}>{texts.again}</Button>{/if}
     </div>
   {/if}
 </div>

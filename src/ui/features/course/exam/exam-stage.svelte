@@ -12,6 +12,9 @@
   import ExamResult from './exam-result.svelte';
   import ExamStart from './exam-start.svelte';
   import { ExamView } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const views = getViews();
   const { router, learning } = views;
@@ -32,14 +35,12 @@
   {:else if open?.kind === 'architecture'}<ExamQuestion record={open} />
   {:else}
     <p class="exam-row" hidden={learning.isExam}>
-      <button type="button" class="link" onclick={() => router.go('practice')}
-        ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
-      >
+      <Button variant="link" onclick={() => router.go('practice')}><Icon name="ChevronLeft" /> {frameTexts().views.practice}</Button>
     </p>
     <h2>{examTexts().start.title}</h2>
-    {#if view.exam.failure}<p class="lesson-note" role="alert">
+    {#if view.exam.failure}<Notice tone="error">
         <FailureText text={examTexts().sitting.notOpened(view.exam.failure)} />
-      </p>{/if}
+      </Notice>{/if}
     <ExamStart />
   {/if}
 </div>

@@ -11,6 +11,8 @@
   import { examTexts } from '../../../i18n/en/exam.ts';
   import ExamClock from './exam-clock.svelte';
   import { ExamView, TEST_QUESTIONS } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const views = getViews();
   const { router, learning, parameters } = views;
@@ -42,12 +44,11 @@
         {#if !isOver}<ExamClock />{/if}
       </div>
       <p class="soft">{view.exam.hasMoved ? texts.moved : isOver ? texts.ended : texts.running}</p>
-      {#if view.exam.problem}<p class="lesson-note" role="status">{sitting.notKept(view.exam.problem)}</p>{/if}
+      {#if view.exam.problem}<Notice role="status">{sitting.notKept(view.exam.problem)}</Notice>{/if}
       <div class="exam-row">
-        <button type="button" class="verb main" disabled={parameters.readonly} onclick={() => view.resume()}
-          >{isOver ? texts.grade : texts.resume}</button
+        <Button variant="primary" disabled={parameters.readonly} onclick={() => view.resume()}>{isOver ? texts.grade : texts.resume}</Button
         >
-        <button type="button" class="verb" disabled={parameters.readonly} onclick={() => (isDiscarding = true)}>{texts.discard}</button>
+        <Button disabled={parameters.readonly} onclick={() => (isDiscarding = true)}>{texts.discard}</Button>
       </div>
     </div>
   {:else}
@@ -57,13 +58,7 @@
           <h3 id="{id}-{kind}">{kinds[kind]}</h3>
           <p class="soft about">{about[kind]}</p>
           <div class="exam-row">
-            <button
-              type="button"
-              class="verb"
-              aria-describedby="{id}-{kind}"
-              disabled={parameters.readonly}
-              onclick={() => view.start(kind)}>{texts.begin}</button
-            >
+            <Button aria-describedby="{id}-{kind}" disabled={parameters.readonly} onclick={() => view.start(kind)}>{texts.begin}</Button>
           </div>
         </div>
       {/each}
@@ -71,14 +66,14 @@
     <p class="soft rule" role="status">{view.isStarting ? texts.drawing : texts.rule}</p>
   {/if}
   {#if view.exam.results.all.length > 0}
-    {#if view.exam.results.problem}<p class="lesson-note" role="status">{texts.resultsNotKept(view.exam.results.problem)}</p>{/if}
+    {#if view.exam.results.problem}<Notice role="status">{texts.resultsNotKept(view.exam.results.problem)}</Notice>{/if}
     <details class="lesson-more rule">
       <summary>{texts.earlier} ({view.exam.results.all.length})</summary>
       {#each view.exam.results.all as record (record.startedMs)}
         {@const { percent, isPassed } = examScore(record)}
         <p class="exam-row">
-          <button type="button" class="link" onclick={() => router.go('practice', `exam/${record.startedMs}`)}
-            >{kinds[record.kind]}, {dates.format(record.startedMs)}</button
+          <Button variant="link" onclick={() => router.go('practice', `exam/${record.startedMs}`)}
+            >{kinds[record.kind]}, {dates.format(record.startedMs)}</Button
           >
           <span class="exam-tone" class:good={isPassed}>{result.percent(percent)} · {isPassed ? result.passed : result.failed}</span>
         </p>

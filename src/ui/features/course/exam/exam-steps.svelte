@@ -5,16 +5,16 @@
   import { examTexts } from '../../../i18n/en/exam.ts';
   import EndExam from './end-exam.svelte';
   import { ExamView } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { record, next }: { record: ExamRecord; next: string } = $props();
   const view = new ExamView(getViews());
 </script>
 
 <div class="exam-row apart">
-  <button type="button" class="verb" disabled={record.at === 0} onclick={() => view.exam.go(record.at - 1)}
-    >{examTexts().sitting.previous}</button
-  >
+  <Button disabled={record.at === 0} onclick={() => view.exam.go(record.at - 1)}>{examTexts().sitting.previous}</Button>
   {#if record.at + 1 < record.items.length}
-    <button type="button" class="verb main" onclick={() => view.exam.go(record.at + 1)}>{next} <span aria-hidden="true">→</span></button>
+    <Button variant="primary" onclick={() => view.exam.go(record.at + 1)}>{next} <Icon name="ArrowRight" /></Button>
   {:else}<EndExam isMain />{/if}
 </div>

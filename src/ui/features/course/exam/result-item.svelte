@@ -2,13 +2,9 @@
 <script lang="ts">
   import type { ExamRecord } from '#lessons';
   import { getViews } from '../../../state/context.ts';
-  import FailureText from '../../../components/failure-text.svelte';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
   import { examTexts } from '../../../i18n/en/exam.ts';
-  import { frameTexts } from '../../../i18n/en/frame.ts';
-  import { homeTexts } from '../../../i18n/en/home.ts';
   import Marked from '../../../i18n/marked.svelte';
-  import { reasonOf } from '../../../i18n/reason-of.ts';
   import Blocks from '../steps/blocks.svelte';
   import { putOnPaper } from '../steps/on-paper.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
@@ -17,6 +13,11 @@
   import QuizExplanation from '../quiz/quiz-explanation.svelte';
   import { textsOf } from '../quiz/quiz-run.svelte.ts';
   import { groupName, questionOf } from './exam-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import NotLoaded from '../../../components/not-loaded.svelte';
+  import { componentTexts } from '../../../i18n/en/components.ts';
 
   const { path, record, at, isFirst }: { path: PathView; record: ExamRecord; at: number; isFirst: boolean } = $props();
   const views = getViews();
@@ -40,7 +41,7 @@
     </span>
     <span class="soft group">{groupName(record, group)}</span>
     <span class="exam-tone" class:good={points === of} class:partly={points > 0 && points < of}>
-      <span aria-hidden="true">{points === of ? '✓' : points > 0 ? '◐' : '✕'}</span>
+      <Icon name={points === of ? 'Check' : points > 0 ? 'Contrast' : 'X'} />
       {texts.points(points, of)}
     </span>
   </summary>
@@ -50,19 +51,19 @@
         {@const missed = task.checks.flatMap(({ id, points }) =>
           points > 0 ? { id, text: id, passed: false, points: 0, of: points } : [],
         )}
-        {#if !grade}<p class="lesson-note">{isBegun ? texts.notGraded : texts.notVisited}</p>{/if}
+        {#if !grade}<Notice>{isBegun ? texts.notGraded : texts.notVisited}</Notice>{/if}
         <div class="goal"><Blocks blocks={task.text} at={0} /></div>
         <GradedTask {task} grade={grade ?? { points, of, checks: missed, damage: [] }}>
           {#if !views.parameters.readonly}
-            <button type="button" class="verb" onclick={() => openTask(views, id, seed)}>{texts.retry}</button>
+            <Button onclick={() => openTask(views, id, seed)}>{texts.retry}</Button>
           {/if}
         </GradedTask>
       {:else if question}
         {@const { choices } = textsOf(question)}
-        <p><Marked text={choice === undefined ? texts.notAnswered : `${homeTexts().quiz.yourAnswer}: ${choices[choice] ?? choice}`} /></p>
-        <QuizExplanation {path} {question} verdict="{homeTexts().quiz.rightAnswer}: {choices[question.answer]}." isLinked />
+        <p><Marked text={choice === undefined ? texts.notAnswered : `${componentTexts().yourAnswer}: ${choices[choice] ?? choice}`} /></p>
+        <QuizExplanation {path} {question} verdict="{componentTexts().rightAnswer}: {choices[question.answer]}." isLinked />
       {:else}<p>{texts.gone}</p>{/if}
-    {:catch error}<p role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></p>{/await}
+    {:catch error}<NotLoaded {error} />{/await}
   </div>
 </details>
 
@@ -74,7 +75,7 @@
     display: flex;
     align-items: baseline;
     gap: var(--s3);
-    padding: var(--s3) 20px;
+    padding: var(--s3) var(--s4h);
     cursor: pointer;
   }
   summary::before {
@@ -96,7 +97,7 @@
     text-align: right;
   }
   .body {
-    padding: 0 20px var(--s4);
+    padding: 0 var(--s4h) var(--s4);
   }
   .goal {
     margin-bottom: var(--s3);

@@ -65,7 +65,7 @@
     display: block;
     width: 100%;
     overflow: visible;
-    font-size: 13px;
+    font-size: var(--text-compact);
     fill: var(--ink);
   }
   g {
@@ -115,7 +115,7 @@
   }
   @container handbook (max-width: 479.98px) {
     svg {
-      font-size: 12px;
+      font-size: var(--text-small);
       letter-spacing: -0.01em;
     }
   }

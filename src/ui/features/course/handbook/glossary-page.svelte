@@ -57,7 +57,7 @@
     dl {
       columns: 2;
       column-gap: var(--s5);
-      font-size: 12px;
+      font-size: var(--text-small);
     }
     dd .handbook-links {
       display: none;

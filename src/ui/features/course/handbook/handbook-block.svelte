@@ -63,7 +63,7 @@
   ol,
   dl,
   table {
-    margin: 10px 0;
+    margin: var(--s2h) 0;
   }
   ul,
   ol {
@@ -84,7 +84,7 @@
   dl div,
   th,
   td {
-    padding: 6px 0;
+    padding: var(--s1h) 0;
     border-top: 1px solid var(--line-soft);
   }
   div:not(.command) > dt {

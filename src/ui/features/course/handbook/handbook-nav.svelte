@@ -5,6 +5,8 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { handbookTexts } from './pages.ts';
   import { queryOf, searchTopic } from '../../../state/router/topics.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { titles, current }: { titles: Readonly<Record<string, string>>; current: string } = $props();
   const { router, layout, learning } = getViews();
@@ -24,9 +26,7 @@
 
 <nav aria-label={handbookTexts().contents}>
   {#if learning.lesson && !layout.isOneColumn}
-    <button type="button" class="link back" onclick={() => router.showLesson()}
-      ><span aria-hidden="true">‹</span> {learnTexts().lesson.back}</button
-    >
+    <Button variant="link" class="back" onclick={() => router.showLesson()}><Icon name="ChevronLeft" /> {learnTexts().lesson.back}</Button>
   {/if}
   <p class="title">{texts.title}</p>
   <input
@@ -45,26 +45,26 @@
     <option value="" hidden>{handbookTexts().contents}</option>
     {#each Object.entries(titles) as [id, title] (id)}<option value={id}>{title}</option>{/each}
   </select>
-  <button type="button" class="verb" onclick={() => print()}>{handbookTexts().print}</button>
+  <Button onclick={() => print()}>{handbookTexts().print}</Button>
 </nav>
 
 <style>
   nav {
     flex: none;
     width: 230px;
-    padding: 20px var(--s4);
+    padding: var(--s4h) var(--s4);
     overflow: auto;
     border-right: 1px solid var(--line);
     background: var(--bg);
   }
-  .back {
+  nav > :global(.back) {
     grid-column: 1 / -1;
     justify-self: start;
     min-height: 24px;
   }
   .title {
     margin-bottom: var(--s2);
-    font-size: 17px;
+    font-size: var(--text-heading);
     font-weight: 700;
   }
   input,
@@ -86,7 +86,7 @@
   }
   a {
     display: block;
-    padding: 6px var(--s2);
+    padding: var(--s1h) var(--s2);
     border-radius: var(--radius-small);
     color: inherit;
     text-decoration: none;

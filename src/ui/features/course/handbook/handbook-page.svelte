@@ -8,6 +8,7 @@
   import HandbookBlock from './handbook-block.svelte';
   import type { PageTexts } from '../../../i18n/handbook-pages.ts';
   import { handbookTexts } from './pages.ts';
+  import Button from '../../../components/button.svelte';
 
   const { id, texts, heads }: { id: string; texts: PageTexts; heads: readonly LessonHead[] } = $props();
   const views = getViews();
@@ -23,7 +24,7 @@
     <p class="handbook-links">
       {handbookTexts().lessons}
       {#each lessons as lesson (lesson.id)}
-        <button type="button" class="link" disabled={!views.lab.lab} onclick={() => openLesson(views, lesson.id)}>{lesson.title}</button>
+        <Button variant="link" disabled={!views.lab.lab} onclick={() => openLesson(views, lesson.id)}>{lesson.title}</Button>
       {/each}
     </p>
   {/if}

@@ -28,7 +28,7 @@
     list-style: none;
   }
   li {
-    padding: 10px 0;
+    padding: var(--s2h) 0;
     border-top: 1px solid var(--line-soft);
   }
   a {

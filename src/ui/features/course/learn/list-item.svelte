@@ -1,5 +1,7 @@
 <!-- A lesson or a task in a list: its mark, its title, and its length or the learner's result. -->
 <script lang="ts">
+  import Icon from '../../../components/icon.svelte';
+
   interface Props {
     mark: string | number;
     isDone: boolean;
@@ -15,7 +17,9 @@
 
 <li>
   <button type="button" aria-current={isCurrent ? 'step' : undefined} {onclick}>
-    <span class="mark" class:done={isDone} aria-hidden="true">{isDone ? '✓' : mark}</span>
+    <span class="mark" class:done={isDone} aria-hidden="true"
+      >{#if isDone}<Icon name="Check" />{:else}{mark}{/if}</span
+    >
     <span class="words"
       ><b>{title}</b>
       {#if detail}<small>{detail}</small>{/if}</span
@@ -31,7 +35,7 @@
     gap: var(--s2);
     width: calc(100% + 2 * var(--s2));
     margin: 0 calc(-1 * var(--s2));
-    padding: 6px var(--s2);
+    padding: var(--s1h) var(--s2);
     border: 0;
     border-radius: var(--radius-small);
     background: none;

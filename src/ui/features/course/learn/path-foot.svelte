@@ -7,6 +7,7 @@
   import { platformProgress } from '../../../state/course/platform-progress.ts';
   import TeachLinks from '../teach/teach-links.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { path }: { path: PathView } = $props();
   const { learning, parameters } = getViews();
@@ -27,9 +28,9 @@
 
 <footer>
   <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem ? '' : storage.saved}</p>
-  {#if learning.lesson}<button type="button" class="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</button>{/if}
+  {#if learning.lesson}<Button variant="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</Button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
-    <button type="button" class="link" onclick={() => (isConfirming = true)}>{texts.reset}</button>
+    <Button variant="link" onclick={() => (isConfirming = true)}>{texts.reset}</Button>
     {#if isConfirming}<Confirm question={storage.resetMeans} action={texts.confirmReset} onAnswer={answer} />{/if}
   {/if}
   <TeachLinks />
@@ -50,7 +51,7 @@
   .soft {
     flex: 1 1 420px;
   }
-  .link {
+  footer > :global(.link) {
     min-height: 28px;
   }
   footer :global(:is(.teach:has([open]), details[open])) {

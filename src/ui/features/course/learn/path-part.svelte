@@ -5,6 +5,7 @@
   import { QUESTIONS, quizTopic, type QuizPart } from '../quiz/questions.ts';
   import LessonList from './lesson-list.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { path, part }: { path: PathView; part: QuizPart } = $props();
   const { router } = getViews();
@@ -26,11 +27,11 @@
   <LessonList {path} heads={path.core.filter((head) => head.part === part)} />
   <div class="home-rows">
     <button type="button" class="home-row" onclick={() => router.go('learn', quizTopic(part))}>
-      <span>{texts.quiz.name} <i aria-hidden="true">›</i></span>
+      <span>{texts.quiz.name} <i aria-hidden="true"><Icon name="ChevronRight" /></i></span>
       <span class="soft">{best ? texts.quiz.best(best.right, best.questions) : texts.quiz.questions(QUESTIONS[part].length)}</span>
     </button>
     <button type="button" class="home-row" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)} {@attach scrollHere}>
-      <span>{texts.track.advancedLessons(advanced.length)} <i aria-hidden="true">›</i></span>
+      <span>{texts.track.advancedLessons(advanced.length)} <i aria-hidden="true"><Icon name="ChevronRight" /></i></span>
     </button>
     {#if isOpen}<LessonList {path} heads={advanced} />{/if}
   </div>

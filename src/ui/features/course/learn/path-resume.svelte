@@ -6,6 +6,8 @@
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import SmallMap from './small-map.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { path, track }: { path: PathView; track?: Track } = $props();
   const views = getViews();
@@ -38,8 +40,9 @@
         {/await}
       </p>
     </div>
-    <button type="button" class="verb main home-verb" onclick={() => openLesson(views, next.id)}>
-      {progress ? texts.continue : texts.start(core?.place ?? 0)} <span aria-hidden="true">→</span>
-    </button>
-  {:else}<h2>✓ {track ? homeTexts().track.allDone : homeTexts().path.allDone}</h2>{/if}
+    <Button variant="primary" isLarge onclick={() => openLesson(views, next.id)}>
+      {progress ? texts.continue : texts.start(core?.place ?? 0)}
+      <Icon name="ArrowRight" />
+    </Button>
+  {:else}<h2><Icon name="Check" /> {track ? homeTexts().track.allDone : homeTexts().path.allDone}</h2>{/if}
 </div>

@@ -2,14 +2,11 @@
 <script lang="ts">
   import '../styles/learn.css';
   import '../styles/path.css';
-  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
-  import FailureText from '../../../components/failure-text.svelte';
   import Lazy from '../../../components/lazy.svelte';
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
-  import { reasonOf } from '../../../i18n/reason-of.ts';
   import { hasQuiz, quizTopic } from '../quiz/questions.ts';
   import { REVIEW_TOPIC } from '../review/due.ts';
   import PathExtras from './path-extras.svelte';
@@ -18,6 +15,8 @@
   import { PathView } from '../../../state/course/path-view.svelte.ts';
   import TrackCard from './track-card.svelte';
   import TrackPage from './track-page.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import NotLoaded from '../../../components/not-loaded.svelte';
 
   const views = getViews();
   const { router, learning, parameters, storage } = views;
@@ -28,25 +27,17 @@
   const quizPart = $derived(path.parts.filter(hasQuiz).find((part) => quizTopic(part) === router.topic));
 </script>
 
-{#snippet failure(error: unknown)}
-  <p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></p>
-{/snippet}
-
 {#key router.topic}<section class="home-page path" aria-label={frameTexts().views.learn} data-pane>
     {#if quizPart && learning.course}
-      {#await import('../quiz/quiz.svelte') then { default: Quiz }}
-        <ErrorBoundary><Quiz {path} part={quizPart} course={learning.course} /></ErrorBoundary>
-      {:catch error}{@render failure(error)}{/await}
+      <Lazy load={() => import('../quiz/quiz.svelte')} props={{ path, part: quizPart, course: learning.course }} />
     {:else if router.topic === REVIEW_TOPIC && learning.course}
-      {#await import('../review/review.svelte') then { default: Review }}
-        <ErrorBoundary><Review course={learning.course} /></ErrorBoundary>
-      {:catch error}{@render failure(error)}{/await}
+      <Lazy load={() => import('../review/review.svelte')} props={{ course: learning.course }} />
     {:else if track}<TrackPage {path} {track} />
     {:else}
-      {#if path.failure !== undefined}{@render failure(path.failure)}{/if}
-      {#if path.problem && storage.refusal === undefined}<p class="lesson-note" role="status">
+      {#if path.failure !== undefined}<NotLoaded error={path.failure} />{/if}
+      {#if path.problem && storage.refusal === undefined}<Notice role="status">
           {learnTexts().notKept(path.problem)}
-        </p>{/if}
+        </Notice>{/if}
       {#if path.heads.length > 0}
         {#if parameters.assignment}<Lazy load={loadAssignment} />{:else}<PathResume {path} />{/if}
         <h2 class="home-heading">{homeTexts().track.title}</h2>

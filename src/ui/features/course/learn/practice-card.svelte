@@ -6,6 +6,7 @@
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import { solvedFaultsText } from '../../../state/course/solved-faults.ts';
   import { TaskList } from '../../../state/course/task-list.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const views = getViews();
   const { router, learning } = views;
@@ -13,7 +14,7 @@
   const texts = $derived(practiceTexts().list);
 </script>
 
-{#snippet name(text: string)}<span>{text} <span aria-hidden="true">›</span></span>{/snippet}
+{#snippet name(text: string)}<span>{text} <Icon name="ChevronRight" /></span>{/snippet}
 
 <div class="home-card" data-card="practice">
   <h3>{frameTexts().views.practice}</h3>

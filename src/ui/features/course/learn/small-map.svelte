@@ -30,7 +30,7 @@
 
 <style>
   svg {
-    margin-bottom: 2px;
+    margin-bottom: var(--s0h);
     fill: var(--panel);
     stroke: var(--line-control);
     stroke-width: 0.7;

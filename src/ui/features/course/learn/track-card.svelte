@@ -5,6 +5,8 @@
   import { homeTexts } from '../../../i18n/en/home.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import ProgressCells from './progress-cells.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { path, track }: { path: PathView; track: Track } = $props();
   const { router } = getViews();
@@ -13,8 +15,8 @@
 </script>
 
 {#snippet link(text: string, topic: string)}
-  <button type="button" class="link" aria-describedby="track-{track}" onclick={() => router.go('learn', topic)}
-    >{text} <span aria-hidden="true">›</span></button
+  <Button variant="link" aria-describedby="track-{track}" onclick={() => router.go('learn', topic)}
+    >{text} <Icon name="ChevronRight" /></Button
   >
 {/snippet}
 

@@ -11,6 +11,8 @@
   import PathResume from './path-resume.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import ProgressCells from './progress-cells.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { path, track }: { path: PathView; track: Track } = $props();
   const views = getViews();
@@ -22,8 +24,7 @@
 </script>
 
 <header class="home-title">
-  <button type="button" class="link" onclick={() => router.go('learn')}><span aria-hidden="true">‹</span> {frameTexts().views.learn}</button
-  >
+  <Button variant="link" onclick={() => router.go('learn')}><Icon name="ChevronLeft" /> {frameTexts().views.learn}</Button>
   <h2 tabindex="-1" {@attach (heading) => heading.focus({ preventScroll: true })}>{title}</h2>
   <p class="soft">{lead}</p>
   <ProgressCells {path} {track} />
@@ -40,12 +41,12 @@
   <div class="home-card compare">
     <h3>{compare.title}</h3>
     <p class="soft">{compare.lead}</p>
-    <button type="button" class="verb" onclick={() => router.go('compare')}>{compare.open}</button>
+    <Button onclick={() => router.go('compare')}>{compare.open}</Button>
   </div>
 {/if}
 
 <style>
-  header .link {
+  header :global(.link) {
     min-height: 28px;
   }
   header :global(.cells) {

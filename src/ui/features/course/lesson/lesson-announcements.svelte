@@ -4,6 +4,8 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
   import Line from '../steps/line.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { router } = getViews();
   const view = getLesson();
@@ -24,18 +26,16 @@
   {#if passed}<p>{passed}</p>{/if}
 </div>
 <div class="lesson-back">
-  <button type="button" class="verb" class:main={view.isPassed && view.mayLead} onclick={goBack}
-    ><span aria-hidden="true">‹</span> {texts.lesson.back}</button
-  >
+  <Button variant={view.isPassed && view.mayLead && 'primary'} onclick={goBack}><Icon name="ChevronLeft" /> {texts.lesson.back}</Button>
   <p>
-    {#if passed}✓ {passed}
+    {#if passed}<Icon name="Check" /> {passed}
     {:else if task}<Line parts={task.parts} {at} isPlain />
     {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
   </p>
 </div>
 
 <style>
-  button {
+  .lesson-back > :global(button) {
     min-height: 36px;
   }
 </style>

@@ -22,6 +22,8 @@
   import PredictionList from './prediction-list.svelte';
   import SmallScene from './small-scene.svelte';
   import { reveal } from '../steps/step-focus.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   /** With `hasRecap`, the summary is in this column because there's no stage beside it. */
   const { path, hasRecap }: { path: PathView; hasRecap: boolean } = $props();
@@ -73,14 +75,12 @@
 >
   <LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />
   <div class="lesson-body" bind:this={body}>
-    {#if path.problem && storage.refusal === undefined}<p class="lesson-note" role="status">{texts.notKept(path.problem)}</p>{/if}
-    {#if parameters.readonly}<p class="lesson-note calm">{frameTexts().panel.readOnly}</p>{/if}
+    {#if path.problem && storage.refusal === undefined}<Notice role="status">{texts.notKept(path.problem)}</Notice>{/if}
+    {#if parameters.readonly}<Notice tone="info">{frameTexts().panel.readOnly}</Notice>{/if}
     {#if now.phase === 'failed'}
-      <p class="lesson-note" role="alert"><FailureText text={texts.lesson.failed(now.problem)} /></p>
-      <button
-        type="button"
-        class="verb lesson-verb main"
-        onclick={() => openLesson(views, lesson.id, Math.min(at + 1, lesson.steps.length))}>{texts.lesson.retry}</button
+      <Notice tone="error"><FailureText text={texts.lesson.failed(now.problem)} /></Notice>
+      <Button variant="primary" class="lesson-button" onclick={() => openLesson(views, lesson.id, Math.min(at + 1, lesson.steps.length))}
+        >{texts.lesson.retry}</Button
       >
     {/if}
     {#key at}
@@ -96,11 +96,11 @@
     {/key}
     {#if isMenuOpen}<LessonMenu />{:else if parameters.embed && now.phase === 'finished'}<TeachLinks isForStudents />{/if}
   </div>
-  {#if view.failure}<p class="lesson-note" role="alert">{texts.step.notDone(reasonOf(view.failure.error))}</p>{/if}
+  {#if view.failure}<Notice tone="error">{texts.step.notDone(reasonOf(view.failure.error))}</Notice>{/if}
   {#if now.phase === 'preparing'}
-    <p class="lesson-note calm" role="status">
+    <Notice tone="info" role="status">
       {at > 0 && now.step < at ? texts.lesson.replaying(now.step + 1, at) : texts.lesson.preparing}
-    </p>
+    </Notice>
   {/if}
   <LessonFoot {path} hasNextLesson={hasRecap} />
 </section>

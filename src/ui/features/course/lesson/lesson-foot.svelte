@@ -6,6 +6,7 @@
   import NextLesson from './next-lesson.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import { reveal } from '../steps/step-focus.ts';
+  import Button from '../../../components/button.svelte';
 
   const { path, hasNextLesson }: { path: PathView; hasNextLesson: boolean } = $props();
   const { parameters } = getViews();
@@ -47,33 +48,25 @@
 </script>
 
 <div class="foot">
-  <button type="button" class="verb" data-does="back" disabled={at === 0 || !view.isPrepared} onclick={() => view.show(at - 1)}
-    >{texts.back}</button
-  >
+  <Button data-does="back" disabled={at === 0 || !view.isPrepared} onclick={() => view.show(at - 1)}>{texts.back}</Button>
   {#if step && !parameters.readonly && !(view.hasSummary && hasNextLesson)}
-    <button
-      type="button"
-      class="verb quiet"
-      data-does="reset"
-      aria-disabled={!view.isPrepared}
-      onclick={() => view.isPrepared && view.resetStep()}>{texts.reset}</button
+    <Button variant="quiet" data-does="reset" aria-disabled={!view.isPrepared} onclick={() => view.isPrepared && view.resetStep()}
+      >{texts.reset}</Button
     >
   {:else if view.hasSummary && hasNextLesson && view.lesson.remember.length > 0}
-    <button type="button" class="verb quiet summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</button>
+    <Button variant="quiet" class="summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</Button>
   {/if}
   <span class="left soft" data-left>{left}</span>
   {#if view.hasSummary}
     {#if hasNextLesson}<NextLesson {path} isBrief />{/if}
   {:else if view.isAtEnd}
-    <button type="button" class="verb" data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.skip}</button>
+    <Button data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.skip}</Button>
   {:else}
-    <button
-      type="button"
-      class="verb"
-      class:main={isUnlocked && tasksLeft.length === 0 && view.mayLead}
+    <Button
+      variant={isUnlocked && tasksLeft.length === 0 && view.mayLead && 'primary'}
       data-does="continue"
       aria-disabled={!isUnlocked}
-      onclick={proceed}>{reveals ? (step?.guess ? texts.checkAnswer : texts.explain) : texts.continue}</button
+      onclick={proceed}>{reveals ? (step?.guess ? texts.checkAnswer : texts.explain) : texts.continue}</Button
     >
   {/if}
 </div>
@@ -83,22 +76,19 @@
     display: flex;
     align-items: center;
     gap: var(--s1);
-    padding: 10px var(--lesson-side);
+    padding: var(--s2h) var(--lesson-side);
     border-top: 1px solid var(--line);
     container: foot / inline-size;
   }
-  .foot :global(.verb) {
+  .foot :global(.control) {
     min-height: 36px;
-    padding-inline: 14px;
+    padding-inline: var(--s3h);
   }
-  .foot .quiet {
-    padding-inline: 8px;
-    border-color: transparent;
-    color: var(--ink-soft);
+  .foot :global(.quiet) {
     line-height: 1.1;
     white-space: normal;
   }
-  .foot .summary {
+  .foot :global(.summary) {
     color: var(--accent);
     text-decoration: underline;
   }
@@ -116,7 +106,7 @@
       clip-path: inset(50%);
       white-space: nowrap;
     }
-    [data-does='continue'] {
+    .foot > :global([data-does='continue']) {
       flex: 99 0 auto;
       max-width: 160px;
     }

@@ -6,6 +6,8 @@
   import { getLesson } from '../steps/lesson-view.svelte.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import Stepper from './stepper.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { path, isMenuOpen, onMenu }: { path: PathView; isMenuOpen: boolean; onMenu: (isOpen: boolean) => void } = $props();
   const { router, layout, parameters } = getViews();
@@ -20,30 +22,25 @@
 <div class="head" class:phone={isPhone}>
   <div class="row">
     {#if !parameters.embed}
-      <button
-        type="button"
-        class="link"
-        data-does="all"
-        aria-label={isPhone ? frameTexts().views.learn : undefined}
-        onclick={() => router.go('learn')}><span aria-hidden="true">‹</span> {isPhone ? '' : frameTexts().views.learn}</button
+      <Button variant="link" data-does="all" aria-label={isPhone ? frameTexts().views.learn : undefined} onclick={() => router.go('learn')}
+        ><Icon name="ChevronLeft" /> {isPhone ? '' : frameTexts().views.learn}</Button
       >
     {/if}
     <div class="title">
       <h2 {title}>{title}</h2>
-      {#if isPhone}<button type="button" class="link simulated" onclick={() => router.go('help')}>{frameTexts().head.simulated}</button
-        >{/if}
+      {#if isPhone}<Button variant="link" class="simulated" onclick={() => router.go('help')}>{frameTexts().head.simulated}</Button>{/if}
     </div>
     {#if isPhone && parameters.panels.includes('terminal')}
-      <button type="button" class="link" data-does="terminal" onclick={() => view.showTerminal()}>{frameTexts().views.terminal}</button>
+      <Button variant="link" data-does="terminal" onclick={() => view.showTerminal()}>{frameTexts().views.terminal}</Button>
     {:else if !parameters.embed}<span class="soft">{place}</span>{/if}
-    <button
-      type="button"
-      class="link menu"
+    <Button
+      variant="link"
+      class="menu"
       data-does="menu"
       aria-label={texts.menu}
       title={texts.menu}
       aria-expanded={isMenuOpen}
-      onclick={() => onMenu(!isMenuOpen)}>⋯</button
+      onclick={() => onMenu(!isMenuOpen)}><Icon name="Ellipsis" /></Button
     >
   </div>
   <Stepper />
@@ -51,14 +48,14 @@
 
 <style>
   .head {
-    padding: 7px var(--lesson-side) 8px;
+    padding: 7px var(--lesson-side) var(--s2);
     border-bottom: 1px solid var(--line-soft);
   }
   .row {
     display: flex;
     align-items: center;
     gap: var(--s2);
-    margin-bottom: 2px;
+    margin-bottom: var(--s0h);
     white-space: nowrap;
   }
   .title {
@@ -72,37 +69,37 @@
     text-overflow: ellipsis;
   }
   .soft,
-  .simulated {
+  .title > :global(.simulated) {
     font-size: var(--text-small);
     color: var(--ink-soft);
   }
-  .link {
+  :is(.row, .title) > :global(.link) {
     min-width: 24px;
     min-height: 24px;
   }
-  .menu {
+  .row > :global(.menu) {
     margin-right: -4px;
     border-radius: var(--radius-cell);
     color: var(--ink);
     font-weight: 700;
     text-decoration: none;
   }
-  .menu[aria-expanded='true'] {
+  .row > :global(.menu[aria-expanded='true']) {
     background: var(--accent-soft);
   }
   .phone {
-    padding-top: 4px;
+    padding-top: var(--s1);
   }
-  .phone .row > .link {
+  .phone .row > :global(.link) {
     min-width: 32px;
     min-height: 44px;
     text-decoration: none;
   }
-  .phone .row > .link:first-child {
+  .phone .row > :global(.link:first-child) {
     margin-inline: -8px -4px;
-    font-size: 20px;
+    font-size: var(--text-title);
   }
-  .simulated {
+  .title > :global(.simulated) {
     display: block;
     max-width: 100%;
     margin-block: -2px;

@@ -7,6 +7,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import TeachLinks from '../teach/teach-links.svelte';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { router, learning, parameters } = getViews();
   const view = getLesson();
@@ -21,11 +22,11 @@
 </script>
 
 <div class="menu" role="group" aria-label={texts.menu} data-menu>
-  {#if !parameters.readonly}<button type="button" class="verb" onclick={() => view.restart()}
-      >{view.lesson.id === FIND_THE_FAULT ? homeTexts().extras.fault.again : texts.reset}</button
+  {#if !parameters.readonly}<Button onclick={() => view.restart()}
+      >{view.lesson.id === FIND_THE_FAULT ? homeTexts().extras.fault.again : texts.reset}</Button
     >{/if}
   {#if !parameters.embed}
-    <button type="button" class="verb" onclick={leave}>{texts.leave}</button>
+    <Button onclick={leave}>{texts.leave}</Button>
     <p class="soft">{texts.own}</p>
   {/if}
   <TeachLinks isInLesson />
@@ -38,7 +39,7 @@
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
   }
-  button {
-    margin: 0 2px var(--s1) 0;
+  .menu > :global(button) {
+    margin: 0 var(--s0h) var(--s1) 0;
   }
 </style>

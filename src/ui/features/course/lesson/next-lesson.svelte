@@ -14,6 +14,8 @@
   import { getLesson } from '../steps/lesson-view.svelte.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   interface Offer {
     readonly does: string;
@@ -84,11 +86,11 @@
         <h4>{first.title}</h4>
       </div>
       {#each others as { does, title, button, open } (does)}
-        <button type="button" class="verb" data-does={does} {title} onclick={open}>{button}</button>
+        <Button data-does={does} {title} onclick={open}>{button}</Button>
       {/each}
     {/if}
-    <button type="button" class="verb" class:main={view.mayLead} data-does={first.does} title={first.title} onclick={first.open}
-      >{first.button} <span aria-hidden="true">→</span></button
+    <Button variant={view.mayLead && 'primary'} data-does={first.does} title={first.title} onclick={first.open}
+      >{first.button} <Icon name="ArrowRight" /></Button
     >
   </div>
 {:else if !isBrief && path.heads.length > 0}<p>{homeTexts().path.allDone}</p>{/if}
@@ -102,7 +104,7 @@
     align-items: center;
     gap: var(--s2);
     margin-top: auto;
-    padding: 14px 18px;
+    padding: var(--s3h) 18px;
     border: 1px solid var(--accent);
     border-radius: var(--radius);
     background: var(--panel);
@@ -112,10 +114,10 @@
   }
   h4 {
     margin: 0;
-    font-size: 17px;
+    font-size: var(--text-heading);
   }
-  button {
+  div > :global(button) {
     min-height: 36px;
-    padding-inline: 16px;
+    padding-inline: var(--s4);
   }
 </style>

@@ -5,6 +5,7 @@
   import SceneStage from '../../cluster/scenes/scene-stage.svelte';
   import ThenOrNow from '../../cluster/time/then-or-now.svelte';
   import { reveal } from '../steps/step-focus.ts';
+  import Button from '../../../components/button.svelte';
 
   const { router, layout, parameters } = getViews();
   const texts = $derived(learnTexts().lesson);
@@ -19,20 +20,20 @@
 </script>
 
 {#if isDrawn}<div class="scene" bind:this={scene}><ThenOrNow><SceneStage isSmall /></ThenOrNow></div>{/if}
-{#if view && layout.isOneColumn}<button type="button" class="link" data-does="view" onclick={() => router.go(view)}
-    >{texts.open[view]}</button
-  >{/if}
+{#if view && layout.isOneColumn}<p class="action">
+    <Button variant="link" data-does="view" onclick={() => router.go(view)}>{texts.open[view]}</Button>
+  </p>{/if}
 
 <style>
   .scene {
     display: flex;
     min-height: 120px;
-    margin-top: 10px;
+    margin-top: var(--s2h);
   }
-  button {
-    display: block;
-    min-height: 28px;
-    margin: 0 0 -6px auto;
+  .action {
+    margin-bottom: -6px;
     font-size: var(--text-small);
+    line-height: 28px;
+    text-align: right;
   }
 </style>

@@ -3,6 +3,7 @@
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { learning, parameters } = getViews();
   const view = getLesson();
@@ -33,7 +34,9 @@
         title={name}
         data-goto={at + 1}
         disabled={(at > reached && !(mayJump && !step)) || !view.isPrepared}
-        onclick={() => go(at)}>{step ? (isPassed ? '✓' : at + 1) : `${isPassed ? '✓ ' : ''}${endName}`}</button
+        onclick={() => go(at)}
+        >{#if isPassed}<Icon name="Check" />{:else if step}{at + 1}{/if}
+        {step ? '' : endName}</button
       >
     </li>
   {/each}
@@ -43,7 +46,7 @@
   ol {
     display: flex;
     margin: 0 -4px;
-    padding: 4px;
+    padding: var(--s1);
     list-style: none;
     overflow-x: auto;
     scrollbar-width: thin;
@@ -58,7 +61,7 @@
   li:not(:last-child)::after {
     content: '';
     flex: 1;
-    margin: 0 4px;
+    margin: 0 var(--s1);
     border-top: 1.5px solid var(--line);
   }
   li.passed::after {

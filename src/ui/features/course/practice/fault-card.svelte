@@ -6,6 +6,7 @@
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import { solvedFaultsText } from '../../../state/course/solved-faults.ts';
+  import Button from '../../../components/button.svelte';
 
   /** A check of the lesson's last step. */
   const REPAIRED = 'serves';
@@ -23,14 +24,14 @@
   <p class="soft lead">{texts.lead}</p>
   <p><b>{solvedFaultsText(learning)}</b></p>
   <div>
-    {#if isUnderWay}<button type="button" class="verb" onclick={() => openLesson(views, FIND_THE_FAULT)}>{texts.resume}</button>{/if}
+    {#if isUnderWay}<Button onclick={() => openLesson(views, FIND_THE_FAULT)}>{texts.resume}</Button>{/if}
     <!-- Starting at step 1 draws the next fault. -->
-    <button type="button" class="verb" onclick={() => openLesson(views, FIND_THE_FAULT, 1)}>{progress ? texts.again : texts.start}</button>
+    <Button onclick={() => openLesson(views, FIND_THE_FAULT, 1)}>{progress ? texts.again : texts.start}</Button>
   </div>
 </div>
 
 <style>
-  button {
+  div > :global(button) {
     min-height: 36px;
     margin: var(--s1) var(--s1) 0 0;
     padding: 0 var(--s3);

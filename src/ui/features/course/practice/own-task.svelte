@@ -5,6 +5,7 @@
   import { Task } from '../../../components/task.svelte.ts';
   import FilePicker from '../../../components/file-picker.svelte';
   import { keepFile, OWN_FILE_TYPES } from '../teach/own-lessons.ts';
+  import Notice from '../../../components/notice.svelte';
 
   const { onOpen }: { onOpen: (id: string) => void } = $props();
   const reading = new Task();
@@ -15,11 +16,4 @@
 </script>
 
 <FilePicker label={practiceTexts().list.ownFile} accept={OWN_FILE_TYPES} onChosen={([file]) => reading.run(() => open(file))} />
-{#if reading.errorText}<p class="lesson-note" role="alert" {@attach (note) => note.scrollIntoView()}>{reading.errorText}</p>{/if}
-
-<style>
-  p {
-    width: 100%;
-    font-size: var(--text);
-  }
-</style>
+{#if reading.errorText}<Notice tone="error" {@attach (note) => note.scrollIntoView()}>{reading.errorText}</Notice>{/if}

@@ -5,14 +5,12 @@
   import { DOMAINS } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import ExamStart from '../exam/exam-start.svelte';
-  import FailureText from '../../../components/failure-text.svelte';
   import Lazy from '../../../components/lazy.svelte';
   import { examTexts } from '../../../i18n/en/exam.ts';
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
-  import { reasonOf } from '../../../i18n/reason-of.ts';
   import { PathView } from '../../../state/course/path-view.svelte.ts';
   import DomainCard from './domain-card.svelte';
   import FaultCard from './fault-card.svelte';
@@ -20,6 +18,10 @@
   import { openTask } from '../../../state/course/open-task.ts';
   import OwnTask from './own-task.svelte';
   import { TaskList } from '../../../state/course/task-list.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import NotLoaded from '../../../components/not-loaded.svelte';
 
   const loadExam = () => import('../exam/exam-stage.svelte');
 
@@ -55,8 +57,8 @@
       <h2>{frameTexts().views.practice}</h2>
       <p class="soft">{texts.motto} {texts.lead}</p>
     </header>
-    {#if failure !== undefined}<p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(failure))} /></p>{/if}
-    {#if list.problem && storage.refusal === undefined}<p class="lesson-note" role="status">{texts.notKept(list.problem)}</p>{/if}
+    {#if failure !== undefined}<NotLoaded error={failure} />{/if}
+    {#if list.problem && storage.refusal === undefined}<Notice role="status">{texts.notKept(list.problem)}</Notice>{/if}
     {#if list.heads.length > 0}
       <div class="home-card resume">
         {#if next}
@@ -69,12 +71,13 @@
             <h2>{next.title}</h2>
           </div>
           {#if learning.task}
-            <button type="button" class="verb home-verb" onclick={leave}>{practiceTexts().task.leave}</button>
+            <Button isLarge onclick={leave}>{practiceTexts().task.leave}</Button>
           {/if}
-          <button type="button" class="verb main home-verb" onclick={() => choose(next.id)}>
-            {learning.task ? texts.resume : texts.start} <span aria-hidden="true">→</span>
-          </button>
-        {:else}<h2>✓ {texts.allSolved}</h2>{/if}
+          <Button variant="primary" isLarge onclick={() => choose(next.id)}>
+            {learning.task ? texts.resume : texts.start}
+            <Icon name="ArrowRight" />
+          </Button>
+        {:else}<h2><Icon name="Check" /> {texts.allSolved}</h2>{/if}
       </div>
     {:else if failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
     {#if learning.course}

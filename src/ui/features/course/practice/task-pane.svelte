@@ -5,6 +5,8 @@
   import Lazy from '../../../components/lazy.svelte';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import TaskColumn from '../task/task-column.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const loadExam = () => import('../exam/exam-column.svelte');
 
@@ -25,15 +27,13 @@
     {#if learning.isExam}<Lazy load={loadExam} />{:else}{#key session}<TaskColumn open={learning.task} />{/key}{/if}
   </div>
   <div class="lesson-back">
-    <button type="button" class="verb" onclick={() => router.showLesson()}
-      ><span aria-hidden="true">‹</span> {practiceTexts().task.back}</button
-    >
+    <Button onclick={() => router.showLesson()}><Icon name="ChevronLeft" /> {practiceTexts().task.back}</Button>
     <p>{learning.task.task.title}</p>
   </div>
 {/if}
 
 <style>
-  button {
+  .lesson-back > :global(button) {
     min-height: 36px;
   }
 </style>

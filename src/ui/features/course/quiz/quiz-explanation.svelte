@@ -7,6 +7,7 @@
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import type { Question } from './questions.ts';
   import { textsOf } from './quiz-run.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   /** `verdict` comes first, in bold. With `isLinked`, a click opens the lesson, which ends the quiz. */
   const { path, question, verdict, isLinked }: { path: PathView; question: Question; verdict: string; isLinked?: boolean } = $props();
@@ -17,7 +18,7 @@
 <p><b><Marked text={verdict} /></b> <Marked text={textsOf(question).why} /></p>
 <p class="soft lesson">
   {homeTexts().quiz.revisit}
-  {#if isLinked}<button type="button" class="link" onclick={() => openLesson(views, question.lesson)}>{title}</button>{:else}{title}{/if}
+  {#if isLinked}<Button variant="link" onclick={() => openLesson(views, question.lesson)}>{title}</Button>{:else}{title}{/if}
 </p>
 
 <style>
@@ -28,7 +29,7 @@
     margin-top: var(--s1);
     font-size: var(--text);
   }
-  button {
+  .soft > :global(button) {
     text-align: left;
   }
 </style>

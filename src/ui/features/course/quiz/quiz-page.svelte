@@ -2,6 +2,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getViews } from '../../../state/context.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { title, back, onBack, children }: { title: string; back: string; onBack(): void; children: Snippet } = $props();
   const { router } = getViews();
@@ -11,7 +13,7 @@
 
 <div class="quiz">
   <header>
-    <button type="button" class="link" onclick={onBack}><span aria-hidden="true">‹</span> {back}</button>
+    <Button variant="link" onclick={onBack}><Icon name="ChevronLeft" /> {back}</Button>
     <h2>{title}</h2>
   </header>
   {@render children()}
@@ -26,7 +28,7 @@
   header {
     margin-bottom: var(--s3);
   }
-  header button {
+  header :global(button) {
     min-height: 28px;
     font-size: var(--text);
   }

@@ -7,19 +7,20 @@
   import QuizChoices from './quiz-choices.svelte';
   import QuizExplanation from './quiz-explanation.svelte';
   import { textsOf, type QuizRun } from './quiz-run.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { path, run, question }: { path: PathView; run: QuizRun; question: Question } = $props();
   const texts = $derived(homeTexts().quiz);
   const isChecked = $derived(run.answers.length > run.at);
   let choice = $state<string>();
-  let button: HTMLElement;
+  let button = $state<HTMLElement>();
 
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (isChecked) return void run.at++;
     if (choice !== undefined) run.check(choice);
     await tick();
-    button.focus();
+    button?.focus();
   }
 </script>
 
@@ -29,20 +30,20 @@
   <div role="status">
     {#if isChecked}<QuizExplanation {path} {question} verdict={choice === question.answer ? texts.right : texts.wrong} />{/if}
   </div>
-  <button type="submit" class="verb main home-verb" disabled={choice === undefined} bind:this={button}>
+  <Button variant="primary" isLarge type="submit" disabled={choice === undefined} bind:element={button}>
     {!isChecked ? texts.check : run.at + 1 < run.questions.length ? texts.next : texts.finish}
-  </button>
+  </Button>
 </form>
 
 <style>
   .place {
     font-size: var(--text);
   }
-  button {
+  form > :global(button) {
     margin-top: var(--s4);
   }
   @container page (max-width: 599.98px) {
-    button {
+    form > :global(button) {
       width: 100%;
     }
   }

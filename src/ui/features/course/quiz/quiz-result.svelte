@@ -7,6 +7,7 @@
   import type { QuizPart } from './questions.ts';
   import QuizExplanation from './quiz-explanation.svelte';
   import { textsOf, type QuizRun } from './quiz-run.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { path, part, run }: { path: PathView; part: QuizPart; run: QuizRun } = $props();
   const { router } = getViews();
@@ -19,9 +20,8 @@
 <h3 tabindex="-1" bind:this={heading}>{texts.score(run.questions.length - run.missed.length, run.questions.length)}</h3>
 {#if best}<p class="soft">{texts.best(best.right, best.questions)}</p>{/if}
 <div class="verbs">
-  <button type="button" class="verb main home-verb" onclick={() => router.go('learn', 'architecture')}>{homeTexts().resume.continue}</button
-  >
-  <button type="button" class="verb home-verb" onclick={() => run.restart()}>{texts.again}</button>
+  <Button variant="primary" isLarge onclick={() => router.go('learn', 'architecture')}>{homeTexts().resume.continue}</Button>
+  <Button isLarge onclick={() => run.restart()}>{texts.again}</Button>
 </div>
 {#if run.missed.length > 0}
   <h4>{texts.missed}</h4>

@@ -10,6 +10,7 @@
   import QuizQuestion from './quiz-question.svelte';
   import QuizResult from './quiz-result.svelte';
   import { QuizRun } from './quiz-run.svelte.ts';
+  import Notice from '../../../components/notice.svelte';
 
   const { path, part, course }: { path: PathView; part: QuizPart; course: Course } = $props();
   const { router, storage } = getViews();
@@ -23,7 +24,7 @@
   back={homeTexts().tracks.architecture.title}
   onBack={() => router.go('learn', 'architecture')}
 >
-  {#if path.problem && storage.refusal === undefined}<p class="lesson-note" role="status">{learnTexts().notKept(path.problem)}</p>{/if}
+  {#if path.problem && storage.refusal === undefined}<Notice role="status">{learnTexts().notKept(path.problem)}</Notice>{/if}
   <div class="home-card">
     {#if question}{#key question}<QuizQuestion {path} {run} {question} />{/key}{:else}<QuizResult {path} {part} {run} />{/if}
   </div>

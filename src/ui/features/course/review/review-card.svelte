@@ -3,6 +3,7 @@
   import { getViews } from '../../../state/context.ts';
   import { reviewTexts } from '../../../i18n/en/review.ts';
   import { daysUntil, isDue, REVIEW_TOPIC } from './due.ts';
+  import Button from '../../../components/button.svelte';
 
   const QUESTIONS_PER_MINUTE = 2;
 
@@ -24,7 +25,7 @@
     {:else}{days === undefined ? texts.empty : texts.nextDue(days)}{/if}
   </p>
   {#if days !== undefined}
-    <button type="button" class="verb" onclick={() => router.go('learn', REVIEW_TOPIC)}>{due > 0 ? texts.start : texts.early}</button>
+    <Button onclick={() => router.go('learn', REVIEW_TOPIC)}>{due > 0 ? texts.start : texts.early}</Button>
   {/if}
 </div>
 

@@ -8,6 +8,7 @@
   import QuizChoices from '../quiz/quiz-choices.svelte';
   import { daysUntil } from './due.ts';
   import type { ReviewItem } from './review-questions.ts';
+  import Button from '../../../components/button.svelte';
 
   interface Props {
     review: Course['review'];
@@ -28,14 +29,14 @@
   let choice = $state<string>();
   let isChecked = $state(false);
   let days = $state<number>();
-  let button: HTMLElement;
+  let button = $state<HTMLElement>();
 
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (isChecked) return onNext(choice === 'right');
     isChecked = true;
     await tick();
-    button.focus();
+    button?.focus();
     await review.answer(item.key, choice === 'right').then(({ dueMs }) => (days = daysUntil(dueMs, review.nowMs())), onFailure);
   }
 </script>
@@ -48,9 +49,9 @@
       <p class="soft">{texts.revisit} {item.lesson}{days === undefined ? '' : ` · ${reviewTexts().returns(days)}`}</p>
     {/if}
   </div>
-  <button type="submit" class="verb main home-verb" disabled={choice === undefined} bind:this={button}>
+  <Button variant="primary" isLarge type="submit" disabled={choice === undefined} bind:element={button}>
     {!isChecked ? texts.check : isLast ? texts.finish : texts.next}
-  </button>
+  </Button>
 </form>
 
 <style>
@@ -61,7 +62,7 @@
     margin-top: var(--s1);
     font-size: var(--text);
   }
-  button {
+  form > :global(button) {
     margin-top: var(--s4);
   }
 </style>

@@ -3,15 +3,16 @@
   import { untrack } from 'svelte';
   import type { Course } from '#lessons';
   import { getViews } from '../../../state/context.ts';
-  import FailureText from '../../../components/failure-text.svelte';
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { reviewTexts } from '../../../i18n/en/review.ts';
-  import { reasonOf } from '../../../i18n/reason-of.ts';
   import QuizPage from '../quiz/quiz-page.svelte';
   import { isDue } from './due.ts';
   import ReviewQuestion from './review-question.svelte';
   import { reviewItems, type ReviewItem } from './review-questions.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import NotLoaded from '../../../components/not-loaded.svelte';
 
   const SITTING_MAX = 20;
   const EARLY_MAX = 5;
@@ -42,8 +43,8 @@
 </script>
 
 <QuizPage title={texts.title} back={frameTexts().views.learn} onBack={() => router.go('learn')}>
-  {#if failure !== undefined}<p class="lesson-note" role="alert"><FailureText text={frameTexts().notLoaded(reasonOf(failure))} /></p>{/if}
-  {#if problem && storage.refusal === undefined}<p class="lesson-note" role="status">{texts.notKept(problem)}</p>{/if}
+  {#if failure !== undefined}<NotLoaded error={failure} />{/if}
+  {#if problem && storage.refusal === undefined}<Notice role="status">{texts.notKept(problem)}</Notice>{/if}
   {#if items}
     <div class="home-card">
       {#if item}
@@ -63,8 +64,8 @@
         </h3>
         <p class="soft">{texts.lead}</p>
         <div class="buttons">
-          <button type="button" class="verb main home-verb" onclick={() => router.go('learn')}>{quiz.back}</button>
-          {#if hasMore && items.length > 0}<button type="button" class="verb home-verb" onclick={begin}>{texts.more}</button>{/if}
+          <Button variant="primary" isLarge onclick={() => router.go('learn')}>{quiz.back}</Button>
+          {#if hasMore && items.length > 0}<Button isLarge onclick={begin}>{texts.more}</Button>{/if}
         </div>
       {/if}
     </div>

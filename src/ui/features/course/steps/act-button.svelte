@@ -7,6 +7,9 @@
   import { getLesson } from './lesson-view.svelte.ts';
   import Line from './line.svelte';
   import { focusNext } from './step-focus.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { says }: { says: readonly Inline[] } = $props();
   const { lab } = getViews();
@@ -24,20 +27,19 @@
   }
 </script>
 
-<button
-  type="button"
-  class="verb lesson-verb"
-  class:main={isNext && view.mayLead && !isDisabled}
+<Button
+  variant={isNext && view.mayLead && !isDisabled && 'primary'}
+  class="lesson-button"
   data-does="act"
   data-next={isNext ? '' : undefined}
   aria-disabled={isDisabled}
-  bind:this={button}
+  bind:element={button}
   onclick={act}
 >
-  {#if view.isPassed || (view.isOpen && now.hasActed)}<span aria-hidden="true">✓</span>{/if}
+  {#if view.isPassed || (view.isOpen && now.hasActed)}<Icon name="Check" />{/if}
   <Line parts={says} at={view.at} isPlain />
-</button>
+</Button>
 {#if view.needsGuess}<p class="soft">{texts.guessFirst}</p>{/if}
 {#if view.isPrepared && now.forwardSinceMs !== undefined}
-  <p class="lesson-note calm" role="timer">{texts.forward(ageText(lab.nowMs - now.forwardSinceMs))}</p>
-{:else if view.isOpen && now.isActing}<p class="lesson-note calm">{texts.acting}</p>{/if}
+  <Notice tone="info" role="timer">{texts.forward(ageText(lab.nowMs - now.forwardSinceMs))}</Notice>
+{:else if view.isOpen && now.isActing}<Notice tone="info">{texts.acting}</Notice>{/if}

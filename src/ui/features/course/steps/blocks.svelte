@@ -54,10 +54,10 @@
     font-size: var(--text-read);
   }
   .list {
-    padding-left: 20px;
+    padding-left: var(--s4h);
   }
   .list :global(.list) {
-    margin: 2px 0;
+    margin: var(--s0h) 0;
   }
   blockquote {
     margin: var(--s2) 0;
@@ -77,7 +77,7 @@
   th,
   td {
     min-width: 5em;
-    padding: var(--s1) 6px var(--s1) 0;
+    padding: var(--s1) var(--s1h) var(--s1) 0;
     border-bottom: 1px solid var(--line-soft);
     text-align: left;
     vertical-align: top;

@@ -5,8 +5,11 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from './lesson-view.svelte.ts';
   import Line from './line.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
-  const MARKS = { passed: '✓', open: '○', spoiled: '✕' };
+  const MARKS = { passed: 'Check', open: 'Circle', spoiled: 'X' } as const;
 
   const { step }: { step: Step } = $props();
   const { parameters } = getViews();
@@ -25,25 +28,25 @@
   {#each step.checks as check, index (check.id)}
     {@const standing = standingOf(index)}
     <li class={standing}>
-      <span class="mark" aria-hidden="true">{MARKS[standing]}</span>
+      <span class="mark" aria-hidden="true"><Icon name={MARKS[standing]} /></span>
       <span><span class="visually-hidden">{texts.checks[standing]}</span> <Line parts={check.says} at={view.at} /></span>
     </li>
   {/each}
 </ul>
 {#if standings.includes('spoiled')}
-  <p class="lesson-note" role="alert">{isByAnswer ? texts.refused : texts.spoiled}</p>
-  {#if !parameters.readonly && !isByAnswer}<button type="button" class="verb lesson-verb" onclick={again}>{texts.again}</button>{/if}
+  <Notice tone="error">{isByAnswer ? texts.refused : texts.spoiled}</Notice>
+  {#if !parameters.readonly && !isByAnswer}<Button class="lesson-button" onclick={again}>{texts.again}</Button>{/if}
 {/if}
 
 <style>
   ul {
-    margin: 10px 0;
+    margin: var(--s2h) 0;
     padding: 0;
     list-style: none;
   }
   li {
     display: flex;
-    padding: 2px 0;
+    padding: var(--s0h) 0;
   }
   .mark {
     flex: 0 0 22px;

@@ -10,6 +10,8 @@
   import { fixLabel, messageOf } from './coach-message.ts';
   import { getLesson } from './lesson-view.svelte.ts';
   import Line from './line.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   /** How often the coach.wakes while the cluster reports nothing. */
   const LOOK_MS = 2_000;
@@ -51,8 +53,8 @@
   {#if advice && message}
     <section class="coach" aria-label={texts.label} data-coach={advice.kind} bind:this={card}>
       <header>
-        <p class="title"><span aria-hidden="true">◆</span> {message.title}</p>
-        <button type="button" class="dismiss" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}>✕</button>
+        <p class="title"><Icon name="Lightbulb" /> {message.title}</p>
+        <button type="button" class="dismiss" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}><Icon name="X" /></button>
       </header>
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
       {#if check}<p><b><Line parts={check.says} {at} /></b></p>{/if}
@@ -60,11 +62,10 @@
       {#if hintFor === advice && step?.hints[0]}<Blocks blocks={step.hints[0].text} {at} />{/if}
       <div class="fixes">
         {#if hintFor !== advice}
-          <button type="button" class="verb main" disabled={isBusy} onclick={() => choose(advice.fix)}>{fixLabel(advice, at, texts)}</button
-          >
+          <Button variant="primary" disabled={isBusy} onclick={() => choose(advice.fix)}>{fixLabel(advice, at, texts)}</Button>
         {/if}
         {#if advice.fix.do !== 'reset' && (advice.kind !== 'idle' || hintFor === advice)}
-          <button type="button" class="verb" onclick={() => choose({ do: 'reset', step: at })}>{texts.reset}</button>
+          <Button onclick={() => choose({ do: 'reset', step: at })}>{texts.reset}</Button>
         {/if}
       </div>
       {#if view.now.isDisturbed}<p class="soft">{texts.notGraded}</p>{/if}
@@ -78,7 +79,7 @@
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s2);
     margin: var(--s3) 0;
-    padding: 10px 14px 14px;
+    padding: var(--s2h) var(--s3h) var(--s3h);
     border: 1px solid var(--warn);
     border-radius: var(--radius);
     background: var(--warn-soft);
@@ -96,11 +97,8 @@
   }
   .title {
     flex: 1;
-    font-size: 17px;
+    font-size: var(--text-heading);
     font-weight: 700;
-  }
-  .title span {
-    color: var(--warn);
   }
   .dismiss {
     min-width: 28px;
@@ -112,21 +110,24 @@
   }
   pre {
     margin: 0;
-    font: 12px / 1.5 var(--mono);
+    font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
   }
-  .verb {
+  .fixes > :global(.control) {
     min-height: 36px;
     white-space: normal;
   }
-  :global(#page .touch) .verb {
+  :global(#page .touch) .fixes > :global(.control) {
     flex: auto;
     min-height: 44px;
   }
-  .verb:not(.main) {
+  .fixes > :global(.control:not(.primary)) {
     background: var(--panel);
   }
   .soft {
     font-size: var(--text-small);
+  }
+  .title > :global(svg) {
+    color: var(--warn);
   }
 </style>

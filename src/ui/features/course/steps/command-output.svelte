@@ -75,7 +75,7 @@
     border-top: 1px solid var(--line);
     overflow: auto;
     outline-offset: -2px;
-    font: 12px / 20px var(--mono);
+    font: var(--text-small) / 20px var(--mono);
   }
   .lines {
     width: max-content;
@@ -84,7 +84,7 @@
   samp {
     display: block;
     min-height: 20px;
-    padding: 0 10px;
+    padding: 0 var(--s2h);
     font: inherit;
     white-space: pre;
   }
@@ -99,8 +99,8 @@
     position: sticky;
     inset: auto 0;
     margin-left: auto;
-    padding: 0 10px;
-    font: 600 12px / 20px var(--sans);
+    padding: 0 var(--s2h);
+    font: 600 var(--text-small) / 20px var(--sans);
   }
   .below {
     flex-direction: column;
@@ -109,7 +109,7 @@
     margin: 0 auto 0 0;
   }
   p {
-    padding: 5px 10px;
+    padding: 5px var(--s2h);
     border-top: 1px solid var(--line-soft);
     font-size: var(--text-small);
   }

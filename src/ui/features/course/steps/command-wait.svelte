@@ -5,6 +5,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import type { Obstacle } from './command-runs.svelte.ts';
   import { getLesson } from './lesson-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const { key, block, obstacle }: { key: string; block: Command; obstacle: Obstacle } = $props();
   const { lab, terminals } = getViews();
@@ -25,17 +26,17 @@
 
 <p data-waits={obstacle}>
   {says}
-  {#if fix}<button type="button" class="link" onclick={fixes[fix]}>{texts.fixes[fix]}</button>{/if}
+  {#if fix}<Button variant="link" onclick={fixes[fix]}>{texts.fixes[fix]}</Button>{/if}
 </p>
 
 <style>
   p {
-    padding: 5px 10px;
+    padding: 5px var(--s2h);
     border-top: 1px solid var(--line);
     background: var(--accent-soft);
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
-  button {
+  p > :global(button) {
     min-height: 24px;
   }
 </style>

@@ -7,6 +7,8 @@
   import CommandWait from './command-wait.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
   import { focusNext } from './step-focus.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   /** Until then a second click doesn't stop the command, because it's probably half of a double click. */
   const STOPPABLE_AFTER_MS = 800;
@@ -54,17 +56,15 @@
         >{/each}</code
     >
     {#if key !== undefined}
-      <button
-        type="button"
-        class="verb"
-        class:main={isNext && view.mayLead && (!isBusy || (view.isPassed && !obstacle && block.output?.runsUntilStopped))}
+      <Button
+        variant={isNext && view.mayLead && (!isBusy || (view.isPassed && !obstacle && block.output?.runsUntilStopped)) && 'primary'}
         data-does="run"
         data-next={isNext ? '' : undefined}
         aria-describedby={id}
-        bind:this={button}
+        bind:element={button}
         {onclick}
-        ><span aria-hidden="true">{obstacle ? '✕' : isBusy ? '■' : run ? '↻' : '▶'}</span>
-        {obstacle ? texts.cancel : isBusy ? texts.stop : texts.run}</button
+        ><Icon name={obstacle ? 'X' : isBusy ? 'Square' : run ? 'RotateCw' : 'Play'} />
+        {obstacle ? texts.cancel : isBusy ? texts.stop : texts.run}</Button
       >
     {/if}
   </div>
@@ -78,7 +78,7 @@
 
 <style>
   .command {
-    margin: 10px 0;
+    margin: var(--s2h) 0;
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
     overflow: clip;
@@ -88,20 +88,20 @@
     align-items: center;
     gap: var(--s2);
     min-height: 36px;
-    padding: 4px 4px 4px 10px;
+    padding: var(--s1) var(--s1) var(--s1) var(--s2h);
     background: var(--sunk);
   }
   .wide {
     flex-flow: column;
     align-items: stretch;
   }
-  .wide button {
+  .wide :global(button) {
     align-self: end;
   }
   code {
     flex: 1;
     min-width: 0;
-    font: 12px / 18px var(--mono);
+    font: var(--text-small) / 18px var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
@@ -118,12 +118,12 @@
     text-indent: -2ch;
     font: inherit;
   }
-  button {
+  .line > :global(button) {
     min-width: 64px;
-    padding-inline: 8px;
-    font-size: 13px;
+    padding-inline: var(--s2);
+    font-size: var(--text-compact);
   }
-  button:not(.main) {
+  .line > :global(button:not(.primary)) {
     background: var(--panel);
   }
 </style>

@@ -3,6 +3,7 @@
   import type { Answer, Guess } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import Line from './line.svelte';
+  import ChoiceCards from '../../../components/choice-cards.svelte';
 
   interface Props {
     guess: Extract<Guess, { choices: unknown }>;
@@ -27,19 +28,14 @@
 </script>
 
 {#snippet choices(row: number)}
-  <div class="choices" class:order={guess.kind === 'order'}>
-    {#each guess.choices as choice (choice.id)}
-      <button
-        type="button"
-        data-choice={choice.id}
-        aria-pressed={guess.kind === 'order' ? chosen.includes(choice.id) : chosen[row] === choice.id}
-        onclick={() => choose(choice.id, row)}
-      >
-        {#if guess.kind === 'order'}<span class="lesson-mark">{chosen.indexOf(choice.id) + 1 || ''}</span>{/if}
-        <span><Line parts={choice.says} {at} isPlain /></span>
-      </button>
-    {/each}
-  </div>
+  <ChoiceCards
+    choices={guess.choices}
+    chosen={guess.kind === 'order' ? chosen : chosen[row]}
+    isInline={guess.kind === 'rows'}
+    onChoose={(choice) => choose(choice, row)}
+  >
+    {#snippet children({ says })}<Line parts={says} {at} isPlain />{/snippet}
+  </ChoiceCards>
 {/snippet}
 
 {#if guess.kind === 'rows'}
@@ -53,46 +49,3 @@
   {#if guess.kind === 'order'}<p class="soft">{learnTexts().guess.order}</p>{/if}
   {@render choices(0)}
 {/if}
-
-<style>
-  .choices {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 5px;
-  }
-  .order {
-    flex-direction: column;
-    margin-top: 6px;
-  }
-  button {
-    display: flex;
-    align-items: center;
-    gap: var(--s2);
-    min-height: 30px;
-    padding: 3px 12px;
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius-small);
-    background: none;
-    text-align: left;
-  }
-  .lesson-row button {
-    min-height: 26px;
-    padding: 1px 8px;
-  }
-  button:disabled {
-    border-color: var(--line);
-    color: var(--ink-soft);
-  }
-  button[aria-pressed='true'] {
-    border-color: var(--accent);
-    box-shadow: inset 0 0 0 1px var(--accent);
-    background: var(--accent-soft);
-    color: var(--ink);
-  }
-  @container page (max-width: 599.98px) {
-    button,
-    .lesson-row button {
-      min-height: 36px;
-    }
-  }
-</style>

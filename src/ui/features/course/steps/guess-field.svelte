@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Answer, Guess } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
+  import Button from '../../../components/button.svelte';
 
   const { guess, answer, give }: { guess: Guess; answer: Answer | undefined; give: (answer: Answer) => void } = $props();
   const texts = $derived(learnTexts().guess);
@@ -30,7 +31,7 @@
     spellcheck="false"
   />
   {unit}
-  <button type="submit" class="verb" disabled={text.trim() === ''}>{texts.give}</button>
+  <Button type="submit" disabled={text.trim() === ''}>{texts.give}</Button>
 </form>
 <p class="soft" role="status">{isRefused ? texts.noNumber : answer === undefined ? '' : texts.given(`${answer} ${unit}`)}</p>
 
@@ -43,10 +44,10 @@
   }
   input {
     min-width: 0;
-    padding: 2px 8px;
+    padding: var(--s0h) var(--s2);
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--bg);
-    font-size: 16px;
+    font-size: var(--text-field);
   }
 </style>

@@ -4,6 +4,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import Line from './line.svelte';
   import { getPaper } from './on-paper.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { lesson }: { lesson: Lesson } = $props();
   const isPrinted = getPaper() !== undefined;
@@ -40,7 +41,7 @@
         <h4>{texts.docs}</h4>
         {#each lesson.docs as { title, address }, index (index)}
           <a class="link" href={address} target="_blank" rel="noreferrer"
-            >{title}{#if isPrinted}: {address}{:else}&nbsp;<span aria-hidden="true">↗</span>{/if}</a
+            >{title}{#if isPrinted}: {address}{:else}&nbsp;<Icon name="ExternalLink" />{/if}</a
           >
         {/each}
         {#if !isPrinted}<small class="soft">{texts.newTab}</small>{/if}
@@ -57,7 +58,7 @@
   }
   ol {
     display: grid;
-    gap: 14px;
+    gap: var(--s3h);
     margin: var(--s3) 0 0;
     padding: 0;
     list-style: none;
@@ -75,7 +76,7 @@
     height: 24px;
     border-radius: 50%;
     background: var(--line-soft);
-    font-size: 13px;
+    font-size: var(--text-compact);
     font-weight: 600;
     line-height: 24px;
     text-align: center;
@@ -91,7 +92,7 @@
     gap: 5px;
     align-content: start;
     justify-items: start;
-    padding: 14px 18px;
+    padding: var(--s3h) 18px;
     border: 1px solid var(--line);
     border-radius: var(--radius);
     background: var(--panel);
@@ -107,15 +108,15 @@
   dl {
     display: grid;
     grid-template-columns: minmax(0, max-content) minmax(min-content, auto);
-    gap: 5px 16px;
-    margin: 2px 0;
+    gap: 5px var(--s4);
+    margin: var(--s0h) 0;
   }
   dd {
     margin: 0;
     font-weight: 600;
   }
   a {
-    padding: 2px 0;
+    padding: var(--s0h) 0;
   }
   small {
     font-size: var(--text-small);

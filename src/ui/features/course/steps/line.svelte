@@ -51,6 +51,6 @@
     max-width: 100%;
   }
   code {
-    font: max(12px, 0.87em) var(--mono);
+    font: max(var(--text-small), 0.87em) var(--mono);
   }
 </style>

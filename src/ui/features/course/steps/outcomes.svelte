@@ -4,6 +4,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from './lesson-view.svelte.ts';
   import Line from './line.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   /** `repeatsAnswer` is for a place where the learner's own answer isn't shown above. */
   const { guess, at, repeatsAnswer = false }: { guess: Guess; at: number; repeatsAnswer?: boolean } = $props();
@@ -42,7 +43,7 @@
   <div class="lesson-row">
     {#if guess.kind === 'rows'}<span><Line parts={guess.rows[index]?.says ?? []} {at} /></span>{/if}
     <b>{guess.kind === 'order' ? `${row}. ` : ''}{@render value(truth)}</b>
-    {#if isGraded && !isRight}<small>✕ {texts.said} {@render value(said)}</small>{/if}
+    {#if isGraded && !isRight}<small><Icon name="X" /> {texts.said} {@render value(said)}</small>{/if}
   </div>
 {/each}
 

@@ -60,7 +60,7 @@
 <style>
   fieldset {
     min-width: 0;
-    margin: 10px 0 var(--s3);
+    margin: var(--s2h) 0 var(--s3);
     padding: 0;
     border: 0;
   }
@@ -71,6 +71,7 @@
   }
   legend.ask {
     margin-top: 0;
+    font-weight: 600;
   }
   .soft {
     font-size: var(--text);

@@ -8,6 +8,8 @@
   import { getLesson } from './lesson-view.svelte.ts';
   import Outcomes from './outcomes.svelte';
   import { reveal } from './step-focus.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const loadSolution = () => import('./solution.svelte');
 
@@ -30,10 +32,11 @@
 </script>
 
 <div class="result" class:plain={view.isAtEnd} data-result>
-  {#if step.guess}<Outcomes guess={step.guess} {at} />{:else if !view.isAtEnd}<p class="done">✓ {texts.step.complete}</p>{/if}
-  {#if replay}<button type="button" class="verb lesson-verb" data-does="replay" onclick={() => watch(replay)}
-      >{texts.step.replay[replay]}</button
-    >{/if}
+  {#if step.guess}<Outcomes guess={step.guess} {at} />{:else if !view.isAtEnd}<p class="done">
+      <Icon name="Check" />
+      {texts.step.complete}
+    </p>{/if}
+  {#if replay}<Button class="lesson-button" data-does="replay" onclick={() => watch(replay)}>{texts.step.replay[replay]}</Button>{/if}
   {#if step.why.length > 0}
     <h4>{texts.guess.why}</h4>
     <Blocks blocks={step.why} {at} />
@@ -58,7 +61,7 @@
     color: var(--ok);
   }
   h4 {
-    margin: 10px 0 -6px;
+    margin: var(--s2h) 0 -6px;
     font-size: var(--text-read);
   }
 </style>

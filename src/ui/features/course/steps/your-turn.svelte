@@ -5,6 +5,9 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import Checks from './checks.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { step }: { step: Step } = $props();
   const { layout, parameters } = getViews();
@@ -13,27 +16,27 @@
 </script>
 
 <p class="soft">{texts.lead}</p>
-{#if view.now.yourTurn === 'preparing'}<p class="lesson-note calm" role="status">{texts.preparing}</p>{/if}
+{#if view.now.yourTurn === 'preparing'}<Notice tone="info" role="status">{texts.preparing}</Notice>{/if}
 <div class:passed={view.isPassed} data-your-turn>
-  {#if view.isPassed}<h4>✓ {texts.passed(view.now.yourTurnResult?.hints ?? 0)}</h4>{/if}
+  {#if view.isPassed}<h4><Icon name="Check" /> {texts.passed(view.now.yourTurnResult?.hints ?? 0)}</h4>{/if}
   <Checks {step} />
 </div>
 {#if view.isOpen && view.mayRun && layout.isPhone && !parameters.embed}
-  <button type="button" class="verb lesson-verb" class:main={view.mayLead && !view.hasSummary} onclick={() => view.showTerminal()}
-    >{texts.terminal}</button
+  <Button variant={view.mayLead && !view.hasSummary && 'primary'} class="lesson-button" onclick={() => view.showTerminal()}
+    >{texts.terminal}</Button
   >
 {/if}
 
 <style>
   .passed {
     margin: var(--s3) 0;
-    padding: var(--s3) 14px 2px;
+    padding: var(--s3) var(--s3h) var(--s0h);
     border: 1.5px solid var(--ok);
     border-radius: var(--radius);
   }
   h4 {
     margin: 0;
-    font-size: 17px;
+    font-size: var(--text-heading);
     color: var(--ok);
   }
 </style>

@@ -5,6 +5,7 @@
   import Marked from '../../../i18n/marked.svelte';
   import Line from '../steps/line.svelte';
   import { fillTaskValues } from './task-values.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { task, grade }: { task: Task; grade: Grade } = $props();
   const texts = $derived(practiceTexts().grade);
@@ -16,7 +17,7 @@
   {#each grade.checks as { id, text, passed, points, of } (id)}
     {@const check = task.checks.find((each) => each.id === id)}
     <li class:failed={!passed} data-check={id}>
-      <span class="mark" aria-hidden="true">{passed ? '✓' : '✕'}</span>
+      <span class="mark" aria-hidden="true"><Icon name={passed ? 'Check' : 'X'} /></span>
       <span class="text">
         <span class="visually-hidden">{passed ? texts.passed : texts.failed}</span>
         {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
@@ -58,6 +59,6 @@
   }
   p {
     grid-column: 2 / -1;
-    margin-top: 2px;
+    margin-top: var(--s0h);
   }
 </style>

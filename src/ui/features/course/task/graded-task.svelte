@@ -11,6 +11,7 @@
   import { PathView } from '../../../state/course/path-view.svelte.ts';
   import CheckedList from './checked-list.svelte';
   import ModelSolution from './model-solution.svelte';
+  import Button from '../../../components/button.svelte';
 
   interface Props {
     task: Task;
@@ -41,7 +42,7 @@
           {#if views.parameters.embed}<a class="link" href="?lesson={lesson.id}&lang={activeLanguage()}" target="_blank" rel="noopener"
               >{lesson.title}</a
             >
-          {:else}<button type="button" class="link" onclick={() => openLesson(views, lesson.id)}>{lesson.title}</button>{/if}
+          {:else}<Button variant="link" onclick={() => openLesson(views, lesson.id)}>{lesson.title}</Button>{/if}
           · {homeTexts().path.minutes(lesson.minutes)}
         </p>
       {/if}
@@ -65,11 +66,12 @@
     flex-basis: 100%;
     align-items: center;
     justify-content: space-between;
-    padding: 10px 14px;
+    padding: var(--s2h) var(--s3h);
     border-radius: var(--radius-small);
     background: var(--sunk);
   }
-  .link {
+  .link,
+  .soft > :global(.link) {
     text-align: left;
   }
 </style>

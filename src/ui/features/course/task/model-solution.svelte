@@ -37,7 +37,7 @@
     display: block;
     margin-inline: -10px;
     /* A line that wraps continues further in, so that it doesn't look like the next command. */
-    padding-inline: calc(10px + 3ch) 10px;
+    padding-inline: calc(var(--s2h) + 3ch) var(--s2h);
     text-indent: -3ch;
   }
   pre > :global(mark) {

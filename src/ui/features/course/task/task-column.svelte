@@ -11,6 +11,9 @@
   import TaskHints from './task-hints.svelte';
   import TaskResult from './task-result.svelte';
   import TaskText from './task-text.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { open }: { open: OpenTask } = $props();
   const { router, layout, terminals, parameters } = getViews();
@@ -44,22 +47,22 @@
 >
   {#if !parameters.embed}
     <div class="head">
-      <button type="button" class="link" data-does="all" onclick={() => router.go('practice')}
-        ><span aria-hidden="true">‹</span> {frameTexts().views.practice}</button
+      <Button variant="link" data-does="all" onclick={() => router.go('practice')}
+        ><Icon name="ChevronLeft" /> {frameTexts().views.practice}</Button
       >
       {#if layout.isOneColumn}
-        <button type="button" class="link" data-does="editor" onclick={() => router.go('task')}>{texts.editor}</button>
+        <Button variant="link" data-does="editor" onclick={() => router.go('task')}>{texts.editor}</Button>
       {/if}
       {#if isPhone && parameters.panels.includes('terminal')}
-        <button type="button" class="link" data-does="terminal" onclick={showTerminal}>{frameTexts().views.terminal}</button>
+        <Button variant="link" data-does="terminal" onclick={showTerminal}>{frameTexts().views.terminal}</Button>
       {/if}
     </div>
   {:else if layout.isOneColumn && view}
-    <div class="head"><button type="button" class="link" onclick={() => router.go(view)}>{frameTexts().views[view]}</button></div>
+    <div class="head"><Button variant="link" onclick={() => router.go(view)}>{frameTexts().views[view]}</Button></div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard scrolls it) -->
   <div class="lesson-body" tabindex="0">
-    {#if parameters.readonly}<p class="lesson-note calm">{frameTexts().panel.readOnly}</p>{/if}
+    {#if parameters.readonly}<Notice tone="info">{frameTexts().panel.readOnly}</Notice>{/if}
     <TaskText task={open.task} />
     <p class="soft rule">{texts.rule}</p>
     <TaskHints {open} />
@@ -75,13 +78,13 @@
     padding: 0 var(--lesson-side);
     border-bottom: 1px solid var(--line-soft);
   }
-  .link {
+  .head > :global(.link) {
     min-height: 35px;
   }
-  .touch .link {
+  .touch :global(.link) {
     min-height: 44px;
   }
-  .link:first-child {
+  .head > :global(.link:first-child) {
     margin-right: auto;
   }
   .lesson-body {

@@ -8,6 +8,8 @@
   import { Task } from '../../../components/task.svelte.ts';
   import { openTask } from '../../../state/course/open-task.ts';
   import { TaskList } from '../../../state/course/task-list.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { open }: { open: OpenTask } = $props();
   const views = getViews();
@@ -27,71 +29,61 @@
   const opening = (id: string, withSeed?: number) => (event: MouseEvent) => event.detail <= 1 && openTask(views, id, withSeed);
 </script>
 
-{#if phase === 'failed'}<p class="lesson-note" role="alert"><FailureText text={texts.notOpened(open.problem)} /></p>{/if}
-{#if grading.errorText}<p class="lesson-note" role="alert">{texts.notGraded(grading.errorText)}</p>{/if}
-{#if list?.problem && storage.refusal === undefined}<p class="lesson-note" role="status">
+{#if phase === 'failed'}<Notice tone="error"><FailureText text={texts.notOpened(open.problem)} /></Notice>{/if}
+{#if grading.errorText}<Notice tone="error">{texts.notGraded(grading.errorText)}</Notice>{/if}
+{#if list?.problem && storage.refusal === undefined}<Notice role="status">
     {practiceTexts().list.notKept(list.problem)}
-  </p>{/if}
+  </Notice>{/if}
 <div role="status">
-  {#if phase !== 'working' && phase !== 'failed'}<p class="lesson-note calm">{texts[phase]}</p>
+  {#if phase !== 'working' && phase !== 'failed'}<Notice tone="info">{texts[phase]}</Notice>
   {:else if grade}<p class="visually-hidden">{practiceTexts().grade.points(grade.points, grade.of)}</p>{/if}
 </div>
 {#if !parameters.readonly}
   <div class="foot">
     {#if grade}
-      <button type="button" class="verb" data-does="again" title={texts.againMeans} onclick={opening(task.id, seed + 1)}
-        >{texts.again}</button
-      >
+      <Button data-does="again" title={texts.againMeans} onclick={opening(task.id, seed + 1)}>{texts.again}</Button>
     {:else}
-      <button
-        type="button"
-        class="verb"
-        class:main={phase === 'failed'}
+      <Button
+        variant={phase === 'failed' && 'primary'}
         data-does="restart"
         disabled={phase === 'preparing'}
-        onclick={opening(task.id, seed)}>{texts.startOver}</button
+        onclick={opening(task.id, seed)}>{texts.startOver}</Button
       >
     {/if}
     {#if grade && parameters.assignment}
-      <button type="button" class="verb" class:main={isFull} data-does="assignment" onclick={() => router.go('learn')}
-        >{learnTexts().assignment.back}</button
+      <Button variant={isFull && 'primary'} data-does="assignment" onclick={() => router.go('learn')}>{learnTexts().assignment.back}</Button
       >
     {:else if next}
-      <button type="button" class="verb" class:main={isFull} data-does="next-task" title={next.title} onclick={opening(next.id)}
-        >{practiceTexts().list.next}</button
+      <Button variant={isFull && 'primary'} data-does="next-task" title={next.title} onclick={opening(next.id)}
+        >{practiceTexts().list.next}</Button
       >
     {/if}
     {#if !isFull && phase !== 'failed'}
-      <button
-        type="button"
-        class="verb"
-        class:main={phase === 'working'}
-        data-does="grade"
-        aria-disabled={phase !== 'working'}
-        onclick={requestGrade}>{grade ? texts.gradeAgain : texts.grade}</button
+      <Button variant={phase === 'working' && 'primary'} data-does="grade" aria-disabled={phase !== 'working'} onclick={requestGrade}
+        >{grade ? texts.gradeAgain : texts.grade}</Button
       >
     {/if}
   </div>
 {/if}
 
 <style>
-  [role='status'] > .lesson-note {
+  [role='status'] > :global(.notice) {
     margin: 0;
   }
   .foot {
     display: flex;
     flex-wrap: wrap;
-    gap: var(--s1) 6px;
-    padding: 10px var(--lesson-side);
+    gap: var(--s1) var(--s1h);
+    padding: var(--s2h) var(--lesson-side);
     border-top: 1px solid var(--line);
   }
-  .verb {
+  .foot > :global(.control) {
     min-height: 36px;
   }
-  .verb:first-child {
+  .foot > :global(.control:first-child) {
     margin-right: auto;
   }
-  .verb:last-child {
+  .foot > :global(.control:last-child) {
     min-width: 96px;
   }
 </style>

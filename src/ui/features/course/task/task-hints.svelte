@@ -7,6 +7,7 @@
   import Blocks from '../steps/blocks.svelte';
   import Line from '../steps/line.svelte';
   import { fillTaskValues } from './task-values.ts';
+  import Button from '../../../components/button.svelte';
 
   const { open }: { open: OpenTask } = $props();
   const { learning, parameters } = getViews();
@@ -29,9 +30,7 @@
     </div>
   {/each}
   {#if open.hints < hints.length && open.phase === 'working' && !parameters.readonly}
-    <button type="button" class="verb lesson-verb" data-does="hint" onclick={showHint}
-      >{practiceTexts().task.hint(open.hints + 1, hints.length)}</button
-    >
+    <Button class="lesson-button" data-does="hint" onclick={showHint}>{practiceTexts().task.hint(open.hints + 1, hints.length)}</Button>
   {/if}
 </div>
 

@@ -5,6 +5,8 @@
   import { getViews } from '../../../state/context.ts';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import GradedTask from './graded-task.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { open, grade }: { open: OpenTask; grade: Grade } = $props();
   const { learning } = getViews();
@@ -35,14 +37,14 @@
 </script>
 
 {#snippet offer()}
-  <button type="button" class="verb" data-does="reveal" onclick={reveal}>{texts.task.reveal}</button>
+  <Button data-does="reveal" onclick={reveal}>{texts.task.reveal}</Button>
   <p class="soft small">{texts.task.revealMeans}</p>
 {/snippet}
 
 <div class="result" data-result bind:this={element}>
   <h2 class="lesson-title" tabindex="-1" {@attach announce}>
     {texts.grade.points(grade.points, grade.of)}
-    {#if isFull}<span class="full"><span aria-hidden="true">✓</span> {texts.grade.full}</span>{/if}
+    {#if isFull}<span class="full"><Icon name="Check" /> {texts.grade.full}</span>{/if}
   </h2>
   <p class="soft lead">{open.isRevealed ? texts.task.isRevealed : isFull ? '' : texts.grade.keepWorking}</p>
   <GradedTask task={open.task} {grade} instead={isFull || open.isRevealed ? undefined : offer} />
@@ -57,11 +59,11 @@
   .full {
     margin-left: var(--s2);
     color: var(--ok);
-    font-size: 17px;
+    font-size: var(--text-heading);
     white-space: nowrap;
   }
   .lead {
-    margin: 2px 0 var(--s3);
+    margin: var(--s0h) 0 var(--s3);
   }
   .small {
     margin-top: var(--s1);

@@ -20,11 +20,11 @@
     display: flex;
     flex-wrap: wrap;
     gap: var(--s1) var(--s2);
-    margin-bottom: 10px;
+    margin-bottom: var(--s2h);
     font-size: var(--text-small);
   }
   span {
-    padding: 2px 9px;
+    padding: var(--s0h) 9px;
     border: 1px solid var(--line);
     border-radius: 12px;
     background: var(--sunk);

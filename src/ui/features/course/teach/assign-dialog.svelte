@@ -15,6 +15,8 @@
   import CopyField from '../../../components/copy-field.svelte';
   import PickList from './pick-list.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
   const { learning, parameters } = getViews();
@@ -87,21 +89,19 @@
         <CopyField label={texts.link} text={assignmentLink(location.href, { lessons, tasks })} />
         <div class="controls">
           {#each isSite ? (['1.2', '2004'] as const) : [] as version (version)}
-            <button
-              type="button"
-              class="verb"
+            <Button
               onclick={() =>
                 packing.run(
                   () => savePackage(version),
                   () => texts.packing,
-                )}>{texts.scorm(version)}</button
+                )}>{texts.scorm(version)}</Button
             >
           {:else}<p class="soft">{texts.noScorm}</p>{/each}
           <TaskOutcome task={packing} />
         </div>
       {/if}
     </ErrorBoundary>
-  {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
+  {:catch error}<Notice tone="error">{reasonOf(error)}</Notice>{/await}
 </Dialog>
 
 <style>

@@ -12,6 +12,9 @@
   import { openTask } from '../../../state/course/open-task.ts';
   import { platformProgress } from '../../../state/course/platform-progress.ts';
   import TeachLinks from './teach-links.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   type Heads = readonly { readonly id: string; readonly title: string; readonly minutes: number }[];
 
@@ -71,17 +74,20 @@
           <p class="soft">{texts.standing(rows.length - left.length, rows.length)} {found.tasks.length > 0 ? texts.taskRule : ''}</p>
         </div>
         {#if left[0]}
-          <button type="button" class="verb main home-verb" title={left[0].title} onclick={left[0].open}>
-            {texts.next} <span aria-hidden="true">→</span>
-          </button>
+          <Button variant="primary" isLarge title={left[0].title} onclick={left[0].open}>
+            {texts.next}
+            <Icon name="ArrowRight" />
+          </Button>
         {/if}
       </header>
-      {#if found.unknown.length > 0}<p class="lesson-note" role="alert">{texts.unknown(found.unknown.join(', '))}</p>{/if}
+      {#if found.unknown.length > 0}<Notice tone="error">{texts.unknown(found.unknown.join(', '))}</Notice>{/if}
       <ol>
         {#each rows as { title, kind, status, isDone, open }, at (at)}
           <li class="lesson-row">
-            <span class="lesson-mark" class:done={isDone} aria-hidden="true">{isDone ? '✓' : at + 1}</span>
-            <button type="button" class="link" onclick={open}>{title}</button>
+            <span class="lesson-mark" class:done={isDone} aria-hidden="true"
+              >{#if isDone}<Icon name="Check" />{:else}{at + 1}{/if}</span
+            >
+            <Button variant="link" onclick={open}>{title}</Button>
             <span class="soft">{kind} · {status}</span>
           </li>
         {/each}
@@ -90,7 +96,7 @@
     </section>
   </ErrorBoundary>
 {:catch error}
-  <p class="lesson-note" role="alert">{reasonOf(error)}</p>
+  <Notice tone="error">{reasonOf(error)}</Notice>
 {/await}
 
 <style>
@@ -112,7 +118,7 @@
     margin: var(--s2) 0 0;
     padding: 0;
   }
-  .link {
+  .lesson-row > :global(.link) {
     flex: 1 1 180px;
     min-height: 28px;
     text-align: left;

@@ -8,6 +8,7 @@
   import CopyField from '../../../components/copy-field.svelte';
   import { refresh } from './progress-file.ts';
   import TaskOutcome from '../../../components/task-outcome.svelte';
+  import Button from '../../../components/button.svelte';
 
   const course = getViews().learning.course!;
   const texts = $derived(teachTexts().results);
@@ -42,7 +43,7 @@
 <p class="soft">{texts.holds}</p>
 <form class="controls" onsubmit={submit}>
   <label>{texts.name}<input bind:this={field} bind:value={name} maxlength="60" autocomplete="name" aria-required="true" /></label>
-  <button type="submit" class="verb">{texts.save}</button>
+  <Button type="submit">{texts.save}</Button>
 </form>
 <TaskOutcome {task} />
 <!-- A sandboxed frame may block the download, and the page can't tell. -->

@@ -9,6 +9,8 @@
   import PaperButtons from './paper-buttons.svelte';
   import { Task } from '../../../components/task.svelte.ts';
   import { checkText } from './written.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const EXAMPLE = 'pods.map(p, p.metadata.name)';
 
@@ -37,7 +39,7 @@
 
 {#if view.lesson.warnings.length > 0}
   <h3>{texts.author.warnings}</h3>
-  {#each view.lesson.warnings as warning, index (index)}<p class="lesson-note" data-warning>{warning}</p>{/each}
+  {#each view.lesson.warnings as warning, index (index)}<Notice data-warning>{warning}</Notice>{/each}
 {/if}
 <h3>{texts.author.title}</h3>
 {#each checks as check, index (check.id)}
@@ -50,17 +52,13 @@
 <label>{texts.author.expression}<input bind:value={expression} placeholder={EXAMPLE} autocapitalize="off" spellcheck="false" /></label>
 {#if tried}<pre class="lesson-code" data-tried>{tried}</pre>{/if}
 <div class="controls">
-  <button
-    type="button"
-    class="verb"
-    data-does="solve"
-    disabled={!isWorking || solving.isBusy}
-    onclick={() => solving.run(() => view.session.skip())}>{texts.author.solve}</button
+  <Button data-does="solve" disabled={!isWorking || solving.isBusy} onclick={() => solving.run(() => view.session.skip())}
+    >{texts.author.solve}</Button
   >
   <p class="soft">{texts.author.solveMeans}</p>
 </div>
 {#each [solving, reading] as task (task)}
-  {#if task.errorText}<p class="lesson-note" role="alert">{task.errorText}</p>{/if}
+  {#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
 {/each}
 <div class="controls">
   {#if id.startsWith(FROM_FILE)}
@@ -70,7 +68,7 @@
       onChosen={([file]) => reading.run(async () => readAgain(await keepFile(file)))}
     />
   {:else if isOwnLesson(id)}
-    <button type="button" class="verb" onclick={() => reading.run(() => readAgain(id))}>{texts.own.again}</button>
+    <Button onclick={() => reading.run(() => readAgain(id))}>{texts.own.again}</Button>
   {/if}
   <PaperButtons {id} {seed} />
 </div>

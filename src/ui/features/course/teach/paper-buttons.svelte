@@ -4,6 +4,7 @@
   import { getViews } from '../../../state/context.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import Paper from './paper.svelte';
+  import Button from '../../../components/button.svelte';
 
   const { id, seed }: { id: string; seed: number } = $props();
   const course = getViews().learning.course!;
@@ -15,5 +16,5 @@
   }
 </script>
 
-<button type="button" class="verb" onclick={() => show(false)}>{teachTexts().paper.sheet}</button>
-<button type="button" class="verb" onclick={() => show(true)}>{teachTexts().paper.key}</button>
+<Button onclick={() => show(false)}>{teachTexts().paper.sheet}</Button>
+<Button onclick={() => show(true)}>{teachTexts().paper.key}</Button>

@@ -12,6 +12,7 @@
   import LessonRecap from '../steps/lesson-recap.svelte';
   import { putOnPaper } from '../steps/on-paper.ts';
   import PaperStep from './paper-step.svelte';
+  import Button from '../../../components/button.svelte';
 
   const { course, id, seed, isKey, onclose }: { course: Course; id: string; seed: number; isKey: boolean; onclose: () => void } = $props();
   const texts = $derived(teachTexts().paper);
@@ -32,8 +33,8 @@
 <Dialog class="paper" heading={kind} isHeadingHidden bind:this={dialog} onClose={onclose}>
   <div class="bar">
     {#if hasVariants}<label>{texts.seed} <input type="number" min="0" bind:value={chosenSeed} /></label>{/if}
-    <button type="button" class="verb main" onclick={() => print()}>{texts.print}</button>
-    <button type="button" class="verb" onclick={() => dialog.close()}>{componentTexts().close}</button>
+    <Button variant="primary" onclick={() => print()}>{texts.print}</Button>
+    <Button onclick={() => dialog.close()}>{componentTexts().close}</Button>
   </div>
   {#await reading then lesson}
     <ErrorBoundary>

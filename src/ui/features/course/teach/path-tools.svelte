@@ -9,6 +9,8 @@
   import { keepFile, OWN_FILE_TYPES } from './own-lessons.ts';
   import PaperButtons from './paper-buttons.svelte';
   import { Task } from '../../../components/task.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const EXAMPLE = 'my/lesson.md';
   const DIALOGS = { assign: () => import('./assign-dialog.svelte'), class: () => import('./class/class-view.svelte') };
@@ -34,8 +36,8 @@
 
 <h3>{texts.class.section}</h3>
 <div class="controls">
-  <button type="button" class="verb" onclick={() => (dialog = 'assign')}>{texts.assign.title}</button>
-  <button type="button" class="verb" onclick={() => (dialog = 'class')}>{texts.class.title}</button>
+  <Button onclick={() => (dialog = 'assign')}>{texts.assign.title}</Button>
+  <Button onclick={() => (dialog = 'class')}>{texts.class.title}</Button>
 </div>
 {#if dialog}<Lazy load={DIALOGS[dialog]} props={{ onclose: () => (dialog = undefined) }} />{/if}
 <h3>{texts.paper.title}</h3>
@@ -50,9 +52,9 @@
 </div>
 <h3>{texts.own.title}</h3>
 <p class="soft">{texts.own.lead}</p>
-{#if task.errorText}<p class="lesson-note" role="alert">{task.errorText}</p>{/if}
+{#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
 <form class="controls" onsubmit={open}>
   <FilePicker label={texts.own.file} accept={OWN_FILE_TYPES} onChosen={([file]) => task.run(async () => openOwn(await keepFile(file)))} />
   <label>{texts.own.address}<input bind:value={address} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" /></label>
-  <button type="submit" class="verb">{texts.own.open}</button>
+  <Button type="submit">{texts.own.open}</Button>
 </form>

@@ -11,6 +11,7 @@
   import { exportProgress, importProgress } from './progress-file.ts';
   import { bytesOf } from './saved-file.ts';
   import TaskOutcome from '../../../components/task-outcome.svelte';
+  import Button from '../../../components/button.svelte';
 
   const FILE = 'tabernetes-progress.json';
 
@@ -38,7 +39,7 @@
 
 <p class="soft">{texts.lead}</p>
 <div class="controls">
-  <button type="button" class="verb" onclick={() => task.run(save)}>{texts.export}</button>
+  <Button onclick={() => task.run(save)}>{texts.export}</Button>
   <!-- In a learning platform, someone else's file would earn points. -->
   {#if !platformProgress()}<FilePicker label={texts.import} accept=".json,.txt" onChosen={([file]) => task.run(() => load(file))} />{/if}
   <TaskOutcome {task} />

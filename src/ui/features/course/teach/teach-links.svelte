@@ -67,7 +67,7 @@
     }
     label:where(:not(.tick, [for])) {
       display: grid;
-      gap: 2px;
+      gap: var(--s0h);
       flex: 0 1 300px;
       min-width: 0;
     }

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { browserTexts } from '../../../i18n/en/browser.ts';
   import { ingressAddresses, routeAddresses, serviceAddresses, type Known } from '../../../model/browsable-addresses.ts';
+  import Button from '../../../components/button.svelte';
 
   const { address, known, open }: { address: string; known: Known; open: (address: string) => void } = $props();
   const words = $derived(browserTexts());
@@ -25,7 +26,7 @@
 
 <form onsubmit={submit}>
   <input
-    class="verb"
+    class="control"
     aria-label={words.address}
     placeholder={words.address}
     inputmode="url"
@@ -33,8 +34,8 @@
     autocapitalize="off"
     bind:value={text}
   />
-  <button type="submit" class="verb">{words.load}</button>
-  <select class="verb" aria-label={words.offers} onchange={choose} value={Object.values(offers).flat().includes(text) ? text : ''}>
+  <Button type="submit">{words.load}</Button>
+  <select class="control" aria-label={words.offers} onchange={choose} value={Object.values(offers).flat().includes(text) ? text : ''}>
     <option value="">{words.offers}</option>
     {#each Object.entries(offers).filter(([, all]) => all.length > 0) as [label, all] (label)}
       <optgroup {label}

@@ -4,6 +4,7 @@
   import { headerOf } from './exchange.ts';
   import PageFrame from './page-frame.svelte';
   import type { Visited } from './tab.svelte.ts';
+  import ToggleGroup from '../../../components/toggle-group.svelte';
 
   const FORMS = ['page', 'text', 'headers'] as const;
   const { visited, follow }: { visited: Visited; follow: (to: string, body?: string) => void } = $props();
@@ -14,11 +15,7 @@
   let form = $state<(typeof FORMS)[number]>('page');
 </script>
 
-<div>
-  {#each FORMS as each (each)}
-    <button type="button" class="verb" aria-pressed={form === each} onclick={() => (form = each)}>{words.forms[each]}</button>
-  {/each}
-</div>
+<ToggleGroup label={words.showAs} items={FORMS} labelOf={(each) => words.forms[each]} chosen={form} onChoose={(each) => (form = each)} />
 {#if form === 'page' && isHtml}
   <!-- A new frame for each page: a changed one would add to the tab's history. -->
   {#key visited}<PageFrame html={answer.text} {follow} />{/key}
@@ -28,20 +25,12 @@
 {#if answer.isCut}<p>{words.cut}</p>{/if}
 
 <style>
-  div {
-    display: flex;
-    gap: var(--s1);
-  }
-  [aria-pressed='true'] {
-    border-color: var(--accent);
-    font-weight: 600;
-  }
   pre {
     margin: 0;
     padding: var(--s2);
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font: 12px var(--mono);
+    font: var(--text-small) var(--mono);
     white-space: pre-wrap;
   }
 </style>

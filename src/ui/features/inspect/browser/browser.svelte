@@ -13,6 +13,7 @@
   import { timeTexts } from '../../../i18n/en/time.ts';
   import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
   import { undoTexts } from '../../../i18n/en/undo.ts';
+  import Button from '../../../components/button.svelte';
 
   const CURL_UNTRUSTED = 60;
   const { lab, router, parameters } = getViews();
@@ -105,7 +106,7 @@
       <Answer {visited} follow={followLink} />
     {:else if visited}
       <samp>{visited.answer.text}</samp>
-      {#if visited.answer.exitCode === CURL_UNTRUSTED}<button type="button" class="verb" onclick={trust}>{words.trust}</button>{/if}
+      {#if visited.answer.exitCode === CURL_UNTRUSTED}<Button onclick={trust}>{words.trust}</Button>{/if}
     {/if}
     <WayTaken {visited} />
   {/if}
@@ -116,10 +117,10 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s2);
-    font-size: 13px;
+    font-size: var(--text-compact);
     overflow-wrap: anywhere;
   }
   samp {
-    font: 12px var(--mono);
+    font: var(--text-small) var(--mono);
   }
 </style>

@@ -10,6 +10,7 @@
   import { curlLine, targetOf } from './exchange.ts';
   import type { Visited } from './tab.svelte.ts';
   import { urlOf } from '../../../model/browsable-addresses.ts';
+  import Button from '../../../components/button.svelte';
 
   const SPANS_KEPT = 20;
   const { visited }: { visited: Visited | undefined } = $props();
@@ -37,7 +38,7 @@
   <div>
     <CopyField text={line} />
     <TypeLine {line} text={dashboardTexts().same.type} />
-    {#if own && router.reaches('requests')}<button type="button" class="link" onclick={showTrace}>{browserTexts().trace}</button>{/if}
+    {#if own && router.reaches('requests')}<Button variant="link" onclick={showTrace}>{browserTexts().trace}</Button>{/if}
   </div>
 {/if}
 
@@ -46,7 +47,7 @@
     color: var(--ink-soft);
   }
   code {
-    font: 12px var(--mono);
+    font: var(--text-small) var(--mono);
   }
   div {
     display: flex;

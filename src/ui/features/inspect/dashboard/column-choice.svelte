@@ -2,26 +2,22 @@
 <script lang="ts">
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import type { PlacedColumn } from './table-columns.ts';
+  import Button from '../../../components/button.svelte';
+  import Popover from '../../../components/popover.svelte';
 
   const { columns, onChoose }: { columns: readonly PlacedColumn[]; onChoose: (name: string, isShown: boolean) => void } = $props();
-  let isOpen = $state(false);
 </script>
 
-<button type="button" class="verb" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>{dashboardTexts().list.columns}</button>
-{#if isOpen}
-  <div role="group" aria-label={dashboardTexts().list.columns}>
-    {#each columns.slice(1) as { name, index, isShown } (index)}
-      <label><input type="checkbox" checked={isShown} onchange={() => onChoose(name, !isShown)} /> {name}</label>
-    {/each}
-  </div>
-{/if}
+<Popover label={dashboardTexts().list.columns}>
+  {#snippet trigger(props)}<Button {...props}>{dashboardTexts().list.columns}</Button>{/snippet}
+  {#each columns.slice(1) as { name, index, isShown } (index)}
+    <label><input type="checkbox" checked={isShown} onchange={() => onChoose(name, !isShown)} /> {name}</label>
+  {/each}
+</Popover>
 
 <style>
-  div {
-    order: 1;
-    flex-basis: 100%;
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px 14px;
+  label {
+    display: block;
+    padding-block: var(--s1);
   }
 </style>

@@ -38,6 +38,6 @@
     flex-direction: column;
     min-height: 0;
     overflow: auto;
-    padding: 10px 16px;
+    padding: var(--s2h) var(--s4);
   }
 </style>

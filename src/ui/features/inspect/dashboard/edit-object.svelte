@@ -6,6 +6,7 @@
   import { followYaml } from './object-yaml.svelte.ts';
   import { objectPath } from './resources.ts';
   import YamlEditor from './yaml-editor.svelte';
+  import Button from '../../../components/button.svelte';
 
   /** `opened` is the object when Edit was clicked, and `shown` is the object now. */
   const { opened, shown, onClose }: { opened: ShownObject; shown?: ShownObject; onClose: () => void } = $props();
@@ -22,6 +23,6 @@
 {:else}
   <p role={yaml.problem ? 'alert' : 'status'}>
     {yaml.problem || dashboardTexts().asking}
-    <button type="button" class="link" onclick={onClose}>{dashboardTexts().yaml.cancel}</button>
+    <Button variant="link" onclick={onClose}>{dashboardTexts().yaml.cancel}</Button>
   </p>
 {/if}

@@ -10,6 +10,7 @@
   import { NodeUsage } from './addons/node-usage.svelte.ts';
   import Linked from './linked.svelte';
   import { ADDONS_PAGE } from './resources.ts';
+  import Button from '../../../components/button.svelte';
 
   const { nodes, pods }: { nodes: readonly NodeObject[]; pods: readonly PodObject[] } = $props();
   const { router } = getViews();
@@ -51,7 +52,7 @@
 {#if usage.addon.phase === 'absent' || usage.addon.phase === 'unready'}
   <small class="soft"
     ><Linked sentence={addonTexts().usage.missing}
-      ><button type="button" class="link" onclick={() => router.showKind(ADDONS_PAGE)}>{usage.addon.name}</button></Linked
+      ><Button variant="link" onclick={() => router.showKind(ADDONS_PAGE)}>{usage.addon.name}</Button></Linked
     ></small
   >
 {:else if usage.problem}<small class="soft">{usage.addon.name}: {usage.problem}</small>{/if}
@@ -65,7 +66,7 @@
   }
   p {
     display: grid;
-    gap: 2px;
+    gap: var(--s0h);
   }
   small {
     display: block;

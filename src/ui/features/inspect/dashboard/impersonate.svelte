@@ -27,7 +27,7 @@
 
 <label
   >{dashboardTexts().nav.as}
-  <select class="verb" aria-label={dashboardTexts().nav.askAs} bind:value={api.user}>
+  <select class="control" aria-label={dashboardTexts().nav.askAs} bind:value={api.user}>
     <option value="">{ADMINISTRATOR}</option>
     {#each users as { name, user } (user)}<option value={user}>{name}</option>{/each}
     <!-- An account that was deleted is still the one that asks. -->
@@ -39,7 +39,7 @@
   label {
     display: flex;
     align-items: center;
-    gap: 6px;
+    gap: var(--s1h);
     font-size: var(--text-small);
     color: var(--ink-soft);
   }

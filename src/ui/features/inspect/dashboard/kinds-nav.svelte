@@ -4,6 +4,8 @@
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import Impersonate from './impersonate.svelte';
   import { ADDONS_PAGE, LOGS, MONITORING, OVERVIEW, RESOURCE_GROUPS, severalOf, type Resource, type ResourceGroup } from './resources.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { current, defined, onSearch }: { current: string; defined: readonly Resource[]; onSearch: () => void } = $props();
   const { router } = getViews();
@@ -22,10 +24,9 @@
 {/snippet}
 
 <nav aria-label={dashboardTexts().nav.label}>
-  <button type="button" class="verb search" onclick={onSearch}>{dashboardTexts().nav.find} <kbd>{dashboardTexts().nav.findKey}</kbd></button
-  >
+  <Button class="search" onclick={onSearch}>{dashboardTexts().nav.find} <kbd>{dashboardTexts().nav.findKey}</kbd></Button>
   <select
-    class="verb narrow"
+    class="control narrow"
     aria-label={dashboardTexts().nav.kind}
     value={current}
     onchange={(event) => router.showKind(event.currentTarget.value)}
@@ -42,7 +43,7 @@
     {#each groups as group (group.name)}
       <h2>
         <button type="button" aria-expanded={isOpen(group)} onclick={() => (chosen = { ...chosen, [group.name]: !isOpen(group) })}
-          >{dashboardTexts().groups[group.name]}<span aria-hidden="true">{isOpen(group) ? '⌄' : '›'}</span></button
+          >{dashboardTexts().groups[group.name]}<Icon name={isOpen(group) ? 'ChevronDown' : 'ChevronRight'} /></button
         >
       </h2>
       {#if isOpen(group)}
@@ -64,13 +65,13 @@
   nav {
     display: flex;
     flex-direction: column;
-    gap: 6px;
+    gap: var(--s1h);
     min-height: 0;
     padding: var(--s3) var(--s2) var(--s2);
     border-right: 1px solid var(--line);
     background: var(--bg);
   }
-  .search {
+  nav > :global(.search) {
     align-items: center;
     display: flex;
     justify-content: space-between;
@@ -96,7 +97,7 @@
     justify-content: space-between;
     width: 100%;
     min-height: 25px;
-    padding: 2px 8px;
+    padding: var(--s0h) var(--s2);
     border: 0;
     background: none;
     font-size: var(--text-small);
@@ -111,12 +112,12 @@
   li button {
     width: 100%;
     min-height: 25px;
-    padding: 2px 8px;
+    padding: var(--s0h) var(--s2);
     border: 0;
     border-radius: var(--radius-small);
     background: none;
     text-align: left;
-    font-size: 13px;
+    font-size: var(--text-compact);
     overflow: hidden;
     text-overflow: ellipsis;
   }

@@ -45,10 +45,10 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px 8px;
+    gap: var(--s1h) var(--s2);
     max-height: 50%;
     overflow: auto;
-    padding: 8px 16px;
+    padding: var(--s2) var(--s4);
     border-top: 1px solid var(--line);
   }
 </style>

@@ -1,7 +1,6 @@
 <!-- The objects of one kind, as a table of the API server's own making that follows a watch. -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
-  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
@@ -19,7 +18,8 @@
   import Starting from './states/starting.svelte';
   import { tableForm, type Column, type TableRow } from './table-rows.ts';
   import { getDashboard } from './context.ts';
-  import NotLoaded from '../../../components/not-loaded.svelte';
+  import Button from '../../../components/button.svelte';
+  import Lazy from '../../../components/lazy.svelte';
 
   /** Of a row's tick and menu, and the scroll bar. */
   const EDGES_PX = 76;
@@ -68,7 +68,7 @@
     <h2>{severalOf(resource.kind)}</h2>
     {#if resource.isNamespaced}<NamespaceChoice />{/if}
     <input
-      class="verb"
+      class="control"
       type="search"
       placeholder={dashboardTexts().list.filter}
       aria-label={dashboardTexts().list.filterRows}
@@ -78,13 +78,8 @@
     <label><input type="checkbox" bind:checked={isWide} /> {dashboardTexts().list.wide}</label>
     <ColumnChoice columns={all} onChoose={(name, isShown) => (chosen[name] = isShown)} />
     {#if !parameters.readonly}
-      <button
-        type="button"
-        class="verb"
-        disabled={refusals().some(Boolean)}
-        aria-pressed={isMaking}
-        bind:this={createButton}
-        onclick={() => (isMaking = !isMaking)}>{dashboardTexts().list.create}</button
+      <Button disabled={refusals().some(Boolean)} aria-pressed={isMaking} bind:element={createButton} onclick={() => (isMaking = !isMaking)}
+        >{dashboardTexts().list.create}</Button
       >
     {/if}
     <code>kubectl get {resource.plural}{flag}{isWide ? ' -o wide' : ''}</code>
@@ -94,15 +89,10 @@
     <Broken {list} />
   {/if}
   {#if isMaking}
-    {#await import('./create-object.svelte') then { default: CreateObject }}
-      <ErrorBoundary
-        ><CreateObject
-          {resource}
-          namespace={namespace || 'default'}
-          onDone={() => ((isMaking = false), createButton?.focus())}
-        /></ErrorBoundary
-      >
-    {:catch error}<NotLoaded {error} />{/await}
+    <Lazy
+      load={() => import('./create-object.svelte')}
+      props={{ resource, namespace: namespace || 'default', onDone: () => ((isMaking = false), createButton?.focus()) }}
+    />
   {:else if list.items.size > 0}
     <ResourceTable {resource} {columns} {shown} {rows} {selected} onMenu={(row, button) => (menu = { row, button })} />
   {:else if list.state === 'watching'}
@@ -126,14 +116,14 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px 8px;
-    padding: 8px 16px;
+    gap: var(--s1h) var(--s2);
+    padding: var(--s2) var(--s4);
     border-bottom: 1px solid var(--line);
   }
   h2 {
-    margin-right: 4px;
+    margin-right: var(--s1);
   }
-  input.verb {
+  input.control {
     flex: 1 1 80px;
     min-width: 0;
     max-width: 220px;
@@ -141,10 +131,10 @@
   code {
     margin-left: auto;
     color: var(--ink-soft);
-    font: 12px var(--mono);
+    font: var(--text-small) var(--mono);
   }
   p {
-    padding: 12px 16px;
+    padding: var(--s3) var(--s4);
     color: var(--ink-soft);
   }
 </style>

@@ -22,7 +22,7 @@
     <h2>{dashboardTexts().nav.logs}</h2>
     <NamespaceChoice />
     {#if addon.phase === 'ready'}
-      <select class="verb" aria-label={logTexts().source} bind:value={wantsStore}>
+      <select class="control" aria-label={logTexts().source} bind:value={wantsStore}>
         <option value={true}>{logTexts().fromStore}</option>
         <option value={false}>{logTexts().fromNodes}</option>
       </select>
@@ -41,20 +41,20 @@
     --log-height: 40vh;
     min-height: 0;
     overflow: auto;
-    padding: 8px 16px;
+    padding: var(--s2) var(--s4);
   }
   header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 12px;
+    gap: var(--s3);
     margin-bottom: 26px;
   }
   .stored {
     --log-height: 50vh;
   }
   .stored header {
-    margin-bottom: 8px;
+    margin-bottom: var(--s2);
   }
   select {
     background: var(--panel);

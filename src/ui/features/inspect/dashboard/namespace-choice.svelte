@@ -18,7 +18,7 @@
 </script>
 
 <select
-  class="verb"
+  class="control"
   aria-label={dashboardTexts().list.namespace}
   value={router.dashboard.namespace}
   onchange={(event) => router.showKind(router.dashboard.plural, event.currentTarget.value)}

@@ -1,16 +1,16 @@
 <!-- The name of an object, which leads to its page. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
+  import Button from '../../../components/button.svelte';
 
   const { plural, namespace, name }: { plural: string; namespace: string; name: string } = $props();
   const { router } = getViews();
 </script>
 
-<button type="button" class="link" onclick={() => router.showObject(plural, namespace, name)}>{name}</button>
+<Button variant="link" class="object-link" onclick={() => router.showObject(plural, namespace, name)}>{name}</Button>
 
 <style>
-  button {
-    font: inherit;
+  :global(.object-link) {
     white-space: inherit;
     text-align: left;
     overflow-wrap: anywhere;

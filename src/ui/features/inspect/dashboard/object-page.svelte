@@ -2,7 +2,6 @@
 <script lang="ts">
   import './object-page.css';
   import { tick } from 'svelte';
-  import ErrorBoundary from '../../../components/error-boundary.svelte';
   import Lazy from '../../../components/lazy.svelte';
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
@@ -20,7 +19,7 @@
   import Broken from './states/broken.svelte';
   import TaskResult from './task-result.svelte';
   import { follow } from './follow.svelte.ts';
-  import NotLoaded from '../../../components/not-loaded.svelte';
+  import Button from '../../../components/button.svelte';
 
   const { resource, namespace, name }: { resource: Resource; namespace: string; name: string } = $props();
   const { lab, router } = getViews();
@@ -44,9 +43,9 @@
 
 <article class="object" class:editing aria-label="{resource.kind} {name}">
   <p class="soft">
-    <button type="button" class="link" onclick={() => router.showKind(resource.plural)}>{severalOf(resource.kind)}</button>
+    <Button variant="link" onclick={() => router.showKind(resource.plural)}>{severalOf(resource.kind)}</Button>
     {#if resource.isNamespaced}{objectTexts().in}
-      <button type="button" class="link" onclick={() => router.showKind(resource.plural, namespace)}>{namespace}</button>{/if}
+      <Button variant="link" onclick={() => router.showKind(resource.plural, namespace)}>{namespace}</Button>{/if}
   </p>
   <header>
     <h2>{name}</h2>
@@ -59,9 +58,7 @@
   </header>
   {#if found.problem !== ''}<Broken list={found} />{/if}
   {#if editing}
-    {#await import('./edit-object.svelte') then { default: EditObject }}
-      <ErrorBoundary><EditObject opened={editing.opened} {shown} onClose={closeEditor} /></ErrorBoundary>
-    {:catch error}<NotLoaded {error} />{/await}
+    <Lazy load={() => import('./edit-object.svelte')} props={{ opened: editing.opened, shown, onClose: closeEditor }} />
   {:else if !shown}
     {#if found.problem === ''}
       <p role="status" class="soft">{found.state === 'watching' ? objectTexts().gone : dashboardTexts().asking}</p>
@@ -100,8 +97,8 @@
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 6px 12px;
-    margin: 2px 0 6px;
+    gap: var(--s1h) var(--s3);
+    margin: var(--s0h) 0 var(--s1h);
   }
   h2 {
     font-size: var(--text-title);
@@ -121,11 +118,11 @@
     margin-top: var(--s4);
   }
   h3 {
-    margin-bottom: 6px;
-    font-size: 15px;
+    margin-bottom: var(--s1h);
+    font-size: var(--text-read);
   }
   small {
-    margin-left: 4px;
+    margin-left: var(--s1);
     font-weight: 400;
     font-size: var(--text-small);
     color: var(--ink-soft);

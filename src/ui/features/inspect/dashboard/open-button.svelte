@@ -4,6 +4,7 @@
   import { getViews } from '../../../state/context.ts';
   import { browserTexts } from '../../../i18n/en/browser.ts';
   import type { ShownObject } from './context.ts';
+  import Button from '../../../components/button.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const { router } = getViews();
@@ -13,6 +14,4 @@
   const address = $derived(addressesOf?.(shown.object as Reachable)[0]);
 </script>
 
-{#if address && router.reaches('browser')}<button type="button" class="verb" title={address} onclick={() => router.browse(address)}
-    >{browserTexts().open}</button
-  >{/if}
+{#if address && router.reaches('browser')}<Button title={address} onclick={() => router.browse(address)}>{browserTexts().open}</Button>{/if}

@@ -17,6 +17,8 @@
   import Gauges from './gauges.svelte';
   import Broken from './states/broken.svelte';
   import Starting from './states/starting.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   type Warning = EventObject & { readonly involvedObject?: { readonly kind?: string; readonly name?: string } };
   const SHOWN = 12;
@@ -60,17 +62,19 @@
   {#if lab.phase === 'booting'}<Starting />{:else if broken}<Broken list={broken} />{/if}
   <Gauges {nodes} pods={[...pods().items.values()]} />
   <section>
-    <h3><button type="button" class="link" onclick={() => router.showKind('nodes')}>{severalOf('Node')}</button></h3>
+    <h3><Button variant="link" onclick={() => router.showKind('nodes')}>{severalOf('Node')}</Button></h3>
     <p>{nodeList.state === 'waiting' ? '–' : objectTexts().overview.nodes(ready.ready, ready.all)}</p>
     {#each nodes.filter((node) => nodeStatusLabels(node).length > 0) as node (node.metadata.name)}
       <p><ObjectLink plural="nodes" namespace="" name={node.metadata.name} /> {nodeStatusLabels(node).join(', ')}</p>
     {/each}
   </section>
   <section>
-    <h3><button type="button" class="link" onclick={() => router.showKind('pods', '')}>{severalOf('Pod')}</button></h3>
+    <h3><Button variant="link" onclick={() => router.showKind('pods', '')}>{severalOf('Pod')}</Button></h3>
     <p>
       {#each statuses as [word, count] (word)}
-        <span class="status"><span class={statusStyle(word).tone} aria-hidden="true">{statusStyle(word).mark}</span> {count} {word}</span>
+        <span class="status"
+          ><span class={statusStyle(word).tone} aria-hidden="true"><Icon name={statusStyle(word).mark} /></span> {count} {word}</span
+        >
       {:else}{pods().problem || objectTexts().noneYet}{/each}
     </p>
   </section>
@@ -109,11 +113,11 @@
     margin-top: var(--s5);
   }
   h3 {
-    margin-bottom: 6px;
-    font-size: 15px;
+    margin-bottom: var(--s1h);
+    font-size: var(--text-read);
   }
   p {
-    padding: 2px 0;
+    padding: var(--s0h) 0;
     overflow-wrap: anywhere;
   }
   .status {

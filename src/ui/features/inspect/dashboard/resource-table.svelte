@@ -10,6 +10,7 @@
   import Row from './table-row.svelte';
   import { arranged, idOf, type Column, type Order, type TableRow } from './table-rows.ts';
   import { getDashboard } from './context.ts';
+  import Button from '../../../components/button.svelte';
 
   interface Props {
     resource: Resource;
@@ -75,7 +76,7 @@
   {:else}
     <p role="status" class="soft">
       {dashboardTexts().list.noneMatches(rows.length)}
-      <button type="button" class="link" onclick={() => (filter.query = '')}>{dashboardTexts().list.showAll}</button>
+      <Button variant="link" onclick={() => (filter.query = '')}>{dashboardTexts().list.showAll}</Button>
     </p>
   {/if}
 </div>
@@ -93,7 +94,7 @@
   table {
     display: grid;
     min-width: min-content;
-    font-size: 13px;
+    font-size: var(--text-compact);
     font-variant-numeric: tabular-nums;
   }
   tbody {
@@ -115,6 +116,6 @@
     place-items: center;
   }
   p {
-    padding: 12px 16px;
+    padding: var(--s3) var(--s4);
   }
 </style>

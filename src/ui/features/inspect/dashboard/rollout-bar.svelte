@@ -18,7 +18,7 @@
 <style>
   .rollout {
     display: inline-flex;
-    gap: 2px;
+    gap: var(--s0h);
     width: 150px;
     height: 6px;
     align-self: center;

@@ -4,6 +4,7 @@
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { getDashboard } from './context.ts';
   import CopyField from '../../../components/copy-field.svelte';
+  import Button from '../../../components/button.svelte';
 
   const REQUESTS_SHOWN = 4;
 
@@ -18,7 +19,7 @@
   <code>{whole}</code>
   <CopyField text={whole} />
   {#if parameters.panels.includes('terminal')}
-    <button type="button" class="link" onclick={() => type(line)}>{dashboardTexts().same.type}</button>
+    <Button variant="link" onclick={() => type(line)}>{dashboardTexts().same.type}</Button>
   {/if}
   {#each requests.slice(0, REQUESTS_SHOWN) as request, at (at)}<code class="soft request">{request}</code>{/each}
   {#if requests.length > REQUESTS_SHOWN}<span class="soft">{dashboardTexts().same.more(requests.length - REQUESTS_SHOWN)}</span>{/if}
@@ -30,15 +31,15 @@
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 4px 12px;
-    padding: 8px 12px;
+    gap: var(--s1) var(--s3);
+    padding: var(--s2) var(--s3);
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   code {
     margin-right: auto;
-    font: 12.5px var(--mono);
+    font: var(--text-small) var(--mono);
     overflow-wrap: anywhere;
   }
   .request {

@@ -71,7 +71,7 @@
 
 <Dialog heading={dashboardTexts().search.label} isHeadingHidden size="medium" style="margin-top: 12vh; max-height: 84vh" {onClose}>
   <input
-    class="verb"
+    class="control"
     type="search"
     placeholder={dashboardTexts().search.placeholder}
     aria-label={dashboardTexts().search.label}
@@ -110,13 +110,13 @@
     padding: 0;
   }
   p {
-    margin-top: 8px;
-    padding: 0 10px;
+    margin-top: var(--s2);
+    padding: 0 var(--s2h);
     font-size: var(--text-small);
     overflow-wrap: anywhere;
   }
   li {
-    padding: 6px 10px;
+    padding: var(--s1h) var(--s2h);
     border-radius: var(--radius-small);
     overflow-wrap: anywhere;
     cursor: pointer;

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { podSimulation, type PodObject } from '../../../model/objects.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { pod }: { pod: PodObject | undefined } = $props();
   const simulation = $derived(podSimulation(pod));
@@ -9,7 +10,7 @@
 
 {#if simulation}
   {@const label = mapTexts().pods.simulated[simulation]}
-  <b role="img" aria-label={label} title={label}>≈</b>
+  <b role="img" aria-label={label} title={label}><Icon name="EqualApproximately" /></b>
 {/if}
 
 <style>

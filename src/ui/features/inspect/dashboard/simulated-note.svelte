@@ -3,6 +3,8 @@
   import { simulatedContainers } from '#apimachinery';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import type { PodObject } from '../../../model/objects.ts';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { pod }: { pod: PodObject } = $props();
   const simulations = $derived(simulatedContainers(pod.status?.conditions));
@@ -17,15 +19,5 @@
 </script>
 
 {#each notes as note (note)}
-  <p role="note"><b><span aria-hidden="true">≈</span> {panelTexts().simulated.title}</b> {note}</p>
+  <Notice role="note"><b><Icon name="EqualApproximately" /> {panelTexts().simulated.title}</b> {note}</Notice>
 {/each}
-
-<style>
-  p {
-    margin: 0 0 12px;
-    padding: 2px 0 2px 10px;
-    border-left: 3px solid var(--warn);
-    font-size: 13px;
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -1,6 +1,7 @@
 <!-- The head of a column: one click orders the rows by it, another turns the order round. -->
 <script lang="ts">
   import type { Order } from './table-rows.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { column, order, onSort }: { column: string; order: Order; onSort: (column: string) => void } = $props();
   const isSorted = $derived(order.column === column);
@@ -8,14 +9,14 @@
 
 <th scope="col" aria-sort={isSorted ? (order.isDown ? 'descending' : 'ascending') : 'none'}>
   <button type="button" onclick={() => onSort(column)}
-    >{column}<span aria-hidden="true">{isSorted ? (order.isDown ? ' ↓' : ' ↑') : ''}</span></button
+    >{column}<Icon name={isSorted ? (order.isDown ? 'ArrowDown' : 'ArrowUp') : ''} /></button
   >
 </th>
 
 <style>
   th {
     display: flex;
-    padding: 0 8px;
+    padding: 0 var(--s2);
     height: 30px;
     border-bottom: 1px solid var(--line-soft);
     text-align: left;
@@ -23,7 +24,7 @@
   }
   button {
     min-height: 24px;
-    padding: 4px 0;
+    padding: var(--s1) 0;
     border: 0;
     background: none;
     font-size: var(--text-small);

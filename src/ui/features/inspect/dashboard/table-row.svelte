@@ -8,6 +8,8 @@
   import type { PlacedColumn } from './table-columns.ts';
   import { cellText, idOf, statusStyle, type TableRow } from './table-rows.ts';
   import { ROW_PX } from './row-window.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   interface Props {
     plural: string;
@@ -42,14 +44,14 @@
     {@const texts = column.index < 0 ? namespace : cellText(column, column.index, row, lab.nowMs)}
     <td title={texts}>
       {#if column.index === 0 || column.name === 'Name'}
-        <button type="button" class="link name" onclick={() => router.showObject(plural, namespace, name)}>{texts || name}</button>
+        <Button variant="link" class="name" onclick={() => router.showObject(plural, namespace, name)}>{texts || name}</Button>
       {:else if plural === 'pods' && column.name === 'Node' && texts !== '<none>'}
-        <button type="button" class="link" onclick={() => router.showObject('nodes', namespace, texts)}>{texts}</button>
+        <Button variant="link" onclick={() => router.showObject('nodes', namespace, texts)}>{texts}</Button>
       {:else if plural === 'events' && column.name === 'Object'}
         {@const [kind = '', object = ''] = texts.split('/')}
-        <button type="button" class="link" onclick={() => router.showObject(pluralOf(kind), namespace, object)}>{texts}</button>
+        <Button variant="link" onclick={() => router.showObject(pluralOf(kind), namespace, object)}>{texts}</Button>
       {:else if column.name === 'Status'}
-        <span class={statusStyle(texts).tone}><span aria-hidden="true">{statusStyle(texts).mark}</span> {texts}</span>
+        <span class={statusStyle(texts).tone}><Icon name={statusStyle(texts).mark} /> {texts}</span>
         {#if plural === 'pods'}<SimulatedMark pod={lab.pods.items.get(`${namespace}/${name}`)} />{/if}
       {:else}{texts}{/if}
     </td>
@@ -57,7 +59,7 @@
   {#if !parameters.readonly}
     <td class="edge"
       ><button type="button" aria-label={dashboardTexts().list.actions(name)} onclick={(event) => onMenu(row, event.currentTarget)}
-        >⋯</button
+        ><Icon name="Ellipsis" /></button
       ></td
     >
   {/if}
@@ -76,22 +78,25 @@
     contain: strict;
   }
   td {
-    padding: 0 8px;
+    padding: 0 var(--s2);
   }
   td,
-  .link {
+  .link,
+  td > :global(.link) {
     white-space: nowrap;
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .link {
+  .link,
+  td > :global(.link) {
     display: block;
     max-width: 100%;
     outline-offset: -2px;
     height: 24px;
   }
-  .name {
-    font: 12px var(--mono);
+  .name,
+  td > :global(.name) {
+    font: var(--text-small) var(--mono);
   }
   .edge {
     padding: 0;
@@ -108,13 +113,13 @@
   .selected {
     background: var(--accent-soft);
   }
-  .ok span {
-    color: var(--ok);
-  }
-  .waiting span {
-    color: var(--warn);
-  }
   .bad {
     color: var(--bad);
+  }
+  .ok > :global(svg) {
+    color: var(--ok);
+  }
+  .waiting > :global(svg) {
+    color: var(--warn);
   }
 </style>

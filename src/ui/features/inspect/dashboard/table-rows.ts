@@ -3,6 +3,7 @@ import { parseTimeSpan } from '#stdlib';
 import { ageText } from '../../../model/lab-clock.ts';
 import type { ListForm } from '../../../state/lab/watched-list.svelte.ts';
 import type { KubeObject } from '../../../model/objects.ts';
+import type { IconName } from '../../../components/icons.ts';
 
 /** A column as the server defines it. */
 export interface Column {
@@ -54,11 +55,12 @@ export function cellText(column: Column, index: number, { cells, metadata, recei
 }
 
 /** Tone and mark of a status, beside its word. */
-export function statusStyle(status: string): { readonly tone: 'ok' | 'waiting' | 'bad' | 'plain'; readonly mark: string } {
-  if (/BackOff|Err|Fail|NotReady|Unknown|OOMKilled|Evicted|Invalid|Lost/.test(status)) return { tone: 'bad', mark: '✕' };
-  if (/Pending|Creating|Terminating|Init|Released|SchedulingDisabled|Suspended/.test(status)) return { tone: 'waiting', mark: '◌' };
-  if (/Completed|Succeeded|Complete$/.test(status)) return { tone: 'plain', mark: '✓' };
-  return /Running|Ready|Active|Bound|Available/.test(status) ? { tone: 'ok', mark: '✓' } : { tone: 'plain', mark: '' };
+export function statusStyle(status: string): { readonly tone: 'ok' | 'waiting' | 'bad' | 'plain'; readonly mark: IconName | '' } {
+  if (/BackOff|Err|Fail|NotReady|Unknown|OOMKilled|Evicted|Invalid|Lost/.test(status)) return { tone: 'bad', mark: 'X' };
+  if (/Pending|Creating|Terminating|Init|Released|SchedulingDisabled|Suspended/.test(status))
+    return { tone: 'waiting', mark: 'CircleDashed' };
+  if (/Completed|Succeeded|Complete$/.test(status)) return { tone: 'plain', mark: 'Check' };
+  return /Running|Ready|Active|Bound|Available/.test(status) ? { tone: 'ok', mark: 'Check' } : { tone: 'plain', mark: '' };
 }
 
 /** The order of the rows: a column's name (`Namespace` among them) and a direction. */

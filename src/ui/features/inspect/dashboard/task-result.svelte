@@ -3,11 +3,12 @@
   import type { Task } from '../../../components/task.svelte.ts';
   import SameLine from './same-line.svelte';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
+  import Notice from '../../../components/notice.svelte';
 
   const { task, idleLine = '' }: { task: Task; idleLine?: string } = $props();
 </script>
 
-{#if task.error}<p role="alert">{task.error.message}</p>{/if}
+{#if task.error}<Notice tone="error">{task.error.message}</Notice>{/if}
 {#if task.isBusy}<p class="soft">{dashboardTexts().asking}</p>{/if}
 {#if task.message}<p role="status">{task.message()}</p>{/if}
 {#if task.command || idleLine}<SameLine line={task.command || idleLine} requests={task.requests} />{/if}
@@ -15,11 +16,7 @@
 <style>
   p {
     flex: 1 1 100%;
-    margin-block: 2px;
+    margin-block: var(--s0h);
     overflow-wrap: anywhere;
-  }
-  [role='alert'] {
-    padding-left: 8px;
-    border-left: 3px solid var(--bad);
   }
 </style>

@@ -3,6 +3,7 @@
   import { getViews } from '../../../state/context.ts';
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { addressBar } = getViews();
   const href = $derived.by(() => {
@@ -14,4 +15,4 @@
   });
 </script>
 
-<a class="link" {href} target="_blank" rel="noopener">{frameTexts().head.wholeLab} <span aria-hidden="true">↗</span></a>
+<a class="link" {href} target="_blank" rel="noopener">{frameTexts().head.wholeLab} <Icon name="ExternalLink" /></a>

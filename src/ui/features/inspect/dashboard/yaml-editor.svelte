@@ -8,6 +8,7 @@
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { getDashboard } from './context.ts';
   import { ObjectDraft, type DraftTarget } from './object-draft.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   interface Props extends DraftTarget {
     /** `answer` is the saved object's YAML, or undefined if the user canceled. */
@@ -47,15 +48,15 @@
 
 <div class="yaml-editor">
   <div class="tools">
-    <button type="button" class="verb main" aria-disabled={draft.task.isBusy} bind:this={mainButton} onclick={draft.preview ? save : check}>
+    <Button variant="primary" aria-disabled={draft.task.isBusy} bind:element={mainButton} onclick={draft.preview ? save : check}>
       {#if target.isNew}{draft.preview ? texts.create : texts.check}{:else}{draft.preview ? texts.apply : texts.review}{/if}
-    </button>
+    </Button>
     {#if draft.preview}
-      <button type="button" class="verb" onclick={backToEditor}>{texts.back}</button>
+      <Button onclick={backToEditor}>{texts.back}</Button>
     {:else if draft.isChanged}
-      <button type="button" class="verb" onclick={() => (draft.discard(), editor?.focus())}>{texts.discard}</button>
+      <Button onclick={() => (draft.discard(), editor?.focus())}>{texts.discard}</Button>
     {/if}
-    <button type="button" class="verb" onclick={() => onClose()}>{texts.cancel}</button>
+    <Button onclick={() => onClose()}>{texts.cancel}</Button>
     <span class="soft" role="status">{draft.task.isBusy ? dashboardTexts().asking : draft.preview ? texts.accepted : ''}</span>
   </div>
   {#if draft.task.error}
@@ -97,7 +98,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px;
+    gap: var(--s1h);
   }
   p {
     flex: none;

@@ -3,6 +3,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { etcdTexts } from '../../../i18n/en/etcd.ts';
   import { branchesBelow, foldersOf, type KeyBranch } from './key-tree.ts';
+  import Icon from '../../../components/icon.svelte';
 
   /** Of one folder; the search finds the others. */
   const SHOWN_MAX = 200;
@@ -26,7 +27,7 @@
           <button type="button" aria-pressed={chosen === path} onclick={() => onChoose(path)}>{name || path}</button>
         {:else}
           <button type="button" aria-expanded={open.has(path)} onclick={() => open.delete(path) || open.add(path)}>
-            <span aria-hidden="true">{open.has(path) ? '▾' : '▸'}</span>
+            <Icon name={open.has(path) ? 'ChevronDown' : 'ChevronRight'} />
             {name} <span class="soft">{count}</span>
           </button>
           {#if open.has(path)}{@render list(branchesBelow(keys, path))}{/if}
@@ -45,8 +46,8 @@
 <style>
   input {
     width: 100%;
-    margin-bottom: 4px;
-    padding: 4px 8px;
+    margin-bottom: var(--s1);
+    padding: var(--s1) var(--s2);
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--panel);
@@ -67,13 +68,13 @@
   button {
     width: 100%;
     min-height: 25px;
-    padding: 2px 8px;
+    padding: var(--s0h) var(--s2);
     border: 0;
     border-radius: var(--radius-cell);
     outline-offset: -2px;
     background: none;
     text-align: left;
-    font: 12.5px var(--mono);
+    font: var(--text-small) var(--mono);
     overflow-wrap: anywhere;
   }
   button:hover,

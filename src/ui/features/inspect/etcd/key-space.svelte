@@ -12,6 +12,7 @@
   import { bestEndpoint, keysOf, lineOf, type Source } from './etcdctl.ts';
   import KeyBranches from './key-branches.svelte';
   import KeyValue from './key-value.svelte';
+  import Button from '../../../components/button.svelte';
 
   const { lab, router, parameters } = getViews();
   const texts = $derived(etcdTexts().keys);
@@ -48,7 +49,7 @@
   <h3>{texts.title}</h3>
   <p class="soft">
     {#if read}{texts.read(read.keys.length, clockText(read.wallMs))}{/if}
-    <button type="button" class="link" onclick={() => turn++}>{texts.again}</button>
+    <Button variant="link" onclick={() => turn++}>{texts.again}</Button>
     <span role="status"
       >{#if isReading}{lab.clock.status.rate === 0 ? texts.paused : texts.reading}{/if}</span
     >
@@ -62,10 +63,10 @@
       <code class="bad">{reasonOf(failure)}</code>
       <div class="ways">
         {#if parameters.panels.includes('map')}
-          <button type="button" class="verb main" onclick={() => router.go('map')}>{broken.showOnMap}</button>
+          <Button variant="primary" onclick={() => router.go('map')}>{broken.showOnMap}</Button>
         {/if}
         {#if !hasQuorum && endpoint && !isCopyWanted}
-          <button type="button" class="verb" onclick={() => (isCopyWanted = true)}>{texts.readCopy(endpoint.machine)}</button>
+          <Button onclick={() => (isCopyWanted = true)}>{texts.readCopy(endpoint.machine)}</Button>
         {/if}
       </div>
     </StateBox>

@@ -4,6 +4,7 @@
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import { getOf, keyAt, lineOf, type Source, type StoredKey } from './etcdctl.ts';
   import { changesBetween, pretty } from './value-changes.ts';
+  import Button from '../../../components/button.svelte';
 
   const { key, source }: { key: string; source: Source } = $props();
   const texts = $derived(etcdTexts().key);
@@ -57,7 +58,7 @@
           >{/each}</pre>
     {/if}
   {/each}
-  {#if hasOlder}<p><button type="button" class="verb" onclick={() => readBefore(revisions)}>{texts.before}</button></p>{/if}
+  {#if hasOlder}<p><Button onclick={() => readBefore(revisions)}>{texts.before}</Button></p>{/if}
   <p role="status" class="soft">
     {#if isReading}{source.lab.time.rate === 0 ? etcdTexts().keys.paused : etcdTexts().keys.reading}
     {:else if problem}{#if isCompacted}{texts.compacted}{/if} <code class:bad={!isCompacted}>{problem}</code>
@@ -69,17 +70,17 @@
 <style>
   h4 {
     margin: 0;
-    font: 600 13px var(--mono);
+    font: 600 var(--text-compact) var(--mono);
     overflow-wrap: anywhere;
   }
   pre {
     max-height: 230px;
     overflow: auto;
-    margin: 6px 0;
-    padding: 8px 10px;
+    margin: var(--s1h) 0;
+    padding: var(--s2) var(--s2h);
     border-radius: var(--radius-small);
     border: 1px solid var(--line);
-    font: 12px / 1.5 var(--mono);
+    font: var(--text-small) / 1.5 var(--mono);
   }
   span {
     display: block;

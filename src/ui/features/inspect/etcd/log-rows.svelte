@@ -4,8 +4,16 @@
   import { etcdTexts } from '../../../i18n/en/etcd.ts';
   import { groupedNumber } from '../../../model/lab-clock.ts';
   import { bestFirst, entryAt, heldBy, type Held, type Insides } from './side-by-side.ts';
+  import type { IconName } from '../../../components/icons.ts';
+  import Icon from '../../../components/icon.svelte';
 
-  const MARKS: Readonly<Record<Held, string>> = { committed: '✓', written: '○', received: '◌', inSnapshot: '✓', missing: '✕' };
+  const MARKS: Readonly<Record<Held, IconName>> = {
+    committed: 'Check',
+    written: 'Circle',
+    received: 'CircleDashed',
+    inSnapshot: 'Check',
+    missing: 'X',
+  };
 
   const { insides, indexes, names }: { insides: Insides; indexes: readonly number[]; names: readonly string[] } = $props();
   const texts = $derived(etcdTexts().log);
@@ -28,9 +36,9 @@
           <td title={requestOf(entry)}>
             {#if entry}<span class="term">{texts.term(entry.term)}</span>{/if}
             {#if entry && entry.term !== leading?.term}
-              <b><span aria-hidden="true">≠</span> {texts.differs}</b>
+              <b><Icon name="EqualNot" /> {texts.differs}</b>
             {:else}
-              <span class={held}><span aria-hidden="true">{MARKS[held]}</span> {texts.held[held]}</span>
+              <span class={held}><Icon name={MARKS[held]} /> {texts.held[held]}</span>
             {/if}
           </td>
         {:else}<td>–</td>{/if}
@@ -43,7 +51,7 @@
   div {
     display: flex;
     align-items: baseline;
-    gap: 0 8px;
+    gap: 0 var(--s2);
     white-space: nowrap;
   }
   /* Cut at its beginning: the end of a key names the object. */
@@ -54,7 +62,7 @@
     direction: rtl;
   }
   .term {
-    margin-right: 4px;
+    margin-right: var(--s1);
     color: var(--ink-soft);
   }
   .missing,
@@ -72,7 +80,7 @@
     .term {
       display: block;
     }
-    [aria-hidden] {
+    td :global(svg) {
       display: none;
     }
   }

@@ -6,9 +6,11 @@
   import { componentOf } from '../../../model/cluster-summary.ts';
   import { etcdReach, memberMachines, reachOf } from '../../../model/etcd-reach.ts';
   import { groupedNumber } from '../../../model/lab-clock.ts';
-  import { stateStyle, RAFT_MARKS, roleLabel } from '../../../model/state-styles.ts';
+  import { stateStyle, roleLabel } from '../../../model/state-styles.ts';
   import LogRows from './log-rows.svelte';
   import type { Insides } from './side-by-side.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { insides, indexes }: { insides: Insides; indexes: readonly number[] } = $props();
   const { lab, router } = getViews();
@@ -52,11 +54,9 @@
         <th scope="col"><b>{texts.title}</b></th>
         {#each columns as { name, look, reaches } (name)}
           <th scope="col">
-            <button type="button" class="link" onclick={() => router.select({ kind: 'component', machine: name, component: 'etcd' })}
-              >{name}</button
-            >
+            <Button variant="link" onclick={() => router.select({ kind: 'component', machine: name, component: 'etcd' })}>{name}</Button>
             {#if look.tone !== 'serving'}
-              <b><span aria-hidden="true">{look.mark}</span>&nbsp;{look.label}</b>
+              <b><Icon name={look.mark} />&nbsp;{look.label}</b>
             {:else if reaches < reach.quorum}
               <b>{texts.reaches(reaches, reach.members)}</b>
             {/if}
@@ -65,7 +65,7 @@
       </tr>
     </thead>
     <tbody>
-      {@render row(texts.role, ({ role }) => `${RAFT_MARKS[role]} ${roleLabel(role)}`)}
+      {@render row(texts.role, ({ role }) => roleLabel(role))}
       {@render row(texts.term, ({ term }) => String(term))}
       {@render row(texts.commit, ({ commit }) => groupedNumber(commit))}
       {@render row(texts.applied, ({ applied }) => groupedNumber(applied))}

@@ -2,11 +2,12 @@
 <script lang="ts">
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { docsUrl } from './glossary.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { docs, title }: { docs: string; title?: string } = $props();
   const project = $derived(docs.startsWith('https://etcd.io/') ? 'etcd' : 'Kubernetes');
 </script>
 
 <a class="link" href={docsUrl(docs)} target="_blank" rel="noreferrer" lang={title && 'en'}
-  >{title ?? homeTexts().handbook.docs(project)}<span aria-hidden="true">&nbsp;↗</span></a
+  >{title ?? homeTexts().handbook.docs(project)}&nbsp;<Icon name="ExternalLink" /></a
 >

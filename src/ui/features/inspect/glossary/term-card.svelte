@@ -9,6 +9,7 @@
   import { activeGlossary, headingOf } from './glossary.ts';
   import { TERMS, type TermId } from './terms.ts';
   import { termTopic } from '../../../state/router/topics.ts';
+  import Button from '../../../components/button.svelte';
 
   const WIDTH_MAX_PX = 360;
   const GAP_PX = 8;
@@ -50,7 +51,7 @@
   <span id={cardId}><b>{headingOf(definition)}.</b> <Marked text={isBrief ? definition[1].replace(/\. .*/, '.') : definition[1]} /></span>
   <span class="links">
     {#if router.reaches('handbook') && !parameters.embed}
-      <button type="button" class="link" onclick={() => router.go('handbook', topic)}>{title}</button>
+      <Button variant="link" onclick={() => router.go('handbook', topic)}>{title}</Button>
     {:else}
       <a class="link" href="?ephemeral&lang={activeLanguage()}#handbook/{topic}" target="_blank" rel="noopener">{title}</a>
     {/if}
@@ -63,7 +64,7 @@
     position: absolute;
     top: calc(100% + 8px);
     z-index: 5;
-    padding: 10px var(--s3) var(--s2);
+    padding: var(--s2h) var(--s3) var(--s2);
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--panel);
@@ -93,7 +94,7 @@
     rotate: 225deg;
   }
   .term-card :global(code) {
-    font: 12.5px var(--mono);
+    font: var(--text-small) var(--mono);
   }
   .links {
     display: flex;

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { editorTexts } from '../../../i18n/en/editor.ts';
   import { diffLines } from './diff-lines.ts';
+  import Button from '../../../components/button.svelte';
 
   const CONTEXT_LINES = 3;
   const LINES_PER_PAGE = 1000;
@@ -24,9 +25,7 @@
         {:else}<div>{` ${line}`}</div>{/if}
       {/each}
       {#if lines.length > shownCount}
-        <button type="button" class="link" onclick={() => (shownCount += LINES_PER_PAGE)}
-          >{editorTexts().diff.more(lines.length - shownCount)}</button
-        >
+        <Button variant="link" onclick={() => (shownCount += LINES_PER_PAGE)}>{editorTexts().diff.more(lines.length - shownCount)}</Button>
       {/if}
     </div>
   {/if}
@@ -50,11 +49,11 @@
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
     background: var(--panel);
-    font: 12.5px / 19px var(--mono);
+    font: var(--text-small) / 19px var(--mono);
   }
   .lines > * {
     display: block;
-    padding: 0 10px 0 calc(10px + 2ch);
+    padding: 0 var(--s2h) 0 calc(var(--s2h) + 2ch);
     text-indent: -2ch;
     white-space: pre-wrap;
     overflow-wrap: anywhere;

@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import { editorTexts } from '../../../i18n/en/editor.ts';
   import type { EditorStatus } from './status.ts';
+  import Icon from '../../../components/icon.svelte';
 
   const { status, onShowProblem, children }: { status?: EditorStatus; onShowProblem: () => void; children?: Snippet } = $props();
   const first = $derived(status?.problems[0]);
@@ -11,7 +12,7 @@
 <div class="status-line">
   {#if status && first}
     <button type="button" title={editorTexts().status.next} onclick={onShowProblem}>
-      <span aria-hidden="true">✕</span>
+      <Icon name="X" />
       {editorTexts().status.errors(status.problems.length, first.line)}
     </button>
   {/if}
@@ -28,7 +29,7 @@
     align-items: center;
     gap: 0 var(--s4);
     min-height: 28px;
-    padding: 0 14px;
+    padding: 0 var(--s3h);
     border-top: 1px solid var(--line);
     background: var(--bg);
     color: var(--ink-soft);

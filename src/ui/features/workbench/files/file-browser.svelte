@@ -9,6 +9,7 @@
   import { FileTree, folderOf, HOME, type Row } from './file-tree.svelte.ts';
   import FolderButtons from './folder-buttons.svelte';
   import { refusalText } from './messages.ts';
+  import Notice from '../../../components/notice.svelte';
 
   const { lab }: { lab: Lab } = $props();
   const views = getViews();
@@ -70,7 +71,7 @@
 
 {#if !parameters.readonly}<div class="file-buttons files-tools"><FolderButtons folder={HOME} {actions} /></div>{/if}
 {#if tree.error && views.lab.phase !== 'booting' && !views.lab.isRestoring}
-  <p class="files-note bad" role="alert">{texts.notListed(refusalText(tree.error))}</p>
+  <Notice tone="error">{texts.notListed(refusalText(tree.error))}</Notice>
 {:else if tree.rows?.length === 0}
   <p class="files-note soft">{texts.empty}</p>
 {/if}

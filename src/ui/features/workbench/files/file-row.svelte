@@ -1,14 +1,13 @@
 <!-- A file or folder in the tree. Its actions unfold below it, so they work the same by touch, mouse and keyboard. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import ViewIcon from '../../../components/view-icon.svelte';
   import { filesTexts } from '../../../i18n/en/files.ts';
   import type { FileActions } from './file-actions.ts';
   import { folderOf, type FileTree, type Row } from './file-tree.svelte.ts';
   import FolderButtons from './folder-buttons.svelte';
   import { shownName } from './messages.ts';
-
-  const ICONS = { file: 'M7 4h7l4 4v12H7zM14 4v4h4', closed: 'M4 6h6l2 2h8v11H4z', open: 'M4 19V6h6l2 2h7v3M4 19l3-8h15l-3 8z' };
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { row, tree, actions, isCurrent }: { row: Row; tree: FileTree; actions: FileActions; isCurrent: boolean } = $props();
   const { parameters } = getViews();
@@ -30,7 +29,7 @@
 <li aria-level={row.depth + 1} data-path={row.path} data-folder={row.isFolder ? row.path : folderOf(row.path)}>
   <div class="file-line" class:current={tree.current === row.path} style:--depth={Math.min(row.depth, 8)}>
     <button type="button" class="file-name" {tabindex} aria-expanded={row.isFolder ? row.isOpen : undefined} onclick={activate}>
-      <ViewIcon path={ICONS[row.isOpen ? 'open' : row.isFolder ? 'closed' : 'file']} />
+      <Icon name={row.isFolder ? (row.isOpen ? 'FolderOpen' : 'Folder') : 'FileText'} />
       <bdi>{shownName(row.name)}</bdi>
     </button>
     <span class="soft">{row.isLink ? texts.link : row.isFolder ? '' : sizeText(row.size)}</span>
@@ -40,25 +39,22 @@
       {tabindex}
       aria-label={texts.actionsFor(shownName(row.name))}
       aria-expanded={hasActions}
-      onclick={() => ([tree.current, tree.actionsAt] = [row.path, hasActions ? '' : row.path])}>⋯</button
+      onclick={() => ([tree.current, tree.actionsAt] = [row.path, hasActions ? '' : row.path])}><Icon name="Ellipsis" /></button
     >
   </div>
   {#if hasActions}
     <div class="file-buttons" {@attach (buttons) => buttons.scrollIntoView({ block: 'nearest' })}>
-      <button type="button" class="verb" onclick={() => actions.download(row.path)}
-        >{row.isFolder ? texts.downloadZip : texts.download}</button
-      >
+      <Button onclick={() => actions.download(row.path)}>{row.isFolder ? texts.downloadZip : texts.download}</Button>
       {#if !parameters.readonly}
-        <button type="button" class="verb" aria-keyshortcuts="F2" onclick={() => actions.rename(row)}>{texts.rename}</button>
+        <Button aria-keyshortcuts="F2" onclick={() => actions.rename(row)}>{texts.rename}</Button>
         {#if row.isFolder}<FolderButtons folder={row.path} {actions} />{/if}
-        <button type="button" class="verb destructive" aria-keyshortcuts="Delete" onclick={() => actions.remove(row)}>{texts.delete}</button
-        >
+        <Button variant="destructive" aria-keyshortcuts="Delete" onclick={() => actions.remove(row)}>{texts.delete}</Button>
       {/if}
     </div>
   {/if}
   {#if row.moreCount > 0}
     <div class="file-buttons">
-      <button type="button" class="link" onclick={() => tree.showMore(folderOf(row.path))}>{texts.showMore(row.moreCount)}</button>
+      <Button variant="link" onclick={() => tree.showMore(folderOf(row.path))}>{texts.showMore(row.moreCount)}</Button>
     </div>
   {/if}
 </li>

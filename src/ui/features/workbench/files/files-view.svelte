@@ -5,6 +5,9 @@
   import { filesTexts } from '../../../i18n/en/files.ts';
   import Workspace from '../workspace/workspace.svelte';
   import FileBrowser from './file-browser.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { lab, learning, workbench, parameters } = getViews();
   const texts = $derived(filesTexts());
@@ -22,13 +25,14 @@
 </script>
 
 <div class="files" class:editor-shown={workbench.isEditorShown}>
-  {#if learning.session && !learning.isExam}<p class="files-note files-warning">{texts.inLesson}</p>{/if}
+  {#if learning.session && !learning.isExam}<Notice isBanner class="files-warning">{texts.inLesson}</Notice>{/if}
   <section class="files-tree" aria-label={texts.title} data-pane>
     <div class="files-head">
       <h2>{texts.title}</h2>
-      <button type="button" class="link files-switch" bind:this={switches[0]} onclick={() => showEditor(true)}>
-        {texts.toEditor} <span aria-hidden="true">›</span>
-      </button>
+      <Button variant="link" class="files-switch" bind:element={switches[0]} onclick={() => showEditor(true)}>
+        {texts.toEditor}
+        <Icon name="ChevronRight" />
+      </Button>
     </div>
     {#if lab.lab}<FileBrowser lab={lab.lab} />{/if}
     <div class="files-foot">
@@ -37,10 +41,10 @@
     </div>
   </section>
   <div class="files-editor">
-    <button type="button" class="link files-switch" bind:this={switches[1]} onclick={() => showEditor(false)}>
-      <span aria-hidden="true">‹</span>
+    <Button variant="link" class="files-switch" bind:element={switches[1]} onclick={() => showEditor(false)}>
+      <Icon name="ChevronLeft" />
       {texts.back}
-    </button>
+    </Button>
     <div><Workspace /></div>
   </div>
 </div>

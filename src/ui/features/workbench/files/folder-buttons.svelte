@@ -3,6 +3,7 @@
   import FilePicker from '../../../components/file-picker.svelte';
   import { filesTexts } from '../../../i18n/en/files.ts';
   import type { FileActions } from './file-actions.ts';
+  import Button from '../../../components/button.svelte';
 
   const { folder, actions }: { folder: string; actions: FileActions } = $props();
   const texts = $derived(filesTexts());
@@ -11,5 +12,5 @@
 
 <FilePicker label={texts.uploadFiles} picks="files" onChosen={upload} />
 <FilePicker label={texts.uploadFolder} picks="folder" onChosen={upload} />
-<button type="button" class="verb" onclick={() => actions.create(folder, false)}>{texts.newFile}</button>
-<button type="button" class="verb" onclick={() => actions.create(folder, true)}>{texts.newFolder}</button>
+<Button onclick={() => actions.create(folder, false)}>{texts.newFile}</Button>
+<Button onclick={() => actions.create(folder, true)}>{texts.newFolder}</Button>

@@ -7,9 +7,10 @@
   import { clusterAddress } from './cluster-address.ts';
   import Confirm from '../../../components/confirm.svelte';
   import { Task } from '../../../components/task.svelte.ts';
-  import Outcome from './outcome.svelte';
   import { saveCluster } from './save-cluster.ts';
   import { undoTexts } from '../../../i18n/en/undo.ts';
+  import Button from '../../../components/button.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { lab }: { lab: Lab } = $props();
   const { addressBar, learning, lab: view } = getViews();
@@ -47,7 +48,7 @@
 <h3>{texts.title}</h3>
 <p class="soft">{texts.holds}</p>
 <div class="row">
-  <button type="button" class="verb" onclick={() => task.run(save, () => texts.saving)}>{texts.save}</button>
+  <Button onclick={() => task.run(save, () => texts.saving)}>{texts.save}</Button>
   {#if !learning.session}<FilePicker label={texts.load} onChosen={([file]) => (chosen = file)} />{/if}
 </div>
 {#if chosen && !learning.session}<Confirm
@@ -55,4 +56,4 @@
     action={texts.replace}
     onAnswer={answer}
   />{/if}
-<Outcome {task} />
+<TaskOutcome {task} />

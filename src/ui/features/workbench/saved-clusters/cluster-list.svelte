@@ -8,9 +8,10 @@
   import { clusterAddress } from './cluster-address.ts';
   import Confirm from '../../../components/confirm.svelte';
   import { Task } from '../../../components/task.svelte.ts';
-  import Outcome from './outcome.svelte';
   import StorageUsed from './storage-used.svelte';
   import type { StoredClusters } from '../../../state/lab/stored-clusters.ts';
+  import Button from '../../../components/button.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { lab, stored }: { lab: Lab; stored: () => Promise<StoredClusters> } = $props();
   const texts = $derived(keepTexts().list);
@@ -75,8 +76,7 @@
             {#if isOpen}
               <span class="soft">{texts.elsewhere}</span>
             {:else}
-              <button type="button" class="verb" aria-label={texts.removeNamed(name)} onclick={() => (doomed = name)}>{texts.remove}</button
-              >
+              <Button aria-label={texts.removeNamed(name)} onclick={() => (doomed = name)}>{texts.remove}</Button>
             {/if}
           {/if}
         </div>
@@ -89,10 +89,10 @@
     {/each}
   </ul>
   <form class="row" onsubmit={begin}>
-    <input class="verb" aria-label={texts.name} placeholder={texts.name} autocapitalize="none" spellcheck="false" bind:value={wanted} />
-    <button type="submit" class="verb">{texts.begin}</button>
+    <input class="control" aria-label={texts.name} placeholder={texts.name} autocapitalize="none" spellcheck="false" bind:value={wanted} />
+    <Button type="submit">{texts.begin}</Button>
   </form>
-  <Outcome {task} />
+  <TaskOutcome {task} />
   <p class="soft">{texts.tabs}</p>
   <StorageUsed {clusters} />
 {/if}

@@ -9,6 +9,7 @@
   import NamedSnapshots from './named-snapshots.svelte';
   import OwnObjects from './own-objects.svelte';
   import ShareLink from './share-link.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { lab: view, storage } = getViews();
   const lab: Lab | undefined = $derived(view.lab);
@@ -17,7 +18,7 @@
 
 {#if lab}
   <div class="keep">
-    {#if lab.storage === 'memory'}<p class="told">{texts.inMemory}</p>{/if}
+    {#if lab.storage === 'memory'}<Notice tone="info">{texts.inMemory}</Notice>{/if}
     <NamedSnapshots />
     <ClusterFile {lab} />
     <ShareLink {lab} />

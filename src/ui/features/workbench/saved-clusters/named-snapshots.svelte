@@ -8,7 +8,8 @@
   import { Task } from '../../../components/task.svelte.ts';
   import Confirm from '../../../components/confirm.svelte';
   import './keep.css';
-  import Outcome from './outcome.svelte';
+  import Button from '../../../components/button.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   /** `onChoose` is called before a snapshot is restored or compared. */
   const { onChoose }: { onChoose?: () => void } = $props();
@@ -65,25 +66,21 @@
     <h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>
     <p class="soft">{learning.session ? texts.inLesson : lab.storage === 'memory' ? texts.inMemory : texts.stored}</p>
     <form class="row" onsubmit={(event) => submit(event, lab)}>
-      <input class="verb" aria-label={texts.field} placeholder={texts.name} maxlength="100" bind:value={wanted} />
-      <button type="submit" class="verb">{texts.take}</button>
+      <input class="control" aria-label={texts.field} placeholder={texts.name} maxlength="100" bind:value={wanted} />
+      <Button type="submit">{texts.take}</Button>
     </form>
-    <Outcome {task} />
+    <TaskOutcome {task} />
     <ul>
       {#each named as snapshot (snapshot.id)}
         {@const { id, name, wallMs } = snapshot}
         <li>
           <b>{name}</b> <time class="soft" title={dateText(wallMs)}>{clockText(wallMs)}</time>
           <div class="row">
-            <button type="button" class="verb" aria-label={texts.restoreNamed(name)} onclick={() => restore(snapshot)}
-              >{texts.restore}</button
-            >
+            <Button aria-label={texts.restoreNamed(name)} onclick={() => restore(snapshot)}>{texts.restore}</Button>
             {#if mayCompare(views)}
-              <button type="button" class="verb" aria-label={texts.compareNamed(name)} onclick={() => compare(snapshot)}
-                >{texts.compare}</button
-              >
+              <Button aria-label={texts.compareNamed(name)} onclick={() => compare(snapshot)}>{texts.compare}</Button>
             {/if}
-            <button type="button" class="verb" aria-label={texts.removeNamed(name)} onclick={() => (doomed = id)}>{texts.remove}</button>
+            <Button aria-label={texts.removeNamed(name)} onclick={() => (doomed = id)}>{texts.remove}</Button>
           </div>
           {#if doomed === id}
             <Confirm question={texts.removes(name)} action={texts.remove} onAnswer={(isSure) => answer(lab, snapshot, isSure)} />
@@ -101,7 +98,7 @@
     list-style: none;
   }
   li {
-    padding-top: 6px;
+    padding-top: var(--s1h);
     border-top: 1px solid var(--line);
   }
 </style>

@@ -6,7 +6,8 @@
   import { keepTexts } from '../../../i18n/en/keep.ts';
   import Marked from '../../../i18n/marked.svelte';
   import { Task } from '../../../components/task.svelte.ts';
-  import Outcome from './outcome.svelte';
+  import Button from '../../../components/button.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { lab }: { lab: Lab } = $props();
   const texts = $derived(keepTexts().objects);
@@ -24,5 +25,5 @@
 
 <h3>{texts.title}</h3>
 <p class="soft"><Marked text={texts.holds} /></p>
-<button type="button" class="verb" onclick={() => task.run(save, () => keepTexts().reading)}>{texts.save}</button>
-<Outcome {task} />
+<Button onclick={() => task.run(save, () => keepTexts().reading)}>{texts.save}</Button>
+<TaskOutcome {task} />

@@ -5,7 +5,9 @@
   import CopyField from '../../../components/copy-field.svelte';
   import { keepTexts } from '../../../i18n/en/keep.ts';
   import { Task } from '../../../components/task.svelte.ts';
-  import Outcome from './outcome.svelte';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { lab }: { lab: Lab } = $props();
   const texts = $derived(keepTexts().link);
@@ -28,7 +30,7 @@
 
 <h3>{texts.title}</h3>
 <p class="soft">{texts.holds}</p>
-<button type="button" class="verb" onclick={() => task.run(make, () => keepTexts().reading)}>{texts.make}</button>
+<Button onclick={() => task.run(make, () => keepTexts().reading)}>{texts.make}</Button>
 {#if work}
   {#each work.files as { path, line } (path)}
     <label class="file">
@@ -36,28 +38,28 @@
       <span><code>~/{path}</code> {line ? '' : texts.tooLarge}</span>
     </label>
   {/each}
-  <label class="row">{texts.commands}<textarea class="verb" rows="5" spellcheck="false" bind:value={commands}></textarea></label>
+  <label class="row">{texts.commands}<textarea class="control" rows="5" spellcheck="false" bind:value={commands}></textarea></label>
   <p class="soft">{texts.asTyped}</p>
   {#if link.length > LINK_LENGTH_MAX}
-    <p role="alert" class="told problem">{texts.tooLong(link.length, LINK_LENGTH_MAX)}</p>
+    <Notice tone="error">{texts.tooLong(link.length, LINK_LENGTH_MAX)}</Notice>
   {:else}
     <CopyField label={texts.link} text={link} />
   {/if}
 {/if}
-<Outcome {task} />
+<TaskOutcome {task} />
 
 <style>
   .file {
     display: flex;
     align-items: center;
-    gap: 6px;
+    gap: var(--s1h);
     min-height: 24px;
-    margin-top: 4px;
+    margin-top: var(--s1);
   }
   textarea {
     width: 100%;
     color: inherit;
-    font: 12px/1.5 var(--mono);
+    font: var(--text-small)/1.5 var(--mono);
     white-space: pre;
     resize: vertical;
   }

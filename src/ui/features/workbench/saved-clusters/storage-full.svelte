@@ -5,8 +5,11 @@
   import { keepTexts } from '../../../i18n/en/keep.ts';
   import Marked from '../../../i18n/marked.svelte';
   import { Task } from '../../../components/task.svelte.ts';
-  import Outcome from './outcome.svelte';
   import { saveCluster } from './save-cluster.ts';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { lab: view, storage } = getViews();
   const { lab } = $derived(view);
@@ -19,26 +22,10 @@
     );
 </script>
 
-<div class="storage-full">
+<Notice isBanner tone="error" role={undefined} class="storage-full">
   <p role="alert"><Marked text={texts.storageFull[storage.fullWhile ?? 'writing']} /></p>
-  {#if lab && storage.fullWhile === 'writing'}<button type="button" class="verb" onclick={save}>{texts.file.save}</button>{/if}
-  <button type="button" class="verb" onclick={() => location.reload()}>{frameTexts().reload}</button>
-  <button type="button" class="verb" aria-label={texts.storageFull.dismiss} onclick={() => storage.dismissFull()}>✕</button>
-  <Outcome {task} />
-</div>
-
-<style>
-  .storage-full {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 10px;
-    padding: 6px 16px;
-    border-bottom: 1px solid var(--line);
-    border-left: 3px solid var(--bad);
-    background: var(--panel);
-  }
-  p {
-    flex: 1 1 100%;
-  }
-</style>
+  {#if lab && storage.fullWhile === 'writing'}<Button onclick={save}>{texts.file.save}</Button>{/if}
+  <Button onclick={() => location.reload()}>{frameTexts().reload}</Button>
+  <Button aria-label={texts.storageFull.dismiss} onclick={() => storage.dismissFull()}><Icon name="X" /></Button>
+  <TaskOutcome {task} />
+</Notice>

@@ -3,7 +3,8 @@
   import { untrack } from 'svelte';
   import { keepTexts } from '../../../i18n/en/keep.ts';
   import { Task } from '../../../components/task.svelte.ts';
-  import Outcome from './outcome.svelte';
+  import Button from '../../../components/button.svelte';
+  import TaskOutcome from '../../../components/task-outcome.svelte';
 
   /** Measured anew whenever they were listed. */
   const { clusters }: { clusters: readonly unknown[] } = $props();
@@ -32,7 +33,7 @@
 
 <h3>{texts.title}</h3>
 {#if estimate}<p>{texts.used(Math.ceil((estimate.usage ?? 0) / MIB))}</p>{/if}
-<Outcome task={measuring} />
+<TaskOutcome task={measuring} />
 <p class="soft">{isPersisted ? texts.persisted : texts.mayEvict}</p>
-{#if storage && !isPersisted}<button type="button" class="verb" onclick={() => persisting.run(persist)}>{texts.persist}</button>{/if}
-<Outcome task={persisting} />
+{#if storage && !isPersisted}<Button onclick={() => persisting.run(persist)}>{texts.persist}</Button>{/if}
+<TaskOutcome task={persisting} />

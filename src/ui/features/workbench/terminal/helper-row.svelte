@@ -31,23 +31,23 @@
   .keys {
     display: none;
     gap: 3px;
-    padding: 6px 8px 6px 0;
+    padding: var(--s1h) var(--s2) var(--s1h) 0;
     flex: none;
   }
   button {
     flex: 1 1 auto;
     min-width: 24px;
     min-height: 36px;
-    border: 1px solid #4a5160;
+    border: 1px solid var(--term-line);
     border-radius: var(--radius-small);
     background: var(--term-bar);
     color: var(--term-ink);
-    padding: 2px 3px;
-    font-size: 12px;
+    padding: var(--s0h) 3px;
+    font-size: var(--text-small);
   }
   button[aria-pressed='true'] {
-    background: #33415f;
-    border-color: #8fb1ff;
+    background: var(--term-accent-soft);
+    border-color: var(--term-accent);
   }
   @media (pointer: coarse) {
     .keys {

@@ -11,6 +11,7 @@
   import { ShellSession } from './terminal-session.svelte.ts';
   import Transcript from './transcript.svelte';
   import FailureText from '../../../components/failure-text.svelte';
+  import { isWelcoming } from '../../../state/welcome.ts';
 
   interface Props {
     isShown: boolean;
@@ -42,6 +43,9 @@
     return tone === 'waiting' ? texts.station.booting : texts.station.off(label);
   });
 
+  const hasHint = $derived(
+    isWelcoming(views) && session.state === 'open' && session.tracker?.status === 'ready' && !terminals.isTranscript,
+  );
   /** The machines are started first: they take longer than the screen. */
   const isScreenDue = $derived(lab.phase !== 'starting');
   const screen: Attachment<HTMLElement> = (element) => {
@@ -51,7 +55,10 @@
       // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
       onFull: () =>
         router.current !== 'files' && (terminals.aside.length === 0 || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
-      onStart: (command) => isAside || terminals.listener?.onStart(command),
+      onStart(command) {
+        if (!parameters.embed) views.preferences.dismissWelcome();
+        if (!isAside) terminals.listener?.onStart(command);
+      },
       onEnd: (command) => isAside || terminals.listener?.onEnd(command),
     });
   };
@@ -109,6 +116,7 @@
       <FailureText text={textOf(session.problem)} /> <button type="button" onclick={openAgain}>{texts.openAgain}</button>
     </p>
   {/if}
+  {#if hasHint}<p class="hint">{texts.hint}</p>{/if}
   <div class="screen" class:hidden={terminals.isTranscript} {@attach screen}></div>
   {#if terminals.isTranscript && !isAside}<Transcript {session} {title} />{/if}
   {#if !parameters.readonly}<HelperRow {session} />{/if}
@@ -120,7 +128,7 @@
     min-height: 0;
     display: flex;
     flex-direction: column;
-    padding: 6px 4px 0 14px;
+    padding: var(--s1h) var(--s1) 0 var(--s3h);
   }
   .screen {
     /* Its letters grow, see screen.ts. */
@@ -134,14 +142,22 @@
   }
   p {
     color: var(--term-soft);
-    font: 13px / 1.5 var(--mono);
-    padding-bottom: 6px;
+    font: var(--text-compact) / 1.5 var(--mono);
+    padding-bottom: var(--s1h);
   }
   p button {
     border: 1px solid var(--term-soft);
     border-radius: var(--radius-small);
     background: none;
-    padding: 2px 8px;
+    padding: var(--s0h) var(--s2);
     min-height: 24px;
+  }
+  /* It follows the first prompt. */
+  .hint {
+    position: absolute;
+    z-index: 1;
+    text-indent: 25ch;
+    line-height: 18px;
+    pointer-events: none;
   }
 </style>

@@ -35,7 +35,7 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
-    font: 13px / 1.5 var(--mono);
+    font: var(--text-compact) / 1.5 var(--mono);
     /* Tables keep their columns, also on a phone. */
     white-space: pre;
     display: flex;
@@ -44,8 +44,8 @@
   form {
     display: flex;
     align-items: center;
-    gap: 8px;
-    padding: 6px 10px 6px 0;
+    gap: var(--s2);
+    padding: var(--s1h) var(--s2h) var(--s1h) 0;
     font-size: var(--text-small);
   }
   input {
@@ -54,14 +54,14 @@
     border: 1px solid var(--term-soft);
     border-radius: var(--radius-small);
     background: var(--term-bar);
-    padding: 3px 8px;
+    padding: 3px var(--s2);
     font-family: var(--mono);
   }
   form button {
     border: 1px solid var(--term-soft);
     border-radius: var(--radius-small);
     background: none;
-    padding: 3px 10px;
+    padding: 3px var(--s2h);
     min-height: 26px;
   }
 </style>

@@ -4,6 +4,7 @@
   import DiffView from '../editor/diff-view.svelte';
   import { workspaceTexts } from '../../../i18n/en/workspace.ts';
   import type { ApplyReview } from './apply.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   /** `isCurrent` means that the tab still has the text that was checked. */
   const { review, isCurrent, onClose }: { review: ApplyReview; isCurrent: boolean; onClose: () => void } = $props();
@@ -42,12 +43,10 @@
       {#if isWaiting && lab.clock.status.rate === 0}{workspaceTexts().paused}{:else}<code class="soft">{review.command}</code>{/if}
     </p>
     {#if phase === 'ready' || phase === 'applying'}
-      <button type="button" class="verb main" onclick={() => review.apply()}>{texts.confirm}</button>
+      <Button variant="primary" onclick={() => review.apply()}>{texts.confirm}</Button>
     {/if}
-    <button type="button" class="verb" onclick={onClose}
-      >{phase === 'ready' || phase === 'checking' ? workspaceTexts().cancel : texts.close}</button
-    >
-    {#if mayWorkAnyway}<button type="button" class="verb" onclick={() => review.apply()}>{texts.anyway}</button>{/if}
+    <Button onclick={onClose}>{phase === 'ready' || phase === 'checking' ? workspaceTexts().cancel : texts.close}</Button>
+    {#if mayWorkAnyway}<Button onclick={() => review.apply()}>{texts.anyway}</Button>{/if}
   </div>
   {#if output || (phase === 'ready' && diffs.length > 0)}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
@@ -82,7 +81,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--s2);
-    padding: var(--s2) 14px;
+    padding: var(--s2) var(--s3h);
   }
   .head p {
     flex: 1 1 300px;
@@ -96,7 +95,7 @@
     align-content: start;
     gap: var(--s1);
     min-height: 0;
-    padding: 0 14px var(--s2);
+    padding: 0 var(--s3h) var(--s2);
     overflow: auto;
     outline-offset: -2px;
   }
@@ -107,7 +106,7 @@
   pre,
   code {
     margin: 0;
-    font: 12.5px / 1.5 var(--mono);
+    font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

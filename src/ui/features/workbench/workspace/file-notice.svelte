@@ -6,6 +6,8 @@
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import type { OpenFiles } from './open-files.svelte.ts';
   import type { Tab } from './tab.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { files, tab }: { files: OpenFiles; tab: Tab } = $props();
   const { parameters } = getViews();
@@ -21,76 +23,53 @@
   const cancel = (): void => answer(() => undefined);
 </script>
 
-{#snippet button(label: string, act: () => unknown, kind = '')}
-  <button type="button" class="verb {kind}" onclick={() => answer(act)}>{label}</button>
+{#snippet button(label: string, act: () => unknown, variant?: 'primary' | 'destructive')}
+  <Button {variant} onclick={() => answer(act)}>{label}</Button>
 {/snippet}
 
-{#if tab.task.error}<p class="notice-line bad" role="alert">{texts.notSaved(tab.name, tab.task.errorText)}</p>{/if}
+{#if tab.task.error}<Notice isBanner tone="error">{texts.notSaved(tab.name, tab.task.errorText)}</Notice>{/if}
 {#if tab.isClosing}
-  <div
-    class="notice-line warn"
+  <Notice
+    isBanner
     role="alertdialog"
-    tabindex="-1"
+    tabindex={-1}
     aria-label={texts.closing.question(tab.name)}
     onkeydown={({ key }) => key === 'Escape' && cancel()}
     {@attach (element) => element.querySelector('button')?.focus()}
   >
     <p>{texts.closing.question(tab.name)}</p>
     {#if tab.source}
-      {@render button(texts.save, () => files.saveAndClose(tab), 'main')}
+      {@render button(texts.save, () => files.saveAndClose(tab), 'primary')}
     {:else}
-      {@render button(texts.detached.saveCopy, () => files.saveCopy(tab), 'main')}
+      {@render button(texts.detached.saveCopy, () => files.saveCopy(tab), 'primary')}
     {/if}
     {@render button(texts.closing.discard, () => files.discard(tab), 'destructive')}
     {@render button(texts.cancel, () => undefined)}
-  </div>
+  </Notice>
 {:else if !tab.source}
-  <div class="notice-line warn">
+  <Notice isBanner>
     <p role="alert">{tab.machine === undefined ? texts.detached.lesson : texts.detached.program}</p>
     {@render button(texts.detached.saveCopy, () => files.saveCopy(tab))}
-  </div>
+  </Notice>
 {:else if tab.conflict}
-  <div class="notice-line warn">
+  <Notice isBanner>
     <p role="alert">{texts.conflict.message(tab.name)}</p>
-    <button type="button" class="verb" aria-expanded={isComparing} onclick={() => (isComparing = !isComparing)}
-      >{texts.conflict.compare}</button
-    >
+    <Button aria-expanded={isComparing} onclick={() => (isComparing = !isComparing)}>{texts.conflict.compare}</Button>
     {@render button(texts.conflict.overwrite, () => tab.save(true))}
     {@render button(texts.conflict.reload, () => tab.reload(), 'destructive')}
     {#if isComparing}<div class="comparison"><DiffView before={tab.conflict.text} after={tab.text} /></div>{/if}
-  </div>
+  </Notice>
 {:else if tab.readError && !tab.task.error}
-  <p class="notice-line warn" role="status">{texts.notRead(tab.name, reasonOf(tab.readError))}</p>
+  <Notice isBanner role="status">{texts.notRead(tab.name, reasonOf(tab.readError))}</Notice>
 {:else if tab.isDeleted}
-  <p class="notice-line warn" role="status">{texts.deleted(tab.name)}</p>
+  <Notice isBanner role="status">{texts.deleted(tab.name)}</Notice>
 {:else if tab.file.kind === 'unknown-encoding'}
-  <p class="notice-line warn" role="status">{texts.unknownEncoding}</p>
+  <Notice isBanner role="status">{texts.unknownEncoding}</Notice>
 {:else if tab.machine !== undefined && !parameters.readonly}
-  <p class="notice-line" role="status">{texts.waiting}</p>
+  <Notice isBanner tone="info" role="status">{texts.waiting}</Notice>
 {/if}
 
 <style>
-  .notice-line {
-    flex: none;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s1) var(--s2);
-    padding: var(--s1) 14px;
-    border-bottom: 1px solid var(--line);
-    background: var(--accent-soft);
-    overflow-wrap: anywhere;
-  }
-  .notice-line p {
-    flex: 1 1 240px;
-  }
-  .warn {
-    background: var(--warn-soft);
-  }
-  .bad {
-    background: var(--panel);
-    color: var(--bad);
-  }
   .comparison {
     display: flex;
     flex-direction: column;

@@ -3,6 +3,8 @@
   import { workspaceTexts } from '../../../i18n/en/workspace.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import type { OpenFiles } from './open-files.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { files, onClose }: { files: OpenFiles; onClose: () => void } = $props();
   const texts = $derived(workspaceTexts());
@@ -43,9 +45,9 @@
       {@attach (input) => input.focus()}
     />
   </label>
-  <button type="button" class="verb main" onclick={create}>{texts.newFile.create}</button>
-  <button type="button" class="verb" onclick={cancel}>{texts.cancel}</button>
-  {#if task.error}<p role="alert">{task.errorText}</p>{/if}
+  <Button variant="primary" onclick={create}>{texts.newFile.create}</Button>
+  <Button onclick={cancel}>{texts.cancel}</Button>
+  {#if task.error}<Notice tone="error">{task.errorText}</Notice>{/if}
 </div>
 
 <style>
@@ -57,7 +59,7 @@
     gap: var(--s2);
   }
   .new-file {
-    padding: var(--s2) 14px;
+    padding: var(--s2) var(--s3h);
     border-bottom: 1px solid var(--line);
   }
   input {
@@ -67,8 +69,5 @@
     border-radius: var(--radius-small);
     background: var(--panel);
     font-family: var(--mono);
-  }
-  p {
-    color: var(--bad);
   }
 </style>

@@ -6,6 +6,7 @@ import { workspaceTexts } from '../../../i18n/en/workspace.ts';
 import { openFilesOf } from './open-files.svelte.ts';
 import { Tab } from './tab.svelte.ts';
 import { WaitingProgram } from './waiting-program.ts';
+import { ask } from '../../../components/question.ts';
 
 function startEdit(views: Views, { id, machine, path, content }: pageRequests.EditedFile, command: AbortSignal): void {
   const files = openFilesOf(views);
@@ -22,8 +23,9 @@ function startEdit(views: Views, { id, machine, path, content }: pageRequests.Ed
 }
 
 /** A link can type commands, so a download that doesn't follow a key press or a click needs the user's consent. */
-function download(name: string, data: Uint8Array): pageRequests.Reply {
-  if (!navigator.userActivation?.isActive && !confirm(workspaceTexts().confirmDownload(name)))
+async function download(name: string, data: Uint8Array): Promise<pageRequests.Reply> {
+  const { confirmDownload, save } = workspaceTexts();
+  if (!navigator.userActivation?.isActive && !(await ask({ title: confirmDownload(name), answers: [{ id: 'save', label: save }] })))
     return { error: workspaceTexts().terminal.canceled };
   saveFile(name, [new Uint8Array(data)]);
   return {};

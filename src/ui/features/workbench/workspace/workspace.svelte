@@ -10,6 +10,7 @@
   import NewFile from './new-file.svelte';
   import { openFilesOf } from './open-files.svelte.ts';
   import type { Tab } from './tab.svelte.ts';
+  import Button from '../../../components/button.svelte';
 
   const views = getViews();
   const { layout, terminals, parameters } = views;
@@ -45,17 +46,17 @@
     <FileTabs {files} onNew={() => (isNaming = true)} />
     <div class="actions">
       {#if tab && canSave}
-        <button type="button" class="verb" aria-keyshortcuts="Control+S Meta+S" onclick={() => tab.save()}>
+        <Button aria-keyshortcuts="Control+S Meta+S" onclick={() => tab.save()}>
           {texts.save} <span class="key soft" aria-hidden="true">{texts.saveKey}</span>
-        </button>
+        </Button>
         {#if tab.machine !== undefined}
-          <button type="button" class="verb main" onclick={() => files.saveAndClose(tab)}>{texts.saveAndClose}</button>
+          <Button variant="primary" onclick={() => files.saveAndClose(tab)}>{texts.saveAndClose}</Button>
         {:else if isManifest(tab)}
-          <button type="button" class="verb" onclick={() => panes.get(tab)?.startReview()}>{texts.apply}</button>
+          <Button onclick={() => panes.get(tab)?.startReview()}>{texts.apply}</Button>
         {/if}
       {/if}
       {#if layout.isEditorInFront}
-        <button type="button" class="verb" onclick={hide}>{texts.hide}</button>
+        <Button onclick={hide}>{texts.hide}</Button>
       {/if}
     </div>
   </div>

@@ -9,6 +9,7 @@
   import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
   import { drawnOf, graphOf, PART_PX } from './graph-layout.ts';
   import type { Traffic } from '../../../../state/lab/traffic.svelte.ts';
+  import Icon from '../../../../components/icon.svelte';
 
   const { traffic, chosen, widthPx, heightPx }: { traffic: Traffic; chosen: string | undefined; widthPx: number; heightPx: number } =
     $props();
@@ -46,7 +47,7 @@
       onclick={() => open(part)}
     >
       <b
-        >{#if isFailed}<i role="img" aria-label={texts.failed}>✕</i>{/if}
+        >{#if isFailed}<i role="img" aria-label={texts.failed}><Icon name="X" /></i>{/if}
         {nameOf(part)}</b
       >
       {#if namespaceOf(part)}

@@ -7,6 +7,8 @@
   import type { Call } from '../../../../model/traffic/call.ts';
   import { nameOf, type End } from '../../../../model/traffic/directory.ts';
   import PolicyLink from './policy-link.svelte';
+  import Button from '../../../../components/button.svelte';
+  import Icon from '../../../../components/icon.svelte';
 
   const SHOWN = 24;
   /** `named`: the end that is named; undefined: both. */
@@ -18,7 +20,7 @@
 
 {#snippet end({ part, pod }: End)}
   {@const found = lab.pods.items.get(pod ?? '') ?? lab.traffic?.directory.podsOf(part)[0]}
-  {#if found}<button type="button" class="link" onclick={() => router.select({ kind: 'pod', key: keyOf(found) })}>{nameOf(part)}</button>
+  {#if found}<Button variant="link" onclick={() => router.select({ kind: 'pod', key: keyOf(found) })}>{nameOf(part)}</Button>
   {:else}{nameOf(part)}{part.includes('/') ? ` (${texts.pods(0, 0)})` : ''}{/if}
 {/snippet}
 
@@ -30,12 +32,12 @@
         {#if named}{@render end(call[named])}{:else}{@render end(call.from)} → {@render end(call.to)}{/if}
         <span class="soft">{call.address}</span>
         <div class:soft={!call.isFailed}>
-          {#if call.isFailed}<b><span aria-hidden="true">✕</span> {texts.failed}:</b>{/if}
+          {#if call.isFailed}<b><Icon name="X" /> {texts.failed}:</b>{/if}
           {call.answer || texts.noAnswer}
         </div>
         {#if call.policies.length > 0}
           <div>
-            <b aria-hidden="true">⊘</b>
+            <b aria-hidden="true"><Icon name="Ban" /></b>
             {texts.refusedBy}
             {#each call.policies as policy (policy)}<PolicyLink {policy} />{/each}
           </div>
@@ -51,21 +53,18 @@
     list-style: none;
     margin: 4px 0 14px;
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   li {
     padding: 1px 0 4px;
     border-top: 1px solid var(--line-soft);
     overflow-wrap: anywhere;
   }
-  button {
-    min-height: 24px;
-  }
-  .soft {
-    color: var(--ink-soft);
-  }
   b {
     color: var(--bad);
     font-weight: 600;
+  }
+  li :global(.link) {
+    min-height: 24px;
   }
 </style>

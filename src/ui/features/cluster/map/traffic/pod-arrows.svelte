@@ -71,7 +71,7 @@
     border-radius: 9px;
     background: var(--accent);
     color: var(--on-accent);
-    font: 600 12px / 18px var(--sans);
+    font: 600 var(--text-small) / 18px var(--sans);
     text-align: center;
   }
 </style>

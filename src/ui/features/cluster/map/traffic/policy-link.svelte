@@ -3,23 +3,23 @@
   import { getViews } from '../../../../state/context.ts';
   import { trafficTexts } from '../../../../i18n/en/traffic.ts';
   import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
+  import Button from '../../../../components/button.svelte';
 
   const { policy }: { policy: string } = $props();
   const { router } = getViews();
 </script>
 
 {#if router.reaches('dashboard')}
-  <button
-    type="button"
-    class="link"
+  <Button
+    variant="link"
+    class="policy-link"
     title="{trafficTexts().refusedBy} {policy}"
-    onclick={() => router.showObject('networkpolicies', namespaceOf(policy), nameOf(policy))}>{nameOf(policy)}</button
+    onclick={() => router.showObject('networkpolicies', namespaceOf(policy), nameOf(policy))}>{nameOf(policy)}</Button
   >
-{:else}<span>{nameOf(policy)}</span>{/if}
+{:else}<span class="policy-link">{nameOf(policy)}</span>{/if}
 
 <style>
-  button,
-  span {
+  :global(.policy-link) {
     min-height: 24px;
     max-width: 100%;
     margin-right: 6px;

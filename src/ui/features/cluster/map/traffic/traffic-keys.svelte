@@ -3,6 +3,7 @@
   import { trafficTexts } from '../../../../i18n/en/traffic.ts';
   import PolicyLink from './policy-link.svelte';
   import type { Traffic } from '../../../../state/lab/traffic.svelte.ts';
+  import Icon from '../../../../components/icon.svelte';
 
   const POLICIES_MAX = 2;
   const { traffic }: { traffic: Traffic } = $props();
@@ -14,11 +15,11 @@
 <button type="button" aria-pressed={traffic.isGraphShown} onclick={() => (traffic.isGraphShown = !traffic.isGraphShown)}
   >{texts.graph}</button
 >
-<span class="calls"><i aria-hidden="true">⟶</i> {texts.calls}</span>
-{#if failing > 0}<span><b aria-hidden="true">✕</b> {texts.fail(failing)}</span>{/if}
+<span class="calls"><i aria-hidden="true"><Icon name="ArrowRight" /></i> {texts.calls}</span>
+{#if failing > 0}<span><b aria-hidden="true"><Icon name="X" /></b> {texts.fail(failing)}</span>{/if}
 {#if policies.length > 0}
   <span class="policies">
-    <b aria-hidden="true">⊘</b>
+    <b aria-hidden="true"><Icon name="Ban" /></b>
     <span class="by">{texts.refusedBy}</span>
     {#each policies.slice(0, POLICIES_MAX) as policy (policy)}<PolicyLink {policy} />{/each}
     {#if policies.length > POLICIES_MAX}+{policies.length - POLICIES_MAX}{/if}

@@ -5,6 +5,7 @@
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import { componentDisplay } from '../../map/component-display.ts';
   import { isSame } from '../../../../state/router/route.ts';
+  import Icon from '../../../../components/icon.svelte';
 
   const { machine, runtime }: { machine: MachineInfo; runtime: nodeInside.Runtime | undefined } = $props();
   const { router } = getViews();
@@ -29,7 +30,7 @@
   >
     <b>{component}</b>
     {#if style.tone === 'serving'}<span class="caption">{texts[component]}</span>
-    {:else}<span class="status"><span aria-hidden="true">{style.mark}</span> {style.label}</span>{/if}
+    {:else}<span class="status"><Icon name={style.mark} /> {style.label}</span>{/if}
   </button>
 {/snippet}
 
@@ -44,7 +45,7 @@
   {@render call('CNI', 'Container Network Interface', isServing('containerd') && !runtime?.networkProblem)}
   <div class="box agent" class:trouble={runtime?.networkProblem} title={runtime?.networkProblem}>
     <b>{texts.cniName}</b>
-    {#if runtime?.networkProblem}<span class="status"><span aria-hidden="true">✕</span> {texts.notConfigured}</span>
+    {#if runtime?.networkProblem}<span class="status"><Icon name="X" /> {texts.notConfigured}</span>
     {:else}<span class="caption">{texts.cni}</span>{/if}
   </div>
 </div>
@@ -59,7 +60,7 @@
     flex-direction: column;
     justify-content: center;
     align-items: center;
-    padding: 5px 2px;
+    padding: 5px var(--s0h);
     border-color: var(--line);
     background-color: var(--sunk);
     text-align: center;
@@ -71,7 +72,7 @@
     display: flex;
     justify-content: center;
     align-items: end;
-    padding: 0 6px 1px 0;
+    padding: 0 var(--s1h) 1px 0;
     border-bottom: 1.5px solid;
     font-weight: 600;
     line-height: 14px;

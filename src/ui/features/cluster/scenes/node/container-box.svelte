@@ -4,9 +4,10 @@
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import { isSame } from '../../../../state/router/route.ts';
   import type { ContainerView } from './node-pods.ts';
+  import Icon from '../../../../components/icon.svelte';
 
-  const MARKS = { running: '✓', frozen: '‖', waiting: '◌', exited: '✕', completed: '✓' };
-  const PROBE_MARKS = { passing: '✓', failing: '✕', pending: '', idle: '', unattended: '‖' };
+  const MARKS = { running: 'Check', frozen: 'Pause', waiting: 'CircleDashed', exited: 'X', completed: 'Check' } as const;
+  const PROBE_MARKS = { passing: 'Check', failing: 'X', pending: '', idle: '', unattended: 'Pause' } as const;
 
   const { node, pod, container }: { node: string; pod: string; container: ContainerView } = $props();
   const { router } = getViews();
@@ -38,7 +39,7 @@
       ><b>{name}</b>{#if role !== 'app'}<span class="soft">{` ${texts.container.roles[role]}`}</span>{/if}</span
     >
     <span class="status"
-      ><span aria-hidden="true">{reason?.endsWith('BackOff') ? '↻' : MARKS[container.state]}</span>
+      ><Icon name={reason?.endsWith('BackOff') ? 'RotateCw' : MARKS[container.state]} />
       {reason ?? texts.container.states[container.state]}</span
     >
   </span>
@@ -48,7 +49,7 @@
         <span class="pair probe">
           <span>{texts.probes.kinds[kind]}</span>
           <span class={result}
-            ><span aria-hidden="true">{PROBE_MARKS[result]}</span>
+            ><Icon name={PROBE_MARKS[result]} />
             {result === 'failing' ? texts.probes.failing(failures) : texts.probes.results[result]}</span
           >
         </span>
@@ -61,7 +62,7 @@
     display: flex;
     flex-direction: column;
     gap: 3px;
-    padding: 6px 8px;
+    padding: var(--s1h) var(--s2);
     border-width: 1.5px;
     text-align: left;
   }
@@ -91,7 +92,7 @@
     width: 100%;
   }
   .probe {
-    padding: 2px 6px;
+    padding: var(--s0h) var(--s1h);
     border: 1px solid var(--line);
     border-radius: var(--radius-cell);
     background: var(--panel);

@@ -43,14 +43,14 @@
   .container-chart {
     flex: 1 1 290px;
     min-width: 0;
-    margin: 8px 6px;
-    padding: 8px 12px 0;
+    margin: var(--s2) var(--s1h);
+    padding: var(--s2) var(--s3) 0;
     border: 1px solid var(--line);
     border-radius: var(--radius);
     background: var(--panel);
   }
   h3 {
-    margin-bottom: 4px;
+    margin-bottom: var(--s1);
     font-size: var(--text);
     overflow-wrap: anywhere;
   }

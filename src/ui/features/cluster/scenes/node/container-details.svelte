@@ -4,6 +4,7 @@
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import DetailsLayout from '../../../../components/details-layout.svelte';
   import StateCharts from '../../state-chart/state-charts.svelte';
+  import Button from '../../../../components/button.svelte';
 
   /** `pod` has the form `namespace/name`. */
   const { machine, pod, container }: { machine: string; pod: string; container: string } = $props();
@@ -16,7 +17,7 @@
 <DetailsLayout name={container} {place} sentence="">
   <div><StateCharts subject={{ kind: 'container', machine, name: `${pod}/${container}` }} /></div>
   {#if lab.pods.items.has(pod)}
-    <button type="button" class="link" onclick={() => router.select({ kind: 'pod', key: pod })}>{texts.podDetails}</button>
+    <Button variant="link" onclick={() => router.select({ kind: 'pod', key: pod })}>{texts.podDetails}</Button>
   {/if}
 </DetailsLayout>
 

@@ -6,6 +6,7 @@
   import { machineTag } from '../../map/machine-tag.ts';
   import { partitionGroups } from '../../../../model/fault-groups.ts';
   import { conditionHolds } from '../../../../model/objects.ts';
+  import Icon from '../../../../components/icon.svelte';
 
   const { machine, machines }: { machine: MachineInfo; machines: readonly MachineInfo[] } = $props();
   const { lab, router } = getViews();
@@ -24,7 +25,7 @@
   </select>
   <span class="soft">
     {machine.address}
-    {#if tag.tone !== 'plain'}· <b class={tag.tone}><span aria-hidden="true">{tag.mark}</span> {tag.label}{tag.more}</b>
+    {#if tag.tone !== 'plain'}· <b class={tag.tone}><Icon name={tag.mark} /> {tag.label}{tag.more}</b>
     {:else if conditionHolds(node?.status?.conditions, 'Ready')}· {nodeSceneTexts().ready}{/if}
   </span>
 </div>
@@ -36,7 +37,7 @@
     align-items: center;
     justify-content: space-between;
     column-gap: var(--s2);
-    margin-bottom: 6px;
+    margin-bottom: var(--s1h);
   }
   select {
     height: 26px;

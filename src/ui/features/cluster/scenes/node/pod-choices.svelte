@@ -3,8 +3,9 @@
   import { getViews } from '../../../../state/context.ts';
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import { toneOf, type PodView } from './node-pods.ts';
+  import Icon from '../../../../components/icon.svelte';
 
-  const MARKS = { ready: '', waiting: '◌ ', bad: '✕ ', done: '✓ ' };
+  const MARKS = { ready: '', waiting: 'CircleDashed', bad: 'X', done: 'Check' } as const;
 
   const { node, pods, shown }: { node: string; pods: readonly PodView[]; shown: PodView | undefined } = $props();
   const { router } = getViews();
@@ -24,7 +25,7 @@
       class="box mono {tone}"
       aria-current={pod.key === shown?.key}
       onclick={() => router.showScene({ show: 'node', node, pod: pod.key })}
-      ><span aria-hidden="true">{MARKS[tone]}</span>{shortName(pod)}<span class="visually-hidden">, {texts.tones[tone]}</span></button
+      ><Icon name={MARKS[tone]} /> {shortName(pod)}<span class="visually-hidden">, {texts.tones[tone]}</span></button
     >
   {/each}
 </div>
@@ -34,14 +35,14 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--s1) 6px;
+    gap: var(--s1) var(--s1h);
     margin-top: var(--gap);
   }
   .choices button {
     position: relative;
     max-width: 100%;
     min-height: 24px;
-    padding: 0 6px;
+    padding: 0 var(--s1h);
     border-width: 1.5px;
     border-radius: var(--radius-cell);
     overflow-wrap: anywhere;

@@ -56,7 +56,7 @@
   }
   li {
     position: relative;
-    padding: 2px 6px;
+    padding: var(--s0h) var(--s1h);
     overflow-wrap: anywhere;
   }
 </style>

@@ -20,7 +20,7 @@
 
 <div class="choices">
   <select
-    class="verb"
+    class="control"
     aria-label={texts.choose.service}
     value={facts.key}
     onchange={({ currentTarget }) => router.showScene({ ...router.scene, service: currentTarget.value })}
@@ -28,7 +28,7 @@
     {#each options as key (key)}<option value={key}>{key}</option>{/each}
   </select>
   <select
-    class="verb"
+    class="control"
     tabindex="-1"
     aria-label={texts.choose.node}
     value={facts.node}
@@ -38,7 +38,7 @@
   </select>
   {#if facts.entry && entries.length > 1}
     <select
-      class="verb"
+      class="control"
       tabindex="-1"
       aria-label={texts.choose.address}
       value={entryId(facts.entry)}
@@ -58,7 +58,7 @@
   .choices {
     display: flex;
     flex-wrap: wrap;
-    gap: var(--s1) 6px;
+    gap: var(--s1) var(--s1h);
   }
   select {
     max-width: 160px;
@@ -77,7 +77,7 @@
   span {
     display: flex;
     align-items: center;
-    gap: 6px;
+    gap: var(--s1h);
   }
   .legend i {
     width: 22px;

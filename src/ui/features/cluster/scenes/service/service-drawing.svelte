@@ -9,6 +9,7 @@
   import RuleRows from './rule-rows.svelte';
   import ServiceEntry from './service-entry.svelte';
   import type { ServiceFacts, ServicePaths } from './service-paths.ts';
+  import Icon from '../../../../components/icon.svelte';
 
   /** The height of everything but the rows, and of one row in the rules and in the EndpointSlice together. */
   const FIXED_PX = 275;
@@ -67,7 +68,7 @@
     onclick={() => router.select({ kind: 'component', machine: machine.name, component: 'kube-proxy' })}
   >
     <b>kube-proxy</b>
-    <span class="status"><span aria-hidden="true">{proxy.mark}</span> {proxy.label}</span>
+    <span class="status"><Icon name={proxy.mark} /> {proxy.label}</span>
   </button>
   <div class="update write" class:broken={isProxyDown || isBehind}>
     <i class="arrow down" class:broken={isProxyDown || isBehind}></i>

@@ -10,6 +10,7 @@
   import { reasonOf } from '../../../../i18n/reason-of.ts';
   import { missedQuestions } from './missed-questions.ts';
   import type { Student } from './students.ts';
+  import Notice from '../../../../components/notice.svelte';
 
   const { students }: { students: readonly Student[] } = $props();
   const course = getViews().learning.course!;
@@ -42,7 +43,7 @@
       </div>
     {/each}
   </ErrorBoundary>
-{:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
+{:catch error}<Notice tone="error">{reasonOf(error)}</Notice>{/await}
 
 <style>
   .lesson-row {

@@ -3,6 +3,7 @@
   import { teachTexts } from '../../../../i18n/en/teach.ts';
   import type { Column } from './columns.ts';
   import type { Student } from './students.ts';
+  import Button from '../../../../components/button.svelte';
 
   const PAGE_ROWS = 60;
 
@@ -38,7 +39,7 @@
   </tbody>
 </table>
 {#if students.length > shown}
-  <button type="button" class="verb" onclick={() => (shown += PAGE_ROWS)}>{texts.more(students.length - shown)}</button>
+  <p class="action"><Button onclick={() => (shown += PAGE_ROWS)}>{texts.more(students.length - shown)}</Button></p>
 {/if}
 
 <style>
@@ -81,7 +82,7 @@
   .done {
     color: var(--ok);
   }
-  button {
+  .action {
     position: sticky;
     left: 0;
     margin-top: var(--s2);

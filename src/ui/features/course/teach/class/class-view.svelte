@@ -13,6 +13,9 @@
   import { csvOf } from './csv.ts';
   import { readResultFiles, type RefusedFile, type ResultFile } from './result-files.ts';
   import { studentsOf } from './students.ts';
+  import Button from '../../../../components/button.svelte';
+  import Notice from '../../../../components/notice.svelte';
+  import Tabs from '../../../../components/tabs.svelte';
 
   const TABS = ['overview', 'lessons', 'tasks', 'questions'] as const;
 
@@ -49,31 +52,30 @@
         <FilePicker label={texts.open} accept=".json,.txt,.zip" picks="files" onChosen={add} />
         <p class="soft" role="status">{files.length === 0 ? texts.lead : texts.count(students.length)}</p>
         {#if files.length > 0}
-          <button type="button" class="verb" onclick={() => ([files, refused] = [[], []])}>{texts.clear}</button>
-          <button
-            type="button"
-            class="verb main"
+          <Button onclick={() => ([files, refused] = [[], []])}>{texts.clear}</Button>
+          <Button
+            variant="primary"
             onclick={() => saveFile('class-results.csv', [csvOf(students, Object.values(columns).flat(), navigator.language)])}
-            >{texts.csv}</button
+            >{texts.csv}</Button
           >
         {/if}
       </div>
       {#if refused.length > 0}
-        <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long list scrolls) -->
-        <div class="lesson-note list" role="alert" tabindex="0">
-          <b>{texts.refused(refused.length)}</b>
-          {#each refused as { file, problem }, at (at)}<p>{file}: {problem}</p>{/each}
-        </div>
+        <Notice tone="error">
+          <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long list scrolls) -->
+          <div class="list" tabindex="0">
+            <b>{texts.refused(refused.length)}</b>
+            {#each refused as { file, problem }, at (at)}<p>{file}: {problem}</p>{/each}
+          </div></Notice
+        >
       {/if}
       {#if repeated.length > 0}
         <label class="tick"><input type="checkbox" bind:checked={combinesNames} />{texts.combine(repeated.map(({ name }) => name))}</label>
       {/if}
       {#if files.length > 0}
-        <div class="controls">
-          {#each TABS as name (name)}
-            <button type="button" class="verb" aria-pressed={tab === name} onclick={() => (tab = name)}>{texts.tabs[name]}</button>
-          {/each}
-        </div>
+        <Tabs label={texts.title} items={TABS} chosen={tab} onChoose={(name) => (tab = name)}
+          >{#snippet children(name)}{texts.tabs[name]}{/snippet}</Tabs
+        >
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
         <section aria-label={texts.tabs[tab]} tabindex="0">
           {#if tab === 'questions'}<ClassQuestions {students} />
@@ -82,7 +84,7 @@
         </section>
       {/if}
     </ErrorBoundary>
-  {:catch error}<p class="lesson-note" role="alert">{reasonOf(error)}</p>{/await}
+  {:catch error}<Notice tone="error">{reasonOf(error)}</Notice>{/await}
 </Dialog>
 
 <style>
@@ -101,8 +103,7 @@
     justify-content: center;
     text-align: center;
   }
-  .over,
-  [aria-pressed='true'] {
+  .over {
     background: var(--accent-soft);
     font-weight: 600;
   }

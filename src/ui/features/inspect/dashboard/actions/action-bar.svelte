@@ -13,6 +13,7 @@
   import Refusals from '../refusals.svelte';
   import type { Action } from './action.ts';
   import { actionsFor } from './index.ts';
+  import Button from '../../../../components/button.svelte';
 
   const { shown, onEdit }: { shown: ShownObject; onEdit?: (button: HTMLElement) => void } = $props();
   const { lab, parameters } = getViews();
@@ -75,24 +76,18 @@
 {:else}
   <div class="actions" role="group" aria-label={actionTexts().label} bind:this={group}>
     {#if onEdit}
-      <button
-        type="button"
-        class="verb"
-        disabled={editRefusals()[0] !== undefined}
-        title={editRefusals()[0]}
-        onclick={(event) => onEdit(event.currentTarget)}>{objectTexts().yaml.edit}</button
+      <Button disabled={editRefusals()[0] !== undefined} title={editRefusals()[0]} onclick={(event) => onEdit(event.currentTarget)}
+        >{objectTexts().yaml.edit}</Button
       >
     {/if}
     <!-- By place, so that the focus stays where Cordon becomes Uncordon. -->
     {#each actions as action, at (at)}
-      <button
-        type="button"
-        class="verb"
-        class:destructive={action.isDestructive}
+      <Button
+        variant={action.isDestructive && 'destructive'}
         disabled={refusals()[at] !== undefined}
         aria-disabled={task.isBusy}
         title={refusals()[at]}
-        onclick={() => begin(action)}>{action.title()}</button
+        onclick={() => begin(action)}>{action.title()}</Button
       >
     {/each}
   </div>
@@ -113,10 +108,11 @@
         }}
       >
         <label
-          >{question.text} <input class="verb" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label
+          >{question.text}
+          <input class="control" type="number" min="0" max="5000" required bind:this={field} bind:value={replicas} /></label
         >
-        <button type="submit" class="verb main">{confirming.title()}</button>
-        <button type="button" class="verb" onclick={closeQuestion}>{componentTexts().cancel}</button>
+        <Button variant="primary" type="submit">{confirming.title()}</Button>
+        <Button onclick={closeQuestion}>{componentTexts().cancel}</Button>
       </form>
     {/if}
   {/if}
@@ -128,14 +124,14 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px;
+    gap: var(--s1h);
   }
   .actions {
     margin-left: auto;
   }
   form {
     flex: 1 1 100%;
-    padding: 8px 12px;
+    padding: var(--s2) var(--s3);
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
   }

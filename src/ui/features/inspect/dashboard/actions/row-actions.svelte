@@ -7,6 +7,7 @@
   import { follow } from '../follow.svelte.ts';
   import { watchPath, type Resource } from '../resources.ts';
   import ActionBar from './action-bar.svelte';
+  import Button from '../../../../components/button.svelte';
 
   const { resource, namespace, name, onClose }: { resource: Resource; namespace: string; name: string; onClose: () => void } = $props();
   const { lab } = getViews();
@@ -17,5 +18,5 @@
 </script>
 
 <b>{name}</b>
-<button type="button" class="verb" onclick={onClose} {@attach (button) => button.focus()}>{objectTexts().yaml.close}</button>
+<Button onclick={onClose} {@attach (button) => button.focus()}>{objectTexts().yaml.close}</Button>
 {#if object}<ActionBar shown={{ resource, namespace, name, object }} />{:else}{found.problem}{/if}

@@ -9,6 +9,7 @@
   import Refusals from '../refusals.svelte';
   import { namespaceFlag, objectPath, type Resource } from '../resources.ts';
   import { deletion } from './general.ts';
+  import Button from '../../../../components/button.svelte';
 
   const { resource, rows, onDone }: { resource: Resource; rows: readonly KubeObject[]; onDone: () => void } = $props();
   const { api, task } = getDashboard();
@@ -38,13 +39,12 @@
 </script>
 
 <b role="status">{actionTexts().selected(rows.length)}</b>
-<button
-  type="button"
-  class="verb destructive"
+<Button
+  variant="destructive"
   aria-expanded={isConfirming}
   disabled={refusals().some(Boolean)}
-  onclick={() => (isConfirming = !isConfirming)}>{actionTexts().delete}</button
+  onclick={() => (isConfirming = !isConfirming)}>{actionTexts().delete}</Button
 >
-<button type="button" class="verb" onclick={onDone}>{actionTexts().deselect}</button>
+<Button onclick={onDone}>{actionTexts().deselect}</Button>
 {#if isConfirming}<Confirm action={actionTexts().deleteSeveral(rows.length)} onAnswer={answer} />{/if}
 <Refusals refusals={refusals()} />

@@ -7,6 +7,7 @@
   import { Addon } from './addon.svelte.ts';
   import { ADDONS, type AddonName } from './addons.ts';
   import Unready from './unready.svelte';
+  import Button from '../../../../components/button.svelte';
 
   const { name }: { name: AddonName } = $props();
   const { api } = getDashboard();
@@ -27,8 +28,8 @@
     <Unready {name} />
   {:else if addon.phase === 'ready' && sign.plural === 'serviceaccounts'}
     <p>
-      <button type="button" class="link" onclick={() => (api.user = api.user === user ? '' : user)}
-        >{addonTexts().askAs(api.user === user ? 'kubernetes-admin' : sign.name)}</button
+      <Button variant="link" onclick={() => (api.user = api.user === user ? '' : user)}
+        >{addonTexts().askAs(api.user === user ? 'kubernetes-admin' : sign.name)}</Button
       >
     </p>
   {/if}
@@ -39,7 +40,7 @@
   section {
     display: flex;
     flex-direction: column;
-    gap: 8px;
+    gap: var(--s2);
     padding: var(--s3);
     border: 1px solid var(--line);
     border-radius: var(--radius);
@@ -51,7 +52,7 @@
     justify-content: space-between;
   }
   h3 {
-    font-size: 15px;
+    font-size: var(--text-read);
   }
   [data-phase='ready'] {
     color: var(--ok);

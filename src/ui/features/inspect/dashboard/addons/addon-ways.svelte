@@ -4,6 +4,7 @@
   import { addonTexts } from '../../../../i18n/en/addons.ts';
   import TaskResult from '../task-result.svelte';
   import type { Addon } from './addon.svelte.ts';
+  import Button from '../../../../components/button.svelte';
 
   const { addon }: { addon: Addon } = $props();
   const { parameters } = getViews();
@@ -13,12 +14,8 @@
 {#if !parameters.readonly && addon.phase !== 'unknown'}
   <div>
     <!-- Not `disabled`, which would take the keyboard's focus away. -->
-    <button
-      type="button"
-      class="verb"
-      class:main={verb === 'apply'}
-      aria-disabled={addon.task.isBusy}
-      onclick={() => addon.task.isBusy || addon.run(verb)}>{addonTexts()[verb](addon.name)}</button
+    <Button variant={verb === 'apply' && 'primary'} aria-disabled={addon.task.isBusy} onclick={() => addon.task.isBusy || addon.run(verb)}
+      >{addonTexts()[verb](addon.name)}</Button
     >
     <TaskResult task={addon.task} idleLine={addon.line(verb)} />
   </div>
@@ -29,10 +26,6 @@
     align-self: stretch;
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
-  }
-  [aria-disabled='true'] {
-    opacity: 0.6;
-    cursor: progress;
+    gap: var(--s2);
   }
 </style>

@@ -12,6 +12,7 @@
   import ObjectLink from '../object-link.svelte';
   import KindLink from './kind-link.svelte';
   import { follow } from '../follow.svelte.ts';
+  import Button from '../../../../components/button.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
@@ -44,10 +45,9 @@
 />
 {#if selector}<p>
     {objectTexts().facts.selects}
-    {#if shown.resource.kind === 'PersistentVolumeClaim'}{selector}{:else}<button
-        type="button"
-        class="link"
-        onclick={() => showPods(shown.namespace, selector.replaceAll(',', ''))}>{selector}</button
+    {#if shown.resource.kind === 'PersistentVolumeClaim'}{selector}{:else}<Button
+        variant="link"
+        onclick={() => showPods(shown.namespace, selector.replaceAll(',', ''))}>{selector}</Button
       >{/if}
   </p>{/if}
 {#each metadata.ownerReferences ?? [] as { kind, name }, at (at)}
@@ -73,16 +73,16 @@
 <style>
   p {
     min-height: 24px;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   .labels {
     display: flex;
     flex-wrap: wrap;
-    gap: 4px;
-    margin-top: 6px;
+    gap: var(--s1);
+    margin-top: var(--s1h);
   }
   .labels span {
-    padding: 1px 6px;
+    padding: 1px var(--s1h);
     border-radius: 5px;
     background: var(--sunk);
     overflow-wrap: anywhere;

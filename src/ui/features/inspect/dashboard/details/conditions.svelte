@@ -25,9 +25,9 @@
 
 <style>
   p {
-    padding: 4px 0;
+    padding: var(--s1) 0;
     border-top: 1px solid var(--line-soft);
-    font-size: 13px;
+    font-size: var(--text-compact);
     overflow-wrap: anywhere;
   }
   .soft {

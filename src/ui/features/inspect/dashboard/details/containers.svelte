@@ -9,6 +9,7 @@
   import { ageText } from '../../../../model/lab-clock.ts';
   import { containerFacts } from '../container-facts.ts';
   import { accessTo, refusalsOf } from '../permission.svelte.ts';
+  import Button from '../../../../components/button.svelte';
 
   const columns = ['name', 'image', 'state', 'restarts', 'before'] as const;
   const { shown }: { shown: ShownObject } = $props();
@@ -52,13 +53,12 @@
           <td>{status?.lastState?.terminated ? stateLabel(status.lastState) : '–'}</td>
           <td>
             {#if status?.state?.running && !parameters.readonly && parameters.panels.includes('terminal')}
-              <button
-                type="button"
-                class="link"
+              <Button
+                variant="link"
                 disabled={refusals().some(Boolean)}
                 title={refusals()[0]}
                 onclick={() => openTab(shown.name, `kubectl exec -it ${shown.name}${flag} -c ${name} -- sh`)}
-                >{objectTexts().containers.shell}</button
+                >{objectTexts().containers.shell}</Button
               >
             {/if}
           </td>

@@ -4,6 +4,7 @@
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import type { ShownObject } from '../context.ts';
   import CopyField from '../../../../components/copy-field.svelte';
+  import Button from '../../../../components/button.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const isSecret = $derived(shown.resource.kind === 'Secret');
@@ -16,11 +17,10 @@
   <div class="entry">
     <b>{key}</b>
     {#if isSecret}
-      <button
-        type="button"
-        class="link"
+      <Button
+        variant="link"
         onclick={() => (revealed = revealed.includes(key) ? revealed.filter((each) => each !== key) : [...revealed, key])}
-        >{revealed.includes(key) ? objectTexts().data.hide : objectTexts().data.show}</button
+        >{revealed.includes(key) ? objectTexts().data.hide : objectTexts().data.show}</Button
       >
     {/if}
     <CopyField text={isSecret ? decodeBase64Text(value) : value} />
@@ -32,21 +32,21 @@
 
 <style>
   .entry {
-    padding: 6px 0;
+    padding: var(--s1h) 0;
     border-top: 1px solid var(--line-soft);
   }
   .entry :global(.link) {
     min-height: 24px;
-    margin-left: 8px;
+    margin-left: var(--s2);
   }
   pre {
     max-height: 240px;
     overflow: auto;
-    margin: 4px 0 0;
-    padding: 6px 10px;
+    margin: var(--s1) 0 0;
+    padding: var(--s1h) var(--s2h);
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font: 12px / 1.5 var(--mono);
+    font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

@@ -8,6 +8,8 @@
   import { getDashboard, type ShownObject } from '../context.ts';
   import { podsOf } from '../pods-of.ts';
   import { follow } from '../follow.svelte.ts';
+  import Button from '../../../../components/button.svelte';
+  import Icon from '../../../../components/icon.svelte';
 
   interface SeenEvent extends EventObject {
     readonly firstTimestamp?: string;
@@ -51,7 +53,7 @@
         {#each hasAll ? told : told.slice(0, FEW) as event (event.metadata.uid ?? event.metadata.name)}
           <tr>
             <td class="soft">{objectTexts().ago(ageText(lab.nowMs - timeOf(event)))}</td>
-            <td class:bad={event.type === 'Warning'}>{event.type === 'Warning' ? '✕ ' : ''}{event.reason}</td>
+            <td class:bad={event.type === 'Warning'}><Icon name={event.type === 'Warning' ? 'X' : ''} /> {event.reason}</td>
             <td>{event.message}{(event.series?.count ?? event.count ?? 1) > 1 ? ` (×${event.series?.count ?? event.count})` : ''}</td>
           </tr>
         {/each}
@@ -59,7 +61,7 @@
     </table>
   </div>
   {#if !hasAll && told.length > FEW}
-    <button type="button" class="link" onclick={() => (hasAll = true)}>{objectTexts().events.older(told.length - FEW)}</button>
+    <Button variant="link" onclick={() => (hasAll = true)}>{objectTexts().events.older(told.length - FEW)}</Button>
   {/if}
 {/if}
 

@@ -3,6 +3,7 @@
   import { saveFile } from '../../../../components/save-file.ts';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import type { LogLine } from '../log-lines.svelte.ts';
+  import Button from '../../../../components/button.svelte';
 
   interface Props {
     lines: readonly LogLine[];
@@ -50,7 +51,7 @@
 <p class="soft">
   <label><input type="checkbox" bind:checked={hasTimes} /> {objectTexts().logs.times}</label>
   <label><input type="checkbox" bind:checked={isWrapped} /> {objectTexts().logs.wrap}</label>
-  <button type="button" class="link" onclick={download}>{objectTexts().logs.download}</button>
+  <Button variant="link" onclick={download}>{objectTexts().logs.download}</Button>
 </p>
 
 <style>
@@ -58,18 +59,18 @@
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 12px;
-    margin-top: 8px;
+    gap: var(--s3);
+    margin-top: var(--s2);
     font-size: var(--text-small);
   }
   .lines {
     max-height: var(--log-height, 260px);
     min-height: 60px;
     overflow: auto;
-    padding: 8px 12px;
+    padding: var(--s2) var(--s3);
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font: 12px / 1.5 var(--mono);
+    font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

@@ -6,6 +6,8 @@
   import { LogLines, sourceOf, type LogSource } from '../log-lines.svelte.ts';
   import { podsOf } from '../pods-of.ts';
   import LogBox from './log-box.svelte';
+  import Button from '../../../../components/button.svelte';
+  import Icon from '../../../../components/icon.svelte';
 
   /** More are not followed at once. */
   const PODS_MAX = 12;
@@ -59,25 +61,25 @@
 <p class="soft count">{objectTexts().logs.count(Math.min(pods.length, PODS_MAX), pods.length)}</p>
 <div class="tools">
   {#if pods.length > 1}
-    <select class="verb" aria-label={objectTexts().logs.pod} bind:value={pod}>
+    <select class="control" aria-label={objectTexts().logs.pod} bind:value={pod}>
       <option value={ALL}>{objectTexts().logs.allPods}</option>
       {#each pods as { metadata } (metadata.uid)}<option>{metadata.name}</option>{/each}
     </select>
   {/if}
   {#if containers.length > 1}
-    <select class="verb" aria-label={objectTexts().logs.container} bind:value={container}>
+    <select class="control" aria-label={objectTexts().logs.container} bind:value={container}>
       <option value={ALL}>{objectTexts().logs.mainContainer}</option>
       {#each containers as name (name)}<option>{name}</option>{/each}
     </select>
   {/if}
-  <select class="verb" aria-label={objectTexts().logs.since} bind:value={sinceSeconds}>
+  <select class="control" aria-label={objectTexts().logs.since} bind:value={sinceSeconds}>
     {#each sinces as [seconds, name] (seconds)}<option value={seconds}>{objectTexts().logs.sinces[name]}</option>{/each}
   </select>
   <label><input type="checkbox" bind:checked={isPrevious} /> {objectTexts().logs.previous}</label>
-  <input class="verb" type="search" placeholder={objectTexts().logs.find} aria-label={objectTexts().logs.find} bind:value={query} />
-  <button type="button" class="verb" onclick={() => (isFollowing = !isFollowing)}
-    ><span aria-hidden="true">{isFollowing ? '❚❚' : '▶'}</span>
-    {isFollowing ? objectTexts().logs.stop : objectTexts().logs.follow}</button
+  <input class="control" type="search" placeholder={objectTexts().logs.find} aria-label={objectTexts().logs.find} bind:value={query} />
+  <Button onclick={() => (isFollowing = !isFollowing)}
+    ><Icon name={isFollowing ? 'Pause' : 'Play'} />
+    {isFollowing ? objectTexts().logs.stop : objectTexts().logs.follow}</Button
   >
 </div>
 <LogBox
@@ -93,11 +95,11 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px;
-    margin-bottom: 6px;
-    font-size: 13px;
+    gap: var(--s1h);
+    margin-bottom: var(--s1h);
+    font-size: var(--text-compact);
   }
-  .tools .verb {
+  .tools :global(.control) {
     background: var(--panel);
   }
   [type='search'] {
@@ -105,7 +107,7 @@
     min-width: 0;
   }
   .count {
-    margin: -24px 0 6px;
+    margin: -24px 0 var(--s1h);
     text-align: right;
     font-size: var(--text-small);
   }

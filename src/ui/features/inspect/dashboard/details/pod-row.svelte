@@ -10,6 +10,7 @@
   import { resourceOf } from '../resources.ts';
   import SimulatedMark from '../simulated-mark.svelte';
   import { statusStyle } from '../table-rows.ts';
+  import Icon from '../../../../components/icon.svelte';
 
   const { pod }: { pod: PodObject } = $props();
   const { lab, parameters } = getViews();
@@ -24,7 +25,7 @@
 <tr>
   <td class="mono"><ObjectLink plural="pods" namespace={metadata.namespace ?? ''} name={metadata.name} /></td>
   <td>{readyText(pod)}</td>
-  <td><span class={style.tone} aria-hidden="true">{style.mark}</span> {statusText} <SimulatedMark {pod} /></td>
+  <td><span class={style.tone} aria-hidden="true"><Icon name={style.mark} /></span> {statusText} <SimulatedMark {pod} /></td>
   <td>{restarts}</td>
   <td
     >{#if spec.nodeName}<ObjectLink plural="nodes" namespace="" name={spec.nodeName} />{:else}–{/if}</td
@@ -38,7 +39,7 @@
         aria-expanded={isOpen}
         aria-label={objectTexts().pods.actions(metadata.name)}
         title={objectTexts().pods.actions(metadata.name)}
-        onclick={() => (isOpen = !isOpen)}>⋯</button
+        onclick={() => (isOpen = !isOpen)}><Icon name="Ellipsis" /></button
       >
     {/if}
   </td>
@@ -74,6 +75,6 @@
     white-space: normal;
     display: flex;
     flex-wrap: wrap;
-    gap: 6px;
+    gap: var(--s1h);
   }
 </style>

@@ -10,6 +10,7 @@
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { follow } from '../follow.svelte.ts';
   import { revisionsOf } from '../revisions-of.ts';
+  import Button from '../../../../components/button.svelte';
 
   /** Of one version; the others are in the table of pods. */
   const SHOWN_MAX = 30;
@@ -56,8 +57,8 @@
           {#if pods.length > SHOWN_MAX}
             <tr>
               <td colspan="8">
-                <button type="button" class="link" onclick={() => router.showKind('pods', shown.namespace)}
-                  >{objectTexts().pods.more(pods.length - SHOWN_MAX)}</button
+                <Button variant="link" onclick={() => router.showKind('pods', shown.namespace)}
+                  >{objectTexts().pods.more(pods.length - SHOWN_MAX)}</Button
                 >
               </td>
             </tr>

@@ -13,6 +13,7 @@
   import { follow } from '../follow.svelte.ts';
   import { Task } from '../../../../components/task.svelte.ts';
   import { accessTo, refusalsOf } from '../permission.svelte.ts';
+  import Button from '../../../../components/button.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab, parameters } = getViews();
@@ -43,8 +44,8 @@
         <td>
           {#if at === 0}{isRolling ? objectTexts().revisions.rolling : objectTexts().revisions.now}
           {:else if !parameters.readonly && shown.object.spec?.paused !== true}
-            <button type="button" class="link" disabled={refusals().some(Boolean)} title={refusals()[0]} onclick={() => rollBack(revision)}
-              >{objectTexts().revisions.rollBack(revision.number)}</button
+            <Button variant="link" disabled={refusals().some(Boolean)} title={refusals()[0]} onclick={() => rollBack(revision)}
+              >{objectTexts().revisions.rollBack(revision.number)}</Button
             >
           {/if}
         </td>

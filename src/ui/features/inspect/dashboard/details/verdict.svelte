@@ -43,8 +43,8 @@
 
 <style>
   details {
-    margin-top: 6px;
-    font-size: 13px;
+    margin-top: var(--s1h);
+    font-size: var(--text-compact);
     overflow-wrap: anywhere;
   }
   summary {

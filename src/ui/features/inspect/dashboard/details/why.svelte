@@ -47,14 +47,14 @@
   ul {
     margin: 0;
     padding-left: 18px;
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   li {
     overflow-wrap: anywhere;
   }
   .failure {
-    margin: 4px 0 8px -18px;
-    padding: 2px 0 2px 15px;
+    margin: var(--s1) 0 var(--s2) -18px;
+    padding: var(--s0h) 0 var(--s0h) 15px;
     border-left: 3px solid var(--warn);
     list-style: none;
   }

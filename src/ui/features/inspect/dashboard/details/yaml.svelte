@@ -5,6 +5,8 @@
   import { followYaml } from '../object-yaml.svelte.ts';
   import { keyParts, withoutStatus } from '../yaml-text.ts';
   import { dashboardTexts } from '../../../../i18n/en/dashboard.ts';
+  import Button from '../../../../components/button.svelte';
+  import Notice from '../../../../components/notice.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
   let isAsked = $state(false);
@@ -15,8 +17,8 @@
   const lines = $derived((hasStatus ? yaml.text : withoutStatus(yaml.text)).trimEnd().split('\n'));
 </script>
 
-{#if isHidden}<button type="button" class="link" onclick={() => (isAsked = true)}>{objectTexts().yaml.show}</button>{/if}
-{#if yaml.problem}<p role="alert">{yaml.problem}</p>{/if}
+{#if isHidden}<Button variant="link" onclick={() => (isAsked = true)}>{objectTexts().yaml.show}</Button>{/if}
+{#if yaml.problem}<Notice tone="error">{yaml.problem}</Notice>{/if}
 {#if yaml.text !== ''}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
   <pre tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
@@ -28,17 +30,17 @@
 <style>
   label {
     display: block;
-    margin-top: 8px;
+    margin-top: var(--s2);
     font-size: var(--text-small);
   }
   pre {
     max-height: 420px;
     overflow: auto;
     margin: 0;
-    padding: 9px 12px;
+    padding: 9px var(--s3);
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font: 12px / 18px var(--mono);
+    font: var(--text-small) / 18px var(--mono);
   }
   span {
     color: var(--accent);

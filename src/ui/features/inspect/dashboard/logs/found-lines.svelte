@@ -47,15 +47,15 @@
     border-block: 1px solid var(--line-soft);
   }
   p {
-    padding: 12px 0;
+    padding: var(--s3) 0;
   }
   .entry {
     display: grid;
     grid-template-columns: 12ch min(40ch, 30%) minmax(0, 1fr);
     align-items: start;
-    gap: 0 14px;
+    gap: 0 var(--s3h);
     padding: 3px 0;
-    font: 12px / 1.5 var(--mono);
+    font: var(--text-small) / 1.5 var(--mono);
     overflow-wrap: anywhere;
   }
   .entry + .entry {
@@ -82,7 +82,7 @@
     font-weight: 600;
   }
   .gone {
-    padding: 0 6px;
+    padding: 0 var(--s1h);
     border: 1px dashed var(--line-control);
     border-radius: var(--radius-small);
     font-family: var(--sans);

@@ -24,18 +24,18 @@
 
 <div class="fields">
   {#each LABELS.slice(hasNamespace ? 0 : 1) as label (label)}
-    <select class="verb" aria-label={logTexts().labels[label]} bind:value={filters[label]}>
+    <select class="control" aria-label={logTexts().labels[label]} bind:value={filters[label]}>
       <option value="">{logTexts().any[label]}</option>
       {#each namesOf(label) as name (name)}<option>{name}</option>{/each}
     </select>
   {/each}
-  <input class="verb" type="search" placeholder={texts.find} aria-label={texts.find} bind:value={filters.text} />
-  <select class="verb" aria-label={logTexts().labels.level} bind:value={filters.level}>
+  <input class="control" type="search" placeholder={texts.find} aria-label={texts.find} bind:value={filters.text} />
+  <select class="control" aria-label={logTexts().labels.level} bind:value={filters.level}>
     <option value="">{logTexts().any.level}</option>
     {#each Object.entries(logTexts().levels) as [level, name] (level)}<option value={level}>{name}</option>{/each}
   </select>
   {#if hasTime}
-    <select class="verb" aria-label={texts.since} bind:value={filters.since}>
+    <select class="control" aria-label={texts.since} bind:value={filters.since}>
       <option value="">{logTexts().any.time}</option>
       {#each sinces as [since, name] (since)}<option value={since}>{texts.sinces[name]}</option>{/each}
     </select>
@@ -48,9 +48,9 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px;
+    gap: var(--s1h);
   }
-  .verb {
+  .control {
     background: var(--panel);
   }
   select {

@@ -65,11 +65,11 @@
   .stored {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 6px;
-    font-size: 13px;
+    gap: var(--s1h);
+    font-size: var(--text-compact);
   }
   .warning {
-    padding: 4px 12px;
+    padding: var(--s1) var(--s3);
     border-radius: var(--radius-small);
     background: var(--warn-soft);
     overflow-wrap: anywhere;

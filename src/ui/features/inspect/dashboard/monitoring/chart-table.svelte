@@ -7,6 +7,7 @@
   import { CHARTS, type Chart } from './charts.ts';
   import type { Mark, Monitor } from './monitor.svelte.ts';
   import type { Reading } from './prometheus.ts';
+  import Button from '../../../../components/button.svelte';
 
   interface Props {
     monitor: Monitor;
@@ -71,16 +72,14 @@
       oninput={(event) => move(clock.fromMs + event.currentTarget.valueAsNumber)}
     />
     <span class="soft">{clockText(clock.toMs)}</span>
-    <button type="button" class="verb" disabled={monitor.chosenMs === undefined} onclick={() => (monitor.chosenMs = undefined)}
-      >{texts.now}</button
-    >
+    <Button disabled={monitor.chosenMs === undefined} onclick={() => (monitor.chosenMs = undefined)}>{texts.now}</Button>
   </div>
   <div class="query" aria-live="polite">
     <p><b>{texts.charts[chosen.name].title}:</b> {texts.charts[chosen.name].reading}</p>
     <span class="soft">{texts.same}</span>
     <code>{chosen.query}</code>
     <CopyField text={chosen.query} />
-    <button type="button" class="link" onclick={() => onEdit(chosen.query)}>{texts.change}</button>
+    <Button variant="link" onclick={() => onEdit(chosen.query)}>{texts.change}</Button>
   </div>
 </div>
 
@@ -91,7 +90,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--s1) var(--s2);
-    padding: 6px var(--s2);
+    padding: var(--s1h) var(--s2);
   }
   .clock {
     font-size: var(--text-small);
@@ -106,7 +105,7 @@
   .query {
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font-size: 13px;
+    font-size: var(--text-compact);
   }
   p {
     flex-basis: 100%;

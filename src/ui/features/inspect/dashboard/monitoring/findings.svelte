@@ -58,7 +58,7 @@
     grid-template-columns: repeat(auto-fit, minmax(190px, 1fr));
     align-content: start;
     gap: var(--s3);
-    font-size: 12.5px;
+    font-size: var(--text-small);
     overflow-wrap: anywhere;
   }
   section {
@@ -81,7 +81,7 @@
   button {
     display: block;
     width: 100%;
-    margin-top: 2px;
+    margin-top: var(--s0h);
     padding-left: var(--s2);
     border: 0;
     border-left: 2px solid var(--accent);

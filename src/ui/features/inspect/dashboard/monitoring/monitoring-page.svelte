@@ -16,7 +16,7 @@
   <header>
     <h2>{dashboardTexts().nav.monitoring}</h2>
     <p class="soft">{texts.about(minutes)}</p>
-    <select class="verb" aria-label={texts.span} bind:value={minutes}>
+    <select class="control" aria-label={texts.span} bind:value={minutes}>
       {#each SPANS_MINUTES as span (span)}<option value={span}>{texts.minutes(span)}</option>{/each}
     </select>
   </header>

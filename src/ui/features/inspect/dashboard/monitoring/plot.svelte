@@ -42,7 +42,7 @@
   svg {
     width: 100%;
     height: 34px;
-    margin-top: 2px;
+    margin-top: var(--s0h);
     border-bottom: 1px solid var(--line);
     overflow: visible;
     cursor: crosshair;

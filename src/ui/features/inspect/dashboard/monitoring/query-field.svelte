@@ -2,6 +2,7 @@
 <script lang="ts">
   import { getViews } from '../../../../state/context.ts';
   import { monitoringTexts } from '../../../../i18n/en/monitoring.ts';
+  import Button from '../../../../components/button.svelte';
 
   const EXAMPLE = 'sum(up) by (job)';
   /** Each new `draft` is put into the field, to be changed. */
@@ -26,7 +27,7 @@
   <label>
     {monitoringTexts().own}
     <input
-      class="verb"
+      class="control"
       placeholder={EXAMPLE}
       spellcheck="false"
       autocapitalize="off"
@@ -35,7 +36,7 @@
       bind:value={text}
     />
   </label>
-  <button type="submit" class="verb">{monitoringTexts().run}</button>
+  <Button type="submit">{monitoringTexts().run}</Button>
 </form>
 
 <style>
@@ -56,6 +57,6 @@
   input {
     flex: 1 1 200px;
     min-width: 0;
-    font: 12.5px var(--mono);
+    font: var(--text-small) var(--mono);
   }
 </style>

@@ -9,6 +9,7 @@
   import { etcdReach } from '../../../../model/etcd-reach.ts';
   import { clockText } from '../../../../model/lab-clock.ts';
   import StateBox from './state-box.svelte';
+  import Button from '../../../../components/button.svelte';
 
   const { list }: { list: WatchedList<KubeObject> } = $props();
   const { lab, router, parameters } = getViews();
@@ -33,7 +34,7 @@
   {#if !isRefused}
     <div class="ways">
       {#if parameters.panels.includes('map')}
-        <button type="button" class="verb main" onclick={() => router.go('map')}>{dashboardTexts().broken.showOnMap}</button>
+        <Button variant="primary" onclick={() => router.go('map')}>{dashboardTexts().broken.showOnMap}</Button>
       {/if}
       {#if list.triesIn > 0}<span class="soft" aria-live="off">{dashboardTexts().broken.triesIn(list.triesIn)}</span>{/if}
     </div>

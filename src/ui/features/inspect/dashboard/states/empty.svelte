@@ -7,6 +7,7 @@
   import { firstLine } from '../first-lines.ts';
   import { severalOf, type Resource } from '../resources.ts';
   import StateBox from './state-box.svelte';
+  import Button from '../../../../components/button.svelte';
 
   const { resource, namespace }: { resource: Resource; namespace: string } = $props();
   const { router, parameters } = getViews();
@@ -19,11 +20,10 @@
   {#if line}<code>{line}</code>{/if}
   <div class="ways">
     {#if line && parameters.panels.includes('terminal')}
-      <button type="button" class="verb main" onclick={() => type(line)}>{dashboardTexts().same.type}</button>
+      <Button variant="primary" onclick={() => type(line)}>{dashboardTexts().same.type}</Button>
     {/if}
     {#if namespace !== ''}
-      <button type="button" class="verb" onclick={() => router.showKind(resource.plural, '')}>{dashboardTexts().empty.allNamespaces}</button
-      >
+      <Button onclick={() => router.showKind(resource.plural, '')}>{dashboardTexts().empty.allNamespaces}</Button>
     {/if}
   </div>
 </StateBox>

@@ -5,6 +5,7 @@
   import { etcdLeader, healthyBackends, readyNodes } from '../../../../model/cluster-summary.ts';
   import StateBox from './state-box.svelte';
   import { podTone } from '../../../../model/objects.ts';
+  import Icon from '../../../../components/icon.svelte';
 
   const { lab } = getViews();
   const steps = $derived.by(() => {
@@ -30,7 +31,7 @@
   <dl>
     {#each steps as { name, told, isDone } (name)}
       <dt>{name}</dt>
-      <dd class:done={isDone}><span aria-hidden="true">{isDone ? '✓' : '◌'}</span> {told}</dd>
+      <dd class:done={isDone}><Icon name={isDone ? 'Check' : 'CircleDashed'} /> {told}</dd>
     {/each}
   </dl>
   <p class="soft">{dashboardTexts().starting.typeAlready}</p>
@@ -40,7 +41,7 @@
   dl {
     display: grid;
     grid-template-columns: auto 1fr;
-    gap: 4px 16px;
+    gap: var(--s1) var(--s4);
     margin: 0;
   }
   dd {

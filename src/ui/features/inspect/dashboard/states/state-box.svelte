@@ -15,24 +15,24 @@
     display: flex;
     flex-direction: column;
     align-items: flex-start;
-    gap: 8px;
+    gap: var(--s2);
     max-width: 640px;
     padding: var(--s5);
     overflow-wrap: anywhere;
   }
   h3 {
-    font-size: 16px;
+    font-size: var(--text-field);
   }
   section :global(code) {
-    padding: 4px 8px;
+    padding: var(--s1) var(--s2);
     border-radius: 6px;
     background: var(--sunk);
-    font: 12.5px var(--mono);
+    font: var(--text-small) var(--mono);
   }
   section :global(.ways) {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
+    gap: var(--s2);
   }
 </style>

@@ -1,0 +1,77 @@
+<!-- The Map view of the whole page. A newcomer sees a welcome above the scene, and afterwards only its Start button. -->
+<script lang="ts">
+  import Lazy from '../../components/lazy.svelte';
+  import PowerOffLeader from '../../features/cluster/failover/power-off-leader.svelte';
+  import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { FIRST_LESSON } from '../../model/lessons-about.ts';
+  import { getViews } from '../../state/context.ts';
+  import { openLesson } from '../../state/course/open-lesson.ts';
+  import { isWelcoming, offersFirstLesson } from '../../state/welcome.ts';
+  import Button from '../../components/button.svelte';
+
+  const loadInvitation = () => import('../../features/cluster/failover/failover-invitation.svelte');
+
+  const views = getViews();
+  const { lab } = views;
+  const texts = $derived(frameTexts().lessons);
+  const hasWelcome = $derived(isWelcoming(views));
+</script>
+
+{#snippet start()}
+  <!-- Resume and a failover's remedy are blue too, and they come first. -->
+  {@const isNext = lab.clock.status.rate > 0 && !lab.failover.story}
+  <Button variant={isNext && 'primary'} isLarge={hasWelcome} disabled={!lab.lab} data-next onclick={() => openLesson(views, FIRST_LESSON)}
+    >{texts.start}</Button
+  >
+{/snippet}
+
+{#if hasWelcome}
+  <div class="welcome" data-pane>
+    <div class="text">
+      <h2>{texts.invitation}</h2>
+      <a class="link" href="#learn/basics">{texts.basics}</a>
+    </div>
+    {@render start()}
+    <PowerOffLeader isLarge />
+  </div>
+{/if}
+{#if lab.failover.story}<Lazy load={loadInvitation} props={{ isBrief: true }} />{/if}
+<SceneStage hasHead={!hasWelcome} action={offersFirstLesson(views) ? start : undefined} />
+
+<style>
+  .welcome {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s2h) var(--s5);
+    border-bottom: 1px solid var(--line);
+    background: var(--panel);
+  }
+  .text {
+    flex: 1 1 420px;
+  }
+  h2 {
+    font-size: clamp(var(--text-heading), 1.55cqw, var(--text-title));
+    letter-spacing: -0.01em;
+    font-weight: 700;
+  }
+  .welcome > :global(.large) {
+    padding-inline: var(--s4);
+  }
+  a {
+    color: var(--ink-soft);
+    line-height: 24px;
+  }
+  @container page (max-width: 899.98px) {
+    .welcome {
+      padding-inline: var(--s3);
+    }
+    .welcome > :global(.large) {
+      flex: auto;
+      padding-inline: var(--s2);
+      font-size: var(--text);
+    }
+  }
+</style>

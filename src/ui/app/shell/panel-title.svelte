@@ -1,0 +1,24 @@
+<!-- The text of a panel's tab. Faults also shows how many there are. -->
+<script lang="ts">
+  import { getViews, type PanelEntry } from '../../state/context.ts';
+  import { inActiveLanguage } from '../../i18n/languages.ts';
+  import { faultsOf } from '../../model/cluster-summary.ts';
+  import { groupFaults } from '../../model/fault-groups.ts';
+  import { mustHideFault } from '../../state/neutral.ts';
+
+  const { panel }: { panel: PanelEntry } = $props();
+  const { lab, learning } = getViews();
+  const faults = $derived(groupFaults([...lab.machines.keys()], lab.faults).length + faultsOf(lab.machines.values(), lab.pods.all).length);
+</script>
+
+<span data-panel={panel.name}>{inActiveLanguage(panel.title)}</span>
+{#if panel.name === 'faults' && faults > 0 && !mustHideFault(learning)}<b>{faults}</b>{/if}
+
+<style>
+  b {
+    padding: 0 5px;
+    border-radius: var(--radius-small);
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,92 @@
+/** Lists the icons that the page uses, by their names in Lucide. */
+import ArrowDown from '@lucide/svelte/icons/arrow-down';
+import ArrowLeft from '@lucide/svelte/icons/arrow-left';
+import ArrowRight from '@lucide/svelte/icons/arrow-right';
+import ArrowUp from '@lucide/svelte/icons/arrow-up';
+import Ban from '@lucide/svelte/icons/ban';
+import BookOpen from '@lucide/svelte/icons/book-open';
+import Check from '@lucide/svelte/icons/check';
+import ChevronDown from '@lucide/svelte/icons/chevron-down';
+import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+import ChevronRight from '@lucide/svelte/icons/chevron-right';
+import ChevronUp from '@lucide/svelte/icons/chevron-up';
+import Circle from '@lucide/svelte/icons/circle';
+import CircleDashed from '@lucide/svelte/icons/circle-dashed';
+import CircleDot from '@lucide/svelte/icons/circle-dot';
+import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
+import Contrast from '@lucide/svelte/icons/contrast';
+import Crown from '@lucide/svelte/icons/crown';
+import Database from '@lucide/svelte/icons/database';
+import Ellipsis from '@lucide/svelte/icons/ellipsis';
+import EqualApproximately from '@lucide/svelte/icons/equal-approximately';
+import EqualNot from '@lucide/svelte/icons/equal-not';
+import ExternalLink from '@lucide/svelte/icons/external-link';
+import FileText from '@lucide/svelte/icons/file-text';
+import Flag from '@lucide/svelte/icons/flag';
+import Folder from '@lucide/svelte/icons/folder';
+import FolderOpen from '@lucide/svelte/icons/folder-open';
+import Hand from '@lucide/svelte/icons/hand';
+import LayoutDashboard from '@lucide/svelte/icons/layout-dashboard';
+import Lightbulb from '@lucide/svelte/icons/lightbulb';
+import List from '@lucide/svelte/icons/list';
+import Map from '@lucide/svelte/icons/map';
+import Minus from '@lucide/svelte/icons/minus';
+import Pause from '@lucide/svelte/icons/pause';
+import Play from '@lucide/svelte/icons/play';
+import Plus from '@lucide/svelte/icons/plus';
+import Redo from '@lucide/svelte/icons/redo-2';
+import RotateCw from '@lucide/svelte/icons/rotate-cw';
+import Square from '@lucide/svelte/icons/square';
+import SquareTerminal from '@lucide/svelte/icons/square-terminal';
+import Target from '@lucide/svelte/icons/target';
+import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+import Undo from '@lucide/svelte/icons/undo-2';
+import X from '@lucide/svelte/icons/x';
+
+export const ICONS = {
+  ArrowDown,
+  ArrowLeft,
+  ArrowRight,
+  ArrowUp,
+  Ban,
+  BookOpen,
+  Check,
+  ChevronDown,
+  ChevronLeft,
+  ChevronRight,
+  ChevronUp,
+  Circle,
+  CircleDashed,
+  CircleDot,
+  CircleQuestionMark,
+  Contrast,
+  Crown,
+  Database,
+  Ellipsis,
+  EqualApproximately,
+  EqualNot,
+  ExternalLink,
+  FileText,
+  Flag,
+  Folder,
+  FolderOpen,
+  Hand,
+  LayoutDashboard,
+  Lightbulb,
+  List,
+  Map,
+  Minus,
+  Pause,
+  Play,
+  Plus,
+  Redo,
+  RotateCw,
+  Square,
+  SquareTerminal,
+  Target,
+  TriangleAlert,
+  Undo,
+  X,
+};
+
+export type IconName = keyof typeof ICONS;

@@ -1,0 +1,83 @@
+<!-- Floats beside its button. Escape, a click outside or moving the focus away closes it. It's in the top layer, so nothing clips it. -->
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { HTMLButtonAttributes } from 'svelte/elements';
+  import { on } from 'svelte/events';
+  import { placeBeside } from './place-beside.ts';
+
+  interface Props {
+    label: string;
+    role?: 'dialog' | 'menu';
+    /** The button spreads these attributes. */
+    trigger?: Snippet<[HTMLButtonAttributes]> | undefined;
+    /** Without a button, the popover opens at once beside this element. */
+    anchor?: HTMLElement | undefined;
+    onClose?: (() => void) | undefined;
+    children: Snippet<[close: () => void]>;
+  }
+
+  const { label, role = 'dialog', trigger, anchor, onClose, children }: Props = $props();
+  let opener = $derived(anchor);
+
+  function close(returnsFocus = true): void {
+    if (returnsFocus) opener?.focus();
+    opener = undefined;
+    onClose?.();
+  }
+
+  function show(popover: HTMLElement): () => void {
+    const beside = opener!;
+    const closeIfOutside = ({ target }: Event): void => {
+      if (!popover.contains(target as Node) && !(trigger && beside.contains(target as Node))) close(false);
+    };
+    popover.showPopover();
+    const stopPlacing = placeBeside(popover, beside);
+    (popover.querySelector<HTMLElement>('[role^=menuitem]') ?? popover).focus({ preventScroll: true });
+    const stops = [stopPlacing, on(window, 'pointerdown', closeIfOutside), on(window, 'focusin', closeIfOutside)];
+    return () => stops.forEach((stop) => stop());
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || !opener) return;
+    event.preventDefault();
+    event.stopPropagation();
+    close();
+  }
+</script>
+
+{@render trigger?.({
+  'aria-haspopup': role,
+  'aria-expanded': opener !== undefined,
+  onclick: ({ currentTarget }) => (opener ? close() : (opener = currentTarget)),
+  onkeydown,
+})}
+{#if opener}
+  <div popover="manual" {role} aria-label={label} tabindex="-1" {onkeydown} {@attach (popover) => untrack(() => show(popover))}>
+    {@render children(close)}
+  </div>
+{/if}
+
+<style>
+  div {
+    --focus: initial;
+    inset: 0 auto auto 0;
+    width: max-content;
+    max-width: min(400px, 100% - var(--s4));
+    max-height: calc(100% - var(--s4));
+    margin: 0;
+    padding: var(--s3);
+    border: 1px solid var(--line-control);
+    border-radius: var(--radius-small);
+    outline: none;
+    background: var(--panel);
+    box-shadow: var(--shadow-over);
+    color: var(--ink);
+    font: var(--text) / 1.45 var(--sans);
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  [role='menu'] {
+    max-width: min(310px, 100% - var(--s4));
+    padding: var(--s1);
+  }
+</style>

@@ -1,0 +1,33 @@
+<!-- Powers off the machine that leads etcd, and replays the election that follows. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { invitationTexts } from '../../../i18n/en/invitation.ts';
+  import { reasonOf } from '../../../i18n/reason-of.ts';
+  import { etcdLeader } from '../../../model/cluster-summary.ts';
+  import { memberMachines } from '../../../model/etcd-reach.ts';
+  import Button from '../../../components/button.svelte';
+
+  const { isLarge = false }: { isLarge?: boolean } = $props();
+  const { lab, router, layout } = getViews();
+  const leader = $derived(lab.phase === 'ready' ? etcdLeader(lab.machines.values())?.machine : undefined);
+  let isBusy = $state(false);
+
+  async function powerOff(machine: string): Promise<void> {
+    const afterMs = lab.clock.exactMs;
+    isBusy = true;
+    try {
+      await lab.undo.run(
+        () => invitationTexts().kill,
+        () => lab.lab?.machines.powerOff(machine),
+      );
+      // Details tells the whole story. A narrow page has its latest line above the map.
+      if (layout.hasRoomForPanel) router.open('selected');
+      if (memberMachines(lab.machines).length > 1 && router.reaches('map')) router.openReplay({ of: 'election', afterMs });
+    } catch (error) {
+      lab.notify(() => `${invitationTexts().kill}: ${reasonOf(error)}`, 'bad');
+    }
+    isBusy = false;
+  }
+</script>
+
+<Button {isLarge} disabled={isBusy || !leader} onclick={() => powerOff(leader!)}>{invitationTexts().kill}</Button>

@@ -1,0 +1,9 @@
+/** Decides whether the page invites a newcomer. */
+import type { Views } from './context.ts';
+import { keptChoice } from './preferences/kept-choices.ts';
+
+export const offersFirstLesson = ({ learning, parameters: { embed, readonly, panels } }: Views): boolean =>
+  !learning.session && !embed && !readonly && panels.includes('lesson') && !keptChoice('lessons', ['begun']);
+
+/** Until the first command or action on the map, the welcome replaces the controls that a newcomer doesn't need yet. */
+export const isWelcoming = (views: Views): boolean => offersFirstLesson(views) && !views.preferences.isWelcomeDismissed;
