@@ -72,8 +72,10 @@ export default defineConfig({
   worker: { format: 'es' },
   // Vite finds these late, so the first browser test would otherwise stop halfway to optimize them.
   optimizeDeps: {
+    exclude: ['@lucide/svelte'],
     include: [
       'axe-core',
+      'bits-ui',
       'comlink',
       'idb',
       'xstate',

@@ -15,7 +15,8 @@ export function lessonsOf(
   const first: LessonOptions['first'] = {
     open({ lessons, practice }) {
       if (task) return practice.open(task.id, task.seed);
-      return lesson === undefined ? lessons.list().then(() => course.exam.resume()) : lessons.open(lesson, step);
+      if (lesson === undefined) return lessons.list().then(() => course.exam.resume());
+      return page.isReloaded && step === undefined ? lessons.list().then(() => course.resume(lesson)) : lessons.open(lesson, step);
     },
     // A task that is on screen reports its own failure.
     onRefused: (error) => void ((task && course?.practice.present) || page.notify(errorMessage(error))),

@@ -44,11 +44,13 @@ export const loadFollowCourse = () => import('./state/course/follow-course.svelt
 export interface MountedPage {
   /** Resolves when the machines are to be switched on, as `start` in the address has it. */
   readonly started: Promise<void>;
+  /** The user has come by a reload, Back or Forward instead of a link. */
+  readonly isReloaded: boolean;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
   attach(lab: Lab): void;
-  /** Lists these in the Cluster panel. */
+  /** Lists these in Settings. */
   list(stored: LoadStoredClusters): void;
   /** Shows the lessons of this course. */
   teach(course: Course): Promise<void>;
@@ -111,6 +113,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
   return {
     started,
+    isReloaded: addressBar.isReturning,
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
       const chosen = await chooseCluster(views, storedSpec);
@@ -174,7 +177,7 @@ async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parame
     else if ((parameters.task || parameters.lesson !== undefined) && parameters.speed !== lab.time.rate)
       await lab.time.setRate(parameters.speed);
     const allowed = await lines();
-    if (parameters.panels.includes('terminal')) terminals.waitingLines = allowed;
+    if (parameters.panels.includes('terminal')) terminals.queue(allowed);
     else for (const line of allowed) await lab.run(line);
   } catch (error) {
     view.notify(() => addressTexts().notDone(reasonOf(error)), 'bad');

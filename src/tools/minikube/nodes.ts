@@ -55,9 +55,7 @@ async function switchNode(invocation: Invocation, isOn: boolean): Promise<void> 
 async function deleteNode(invocation: Invocation): Promise<void> {
   const { name, role } = await namedNode(invocation, invocation.args[0]!);
   if (role !== 'worker')
-    throw new MinikubeError(
-      `${name} is a control plane node. Run "kubeadm reset" on it first, and then remove it in the lab's Cluster panel.`,
-    );
+    throw new MinikubeError(`${name} is a control plane node. Run "kubeadm reset" on it first, and then remove it in the lab's Settings.`);
   await confirm(invocation, `This deletes the node ${name} with its disk and the pods on it.`);
   await kubectl(invocation, await asAdmin(invocation), 'delete', 'node', name, '--ignore-not-found');
   await invocation.askLab({ do: 'remove', machine: name });

@@ -24,11 +24,16 @@
 </script>
 
 {#snippet child({ props }: { props: Record<string, unknown> })}
-  <div {...props} class="choice-cards" class:inline={isInline} role={order ? 'group' : 'radiogroup'}>
+  <div {...props} class="choice-cards" class:inline={isInline} role={order ? 'group' : 'radiogroup'} aria-label={componentTexts().answers}>
     {#each choices as choice (choice.id)}
       {@const { id } = choice}
       {@const verdict = id === answer ? 'rightAnswer' : answer !== undefined && id === chosen ? 'yourAnswer' : undefined}
-      <ToggleGroup.Item value={id} data-choice={id} data-verdict={verdict}>
+      <ToggleGroup.Item
+        value={id}
+        data-choice={id}
+        data-verdict={verdict}
+        onkeydown={({ key, currentTarget }) => key === 'Enter' && id === chosen && currentTarget.form?.requestSubmit()}
+      >
         {#if order}<span class="place">{order.indexOf(id) + 1 || ''}</span>{:else if !isInline}<Icon
             name={id === chosen ? 'CircleDot' : 'Circle'}
           />{/if}

@@ -4,8 +4,15 @@
   import ErrorBoundary from './error-boundary.svelte';
   import NotLoaded from './not-loaded.svelte';
 
-  const { load, props, failedClass }: { load: () => Promise<{ default: Component<Props> }>; props?: Props; failedClass?: string } =
-    $props();
+  interface LazyProps {
+    load: () => Promise<{ default: Component<Props> }>;
+    props?: Props;
+    failedClass?: string;
+    /** This reports a failed download, where the usual message has no room. */
+    Failure?: Component<{ error: unknown }>;
+  }
+
+  const { load, props, failedClass, Failure = NotLoaded }: LazyProps = $props();
   const loading = $derived(load());
 </script>
 
@@ -13,5 +20,5 @@
   <!-- A boundary outside of this block would miss an error in the first rendering. -->
   {#key Part}<ErrorBoundary class={failedClass}><Part {...props as Props} /></ErrorBoundary>{/key}
 {:catch error}
-  <NotLoaded {error} />
+  <Failure {error} />
 {/await}

@@ -34,7 +34,12 @@
       {#each items as item, at (at)}
         {@const isChosen = item === chosen}
         <span class:chosen={isChosen} {@attach isChosen && reveal}>
-          <Tabs.Trigger id="{id}-{at}" value={String(at)} onclick={() => isChosen && onChoose(item)}>{@render children(item)}</Tabs.Trigger>
+          <Tabs.Trigger
+            id="{id}-{at}"
+            value={String(at)}
+            onclick={() => isChosen && onChoose(item)}
+            onkeydown={({ key }) => isChosen && (key === 'Enter' || key === ' ') && onChoose(item)}>{@render children(item)}</Tabs.Trigger
+          >
           {#if closeLabel?.(item)}
             <button type="button" class="close" aria-label={closeLabel(item)} tabindex={isChosen ? 0 : -1} onclick={() => onClose?.(item)}
               ><Icon name="X" /></button

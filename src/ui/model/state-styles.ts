@@ -52,7 +52,7 @@ export function stateStyle(state: string): StateStyle {
   return { ...STYLES[outer], label: stateTexts().words[outer] };
 }
 
-/** Roles in Raft: leader a crown, follower a ring, candidate an hourglass, learner a half ring. */
+/** Roles in Raft: leader a crown, follower a ring, candidate a raised hand, learner a half ring. */
 export const RAFT_MARKS: Readonly<Record<string, IconName>> = {
   leader: 'Crown',
   follower: 'Circle',

@@ -41,7 +41,7 @@ export interface Views {
   readonly storage: StorageStatus;
   readonly trace: RequestTrace;
   readonly messages: Messages;
-  readonly terminals: Terminals;
+  readonly terminals: Readonly<Terminals>;
   readonly parameters: PageParameters;
   readonly panels: readonly PanelEntry[];
   /** Labs on one clock beside the reader's own, stored nowhere; undefined where the page cannot make them. */

@@ -93,7 +93,7 @@ test('a curl is followed through its calls, and neither background calls nor a l
     'ipvs on worker-1: The rule that kube-proxy wrote for shop/front sends the connection to front-0.',
     'front-0 on worker-1: Receives the request.',
     'cart-0 on worker-1: front calls carts:7070. Response: 200 OK',
-    'db-0 on worker-1: ✕ The call from cart to 10.244.1.3:7070 fails: timeout (blocked by NetworkPolicy shop/deny)',
+    'db-0 on worker-1: The call from cart to 10.244.1.3:7070 fails: timeout (blocked by NetworkPolicy shop/deny)',
   ]);
 });
 

@@ -142,9 +142,18 @@ export class Course implements Lessons {
     return this.#begin(() => this.#attemptAt(id, step));
   }
 
+  /** Returns to where the learner was. Unlike `open`, this shows a finished lesson at its end instead of starting another attempt. */
+  resume(id: string): Promise<void> {
+    return this.#begin(async () => {
+      const { seed = 0, passed = [] } = this.progress.lessons.get(id) ?? {};
+      const lesson = await this.lesson(id, seed);
+      return passed.length === lesson.steps.length ? { lesson, seed, from: { step: passed.length, passed } } : this.#attemptAt(id);
+    });
+  }
+
   #begin(choose: () => Promise<Attempt & { readonly from: Beginning }>, isReset = false): Promise<void> {
     const opening = this.#open(choose, isReset);
-    this.#opening = Promise.allSettled([this.#opening, opening]);
+    this.#opening = Promise.allSettled([this.#opening, opening]).then(() => undefined);
     return opening;
   }
 

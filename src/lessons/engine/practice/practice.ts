@@ -125,7 +125,8 @@ export class Practice implements Tasks {
   #open(read: () => Promise<Task>, seed: number, beginning: TaskBeginning): Promise<OpenTask> {
     const request = ++this.#requests;
     const opening = read().then((task) => this.#start(task, seed, beginning, request));
-    this.#turn = Promise.allSettled([this.#turn, opening]);
+    // The results are dropped, because they would keep every earlier task's cluster in memory.
+    this.#turn = Promise.allSettled([this.#turn, opening]).then(() => undefined);
     return opening;
   }
 

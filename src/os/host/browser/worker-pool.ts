@@ -83,7 +83,8 @@ export class WorkerPool {
       start: () => port1.start(),
       terminate: () => {
         if (closing.signal.aborted) return;
-        closing.abort();
+        // The default reason's stack would hold the whole lab, and Comlink holds this endpoint until the lab is collected.
+        closing.abort('closed');
         port1.postMessage('close');
         port1.close();
         if (--service.users === 0) this.#endService(entry, service);

@@ -24,7 +24,11 @@
   const { router, layout, workbench, terminals, parameters } = getViews();
   const texts = $derived(terminalTexts());
 
-  const isFullHeight = $derived(parameters.embed ? parameters.panels.length === 1 && !layout.isEditorInFront : layout.isPhone);
+  const isFullHeight = $derived(
+    parameters.embed
+      ? parameters.panels.every((name) => name === 'terminal' || name === 'timeline') && !layout.isEditorInFront
+      : layout.isPhone || (router.stage === 'task' && !workbench.hasTabs && !layout.isOneColumn),
+  );
   const panels = $derived(PANELS.filter(({ name }) => isDock && router.reaches(name)));
   /** Browser opens from the menu, and Settings from the page's header. */
   const tabs = $derived([
@@ -70,7 +74,9 @@
       <Button variant="quiet" onclick={() => (isShut ? onToggle() : onResize(3))}
         ><Icon name="ChevronUp" /> {isShut ? (parameters.embed ? texts.open : texts.show) : texts.taller}</Button
       >
-      <Button variant="quiet" aria-disabled={isShut} onclick={() => onResize(-3)}><Icon name="ChevronDown" /> {texts.shorter}</Button>
+      <Button variant="quiet" aria-disabled={isShut} onclick={() => isShut || onResize(-3)}
+        ><Icon name="ChevronDown" /> {texts.shorter}</Button
+      >
     {/if}
     <Menu label={texts.more} {items}>
       {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}
@@ -106,8 +112,5 @@
   }
   .tools {
     display: flex;
-  }
-  .tools > :global([aria-disabled='true']) {
-    opacity: 0.5;
   }
 </style>

@@ -12,6 +12,7 @@ export const components: Catalogue['components'] = {
   failed: 'Dieser Teil der Seite ist wegen eines Fehlers im Lab ausgefallen.',
   rightAnswer: 'Richtige Antwort',
   yourAnswer: 'Deine Antwort',
+  answers: 'Antworten',
   retry: 'Erneut versuchen',
   copyDetails: 'Details kopieren',
 };

@@ -24,6 +24,11 @@ export const practice: Catalogue['practice'] = {
     notKept: (reason) =>
       `Deine Ergebnisse werden nicht gespeichert: ${isStorageBlocked(reason) ? 'Dein Browser blockiert den Speicher dieser Seite.' : reason}`,
   },
+  lesson: {
+    discardTitle: 'Diese Lektion verlassen?',
+    discards: 'Deine bestandenen Schritte bleiben erhalten. Das Lab löscht den Cluster der Lektion mit deinen Dateien.',
+    discard: 'Lektion verlassen',
+  },
   task: {
     label: 'Aufgabe',
     back: 'Zurück zur Aufgabe',

@@ -99,7 +99,7 @@ export const replay: Catalogue['replay'] = {
       cutOff: 'getrennt',
       unreachable: 'unerreichbar',
     },
-    notes: { timeout: 'Timeout läuft ab', candidate: 'wird Kandidat', leader: '♛ wird Leader' },
+    notes: { timeout: 'Timeout läuft ab', candidate: 'wird Kandidat', leader: 'wird Leader' },
     noHeartbeat: 'kein Heartbeat',
     lost: (members) => (members.length > 0 ? `Bei ${list(members)} kommt die Nachricht nicht an.` : ''),
     ignored: (members) =>

@@ -17,14 +17,14 @@ export const traffic: Catalogue['traffic'] = {
   hops: {
     fetched: (url, code) => `Fragt nach ${url} und bekommt ${code ? `die Antwort ${code}` : 'keine Antwort'}.`,
     balanced: (service, node) => `Der Load Balancer der Cloud für ${service} leitet die Verbindung zu ${node}.`,
-    noNode: (service) => `✕ Der Load Balancer der Cloud für ${service} hat keinen gesunden Node oder lässt diese Quell-IP nicht zu.`,
+    noNode: (service) => `Der Load Balancer der Cloud für ${service} hat keinen gesunden Node oder lässt diese Quell-IP nicht zu.`,
     forwarded: (service, pod) => `Die Regel, die kube-proxy für ${service} geschrieben hat, lenkt die Verbindung zu ${pod}.`,
     hostPort: (pod) => `Die Regel, die das Netzwerk-Plugin für einen hostPort geschrieben hat, lenkt die Verbindung zu ${pod}.`,
-    noEndpoint: (service) => `✕ Die Regel, die kube-proxy für ${service} geschrieben hat, hat für diese Verbindung keinen Endpoint.`,
-    refused: (policies) => `⊘ Das Paket erreicht den Pod nicht. Es wird von NetworkPolicy ${policies} blockiert.`,
+    noEndpoint: (service) => `Die Regel, die kube-proxy für ${service} geschrieben hat, hat für diese Verbindung keinen Endpoint.`,
+    refused: (policies) => `Das Paket erreicht den Pod nicht. Es wird von NetworkPolicy ${policies} blockiert.`,
     taken: 'Nimmt die Anfrage an.',
     untold: 'Diese Anfrage hat keinen Service und keinen Pod erreicht, der seinen Traffic meldet.',
     called: (caller, asked, answer) => `${caller} ruft ${asked} auf. Antwort: ${answer}`,
-    failed: (caller, asked, answer) => `✕ Der Aufruf von ${caller} an ${asked} scheitert: ${answer}`,
+    failed: (caller, asked, answer) => `Der Aufruf von ${caller} an ${asked} scheitert: ${answer}`,
   },
 };

@@ -12,6 +12,7 @@ export const english = {
   failed: 'This part of the page has stopped because of an error in the lab.',
   rightAnswer: 'Correct answer',
   yourAnswer: 'Your answer',
+  answers: 'Answers',
   retry: 'Retry',
   copyDetails: 'Copy details',
 };

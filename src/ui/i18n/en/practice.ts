@@ -24,6 +24,11 @@ export const english = {
     notKept: (reason: string) =>
       `Your task results aren’t being saved: ${isStorageBlocked(reason) ? 'your browser blocks storage for this page.' : reason}`,
   },
+  lesson: {
+    discardTitle: 'Leave this lesson?',
+    discards: 'Your passed steps are kept. The lab deletes the lesson’s cluster, with your files on it.',
+    discard: 'Leave the lesson',
+  },
   task: {
     label: 'Task',
     back: 'Back to the task',

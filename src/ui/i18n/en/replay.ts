@@ -108,7 +108,7 @@ export const english = {
       cutOff: 'cut off',
       unreachable: 'unreachable',
     },
-    notes: { timeout: 'timeout expires', candidate: 'becomes candidate', leader: '♛ becomes leader' },
+    notes: { timeout: 'timeout expires', candidate: 'becomes candidate', leader: 'becomes leader' },
     noHeartbeat: 'no heartbeat',
     lost: (members: readonly string[]) => (members.length > 0 ? `The message doesn't reach ${list(members, 'disjunction')}.` : ''),
     ignored: (members: readonly string[]) =>

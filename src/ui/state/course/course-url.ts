@@ -4,7 +4,7 @@ import type { Views } from '../context.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { readParameters } from '../parameters.ts';
 import { isReading } from '../router/router.svelte.ts';
-import { mayLeaveTask } from './leave-task.ts';
+import { mayLeaveByHistory } from './leave-task.ts';
 
 /** The step leaves the URL once progress knows it. While a task is open, `seed` is the task's. An exam's tasks aren't named. */
 export function writeToUrl({ present, practice, exam }: Course, { addressBar, parameters }: Views): void {
@@ -23,7 +23,7 @@ export function writeToUrl({ present, practice, exam }: Course, { addressBar, pa
 /** Resolves as soon as the other cluster is in front, so that the URL follows the user during its setup. */
 async function switchCluster(course: Course, views: Views, open: () => Promise<unknown>): Promise<void> {
   const { lab, router, learning } = views;
-  if (!(await mayLeaveTask(views))) return router.showLesson();
+  if (!(await mayLeaveByHistory(views))) return router.showLesson();
   const { session } = learning;
   let unsubscribe: (() => void) | undefined;
   await Promise.race([
@@ -39,8 +39,8 @@ export function openFromUrl(course: Course, views: Views): Promise<void> | undef
   const { lesson, task, exam } = readParameters(location.search);
   if (course.exam.isOpen || isReading(router.stage)) return undefined;
   if (exam && course.exam.running) return switchCluster(course, views, () => course.exam.resume());
-  if (lesson === learning.lesson?.lesson.id && task?.id === learning.task?.task.id) return undefined;
+  if (lesson === learning.lesson?.lesson.id && task?.id === learning.task?.task.id && task?.seed === learning.task?.seed) return undefined;
   return switchCluster(course, views, () =>
-    task ? course.practice.open(task.id, task.seed) : lesson ? course.open(lesson) : course.close(),
+    task ? course.practice.open(task.id, task.seed) : lesson ? course.resume(lesson) : course.close(),
   );
 }

@@ -5,7 +5,6 @@ import type { Views } from '../context.ts';
 import { frameTexts } from '../../i18n/en/frame.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { activeLanguage } from '../../i18n/active-language.svelte.ts';
-import type { Notice } from '../lab/notices.svelte.ts';
 import { keepChoice } from '../preferences/kept-choices.ts';
 import { FIRST_ROUTE } from '../router/route.ts';
 import { openFromUrl, writeToUrl } from './course-url.ts';
@@ -27,7 +26,6 @@ function showSession({ lab, router, addressBar, learning }: Views): void {
 /** Returns the function that stops following. */
 export function followCourse(course: Course, views: Views): () => void {
   const { lab, router, addressBar, learning, terminals, trace } = views;
-  let ownNotices: readonly Notice[] = [];
   function follow(): void {
     const { lesson, task, session } = learning;
     learning.update(course);
@@ -39,8 +37,7 @@ export function followCourse(course: Course, views: Views): () => void {
     }
     if (session !== learning.session || lesson?.reopenings !== learning.lesson?.reopenings) {
       // Notices from before the first cluster are about the URL, so they stay.
-      if (lab.lab && !session) ownNotices = lab.notices.all;
-      if (lab.lab) lab.notices.all = isOpen ? [] : ownNotices;
+      if (lab.lab) lab.notices.changeCluster(session !== undefined, isOpen);
       showSession(views);
     }
     // A task's setup would give its solution away.

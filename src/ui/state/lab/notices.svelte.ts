@@ -16,6 +16,7 @@ export class Notices {
   /** The oldest notice comes first. */
   all = $state.raw<readonly Notice[]>([]);
   #lastId = 0;
+  #own: readonly Notice[] = [];
 
   /** Adds a notice unless the same text is already shown. Pass a text from the catalog as a function, so that it follows the language. */
   add(message: Translatable, tone: Notice['tone'] = 'plain'): void {
@@ -29,6 +30,12 @@ export class Notices {
       },
     };
     this.all = [...this.all, notice].slice(-NOTICES_MAX);
+  }
+
+  /** The notices about the learner's own cluster wait while a lesson or task is in front. */
+  changeCluster(wasLesson: boolean, isLesson: boolean): void {
+    if (!wasLesson) this.#own = this.all;
+    this.all = isLesson ? [] : this.#own;
   }
 
   dismiss(text: string): void {

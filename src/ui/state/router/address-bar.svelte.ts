@@ -74,7 +74,7 @@ export class AddressBar {
     if (!switching) return;
     this.#isSwitching = true;
     void switching.finally(() => {
-      this.#isSwitching = false;
+      this.#isSwitching = this.#isReturning = false;
       // The user may have gone further in the meantime.
       if (location.href !== href) this.#visit();
     });
@@ -93,7 +93,7 @@ export class AddressBar {
     const hasNavigated = this.#router.takeNavigation();
     if (hasNavigated) this.#isReturning = false;
     if (url.href !== location.href) history[hasNavigated && !isEmbedded ? 'pushState' : 'replaceState'](VISITED, '', url);
-    else if (history.state !== VISITED && this.#isReturning) history.replaceState(VISITED, '');
+    else if (history.state !== VISITED && url.hash !== '') history.replaceState(VISITED, '');
     this.#href = url.href;
   }
 }

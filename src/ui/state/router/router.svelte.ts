@@ -174,8 +174,10 @@ export class Router {
     this.#layout.show({ terminal: false, editor: false });
   }
 
+  /** Back doesn't return to a lesson's replay, which would pause the cluster again. */
   closeReplay(): void {
-    this.navigate({ replay: undefined });
+    if (this.#learning.lesson) this.adjust({ replay: undefined });
+    else this.navigate({ replay: undefined });
   }
 
   showKind(plural: string, namespace = this.#latest.dashboard.namespace): void {

@@ -64,6 +64,28 @@ export class Terminals {
   #mayGrow = true;
   #isHeightChosen = false;
 
+  constructor({ isTranscript = false, isScreenReaderMode = false } = {}) {
+    [this.isTranscript, this.isScreenReaderMode] = [isTranscript, isScreenReaderMode];
+  }
+
+  queue(lines: readonly string[]): void {
+    this.waitingLines = lines;
+  }
+
+  takeKeyboard(): void {
+    this.isKeyboardWanted = false;
+  }
+
+  bringToFront(shell: Shell): void {
+    this.front = shell;
+  }
+
+  /** Returns the function that stops listening. */
+  listen(listener: CommandListener): () => void {
+    this.listener = listener;
+    return () => void (this.listener === listener && (this.listener = undefined));
+  }
+
   /** A lesson's cluster has come to the front, with one fresh shell; or the reader's own, with those it had. */
   changeCluster(isLesson: boolean): void {
     const own = this.aside.length > 0 ? this.aside : this.tabs;

@@ -65,9 +65,6 @@
     min-height: 26px;
     padding-block: var(--s0h);
   }
-  select {
-    background: var(--panel);
-  }
   /* The newest stands by the clock; those without room wrap out of sight. */
   ol {
     flex: 1;

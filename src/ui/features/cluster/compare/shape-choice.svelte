@@ -42,7 +42,4 @@
     display: grid;
     gap: var(--s0h);
   }
-  select {
-    background: var(--panel);
-  }
 </style>

@@ -7,11 +7,9 @@
 
   const { side, title, isShown, takesKeyboard }: { side: Side; title: string; isShown: boolean; takesKeyboard: boolean } = $props();
   const outer = getViews();
-  const terminals = new Terminals();
+  const terminals = new Terminals(outer.terminals);
   // svelte-ignore state_referenced_locally (only a new shell takes the keyboard)
-  terminals.isKeyboardWanted = takesKeyboard;
-  terminals.isTranscript = outer.terminals.isTranscript;
-  terminals.isScreenReaderMode = outer.terminals.isScreenReaderMode;
+  if (takesKeyboard) terminals.focus();
   // svelte-ignore state_referenced_locally (another side has another shell)
   setViews({ ...outer, lab: side.view, terminals });
 </script>

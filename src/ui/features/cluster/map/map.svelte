@@ -24,6 +24,7 @@
   import Workstation from './workstation.svelte';
   import { Zoom } from './zoom.svelte.ts';
   import Note from './note.svelte';
+  import Lazy from '../../../components/lazy.svelte';
 
   const { isSmall = false }: { isSmall?: boolean } = $props();
   const { lab, router, learning } = getViews();
@@ -61,9 +62,7 @@
 </script>
 
 {#if !isSmall}
-  {#await import('./cluster-headline.svelte') then { default: Headline }}<ErrorBoundary><Headline /></ErrorBoundary>{:catch error}<NotLoaded
-      {error}
-    />{/await}
+  <Lazy load={() => import('./cluster-headline.svelte')} Failure={NotLoaded} />
 {/if}
 <section class="map" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->

@@ -22,7 +22,7 @@ function podVerbs({ lab: { lab }, router, terminals, parameters }: Views, { meta
   const typed = (title: string, line: string, { isPossible = true, hasOwnTab = false } = {}): Verb => {
     const type = (): void => {
       terminals.show();
-      if (!hasOwnTab || !terminals.addFor(name, line)) terminals.waitingLines = [line];
+      if (!hasOwnTab || !terminals.addFor(name, line)) terminals.queue([line]);
       router.showTerminal();
     };
     return way(title, type, isPossible && parameters.panels.includes('terminal'), line);

@@ -19,6 +19,7 @@
     flex: 1;
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     column-gap: 3px;
     height: 22px;
     padding: 0 4px;

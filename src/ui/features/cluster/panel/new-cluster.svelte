@@ -101,10 +101,6 @@
     padding: var(--s0h) 0;
     font-size: var(--text-compact);
   }
-  .control,
-  form > :global(.control) {
-    background: var(--panel);
-  }
   input {
     width: 92px;
   }

@@ -125,7 +125,4 @@
   label {
     font-size: var(--text-compact);
   }
-  select {
-    background: var(--panel);
-  }
 </style>

@@ -9,13 +9,15 @@
   import Button from '../../../components/button.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
 
-  const { lab: view, router, learning, parameters } = getViews();
+  const { lab: view, router, layout, learning, parameters } = getViews();
   const texts = $derived(undoTexts().boot);
   const task = new Task();
   let isConfirming = $state(false);
 
   async function boot(lab: Lab): Promise<void> {
     router.go('map');
+    // Details lists the steps of the boot.
+    if (layout.hasRoomForPanel) router.adjust({ panel: 'selected', selection: undefined });
     await lab.reset({ seed: lab.spec.seed });
   }
 

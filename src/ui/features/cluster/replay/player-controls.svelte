@@ -63,9 +63,6 @@
   footer > :global(.play) {
     min-width: 84px;
   }
-  select {
-    background: var(--panel);
-  }
   ol {
     flex: 1;
     min-width: 0;

@@ -61,9 +61,3 @@
   {#each choices as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
 </select>
 {#if !isWelcoming(views)}<UntilNext />{/if}
-
-<style>
-  select {
-    background: var(--panel);
-  }
-</style>

@@ -30,11 +30,11 @@
 
 {#if last || undone || undo?.isBusy}
   <!-- The buttons are never disabled outright, or they would lose the focus. -->
-  <Button aria-label={texts.undo} title={undoName} aria-disabled={!last || undo?.isBusy} onclick={() => undo?.goBack()}>
+  <Button variant="quiet" aria-label={texts.undo} title={undoName} aria-disabled={!last || undo?.isBusy} onclick={() => undo?.goBack()}>
     <Icon name="Undo" />
     <span class="word">{texts.undo}</span>
   </Button>
-  <Button aria-label={texts.redo} title={redoName} aria-disabled={!undone || undo?.isBusy} onclick={() => undo?.redo()}>
+  <Button variant="quiet" aria-label={texts.redo} title={redoName} aria-disabled={!undone || undo?.isBusy} onclick={() => undo?.redo()}>
     <Icon name="Redo" />
     {#if undone}<span class="word">{texts.redo}</span>{/if}
   </Button>

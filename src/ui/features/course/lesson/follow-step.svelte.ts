@@ -49,7 +49,10 @@ function followReplay({ router, layout }: Views, view: LessonView): void {
     else if (of && awaitedAt === view.at && view.tasksLeft.length === 0 && !view.commands.some(({ key }) => view.runs.isBusy(key))) {
       awaitedAt = -1;
       // In one column, the replay would take the place of the step's result.
-      untrack(() => isLearnerHere && router.reaches('map') && !layout.isOneColumn && router.openReplay({ of }));
+      if (!isLearnerHere || !router.reaches('map') || layout.isOneColumn) return;
+      untrack(() => router.openReplay({ of }));
+      // The learner didn't ask for it, so it gets no entry in the history.
+      router.takeNavigation();
     }
   });
 }

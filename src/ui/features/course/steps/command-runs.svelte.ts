@@ -64,16 +64,7 @@ export class CommandRuns {
     this.#views = views;
     this.#session = session;
     this.#commands = commands;
-    $effect(() => {
-      const listener = {
-        onStart: (command: ShellCommand) => this.#match(command),
-        onEnd: (command: ShellCommand) => this.#report(command),
-      };
-      views.terminals.listener = listener;
-      return () => {
-        if (views.terminals.listener === listener) views.terminals.listener = undefined;
-      };
-    });
+    $effect(() => views.terminals.listen({ onStart: (command) => this.#match(command), onEnd: (command) => this.#report(command) }));
     $effect(() => on(document, 'keydown', (event) => isInterruptKey(event) && this.#interrupt()));
     $effect(() => views.lab.lab?.on('restore', ({ wallMs }) => this.#forgetSince(wallMs)));
     $effect(() => {

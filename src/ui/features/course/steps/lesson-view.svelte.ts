@@ -230,7 +230,7 @@ export class LessonView {
     await this.#uncover();
     const status = terminals.front?.tracker?.status;
     if (status === 'ready' || status === 'typed') terminals.front?.run(line);
-    else if (!terminals.addFor(line.split(' ')[0] ?? '', line)) terminals.waitingLines = [line];
+    else if (!terminals.addFor(line.split(' ')[0] ?? '', line)) terminals.queue([line]);
     terminals.makeRoom();
   }
 

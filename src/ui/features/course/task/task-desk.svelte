@@ -20,7 +20,7 @@
     :global(#page .page.learning:not(.no-terminal):has(.task-desk.unused):not(:has(.new-file, .stage .notice))) {
       --dock: calc(100cqh - var(--head) - var(--time) - 36px);
     }
-    :global(#page .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) :is(.task-desk .empty, .terminal .height, .grip)) {
+    :global(#page .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) :is(.task-desk .empty, .grip)) {
       display: none;
     }
   }

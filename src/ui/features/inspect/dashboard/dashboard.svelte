@@ -56,7 +56,7 @@
       if (!terminals.addFor(title, api.asUser(line))) lab.notify(dashboardTexts().same.noTab);
     },
     type(line) {
-      terminals.waitingLines = [api.asUser(line)];
+      terminals.queue([api.asUser(line)]);
       showTerminal();
     },
   });

@@ -56,7 +56,4 @@
   .stored header {
     margin-bottom: var(--s2);
   }
-  select {
-    background: var(--panel);
-  }
 </style>

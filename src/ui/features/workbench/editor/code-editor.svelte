@@ -9,6 +9,7 @@
   import { editorTexts } from '../../../i18n/en/editor.ts';
   import type { Editor } from './editor.ts';
   import type { EditorLanguage, EditorStatus } from './status.ts';
+  import ErrorBoundary from '../../../components/error-boundary.svelte';
 
   interface Props {
     text: string;
@@ -57,7 +58,9 @@
 {#await import('./editor.ts')}
   <p class="soft" role="status">{editorTexts().loading}</p>
 {:then { Editor: EditorClass }}
-  <div class="code-editor" data-editor data-pane-focus {@attach (host) => untrack(() => mount(host, EditorClass))}></div>
+  <ErrorBoundary
+    ><div class="code-editor" data-editor data-pane-focus {@attach (host) => untrack(() => mount(host, EditorClass))}></div></ErrorBoundary
+  >
 {:catch error}
   <NotLoaded {error} />
 {/await}

@@ -82,7 +82,7 @@
   });
   $effect(() => {
     if (!isShown || isCovered || session.state === 'loading' || !terminals.isKeyboardWanted) return;
-    terminals.isKeyboardWanted = false;
+    terminals.takeKeyboard();
     if (terminals.isTranscript) shell?.querySelector('input')?.focus();
     else session.focus();
   });
@@ -97,7 +97,7 @@
     if (session.state === 'open') untrack(() => firstLine && session.type(`${firstLine}\r`));
   });
   $effect(() => {
-    if (isShown) terminals.front = session;
+    if (isShown) terminals.bringToFront(session);
   });
   $effect(() => (isShown && session.isFullScreen ? untrack(() => terminals.fitProgram(pagePx())) : undefined));
   $effect(() => lab.lab?.on('restore', (snapshot) => isAside || session.noteRestore(lab.undo.loaded?.restoreText(snapshot) ?? '')));

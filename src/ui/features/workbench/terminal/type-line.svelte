@@ -6,7 +6,7 @@
   const { router, terminals, parameters } = getViews();
 
   function type(): void {
-    terminals.waitingLines = [line];
+    terminals.queue([line]);
     terminals.show();
     router.showTerminal();
   }

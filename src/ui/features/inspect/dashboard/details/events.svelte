@@ -53,7 +53,9 @@
         {#each hasAll ? told : told.slice(0, FEW) as event (event.metadata.uid ?? event.metadata.name)}
           <tr>
             <td class="soft">{objectTexts().ago(ageText(lab.nowMs - timeOf(event)))}</td>
-            <td class:bad={event.type === 'Warning'}><Icon name={event.type === 'Warning' ? 'X' : ''} /> {event.reason}</td>
+            <td class:bad={event.type === 'Warning'}
+              ><Icon name={event.type === 'Warning' ? 'X' : ''} /> {event.reason}<span class="visually-hidden">, {event.type}</span></td
+            >
             <td>{event.message}{(event.series?.count ?? event.count ?? 1) > 1 ? ` (×${event.series?.count ?? event.count})` : ''}</td>
           </tr>
         {/each}
@@ -77,5 +79,8 @@
   }
   td:first-child {
     white-space: nowrap;
+  }
+  td {
+    position: relative;
   }
 </style>

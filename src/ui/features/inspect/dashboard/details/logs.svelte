@@ -99,9 +99,6 @@
     margin-bottom: var(--s1h);
     font-size: var(--text-compact);
   }
-  .tools :global(.control) {
-    background: var(--panel);
-  }
   [type='search'] {
     flex: 1 1 110px;
     min-width: 0;

@@ -50,9 +50,6 @@
     align-items: center;
     gap: var(--s1h);
   }
-  .control {
-    background: var(--panel);
-  }
   select {
     max-width: 156px;
   }

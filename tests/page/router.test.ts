@@ -1,0 +1,76 @@
+/** Back, Forward and reload across scenes, lessons and tasks, and the memory that closed tasks leave behind. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openLab, SMALL, type LabPage } from './lab-page.ts';
+import { LessonPage } from './lesson-page.ts';
+
+let tab: LabPage;
+const click = (name: string) => tab.page.getByRole('button', { name, exact: true }).first().click();
+const isAt = (url: string, title: string) =>
+  expect.poll(async () => [tab.page.url().replace(tab.url + SMALL, ''), await tab.page.title()]).toEqual([url, `${title} · Tabernetes`]);
+
+beforeAll(async () => {
+  tab = await openLab();
+  await tab.ready();
+});
+afterAll(() => tab?.close());
+
+test('Back leaves a lesson, Forward reopens it, and a reload stays on the view or quiz beside it', async () => {
+  const lesson = new LessonPage(tab.page);
+  await click('Start lesson 1');
+  await lesson.atStep(1);
+  await tab.page.goBack();
+  await isAt('', 'Map');
+  await tab.page.goForward();
+  await lesson.atStep(1);
+  await click('Dashboard');
+  await tab.reload();
+  await lesson.atStep(1);
+  await isAt('&lesson=who-is-who#dashboard/pods/_', 'Meet the components · pods · Dashboard');
+  await tab.page.evaluate(() => (location.hash = 'learn/quiz/nodes'));
+  await tab.page.locator('.quiz').waitFor();
+  await tab.reload();
+  await tab.page.evaluate(() => lab.lessons.state());
+  await isAt('&lesson=who-is-who#learn/quiz/nodes', 'Quiz: Nodes and networking · Learn');
+  await tab.page.evaluate(() => lab.lessons.close());
+});
+
+test('a scene and the terminal of a phone have URLs', async () => {
+  await tab.page.setViewportSize({ width: 360, height: 740 });
+  await click('Map');
+  await tab.page.getByRole('radio', { name: 'Service' }).click();
+  await click('Terminal');
+  await isAt('#map?scene=service&front=terminal', 'Terminal');
+  await tab.page.goBack();
+  await isAt('#map?scene=service', 'Service · Map');
+  await tab.page.getByRole('region', { name: 'Service scene' }).waitFor();
+  await tab.page.setViewportSize({ width: 1280, height: 720 });
+});
+
+test('Back asks before it discards the work on a task', async () => {
+  await tab.page.evaluate(() => lab.practice.open('deployment-with-probe', 0));
+  await new LessonPage(tab.page).type('touch mine');
+  await tab.page.getByRole('button', { name: 'Undo' }).waitFor();
+  await tab.page.goBack();
+  await click('Cancel');
+  await isAt('&task=deployment-with-probe&seed=0#task', 'Create a Deployment with a probe · Task');
+  expect(await tab.sh('ls mine')).toBe('mine\n');
+  await tab.page.goBack();
+  await click('Discard my work');
+  await isAt('#map?scene=service', 'Service · Map');
+  expect(tab.errors).toEqual([]);
+});
+
+test('a closed task leaves less than 0.2 MiB on the heap', async () => {
+  const devTools = await tab.context.newCDPSession(tab.page);
+  async function mebibytesAfter(tasks: number): Promise<number> {
+    for (let seed = 0; seed < tasks; seed++) {
+      await tab.page.evaluate((each) => lab.practice.open('deployment-with-probe', each), seed);
+      await tab.page.evaluate(() => lab.practice.close());
+    }
+    await devTools.send('HeapProfiler.collectGarbage');
+    return (await devTools.send('Runtime.getHeapUsage')).usedSize / 2 ** 20;
+  }
+  const before = await mebibytesAfter(3);
+  await mebibytesAfter(8);
+  await expect.poll(async () => ((await mebibytesAfter(0)) - before) / 8).toBeLessThan(0.2);
+});
