@@ -2,6 +2,7 @@
 <script lang="ts">
   import '../components/styles/tokens.css';
   import '../components/styles/controls.css';
+  import '../components/styles/patterns.css';
   import '../components/styles/display-modes.css';
   import ErrorBoundary from '../components/error-boundary.svelte';
   import { setViews, type Views } from '../state/context.ts';

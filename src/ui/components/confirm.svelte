@@ -28,7 +28,7 @@
   }
 </script>
 
-<div class="confirm">
+<div class="confirm flex-row breakable">
   {#if question}<span role="alert">{question}</span>{/if}
   <Button variant="destructive" onclick={() => answer(true)} {onkeydown}>{action}</Button>
   <Button onclick={() => answer(false)} {onkeydown} {@attach (button) => button.focus()}>
@@ -38,16 +38,13 @@
 
 <style>
   .confirm {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s2);
     width: 100%;
     margin-block: var(--s2);
     padding-left: var(--s2);
     border-left: 3px solid var(--warn);
     font-size: var(--text);
-    overflow-wrap: anywhere;
   }
   span {
     width: 100%;

@@ -28,17 +28,14 @@
 </script>
 
 <div class="details">
-  <h2>{name} <span>{@render place?.()}</span></h2>
+  <h2 class="breakable">{name} <span>{@render place?.()}</span></h2>
   {#if sentence}<p class="lead">{sentence}</p>{/if}
   <Button class="to-faults" onclick={goToVerbs}>{panelTexts().breakIt} <Icon name="ArrowDown" /></Button>
-  {#if why}<p class="why"><b>{reasonTexts().why}</b> <Marked text={why} /></p>{/if}
+  {#if why}<p class="why compact-text breakable"><b>{reasonTexts().why}</b> <Marked text={why} /></p>{/if}
   {@render children()}
 </div>
 
 <style>
-  h2 {
-    overflow-wrap: anywhere;
-  }
   h2 span {
     color: var(--ink-soft);
     font-weight: 400;
@@ -50,8 +47,6 @@
   }
   .why {
     margin: 0 0 var(--s3);
-    font-size: var(--text-compact);
-    overflow-wrap: anywhere;
   }
   .details > :global(.to-faults) {
     display: none;

@@ -6,12 +6,12 @@
   const shown = $derived(facts.filter(([, value]) => value !== undefined && value !== ''));
 </script>
 
-<dl>
+<dl class="compact-text">
   {#each shown as [name, value] (name)}
-    <dt>
+    <dt class="breakable">
       {#each wordsOf(name) as part, index (index)}{part}<wbr />{/each}
     </dt>
-    <dd>
+    <dd class="breakable">
       {#each wordsOf(value) as part, index (index)}{part}<wbr />{/each}
     </dd>
   {/each}
@@ -23,15 +23,12 @@
     grid-template-columns: minmax(80px, 108px) minmax(0, 1fr);
     gap: 5px var(--s2h);
     margin: 0 0 var(--s3h);
-    font-size: var(--text-compact);
   }
   dt {
     color: var(--ink-soft);
-    overflow-wrap: anywhere;
   }
   dd {
     margin: 0;
     font-variant-numeric: tabular-nums;
-    overflow-wrap: anywhere;
   }
 </style>

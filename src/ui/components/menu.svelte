@@ -48,7 +48,7 @@
       >
         {title}
         {#if isChecked}<Icon name="Check" />{/if}
-        {#if description}<small>{description}</small>{/if}
+        {#if description}<small class="small-text">{description}</small>{/if}
       </button>
     {/each}
   {/snippet}
@@ -62,9 +62,7 @@
     padding: var(--s1h) var(--s2);
   }
   button {
-    border: 0;
     border-radius: var(--radius-cell);
-    background: none;
     text-align: left;
     outline-offset: -2px;
   }
@@ -77,7 +75,6 @@
   }
   small {
     display: block;
-    font-size: var(--text-small);
     color: var(--ink-soft);
   }
   @media (pointer: coarse) {

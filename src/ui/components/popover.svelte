@@ -52,7 +52,15 @@
   onkeydown,
 })}
 {#if opener}
-  <div popover="manual" {role} aria-label={label} tabindex="-1" {onkeydown} {@attach (popover) => untrack(() => show(popover))}>
+  <div
+    class="breakable"
+    popover="manual"
+    {role}
+    aria-label={label}
+    tabindex="-1"
+    {onkeydown}
+    {@attach (popover) => untrack(() => show(popover))}
+  >
     {@render children(close)}
   </div>
 {/if}
@@ -74,7 +82,6 @@
     color: var(--ink);
     font: var(--text) / 1.45 var(--sans);
     white-space: normal;
-    overflow-wrap: anywhere;
   }
   [role='menu'] {
     max-width: min(310px, 100% - var(--s4));

@@ -67,8 +67,6 @@
   }
   span > :global(button) {
     padding: 0 var(--tab-padding, var(--s2));
-    border: 0;
-    background: none;
     outline-offset: -2px;
   }
   span > .close {

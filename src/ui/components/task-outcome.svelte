@@ -6,12 +6,11 @@
   const { task }: { task: Task } = $props();
 </script>
 
-<p role="status">{task.message?.() ?? ''}</p>
+<p class="breakable" role="status">{task.message?.() ?? ''}</p>
 {#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
 
 <style>
   p {
     align-self: center;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -2,6 +2,7 @@
 import axe from 'axe-core';
 import '../../../src/ui/components/styles/tokens.css';
 import '../../../src/ui/components/styles/controls.css';
+import '../../../src/ui/components/styles/patterns.css';
 
 /** A component that is shown alone is in no landmark, so that rule is off. */
 export async function violations(): Promise<string[]> {

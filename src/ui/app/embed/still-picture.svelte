@@ -24,14 +24,14 @@
   }
 </script>
 
-<div class="picture" role="img" aria-label={texts.picture}>
+<div class="picture small-text" role="img" aria-label={texts.picture}>
   <div class="balancer">{texts.parts.balancer}</div>
   {#each rowsOf(shape) as row, index (index)}
     {@const length = Math.min(row.machines, DRAWN_MAX)}
     <div class="row" class:wired={index === 0} style:--count={length}>
       {#each Array.from({ length }, (_, at) => nameOf(row, at)) as name (name)}
         <div class="card">
-          <b>{name}</b>{#each partsOf(row) as part (part)}<span>{part}</span>{/each}
+          <b class="truncated">{name}</b>{#each partsOf(row) as part (part)}<span class="truncated">{part}</span>{/each}
         </div>
       {/each}
     </div>
@@ -44,7 +44,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     justify-items: center;
-    font-size: var(--text-small);
   }
   .balancer,
   .card {
@@ -90,12 +89,6 @@
     gap: var(--s1h);
     margin: 0 clamp(3px, 3cqw - 9px, var(--s3h));
     padding: 7px clamp(5px, 1.3cqw, var(--s2h)) var(--s2h);
-  }
-  b,
-  span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   span {
     padding: var(--s1) 7px;

@@ -12,7 +12,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
-<section class="help" aria-label={frameTexts().views.help} tabindex="0" data-pane>
+<section class="help fill" aria-label={frameTexts().views.help} tabindex="0" data-pane>
   <div>
     <h2>{texts.title}</h2>
     <p>{texts.what}</p>
@@ -37,8 +37,6 @@
 
 <style>
   .help {
-    flex: 1;
-    min-height: 0;
     overflow: auto;
     padding: var(--s5);
     background: var(--panel);

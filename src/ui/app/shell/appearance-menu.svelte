@@ -34,10 +34,12 @@
 </script>
 
 {#snippet choices<T extends string>(title: string, all: readonly (readonly [T, string])[], chosen: string, choose: (one: T) => void)}
-  <fieldset>
-    <legend>{title}</legend>
+  <fieldset class="flex-column">
+    <legend class="fine-print">{title}</legend>
     {#each all as [one, name] (one)}
-      <label><input type="radio" name="{id}-{title}" value={one} checked={chosen === one} onchange={() => choose(one)} /> {name}</label>
+      <label class="flex-row"
+        ><input type="radio" name="{id}-{title}" value={one} checked={chosen === one} onchange={() => choose(one)} /> {name}</label
+      >
     {/each}
   </fieldset>
 {/snippet}
@@ -69,8 +71,6 @@
 
 <style>
   fieldset {
-    display: flex;
-    flex-direction: column;
     margin: 0;
     padding: 0;
     border: 0;
@@ -80,12 +80,8 @@
   }
   legend {
     padding: 0 0 var(--s0h);
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
   label {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     min-height: 30px;
   }

@@ -55,7 +55,7 @@
   }
 </script>
 
-<div class="bar" class:light={showsPanel}>
+<div class="bar small-text" class:light={showsPanel}>
   <Tabs
     label={isDock ? frameTexts().panel.tabs : texts.shells}
     items={tabs}
@@ -96,7 +96,6 @@
     justify-content: space-between;
     height: 30px;
     padding: 0 var(--s2);
-    font-size: var(--text-small);
   }
   .bar:not(.light) {
     --bar-ink: var(--term-ink);

@@ -30,7 +30,7 @@
   );
 </script>
 
-<div class="notices">
+<div class="notices flex-column">
   <div role="status" class="boot">
     {#if lab.phase === 'starting'}
       <p>{texts.starting}</p>
@@ -68,8 +68,6 @@
 
 <style>
   .notices {
-    display: flex;
-    flex-direction: column;
     flex: none;
     max-height: 40vh;
     overflow: auto;

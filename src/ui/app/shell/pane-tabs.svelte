@@ -60,10 +60,7 @@
       gap: 1px;
       min-height: 56px;
       margin-top: -1px;
-      padding: 0;
-      border: 0;
       border-top: 2px solid transparent;
-      background: none;
       font-size: var(--text-small);
       letter-spacing: -0.03em;
       color: var(--ink-soft);

@@ -45,7 +45,7 @@
 
 <aside aria-label={words.label} class:docked={isDocked} data-pane>
   {#if !isDocked}
-    <div class="tabs">
+    <div class="tabs small-text">
       <Tabs label={words.tabs} items={tabs} chosen={shown} onChoose={({ name }) => router.open(name)}
         >{#snippet children(panel)}<PanelTitle {panel} />{/snippet}</Tabs
       >
@@ -81,7 +81,6 @@
     --tab-padding: var(--s1);
     justify-content: space-between;
     min-height: 34px;
-    font-size: var(--text-small);
     padding-left: var(--s1);
     border-bottom: 1px solid var(--line);
   }

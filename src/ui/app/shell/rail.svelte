@@ -10,7 +10,12 @@
 </script>
 
 {#snippet link({ stage, icon }: ViewLink)}
-  <button type="button" aria-current={router.current === stage ? 'page' : undefined} onclick={() => router.choose(stage)}>
+  <button
+    class="fine-print"
+    type="button"
+    aria-current={router.current === stage ? 'page' : undefined}
+    onclick={() => router.choose(stage)}
+  >
     <Icon name={icon} />
     {frameTexts().views[stage]}
   </button>
@@ -38,19 +43,14 @@
   button {
     --icon: 20px;
     --icon-stroke: 1.7;
-
     display: flex;
     flex-direction: column;
     align-items: center;
     gap: 3px;
     width: 100%;
     padding: 7px 0 var(--s1h);
-    border: 0;
     border-radius: var(--radius-small);
-    background: none;
-    font-size: var(--text-small);
     letter-spacing: -0.01em;
-    color: var(--ink-soft);
   }
   button[aria-current] {
     background: var(--accent-soft);

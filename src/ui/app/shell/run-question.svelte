@@ -28,7 +28,7 @@
 >
   <p id="{id}-why">{texts.why(parameters.cluster)} {hasInvisible ? texts.invisible : ''}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long list) -->
-  <ol tabindex="0" aria-label={texts.commands} style:--digits={String(lines.length).length}>
+  <ol class="well" tabindex="0" aria-label={texts.commands} style:--digits={String(lines.length).length}>
     {#each lines as parts, line (line)}
       <li>
         {#each parts as { text, isCodePoint }, at (at)}{#if isCodePoint}<mark>{text}</mark>{:else}{text}{/if}{/each}
@@ -49,8 +49,6 @@
     margin: 0;
     padding: var(--s2) var(--s2) var(--s2) calc(var(--digits) * 1ch + 3ch);
     overflow: auto;
-    border-radius: var(--radius-small);
-    background: var(--sunk);
     font: var(--text-small)/1.5 var(--mono);
   }
   /* Right-to-left letters must not reorder a command. */

@@ -38,7 +38,7 @@
   {#if showsPanel}
     <ThenOrNow><Panel isDocked /></ThenOrNow>
   {:else if isPaused}
-    <p class="paused" role="status">
+    <p class="paused small-text" role="status">
       {texts.paused}
       {#if !parameters.readonly}<button type="button" onclick={() => lab.clock.setPaused(false)}>{texts.resume}</button>{/if}
     </p>
@@ -72,12 +72,9 @@
     padding: 0 var(--s4);
     background: var(--term-warn-soft);
     color: var(--term-warn);
-    font-size: var(--text-small);
   }
   button {
     height: 26px;
-    border: 0;
-    background: none;
     text-decoration: underline;
     outline-color: var(--term-accent);
     outline-offset: -2px;

@@ -42,7 +42,7 @@
   {#if view.clock.status.rate > 1 && view.clock.status.trueRate < view.clock.status.rate * 0.9}<small class="soft"
       >{texts.really(rateText(view.clock.status.trueRate))}</small
     >{/if}
-  <ol class="soft" aria-label={compareTexts().time.marks}>
+  <ol class="soft plain-list" aria-label={compareTexts().time.marks}>
     {#each comparison.marks.toReversed() as mark (mark)}<li>{clockText(mark.wallMs)} {mark.text()}</li>{/each}
   </ol>
   <time>{clockText(view.nowMs)}</time>
@@ -71,10 +71,7 @@
     display: flex;
     flex-flow: row-reverse wrap;
     height: 24px;
-    margin: 0;
-    padding: 0;
     overflow: hidden;
-    list-style: none;
     font-size: var(--text-small);
     line-height: 24px;
   }

@@ -45,7 +45,7 @@
   {#if comparison.failure !== undefined}<Notice tone="error"><FailureText text={reasonOf(comparison.failure)} /></Notice>{/if}
 {/snippet}
 
-<section class="compare" aria-label={compareTexts().label} data-pane>
+<section class="compare fill" aria-label={compareTexts().label} data-pane>
   {#if comparing.fork}
     <ForkView {comparison} fork={comparing.fork} />
     {@render failure()}
@@ -67,8 +67,6 @@
 <style>
   .compare {
     position: relative;
-    flex: 1;
-    min-height: 0;
     overflow: auto;
     padding: var(--s3) min(var(--s5), 3%) var(--s1);
     container: compare / size;

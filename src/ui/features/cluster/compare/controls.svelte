@@ -26,7 +26,7 @@
   }
 </script>
 
-<div role="group" aria-label={isChoosing ? choice.title : switches.title}>
+<div class="flex-row" role="group" aria-label={isChoosing ? choice.title : switches.title}>
   <h3>{isChoosing ? choice.title : switches.title}</h3>
   {#if isChoosing}
     <ToggleGroup
@@ -53,9 +53,7 @@
   div {
     grid-area: controls;
     align-self: center;
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1h);
     padding: var(--s2h) var(--s3);
     border: 1px solid var(--line);

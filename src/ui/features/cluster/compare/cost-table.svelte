@@ -34,7 +34,7 @@
 <table aria-label={texts.label}>
   <thead><tr><th scope="col"><div class="left">{names[0]}</div></th><td></td><th scope="col"><div>{names[1]}</div></th></tr></thead>
   <tbody>
-    <tr>{@render cell(0)}<th scope="row">{texts.cost} <small>{texts.besides}</small></th>{@render cell(1)}</tr>
+    <tr>{@render cell(0)}<th scope="row">{texts.cost} <small class="small-text">{texts.besides}</small></th>{@render cell(1)}</tr>
     {#each LOSSES as loss (loss)}
       <tr>{@render cell(0, loss)}<th scope="row">{texts.losses[loss]}</th>{@render cell(1, loss)}</tr>
     {/each}
@@ -62,7 +62,6 @@
   }
   small {
     display: block;
-    font-size: var(--text-small);
   }
   div {
     display: flex;

@@ -23,8 +23,8 @@
   </div>
 {/snippet}
 
-<div class="diagram">
-  <p>{texts.name}{side ? ` · ${texts.ready(side.servers, planes.length)}` : ''}</p>
+<div class="diagram flex-column small-text">
+  <p class="surface">{texts.name}{side ? ` · ${texts.ready(side.servers, planes.length)}` : ''}</p>
   <svg viewBox="0 0 100 2" preserveAspectRatio="none" aria-hidden="true"><path d="M50 0V1" />{@render lines(planes, 2)}</svg>
   {@render row(planes, true)}
   {#if hosts.length > 0}
@@ -35,19 +35,13 @@
 
 <style>
   .diagram {
-    display: flex;
-    flex-direction: column;
     min-height: clamp(204px, 100cqh - 490px, 300px);
     margin: var(--s1h) -3px;
-    font-size: var(--text-small);
     line-height: 15px;
   }
   p {
     align-self: center;
     padding: var(--s1) var(--s3h);
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
   }
   svg {
     width: 100%;

@@ -37,7 +37,7 @@
 {#snippet podsOn(node: string | undefined)}
   {@const here = pods.filter(({ spec }) => spec.nodeName === node)}
   {#each here.slice(0, PODS_SHOWN) as pod (keyOf(pod))}
-    <span class="pod {podTone(pod)}" title={keyOf(pod)}
+    <span class="pod {podTone(pod)} small-text breakable" title={keyOf(pod)}
       >{pod.metadata.name}{podTone(pod) === 'ready' ? '' : `: ${podStatusLabel(pod)}`}</span
     >
   {/each}
@@ -46,8 +46,8 @@
 
 <section aria-label={title}>
   <h3>{title}</h3>
-  <p role="status"><b>{status.label}</b>{status.more.map((part) => ` · ${part}`).join('')}</p>
-  <ul>
+  <p class="compact-text" role="status"><b>{status.label}</b>{status.more.map((part) => ` · ${part}`).join('')}</p>
+  <ul class="plain-list surface compact-text">
     {#each machines as machine (machine.name)}
       <li class:hatched={machine.power === 'off'}>
         <label>
@@ -75,16 +75,6 @@
   }
   p {
     min-height: 2lh;
-    font-size: var(--text-compact);
-  }
-  ul {
-    margin: 0;
-    padding: 0;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
-    font-size: var(--text-compact);
-    list-style: none;
   }
   li,
   label {
@@ -115,8 +105,6 @@
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--panel);
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
   }
   .waiting {
     border-color: var(--warn);

@@ -18,7 +18,7 @@
   const isUnled = $derived(progress !== undefined && !member?.acts && (side?.verdict === 'noQuorum' || side?.verdict === 'noLeader'));
 </script>
 
-<div class="machine" class:hatched={isOff}>
+<div class="machine flex-column breakable" class:hatched={isOff}>
   <b>{name}</b>
   {#if machine && isOff}
     <span><Icon name={stateStyle(machine.state).mark} /> {stateStyle(machine.state).label}</span>
@@ -43,8 +43,6 @@
 
 <style>
   .machine {
-    display: flex;
-    flex-direction: column;
     min-height: 57px;
     margin: 0 3px;
     padding: var(--s1h) min(var(--s1h), 3%);
@@ -53,7 +51,6 @@
     background-color: var(--panel);
     box-shadow: var(--shadow);
     container: machine / inline-size;
-    overflow-wrap: anywhere;
   }
   .hatched {
     border: 1px dashed var(--line-control);

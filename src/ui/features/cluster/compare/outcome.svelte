@@ -25,7 +25,7 @@
   <b>{texts.verdicts[verdict]}</b>
   {texts.because[verdict](reach.together, reach.members, side.servers)}
 </p>
-<div class="asked" role="status">
+<div class="asked breakable" role="status">
   <p><span class="prompt">$</span> {line}</p>
   {#if typeof answer === 'string'}
     <p class="none">{answer === 'waits' && view.clock.status.rate === 0 ? texts.answer.paused : texts.answer[answer]}</p>
@@ -57,7 +57,6 @@
     background: var(--term);
     color: var(--term-ink);
     font: var(--text-small) / 1.45 var(--mono);
-    overflow-wrap: anywhere;
   }
   .prompt {
     color: var(--term-user);

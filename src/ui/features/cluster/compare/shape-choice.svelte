@@ -19,7 +19,7 @@
   </label>
 {/snippet}
 
-<div>
+<div class="small-text">
   <label
     >{texts.topology}
     <select class="control" bind:value={() => shape.topology, (topology) => onchange({ ...shape, topology })}>
@@ -36,7 +36,6 @@
     display: flex;
     flex-wrap: wrap;
     gap: var(--s1) var(--s3);
-    font-size: var(--text-small);
   }
   label {
     display: grid;

@@ -37,7 +37,7 @@
   data-pane
   bind:clientWidth={widthPx}
 >
-  <div class="tabs">
+  <div class="tabs small-text">
     {#each titles as title, at (at)}
       <Button variant="quiet" aria-expanded={isShown(at)} onclick={() => (chosen = isShown(at) ? undefined : at)}
         ><Icon name={isShown(at) ? 'ChevronDown' : 'ChevronUp'} /> {title}</Button
@@ -76,7 +76,6 @@
     --focus: var(--term-accent);
     justify-items: start;
     padding: 1px var(--s2);
-    font-size: var(--text-small);
     background: var(--term-bar);
   }
   .shells {

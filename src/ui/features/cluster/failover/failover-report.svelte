@@ -26,7 +26,7 @@
 {#if story.phase !== 'over'}
   <p class="head" aria-hidden="true">
     <b>{texts.heads[story.hasQuorum ? story.phase : 'noQuorum']}</b>
-    <span class="clock">{texts.sinceLoss(lab.nowMs - story.lostAtMs)}</span>
+    <span class="clock fine-print">{texts.sinceLoss(lab.nowMs - story.lostAtMs)}</span>
   </p>
   {#if isBrief}
     <p role="status">{latest.join(' ')}</p>
@@ -48,9 +48,7 @@
     gap: 0 var(--s2h);
   }
   .clock {
-    color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
-    font-size: var(--text-small);
   }
   :global(.invitation.brief) .head {
     flex: none;

@@ -40,7 +40,7 @@
   );
 </script>
 
-<div class="choices">
+<div class="choices compact-text">
   <select class="control" aria-label={words.fault} value={fault.name} onchange={(event) => (name = event.currentTarget.value)}>
     {#each everyFault as each (each.name)}<option value={each.name}>{inActiveLanguage(each.texts).title}</option>{/each}
   </select>
@@ -77,7 +77,6 @@
     flex-wrap: wrap;
     gap: var(--s1h) var(--s2);
     margin-bottom: var(--s1h);
-    font-size: var(--text-compact);
   }
   select {
     background: var(--panel);

@@ -28,7 +28,7 @@
 <h2>{words.title}</h2>
 <p class="soft">{words.about}</p>
 {#if injected.length === 0 && ill.length === 0}<p>{words.none}</p>{/if}
-<ul>
+<ul class="plain-list compact-text breakable">
   {#each injected as fault (fault.key)}
     <li>
       {faultText(fault)}
@@ -68,7 +68,7 @@
 />
 {#if !parameters.readonly}
   <h3>{words.partition}</h3>
-  <fieldset>
+  <fieldset class="flex-wrap compact-text">
     <legend class="soft">{words.together}</legend>
     {#each names as name (name)}
       <label><input type="checkbox" value={name} bind:group={chosen} /> {name}</label>
@@ -97,11 +97,7 @@
     margin-bottom: var(--s2h);
   }
   ul {
-    list-style: none;
     margin: var(--s2) 0;
-    padding: 0;
-    font-size: var(--text-compact);
-    overflow-wrap: anywhere;
   }
   h3 {
     border-top: 1px solid var(--line);
@@ -109,13 +105,10 @@
     margin-bottom: var(--s1h);
   }
   fieldset {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s0h) var(--s3h);
     margin: 0 0 var(--s2);
     padding: 0;
     border: 0;
-    font-size: var(--text-compact);
   }
   label {
     display: inline-flex;

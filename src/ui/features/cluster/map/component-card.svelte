@@ -52,7 +52,7 @@
         >{texts.on(machine.name)}</span
       ></span
     >
-    <small
+    <small class="fine-print"
       ><span
         ><Icon name={style.mark} />
         {componentLabel(shown)}{#if lease}<span title={texts.lease}>{` · ${Math.ceil(lease.leftMs / 1_000)} s`}</span>{/if}</span
@@ -97,8 +97,6 @@
     contain: size layout;
   }
   small {
-    font-size: var(--text-small);
-    color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
   }
   :global(.roomy) .component {

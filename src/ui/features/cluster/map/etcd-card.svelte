@@ -57,7 +57,7 @@
     <span class="line">
       <span><b>etcd</b><span class="visually-hidden">{texts.on(machine.name)}</span> <Icon name={mark} /> {label}</span>
       {#if shown.facts?.isFsyncOff}<span class="unsafe" title={texts.unsafeMeans}>{texts.unsafe}</span>
-      {:else if progress}<small>{progress.role === 'leader' ? texts.term(progress.term) : progress.label}</small>{/if}
+      {:else if progress}<small class="fine-print">{progress.role === 'leader' ? texts.term(progress.term) : progress.label}</small>{/if}
     </span>
   {/if}
   {#if hasLog}<LogCells {progress} availablePx={width - EDGES_PX} />{/if}
@@ -91,8 +91,6 @@
     overflow: hidden;
   }
   small {
-    font-size: var(--text-small);
-    color: var(--ink-soft);
     overflow: hidden;
     text-overflow: ellipsis;
   }

@@ -19,7 +19,7 @@
   <li><span class="key wire"></span>{texts.requests}</li>
   <li><span class="key raft"></span>{texts.raft}</li>
   <li>
-    <button type="button" aria-pressed={messages.isOn} title={texts.showMessages} onclick={() => messages.toggle()}
+    <button class="fine-print" type="button" aria-pressed={messages.isOn} title={texts.showMessages} onclick={() => messages.toggle()}
       ><span class="key dot"></span>{texts.message} <span class="key dot ring"></span>{texts.reply}</button
     >
   </li>
@@ -35,10 +35,6 @@
   }
   button {
     min-height: 24px;
-    border: 0;
-    background: none;
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
   ul {
     flex: 1 1 0;

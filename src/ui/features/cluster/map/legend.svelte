@@ -33,8 +33,8 @@
   const texts = $derived(clusterSceneTexts());
 </script>
 
-<div class="legend" class:filled={isFilled}>
-  <div class="start" bind:clientWidth={px.start}>
+<div class="legend flex-row" class:filled={isFilled}>
+  <div class="start flex-row" bind:clientWidth={px.start}>
     {#if lab.pods.state === 'broken'}
       <p class="wrong" role="status" title={lab.pods.problem}>
         <Icon name="X" />
@@ -51,7 +51,7 @@
     {#if !isSmall}<TrafficHost />{/if}
   </div>
   {#if layout.legend && !lab.traffic?.isGraphShown}<LegendKeys hasLog={layout.log} />{/if}
-  <div class="end" bind:clientWidth={px.end}>
+  <div class="end flex-row" bind:clientWidth={px.end}>
     {#if !isSmall}
       {#if (canZoom || zoom.isNear) && !lab.traffic?.isGraphShown}
         <div class="zoom" role="group" aria-label={texts.zoom.label}>
@@ -86,8 +86,6 @@
 <style>
   .legend {
     flex: none;
-    display: flex;
-    align-items: center;
     gap: 7px;
     padding: 0 12px 0 11px;
     color: var(--ink-soft);
@@ -99,8 +97,6 @@
   }
   .start,
   .end {
-    display: flex;
-    align-items: center;
     gap: 14px;
     min-width: 0;
   }
@@ -112,9 +108,7 @@
     min-width: 24px;
     min-height: 24px;
     padding: 0 6px;
-    border: 0;
     border-radius: var(--radius-small);
-    background: none;
     font-size: var(--text-small);
     color: var(--ink-soft);
   }

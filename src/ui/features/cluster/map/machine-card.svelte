@@ -47,7 +47,7 @@
 
 <article
   aria-label={machine.name}
-  class="machine {style.tone}"
+  class="machine {style.tone} flex-column"
   class:slim={isSlim}
   class:cordoned={node?.spec?.unschedulable}
   class:hatched={!isReporting || style.tone === 'frozen'}
@@ -61,7 +61,7 @@
       ><Note isShown text={texts.rows[isWorker ? 'worker' : machine.roles.includes('control-plane') ? 'control-plane' : 'etcd']} /></b
     >{/if}
   <MachineHead {machine} {tag} {isNarrow} />
-  {#if isNarrow && isUrgent(tag)}<p class="urgent {tag.tone}" aria-hidden="true"><Icon name={tag.mark} /> {tag.label}</p>{/if}
+  {#if isNarrow && isUrgent(tag)}<p class="urgent {tag.tone} truncated" aria-hidden="true"><Icon name={tag.mark} /> {tag.label}</p>{/if}
   {#if machine.state === 'stuck'}
     <RestartButton machine={machine.name} tabindex={-1} />
   {:else}
@@ -82,8 +82,6 @@
   .machine {
     position: relative;
     flex: none;
-    display: flex;
-    flex-direction: column;
     gap: 8px;
     padding: 7px 10px 10px;
     border: 1px solid var(--line);
@@ -110,10 +108,7 @@
   .urgent {
     height: 16px;
     font-weight: 600;
-    overflow: hidden;
-    text-overflow: ellipsis;
     letter-spacing: -0.04em;
-    white-space: nowrap;
   }
   .fault {
     color: var(--warn);

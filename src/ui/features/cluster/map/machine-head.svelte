@@ -24,7 +24,7 @@
   title="{tag.label}{tag.more ?? ''}"
   onclick={() => router.select(selection)}
 >
-  <b><span class="stem">{stem}</span>{machine.name.slice(stem.length)}</b>
+  <b class="compact-text"><span class="stem">{stem}</span>{machine.name.slice(stem.length)}</b>
   <span class="visually-hidden">, {stateStyle(machine.state).label},</span>
   {#if isNarrow}
     {#if isUrgent(tag)}<span class="visually-hidden"> {tag.label}</span>
@@ -47,9 +47,7 @@
     height: 18px;
     margin: -1px -4px;
     padding: 0 4px;
-    border: 0;
     border-radius: 5px;
-    background: none;
     color: var(--ink);
     text-align: left;
     white-space: nowrap;
@@ -64,7 +62,6 @@
   }
   b {
     flex: none;
-    font-size: var(--text-compact);
     font-weight: 600;
     letter-spacing: -0.01em;
   }

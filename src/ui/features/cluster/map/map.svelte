@@ -64,7 +64,7 @@
 {#if !isSmall}
   <Lazy load={() => import('./cluster-headline.svelte')} Failure={NotLoaded} />
 {/if}
-<section class="map" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
+<section class="map flex-column small-text" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
   <div class="frame" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
     {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - LEGEND_PX]} />{:else}
@@ -126,10 +126,7 @@
   .map {
     min-width: 0;
     min-height: 0;
-    display: flex;
-    flex-direction: column;
     container: scene / inline-size;
-    font-size: var(--text-small);
     line-height: 16px;
   }
   .frame {

@@ -35,8 +35,13 @@
 {#snippet count(pods: readonly PodObject[])}
   {@const ready = pods.filter(({ status }) => conditionHolds(status?.conditions, 'Ready')).length}
   {@const label = texts.counted(ready, pods.length, machine)}
-  <button type="button" tabindex="-1" class="count" title={label} aria-label={label} onclick={() => router.showKind('pods', '')}
-    >{ready}/{pods.length}</button
+  <button
+    type="button"
+    tabindex="-1"
+    class="count fine-print"
+    title={label}
+    aria-label={label}
+    onclick={() => router.showKind('pods', '')}>{ready}/{pods.length}</button
   >
 {/snippet}
 
@@ -101,12 +106,7 @@
     opacity: 0.7;
   }
   .count {
-    padding: 0;
-    border: 0;
     outline-offset: -2px;
-    background: none;
-    font-size: var(--text-small);
-    color: var(--ink-soft);
     text-decoration: underline dotted;
   }
 </style>

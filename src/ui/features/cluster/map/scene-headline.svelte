@@ -12,7 +12,7 @@
   });
 </script>
 
-<h2 class="scene-headline" title={text}><span>{text}</span></h2>
+<h2 class="scene-headline" title={text}><span class="breakable">{text}</span></h2>
 
 <style>
   h2 {
@@ -32,7 +32,6 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
     overflow: hidden;
-    overflow-wrap: anywhere;
   }
   :global(.scene-stage.headless) > h2 {
     display: none;

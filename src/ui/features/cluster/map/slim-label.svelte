@@ -7,7 +7,7 @@
   const { name, machine, mark, label }: { name: string; machine: string; mark: IconName | ''; label: string } = $props();
 </script>
 
-<span class="label">
+<span class="label wrapping-row">
   <span class="name">{name}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span>
   <Icon name={mark} />
   <span class="soft">{label}</span>
@@ -17,9 +17,6 @@
   /* What has no room wraps to a second line, which is cut off. */
   .label {
     flex: 1;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     column-gap: 3px;
     height: 22px;
     padding: 0 4px;

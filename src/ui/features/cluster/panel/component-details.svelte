@@ -68,7 +68,9 @@
 >
   {#snippet place()}
     {words.component.on}
-    <button type="button" onclick={() => router.select({ kind: 'machine', machine: machine.name })}>{machine.name}</button>
+    <button type="button" onclick={() => router.select({ kind: 'machine', machine: machine.name })}
+      >{machine.name}</button
+    >
   {/snippet}
   <TalksTo {machine} {name} />
   <RecentActivity machine={machine.name} {name} />
@@ -83,9 +85,6 @@
 
 <style>
   button {
-    border: 0;
-    background: none;
-    padding: 0;
     color: inherit;
     text-decoration: underline dotted;
   }

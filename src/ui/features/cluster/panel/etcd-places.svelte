@@ -13,7 +13,7 @@
 </script>
 
 <h3>{words.title}</h3>
-<dl>
+<dl class="compact-text">
   {#each etcdPlaces(spec) as { topology, isHere, cost, survives } (topology)}
     <dt>
       {words.names[topology]}{#if isHere}<span>, {words.here}</span>{/if}
@@ -28,7 +28,6 @@
 <style>
   dl {
     margin: var(--s1) 0 var(--s2h);
-    font-size: var(--text-compact);
   }
   dt {
     font-weight: 600;

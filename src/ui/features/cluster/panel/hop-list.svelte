@@ -14,13 +14,13 @@
       .join(', ');
 </script>
 
-<ol aria-label={words.hops}>
+<ol class="plain-list compact-text" aria-label={words.hops}>
   {#each followed.hops as hop, index (index)}
     {#if index === followed.ownHops}<li class="part"><h3>{words.then}</h3></li>{/if}
     <li class="hop">
       <span class="number" aria-hidden="true">{index + 1}</span>
       <b>{hop.title}</b>
-      <span class="time">{timeText(hop)}</span>
+      <span class="time fine-print">{timeText(hop)}</span>
       <p>{hop.did}</p>
       {#if hop.stages?.length}
         <ul>
@@ -38,10 +38,7 @@
     padding-left: var(--s4);
   }
   ol {
-    list-style: none;
     margin: 0 0 var(--s3);
-    padding: 0;
-    font-size: var(--text-compact);
   }
   .hop {
     position: relative;
@@ -67,8 +64,6 @@
     text-align: center;
   }
   .time {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
     font-variant-numeric: tabular-nums;
     display: block;
   }

@@ -10,8 +10,8 @@
   const others = $derived([...lab.machines.keys()].filter((name) => name !== machine));
 </script>
 
-<p>{panelTexts().link.each}</p>
-<ul>
+<p class="compact-text">{panelTexts().link.each}</p>
+<ul class="plain-list flex-wrap compact-text">
   {#each others as other (other)}
     {@const fault = linkBetween(lab.faults, machine, other)}
     <li>
@@ -25,17 +25,11 @@
 <style>
   p {
     margin: 0 0 var(--s1);
-    font-size: var(--text-compact);
     color: var(--ink-soft);
   }
   ul {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s0h) var(--s3);
-    list-style: none;
     margin: 0 0 var(--s3h);
-    padding: 0;
-    font-size: var(--text-compact);
   }
   span {
     color: var(--warn);

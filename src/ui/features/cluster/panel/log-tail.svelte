@@ -64,7 +64,7 @@
 {/if}
 {#if lines.length > 0}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
-  <pre tabindex="0" role="region" aria-label={title} {@attach followEnd(() => lines)}>{lines.join('\n')}</pre>
+  <pre class="breakable" tabindex="0" role="region" aria-label={title} {@attach followEnd(() => lines)}>{lines.join('\n')}</pre>
 {/if}
 
 <style>
@@ -92,7 +92,6 @@
     background: var(--bg);
     font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
   .soft {
     color: var(--ink-soft);

@@ -57,7 +57,7 @@
   <LessonAbout thing={machine.roles[0] ?? ''} />
   {#if machine.components.length > 0}
     <h3>{words.machine.runs}</h3>
-    <ul>
+    <ul class="plain-list compact-text">
       {#each machine.components as component (component.name)}
         <li>
           <Button variant="link" onclick={() => router.select({ kind: 'component', machine: machine.name, component: component.name })}
@@ -88,10 +88,7 @@
     margin-bottom: var(--s1);
   }
   ul {
-    list-style: none;
     margin: 0 0 var(--s3h);
-    padding: 0;
-    font-size: var(--text-compact);
   }
   li {
     display: flex;

@@ -21,7 +21,7 @@
 </script>
 
 {#if heir}
-  <p>
+  <p class="compact-text">
     {panelTexts().move.title}
     <TypeLine line="source ~/etcdctl.env && etcdctl move-leader {heir.id}" text={panelTexts().move.to(heir.name)} />
   </p>
@@ -30,6 +30,5 @@
 <style>
   p {
     margin-bottom: var(--s3);
-    font-size: var(--text-compact);
   }
 </style>

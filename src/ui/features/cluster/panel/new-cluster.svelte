@@ -86,7 +86,7 @@
   >
   <label>{words.seed} <input class="control" type="number" step="1" placeholder={words.noSeed} bind:value={seed} /></label>
   <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
-  {#if even}<p class="even" role="status">{even}</p>{/if}
+  {#if even}<p class="even compact-text" role="status">{even}</p>{/if}
   <Button type="submit" aria-disabled={isUnderWay}>{words.begin}</Button>
   {#if isConfirming}<Confirm question={words.deletes} action={words.confirm} onAnswer={answer} />{/if}
   {#if problem}<Notice tone="error">{problem}</Notice>{/if}
@@ -113,6 +113,5 @@
     border-left: 3px solid var(--warn);
     padding-left: var(--s2);
     margin: var(--s1h) 0;
-    font-size: var(--text-compact);
   }
 </style>

@@ -19,7 +19,10 @@
 </script>
 
 {#snippet entry(happening: (typeof lab.activity.entries)[number])}
-  <li><time datetime={new Date(happening.wallMs).toISOString()}>{clockText(happening.wallMs)}</time> {factText(happening)}</li>
+  <li class="breakable">
+    <time datetime={new Date(happening.wallMs).toISOString()}>{clockText(happening.wallMs)}</time>
+    {factText(happening)}
+  </li>
 {/snippet}
 
 <h2>{panelTexts().overview.title}</h2>
@@ -35,13 +38,13 @@
   {#if lab.activity.entries.length === 0}
     <p class="soft">{panelTexts().overview.nothing}</p>
   {:else}
-    <ol>
+    <ol class="plain-list compact-text">
       {#each since.slice(0, SHOWN) as happening (happening.id)}{@render entry(happening)}{/each}
     </ol>
     {#if boot.length > 0}
       <details open={lab.phase !== 'ready'}>
-        <summary>{panelTexts().overview.boot(boot.length, lab.phase === 'ready')}</summary>
-        <ol>
+        <summary class="compact-text">{panelTexts().overview.boot(boot.length, lab.phase === 'ready')}</summary>
+        <ol class="plain-list compact-text">
           {#each boot as happening (happening.id)}{@render entry(happening)}{/each}
         </ol>
       </details>
@@ -65,18 +68,13 @@
   summary {
     min-height: 24px;
     margin-top: var(--s1h);
-    font-size: var(--text-compact);
     color: var(--ink-soft);
   }
   ol {
-    list-style: none;
     margin: var(--s1h) 0 0;
-    padding: 0;
-    font-size: var(--text-compact);
   }
   li {
     padding: 3px 0;
-    overflow-wrap: anywhere;
   }
   time {
     color: var(--ink-soft);

@@ -102,12 +102,12 @@
     <Lazy load={() => import('../map/traffic/pod-calls.svelte')} props={{ pod, calls: lab.traffic?.calls ?? [] }} />
   {/if}
   <Facts {facts} />
-  {#if router.reaches('dashboard')}<p>
+  {#if router.reaches('dashboard')}<p class="compact-text">
       <Button variant="link" onclick={() => router.showObject('pods', namespace, name)}>{words.pod.page}</Button>
     </p>{/if}
   <PodEvents {pod} onRead={(read) => (events = read)} />
   {#if names.length > 1}
-    <label
+    <label class="compact-text"
       >{words.pod.container}
       <select class="control" value={container} onchange={(change) => (picked = change.currentTarget.value)}
         >{#each names as each (each)}<option>{each}</option>{/each}</select
@@ -120,9 +120,5 @@
 <style>
   p {
     margin-bottom: var(--s3h);
-    font-size: var(--text-compact);
-  }
-  label {
-    font-size: var(--text-compact);
   }
 </style>

@@ -37,7 +37,7 @@
 </script>
 
 {#if plural}
-  <p>
+  <p class="breakable">
     {words.belongsTo}
     <Button variant="link" disabled={!router.reaches('dashboard')} onclick={() => router.showObject(plural, namespace, name)}>{name}</Button
     >{#if siblings.length > 0}{words.with}
@@ -48,7 +48,7 @@
   </p>
 {/if}
 {#if verdict}
-  <details>
+  <details class="breakable">
     <summary>{verdict.node ? reasonTexts().pod.placed(verdict.node) : reasonTexts().pod.nowhere}</summary>
     <ul>
       {#if scores.length === 1}<li>{scores[0]!.name}: {reasonTexts().pod.onlyChoice}</li>
@@ -65,7 +65,6 @@
   details {
     margin-bottom: var(--s3);
     font-size: var(--text-compact);
-    overflow-wrap: anywhere;
   }
   summary {
     min-height: 24px;

@@ -16,11 +16,11 @@
 
 {#if spans.length > 0}
   <h3>{title}</h3>
-  <ol>
+  <ol class="plain-list">
     {#each spans as span (`${span.machine}/${span.spanId}`)}
       {@const news = name === 'etcd' ? { text: writtenText(span), who: '' } : describeSpan(span)}
-      <li>
-        <time>{clockText(span.wallMs)}</time> <span class="what" title={news.text}>{news.text}</span>
+      <li class="small-text">
+        <time>{clockText(span.wallMs)}</time> <span class="what small-text" title={news.text}>{news.text}</span>
         {#if news.who}<span class="who">{workTexts().asked(news.who)}</span>{/if}
       </li>
     {/each}
@@ -32,9 +32,7 @@
     margin-bottom: var(--s1);
   }
   ol {
-    list-style: none;
     margin: 0 0 var(--s3h);
-    padding: 0;
   }
   /* One line each: the buttons below must not move with every entry. */
   li {
@@ -43,7 +41,6 @@
     gap: var(--s1h);
     padding: 3px 0;
     border-top: 1px solid var(--line-soft);
-    font-size: var(--text-small);
     white-space: nowrap;
   }
   time,
@@ -58,6 +55,5 @@
   }
   .what {
     font-family: var(--mono);
-    font-size: var(--text-small);
   }
 </style>

@@ -20,9 +20,9 @@
 
 {#if others.length > 0}
   <h3>{panelTexts().talks.title}</h3>
-  <ul>
+  <ul class="plain-list">
     {#each others as other (`${other.machine}/${other.component}`)}
-      <li>
+      <li class="compact-text">
         <Button variant="link" onclick={() => open(other)}
           >{isBalancer(other) ? panelTexts().talks.balancer : shortName(other.component)}</Button
         >
@@ -44,16 +44,13 @@
     margin-bottom: var(--s1);
   }
   ul {
-    list-style: none;
     margin: 0 0 var(--s3h);
-    padding: 0;
   }
   li {
     display: flex;
     gap: 5px;
     padding: 3px 0;
     border-top: 1px solid var(--line-soft);
-    font-size: var(--text-compact);
   }
   span {
     color: var(--ink-soft);

@@ -38,15 +38,15 @@
   <p class="soft">{topologyText(spec)}</p>
   {#if !parameters.readonly}
     <details bind:open={isKeepOpen}>
-      <summary>{words.cluster.keep}</summary>
+      <summary class="compact-text">{words.cluster.keep}</summary>
       {#if isKeepOpen}<Lazy load={loadKeep} />{/if}
     </details>
   {/if}
   <EtcdPlaces {spec} />
   <Facts {facts} />
-  {#if evenNotice(spec)}<p class="even">{evenNotice(spec)}</p>{/if}
+  {#if evenNotice(spec)}<p class="even compact-text">{evenNotice(spec)}</p>{/if}
   <h3>{words.cluster.losses}</h3>
-  <ul>
+  <ul class="plain-list compact-text">
     {#each losses(spec) as loss (loss.of)}
       <li>
         <b>{loss.of}</b> ·
@@ -81,7 +81,6 @@
   }
   summary {
     padding: var(--s1) 0;
-    font-size: var(--text-compact);
     font-weight: 600;
     cursor: pointer;
   }
@@ -89,7 +88,6 @@
     border-left: 3px solid var(--warn);
     padding-left: var(--s2);
     margin-bottom: var(--s3);
-    font-size: var(--text-compact);
   }
   h3 {
     border-top: 1px solid var(--line);
@@ -97,10 +95,7 @@
     margin-bottom: var(--s1h);
   }
   ul {
-    list-style: none;
     margin: 0 0 var(--s3);
-    padding: 0;
-    font-size: var(--text-compact);
   }
   li {
     padding: var(--s1) 0;

@@ -19,7 +19,7 @@
   });
 </script>
 
-<footer>
+<footer class="flex-row">
   <Button aria-disabled={playback.index === 0} onclick={() => playback.go(playback.index - 1)}
     ><Icon name="ChevronLeft" /> {texts.previous}</Button
   >
@@ -32,7 +32,7 @@
     bind:element={next}
     onclick={() => playback.go(playback.index + 1)}>{texts.next} <Icon name="ChevronRight" /></Button
   >
-  <ol aria-hidden="true">
+  <ol class="plain-list fine-print" aria-hidden="true">
     {#each phaseRuns(recording.steps) as { phase, indexes } (indexes[0])}
       <li style:flex-grow={indexes.length} class:now={indexes.includes(playback.index)} title={phase}>
         <div>
@@ -49,8 +49,6 @@
 
 <style>
   footer {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     padding: var(--s2h) var(--s4);
     border-top: 1px solid var(--line);
@@ -69,10 +67,6 @@
     display: flex;
     gap: var(--s2);
     margin: 0 var(--s2);
-    padding: 0;
-    list-style: none;
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
   li {
     flex: 1 1 auto;

@@ -23,8 +23,8 @@
     >
   {/if}
   <div class="titles">
-    <h2 title={recording.title}>{recording.title}</h2>
-    <p class="soft">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>
+    <h2 class="truncated" title={recording.title}>{recording.title}</h2>
+    <p class="soft truncated">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>
   </div>
   <ToggleGroup
     label={texts.recordings}
@@ -51,12 +51,6 @@
   .titles {
     flex: 1;
     min-width: 0;
-  }
-  h2,
-  p {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   p {
     font-size: var(--text-small);

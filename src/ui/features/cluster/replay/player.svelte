@@ -36,7 +36,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the controls inside) -->
-<section class="replay" aria-label={replayTexts().player.label} tabindex="-1" data-pane onkeydown={onKey}>
+<section class="replay fill" aria-label={replayTexts().player.label} tabindex="-1" data-pane onkeydown={onKey}>
   <PlayerHead {recording} />
   <div class="body">
     <SequenceDiagram {recording} {playback} />
@@ -51,9 +51,7 @@
 
 <style>
   .replay {
-    flex: 1;
     min-width: 0;
-    min-height: 0;
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
     container: replay / size;

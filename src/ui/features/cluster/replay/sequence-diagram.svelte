@@ -33,7 +33,7 @@
       <div class="heads" style:padding-left="{diagram.gutter}px" bind:offsetHeight={heights.heads}>
         {#each diagram.lanes as lane (lane.id)}<LaneHead {recording} {lane} index={playback.index} width={diagram.laneWidth} />{/each}
       </div>
-      <ol aria-label={replayTexts().player.messages}>
+      <ol class="plain-list" aria-label={replayTexts().player.messages}>
         {#each diagram.indexes as index (index)}
           <li><MessageRow steps={recording.steps} {index} {diagram} {playback} {measure} /></li>
         {/each}
@@ -58,10 +58,5 @@
     display: flex;
     padding-top: var(--s2);
     background: var(--bg);
-  }
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
 </style>

@@ -23,7 +23,7 @@
   <text x={x + width / 2} y={y + baseline}>{text}</text>
 {/snippet}
 
-<svg width={MAP_WIDTH} height={layout.height} aria-hidden="true">
+<svg class="small-text" width={MAP_WIDTH} height={layout.height} aria-hidden="true">
   {#each layout.machines as machine (machine.name)}
     <g class="machine" class:lit={isLit(machine.name, '')}>{@render box(machine, machine.name, 15)}</g>
     {#each machine.parts as part (part.name)}
@@ -49,7 +49,6 @@
   svg {
     flex: none;
     margin: auto;
-    font-size: var(--text-small);
   }
   rect {
     fill: var(--panel);

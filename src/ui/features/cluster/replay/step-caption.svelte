@@ -18,7 +18,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long caption scrolls) -->
-<div class="caption" role="group" aria-label={texts.caption} tabindex="0">
+<div class="caption breakable" role="group" aria-label={texts.caption} tabindex="0">
   <div aria-live="polite" aria-atomic="true">
     <p class="position soft">{texts.position(index + 1, recording.steps.length)} · {step.phase}</p>
     <h3>{step.title}</h3>
@@ -56,7 +56,6 @@
     border: 1px solid var(--accent);
     border-radius: var(--radius);
     background: var(--panel);
-    overflow-wrap: anywhere;
   }
   .position {
     font-size: var(--text-small);

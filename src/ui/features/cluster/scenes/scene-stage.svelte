@@ -22,7 +22,7 @@
 {#if router.replay && !isSmall && !lab.isPast}<Lazy load={loadReplay} />{/if}
 <div class="scene-stage" class:small={isSmall} class:headless={!hasHead} class:has-action={action}>
   {#if hasHead && !isHidden}
-    <div class="switcher">
+    <div class="switcher flex-row">
       {@render action?.()}
       <ToggleGroup
         label={mapTexts().scenes.label}
@@ -59,8 +59,6 @@
   .switcher {
     grid-area: switcher;
     align-self: start;
-    display: flex;
-    align-items: center;
     justify-content: space-between;
     gap: var(--s3);
     margin: var(--s1) var(--s3) 0 0;

@@ -40,9 +40,9 @@
     {#if lifecycle.transitions.length === 0}
       <p class="soft">{texts.noTransitions}</p>
     {:else}
-      <ol>
+      <ol class="plain-list">
         {#each lifecycle.transitions.slice(-TRANSITIONS_SHOWN).reverse() as transition, index (index)}
-          <li>
+          <li class="small-text breakable">
             <time class="soft">{clockText(transition.wallMs)}</time>
             <span>{label(transition.from)} → {label(transition.to)}<br /><span class="soft">{causeText(transition)}</span></span>
           </li>
@@ -81,16 +81,12 @@
   }
   ol {
     margin: 0 0 var(--s2);
-    padding: 0;
-    list-style: none;
   }
   li {
     display: flex;
     gap: var(--s2h);
     padding: 3px 0;
     border-top: 1px solid var(--line-soft);
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
   }
   time {
     flex: none;

@@ -42,7 +42,7 @@
   });
 </script>
 
-<section aria-label={texts.title} data-lifecycles bind:clientWidth={widthPx}>
+<section class="compact-text" aria-label={texts.title} data-lifecycles bind:clientWidth={widthPx}>
   <h3 class:visually-hidden={subject.kind === 'container'}>{texts.title}</h3>
   {#if lab.isPast}
     <p class="soft">{texts.notRecorded}</p>
@@ -72,7 +72,6 @@
   section {
     position: relative;
     margin-bottom: var(--s3h);
-    font-size: var(--text-compact);
   }
   h3 {
     margin-bottom: var(--s1);

@@ -11,7 +11,7 @@
 </script>
 
 <h4>{chartTexts().whyExit}</h4>
-<p><code>{command} <span>--previous</span></code><TypeLine {line} text={chartTexts().run} isButton /></p>
+<p class="flex-row"><code class="breakable">{command} <span>--previous</span></code><TypeLine {line} text={chartTexts().run} isButton /></p>
 
 <style>
   h4 {
@@ -19,8 +19,6 @@
     font-weight: 600;
   }
   p {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
     gap: var(--s2);
     margin-bottom: var(--s2);
@@ -31,7 +29,6 @@
   }
   code {
     font: var(--text-small) var(--mono);
-    overflow-wrap: anywhere;
   }
   span {
     white-space: nowrap;

@@ -23,7 +23,7 @@
   {#snippet children(close)}
     <h3>{texts.steps}</h3>
     <p class="soft">{steps.length === 0 ? texts.empty : texts.limits}</p>
-    <ol>
+    <ol class="plain-list">
       {#each steps as step (step.order)}
         <li>
           <span id="{id}-{step.order}"><time class="soft">{clockText(step.snapshot.wallMs)}</time> {textOf(step.label)}</span>
@@ -42,10 +42,7 @@
   }
   ol {
     max-height: 230px;
-    margin: 0;
-    padding: 0;
     overflow: auto;
-    list-style: none;
   }
   li {
     padding: var(--s1h) var(--s0h);

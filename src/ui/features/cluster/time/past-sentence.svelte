@@ -13,7 +13,7 @@
   {#if recording.shown}
     <p>
       <b>{timeTexts().asItWas(clockText(recording.shown.wallMs), factText(recording.shown.fact))}</b>
-      <span>{timeTexts().kept(MOMENTS_MAX, groupedNumber(OBJECTS_MAX))}</span>
+      <span class="small-text">{timeTexts().kept(MOMENTS_MAX, groupedNumber(OBJECTS_MAX))}</span>
     </p>
   {/if}
 </div>
@@ -27,6 +27,5 @@
   }
   span {
     display: block;
-    font-size: var(--text-small);
   }
 </style>

@@ -30,12 +30,5 @@
 <Button variant="primary" bind:element={now} onclick={comeBack}>{timeTexts().now}</Button>
 {@render goTo(recording.moments[at - 1], timeTexts().earlier, 'ArrowLeft')}
 {@render goTo(recording.moments[at + 1], timeTexts().later, 'ArrowRight')}
-<span>{at + 1}/{recording.moments.length}</span>
-{#if step}<StepVerbs {step} onChoose={comeBack} />{:else if undo.loaded}<span>· {undoTexts().noChangeSince}</span>{/if}
-
-<style>
-  span {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
-</style>
+<span class="fine-print">{at + 1}/{recording.moments.length}</span>
+{#if step}<StepVerbs {step} onChoose={comeBack} />{:else if undo.loaded}<span class="fine-print">· {undoTexts().noChangeSince}</span>{/if}

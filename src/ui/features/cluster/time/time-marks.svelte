@@ -50,6 +50,7 @@
   {#each placed as { mark: { moment, label, sign }, leftPx, widthPx, hasLabel } (moment)}
     {@const name = `${clockText(moment.wallMs)} ${label}`}
     <button
+      class="fine-print"
       type="button"
       role="radio"
       class:fault={moment.fact.lane === 'fault' && !moment.fact.isOver}
@@ -77,12 +78,8 @@
     position: absolute;
     height: 25px;
     padding: 0 0 var(--s1) var(--s1h);
-    border: 0;
     border-left: 2px solid var(--accent);
     border-radius: 0;
-    background: none;
-    color: var(--ink-soft);
-    font-size: var(--text-small);
     text-align: left;
     white-space: nowrap;
     overflow: hidden;

@@ -41,7 +41,7 @@
   <HistoryMenu />
 {/if}
 <div role="status">
-  {#if message}<p class:warning={undo?.outcome?.isWarning}>{message}</p>{/if}
+  {#if message}<p class="breakable" class:warning={undo?.outcome?.isWarning}>{message}</p>{/if}
 </div>
 
 <style>
@@ -61,7 +61,6 @@
     background: var(--panel);
     box-shadow: var(--shadow);
     white-space: normal;
-    overflow-wrap: anywhere;
   }
   .warning {
     border-left-color: var(--warn);

@@ -29,7 +29,7 @@
     <div class="head"><ExamPlaces {record} /></div>
     {#key record.at}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long task) -->
-      <div class="lesson-body" tabindex="0">
+      <div class="lesson-body flex-column" tabindex="0">
         <ExamProblem />
         {#if view.exam.clusters.lostAt === record.at}<Notice tone="error">{texts.lost}</Notice>{/if}
         {#if view.exam.failure}
@@ -59,8 +59,6 @@
     border-bottom: 0;
   }
   .lesson-body {
-    display: flex;
-    flex-direction: column;
     outline-offset: -2px;
   }
   .rule {

@@ -22,7 +22,7 @@
     {texts.flag}
   </Button>
 </div>
-<div class="places">
+<div class="places small-text">
   {#each record.items as { isBegun, isFlagged }, at (at)}
     <button
       type="button"
@@ -46,7 +46,6 @@
     grid-template-columns: repeat(var(--places, 8), 1fr);
     gap: 5px;
     margin-top: var(--s2);
-    font-size: var(--text-small);
   }
   .places :global(button) {
     min-height: 28px;

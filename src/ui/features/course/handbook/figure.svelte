@@ -14,7 +14,12 @@
 </script>
 
 <figure data-figure={id}>
-  <svg height={figure.height} role="img" aria-label={names.filter((name, at) => names.indexOf(name) === at).join('; ')}>
+  <svg
+    class="compact-text"
+    height={figure.height}
+    role="img"
+    aria-label={names.filter((name, at) => names.indexOf(name) === at).join('; ')}
+  >
     <marker
       id={uid}
       viewBox="0 0 8 8"
@@ -65,7 +70,6 @@
     display: block;
     width: 100%;
     overflow: visible;
-    font-size: var(--text-compact);
     fill: var(--ink);
   }
   g {

@@ -17,14 +17,14 @@
 
 <li>
   <button type="button" aria-current={isCurrent ? 'step' : undefined} {onclick}>
-    <span class="mark" class:done={isDone} aria-hidden="true"
+    <span class="mark small-text" class:done={isDone} aria-hidden="true"
       >{#if isDone}<Icon name="Check" />{:else}{mark}{/if}</span
     >
-    <span class="words"
+    <span class="words breakable"
       ><b>{title}</b>
-      {#if detail}<small>{detail}</small>{/if}</span
+      {#if detail}<small class="fine-print">{detail}</small>{/if}</span
     >
-    <small>{status}</small>
+    <small class="fine-print">{status}</small>
   </button>
 </li>
 
@@ -36,9 +36,7 @@
     width: calc(100% + 2 * var(--s2));
     margin: 0 calc(-1 * var(--s2));
     padding: var(--s1h) var(--s2);
-    border: 0;
     border-radius: var(--radius-small);
-    background: none;
     text-align: left;
   }
   button:hover {
@@ -53,7 +51,6 @@
     height: 22px;
     border: 1px solid var(--line-control);
     border-radius: 50%;
-    font-size: var(--text-small);
     line-height: 20px;
     text-align: center;
   }
@@ -64,13 +61,8 @@
   .words {
     flex: 1;
     display: grid;
-    overflow-wrap: anywhere;
   }
   b {
     font-weight: 600;
-  }
-  small {
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
 </style>

@@ -22,7 +22,7 @@
   <div class="home-card">
     <h3>{handbook.title}</h3>
     <p class="soft">{handbook.lead}</p>
-    <p class="links">
+    <p class="links flex-wrap">
       {#each Object.entries(handbook.links) as [topic, name] (topic)}<a href="#handbook/{topic}">{name}</a>{/each}
     </p>
     <form role="search" onsubmit={search}>
@@ -35,8 +35,6 @@
   .links {
     flex: 1;
     align-content: center;
-    display: flex;
-    flex-wrap: wrap;
     gap: 0 var(--s3);
     line-height: 24px;
   }

@@ -26,7 +26,7 @@
   }
 </script>
 
-<footer>
+<footer class="small-text">
   <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem ? '' : storage.saved}</p>
   {#if learning.lesson}<Button variant="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</Button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
@@ -46,7 +46,6 @@
   }
   footer {
     margin-top: var(--s3);
-    font-size: var(--text-small);
   }
   .soft {
     flex: 1 1 420px;

@@ -47,7 +47,7 @@
   }
 </script>
 
-<div class="foot">
+<div class="foot flex-row">
   <Button data-does="back" disabled={at === 0 || !view.isPrepared} onclick={() => view.show(at - 1)}>{texts.back}</Button>
   {#if step && !parameters.readonly && !(view.hasSummary && hasNextLesson)}
     <Button variant="quiet" data-does="reset" aria-disabled={!view.isPrepared} onclick={() => view.isPrepared && view.resetStep()}
@@ -73,8 +73,6 @@
 
 <style>
   .foot {
-    display: flex;
-    align-items: center;
     gap: var(--s1);
     padding: var(--s2h) var(--lesson-side);
     border-top: 1px solid var(--line);

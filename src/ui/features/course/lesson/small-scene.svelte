@@ -20,7 +20,7 @@
 </script>
 
 {#if isDrawn}<div class="scene" bind:this={scene}><ThenOrNow><SceneStage isSmall /></ThenOrNow></div>{/if}
-{#if view && layout.isOneColumn}<p class="action">
+{#if view && layout.isOneColumn}<p class="action small-text">
     <Button variant="link" data-does="view" onclick={() => router.go(view)}>{texts.open[view]}</Button>
   </p>{/if}
 
@@ -32,7 +32,6 @@
   }
   .action {
     margin-bottom: -6px;
-    font-size: var(--text-small);
     line-height: 28px;
     text-align: right;
   }

@@ -22,12 +22,13 @@
   const go = (at: number): unknown => (at > reached ? view.attempt(() => learning.course?.yourTurn()) : view.show(at));
 </script>
 
-<ol aria-label={texts.lesson.steps}>
+<ol class="plain-list" aria-label={texts.lesson.steps}>
   {#each [...lesson.steps, undefined] as step, at (at)}
     {@const isPassed = step ? at < reached : isEndPassed}
     {@const name = step ? `${texts.step.of(at + 1, lesson.steps.length)}: ${step.title}` : endName}
-    <li class:passed={isPassed}>
+    <li class="flex-row" class:passed={isPassed}>
       <button
+        class="fine-print"
         type="button"
         aria-current={at === view.at ? 'step' : undefined}
         aria-label={isPassed ? `${name} (${texts.step.done})` : name}
@@ -47,13 +48,8 @@
     display: flex;
     margin: 0 -4px;
     padding: var(--s1);
-    list-style: none;
     overflow-x: auto;
     scrollbar-width: thin;
-  }
-  li {
-    display: flex;
-    align-items: center;
   }
   li:not(:last-child) {
     flex: 1;
@@ -74,8 +70,6 @@
     border: 1.5px solid var(--line-control);
     border-radius: 12px;
     background: none;
-    color: var(--ink-soft);
-    font-size: var(--text-small);
     line-height: 1;
     white-space: nowrap;
   }

@@ -92,7 +92,7 @@
       <div class="domains">
         {#each domains as domain (domain)}<DomainCard {list} {domain} onChoose={choose} />{/each}
       </div>
-      <footer>
+      <footer class="wrapping-row small-text">
         <p class="soft">{texts.made}</p>
         {#if !parameters.readonly}<OwnTask onOpen={(id) => openTask(views, id)} />{/if}
       </footer>
@@ -112,11 +112,7 @@
     gap: var(--s4);
   }
   footer {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     gap: var(--s2) var(--s4);
-    font-size: var(--text-small);
   }
 </style>

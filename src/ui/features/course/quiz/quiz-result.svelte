@@ -25,7 +25,7 @@
 </div>
 {#if run.missed.length > 0}
   <h4>{texts.missed}</h4>
-  <ul>
+  <ul class="plain-list">
     {#each run.missed as question (question.id)}
       {@const { ask, choices } = textsOf(question)}
       <li>
@@ -45,11 +45,6 @@
   }
   h4 {
     margin: var(--s5) 0 var(--s2);
-  }
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     padding: var(--s3) 0;

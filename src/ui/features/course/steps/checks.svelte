@@ -24,7 +24,7 @@
   const again = (): Promise<void> => view.attempt(() => view.session.again());
 </script>
 
-<ul aria-label={texts.checks.label} data-checks>
+<ul class="plain-list" aria-label={texts.checks.label} data-checks>
   {#each step.checks as check, index (check.id)}
     {@const standing = standingOf(index)}
     <li class={standing}>
@@ -41,8 +41,6 @@
 <style>
   ul {
     margin: var(--s2h) 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     display: flex;

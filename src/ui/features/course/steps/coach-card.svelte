@@ -51,7 +51,7 @@
 
 <div role="status">
   {#if advice && message}
-    <section class="coach" aria-label={texts.label} data-coach={advice.kind} bind:this={card}>
+    <section class="coach breakable" aria-label={texts.label} data-coach={advice.kind} bind:this={card}>
       <header>
         <p class="title"><Icon name="Lightbulb" /> {message.title}</p>
         <button type="button" class="dismiss" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}><Icon name="X" /></button>
@@ -84,7 +84,6 @@
     border-radius: var(--radius);
     background: var(--warn-soft);
     font-size: var(--text-read);
-    overflow-wrap: anywhere;
   }
   header,
   .fixes {
@@ -103,8 +102,6 @@
   .dismiss {
     min-width: 28px;
     min-height: 28px;
-    border: 0;
-    background: none;
     color: var(--ink-soft);
     cursor: pointer;
   }

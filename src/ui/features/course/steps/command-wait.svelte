@@ -24,7 +24,7 @@
   const fix = $derived(obstacle in fixes ? (obstacle as keyof typeof fixes) : undefined);
 </script>
 
-<p data-waits={obstacle}>
+<p class="compact-text" data-waits={obstacle}>
   {says}
   {#if fix}<Button variant="link" onclick={fixes[fix]}>{texts.fixes[fix]}</Button>{/if}
 </p>
@@ -34,7 +34,6 @@
     padding: 5px var(--s2h);
     border-top: 1px solid var(--line);
     background: var(--accent-soft);
-    font-size: var(--text-compact);
   }
   p > :global(button) {
     min-height: 24px;

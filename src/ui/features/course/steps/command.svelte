@@ -50,7 +50,7 @@
 
 <div class="command" data-command={key} data-state={obstacle ? 'waiting' : isBusy ? 'running' : run ? 'done' : 'idle'}>
   <div class="line" class:wide={LONG_WORD.test(text)}>
-    <code {id}
+    <code class="breakable" {id}
       >{#each text.split('\n') as line, row (row)}<samp
           >{#each line.split(BREAKS) as piece, index (index)}{#if piece?.trim()}<kbd>{piece}</kbd>{:else}{piece}{/if}{/each}</samp
         >{/each}</code
@@ -103,7 +103,6 @@
     min-width: 0;
     font: var(--text-small) / 18px var(--mono);
     white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
   /* A line breaks between words or after a comma in a long one, but not after the dashes of a flag. */
   kbd {

@@ -18,7 +18,7 @@
   }
 </script>
 
-<form onsubmit={submit}>
+<form class="flex-row" onsubmit={submit}>
   <input
     bind:value={text}
     aria-label="{texts.label} {unit}"
@@ -37,8 +37,6 @@
 
 <style>
   form {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     margin-bottom: var(--s1);
   }

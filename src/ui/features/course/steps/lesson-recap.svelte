@@ -15,7 +15,7 @@
 {#if lesson.remember.length > 0}
   <div>
     <h3>{texts.remember(lesson.remember.length)}</h3>
-    <ol>
+    <ol class="plain-list">
       {#each lesson.remember as { point, detail }, index (index)}
         <li><b><Line parts={point} {at} /></b> <span class="soft"><Line parts={detail} {at} /></span></li>
       {/each}
@@ -60,8 +60,6 @@
     display: grid;
     gap: var(--s3h);
     margin: var(--s3) 0 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     display: grid;

@@ -11,7 +11,9 @@
   fillTaskValues(() => task);
 </script>
 
-<p class="chips"><span>{learnTexts().end.domains[task.domain]}</span><span>{note ?? homeTexts().path.minutes(task.minutes)}</span></p>
+<p class="chips small-text">
+  <span>{learnTexts().end.domains[task.domain]}</span><span>{note ?? homeTexts().path.minutes(task.minutes)}</span>
+</p>
 <h2 class="lesson-title" tabindex="-1" data-pane-focus>{task.title}</h2>
 <div data-task-text><Blocks blocks={task.text} at={0} /></div>
 
@@ -21,7 +23,6 @@
     flex-wrap: wrap;
     gap: var(--s1) var(--s2);
     margin-bottom: var(--s2h);
-    font-size: var(--text-small);
   }
   span {
     padding: var(--s0h) 9px;

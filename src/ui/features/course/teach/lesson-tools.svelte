@@ -45,7 +45,7 @@
 {#each checks as check, index (check.id)}
   {@const now = view.now.checks[index]}
   <div class="lesson-row" data-check={check.id}>
-    <b>{check.id}</b> <samp>{now?.isSpoiled ? texts.author.spoiled : now?.value || '…'}</samp>
+    <b>{check.id}</b> <samp class="breakable">{now?.isSpoiled ? texts.author.spoiled : now?.value || '…'}</samp>
   </div>
   <pre class="lesson-code">{checkText(check)}</pre>
 {:else}<p class="soft">{texts.author.none}</p>{/each}
@@ -76,7 +76,6 @@
 <style>
   samp {
     font-family: var(--mono);
-    overflow-wrap: anywhere;
   }
   .lesson-row + pre {
     margin-top: 0;

@@ -20,7 +20,7 @@
   <!-- A new frame for each page: a changed one would add to the tab's history. -->
   {#key visited}<PageFrame html={answer.text} {follow} />{/key}
 {:else}
-  <pre>{form === 'headers' ? head : answer.text}</pre>
+  <pre class="well">{form === 'headers' ? head : answer.text}</pre>
 {/if}
 {#if answer.isCut}<p>{words.cut}</p>{/if}
 
@@ -28,8 +28,6 @@
   pre {
     margin: 0;
     padding: var(--s2);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
     font: var(--text-small) var(--mono);
     white-space: pre-wrap;
   }

@@ -90,7 +90,7 @@
   onDestroy(() => tab.stop());
 </script>
 
-<div class="browser">
+<div class="browser compact-text breakable">
   {#if lab.isPast}
     <p>{timeTexts().notRecorded}</p>
   {:else}
@@ -117,8 +117,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s2);
-    font-size: var(--text-compact);
-    overflow-wrap: anywhere;
   }
   samp {
     font: var(--text-small) var(--mono);

@@ -21,7 +21,7 @@
   }
 </script>
 
-<section aria-label={dashboardTexts().list.newObject(resource.kind)}>
+<section class="flex-column fill" aria-label={dashboardTexts().list.newObject(resource.kind)}>
   <YamlEditor
     original={skeletonOf(resource, namespace)}
     path={listPath(resource, namespace)}
@@ -33,10 +33,6 @@
 
 <style>
   section {
-    flex: 1;
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
     overflow: auto;
     padding: var(--s2h) var(--s4);
   }

@@ -71,7 +71,7 @@
   });
 </script>
 
-<section class="dashboard" aria-label={dashboardTexts().label} data-pane>
+<section class="dashboard fill" aria-label={dashboardTexts().label} data-pane>
   <KindsNav current={route.plural} {defined} onSearch={() => layout.show({ search: true })} />
   {#key api.user}
     {#if route.plural === OVERVIEW}
@@ -97,8 +97,6 @@
 
 <style>
   .dashboard {
-    flex: 1;
-    min-height: 0;
     display: grid;
     grid-template-columns: 184px minmax(0, 1fr);
     background: var(--panel);

@@ -25,7 +25,7 @@
   follow(() => accounts, new Api(lab));
 </script>
 
-<label
+<label class="flex-row fine-print"
   >{dashboardTexts().nav.as}
   <select class="control" aria-label={dashboardTexts().nav.askAs} bind:value={api.user}>
     <option value="">{ADMINISTRATOR}</option>
@@ -37,11 +37,7 @@
 
 <style>
   label {
-    display: flex;
-    align-items: center;
     gap: var(--s1h);
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
   select {
     flex: 1;

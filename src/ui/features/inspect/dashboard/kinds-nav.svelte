@@ -98,8 +98,6 @@
     width: 100%;
     min-height: 25px;
     padding: var(--s0h) var(--s2);
-    border: 0;
-    background: none;
     font-size: var(--text-small);
     font-weight: 600;
     color: var(--ink-soft);
@@ -113,9 +111,7 @@
     width: 100%;
     min-height: 25px;
     padding: var(--s0h) var(--s2);
-    border: 0;
     border-radius: var(--radius-small);
-    background: none;
     text-align: left;
     font-size: var(--text-compact);
     overflow: hidden;
@@ -134,8 +130,6 @@
     nav {
       flex-flow: row wrap;
       padding: var(--s2) var(--s3) 0;
-      border: 0;
-      background: none;
     }
     .groups,
     kbd {

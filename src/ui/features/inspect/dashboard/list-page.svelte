@@ -63,8 +63,8 @@
 
 <svelte:window onkeydown={takeKey} />
 
-<div class="main" bind:clientWidth={widthPx}>
-  <div class="tools">
+<div class="main flex-column" bind:clientWidth={widthPx}>
+  <div class="tools flex-row">
     <h2>{severalOf(resource.kind)}</h2>
     {#if resource.isNamespaced}<NamespaceChoice />{/if}
     <input
@@ -109,13 +109,9 @@
   .main {
     min-width: 0;
     min-height: 0;
-    display: flex;
-    flex-direction: column;
   }
   .tools {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1h) var(--s2);
     padding: var(--s2) var(--s4);
     border-bottom: 1px solid var(--line);

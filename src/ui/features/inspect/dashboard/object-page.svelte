@@ -41,7 +41,7 @@
   follow(() => found);
 </script>
 
-<article class="object" class:editing aria-label="{resource.kind} {name}">
+<article class="object fill" class:editing aria-label="{resource.kind} {name}">
   <p class="soft">
     <Button variant="link" onclick={() => router.showKind(resource.plural)}>{severalOf(resource.kind)}</Button>
     {#if resource.isNamespaced}{objectTexts().in}
@@ -70,7 +70,7 @@
         <div class={place}>
           {#each partsFor(shown, place) as part (part)}
             <section aria-label={part.title()}>
-              <h3>{part.title()} <small>{part.note?.(shown)}</small></h3>
+              <h3>{part.title()} <small class="fine-print">{part.note?.(shown)}</small></h3>
               <Lazy load={part.load} props={{ shown }} />
             </section>
           {/each}
@@ -82,8 +82,6 @@
 
 <style>
   .object {
-    flex: 1;
-    min-height: 0;
     overflow: auto;
     padding: var(--s3) var(--s5) var(--s5);
     container: object / inline-size;
@@ -124,8 +122,6 @@
   small {
     margin-left: var(--s1);
     font-weight: 400;
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
   .waiting {
     color: var(--warn);

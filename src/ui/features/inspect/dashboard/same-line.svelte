@@ -14,7 +14,7 @@
   const whole = $derived(api.asUser(line));
 </script>
 
-<p class="same" role="status">
+<p class="same flex-wrap well compact-text" role="status">
   <span class="soft">{dashboardTexts().same.label}</span>
   <code>{whole}</code>
   <CopyField text={whole} />
@@ -28,14 +28,9 @@
 <style>
   .same {
     flex: 1 1 100%;
-    display: flex;
-    flex-wrap: wrap;
     align-items: baseline;
     gap: var(--s1) var(--s3);
     padding: var(--s2) var(--s3);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
-    font-size: var(--text-compact);
   }
   code {
     margin-right: auto;

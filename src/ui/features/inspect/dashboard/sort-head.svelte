@@ -8,7 +8,7 @@
 </script>
 
 <th scope="col" aria-sort={isSorted ? (order.isDown ? 'descending' : 'ascending') : 'none'}>
-  <button type="button" onclick={() => onSort(column)}
+  <button class="fine-print" type="button" onclick={() => onSort(column)}
     >{column}<Icon name={isSorted ? (order.isDown ? 'ArrowDown' : 'ArrowUp') : ''} /></button
   >
 </th>
@@ -25,10 +25,6 @@
   button {
     min-height: 24px;
     padding: var(--s1) 0;
-    border: 0;
-    background: none;
-    font-size: var(--text-small);
     font-weight: 600;
-    color: var(--ink-soft);
   }
 </style>

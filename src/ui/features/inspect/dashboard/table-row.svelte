@@ -106,8 +106,6 @@
     place-items: center;
     width: 100%;
     height: 28px;
-    border: 0;
-    background: none;
     outline-offset: -2px;
   }
   .selected {

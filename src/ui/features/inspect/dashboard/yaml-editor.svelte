@@ -47,7 +47,7 @@
 </script>
 
 <div class="yaml-editor">
-  <div class="tools">
+  <div class="tools flex-row">
     <Button variant="primary" aria-disabled={draft.task.isBusy} bind:element={mainButton} onclick={draft.preview ? save : check}>
       {#if target.isNew}{draft.preview ? texts.create : texts.check}{:else}{draft.preview ? texts.apply : texts.review}{/if}
     </Button>
@@ -95,9 +95,7 @@
     border: 1px solid var(--line);
   }
   .tools {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1h);
   }
   p {

@@ -24,9 +24,16 @@
     {#each branches.slice(0, SHOWN_MAX) as { name, path, keys: count, isKey } (name)}
       <li>
         {#if isKey}
-          <button type="button" aria-pressed={chosen === path} onclick={() => onChoose(path)}>{name || path}</button>
+          <button class="breakable" type="button" aria-pressed={chosen === path} onclick={() => onChoose(path)}
+            >{name || path}</button
+          >
         {:else}
-          <button type="button" aria-expanded={open.has(path)} onclick={() => open.delete(path) || open.add(path)}>
+          <button
+            class="breakable"
+            type="button"
+            aria-expanded={open.has(path)}
+            onclick={() => open.delete(path) || open.add(path)}
+          >
             <Icon name={open.has(path) ? 'ChevronDown' : 'ChevronRight'} />
             {name} <span class="soft">{count}</span>
           </button>
@@ -69,13 +76,10 @@
     width: 100%;
     min-height: 25px;
     padding: var(--s0h) var(--s2);
-    border: 0;
     border-radius: var(--radius-cell);
     outline-offset: -2px;
-    background: none;
     text-align: left;
     font: var(--text-small) var(--mono);
-    overflow-wrap: anywhere;
   }
   button:hover,
   [aria-pressed='true'] {

@@ -37,7 +37,7 @@
 </script>
 
 <article aria-label={key}>
-  <h4>{key}</h4>
+  <h4 class="breakable">{key}</h4>
   {#if now}
     <p class="soft">
       {texts.made(now.createRevision, now.version, now.modRevision)}
@@ -71,7 +71,6 @@
   h4 {
     margin: 0;
     font: 600 var(--text-compact) var(--mono);
-    overflow-wrap: anywhere;
   }
   pre {
     max-height: 230px;

@@ -9,7 +9,7 @@
   const first = $derived(status?.problems[0]);
 </script>
 
-<div class="status-line">
+<div class="status-line small-text breakable">
   {#if status && first}
     <button type="button" title={editorTexts().status.next} onclick={onShowProblem}>
       <Icon name="X" />
@@ -33,14 +33,9 @@
     border-top: 1px solid var(--line);
     background: var(--bg);
     color: var(--ink-soft);
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
   }
   button {
     min-height: 26px;
-    padding: 0;
-    border: 0;
-    background: none;
     color: var(--bad);
   }
   .schema {

@@ -65,7 +65,7 @@
 {#if denial}
   <p class="soft">{texts.denied(reasonOf(denial))}</p>
 {:else}
-  <ul>
+  <ul class="plain-list">
     {#each clusters as { name, isOpen } (name)}
       <li>
         <div class="row">
@@ -98,11 +98,6 @@
 {/if}
 
 <style>
-  ul {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
   li {
     border-bottom: 1px solid var(--line);
   }

@@ -70,7 +70,7 @@
       <Button type="submit">{texts.take}</Button>
     </form>
     <TaskOutcome {task} />
-    <ul>
+    <ul class="plain-list">
       {#each named as snapshot (snapshot.id)}
         {@const { id, name, wallMs } = snapshot}
         <li>
@@ -92,11 +92,6 @@
 {/if}
 
 <style>
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
   li {
     padding-top: var(--s1h);
     border-top: 1px solid var(--line);

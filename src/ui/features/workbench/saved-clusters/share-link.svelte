@@ -33,7 +33,7 @@
 <Button onclick={() => task.run(make, () => keepTexts().reading)}>{texts.make}</Button>
 {#if work}
   {#each work.files as { path, line } (path)}
-    <label class="file">
+    <label class="file flex-row">
       <input type="checkbox" value={path} disabled={!line} bind:group={paths} />
       <span><code>~/{path}</code> {line ? '' : texts.tooLarge}</span>
     </label>
@@ -50,8 +50,6 @@
 
 <style>
   .file {
-    display: flex;
-    align-items: center;
     gap: var(--s1h);
     min-height: 24px;
     margin-top: var(--s1);

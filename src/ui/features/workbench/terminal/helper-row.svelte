@@ -13,6 +13,7 @@
 
 <div class="keys" role="group" aria-label={terminalTexts().keys.title}>
   <button
+    class="small-text"
     type="button"
     aria-pressed={session.isControlHeld}
     onpointerdown={keepFocus}
@@ -21,8 +22,12 @@
     {terminalTexts().keys.control}
   </button>
   {#each HELPER_KEYS as { label, name, data } (name)}
-    <button type="button" aria-label={terminalTexts().keys[name]} onpointerdown={keepFocus} onclick={() => session.type(data)}
-      >{label}</button
+    <button
+      class="small-text"
+      type="button"
+      aria-label={terminalTexts().keys[name]}
+      onpointerdown={keepFocus}
+      onclick={() => session.type(data)}>{label}</button
     >
   {/each}
 </div>
@@ -43,7 +48,6 @@
     background: var(--term-bar);
     color: var(--term-ink);
     padding: var(--s0h) 3px;
-    font-size: var(--text-small);
   }
   button[aria-pressed='true'] {
     background: var(--term-accent-soft);

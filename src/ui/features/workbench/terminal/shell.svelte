@@ -104,7 +104,7 @@
   onDestroy(() => session.close());
 </script>
 
-<div class="shell" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus}>
+<div class="shell flex-column" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus}>
   {#if waiting !== ''}
     <p>{waiting}</p>
   {:else if station?.state === 'stuck'}
@@ -126,8 +126,6 @@
   .shell {
     flex: 1;
     min-height: 0;
-    display: flex;
-    flex-direction: column;
     padding: var(--s1h) var(--s1) 0 var(--s3h);
   }
   .screen {

@@ -22,7 +22,7 @@
   {#each session.lines as text, index (index)}<div>{text === '' ? '\u00a0' : text}</div>{/each}
 </div>
 {#if !parameters.readonly}
-  <form onsubmit={send}>
+  <form class="flex-row small-text" onsubmit={send}>
     <label for="command-{title}">{texts.command}</label>
     <input id="command-{title}" bind:value={line} autocomplete="off" autocapitalize="off" spellcheck="false" />
     <button type="submit" disabled={session.state !== 'open'}>{texts.run}</button>
@@ -42,11 +42,8 @@
     flex-direction: column;
   }
   form {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     padding: var(--s1h) var(--s2h) var(--s1h) 0;
-    font-size: var(--text-small);
   }
   input {
     flex: 1;

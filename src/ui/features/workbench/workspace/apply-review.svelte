@@ -30,7 +30,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape closes it from any of its buttons) -->
 <div
-  class="review"
+  class="review flex-column"
   class:has-diff={phase === 'ready' && diffs.length > 0}
   role="group"
   aria-label={texts.label}
@@ -40,7 +40,8 @@
   <div class="head">
     <p role="status" class:bad={isError}>
       <strong>{heading}</strong>
-      {#if isWaiting && lab.clock.status.rate === 0}{workspaceTexts().paused}{:else}<code class="soft">{review.command}</code>{/if}
+      {#if isWaiting && lab.clock.status.rate === 0}{workspaceTexts().paused}{:else}<code class="soft breakable">{review.command}</code
+        >{/if}
     </p>
     {#if phase === 'ready' || phase === 'applying'}
       <Button variant="primary" onclick={() => review.apply()}>{texts.confirm}</Button>
@@ -51,10 +52,10 @@
   {#if output || (phase === 'ready' && diffs.length > 0)}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
     <div class="body" tabindex="0" role="group" aria-label={texts.details}>
-      {#if output}<pre role={isError ? 'alert' : undefined}>{output.trimEnd()}</pre>{/if}
+      {#if output}<pre class="breakable" role={isError ? 'alert' : undefined}>{output.trimEnd()}</pre>{/if}
       {#if mayWorkAnyway}<p class="soft">{texts.dryRunLimit}</p>{/if}
       {#each phase === 'ready' ? diffs : [] as { title, isNew, lines }, at (at)}
-        <h2>{isNew ? texts.created(title) : texts.changed(title)}</h2>
+        <h2 class="breakable">{isNew ? texts.created(title) : texts.changed(title)}</h2>
         <div><DiffView patch={lines} /></div>
       {/each}
     </div>
@@ -64,8 +65,6 @@
 <style>
   .review {
     flex: none;
-    display: flex;
-    flex-direction: column;
     max-height: 55%;
     border-top: 1px solid var(--line);
     background: var(--bg);
@@ -101,13 +100,11 @@
   }
   h2 {
     font-size: var(--text);
-    overflow-wrap: anywhere;
   }
   pre,
   code {
     margin: 0;
     font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -57,7 +57,7 @@
     <Button aria-expanded={isComparing} onclick={() => (isComparing = !isComparing)}>{texts.conflict.compare}</Button>
     {@render button(texts.conflict.overwrite, () => tab.save(true))}
     {@render button(texts.conflict.reload, () => tab.reload(), 'destructive')}
-    {#if isComparing}<div class="comparison"><DiffView before={tab.conflict.text} after={tab.text} /></div>{/if}
+    {#if isComparing}<div class="comparison flex-column"><DiffView before={tab.conflict.text} after={tab.text} /></div>{/if}
   </Notice>
 {:else if tab.readError && !tab.task.error}
   <Notice isBanner role="status">{texts.notRead(tab.name, reasonOf(tab.readError))}</Notice>
@@ -71,8 +71,6 @@
 
 <style>
   .comparison {
-    display: flex;
-    flex-direction: column;
     width: 100%;
     max-height: 25cqh;
   }

@@ -32,8 +32,8 @@
   }
 </script>
 
-<div class="new-file">
-  <label>
+<div class="new-file flex-row">
+  <label class="flex-row">
     {texts.newFile.name}
     <input
       bind:value={name}
@@ -53,9 +53,7 @@
 <style>
   .new-file,
   label {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s2);
   }
   .new-file {

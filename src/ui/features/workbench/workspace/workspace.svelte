@@ -41,10 +41,10 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the shortcut works wherever the focus is) -->
-<section class="workspace" aria-label={texts.title} data-pane tabindex="-1" {onkeydown} {@attach register}>
+<section class="workspace flex-column fill" aria-label={texts.title} data-pane tabindex="-1" {onkeydown} {@attach register}>
   <div class="bar">
     <FileTabs {files} onNew={() => (isNaming = true)} />
-    <div class="actions">
+    <div class="actions flex-row">
       {#if tab && canSave}
         <Button aria-keyshortcuts="Control+S Meta+S" onclick={() => tab.save()}>
           {texts.save} <span class="key soft" aria-hidden="true">{texts.saveKey}</span>
@@ -70,12 +70,8 @@
 
 <style>
   .workspace {
-    flex: 1;
-    display: flex;
-    flex-direction: column;
     height: 100%;
     min-width: 0;
-    min-height: 0;
     background: var(--panel);
     outline: none;
   }
@@ -90,9 +86,7 @@
     background: var(--bg);
   }
   .actions {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s2);
     padding: 3px 0;
   }

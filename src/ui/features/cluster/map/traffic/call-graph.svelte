@@ -46,12 +46,12 @@
       style:height="{PART_PX}px"
       onclick={() => open(part)}
     >
-      <b
+      <b class="truncated"
         >{#if isFailed}<i role="img" aria-label={texts.failed}><Icon name="X" /></i>{/if}
         {nameOf(part)}</b
       >
       {#if namespaceOf(part)}
-        <small
+        <small class="truncated"
           >{texts.pods(pods.filter((pod) => podTone(pod) === 'ready').length, pods.length)}{hasNamespaces && namespaceOf(part) !== 'default'
             ? ` · ${namespaceOf(part)}`
             : ''}</small
@@ -83,9 +83,6 @@
   small {
     display: block;
     font-size: inherit;
-    white-space: nowrap;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   b {
     font-weight: 600;

@@ -26,9 +26,9 @@
 
 {#if rows.length > 0}
   <h3>{title}</h3>
-  <ul aria-label={title}>
+  <ul class="plain-list compact-text" aria-label={title}>
     {#each rows.slice(0, SHOWN) as call (`${call.from.part} ${call.to.part}`)}
-      <li>
+      <li class="breakable">
         {#if named}{@render end(call[named])}{:else}{@render end(call.from)} → {@render end(call.to)}{/if}
         <span class="soft">{call.address}</span>
         <div class:soft={!call.isFailed}>
@@ -44,21 +44,17 @@
         {/if}
       </li>
     {/each}
-    {#if rows.length > SHOWN}<li class="soft">{texts.more(rows.length - SHOWN)}</li>{/if}
+    {#if rows.length > SHOWN}<li class="soft breakable">{texts.more(rows.length - SHOWN)}</li>{/if}
   </ul>
 {/if}
 
 <style>
   ul {
-    list-style: none;
     margin: 4px 0 14px;
-    padding: 0;
-    font-size: var(--text-compact);
   }
   li {
     padding: 1px 0 4px;
     border-top: 1px solid var(--line-soft);
-    overflow-wrap: anywhere;
   }
   b {
     color: var(--bad);

@@ -18,7 +18,7 @@
 <span class="calls"><i aria-hidden="true"><Icon name="ArrowRight" /></i> {texts.calls}</span>
 {#if failing > 0}<span><b aria-hidden="true"><Icon name="X" /></b> {texts.fail(failing)}</span>{/if}
 {#if policies.length > 0}
-  <span class="policies">
+  <span class="policies flex-row">
     <b aria-hidden="true"><Icon name="Ban" /></b>
     <span class="by">{texts.refusedBy}</span>
     {#each policies.slice(0, POLICIES_MAX) as policy (policy)}<PolicyLink {policy} />{/each}
@@ -52,8 +52,6 @@
     color: var(--bad);
   }
   .policies {
-    display: flex;
-    align-items: center;
     gap: 4px;
     min-width: 0;
   }

@@ -46,7 +46,7 @@
   <span class="pair soft"><span class="mono" title={image}>{image.split('/').at(-1)}</span> <span>{facts.join(' · ')}</span></span>
   {#if probes.length > 0}<span class="probes">
       {#each probes as { kind, result, failures } (kind)}
-        <span class="pair probe">
+        <span class="pair probe surface">
           <span>{texts.probes.kinds[kind]}</span>
           <span class={result}
             ><Icon name={PROBE_MARKS[result]} />
@@ -93,9 +93,7 @@
   }
   .probe {
     padding: var(--s0h) var(--s1h);
-    border: 1px solid var(--line);
     border-radius: var(--radius-cell);
-    background: var(--panel);
   }
   .failing,
   .unattended {

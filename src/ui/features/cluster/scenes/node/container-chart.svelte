@@ -34,7 +34,7 @@
 
 {#if name !== undefined && !isInDetails}
   <div class="container-chart">
-    <h3>{name} <span class="soft">· {nodeSceneTexts().container.inPod(pod.name)}</span></h3>
+    <h3 class="breakable">{name} <span class="soft">· {nodeSceneTexts().container.inPod(pod.name)}</span></h3>
     {#key name}<StateCharts subject={{ kind: 'container', machine: node, name: `${key}/${name}` }} hasControls={false} />{/key}
   </div>
 {/if}
@@ -52,7 +52,6 @@
   h3 {
     margin-bottom: var(--s1);
     font-size: var(--text);
-    overflow-wrap: anywhere;
   }
   span {
     font-weight: 400;

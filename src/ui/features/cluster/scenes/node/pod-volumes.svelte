@@ -25,9 +25,9 @@
 
 <div class="volumes">
   <b>{texts.title}</b>
-  <ul>
+  <ul class="plain-list flex-wrap">
     {#each volumes as volume (volume.name)}
-      <li class="box" title={mountsText(volume)}>
+      <li class="box breakable" title={mountsText(volume)}>
         {#if TOKEN.test(volume.name)}
           <span class="soft">{texts.token}</span>
         {:else}
@@ -46,17 +46,11 @@
     gap: var(--s2);
   }
   ul {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1);
     min-width: 0;
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     position: relative;
     padding: var(--s0h) var(--s1h);
-    overflow-wrap: anywhere;
   }
 </style>

@@ -16,7 +16,7 @@
   const user = `system:serviceaccount:${sign.namespace}:${sign.name}`;
 </script>
 
-<section aria-label={name}>
+<section class="flex-column" aria-label={name}>
   <header>
     <h3>{name}</h3>
     <span role="status" class="soft" data-phase={addon.phase}>{addonTexts().phases[addon.phase]}</span>
@@ -38,8 +38,6 @@
 
 <style>
   section {
-    display: flex;
-    flex-direction: column;
     gap: var(--s2);
     padding: var(--s3);
     border: 1px solid var(--line);

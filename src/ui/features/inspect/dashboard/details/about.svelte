@@ -65,7 +65,7 @@
   </p>
 {/each}
 {#if labels.length > 0}
-  <p class="labels">
+  <p class="labels flex-wrap">
     {#each labels as [key, value] (key)}<span class="mono">{key}={value}</span>{/each}
   </p>
 {/if}
@@ -76,8 +76,6 @@
     font-size: var(--text-compact);
   }
   .labels {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1);
     margin-top: var(--s1h);
   }

@@ -24,7 +24,7 @@
       >
     {/if}
     <CopyField text={isSecret ? decodeBase64Text(value) : value} />
-    <pre>{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>
+    <pre class="well">{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>
   </div>
 {:else}
   <p class="soft">{objectTexts().none}</p>
@@ -44,8 +44,6 @@
     overflow: auto;
     margin: var(--s1) 0 0;
     padding: var(--s1h) var(--s2h);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
     font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;

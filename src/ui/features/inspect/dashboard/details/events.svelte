@@ -43,7 +43,7 @@
   follow(() => events);
 </script>
 
-{#if isWorkload}<label class="more"><input type="checkbox" bind:checked={hasPods} /> {objectTexts().events.ofPods}</label>{/if}
+{#if isWorkload}<label class="more fine-print"><input type="checkbox" bind:checked={hasPods} /> {objectTexts().events.ofPods}</label>{/if}
 {#if told.length === 0}
   <p class="soft">{events.problem || objectTexts().events.none}</p>
 {:else}
@@ -71,8 +71,6 @@
   .more {
     float: right;
     margin-top: -26px;
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
   td:last-child {
     overflow-wrap: anywhere;

@@ -48,7 +48,7 @@
     <div><span class="soft">{headOf(line)}</span>{line.text}</div>
   {:else}<span class="soft">{instead}</span>{/each}
 </div>
-<p class="soft">
+<p class="soft flex-wrap">
   <label><input type="checkbox" bind:checked={hasTimes} /> {objectTexts().logs.times}</label>
   <label><input type="checkbox" bind:checked={isWrapped} /> {objectTexts().logs.wrap}</label>
   <Button variant="link" onclick={download}>{objectTexts().logs.download}</Button>
@@ -56,8 +56,6 @@
 
 <style>
   p {
-    display: flex;
-    flex-wrap: wrap;
     align-items: baseline;
     gap: var(--s3);
     margin-top: var(--s2);

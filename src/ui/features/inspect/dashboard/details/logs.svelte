@@ -59,7 +59,7 @@
 </script>
 
 <p class="soft count">{objectTexts().logs.count(Math.min(pods.length, PODS_MAX), pods.length)}</p>
-<div class="tools">
+<div class="tools flex-row compact-text">
   {#if pods.length > 1}
     <select class="control" aria-label={objectTexts().logs.pod} bind:value={pod}>
       <option value={ALL}>{objectTexts().logs.allPods}</option>
@@ -92,12 +92,9 @@
 
 <style>
   .tools {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1h);
     margin-bottom: var(--s1h);
-    font-size: var(--text-compact);
   }
   [type='search'] {
     flex: 1 1 110px;

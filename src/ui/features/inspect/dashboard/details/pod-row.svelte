@@ -63,9 +63,7 @@
   button {
     min-width: 28px;
     min-height: 24px;
-    border: 0;
     border-radius: var(--radius-small);
-    background: none;
   }
   button:hover,
   [aria-expanded='true'] {

@@ -32,7 +32,7 @@
   follow(() => events);
 </script>
 
-<ul>
+<ul class="compact-text">
   {#each causes as { sentence, to, isFailure }, at (at)}
     <li class:failure={isFailure}>
       {#if to}
@@ -47,7 +47,6 @@
   ul {
     margin: 0;
     padding-left: 18px;
-    font-size: var(--text-compact);
   }
   li {
     overflow-wrap: anywhere;

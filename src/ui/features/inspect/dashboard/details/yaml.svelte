@@ -21,7 +21,7 @@
 {#if yaml.problem}<Notice tone="error">{yaml.problem}</Notice>{/if}
 {#if yaml.text !== ''}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
-  <pre tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
+  <pre class="well" tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
         >{rest}</div>{/each}</pre>
   {#if shown.object.status}<label class="soft"><input type="checkbox" bind:checked={hasStatus} /> {dashboardTexts().yaml.withStatus}</label
     >{/if}
@@ -38,8 +38,6 @@
     overflow: auto;
     margin: 0;
     padding: 9px var(--s3);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
     font: var(--text-small) / 18px var(--mono);
   }
   span {

@@ -22,7 +22,7 @@
   }
 </script>
 
-<div class="fields">
+<div class="fields flex-row">
   {#each LABELS.slice(hasNamespace ? 0 : 1) as label (label)}
     <select class="control" aria-label={logTexts().labels[label]} bind:value={filters[label]}>
       <option value="">{logTexts().any[label]}</option>
@@ -45,9 +45,7 @@
 
 <style>
   .fields {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1h);
   }
   select {

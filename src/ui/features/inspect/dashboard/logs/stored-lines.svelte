@@ -36,7 +36,7 @@
   });
 </script>
 
-<div class="stored">
+<div class="stored compact-text">
   <SearchFields {search} hasNamespace={namespace === undefined} hasTime={fromMs === undefined} />
   {#if search.problem}<p class="warning" role="status">{logTexts().noAnswer(search.problem)}</p>{/if}
   {#if found}
@@ -66,7 +66,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s1h);
-    font-size: var(--text-compact);
   }
   .warning {
     padding: var(--s1) var(--s3);

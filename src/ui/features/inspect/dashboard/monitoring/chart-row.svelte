@@ -46,7 +46,7 @@
     >{/if}
 {/snippet}
 
-<div class="row" role="group" aria-label={title}>
+<div class="row small-text" role="group" aria-label={title}>
   {#if onChoose}
     <button type="button" class="head" aria-pressed={isChosen} onclick={onChoose}>{@render head()}</button>
   {:else}<div class="head">{@render head()}</div>{/if}
@@ -68,7 +68,6 @@
     grid-template-columns: 116px minmax(0, 1fr);
     gap: 0 var(--s2);
     border-top: 1px solid var(--line-soft);
-    font-size: var(--text-small);
     line-height: 1.25;
   }
   .head {
@@ -76,9 +75,7 @@
     flex-direction: column;
     gap: 1px var(--s2);
     padding: var(--s1) 5px;
-    border: 0;
     border-left: 3px solid transparent;
-    background: none;
     text-align: left;
   }
   .head b {

@@ -58,7 +58,7 @@
       onChoose={() => (chosen = chart)}
     />
   {/each}
-  <div class="clock">
+  <div class="clock flex-row small-text">
     <b>{texts.cursor} {clockText(atMs)}</b>
     <span class="soft">{clockText(clock.fromMs)}</span>
     <input
@@ -74,7 +74,7 @@
     <span class="soft">{clockText(clock.toMs)}</span>
     <Button disabled={monitor.chosenMs === undefined} onclick={() => (monitor.chosenMs = undefined)}>{texts.now}</Button>
   </div>
-  <div class="query" aria-live="polite">
+  <div class="query flex-row compact-text" aria-live="polite">
     <p><b>{texts.charts[chosen.name].title}:</b> {texts.charts[chosen.name].reading}</p>
     <span class="soft">{texts.same}</span>
     <code>{chosen.query}</code>
@@ -86,14 +86,11 @@
 <style>
   .clock,
   .query {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1) var(--s2);
     padding: var(--s1h) var(--s2);
   }
   .clock {
-    font-size: var(--text-small);
     font-variant-numeric: tabular-nums;
   }
   input {
@@ -105,7 +102,6 @@
   .query {
     border-radius: var(--radius-small);
     background: var(--sunk);
-    font-size: var(--text-compact);
   }
   p {
     flex-basis: 100%;

@@ -15,7 +15,7 @@
   const targets = (wanted: string) => reading.targets.filter(({ health }) => health === wanted);
 </script>
 
-<div>
+<div class="small-text">
   <section aria-label={texts.alerts}>
     <h3>{texts.alerts}</h3>
     {#each alerts as [key, group] (key)}
@@ -58,7 +58,6 @@
     grid-template-columns: repeat(auto-fit, minmax(190px, 1fr));
     align-content: start;
     gap: var(--s3);
-    font-size: var(--text-small);
     overflow-wrap: anywhere;
   }
   section {
@@ -83,9 +82,7 @@
     width: 100%;
     margin-top: var(--s0h);
     padding-left: var(--s2);
-    border: 0;
     border-left: 2px solid var(--accent);
-    background: none;
     text-align: left;
   }
   .fault {

@@ -24,7 +24,7 @@
 </script>
 
 <form onsubmit={run}>
-  <label>
+  <label class="wrapping-row">
     {monitoringTexts().own}
     <input
       class="control"
@@ -48,9 +48,6 @@
   }
   label {
     flex: 1;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1) var(--s3);
     font-weight: 600;
   }

@@ -5,15 +5,13 @@
   const { title, children }: { title: string; children: Snippet } = $props();
 </script>
 
-<section role="status" aria-label={title}>
+<section class="flex-column" role="status" aria-label={title}>
   <h3>{title}</h3>
   {@render children()}
 </section>
 
 <style>
   section {
-    display: flex;
-    flex-direction: column;
     align-items: flex-start;
     gap: var(--s2);
     max-width: 640px;
