@@ -1,4 +1,4 @@
-/** Keep and share in the Cluster panel, on real storage: a file, a link, the list of clusters with a second tab. */
+/** Keep and share in Settings, on real storage: a file, a link, the list of clusters with a second tab. */
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright';

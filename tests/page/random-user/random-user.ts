@@ -131,7 +131,7 @@ async function check({ page, errors }: LabPage): Promise<void> {
 /** Of three random controls, the user takes the one that they have clicked least, so that the navigation doesn't get most clicks. */
 function createChooser(seed: string) {
   const random = seededRandom(seed);
-  const pick = <T>(all: readonly T[]) => all[Math.floor(random.next() * all.length)];
+  const pick = <T>(all: readonly T[]) => all[random.below(all.length || 1)];
   const kinds = Object.entries(WEIGHTS).flatMap(([kind, weight]) => Array<Kind>(weight).fill(kind as Kind));
   return async (page: Page, done: readonly Action[]): Promise<Action> => {
     const kind = pick(kinds)!;

@@ -1,4 +1,4 @@
-/** Aufbewahren und teilen, im Bereich Cluster. */
+/** Aufbewahren und teilen, in den Einstellungen. */
 import type { Catalogue } from '../catalogue.ts';
 import { counted } from '../counted.ts';
 
