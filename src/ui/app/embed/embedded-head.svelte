@@ -26,7 +26,7 @@
   );
 </script>
 
-<header data-pane>
+<header class="wrapping-row" data-pane>
   <ThenOrNow><StatusLine /></ThenOrNow>
   {#if hasPause && !parameters.readonly}
     <Button variant={isPaused && 'primary'} disabled={!lab.lab} onclick={() => lab.clock.setPaused(!isPaused)}>
@@ -37,7 +37,7 @@
   <WholeLabLink />
 </header>
 {#if !startup.elsewhere && (tabs.length > 1 || router.stage !== router.home)}
-  <nav aria-label={frameTexts().views.label}>
+  <nav class="wrapping-row" aria-label={frameTexts().views.label}>
     <Tabs label={frameTexts().views.label} items={tabs} chosen={tabs.find(({ isOpen }) => isOpen)} onChoose={({ go }) => go()}>
       {#snippet children({ title })}{#if tabs.length === 1}<Icon name="ChevronLeft" />{/if}
         {title}{/snippet}
@@ -48,9 +48,6 @@
 <style>
   header,
   nav {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     border-bottom: 1px solid var(--line);
     background: var(--panel);
     white-space: nowrap;

@@ -69,7 +69,7 @@
 </script>
 
 <div
-  class="embedded"
+  class="embedded flex-column"
   class:side-by-side={isSideBySide}
   class:lesson-behind={hasLesson && !isSideBySide && !isLessonInFront}
   class:lesson-in-front={isLessonInFront}
@@ -89,7 +89,7 @@
   {:else}
     <main>
       <h1 class="visually-hidden">{frameTexts().title}</h1>
-      <div class="embedded-middle">
+      <div class="embedded-middle flex-column">
         {#if hasLesson}
           <div class="embedded-lesson">
             {#if learning.task}<Lazy load={loadTask} />{:else if session}{#key session}<Lazy load={loadLesson} />{/key}{/if}

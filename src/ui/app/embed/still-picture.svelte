@@ -25,13 +25,13 @@
 </script>
 
 <div class="picture small-text" role="img" aria-label={texts.picture}>
-  <div class="balancer">{texts.parts.balancer}</div>
+  <div class="balancer surface">{texts.parts.balancer}</div>
   {#each rowsOf(shape) as row, index (index)}
     {@const length = Math.min(row.machines, DRAWN_MAX)}
     <div class="row" class:wired={index === 0} style:--count={length}>
       {#each Array.from({ length }, (_, at) => nameOf(row, at)) as name (name)}
-        <div class="card">
-          <b class="truncated">{name}</b>{#each partsOf(row) as part (part)}<span class="truncated">{part}</span>{/each}
+        <div class="card surface">
+          <b class="truncated">{name}</b>{#each partsOf(row) as part (part)}<span class="truncated well">{part}</span>{/each}
         </div>
       {/each}
     </div>
@@ -48,9 +48,6 @@
   .balancer,
   .card {
     position: relative;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
     box-shadow: var(--shadow);
   }
   .balancer {
@@ -93,8 +90,6 @@
   span {
     padding: var(--s1) 7px;
     border: 1px solid var(--line);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
     color: var(--ink-soft);
   }
 </style>

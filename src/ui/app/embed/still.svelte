@@ -45,11 +45,11 @@
   });
 </script>
 
-<main bind:clientWidth={widthPx} {@attach parameters.start === 'visible' && startWhenVisible}>
+<main class="flex-column" bind:clientWidth={widthPx} {@attach parameters.start === 'visible' && startWhenVisible}>
   <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
   <div><StillPicture {shape} /></div>
-  <Button variant="primary" onclick={() => startup.start()}>
+  <Button variant="primary" isLarge onclick={() => startup.start()}>
     <Icon name="Play" />
     {kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
   </Button>
@@ -60,8 +60,6 @@
   main {
     position: relative;
     height: 100%;
-    display: flex;
-    flex-direction: column;
     justify-content: center;
     gap: var(--s2);
     padding: var(--s2);
@@ -73,9 +71,6 @@
   main > :global(button) {
     flex: none;
     align-self: center;
-    min-height: 44px;
-    padding-inline: var(--s5);
-    font-size: var(--text-read);
   }
   /* A click anywhere on the picture is one on the button. */
   main > :global(button::after) {

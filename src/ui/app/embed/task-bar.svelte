@@ -18,14 +18,14 @@
 </script>
 
 <section class="task" aria-label={texts.title} data-pane>
-  <div class="line">
+  <div class="line flex-row">
     <p class="says" {id} aria-live="polite"><Marked text={step.label} /></p>
     <span class="soft"
       >{#if step.number === 1}<span class="title">{texts.title} ·</span>{/if}
       {texts.step(step.number, STEPS)}</span
     >
   </div>
-  <div class="line">
+  <div class="line flex-row">
     {#if step.number === 1}
       <div role="group" aria-labelledby={id}>
         <ChoiceCards
@@ -37,7 +37,7 @@
         >
       </div>
     {:else}
-      <p class="told soft" aria-live="polite">{task.statusText}</p>
+      <p class="told fine-print" aria-live="polite">{task.statusText}</p>
     {/if}
     <Button variant={step.act && lab.clock.status.rate > 0 && 'primary'} class="act" aria-disabled={!step.act} onclick={() => task.press()}
       >{step.verb}</Button
@@ -53,8 +53,6 @@
     background: var(--panel);
   }
   .line {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
     gap: var(--s1h) var(--s3);
     min-height: 34px;
@@ -67,7 +65,6 @@
     flex: none;
   }
   .told {
-    font-size: var(--text-small);
     line-height: 17px;
   }
   @container page (min-width: 600px) and (max-width: 759.98px) {

@@ -3,39 +3,27 @@
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import Marked from '../../i18n/marked.svelte';
-  import { reasonOf } from '../../i18n/reason-of.ts';
   import type { Elsewhere } from '../../state/startup.svelte.ts';
   import Button from '../../components/button.svelte';
   import Notice from '../../components/notice.svelte';
+  import { Task } from '../../components/task.svelte.ts';
 
   const { elsewhere }: { elsewhere: Elsewhere } = $props();
   const { parameters } = getViews();
   const texts = $derived(frameTexts().elsewhere);
   const told = $derived(texts[elsewhere.why]);
-  let isUnderWay = $state(false);
-  let failure = $state.raw<unknown>();
-  const problem = $derived(failure === undefined ? '' : texts.failed(reasonOf(failure)));
-
-  async function takeOver(): Promise<void> {
-    isUnderWay = true;
-    failure = undefined;
-    try {
-      await elsewhere.takeOver();
-    } catch (error) {
-      failure = error;
-    } finally {
-      isUnderWay = false;
-    }
-  }
+  const task = new Task();
 </script>
 
-<main id="main" class="elsewhere" data-pane>
+<main id="main" class="elsewhere flex-column" data-pane>
   <h1>{told.title}</h1>
   <p role="status">{told.why(parameters.cluster)}</p>
   <p>{told.means}</p>
-  <Button variant="primary" disabled={isUnderWay} onclick={takeOver}>{isUnderWay ? texts.underWay : told.act}</Button>
+  <Button variant="primary" disabled={task.isBusy} onclick={() => task.run(() => elsewhere.takeOver())}
+    >{task.isBusy ? texts.underWay : told.act}</Button
+  >
   <p class="soft"><Marked text={texts.two} /></p>
-  {#if problem}<Notice tone="error">{problem}</Notice>{/if}
+  {#if task.error}<Notice tone="error">{texts.failed(task.errorText)}</Notice>{/if}
 </main>
 
 <style>
@@ -45,8 +33,6 @@
     padding: 12vh var(--s5) var(--s5);
     max-width: 60ch;
     margin: 0 auto;
-    display: flex;
-    flex-direction: column;
     align-items: flex-start;
     gap: var(--s3h);
   }

@@ -13,12 +13,12 @@
 </script>
 
 {#if view.running}
-  <p class="name">
+  <p class="name flex-row">
     <b>{texts.kinds[view.running.kind]}</b>
     <span class="soft">{texts.sitting.tasks(view.running.items.length)}</span>
   </p>
   <ExamClock />
-  <div class="ways">
+  <div class="ways flex-row">
     <Button variant="link" title={texts.sitting.leaveMeans} onclick={() => view.exam.leave()}>{texts.sitting.leave}</Button>
     <EndExam />
     <span class="looks"><AppearanceMenu /></span>
@@ -31,9 +31,7 @@
   }
   .name,
   .ways {
-    display: flex;
     flex: 1;
-    align-items: center;
     gap: var(--s3);
   }
   .ways {

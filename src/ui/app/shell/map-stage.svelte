@@ -27,7 +27,7 @@
 {/snippet}
 
 {#if hasWelcome}
-  <div class="welcome flex-row" data-pane>
+  <div class="welcome wrapping-row" data-pane>
     <div class="text">
       <h2>{texts.invitation}</h2>
       <a class="link" href="#learn/basics">{texts.basics}</a>
@@ -41,7 +41,6 @@
 
 <style>
   .welcome {
-    flex-wrap: wrap;
     gap: var(--s2);
     padding: var(--s2h) var(--s5);
     border-bottom: 1px solid var(--line);

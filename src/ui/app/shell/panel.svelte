@@ -43,7 +43,7 @@
 
 <svelte:document onkeydown={closeOnEscape} />
 
-<aside aria-label={words.label} class:docked={isDocked} data-pane>
+<aside class="flex-column" aria-label={words.label} class:docked={isDocked} data-pane>
   {#if !isDocked}
     <div class="tabs small-text">
       <Tabs label={words.tabs} items={tabs} chosen={shown} onChoose={({ name }) => router.open(name)}
@@ -53,17 +53,15 @@
     </div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the dock is low, and what scrolls must be reachable by keyboard) -->
-  <div class="body" tabindex={isDocked ? 0 : undefined} data-pane-focus={isDocked ? '' : undefined}>
-    {#if parameters.readonly}<p class="soft">{words.readOnly}</p>{/if}
-    {#if mustHideFault(learning) && router.panel !== 'browser'}<p class="soft">{mapTexts().panelHidden}</p>
+  <div class="body fill" tabindex={isDocked ? 0 : undefined} data-pane-focus={isDocked ? '' : undefined}>
+    {#if parameters.readonly}<p class="fine-print">{words.readOnly}</p>{/if}
+    {#if mustHideFault(learning) && router.panel !== 'browser'}<p class="fine-print">{mapTexts().panelHidden}</p>
     {:else if shown}<Lazy load={shown.load} />{/if}
   </div>
 </aside>
 
 <style>
   aside {
-    display: flex;
-    flex-direction: column;
     min-width: 0;
     min-height: 0;
     border-left: 1px solid var(--line);
@@ -84,15 +82,11 @@
     padding-left: var(--s1);
     border-bottom: 1px solid var(--line);
   }
-  .soft {
+  p {
     margin-bottom: var(--s2h);
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
   .body {
     position: relative;
-    flex: 1;
-    min-height: 0;
     overflow: auto;
     outline-offset: -2px;
     padding: var(--s3) var(--s4) var(--s4);

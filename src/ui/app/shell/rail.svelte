@@ -11,7 +11,7 @@
 
 {#snippet link({ stage, icon }: ViewLink)}
   <button
-    class="fine-print"
+    class="fine-print flex-column"
     type="button"
     aria-current={router.current === stage ? 'page' : undefined}
     onclick={() => router.choose(stage)}
@@ -21,7 +21,7 @@
   </button>
 {/snippet}
 
-<nav class="rail" aria-label={frameTexts().views.label} data-pane>
+<nav class="rail flex-column" aria-label={frameTexts().views.label} data-pane>
   {#each views as view (view.stage)}{@render link(view)}{/each}
   <span></span>
   {@render link(HELP)}
@@ -29,8 +29,6 @@
 
 <style>
   nav {
-    display: flex;
-    flex-direction: column;
     align-items: center;
     gap: var(--s1);
     padding: var(--s2h) var(--s0h);
@@ -43,8 +41,6 @@
   button {
     --icon: 20px;
     --icon-stroke: 1.7;
-    display: flex;
-    flex-direction: column;
     align-items: center;
     gap: 3px;
     width: 100%;

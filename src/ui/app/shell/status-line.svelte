@@ -26,7 +26,7 @@
   );
 </script>
 
-<p class="status" role="status">
+<p class="status truncated soft" role="status">
   {#if startup.elsewhere}
     <b>{texts.elsewhere}</b>
   {:else if !mustHideFault(learning)}
@@ -41,9 +41,6 @@
   .status {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    color: var(--ink-soft);
   }
   /* The button stays next to the words that explain it. */
   .status:has(:global(+ .restart)) {

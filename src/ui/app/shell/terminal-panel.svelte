@@ -32,7 +32,7 @@
   const onToggle = (): void => (isShut ? unfold() : terminals.resize(BAR_PX, pagePx()));
 </script>
 
-<section class="terminal" aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
+<section class="terminal flex-column" aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
   <Grip {panel} {heightPx} />
   <DockBar {isDock} {showsPanel} {isShut} {onResize} {onToggle} />
   {#if showsPanel}
@@ -60,8 +60,6 @@
 <style>
   .terminal {
     position: relative;
-    display: flex;
-    flex-direction: column;
     min-width: 0;
     min-height: 0;
     background: var(--term);

@@ -18,12 +18,12 @@
   );
 </script>
 
-<header data-pane>
+<header class="flex-row" data-pane>
   <a class="control primary skip" href="#main" onclick={enterMain}>{texts.skip}</a>
   <div class="brand">Taber<span>netes</span></div>
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <StatusLine />
-    {#if cluster !== 'default'}<span class="soft cluster">{texts.cluster} {cluster}</span>{/if}
+    {#if cluster !== 'default'}<span class="cluster fine-print truncated">{texts.cluster} {cluster}</span>{/if}
     {#if !startup.elsewhere}
       <Button variant="link" class="simulated" onclick={() => router.go('help')}>{texts.simulated}</Button>
     {/if}
@@ -40,8 +40,6 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
     gap: var(--s3);
     height: var(--head);
     padding: 0 var(--s4);
@@ -66,9 +64,6 @@
   }
   .cluster {
     max-width: 220px;
-    font-size: var(--text-small);
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   header > :global(.simulated) {
     font-size: var(--text-small);

@@ -44,22 +44,14 @@
       {#if isReady}<span class="visually-hidden">{task?.title}</span>
       {:else if !view.exam.failure}<Notice tone="info">{texts.preparing}</Notice>{/if}
     </div>
-    <div class="foot"><ExamSteps {record} next={texts.nextTask} /></div>
+    <div class="lesson-foot"><ExamSteps {record} next={texts.nextTask} /></div>
   </section>
 {/if}
 
 <style>
-  .head,
-  .foot {
+  .head {
     padding: var(--s2h) var(--lesson-side);
     border-bottom: 1px solid var(--line-soft);
-  }
-  .foot {
-    border-top: 1px solid var(--line);
-    border-bottom: 0;
-  }
-  .lesson-body {
-    outline-offset: -2px;
   }
   .rule {
     margin-top: auto;

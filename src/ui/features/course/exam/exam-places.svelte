@@ -47,12 +47,10 @@
     gap: 5px;
     margin-top: var(--s2);
   }
-  .places :global(button) {
+  button {
     min-height: 28px;
-    padding: 0;
     border: 1px dashed var(--line-control);
     border-radius: var(--radius-cell);
-    background: none;
     white-space: nowrap;
   }
   .places .begun {

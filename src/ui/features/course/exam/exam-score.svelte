@@ -38,7 +38,7 @@
   <div class="meter total" class:low={!isPassed} style:--share="{percent}%" style:--mark="{PASS_MARK}%">
     <b>{texts.passMark(PASS_MARK)}</b>
   </div>
-  <p class="soft note">{isTest ? texts.noQuizPrediction : texts.noPrediction}</p>
+  <p class="note fine-print">{isTest ? texts.noQuizPrediction : texts.noPrediction}</p>
   <h3>{isTest ? texts.byPart : texts.byDomain}</h3>
   {#each groups as { group, points, of } (group)}
     <p class="group">
@@ -112,6 +112,5 @@
   }
   .note {
     margin-bottom: var(--s2);
-    font-size: var(--text-small);
   }
 </style>

@@ -34,9 +34,11 @@
   {:else if open?.endedMs !== undefined}<ExamGrading record={open} />
   {:else if open?.kind === 'architecture'}<ExamQuestion record={open} />
   {:else}
-    <p class="exam-row" hidden={learning.isExam}>
-      <Button variant="link" onclick={() => router.go('practice')}><Icon name="ChevronLeft" /> {frameTexts().views.practice}</Button>
-    </p>
+    {#if !learning.isExam}
+      <p class="exam-row">
+        <Button variant="link" onclick={() => router.go('practice')}><Icon name="ChevronLeft" /> {frameTexts().views.practice}</Button>
+      </p>
+    {/if}
     <h2>{examTexts().start.title}</h2>
     {#if view.exam.failure}<Notice tone="error">
         <FailureText text={examTexts().sitting.notOpened(view.exam.failure)} />
@@ -49,9 +51,6 @@
   .exam {
     max-width: 800px;
     margin: 0 auto;
-  }
-  [hidden] {
-    display: none;
   }
   .wide {
     max-width: none;

@@ -39,7 +39,7 @@
     <span class="title">
       {#await loading then task}<Marked text={task?.title ?? (question ? textsOf(question).ask : id)} />{:catch}{id}{/await}
     </span>
-    <span class="soft group">{groupName(record, group)}</span>
+    <span class="group fine-print">{groupName(record, group)}</span>
     <span class="exam-tone" class:good={points === of} class:partly={points > 0 && points < of}>
       <Icon name={points === of ? 'Check' : points > 0 ? 'Contrast' : 'X'} />
       {texts.points(points, of)}
@@ -93,7 +93,6 @@
   }
   .group {
     max-width: 30%;
-    font-size: var(--text-small);
     text-align: right;
   }
   .body {

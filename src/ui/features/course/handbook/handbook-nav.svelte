@@ -30,18 +30,19 @@
   {/if}
   <p class="title">{texts.title}</p>
   <input
+    class="control"
     type="search"
     aria-label={texts.search}
     placeholder={texts.search}
     maxlength="100"
     bind:value={() => queryOf(router.topic), search}
   />
-  <ul>
+  <ul class="plain-list">
     {#each Object.entries(titles) as [id, title] (id)}
       <li><a href="#handbook/{id}" aria-current={id === current ? 'page' : undefined}>{title}</a></li>
     {/each}
   </ul>
-  <select aria-label={handbookTexts().contents} bind:value={() => current, (id) => router.go('handbook', id)}>
+  <select class="control" aria-label={handbookTexts().contents} bind:value={() => current, (id) => router.go('handbook', id)}>
     <option value="" hidden>{handbookTexts().contents}</option>
     {#each Object.entries(titles) as [id, title] (id)}<option value={id}>{title}</option>{/each}
   </select>
@@ -72,17 +73,12 @@
     width: 100%;
     min-height: 36px;
     padding: 0 var(--s2);
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius-small);
-    background: var(--panel);
   }
   select {
     display: none;
   }
   ul {
     margin: var(--s3) 0;
-    padding: 0;
-    list-style: none;
   }
   a {
     display: block;

@@ -50,7 +50,7 @@
   });
 </script>
 
-<section class="handbook" aria-label={homeTexts().handbook.title} data-pane>
+<section class="handbook fill" aria-label={homeTexts().handbook.title} data-pane>
   <div>
     <HandbookNav {titles} {current} />
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
@@ -62,7 +62,7 @@
         {/each}
         {#if current === 'glossary' || current === 'all'}<GlossaryPage />{/if}
         {#if next}<p class="handbook-next">{texts.next} <a class="link" href="#handbook/{next}">{titles[next]}</a></p>{/if}
-        <p class="handbook-made soft">{texts.made}</p>
+        <p class="handbook-made fine-print">{texts.made}</p>
       {/if}
     </article>
   </div>

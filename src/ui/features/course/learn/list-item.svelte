@@ -17,7 +17,7 @@
 
 <li>
   <button type="button" aria-current={isCurrent ? 'step' : undefined} {onclick}>
-    <span class="mark small-text" class:done={isDone} aria-hidden="true"
+    <span class="mark lesson-mark" class:done={isDone} aria-hidden="true"
       >{#if isDone}<Icon name="Check" />{:else}{mark}{/if}</span
     >
     <span class="words breakable"
@@ -44,19 +44,6 @@
   }
   button[aria-current] {
     background: var(--accent-soft);
-  }
-  .mark {
-    flex: none;
-    width: 22px;
-    height: 22px;
-    border: 1px solid var(--line-control);
-    border-radius: 50%;
-    line-height: 20px;
-    text-align: center;
-  }
-  .done {
-    border-color: var(--ok);
-    color: var(--ok);
   }
   .words {
     flex: 1;

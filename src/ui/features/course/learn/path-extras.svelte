@@ -26,7 +26,7 @@
       {#each Object.entries(handbook.links) as [topic, name] (topic)}<a href="#handbook/{topic}">{name}</a>{/each}
     </p>
     <form role="search" onsubmit={search}>
-      <input type="search" aria-label={handbook.search} placeholder={handbook.example} bind:value={query} />
+      <input class="control" type="search" aria-label={handbook.search} placeholder={handbook.example} bind:value={query} />
     </form>
   </div>
 </div>
@@ -50,8 +50,5 @@
     margin-top: var(--s1);
     padding: 0 var(--s3);
     width: 100%;
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius-small);
-    background: none;
   }
 </style>

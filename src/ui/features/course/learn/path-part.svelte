@@ -27,22 +27,18 @@
   <LessonList {path} heads={path.core.filter((head) => head.part === part)} />
   <div class="home-rows">
     <button type="button" class="home-row" onclick={() => router.go('learn', quizTopic(part))}>
-      <span>{texts.quiz.name} <i aria-hidden="true"><Icon name="ChevronRight" /></i></span>
+      <span>{texts.quiz.name} <Icon name="ChevronRight" /></span>
       <span class="soft">{best ? texts.quiz.best(best.right, best.questions) : texts.quiz.questions(QUESTIONS[part].length)}</span>
     </button>
     <button type="button" class="home-row" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)} {@attach scrollHere}>
-      <span>{texts.track.advancedLessons(advanced.length)} <i aria-hidden="true"><Icon name="ChevronRight" /></i></span>
+      <span>{texts.track.advancedLessons(advanced.length)} <Icon name="ChevronRight" /></span>
     </button>
     {#if isOpen}<LessonList {path} heads={advanced} />{/if}
   </div>
 </div>
 
 <style>
-  i {
-    display: inline-block;
-    font-style: normal;
-  }
-  [aria-expanded='true'] i {
+  [aria-expanded='true'] :global(svg) {
     rotate: 90deg;
   }
 </style>

@@ -33,9 +33,3 @@
     {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
   </p>
 </div>
-
-<style>
-  .lesson-back > :global(button) {
-    min-height: 36px;
-  }
-</style>

@@ -47,7 +47,7 @@
   }
 </script>
 
-<div class="foot flex-row">
+<div class="foot lesson-foot flex-row">
   <Button data-does="back" disabled={at === 0 || !view.isPrepared} onclick={() => view.show(at - 1)}>{texts.back}</Button>
   {#if step && !parameters.readonly && !(view.hasSummary && hasNextLesson)}
     <Button variant="quiet" data-does="reset" aria-disabled={!view.isPrepared} onclick={() => view.isPrepared && view.resetStep()}
@@ -56,7 +56,7 @@
   {:else if view.hasSummary && hasNextLesson && view.lesson.remember.length > 0}
     <Button variant="quiet" class="summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</Button>
   {/if}
-  <span class="left soft" data-left>{left}</span>
+  <span class="left fine-print" data-left>{left}</span>
   {#if view.hasSummary}
     {#if hasNextLesson}<NextLesson {path} isBrief />{/if}
   {:else if view.isAtEnd}
@@ -74,12 +74,9 @@
 <style>
   .foot {
     gap: var(--s1);
-    padding: var(--s2h) var(--lesson-side);
-    border-top: 1px solid var(--line);
     container: foot / inline-size;
   }
   .foot :global(.control) {
-    min-height: 36px;
     padding-inline: var(--s3h);
   }
   .foot :global(.quiet) {
@@ -93,7 +90,6 @@
   .left {
     flex: 1;
     padding-right: var(--s1);
-    font-size: var(--text-small);
     line-height: 1.2;
     text-align: right;
   }

@@ -20,14 +20,14 @@
 </script>
 
 <div class="head" class:phone={isPhone}>
-  <div class="row">
+  <div class="row flex-row">
     {#if !parameters.embed}
       <Button variant="link" data-does="all" aria-label={isPhone ? frameTexts().views.learn : undefined} onclick={() => router.go('learn')}
         ><Icon name="ChevronLeft" /> {isPhone ? '' : frameTexts().views.learn}</Button
       >
     {/if}
     <div class="title">
-      <h2 {title}>{title}</h2>
+      <h2 class="truncated" {title}>{title}</h2>
       {#if isPhone}<Button variant="link" class="simulated" onclick={() => router.go('help')}>{frameTexts().head.simulated}</Button>{/if}
     </div>
     {#if isPhone && parameters.panels.includes('terminal')}
@@ -52,8 +52,6 @@
     border-bottom: 1px solid var(--line-soft);
   }
   .row {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     margin-bottom: var(--s0h);
     white-space: nowrap;
@@ -63,10 +61,8 @@
     min-width: 0;
   }
   h2 {
-    overflow: hidden;
     font-size: var(--text);
     font-weight: 700;
-    text-overflow: ellipsis;
   }
   .soft,
   .title > :global(.simulated) {
@@ -81,8 +77,6 @@
     margin-right: -4px;
     border-radius: var(--radius-cell);
     color: var(--ink);
-    font-weight: 700;
-    text-decoration: none;
   }
   .row > :global(.menu[aria-expanded='true']) {
     background: var(--accent-soft);

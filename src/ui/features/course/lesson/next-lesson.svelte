@@ -3,8 +3,7 @@
   With `isBrief`, it's only that offer's button.
 -->
 <script lang="ts">
-  import { trackOf } from '#lessons';
-  import { FIND_THE_FAULT, isFaultSolved } from '#lessons';
+  import { trackOf, FIND_THE_FAULT, isFaultSolved } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
@@ -79,7 +78,7 @@
 </script>
 
 {#if first}
-  <div class:card={!isBrief}>
+  <div class={[!isBrief && 'card surface wrapping-row']}>
     {#if !isBrief}
       <div class="about">
         <p class="soft">{first.lead}</p>
@@ -99,15 +98,10 @@
   .card {
     position: sticky;
     bottom: -8px;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--s2);
     margin-top: auto;
     padding: var(--s3h) 18px;
-    border: 1px solid var(--accent);
-    border-radius: var(--radius);
-    background: var(--panel);
+    border-color: var(--accent);
   }
   .about {
     flex: 1 1 180px;

@@ -66,10 +66,8 @@
   button {
     min-width: 24px;
     height: 24px;
-    padding: 0;
     border: 1.5px solid var(--line-control);
     border-radius: 12px;
-    background: none;
     line-height: 1;
     white-space: nowrap;
   }

@@ -31,9 +31,3 @@
     <p>{learning.task.task.title}</p>
   </div>
 {/if}
-
-<style>
-  .lesson-back > :global(button) {
-    min-height: 36px;
-  }
-</style>

@@ -12,12 +12,10 @@
 
   // eslint-disable-next-line prefer-const -- Svelte allows only one $props(), and a bindable prop needs let
   let { ask, choices, choice = $bindable(), answer }: Props = $props();
-  let heading: HTMLElement;
-  $effect(() => heading.focus());
 </script>
 
-<fieldset disabled={answer !== undefined}>
-  <legend><h3 tabindex="-1" bind:this={heading}><Marked text={ask} /></h3></legend>
+<fieldset class="lesson-choices" disabled={answer !== undefined}>
+  <legend><h3 tabindex="-1" {@attach (heading) => heading.focus()}><Marked text={ask} /></h3></legend>
   <ChoiceCards choices={choices.map(([id, text]) => ({ id, text }))} chosen={choice} {answer} onChoose={(id) => (choice = id)}>
     {#snippet children({ text })}<Marked {text} />{/snippet}
   </ChoiceCards>
@@ -26,10 +24,6 @@
 <style>
   fieldset {
     --card-height: 44px;
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
   }
   legend {
     padding: var(--s1) 0 var(--s3);

@@ -16,7 +16,7 @@
 </script>
 
 <p><b><Marked text={verdict} /></b> <Marked text={textsOf(question).why} /></p>
-<p class="soft lesson">
+<p class="soft lesson quiz-note">
   {homeTexts().quiz.revisit}
   {#if isLinked}<Button variant="link" onclick={() => openLesson(views, question.lesson)}>{title}</Button>{:else}{title}{/if}
 </p>
@@ -27,7 +27,6 @@
   }
   .lesson {
     margin-top: var(--s1);
-    font-size: var(--text);
   }
   .soft > :global(button) {
     text-align: left;

@@ -35,6 +35,9 @@
   h2 {
     font-size: var(--text-title);
   }
+  .quiz :global(.quiz-note) {
+    font-size: var(--text);
+  }
   .quiz :global(code) {
     font: 0.9em var(--mono);
   }

@@ -25,7 +25,7 @@
 </script>
 
 <form onsubmit={submit}>
-  <p class="soft place">{texts.place(run.at + 1, run.questions.length)}</p>
+  <p class="soft quiz-note">{texts.place(run.at + 1, run.questions.length)}</p>
   <QuizChoices ask={textsOf(question).ask} choices={run.choicesOf(question)} answer={isChecked ? question.answer : undefined} bind:choice />
   <div role="status">
     {#if isChecked}<QuizExplanation {path} {question} verdict={choice === question.answer ? texts.right : texts.wrong} />{/if}
@@ -36,9 +36,6 @@
 </form>
 
 <style>
-  .place {
-    font-size: var(--text);
-  }
   form > :global(button) {
     margin-top: var(--s4);
   }

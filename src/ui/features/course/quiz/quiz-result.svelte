@@ -13,13 +13,11 @@
   const { router } = getViews();
   const texts = $derived(homeTexts().quiz);
   const best = $derived(path.quizzes.get(part)?.best);
-  let heading: HTMLElement;
-  $effect(() => heading.focus());
 </script>
 
-<h3 tabindex="-1" bind:this={heading}>{texts.score(run.questions.length - run.missed.length, run.questions.length)}</h3>
+<h3 tabindex="-1" {@attach (heading) => heading.focus()}>{texts.score(run.questions.length - run.missed.length, run.questions.length)}</h3>
 {#if best}<p class="soft">{texts.best(best.right, best.questions)}</p>{/if}
-<div class="verbs">
+<div class="home-buttons">
   <Button variant="primary" isLarge onclick={() => router.go('learn', 'architecture')}>{homeTexts().resume.continue}</Button>
   <Button isLarge onclick={() => run.restart()}>{texts.again}</Button>
 </div>
@@ -37,12 +35,6 @@
 {/if}
 
 <style>
-  .verbs {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s2);
-    margin-top: var(--s3);
-  }
   h4 {
     margin: var(--s5) 0 var(--s2);
   }

@@ -46,7 +46,7 @@
   <div role="status">
     {#if isChecked}
       <p><b>{choice === 'right' ? texts.right : texts.wrong}</b> <Marked text={item.why} /></p>
-      <p class="soft">{texts.revisit} {item.lesson}{days === undefined ? '' : ` · ${reviewTexts().returns(days)}`}</p>
+      <p class="soft quiz-note">{texts.revisit} {item.lesson}{days === undefined ? '' : ` · ${reviewTexts().returns(days)}`}</p>
     {/if}
   </div>
   <Button variant="primary" isLarge type="submit" disabled={choice === undefined} bind:element={button}>
@@ -60,7 +60,6 @@
   }
   .soft {
     margin-top: var(--s1);
-    font-size: var(--text);
   }
   form > :global(button) {
     margin-top: var(--s4);

@@ -48,7 +48,7 @@
   {#if items}
     <div class="home-card">
       {#if item}
-        <p class="soft place">{quiz.place(answers.length + 1, items.length)}</p>
+        <p class="soft quiz-note">{quiz.place(answers.length + 1, items.length)}</p>
         {#key item}
           <ReviewQuestion
             review={course.review}
@@ -63,7 +63,7 @@
           {items.length > 0 ? quiz.score(answers.filter(Boolean).length, items.length) : texts.empty}
         </h3>
         <p class="soft">{texts.lead}</p>
-        <div class="buttons">
+        <div class="home-buttons">
           <Button variant="primary" isLarge onclick={() => router.go('learn')}>{quiz.back}</Button>
           {#if hasMore && items.length > 0}<Button isLarge onclick={begin}>{texts.more}</Button>{/if}
         </div>
@@ -71,15 +71,3 @@
     </div>
   {/if}
 </QuizPage>
-
-<style>
-  .place {
-    font-size: var(--text);
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s2);
-    margin-top: var(--s3);
-  }
-</style>

@@ -54,7 +54,6 @@
   }
   .passed .mark {
     color: var(--ok);
-    font-weight: 700;
   }
   .spoiled {
     color: var(--bad);

@@ -13,7 +13,7 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
 
-  /** How often the coach.wakes while the cluster reports nothing. */
+  /** How often the coach wakes while the cluster reports nothing. */
   const LOOK_MS = 2_000;
 
   const { lab, learning, parameters } = getViews();
@@ -54,13 +54,15 @@
     <section class="coach breakable" aria-label={texts.label} data-coach={advice.kind} bind:this={card}>
       <header>
         <p class="title"><Icon name="Lightbulb" /> {message.title}</p>
-        <button type="button" class="dismiss" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}><Icon name="X" /></button>
+        <button type="button" class="dismiss soft" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}
+          ><Icon name="X" /></button
+        >
       </header>
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
       {#if check}<p><b><Line parts={check.says} {at} /></b></p>{/if}
       {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
       {#if hintFor === advice && step?.hints[0]}<Blocks blocks={step.hints[0].text} {at} />{/if}
-      <div class="fixes">
+      <div class="fixes flex-wrap">
         {#if hintFor !== advice}
           <Button variant="primary" disabled={isBusy} onclick={() => choose(advice.fix)}>{fixLabel(advice, at, texts)}</Button>
         {/if}
@@ -68,7 +70,7 @@
           <Button onclick={() => choose({ do: 'reset', step: at })}>{texts.reset}</Button>
         {/if}
       </div>
-      {#if view.now.isDisturbed}<p class="soft">{texts.notGraded}</p>{/if}
+      {#if view.now.isDisturbed}<p class="fine-print">{texts.notGraded}</p>{/if}
     </section>
   {/if}
 </div>
@@ -91,9 +93,6 @@
     align-items: baseline;
     gap: var(--s2);
   }
-  .fixes {
-    flex-wrap: wrap;
-  }
   .title {
     flex: 1;
     font-size: var(--text-heading);
@@ -102,8 +101,6 @@
   .dismiss {
     min-width: 28px;
     min-height: 28px;
-    color: var(--ink-soft);
-    cursor: pointer;
   }
   pre {
     margin: 0;
@@ -120,9 +117,6 @@
   }
   .fixes > :global(.control:not(.primary)) {
     background: var(--panel);
-  }
-  .soft {
-    font-size: var(--text-small);
   }
   .title > :global(svg) {
     color: var(--warn);

@@ -64,7 +64,7 @@
     </div>
   </div>
 {/if}
-{#if note}<p class="soft" class:failed={hasFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
+{#if note}<p class="fine-print" class:failed={hasFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
 <div class="visually-hidden" role="status">{announced}</div>
 
 <style>
@@ -111,7 +111,6 @@
   p {
     padding: 5px var(--s2h);
     border-top: 1px solid var(--line-soft);
-    font-size: var(--text-small);
   }
   .failed {
     color: var(--bad);

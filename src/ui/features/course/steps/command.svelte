@@ -49,7 +49,7 @@
 </script>
 
 <div class="command" data-command={key} data-state={obstacle ? 'waiting' : isBusy ? 'running' : run ? 'done' : 'idle'}>
-  <div class="line" class:wide={LONG_WORD.test(text)}>
+  <div class="line flex-row" class:wide={LONG_WORD.test(text)}>
     <code class="breakable" {id}
       >{#each text.split('\n') as line, row (row)}<samp
           >{#each line.split(BREAKS) as piece, index (index)}{#if piece?.trim()}<kbd>{piece}</kbd>{:else}{piece}{/if}{/each}</samp
@@ -84,8 +84,6 @@
     overflow: clip;
   }
   .line {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     min-height: 36px;
     padding: var(--s1) var(--s1) var(--s1) var(--s2h);

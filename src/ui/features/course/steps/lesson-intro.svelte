@@ -9,7 +9,7 @@
 </script>
 
 {#if lesson.introduction.length + lesson.objectives.length > 0}
-  <div class="intro" data-intro>
+  <div class="intro well" data-intro>
     <Blocks blocks={lesson.introduction} at={0} />
     {#if lesson.objectives.length > 0}
       <h3>{learnTexts().lesson.objectives}</h3>
@@ -26,8 +26,6 @@
     display: flow-root;
     margin-bottom: var(--s3);
     padding: 0 var(--s3);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
   }
   .intro h3 {
     margin-top: var(--s2);

@@ -23,9 +23,9 @@
   </div>
 {/if}
 {#if lesson.terms.length + lesson.docs.length > 0}
-  <div class="cards">
+  <div class="cards flex-wrap">
     {#if lesson.terms.length > 0}
-      <div class="terms">
+      <div class="terms surface">
         <h4>{texts.terms}</h4>
         <dl>
           {#each lesson.terms as { idea, term }, index (index)}
@@ -33,18 +33,18 @@
             <dd><Line parts={term} {at} /></dd>
           {/each}
         </dl>
-        {#if lesson.domain}<small class="soft">{texts.domain} {texts.domains[lesson.domain]}</small>{/if}
+        {#if lesson.domain}<small class="fine-print">{texts.domain} {texts.domains[lesson.domain]}</small>{/if}
       </div>
     {/if}
     {#if lesson.docs.length > 0}
-      <div>
+      <div class="surface">
         <h4>{texts.docs}</h4>
         {#each lesson.docs as { title, address }, index (index)}
           <a class="link" href={address} target="_blank" rel="noreferrer"
             >{title}{#if isPrinted}: {address}{:else}&nbsp;<Icon name="ExternalLink" />{/if}</a
           >
         {/each}
-        {#if !isPrinted}<small class="soft">{texts.newTab}</small>{/if}
+        {#if !isPrinted}<small class="fine-print">{texts.newTab}</small>{/if}
       </div>
     {/if}
   </div>
@@ -80,8 +80,6 @@
     text-align: center;
   }
   .cards {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s4);
   }
   .cards > div {
@@ -91,9 +89,6 @@
     align-content: start;
     justify-items: start;
     padding: var(--s3h) 18px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
     break-inside: avoid;
   }
   .cards > .terms {
@@ -115,8 +110,5 @@
   }
   a {
     padding: var(--s0h) 0;
-  }
-  small {
-    font-size: var(--text-small);
   }
 </style>

@@ -16,15 +16,6 @@
   const isGraded = $derived(!passed?.isDisturbed && outcomes.some(({ said }) => said !== ''));
   const right = $derived(outcomes.filter(({ isRight }) => isRight).length);
   const [only] = $derived(guess.kind === 'rows' || guess.kind === 'order' ? [] : outcomes);
-  const verdict = $derived(
-    tries > 1
-      ? texts.afterTries(tries)
-      : right === outcomes.length
-        ? `✓ ${texts.right}`
-        : only
-          ? `✕ ${texts.wrong}`
-          : texts.score(right, outcomes.length),
-  );
 </script>
 
 {#snippet value(text: string)}
@@ -33,7 +24,14 @@
 {/snippet}
 
 <p data-verdict={isGraded ? (right === outcomes.length ? 'right' : 'wrong') : 'none'}>
-  {#if isGraded}<b class="verdict">{verdict}</b>{/if}
+  {#if isGraded}
+    <b class="verdict">
+      {#if tries > 1}{texts.afterTries(tries)}
+      {:else if right === outcomes.length}<Icon name="Check" /> {texts.right}
+      {:else if only}<Icon name="X" /> {texts.wrong}
+      {:else}{texts.score(right, outcomes.length)}{/if}
+    </b>
+  {/if}
   {#if only && !(isGraded && right === 1 && guess.kind !== 'number')}{guess.kind === 'number' ? texts.result : texts.answer}
     <b>{@render value(only.truth)}</b>{/if}
 </p>

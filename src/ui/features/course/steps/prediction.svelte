@@ -49,7 +49,12 @@
     {:else}{texts.given(`${answer} ${guess.kind === 'number' ? guess.unit : ''}`)}{/if}
   </p>
 {:else}
-  <fieldset bind:this={fieldset} disabled={!view.isOpen || parameters.readonly} data-next={view.tasksLeft[0] === 'guess' ? '' : undefined}>
+  <fieldset
+    class="lesson-choices"
+    bind:this={fieldset}
+    disabled={!view.isOpen || parameters.readonly}
+    data-next={view.tasksLeft[0] === 'guess' ? '' : undefined}
+  >
     <legend class="ask" class:visually-hidden={guess.ask.length === 0}
       ><span class="visually-hidden">{texts.label}:</span> <Line parts={guess.ask} {at} /></legend
     >
@@ -59,10 +64,7 @@
 
 <style>
   fieldset {
-    min-width: 0;
     margin: var(--s2h) 0 var(--s3);
-    padding: 0;
-    border: 0;
   }
   .ask {
     margin: var(--s2) 0;

@@ -13,7 +13,7 @@
 </script>
 
 <h3>{texts.checked}</h3>
-<ul data-checks>
+<ul class="plain-list" data-checks>
   {#each grade.checks as { id, text, passed, points, of } (id)}
     {@const check = task.checks.find((each) => each.id === id)}
     <li class:failed={!passed} data-check={id}>
@@ -22,7 +22,7 @@
         <span class="visually-hidden">{passed ? texts.passed : texts.failed}</span>
         {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
       </span>
-      <span class="points">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
+      <span class="points soft">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
       {#if !passed && check?.missed}<p><Line parts={check.missed} at={0} /></p>{/if}
       {#if id === COLLATERAL}
         {#each grade.damage as { what, name }, at (at)}<p><Marked text={texts.damage[what](name)} /></p>{/each}
@@ -34,8 +34,6 @@
 <style>
   ul {
     margin: var(--s1) 0 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     position: relative;
@@ -48,7 +46,6 @@
   }
   .points {
     padding-left: var(--s3);
-    color: var(--ink-soft);
   }
   .failed > span {
     color: inherit;

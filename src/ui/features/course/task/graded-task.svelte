@@ -28,13 +28,13 @@
   const lesson = $derived(path.heads.find(({ id }) => id === task.lesson));
 </script>
 
-<div class="graded" data-graded>
+<div class="graded flex-wrap" data-graded>
   <div><CheckedList {task} {grade} /></div>
   <div>
     {#if instead}{@render instead()}{:else}<ModelSolution {task} {grade} />{/if}
   </div>
   {#if lesson || children}
-    <div class="revisit">
+    <div class="revisit wrapping-row well">
       {#if lesson}
         <p class="soft">
           {practiceTexts().grade.revisit}
@@ -54,8 +54,6 @@
 <style>
   .graded,
   .revisit {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s3) var(--s5);
   }
   .graded > div {
@@ -64,13 +62,9 @@
   }
   .graded > .revisit {
     flex-basis: 100%;
-    align-items: center;
     justify-content: space-between;
     padding: var(--s2h) var(--s3h);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
   }
-  .link,
   .soft > :global(.link) {
     text-align: left;
   }

@@ -23,7 +23,7 @@
 <pre class="lesson-code">{#each lines as { text, isMarked }, at (at)}<svelte:element this={isMarked ? 'mark' : 'span'}
       >{text}</svelte:element
     >{/each}</pre>
-{#if lines.some(({ isMarked }) => isMarked)}<p class="soft">{texts.marked}</p>{/if}
+{#if lines.some(({ isMarked }) => isMarked)}<p class="fine-print">{texts.marked}</p>{/if}
 {#if task.why.length > 0}
   <h3 class="why">{texts.why}</h3>
   <Blocks blocks={task.why} at={0} />
@@ -45,9 +45,6 @@
     background: var(--accent-soft);
     color: inherit;
     font-weight: 700;
-  }
-  .soft {
-    font-size: var(--text-small);
   }
   .why {
     margin-top: var(--s3);

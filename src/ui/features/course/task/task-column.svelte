@@ -87,9 +87,6 @@
   .head > :global(.link:first-child) {
     margin-right: auto;
   }
-  .lesson-body {
-    outline-offset: -2px;
-  }
   .rule {
     margin-top: var(--s3);
   }

@@ -6,13 +6,9 @@
   const { workbench } = getViews();
 </script>
 
-<div class="task-desk" class:unused={!workbench.hasTabs}><Workspace /></div>
+<div class="task-desk fill" class:unused={!workbench.hasTabs}><Workspace /></div>
 
 <style>
-  .task-desk {
-    flex: 1;
-    min-height: 0;
-  }
   @container page (min-width: 900px) {
     :global(#page .page.learning:not(.no-terminal, .panel-open):has(.task-desk)) {
       --dock: var(--terminal, 36cqh);

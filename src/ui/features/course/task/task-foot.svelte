@@ -39,7 +39,7 @@
   {:else if grade}<p class="visually-hidden">{practiceTexts().grade.points(grade.points, grade.of)}</p>{/if}
 </div>
 {#if !parameters.readonly}
-  <div class="foot">
+  <div class="foot lesson-foot flex-wrap">
     {#if grade}
       <Button data-does="again" title={texts.againMeans} onclick={opening(task.id, seed + 1)}>{texts.again}</Button>
     {:else}
@@ -71,14 +71,7 @@
     margin: 0;
   }
   .foot {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1) var(--s1h);
-    padding: var(--s2h) var(--lesson-side);
-    border-top: 1px solid var(--line);
-  }
-  .foot > :global(.control) {
-    min-height: 36px;
   }
   .foot > :global(.control:first-child) {
     margin-right: auto;

@@ -38,7 +38,7 @@
 
 {#snippet offer()}
   <Button data-does="reveal" onclick={reveal}>{texts.task.reveal}</Button>
-  <p class="soft small">{texts.task.revealMeans}</p>
+  <p class="fine-print">{texts.task.revealMeans}</p>
 {/snippet}
 
 <div class="result" data-result bind:this={element}>
@@ -65,8 +65,7 @@
   .lead {
     margin: var(--s0h) 0 var(--s3);
   }
-  .small {
+  .fine-print {
     margin-top: var(--s1);
-    font-size: var(--text-small);
   }
 </style>

@@ -11,7 +11,7 @@
   fillTaskValues(() => task);
 </script>
 
-<p class="chips small-text">
+<p class="chips small-text flex-wrap">
   <span>{learnTexts().end.domains[task.domain]}</span><span>{note ?? homeTexts().path.minutes(task.minutes)}</span>
 </p>
 <h2 class="lesson-title" tabindex="-1" data-pane-focus>{task.title}</h2>
@@ -19,8 +19,6 @@
 
 <style>
   .chips {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1) var(--s2);
     margin-bottom: var(--s2h);
   }

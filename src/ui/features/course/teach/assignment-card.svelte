@@ -68,7 +68,7 @@
     {@const rows = rowsOf(found)}
     {@const left = rows.filter(({ isDone }) => !isDone)}
     <section class="home-card" aria-labelledby="assignment" data-assignment>
-      <header>
+      <header class="wrapping-row">
         <div>
           <h2 id="assignment">{learnTexts().assignment.title}</h2>
           <p class="soft">{texts.standing(rows.length - left.length, rows.length)} {found.tasks.length > 0 ? texts.taskRule : ''}</p>
@@ -84,7 +84,7 @@
       <ol>
         {#each rows as { title, kind, status, isDone, open }, at (at)}
           <li class="lesson-row">
-            <span class="lesson-mark" class:done={isDone} aria-hidden="true"
+            <span class="lesson-mark soft" class:done={isDone} aria-hidden="true"
               >{#if isDone}<Icon name="Check" />{:else}{at + 1}{/if}</span
             >
             <Button variant="link" onclick={open}>{title}</Button>
@@ -105,9 +105,6 @@
     border-color: var(--accent);
   }
   header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     gap: var(--s2);
   }
@@ -123,9 +120,5 @@
     min-height: 28px;
     text-align: left;
     overflow-wrap: anywhere;
-  }
-  .done {
-    border-color: var(--ok);
-    color: var(--ok);
   }
 </style>

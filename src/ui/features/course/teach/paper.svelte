@@ -31,7 +31,7 @@
 </script>
 
 <Dialog class="paper" heading={kind} isHeadingHidden bind:this={dialog} onClose={onclose}>
-  <div class="bar">
+  <div class="bar wrapping-row">
     {#if hasVariants}<label>{texts.seed} <input type="number" min="0" bind:value={chosenSeed} /></label>{/if}
     <Button variant="primary" onclick={() => print()}>{texts.print}</Button>
     <Button onclick={() => dialog.close()}>{componentTexts().close}</Button>
@@ -47,7 +47,7 @@
       {#if lesson.yourTurn}<PaperStep step={lesson.yourTurn} at={lesson.steps.length} {isKey} isYourTurn />{/if}
       <!-- The things to remember would answer the worksheet's questions. -->
       <div class="recap"><LessonRecap lesson={isKey ? lesson : { ...lesson, remember: [], terms: [] }} /></div>
-      <p class="soft foot">{texts.blanks} {isOwnLesson(id) ? '' : homeTexts().path.made}</p>
+      <p class="foot fine-print">{texts.blanks} {isOwnLesson(id) ? '' : homeTexts().path.made}</p>
     </ErrorBoundary>
   {:catch error}
     <p role="alert">{reasonOf(error)}</p>

@@ -23,7 +23,7 @@
   {#each groups as group (group)}
     {@const members = heads.filter((head) => groupOf(head) === group)}
     {@const count = members.filter(({ id }) => ids.includes(id)).length}
-    <fieldset>
+    <fieldset class="lesson-choices">
       <legend>
         <label class="tick">
           <input
@@ -47,10 +47,7 @@
 
 <style>
   fieldset {
-    min-width: 0;
     margin: 0 0 var(--s2);
-    padding: 0;
-    border: 0;
   }
   fieldset > label {
     margin-left: var(--s5);

@@ -20,7 +20,7 @@
         <th scope="col">
           {column.title}
           {#if hasTotals}
-            <small class="soft">{texts.doneBy(students.filter((each) => column.cellOf(each)?.isDone).length, students.length)}</small>
+            <small class="fine-print">{texts.doneBy(students.filter((each) => column.cellOf(each)?.isDone).length, students.length)}</small>
           {/if}
         </th>
       {/each}
@@ -76,7 +76,6 @@
   }
   small {
     display: block;
-    font-size: var(--text-small);
     font-weight: 400;
   }
   .done {

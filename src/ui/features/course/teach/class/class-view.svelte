@@ -108,9 +108,7 @@
     font-weight: 600;
   }
   .list {
-    flex: none;
     max-height: 104px;
-    margin: 0;
     overflow: auto;
   }
   section {
