@@ -33,9 +33,9 @@
 
 {#if visited}
   {@const line = curlLine(visited.request, visited.way)}
-  <p>{browserTexts().ways[visited.way.by](visited.way.at)}</p>
+  <p class="soft">{browserTexts().ways[visited.way.by](visited.way.at)}</p>
   <code>{line}</code>
-  <div>
+  <div class="flex-wrap">
     <CopyField text={line} />
     <TypeLine {line} text={dashboardTexts().same.type} />
     {#if own && router.reaches('requests')}<Button variant="link" onclick={showTrace}>{browserTexts().trace}</Button>{/if}
@@ -43,15 +43,10 @@
 {/if}
 
 <style>
-  p {
-    color: var(--ink-soft);
-  }
   code {
     font: var(--text-small) var(--mono);
   }
   div {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s2) var(--s3);
   }
 </style>

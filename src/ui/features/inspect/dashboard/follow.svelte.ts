@@ -2,10 +2,21 @@
 import { getViews } from '../../../state/context.ts';
 import { followList } from '../../../state/lab/follow-list.svelte.ts';
 import type { KubeObject } from '../../../model/objects.ts';
-import type { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
+import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
 import { getDashboard } from './context.ts';
 
 /** Follows the current list as the user of `api`. The first request reads `api.user`, so the list starts over for another user. */
 export function follow(list: () => WatchedList<KubeObject> | undefined, api = getDashboard().api): void {
   followList(getViews().lab, list, api.fetch);
+}
+
+/** Follows the objects at a path, if there is one. The watch restarts only when the path's text changes. */
+export function followPath<T extends KubeObject>(pathOf: () => string): () => WatchedList<T>;
+export function followPath<T extends KubeObject>(pathOf: () => string | undefined): () => WatchedList<T> | undefined;
+export function followPath<T extends KubeObject>(pathOf: () => string | undefined): () => WatchedList<T> | undefined {
+  const { lab } = getViews();
+  const path = $derived(pathOf());
+  const list = $derived(path === undefined ? undefined : new WatchedList<T>(path, lab));
+  follow(() => list);
+  return () => list;
 }

@@ -50,12 +50,12 @@
   {/each}
 </div>
 {#if usage.addon.phase === 'absent' || usage.addon.phase === 'unready'}
-  <small class="soft"
+  <small class="fine-print"
     ><Linked sentence={addonTexts().usage.missing}
       ><Button variant="link" onclick={() => router.showKind(ADDONS_PAGE)}>{usage.addon.name}</Button></Linked
     ></small
   >
-{:else if usage.problem}<small class="soft">{usage.addon.name}: {usage.problem}</small>{/if}
+{:else if usage.problem}<small class="fine-print">{usage.addon.name}: {usage.problem}</small>{/if}
 
 <style>
   div {
@@ -71,7 +71,6 @@
   small {
     display: block;
     margin-top: var(--s2);
-    font-size: var(--text-small);
   }
   i {
     height: 6px;

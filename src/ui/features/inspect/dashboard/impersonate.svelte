@@ -42,7 +42,6 @@
   select {
     flex: 1;
     min-width: 0;
-    background: var(--panel);
     color: var(--ink);
   }
   @container page (max-width: 899.98px) {

@@ -23,7 +23,7 @@
   </li>
 {/snippet}
 
-<nav aria-label={dashboardTexts().nav.label}>
+<nav class="flex-column" aria-label={dashboardTexts().nav.label}>
   <Button class="search" onclick={onSearch}>{dashboardTexts().nav.find} <kbd>{dashboardTexts().nav.findKey}</kbd></Button>
   <select
     class="control narrow"
@@ -39,15 +39,15 @@
       </optgroup>
     {/each}
   </select>
-  <div class="groups">
+  <div class="groups fill">
     {#each groups as group (group.name)}
-      <h2>
+      <h2 class="fine-print">
         <button type="button" aria-expanded={isOpen(group)} onclick={() => (chosen = { ...chosen, [group.name]: !isOpen(group) })}
           >{dashboardTexts().groups[group.name]}<Icon name={isOpen(group) ? 'ChevronDown' : 'ChevronRight'} /></button
         >
       </h2>
       {#if isOpen(group)}
-        <ul>
+        <ul class="plain-list">
           {#if group.name === 'cluster'}{@render place(OVERVIEW, dashboardTexts().nav.overview)}{/if}
           {#each group.resources as { kind, plural } (plural)}{@render place(plural, severalOf(kind))}{:else}{@render place(
               'customresourcedefinitions',
@@ -63,8 +63,6 @@
 
 <style>
   nav {
-    display: flex;
-    flex-direction: column;
     gap: var(--s1h);
     min-height: 0;
     padding: var(--s3) var(--s2) var(--s2);
@@ -82,35 +80,21 @@
     font: var(--text-small) var(--sans);
   }
   .groups {
-    flex: 1;
-    min-height: 0;
     overflow: auto;
   }
   ul + h2 {
     margin-top: var(--s2);
   }
-  h2 {
-    font-size: inherit;
+  button {
+    width: 100%;
+    min-height: 25px;
+    padding: var(--s0h) var(--s2);
   }
   h2 button {
     display: flex;
     justify-content: space-between;
-    width: 100%;
-    min-height: 25px;
-    padding: var(--s0h) var(--s2);
-    font-size: var(--text-small);
-    font-weight: 600;
-    color: var(--ink-soft);
-  }
-  ul {
-    list-style: none;
-    margin: 0;
-    padding: 0;
   }
   li button {
-    width: 100%;
-    min-height: 25px;
-    padding: var(--s0h) var(--s2);
     border-radius: var(--radius-small);
     text-align: left;
     font-size: var(--text-compact);
@@ -124,7 +108,6 @@
   }
   .narrow {
     display: none;
-    background: var(--panel);
   }
   @container page (max-width: 899.98px) {
     nav {

@@ -32,9 +32,9 @@
   }
 </script>
 
-{#if ticked.length > 0}<div class="flex-row"><SelectionBar {resource} rows={ticked} onDone={() => selected.clear()} /></div>{/if}
+{#if ticked.length > 0}<div class="wrapping-row"><SelectionBar {resource} rows={ticked} onDone={() => selected.clear()} /></div>{/if}
 {#if opened || task.command}
-  <div class="flex-row">
+  <div class="wrapping-row">
     {#if opened}{#key menu}<RowActions {resource} namespace={opened.namespace ?? ''} name={opened.name} onClose={close} />{/key}{/if}
     <TaskResult {task} />
   </div>
@@ -42,7 +42,6 @@
 
 <style>
   div {
-    flex-wrap: wrap;
     gap: var(--s1h) var(--s2);
     max-height: 50%;
     overflow: auto;

@@ -64,7 +64,7 @@
 <svelte:window onkeydown={takeKey} />
 
 <div class="main flex-column" bind:clientWidth={widthPx}>
-  <div class="tools flex-row">
+  <div class="tools wrapping-row">
     <h2>{severalOf(resource.kind)}</h2>
     {#if resource.isNamespaced}<NamespaceChoice />{/if}
     <input
@@ -82,7 +82,7 @@
         >{dashboardTexts().list.create}</Button
       >
     {/if}
-    <code>kubectl get {resource.plural}{flag}{isWide ? ' -o wide' : ''}</code>
+    <code class="soft">kubectl get {resource.plural}{flag}{isWide ? ' -o wide' : ''}</code>
     <Refusals refusals={refusals()} />
   </div>
   {#if list.problem !== '' && lab.phase !== 'booting'}
@@ -100,7 +100,7 @@
   {:else if lab.phase === 'booting' || lab.phase === 'starting'}
     <Starting />
   {:else if list.problem === ''}
-    <p role="status">{dashboardTexts().asking}</p>
+    <p class="soft" role="status">{dashboardTexts().asking}</p>
   {/if}
   {#if !isMaking}<ListFoot {resource} {rows} {selected} {menu} onClose={() => (menu = undefined)} />{/if}
 </div>
@@ -111,7 +111,6 @@
     min-height: 0;
   }
   .tools {
-    flex-wrap: wrap;
     gap: var(--s1h) var(--s2);
     padding: var(--s2) var(--s4);
     border-bottom: 1px solid var(--line);
@@ -126,11 +125,9 @@
   }
   code {
     margin-left: auto;
-    color: var(--ink-soft);
     font: var(--text-small) var(--mono);
   }
   p {
     padding: var(--s3) var(--s4);
-    color: var(--ink-soft);
   }
 </style>

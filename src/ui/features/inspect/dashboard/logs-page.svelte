@@ -18,7 +18,7 @@
 </script>
 
 <article class:stored={isStored}>
-  <header>
+  <header class="wrapping-row">
     <h2>{dashboardTexts().nav.logs}</h2>
     <NamespaceChoice />
     {#if addon.phase === 'ready'}
@@ -39,14 +39,10 @@
 <style>
   article {
     --log-height: 40vh;
-    min-height: 0;
     overflow: auto;
     padding: var(--s2) var(--s4);
   }
   header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--s3);
     margin-bottom: 26px;
   }

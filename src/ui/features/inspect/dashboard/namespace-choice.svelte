@@ -2,19 +2,16 @@
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
-  import type { KubeObject } from '../../../model/objects.ts';
-  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
   import { getDashboard } from './context.ts';
-  import { follow } from './follow.svelte.ts';
+  import { followPath } from './follow.svelte.ts';
 
-  const { lab, router } = getViews();
+  const { router } = getViews();
   const { api } = getDashboard();
-  const namespaces = new WatchedList<KubeObject>('/api/v1/namespaces', lab);
+  const namespaces = followPath(() => '/api/v1/namespaces');
   /** A service account that may not list them still knows its own. */
   const names = $derived(
-    [...new Set([...namespaces.items.keys(), router.dashboard.namespace, api.user.split(':')[2]])].filter(Boolean).sort(),
+    [...new Set([...namespaces().items.keys(), router.dashboard.namespace, api.user.split(':')[2]])].filter(Boolean).sort(),
   );
-  follow(() => namespaces);
 </script>
 
 <select
@@ -30,6 +27,5 @@
 <style>
   select {
     max-width: 100%;
-    background: var(--panel);
   }
 </style>

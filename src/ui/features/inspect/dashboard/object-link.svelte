@@ -7,12 +7,11 @@
   const { router } = getViews();
 </script>
 
-<Button variant="link" class="object-link" onclick={() => router.showObject(plural, namespace, name)}>{name}</Button>
+<Button variant="link" class="object-link breakable" onclick={() => router.showObject(plural, namespace, name)}>{name}</Button>
 
 <style>
   :global(.object-link) {
     white-space: inherit;
     text-align: left;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -8,7 +8,6 @@
   import { objectTexts } from '../../../i18n/en/dashboard-objects.ts';
   import Marked from '../../../i18n/marked.svelte';
   import { kindSentence } from '../../../model/explanations.ts';
-  import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
   import ActionBar from './actions/action-bar.svelte';
   import { getDashboard, type AnyObject, type ShownObject } from './context.ts';
   import { partsFor } from './details/index.ts';
@@ -18,15 +17,14 @@
   import { inspectCommand, stateSentence } from './state-sentence.ts';
   import Broken from './states/broken.svelte';
   import TaskResult from './task-result.svelte';
-  import { follow } from './follow.svelte.ts';
+  import { followPath } from './follow.svelte.ts';
   import Button from '../../../components/button.svelte';
 
   const { resource, namespace, name }: { resource: Resource; namespace: string; name: string } = $props();
-  const { lab, router } = getViews();
+  const { router } = getViews();
   const { task } = getDashboard();
-  const path = $derived(watchPath(resource, namespace, name));
-  const found = $derived(new WatchedList<AnyObject>(path, lab));
-  const object = $derived([...found.items.values()][0]);
+  const found = followPath<AnyObject>(() => watchPath(resource, namespace, name));
+  const object = $derived([...found().items.values()][0]);
   const shown = $derived(object && { resource, namespace, name, object });
   const sentence = $derived(shown && stateSentence(shown));
   let editing = $state.raw<{ readonly opened: ShownObject; readonly button: HTMLElement }>();
@@ -37,8 +35,6 @@
     await tick();
     button?.focus();
   }
-
-  follow(() => found);
 </script>
 
 <article class="object fill" class:editing aria-label="{resource.kind} {name}">
@@ -47,8 +43,8 @@
     {#if resource.isNamespaced}{objectTexts().in}
       <Button variant="link" onclick={() => router.showKind(resource.plural, namespace)}>{namespace}</Button>{/if}
   </p>
-  <header>
-    <h2>{name}</h2>
+  <header class="flex-wrap">
+    <h2 class="breakable">{name}</h2>
     {#if sentence}<span class={sentence.tone}><Marked text={sentence.text} /></span>{/if}
     {#if sentence?.rollout}<RolloutBar rollout={sentence.rollout} />{/if}
     <div style:display={editing ? 'none' : 'contents'}>
@@ -56,12 +52,12 @@
       <TaskResult {task} idleLine={shown && inspectCommand(shown)} />
     </div>
   </header>
-  {#if found.problem !== ''}<Broken list={found} />{/if}
+  {#if found().problem !== ''}<Broken list={found()} />{/if}
   {#if editing}
     <Lazy load={() => import('./edit-object.svelte')} props={{ opened: editing.opened, shown, onClose: closeEditor }} />
   {:else if !shown}
-    {#if found.problem === ''}
-      <p role="status" class="soft">{found.state === 'watching' ? objectTexts().gone : dashboardTexts().asking}</p>
+    {#if found().problem === ''}
+      <p role="status" class="soft">{found().state === 'watching' ? objectTexts().gone : dashboardTexts().asking}</p>
     {/if}
   {:else}
     {#if kindSentence(resource.kind)}<p class="soft">{kindSentence(resource.kind)}</p>{/if}
@@ -92,15 +88,12 @@
     padding-bottom: var(--s3);
   }
   header {
-    display: flex;
-    flex-wrap: wrap;
     align-items: baseline;
     gap: var(--s1h) var(--s3);
     margin: var(--s0h) 0 var(--s1h);
   }
   h2 {
     font-size: var(--text-title);
-    overflow-wrap: anywhere;
   }
   .columns {
     display: grid;
@@ -125,8 +118,5 @@
   }
   .waiting {
     color: var(--warn);
-  }
-  .bad {
-    color: var(--bad);
   }
 </style>

@@ -105,7 +105,6 @@
 
 <style>
   article {
-    min-height: 0;
     overflow: auto;
     padding: var(--s3) var(--s5) var(--s5);
   }

@@ -8,12 +8,10 @@
   const reasons = $derived([...new Set(refusals.filter(Boolean))].join(' '));
 </script>
 
-{#if reasons}<p class="soft">{actionTexts().greyed(api.user, reasons)}</p>{/if}
+{#if reasons}<p class="fine-print breakable">{actionTexts().greyed(api.user, reasons)}</p>{/if}
 
 <style>
   p {
     flex: 1 1 100%;
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
   }
 </style>

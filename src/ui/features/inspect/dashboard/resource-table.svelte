@@ -48,7 +48,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls is reached by keyboard) -->
 <div
-  class="scroll"
+  class="scroll fill"
   role="region"
   aria-label={severalOf(resource.kind)}
   tabindex="0"
@@ -57,7 +57,7 @@
   onscroll={(event) => (rowWindow.scrolledPx = event.currentTarget.scrollTop)}
 >
   {#if matching.length > 0}
-    <table aria-rowcount={matching.length + 1} style:--tracks="{edge} {tracks} {edge}">
+    <table class="compact-text" aria-rowcount={matching.length + 1} style:--tracks="{edge} {tracks} {edge}">
       <thead>
         <tr aria-rowindex="1">
           {#if !parameters.readonly}<td
@@ -83,18 +83,14 @@
 
 <style>
   .scroll {
-    flex: 1;
-    min-height: 0;
     overflow: auto;
     contain: strict;
-    background: var(--panel);
     overflow-anchor: none;
     scroll-padding-top: 32px;
   }
   table {
     display: grid;
     min-width: min-content;
-    font-size: var(--text-compact);
     font-variant-numeric: tabular-nums;
   }
   tbody {

@@ -16,12 +16,12 @@
 
 <p class="same flex-wrap well compact-text" role="status">
   <span class="soft">{dashboardTexts().same.label}</span>
-  <code>{whole}</code>
+  <code class="breakable">{whole}</code>
   <CopyField text={whole} />
   {#if parameters.panels.includes('terminal')}
     <Button variant="link" onclick={() => type(line)}>{dashboardTexts().same.type}</Button>
   {/if}
-  {#each requests.slice(0, REQUESTS_SHOWN) as request, at (at)}<code class="soft request">{request}</code>{/each}
+  {#each requests.slice(0, REQUESTS_SHOWN) as request, at (at)}<code class="soft request breakable">{request}</code>{/each}
   {#if requests.length > REQUESTS_SHOWN}<span class="soft">{dashboardTexts().same.more(requests.length - REQUESTS_SHOWN)}</span>{/if}
 </p>
 
@@ -35,7 +35,6 @@
   code {
     margin-right: auto;
     font: var(--text-small) var(--mono);
-    overflow-wrap: anywhere;
   }
   .request {
     flex-basis: 100%;

@@ -83,7 +83,7 @@
     oninput={() => (at = 0)}
     onkeydown={takeKey}
   />
-  <ul id="found" role="listbox" aria-label={dashboardTexts().search.found}>
+  <ul class="plain-list" id="found" role="listbox" aria-label={dashboardTexts().search.found}>
     {#each found as one, index (index)}
       <!-- svelte-ignore a11y_click_events_have_key_events (the field takes the keys) -->
       <li id="found-{index}" role="option" aria-selected={index === at} onclick={() => choose(one)}>
@@ -94,7 +94,7 @@
     {/each}
   </ul>
   {#if problems.length > 0}
-    <p class="soft" title={problems.join('\n')}>{dashboardTexts().search.notSearched(problems.length, problems[0] ?? '')}</p>
+    <p class="fine-print" title={problems.join('\n')}>{dashboardTexts().search.notSearched(problems.length, problems[0] ?? '')}</p>
   {/if}
 </Dialog>
 
@@ -104,21 +104,13 @@
     min-height: 36px;
     font-size: var(--text-read);
   }
-  ul {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
   p {
     margin-top: var(--s2);
     padding: 0 var(--s2h);
-    font-size: var(--text-small);
-    overflow-wrap: anywhere;
   }
   li {
     padding: var(--s1h) var(--s2h);
     border-radius: var(--radius-small);
-    overflow-wrap: anywhere;
     cursor: pointer;
   }
   li[aria-selected='true'] {

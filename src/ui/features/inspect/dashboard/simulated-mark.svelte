@@ -10,12 +10,11 @@
 
 {#if simulation}
   {@const label = mapTexts().pods.simulated[simulation]}
-  <b role="img" aria-label={label} title={label}><Icon name="EqualApproximately" /></b>
+  <b class="soft" role="img" aria-label={label} title={label}><Icon name="EqualApproximately" /></b>
 {/if}
 
 <style>
   b {
-    color: var(--ink-soft);
     cursor: help;
   }
 </style>

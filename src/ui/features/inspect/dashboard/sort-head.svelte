@@ -19,7 +19,6 @@
     padding: 0 var(--s2);
     height: 30px;
     border-bottom: 1px solid var(--line-soft);
-    text-align: left;
     white-space: nowrap;
   }
   button {

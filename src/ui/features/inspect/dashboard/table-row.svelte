@@ -81,20 +81,17 @@
     padding: 0 var(--s2);
   }
   td,
-  .link,
   td > :global(.link) {
     white-space: nowrap;
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .link,
   td > :global(.link) {
     display: block;
     max-width: 100%;
     outline-offset: -2px;
     height: 24px;
   }
-  .name,
   td > :global(.name) {
     font: var(--text-small) var(--mono);
   }

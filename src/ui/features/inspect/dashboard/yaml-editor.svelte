@@ -47,7 +47,7 @@
 </script>
 
 <div class="yaml-editor">
-  <div class="tools flex-row">
+  <div class="tools wrapping-row">
     <Button variant="primary" aria-disabled={draft.task.isBusy} bind:element={mainButton} onclick={draft.preview ? save : check}>
       {#if target.isNew}{draft.preview ? texts.create : texts.check}{:else}{draft.preview ? texts.apply : texts.review}{/if}
     </Button>
@@ -61,7 +61,7 @@
   </div>
   {#if draft.task.error}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
-    <p role="alert" tabindex="0">{draft.task.errorText}{draft.isConflict ? `\n${texts.conflict}` : ''}</p>
+    <p class="breakable" role="alert" tabindex="0">{draft.task.errorText}{draft.isConflict ? `\n${texts.conflict}` : ''}</p>
   {/if}
   {#if draft.preview}<DiffView before={draft.preview.before} after={draft.preview.after} />{/if}
   <div class="frame" hidden={draft.preview !== undefined}>
@@ -95,7 +95,6 @@
     border: 1px solid var(--line);
   }
   .tools {
-    flex-wrap: wrap;
     gap: var(--s1h);
   }
   p {
@@ -105,6 +104,5 @@
     padding-left: var(--s2);
     border-left: 3px solid var(--bad);
     white-space: pre-line;
-    overflow-wrap: anywhere;
   }
 </style>

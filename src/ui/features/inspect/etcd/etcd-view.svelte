@@ -34,7 +34,7 @@
   });
 </script>
 
-<section class="etcd-view" aria-label="etcd" data-pane>
+<section class="etcd-view fill" aria-label="etcd" data-pane>
   <h2>etcd</h2>
   <p class="lead">{componentSentence('etcd')}</p>
   {#if parameters.readonly}<LookOnly />{/if}

@@ -20,20 +20,13 @@
 </script>
 
 {#snippet list(branches: readonly KeyBranch[])}
-  <ul>
+  <ul class="plain-list">
     {#each branches.slice(0, SHOWN_MAX) as { name, path, keys: count, isKey } (name)}
       <li>
         {#if isKey}
-          <button class="breakable" type="button" aria-pressed={chosen === path} onclick={() => onChoose(path)}
-            >{name || path}</button
-          >
+          <button class="breakable" type="button" aria-pressed={chosen === path} onclick={() => onChoose(path)}>{name || path}</button>
         {:else}
-          <button
-            class="breakable"
-            type="button"
-            aria-expanded={open.has(path)}
-            onclick={() => open.delete(path) || open.add(path)}
-          >
+          <button class="breakable" type="button" aria-expanded={open.has(path)} onclick={() => open.delete(path) || open.add(path)}>
             <Icon name={open.has(path) ? 'ChevronDown' : 'ChevronRight'} />
             {name} <span class="soft">{count}</span>
           </button>
@@ -46,7 +39,15 @@
 {/snippet}
 
 <div>
-  <input type="search" aria-label={texts.search} placeholder={texts.search} autocapitalize="off" spellcheck="false" bind:value={search} />
+  <input
+    class="control"
+    type="search"
+    aria-label={texts.search}
+    placeholder={texts.search}
+    autocapitalize="off"
+    spellcheck="false"
+    bind:value={search}
+  />
   <div class="tree">{@render list(top)}</div>
 </div>
 
@@ -54,19 +55,10 @@
   input {
     width: 100%;
     margin-bottom: var(--s1);
-    padding: var(--s1) var(--s2);
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius-small);
-    background: var(--panel);
   }
   .tree {
     max-height: 312px;
     overflow: auto;
-  }
-  ul {
-    list-style: none;
-    margin: 0;
-    padding: 0;
   }
   li > :global(ul) {
     margin-left: 11px;

@@ -34,7 +34,7 @@
           {@const entry = entryAt(member, index)}
           {@const held = heldBy(member, index)}
           <td title={requestOf(entry)}>
-            {#if entry}<span class="term">{texts.term(entry.term)}</span>{/if}
+            {#if entry}<span class="term soft">{texts.term(entry.term)}</span>{/if}
             {#if entry && entry.term !== leading?.term}
               <b><Icon name="EqualNot" /> {texts.differs}</b>
             {:else}
@@ -63,7 +63,6 @@
   }
   .term {
     margin-right: var(--s1);
-    color: var(--ink-soft);
   }
   .missing,
   .received,

@@ -14,8 +14,8 @@
   let shownCount = $state(LINES_PER_PAGE);
 </script>
 
-<div class="diff">
-  <p class="soft">{lines.length === 0 ? editorTexts().diff.none : editorTexts().diff.summary(count('+'), count('-'))}</p>
+<div class="diff flex-column">
+  <p class="fine-print">{lines.length === 0 ? editorTexts().diff.none : editorTexts().diff.summary(count('+'), count('-'))}</p>
   {#if lines.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
     <div class="lines" role="group" aria-label={editorTexts().diff.label} tabindex="0">
@@ -33,15 +33,10 @@
 
 <style>
   .diff {
-    display: flex;
-    flex-direction: column;
     gap: var(--s1);
     min-width: 0;
     min-height: 0;
     max-height: 100%;
-  }
-  p {
-    font-size: var(--text-small);
   }
   .lines {
     overflow: auto;
@@ -51,7 +46,7 @@
     background: var(--panel);
     font: var(--text-small) / 19px var(--mono);
   }
-  .lines > * {
+  .lines > :global(*) {
     display: block;
     padding: 0 var(--s2h) 0 calc(var(--s2h) + 2ch);
     text-indent: -2ch;

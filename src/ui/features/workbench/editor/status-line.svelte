@@ -9,7 +9,7 @@
   const first = $derived(status?.problems[0]);
 </script>
 
-<div class="status-line small-text breakable">
+<div class="status-line fine-print breakable wrapping-row">
   {#if status && first}
     <button type="button" title={editorTexts().status.next} onclick={onShowProblem}>
       <Icon name="X" />
@@ -24,15 +24,11 @@
 <style>
   .status-line {
     flex: none;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0 var(--s4);
     min-height: 28px;
     padding: 0 var(--s3h);
     border-top: 1px solid var(--line);
     background: var(--bg);
-    color: var(--ink-soft);
   }
   button {
     min-height: 26px;

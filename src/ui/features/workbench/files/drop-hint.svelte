@@ -9,7 +9,7 @@
   const views = getViews();
 </script>
 
-<div><p>{takesDrops(views) ? filesTexts().dropHere(shownName(folder)) : filesTexts().noDrop}</p></div>
+<div><p class="breakable">{takesDrops(views) ? filesTexts().dropHere(shownName(folder)) : filesTexts().noDrop}</p></div>
 
 <style>
   div {
@@ -28,6 +28,5 @@
     background: var(--accent);
     color: var(--on-accent);
     font-size: var(--text-read);
-    overflow-wrap: anywhere;
   }
 </style>

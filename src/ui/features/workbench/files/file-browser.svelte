@@ -76,6 +76,6 @@
   <p class="files-note soft">{texts.empty}</p>
 {/if}
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the rows' buttons) -->
-<ul bind:this={list} aria-label={texts.title} onkeydown={onKey}>
+<ul class="plain-list" bind:this={list} aria-label={texts.title} onkeydown={onKey}>
   {#each rows as row (row.path)}<FileRow {row} {tree} {actions} isCurrent={row === current} />{/each}
 </ul>

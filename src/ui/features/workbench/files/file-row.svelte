@@ -27,12 +27,18 @@
 </script>
 
 <li aria-level={row.depth + 1} data-path={row.path} data-folder={row.isFolder ? row.path : folderOf(row.path)}>
-  <div class="file-line" class:current={tree.current === row.path} style:--depth={Math.min(row.depth, 8)}>
-    <button type="button" class="file-name" {tabindex} aria-expanded={row.isFolder ? row.isOpen : undefined} onclick={activate}>
+  <div class="file-line flex-row" class:current={tree.current === row.path} style:--depth={Math.min(row.depth, 8)}>
+    <button
+      type="button"
+      class="file-name flex-row breakable"
+      {tabindex}
+      aria-expanded={row.isFolder ? row.isOpen : undefined}
+      onclick={activate}
+    >
       <Icon name={row.isFolder ? (row.isOpen ? 'FolderOpen' : 'Folder') : 'FileText'} />
       <bdi>{shownName(row.name)}</bdi>
     </button>
-    <span class="soft">{row.isLink ? texts.link : row.isFolder ? '' : sizeText(row.size)}</span>
+    <span class="fine-print">{row.isLink ? texts.link : row.isFolder ? '' : sizeText(row.size)}</span>
     <button
       type="button"
       class="file-more"

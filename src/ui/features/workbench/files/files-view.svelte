@@ -24,10 +24,10 @@
   $effect(() => () => workbench.report(undefined));
 </script>
 
-<div class="files" class:editor-shown={workbench.isEditorShown}>
+<div class="files fill" class:editor-shown={workbench.isEditorShown}>
   {#if learning.session && !learning.isExam}<Notice isBanner class="files-warning">{texts.inLesson}</Notice>{/if}
-  <section class="files-tree" aria-label={texts.title} data-pane>
-    <div class="files-head">
+  <section class="files-tree flex-column" aria-label={texts.title} data-pane>
+    <div class="files-head flex-row">
       <h2>{texts.title}</h2>
       <Button variant="link" class="files-switch" bind:element={switches[0]} onclick={() => showEditor(true)}>
         {texts.toEditor}
@@ -37,14 +37,14 @@
     {#if lab.lab}<FileBrowser lab={lab.lab} />{/if}
     <div class="files-foot">
       <p role="status" class:bad={workbench.status?.isBad}>{workbench.status?.text()}</p>
-      {#if !workbench.status && !parameters.readonly}<p class="soft files-hint">{texts.hint}</p>{/if}
+      {#if !workbench.status && !parameters.readonly}<p class="files-hint fine-print">{texts.hint}</p>{/if}
     </div>
   </section>
-  <div class="files-editor">
+  <div class="files-editor flex-column">
     <Button variant="link" class="files-switch" bind:element={switches[1]} onclick={() => showEditor(false)}>
       <Icon name="ChevronLeft" />
       {texts.back}
     </Button>
-    <div><Workspace /></div>
+    <div class="fill"><Workspace /></div>
   </div>
 </div>

@@ -46,7 +46,7 @@
 </script>
 
 <h3>{texts.title}</h3>
-<p class="soft">{texts.holds}</p>
+<p class="fine-print">{texts.holds}</p>
 <div class="row">
   <Button onclick={() => task.run(save, () => texts.saving)}>{texts.save}</Button>
   {#if !learning.session}<FilePicker label={texts.load} onChosen={([file]) => (chosen = file)} />{/if}

@@ -63,18 +63,18 @@
 
 <h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>
 {#if denial}
-  <p class="soft">{texts.denied(reasonOf(denial))}</p>
+  <p class="fine-print">{texts.denied(reasonOf(denial))}</p>
 {:else}
   <ul class="plain-list">
     {#each clusters as { name, isOpen } (name)}
       <li>
         <div class="row">
           {#if name === lab.cluster && lab.storage !== 'memory'}
-            <b>{name}</b> <span class="soft">{texts.here}</span>
+            <b>{name}</b> <span class="fine-print">{texts.here}</span>
           {:else}
-            <a href={clusterAddress(location.search, name)}>{name}</a>
+            <a class="link" href={clusterAddress(location.search, name)}>{name}</a>
             {#if isOpen}
-              <span class="soft">{texts.elsewhere}</span>
+              <span class="fine-print">{texts.elsewhere}</span>
             {:else}
               <Button aria-label={texts.removeNamed(name)} onclick={() => (doomed = name)}>{texts.remove}</Button>
             {/if}
@@ -93,7 +93,7 @@
     <Button type="submit">{texts.begin}</Button>
   </form>
   <TaskOutcome {task} />
-  <p class="soft">{texts.tabs}</p>
+  <p class="fine-print">{texts.tabs}</p>
   <StorageUsed {clusters} />
 {/if}
 
@@ -104,8 +104,5 @@
   li > .row {
     justify-content: space-between;
     min-height: 28px;
-  }
-  a {
-    color: var(--accent);
   }
 </style>

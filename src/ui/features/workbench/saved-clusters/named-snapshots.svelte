@@ -64,7 +64,7 @@
   {@const { lab } = view}
   <div class="keep">
     <h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>
-    <p class="soft">{learning.session ? texts.inLesson : lab.storage === 'memory' ? texts.inMemory : texts.stored}</p>
+    <p class="fine-print">{learning.session ? texts.inLesson : lab.storage === 'memory' ? texts.inMemory : texts.stored}</p>
     <form class="row" onsubmit={(event) => submit(event, lab)}>
       <input class="control" aria-label={texts.field} placeholder={texts.name} maxlength="100" bind:value={wanted} />
       <Button type="submit">{texts.take}</Button>
@@ -74,7 +74,7 @@
       {#each named as snapshot (snapshot.id)}
         {@const { id, name, wallMs } = snapshot}
         <li>
-          <b>{name}</b> <time class="soft" title={dateText(wallMs)}>{clockText(wallMs)}</time>
+          <b>{name}</b> <time class="fine-print" title={dateText(wallMs)}>{clockText(wallMs)}</time>
           <div class="row">
             <Button aria-label={texts.restoreNamed(name)} onclick={() => restore(snapshot)}>{texts.restore}</Button>
             {#if mayCompare(views)}

@@ -24,6 +24,6 @@
 </script>
 
 <h3>{texts.title}</h3>
-<p class="soft"><Marked text={texts.holds} /></p>
+<p class="fine-print"><Marked text={texts.holds} /></p>
 <Button onclick={() => task.run(save, () => keepTexts().reading)}>{texts.save}</Button>
 <TaskOutcome {task} />

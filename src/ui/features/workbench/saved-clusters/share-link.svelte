@@ -29,7 +29,7 @@
 </script>
 
 <h3>{texts.title}</h3>
-<p class="soft">{texts.holds}</p>
+<p class="fine-print">{texts.holds}</p>
 <Button onclick={() => task.run(make, () => keepTexts().reading)}>{texts.make}</Button>
 {#if work}
   {#each work.files as { path, line } (path)}
@@ -39,7 +39,7 @@
     </label>
   {/each}
   <label class="row">{texts.commands}<textarea class="control" rows="5" spellcheck="false" bind:value={commands}></textarea></label>
-  <p class="soft">{texts.asTyped}</p>
+  <p class="fine-print">{texts.asTyped}</p>
   {#if link.length > LINK_LENGTH_MAX}
     <Notice tone="error">{texts.tooLong(link.length, LINK_LENGTH_MAX)}</Notice>
   {:else}

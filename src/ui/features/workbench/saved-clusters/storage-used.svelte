@@ -34,6 +34,6 @@
 <h3>{texts.title}</h3>
 {#if estimate}<p>{texts.used(Math.ceil((estimate.usage ?? 0) / MIB))}</p>{/if}
 <TaskOutcome task={measuring} />
-<p class="soft">{isPersisted ? texts.persisted : texts.mayEvict}</p>
+<p class="fine-print">{isPersisted ? texts.persisted : texts.mayEvict}</p>
 {#if storage && !isPersisted}<Button onclick={() => persisting.run(persist)}>{texts.persist}</Button>{/if}
 <TaskOutcome task={persisting} />

@@ -11,9 +11,8 @@
   }
 </script>
 
-<div class="keys" role="group" aria-label={terminalTexts().keys.title}>
+<div class="keys small-text" role="group" aria-label={terminalTexts().keys.title}>
   <button
-    class="small-text"
     type="button"
     aria-pressed={session.isControlHeld}
     onpointerdown={keepFocus}
@@ -22,12 +21,8 @@
     {terminalTexts().keys.control}
   </button>
   {#each HELPER_KEYS as { label, name, data } (name)}
-    <button
-      class="small-text"
-      type="button"
-      aria-label={terminalTexts().keys[name]}
-      onpointerdown={keepFocus}
-      onclick={() => session.type(data)}>{label}</button
+    <button type="button" aria-label={terminalTexts().keys[name]} onpointerdown={keepFocus} onclick={() => session.type(data)}
+      >{label}</button
     >
   {/each}
 </div>

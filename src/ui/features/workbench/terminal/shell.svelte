@@ -104,7 +104,7 @@
   onDestroy(() => session.close());
 </script>
 
-<div class="shell flex-column" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus}>
+<div class="shell flex-column fill" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus}>
   {#if waiting !== ''}
     <p>{waiting}</p>
   {:else if station?.state === 'stuck'}
@@ -117,22 +117,18 @@
     </p>
   {/if}
   {#if hasHint}<p class="hint">{texts.hint}</p>{/if}
-  <div class="screen" class:hidden={terminals.isTranscript} {@attach screen}></div>
+  <div class="screen fill" class:hidden={terminals.isTranscript} {@attach screen}></div>
   {#if terminals.isTranscript && !isAside}<Transcript {session} {title} />{/if}
   {#if !parameters.readonly}<HelperRow {session} />{/if}
 </div>
 
 <style>
   .shell {
-    flex: 1;
-    min-height: 0;
     padding: var(--s1h) var(--s1) 0 var(--s3h);
   }
   .screen {
     /* Its letters grow, see screen.ts. */
     zoom: calc(1 / var(--zoom));
-    flex: 1;
-    min-height: 0;
     overflow: hidden;
   }
   .hidden {
@@ -146,7 +142,6 @@
   p button {
     border: 1px solid var(--term-soft);
     border-radius: var(--radius-small);
-    background: none;
     padding: var(--s0h) var(--s2);
     min-height: 24px;
   }

@@ -18,7 +18,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
-<div class="log" role="log" aria-label={texts.of(title)} tabindex="0" {@attach followEnd(() => session.lines)}>
+<div class="log flex-column fill" role="log" aria-label={texts.of(title)} tabindex="0" {@attach followEnd(() => session.lines)}>
   {#each session.lines as text, index (index)}<div>{text === '' ? '\u00a0' : text}</div>{/each}
 </div>
 {#if !parameters.readonly}
@@ -32,32 +32,28 @@
 
 <style>
   .log {
-    flex: 1;
-    min-height: 0;
     overflow: auto;
     font: var(--text-compact) / 1.5 var(--mono);
     /* Tables keep their columns, also on a phone. */
     white-space: pre;
-    display: flex;
-    flex-direction: column;
   }
   form {
     gap: var(--s2);
     padding: var(--s1h) var(--s2h) var(--s1h) 0;
   }
+  input,
+  button {
+    border: 1px solid var(--term-soft);
+    border-radius: var(--radius-small);
+  }
   input {
     flex: 1;
     min-width: 0;
-    border: 1px solid var(--term-soft);
-    border-radius: var(--radius-small);
     background: var(--term-bar);
     padding: 3px var(--s2);
     font-family: var(--mono);
   }
-  form button {
-    border: 1px solid var(--term-soft);
-    border-radius: var(--radius-small);
-    background: none;
+  button {
     padding: 3px var(--s2h);
     min-height: 26px;
   }

@@ -1,6 +1,7 @@
 <!-- The same in the terminal: types a line into it and shows it. Absent where there is no terminal, or nothing may be done. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
+  import Button from '../../../components/button.svelte';
 
   const { line, text, isButton = false }: { line: string; text: string; isButton?: boolean } = $props();
   const { router, terminals, parameters } = getViews();
@@ -13,5 +14,5 @@
 </script>
 
 {#if !parameters.readonly && parameters.panels.includes('terminal')}
-  <button type="button" class={isButton ? 'verb' : 'link'} title={line} onclick={type}>{text}</button>
+  <Button variant={!isButton && 'link'} title={line} onclick={type}>{text}</Button>
 {/if}

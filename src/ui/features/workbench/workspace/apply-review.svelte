@@ -30,18 +30,17 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape closes it from any of its buttons) -->
 <div
-  class="review flex-column"
+  class="review flex-column breakable"
   class:has-diff={phase === 'ready' && diffs.length > 0}
   role="group"
   aria-label={texts.label}
   bind:this={element}
   onkeydown={({ key }) => key === 'Escape' && onClose()}
 >
-  <div class="head">
+  <div class="head wrapping-row">
     <p role="status" class:bad={isError}>
       <strong>{heading}</strong>
-      {#if isWaiting && lab.clock.status.rate === 0}{workspaceTexts().paused}{:else}<code class="soft breakable">{review.command}</code
-        >{/if}
+      {#if isWaiting && lab.clock.status.rate === 0}{workspaceTexts().paused}{:else}<code class="soft">{review.command}</code>{/if}
     </p>
     {#if phase === 'ready' || phase === 'applying'}
       <Button variant="primary" onclick={() => review.apply()}>{texts.confirm}</Button>
@@ -52,10 +51,10 @@
   {#if output || (phase === 'ready' && diffs.length > 0)}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to reach what scrolls) -->
     <div class="body" tabindex="0" role="group" aria-label={texts.details}>
-      {#if output}<pre class="breakable" role={isError ? 'alert' : undefined}>{output.trimEnd()}</pre>{/if}
+      {#if output}<pre role={isError ? 'alert' : undefined}>{output.trimEnd()}</pre>{/if}
       {#if mayWorkAnyway}<p class="soft">{texts.dryRunLimit}</p>{/if}
       {#each phase === 'ready' ? diffs : [] as { title, isNew, lines }, at (at)}
-        <h2 class="breakable">{isNew ? texts.created(title) : texts.changed(title)}</h2>
+        <h2>{isNew ? texts.created(title) : texts.changed(title)}</h2>
         <div><DiffView patch={lines} /></div>
       {/each}
     </div>
@@ -76,15 +75,11 @@
     border: 0;
   }
   .head {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--s2);
     padding: var(--s2) var(--s3h);
   }
   .head p {
     flex: 1 1 300px;
-    overflow-wrap: anywhere;
   }
   .bad {
     color: var(--bad);

@@ -32,10 +32,11 @@
   }
 </script>
 
-<div class="new-file flex-row">
-  <label class="flex-row">
+<div class="new-file wrapping-row">
+  <label class="wrapping-row">
     {texts.newFile.name}
     <input
+      class="control"
       bind:value={name}
       placeholder={texts.newFile.example}
       autocapitalize="off"
@@ -53,7 +54,6 @@
 <style>
   .new-file,
   label {
-    flex-wrap: wrap;
     gap: var(--s2);
   }
   .new-file {
@@ -61,11 +61,6 @@
     border-bottom: 1px solid var(--line);
   }
   input {
-    min-height: 28px;
-    padding: 0 var(--s2);
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius-small);
-    background: var(--panel);
     font-family: var(--mono);
   }
 </style>

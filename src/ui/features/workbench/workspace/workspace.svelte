@@ -42,12 +42,12 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the shortcut works wherever the focus is) -->
 <section class="workspace flex-column fill" aria-label={texts.title} data-pane tabindex="-1" {onkeydown} {@attach register}>
-  <div class="bar">
+  <div class="bar flex-wrap">
     <FileTabs {files} onNew={() => (isNaming = true)} />
-    <div class="actions flex-row">
+    <div class="actions wrapping-row">
       {#if tab && canSave}
         <Button aria-keyshortcuts="Control+S Meta+S" onclick={() => tab.save()}>
-          {texts.save} <span class="key soft" aria-hidden="true">{texts.saveKey}</span>
+          {texts.save} <span class="key fine-print" aria-hidden="true">{texts.saveKey}</span>
         </Button>
         {#if tab.machine !== undefined}
           <Button variant="primary" onclick={() => files.saveAndClose(tab)}>{texts.saveAndClose}</Button>
@@ -77,8 +77,6 @@
   }
   .bar {
     flex: none;
-    display: flex;
-    flex-wrap: wrap;
     justify-content: end;
     gap: 0 var(--s2);
     padding: 0 var(--s2);
@@ -86,12 +84,8 @@
     background: var(--bg);
   }
   .actions {
-    flex-wrap: wrap;
     gap: var(--s2);
     padding: 3px 0;
-  }
-  .key {
-    font-size: var(--text-small);
   }
   .empty {
     margin: auto;

@@ -72,9 +72,9 @@
 </script>
 
 {#if parameters.readonly}
-  <div class="actions"><ReadOnlyNote /></div>
+  <div class="actions wrapping-row"><ReadOnlyNote /></div>
 {:else}
-  <div class="actions" role="group" aria-label={actionTexts().label} bind:this={group}>
+  <div class="actions wrapping-row" role="group" aria-label={actionTexts().label} bind:this={group}>
     {#if onEdit}
       <Button disabled={editRefusals()[0] !== undefined} title={editRefusals()[0]} onclick={(event) => onEdit(event.currentTarget)}
         >{objectTexts().yaml.edit}</Button
@@ -102,6 +102,7 @@
         />{/key}
     {:else}
       <form
+        class="wrapping-row"
         onsubmit={(event) => {
           event.preventDefault();
           answer(true);
@@ -121,9 +122,6 @@
 <style>
   .actions,
   form {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--s1h);
   }
   .actions {
@@ -137,6 +135,5 @@
   }
   input {
     width: 84px;
-    background: var(--panel);
   }
 </style>

@@ -16,7 +16,7 @@
   const user = `system:serviceaccount:${sign.namespace}:${sign.name}`;
 </script>
 
-<section class="flex-column" aria-label={name}>
+<section class="flex-column breakable surface" aria-label={name}>
   <header>
     <h3>{name}</h3>
     <span role="status" class="soft" data-phase={addon.phase}>{addonTexts().phases[addon.phase]}</span>
@@ -40,9 +40,6 @@
   section {
     gap: var(--s2);
     padding: var(--s3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    overflow-wrap: anywhere;
   }
   header {
     display: flex;

@@ -12,7 +12,7 @@
 </script>
 
 {#if !parameters.readonly && addon.phase !== 'unknown'}
-  <div>
+  <div class="flex-wrap">
     <!-- Not `disabled`, which would take the keyboard's focus away. -->
     <Button variant={verb === 'apply' && 'primary'} aria-disabled={addon.task.isBusy} onclick={() => addon.task.isBusy || addon.run(verb)}
       >{addonTexts()[verb](addon.name)}</Button
@@ -24,8 +24,6 @@
 <style>
   div {
     align-self: stretch;
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s2);
   }
 </style>

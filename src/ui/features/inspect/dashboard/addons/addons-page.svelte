@@ -21,7 +21,6 @@
 
 <style>
   article {
-    min-height: 0;
     overflow: auto;
     padding: var(--s3) var(--s4) var(--s5);
   }

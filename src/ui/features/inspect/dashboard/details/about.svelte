@@ -5,13 +5,12 @@
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import { ageText } from '../../../../model/lab-clock.ts';
   import Facts from '../../../../components/facts.svelte';
-  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
   import { factsOf, selectorOf } from '../facts-of.ts';
   import Linked from '../linked.svelte';
   import ObjectLink from '../object-link.svelte';
   import KindLink from './kind-link.svelte';
-  import { follow } from '../follow.svelte.ts';
+  import { followPath } from '../follow.svelte.ts';
   import Button from '../../../../components/button.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
@@ -26,18 +25,14 @@
     if (shown.resource.kind === 'Pod') return metadata.labels;
     return (shown.object.spec?.template as { readonly metadata?: AnyObject['metadata'] } | undefined)?.metadata?.labels;
   });
-  const hasPods = $derived(podLabels !== undefined);
-  const path = $derived(`/api/v1/namespaces/${shown.namespace}/services`);
-  const services = $derived(new WatchedList<AnyObject>(path, lab));
+  const services = followPath<AnyObject>(() => podLabels && `/api/v1/namespaces/${shown.namespace}/services`);
   const reaching = $derived(
-    [...services.items.values()].flatMap(({ metadata: { name }, spec }) => {
+    [...(services()?.items.values() ?? [])].flatMap(({ metadata: { name }, spec }) => {
       const selector = spec?.selector as Readonly<Record<string, string>> | undefined;
       if (!selector || !podLabels || !selectorFromMap(selector).matches(podLabels)) return [];
       return [{ name, ports: ((spec?.ports ?? []) as readonly { readonly port: number }[]).map(({ port }) => port).join(', ') }];
     }),
   );
-
-  follow(() => (hasPods ? services : undefined));
 </script>
 
 <Facts
@@ -66,7 +61,7 @@
 {/each}
 {#if labels.length > 0}
   <p class="labels flex-wrap">
-    {#each labels as [key, value] (key)}<span class="mono">{key}={value}</span>{/each}
+    {#each labels as [key, value] (key)}<span class="mono well breakable">{key}={value}</span>{/each}
   </p>
 {/if}
 
@@ -81,8 +76,6 @@
   }
   .labels span {
     padding: 1px var(--s1h);
-    border-radius: 5px;
-    background: var(--sunk);
-    overflow-wrap: anywhere;
+    border-radius: var(--radius-cell);
   }
 </style>

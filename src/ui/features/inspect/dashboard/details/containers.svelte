@@ -7,6 +7,7 @@
   import Facts from '../../../../components/facts.svelte';
   import SimulatedNote from '../simulated-note.svelte';
   import { ageText } from '../../../../model/lab-clock.ts';
+  import { flagOf } from '../actions/action.ts';
   import { containerFacts } from '../container-facts.ts';
   import { accessTo, refusalsOf } from '../permission.svelte.ts';
   import Button from '../../../../components/button.svelte';
@@ -19,7 +20,6 @@
   const pod = $derived(shown.object as unknown as PodObject);
   const statuses = $derived([...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]);
   const isInit = (name: string): boolean => pod.spec.initContainers?.some((each) => each.name === name) ?? false;
-  const flag = $derived(shown.namespace === 'default' ? '' : ` -n ${shown.namespace}`);
 
   function stateLabel(state: (typeof statuses)[number]['state']): string {
     const texts = objectTexts().containers;
@@ -57,7 +57,7 @@
                 variant="link"
                 disabled={refusals().some(Boolean)}
                 title={refusals()[0]}
-                onclick={() => openTab(shown.name, `kubectl exec -it ${shown.name}${flag} -c ${name} -- sh`)}
+                onclick={() => openTab(shown.name, `kubectl exec -it ${shown.name}${flagOf(shown)} -c ${name} -- sh`)}
                 >{objectTexts().containers.shell}</Button
               >
             {/if}

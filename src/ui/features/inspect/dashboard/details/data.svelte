@@ -24,7 +24,7 @@
       >
     {/if}
     <CopyField text={isSecret ? decodeBase64Text(value) : value} />
-    <pre class="well">{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>
+    <pre class="well breakable">{!isSecret ? value : revealed.includes(key) ? decodeBase64Text(value) : '••••••••'}</pre>
   </div>
 {:else}
   <p class="soft">{objectTexts().none}</p>
@@ -46,6 +46,5 @@
     padding: var(--s1h) var(--s2h);
     font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
 </style>

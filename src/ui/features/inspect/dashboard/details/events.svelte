@@ -4,10 +4,9 @@
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import { ageText } from '../../../../model/lab-clock.ts';
   import type { EventObject } from '../../../../model/objects.ts';
-  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { getDashboard, type ShownObject } from '../context.ts';
   import { podsOf } from '../pods-of.ts';
-  import { follow } from '../follow.svelte.ts';
+  import { followPath } from '../follow.svelte.ts';
   import Button from '../../../../components/button.svelte';
   import Icon from '../../../../components/icon.svelte';
 
@@ -21,8 +20,7 @@
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
   const { pods } = getDashboard();
-  const path = $derived(shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`);
-  const events = $derived(new WatchedList<SeenEvent>(path, lab));
+  const events = followPath<SeenEvent>(() => (shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`));
   const own = $derived(podsOf(shown, pods().items.values()));
   const isWorkload = $derived(!['Pod', 'Node'].includes(shown.resource.kind) && own.length > 0);
   let hasPods = $state(false);
@@ -30,7 +28,7 @@
   const timeOf = (event: SeenEvent): number =>
     Date.parse(event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp ?? '');
   const told = $derived(
-    [...events.items.values()]
+    [...events().items.values()]
       .filter(({ involvedObject }) => {
         if (!names.has(involvedObject?.name ?? '')) return false;
         return involvedObject?.kind === shown.resource.kind || (hasPods && involvedObject?.kind === 'Pod');
@@ -39,13 +37,11 @@
       .slice(0, MANY),
   );
   let hasAll = $state(false);
-
-  follow(() => events);
 </script>
 
 {#if isWorkload}<label class="more fine-print"><input type="checkbox" bind:checked={hasPods} /> {objectTexts().events.ofPods}</label>{/if}
 {#if told.length === 0}
-  <p class="soft">{events.problem || objectTexts().events.none}</p>
+  <p class="soft">{events().problem || objectTexts().events.none}</p>
 {:else}
   <div class="scroll">
     <table>
@@ -56,7 +52,9 @@
             <td class:bad={event.type === 'Warning'}
               ><Icon name={event.type === 'Warning' ? 'X' : ''} /> {event.reason}<span class="visually-hidden">, {event.type}</span></td
             >
-            <td>{event.message}{(event.series?.count ?? event.count ?? 1) > 1 ? ` (×${event.series?.count ?? event.count})` : ''}</td>
+            <td class="breakable"
+              >{event.message}{(event.series?.count ?? event.count ?? 1) > 1 ? ` (×${event.series?.count ?? event.count})` : ''}</td
+            >
           </tr>
         {/each}
       </tbody>
@@ -71,9 +69,6 @@
   .more {
     float: right;
     margin-top: -26px;
-  }
-  td:last-child {
-    overflow-wrap: anywhere;
   }
   td:first-child {
     white-space: nowrap;

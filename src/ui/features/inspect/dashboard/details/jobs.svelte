@@ -3,23 +3,18 @@
   import { getViews } from '../../../../state/context.ts';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import { ageText } from '../../../../model/lab-clock.ts';
-  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { type AnyObject, type ShownObject } from '../context.ts';
   import ObjectLink from '../object-link.svelte';
-  import { follow } from '../follow.svelte.ts';
+  import { followPath } from '../follow.svelte.ts';
 
   const { shown }: { shown: ShownObject } = $props();
   const { lab } = getViews();
-  /** Text, which is the same however often the object changes: the watch goes on. */
-  const path = $derived(`/apis/batch/v1/namespaces/${shown.namespace}/jobs`);
-  const jobs = $derived(new WatchedList<AnyObject>(path, lab));
+  const jobs = followPath<AnyObject>(() => `/apis/batch/v1/namespaces/${shown.namespace}/jobs`);
   const own = $derived(
-    [...jobs.items.values()]
+    [...jobs().items.values()]
       .filter(({ metadata }) => metadata.ownerReferences?.some(({ kind, name }) => kind === 'CronJob' && name === shown.name))
       .sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? 1 : -1)),
   );
-
-  follow(() => jobs);
 </script>
 
 {#each own as { metadata, status } (metadata.name)}

@@ -36,7 +36,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
 <div
-  class="lines"
+  class="lines well breakable"
   style:white-space={isWrapped ? undefined : 'pre'}
   role="log"
   aria-label={objectTexts().parts.logs}
@@ -48,7 +48,7 @@
     <div><span class="soft">{headOf(line)}</span>{line.text}</div>
   {:else}<span class="soft">{instead}</span>{/each}
 </div>
-<p class="soft flex-wrap">
+<p class="fine-print flex-wrap">
   <label><input type="checkbox" bind:checked={hasTimes} /> {objectTexts().logs.times}</label>
   <label><input type="checkbox" bind:checked={isWrapped} /> {objectTexts().logs.wrap}</label>
   <Button variant="link" onclick={download}>{objectTexts().logs.download}</Button>
@@ -59,17 +59,13 @@
     align-items: baseline;
     gap: var(--s3);
     margin-top: var(--s2);
-    font-size: var(--text-small);
   }
   .lines {
     max-height: var(--log-height, 260px);
     min-height: 60px;
     overflow: auto;
     padding: var(--s2) var(--s3);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
     font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -58,8 +58,8 @@
   const lines = $derived((log?.lines ?? []).filter(({ text }) => text.toLowerCase().includes(query.toLowerCase())));
 </script>
 
-<p class="soft count">{objectTexts().logs.count(Math.min(pods.length, PODS_MAX), pods.length)}</p>
-<div class="tools flex-row compact-text">
+<p class="count fine-print">{objectTexts().logs.count(Math.min(pods.length, PODS_MAX), pods.length)}</p>
+<div class="tools wrapping-row compact-text">
   {#if pods.length > 1}
     <select class="control" aria-label={objectTexts().logs.pod} bind:value={pod}>
       <option value={ALL}>{objectTexts().logs.allPods}</option>
@@ -92,7 +92,6 @@
 
 <style>
   .tools {
-    flex-wrap: wrap;
     gap: var(--s1h);
     margin-bottom: var(--s1h);
   }
@@ -103,7 +102,6 @@
   .count {
     margin: -24px 0 var(--s1h);
     text-align: right;
-    font-size: var(--text-small);
   }
   select {
     max-width: 156px;

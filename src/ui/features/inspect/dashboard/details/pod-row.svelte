@@ -47,7 +47,7 @@
 {#if isOpen && resource}
   <tr>
     <td colspan="8">
-      <div>
+      <div class="flex-wrap">
         <ActionBar shown={{ resource, namespace: metadata.namespace ?? '', name: metadata.name, object: pod as unknown as AnyObject }} />
       </div>
     </td>
@@ -71,8 +71,6 @@
   }
   div {
     white-space: normal;
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1h);
   }
 </style>

@@ -7,8 +7,7 @@
   import ObjectLink from '../object-link.svelte';
   import { podsOf, versionsOf } from '../pods-of.ts';
   import PodRow from './pod-row.svelte';
-  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
-  import { follow } from '../follow.svelte.ts';
+  import { followPath } from '../follow.svelte.ts';
   import { revisionsOf } from '../revisions-of.ts';
   import Button from '../../../../components/button.svelte';
 
@@ -17,16 +16,16 @@
   const columns = ['name', 'ready', 'status', 'restarts', 'node', 'ip', 'age'] as const;
 
   const { shown }: { shown: ShownObject } = $props();
-  const { lab, router } = getViews();
+  const { router } = getViews();
   const dashboard = getDashboard();
   const own = $derived(podsOf(shown, dashboard.pods().items.values()));
-  const path = $derived(shown.resource.kind === 'Deployment' && `/apis/apps/v1/namespaces/${shown.namespace}/replicasets`);
-  const sets = $derived(path ? new WatchedList<AnyObject>(path, lab) : undefined);
-  const names = $derived(revisionsOf(shown.name, sets?.items.values() ?? []).map(({ set }) => set.metadata.name));
+  const sets = followPath<AnyObject>(() =>
+    shown.resource.kind === 'Deployment' ? `/apis/apps/v1/namespaces/${shown.namespace}/replicasets` : undefined,
+  );
+  const names = $derived(revisionsOf(shown.name, sets()?.items.values() ?? []).map(({ set }) => set.metadata.name));
   /** Only a Deployment has several at a time. */
-  const versions = $derived(sets ? versionsOf(own, names) : own.length > 0 ? [{ owner: '', image: '', pods: own }] : []);
+  const versions = $derived(sets() ? versionsOf(own, names) : own.length > 0 ? [{ owner: '', image: '', pods: own }] : []);
   const wanted = $derived(Number(shown.object.spec?.replicas ?? 0));
-  follow(() => sets);
 </script>
 
 {#if versions.length === 0}

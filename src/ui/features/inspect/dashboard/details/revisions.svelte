@@ -4,13 +4,12 @@
   import { getViews } from '../../../../state/context.ts';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import { ageText } from '../../../../model/lab-clock.ts';
-  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
   import { namespaceFlag } from '../resources.ts';
   import { revisionsOf, rollBackTo, type Revision } from '../revisions-of.ts';
   import { stateSentence } from '../state-sentence.ts';
   import TaskResult from '../task-result.svelte';
-  import { follow } from '../follow.svelte.ts';
+  import { followPath } from '../follow.svelte.ts';
   import { Task } from '../../../../components/task.svelte.ts';
   import { accessTo, refusalsOf } from '../permission.svelte.ts';
   import Button from '../../../../components/button.svelte';
@@ -18,15 +17,11 @@
   const { shown }: { shown: ShownObject } = $props();
   const { lab, parameters } = getViews();
   const { api } = getDashboard();
-  /** Text, which is the same however often the object changes: the watch goes on. */
-  const path = $derived(`/apis/apps/v1/namespaces/${shown.namespace}/replicasets`);
-  const sets = $derived(new WatchedList<AnyObject>(path, lab));
-  const revisions = $derived(revisionsOf(shown.name, sets.items.values()));
+  const sets = followPath<AnyObject>(() => `/apis/apps/v1/namespaces/${shown.namespace}/replicasets`);
+  const revisions = $derived(revisionsOf(shown.name, sets().items.values()));
   const isRolling = $derived(stateSentence(shown)?.rollout !== undefined);
   const task = new Task();
   const refusals = refusalsOf(() => [accessTo(shown, 'patch')]);
-
-  follow(() => sets);
 
   async function rollBack(revision: Revision): Promise<void> {
     const line = `kubectl rollout undo deployment/${shown.name} --to-revision=${revision.number}${namespaceFlag(shown.resource, shown.namespace)}`;
@@ -53,5 +48,5 @@
     {/each}
   </tbody>
 </table>
-{#if sets.problem}<p class="soft">{sets.problem}</p>{/if}
+{#if sets().problem}<p class="soft">{sets().problem}</p>{/if}
 <TaskResult {task} />

@@ -25,7 +25,7 @@
 {/snippet}
 
 {#if verdict}
-  <details open>
+  <details class="compact-text breakable" open>
     <summary>{objectTexts().why.verdict}</summary>
     <ul>
       {#each scores as score (score.name)}
@@ -44,8 +44,6 @@
 <style>
   details {
     margin-top: var(--s1h);
-    font-size: var(--text-compact);
-    overflow-wrap: anywhere;
   }
   summary {
     min-height: 24px;

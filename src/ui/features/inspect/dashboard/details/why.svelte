@@ -1,13 +1,11 @@
 <!-- Why an object is as it is, each cause with its way on. -->
 <script lang="ts">
-  import { getViews } from '../../../../state/context.ts';
   import type { EventObject } from '../../../../model/objects.ts';
-  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
   import Linked from '../linked.svelte';
   import { resourceOf, watchPath } from '../resources.ts';
   import { causesOf } from '../why.ts';
-  import { follow } from '../follow.svelte.ts';
+  import { followPath } from '../follow.svelte.ts';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import Marked from '../../../../i18n/marked.svelte';
   import { podsOf } from '../pods-of.ts';
@@ -15,24 +13,20 @@
   import Verdict from './verdict.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
-  const { lab } = getViews();
   const { pods, pluralOf } = getDashboard();
   const uid = $derived(shown.object.metadata.uid ?? '');
-  const path = $derived(shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`);
-  const events = $derived(new WatchedList<EventObject>(path, lab));
-  const ownerPath = $derived.by(() => {
+  const events = followPath<EventObject>(() =>
+    shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`,
+  );
+  const owners = followPath<AnyObject>(() => {
     const [owner] = shown.object.metadata.ownerReferences ?? [];
     const resource = owner && resourceOf(pluralOf(owner.kind));
     return resource && watchPath(resource, shown.namespace, owner.name);
   });
-  const owners = $derived(ownerPath ? new WatchedList<AnyObject>(ownerPath, lab) : undefined);
-  const causes = $derived(causesOf(shown, events.all, podsOf(shown, pods().items.values()), owners && [...owners.items.values()][0]));
-
-  follow(() => owners);
-  follow(() => events);
+  const causes = $derived(causesOf(shown, events().all, podsOf(shown, pods().items.values()), owners()?.all[0]));
 </script>
 
-<ul class="compact-text">
+<ul class="compact-text breakable">
   {#each causes as { sentence, to, isFailure }, at (at)}
     <li class:failure={isFailure}>
       {#if to}
@@ -47,9 +41,6 @@
   ul {
     margin: 0;
     padding-left: 18px;
-  }
-  li {
-    overflow-wrap: anywhere;
   }
   .failure {
     margin: var(--s1) 0 var(--s2) -18px;

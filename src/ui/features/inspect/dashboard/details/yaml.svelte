@@ -23,7 +23,8 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls is reached by keyboard) -->
   <pre class="well" tabindex="0">{#each lines as line, at (at)}{@const [before, key, rest] = keyParts(line)}<div>{before}<span>{key}</span
         >{rest}</div>{/each}</pre>
-  {#if shown.object.status}<label class="soft"><input type="checkbox" bind:checked={hasStatus} /> {dashboardTexts().yaml.withStatus}</label
+  {#if shown.object.status}<label class="fine-print"
+      ><input type="checkbox" bind:checked={hasStatus} /> {dashboardTexts().yaml.withStatus}</label
     >{/if}
 {/if}
 
@@ -31,7 +32,6 @@
   label {
     display: block;
     margin-top: var(--s2);
-    font-size: var(--text-small);
   }
   pre {
     max-height: 420px;

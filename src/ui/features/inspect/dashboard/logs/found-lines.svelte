@@ -25,7 +25,7 @@
 <div class="found" role="log" aria-label={logTexts().stored} aria-live="off" tabindex="0" {@attach followEnd(() => lines)}>
   {#each lines as { id, timeMs, level, text, source }, at (id)}
     {@const message = messageOf(text, query)}
-    <div class="entry">
+    <div class="entry breakable">
       <span class="soft">{new Date(timeMs).toISOString().slice(11, 23)}</span>
       <span title="{source.namespace}/{source.pod} · {source.container} · {source.node}">
         {#if isDeleted(source)}{source.pod} <span class="gone">{logTexts().deleted}</span>
@@ -56,7 +56,6 @@
     gap: 0 var(--s3h);
     padding: 3px 0;
     font: var(--text-small) / 1.5 var(--mono);
-    overflow-wrap: anywhere;
   }
   .entry + .entry {
     border-top: 1px solid var(--line-soft);

@@ -22,7 +22,7 @@
   }
 </script>
 
-<div class="fields flex-row">
+<div class="fields wrapping-row">
   {#each LABELS.slice(hasNamespace ? 0 : 1) as label (label)}
     <select class="control" aria-label={logTexts().labels[label]} bind:value={filters[label]}>
       <option value="">{logTexts().any[label]}</option>
@@ -45,7 +45,6 @@
 
 <style>
   .fields {
-    flex-wrap: wrap;
     gap: var(--s1h);
   }
   select {

@@ -65,7 +65,7 @@
       {@const cells = result.curves.map(({ labels, values }) => ({ name: seriesName(labels), values }))}
       <ChartRow title={texts.result} {monitor} {clock} {marks} {result} {cells} />
     {/if}
-    <header>
+    <header class="flex-wrap">
       <h3>{toMs === undefined ? texts.logsSince(clockText(fromMs)) : texts.logs(clockText(fromMs), clockText(toMs))}</h3>
       <p class="soft">{texts.choose}</p>
     </header>
@@ -87,8 +87,6 @@
     gap: var(--s3) var(--s5);
   }
   header {
-    display: flex;
-    flex-wrap: wrap;
     gap: 0 var(--s3);
     margin: var(--s3) 0 var(--s2);
   }

@@ -48,9 +48,9 @@
 
 <div class="row small-text" role="group" aria-label={title}>
   {#if onChoose}
-    <button type="button" class="head" aria-pressed={isChosen} onclick={onChoose}>{@render head()}</button>
-  {:else}<div class="head">{@render head()}</div>{/if}
-  <div class="cells" class:own={!chart} class:few={cells.length <= 3}>
+    <button type="button" class="head flex-column" aria-pressed={isChosen} onclick={onChoose}>{@render head()}</button>
+  {:else}<div class="head flex-column">{@render head()}</div>{/if}
+  <div class="cells breakable" class:own={!chart} class:few={cells.length <= 3}>
     {#each cells as { name, values } (name)}
       <figure>
         <figcaption><b>{name}</b> <span class="soft">{formatValue(values)}</span></figcaption>
@@ -71,8 +71,6 @@
     line-height: 1.25;
   }
   .head {
-    display: flex;
-    flex-direction: column;
     gap: 1px var(--s2);
     padding: var(--s1) 5px;
     border-left: 3px solid transparent;
@@ -101,7 +99,6 @@
     display: grid;
     align-content: space-between;
     margin: 0;
-    overflow-wrap: anywhere;
   }
   figcaption b {
     display: block;
@@ -109,7 +106,6 @@
   }
   p {
     grid-column: 1 / -1;
-    overflow-wrap: anywhere;
   }
   [role='alert'] {
     color: var(--bad);

@@ -58,7 +58,7 @@
       onChoose={() => (chosen = chart)}
     />
   {/each}
-  <div class="clock flex-row small-text">
+  <div class="clock wrapping-row small-text">
     <b>{texts.cursor} {clockText(atMs)}</b>
     <span class="soft">{clockText(clock.fromMs)}</span>
     <input
@@ -74,10 +74,10 @@
     <span class="soft">{clockText(clock.toMs)}</span>
     <Button disabled={monitor.chosenMs === undefined} onclick={() => (monitor.chosenMs = undefined)}>{texts.now}</Button>
   </div>
-  <div class="query flex-row compact-text" aria-live="polite">
+  <div class="query wrapping-row compact-text well" aria-live="polite">
     <p><b>{texts.charts[chosen.name].title}:</b> {texts.charts[chosen.name].reading}</p>
     <span class="soft">{texts.same}</span>
-    <code>{chosen.query}</code>
+    <code class="breakable">{chosen.query}</code>
     <CopyField text={chosen.query} />
     <Button variant="link" onclick={() => onEdit(chosen.query)}>{texts.change}</Button>
   </div>
@@ -86,7 +86,6 @@
 <style>
   .clock,
   .query {
-    flex-wrap: wrap;
     gap: var(--s1) var(--s2);
     padding: var(--s1h) var(--s2);
   }
@@ -99,16 +98,11 @@
     height: 24px;
     accent-color: var(--accent);
   }
-  .query {
-    border-radius: var(--radius-small);
-    background: var(--sunk);
-  }
   p {
     flex-basis: 100%;
   }
   code {
     margin-right: auto;
     font: var(--text-small) var(--mono);
-    overflow-wrap: anywhere;
   }
 </style>

@@ -15,7 +15,7 @@
   const targets = (wanted: string) => reading.targets.filter(({ health }) => health === wanted);
 </script>
 
-<div class="small-text">
+<div class="small-text breakable">
   <section aria-label={texts.alerts}>
     <h3>{texts.alerts}</h3>
     {#each alerts as [key, group] (key)}
@@ -58,7 +58,6 @@
     grid-template-columns: repeat(auto-fit, minmax(190px, 1fr));
     align-content: start;
     gap: var(--s3);
-    overflow-wrap: anywhere;
   }
   section {
     max-height: 180px;

@@ -13,7 +13,7 @@
 </script>
 
 <article>
-  <header>
+  <header class="flex-row">
     <h2>{dashboardTexts().nav.monitoring}</h2>
     <p class="soft">{texts.about(minutes)}</p>
     <select class="control" aria-label={texts.span} bind:value={minutes}>
@@ -27,18 +27,14 @@
   article {
     position: relative;
     container: monitoring / inline-size;
-    min-height: 0;
     overflow: auto;
     padding: var(--s2) var(--s4) var(--s4);
   }
   header {
-    display: flex;
-    align-items: center;
     gap: var(--s3);
     margin-bottom: var(--s2);
   }
   select {
     margin-left: auto;
-    background: var(--panel);
   }
 </style>

@@ -31,7 +31,7 @@
   <dl>
     {#each steps as { name, told, isDone } (name)}
       <dt>{name}</dt>
-      <dd class:done={isDone}><Icon name={isDone ? 'Check' : 'CircleDashed'} /> {told}</dd>
+      <dd class="soft" class:done={isDone}><Icon name={isDone ? 'Check' : 'CircleDashed'} /> {told}</dd>
     {/each}
   </dl>
   <p class="soft">{dashboardTexts().starting.typeAlready}</p>
@@ -46,7 +46,6 @@
   }
   dd {
     margin: 0;
-    color: var(--ink-soft);
   }
   .done {
     color: var(--ok);

@@ -5,7 +5,7 @@
   const { title, children }: { title: string; children: Snippet } = $props();
 </script>
 
-<section class="flex-column" role="status" aria-label={title}>
+<section class="flex-column breakable" role="status" aria-label={title}>
   <h3>{title}</h3>
   {@render children()}
 </section>
@@ -16,7 +16,6 @@
     gap: var(--s2);
     max-width: 640px;
     padding: var(--s5);
-    overflow-wrap: anywhere;
   }
   h3 {
     font-size: var(--text-field);
