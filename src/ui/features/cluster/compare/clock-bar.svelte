@@ -30,7 +30,7 @@
   }
 </script>
 
-<section class="time" aria-label={compareTexts().time.label} aria-busy={isStepping} data-pane>
+<section class="time flex-row" aria-label={compareTexts().time.label} aria-busy={isStepping} data-pane>
   <Button variant={isPaused && 'primary'} {disabled} onclick={() => view.clock.setPaused(!isPaused)}>
     <Icon name={isPaused ? 'Play' : 'Pause'} />
     {isPaused ? texts.goOn : texts.pause}
@@ -42,16 +42,14 @@
   {#if view.clock.status.rate > 1 && view.clock.status.trueRate < view.clock.status.rate * 0.9}<small class="soft"
       >{texts.really(rateText(view.clock.status.trueRate))}</small
     >{/if}
-  <ol class="soft plain-list" aria-label={compareTexts().time.marks}>
-    {#each comparison.marks.toReversed() as mark (mark)}<li>{clockText(mark.wallMs)} {mark.text()}</li>{/each}
+  <ol class="plain-list fine-print" aria-label={compareTexts().time.marks}>
+    {#each comparison.marks.toReversed() as mark (mark)}<li class="truncated">{clockText(mark.wallMs)} {mark.text()}</li>{/each}
   </ol>
   <time>{clockText(view.nowMs)}</time>
 </section>
 
 <style>
   .time {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     height: var(--time);
     padding: 0 var(--s3);
@@ -72,14 +70,11 @@
     flex-flow: row-reverse wrap;
     height: 24px;
     overflow: hidden;
-    font-size: var(--text-small);
     line-height: 24px;
   }
   li {
     padding: 0 var(--s4) 0 7px;
     border-left: 2px solid var(--warn);
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   @container page (max-width: 599.98px) {
     ol,

@@ -50,7 +50,7 @@
     <ForkView {comparison} fork={comparing.fork} />
     {@render failure()}
   {:else}
-    <header>
+    <header class="flex-wrap">
       <h2>{comparison.labels.title}</h2>
       <span class="soft">{compareTexts().lead}</span>
     </header>
@@ -72,8 +72,6 @@
     container: compare / size;
   }
   header {
-    display: flex;
-    flex-wrap: wrap;
     align-items: baseline;
     gap: var(--s0h) var(--s3h);
     margin-bottom: var(--s2);

@@ -26,7 +26,7 @@
   }
 </script>
 
-<div class="flex-row" role="group" aria-label={isChoosing ? choice.title : switches.title}>
+<div class="wrapping-row surface" role="group" aria-label={isChoosing ? choice.title : switches.title}>
   <h3>{isChoosing ? choice.title : switches.title}</h3>
   {#if isChoosing}
     <ToggleGroup
@@ -36,7 +36,7 @@
       chosen={QUESTIONS.find((pair) => comparison.shapes === PAIRS[pair])}
       onChoose={(pair) => (comparison.shapes = PAIRS[pair])}
     />
-    <p class="soft">{hindrance ?? choice.kept}</p>
+    <p class="fine-print">{hindrance ?? choice.kept}</p>
   {:else}
     <Switches {comparison} />
     <Button disabled={!isRunning} onclick={() => comparison.power(comparison.off, true)}>{switches.allOn}</Button>
@@ -53,19 +53,11 @@
   div {
     grid-area: controls;
     align-self: center;
-    flex-wrap: wrap;
     gap: var(--s1h);
     padding: var(--s2h) var(--s3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
   }
   h3 {
     flex-basis: 100%;
-    font-size: var(--text);
-  }
-  p {
-    font-size: var(--text-small);
   }
   @container compare (min-width: 1000px) {
     div {

@@ -12,7 +12,7 @@
   const texts = $derived(compareTexts().fork);
 </script>
 
-<header>
+<header class="flex-wrap">
   <div>
     <h2 tabindex="-1" {@attach (heading) => heading.focus()}>{texts.title}</h2>
     <p class="soft">{texts.lead(fork.origin())}</p>
@@ -26,8 +26,6 @@
 
 <style>
   header {
-    display: flex;
-    flex-wrap: wrap;
     align-items: start;
     gap: var(--s2) var(--s3h);
     margin-bottom: var(--s2);

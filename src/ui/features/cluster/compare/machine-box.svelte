@@ -24,11 +24,13 @@
     <span><Icon name={stateStyle(machine.state).mark} /> {stateStyle(machine.state).label}</span>
   {:else}
     {#if isPlane}
-      <p class:waits={server && server.tone !== 'serving'}>{shortName('kube-apiserver')} <span class="soft">{server?.label}</span></p>
-      <div class="way"><p class="loops soft">{compareTexts().loops}</p></div>
+      <p class="flex-wrap well" class:waits={server && server.tone !== 'serving'}>
+        {shortName('kube-apiserver')} <span class="soft">{server?.label}</span>
+      </p>
+      <div class="way"><p class="loops soft flex-wrap well">{compareTexts().loops}</p></div>
     {/if}
     {#if hasMember}
-      <p class:acts={member?.acts} class:waits={member && !progress}>
+      <p class="flex-wrap well" class:acts={member?.acts} class:waits={member && !progress}>
         <span>
           <b>{shortName('etcd')}</b>
           {#if isUnled}{compareTexts().noLeader}{:else if member}<Icon name={progress && RAFT_MARKS[progress.role]} />
@@ -61,14 +63,10 @@
     margin-bottom: 5px;
   }
   p {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: space-between;
     gap: 0 var(--s1);
     padding: 3px min(5px, 3%);
     border: 1px solid var(--line);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
   }
   /* The API server's line to etcd, past those who must ask through it. */
   .way {

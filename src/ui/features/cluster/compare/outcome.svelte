@@ -16,7 +16,7 @@
   });
 </script>
 
-<p class="pods soft">
+<p class="pods fine-print">
   {texts.workers(side.workers.length, side.lab.spec.workers, side.pods)}
   {verdict === 'works' || verdict === 'starts' ? '' : texts.lastHeard}
 </p>
@@ -37,9 +37,6 @@
 {#each view.notices.all.filter(({ tone }) => tone === 'bad') as { id, text } (id)}<Notice tone="error">{text}</Notice>{/each}
 
 <style>
-  .pods {
-    font-size: var(--text-small);
-  }
   .verdict {
     margin: var(--s0h) 0 5px;
     font-size: var(--text-read);

@@ -19,7 +19,7 @@
   </label>
 {/snippet}
 
-<div class="small-text">
+<div class="small-text flex-wrap">
   <label
     >{texts.topology}
     <select class="control" bind:value={() => shape.topology, (topology) => onchange({ ...shape, topology })}>
@@ -33,8 +33,6 @@
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1) var(--s3);
   }
   label {

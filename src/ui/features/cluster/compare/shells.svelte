@@ -46,7 +46,7 @@
   </div>
   <p class="visually-hidden">{texts.leave}</p>
   {#if shown !== undefined && comparison.sides[0]?.view.clock.status.rate === 0}<p role="status">{compareTexts().answer.paused}</p>{/if}
-  <div class="shells">
+  <div class="shells fill">
     {#each comparison.sides as side, at (side)}
       {#if begun.has(at)}<SideShell {side} title={titles[at]!} isShown={isShown(at)} takesKeyboard={shown === at} />{/if}
     {/each}
@@ -79,10 +79,8 @@
     background: var(--term-bar);
   }
   .shells {
-    flex: 1;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    min-height: 0;
   }
   .both > div {
     display: grid;

@@ -17,11 +17,11 @@
       disabled={comparison.phase !== 'running'}
       onchange={(event) => comparison.power(names, !event.currentTarget.checked)}
     />
-    <span>{label} <small class="soft">{note}</small></span>
+    <span>{label} <small class="fine-print">{note}</small></span>
   </label>
 {/snippet}
 
-<div>
+<div class="flex-wrap">
   {#each switchesOf(comparison.shapes) as { name, only } (name)}
     {@render box(name, [name], only === undefined ? '' : texts.only(comparison.labels.names[only]!))}
   {/each}
@@ -31,8 +31,6 @@
 <style>
   div {
     flex-basis: 100%;
-    display: flex;
-    flex-wrap: wrap;
     gap: 0 var(--s3h);
   }
   label {
@@ -50,7 +48,6 @@
   }
   small {
     display: inline-block;
-    font-size: var(--text-small);
     line-height: 14px;
   }
   @container compare (min-width: 1000px) {

@@ -26,9 +26,9 @@
 <section class:right={at === 1} aria-label={at === 0 ? compareTexts().sides.left : compareTexts().sides.right}>
   <header>
     <h3>{comparison.labels.names[at]}</h3>
-    {#if nowMs}<time class="soft" datetime={new Date(nowMs).toISOString()}>{clockText(nowMs)}</time>{/if}
+    {#if nowMs}<time class="fine-print" datetime={new Date(nowMs).toISOString()}>{clockText(nowMs)}</time>{/if}
   </header>
-  <p class="soft">{topologyTexts().places.are[shape.topology]}<br />{compareTexts().quorum(quorum, members)}</p>
+  <p class="soft compact-text">{topologyTexts().places.are[shape.topology]}<br />{compareTexts().quorum(quorum, members)}</p>
   <Diagram {shape} {side} />
   {#if side}
     <Outcome {side} line={comparison.line} onverdict={(verdict) => comparison.markVerdict(at, verdict)} />
@@ -53,11 +53,9 @@
     font-size: var(--text-heading);
   }
   time {
-    font-size: var(--text-small);
     font-variant-numeric: tabular-nums;
   }
   p {
-    font-size: var(--text-compact);
     line-height: 17px;
   }
   /* Room for the longer text, so that both diagrams begin at one height. */

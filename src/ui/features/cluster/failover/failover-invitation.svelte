@@ -1,6 +1,5 @@
 <!-- One invitation: cut the power of the machine that leads etcd, then watch in words who takes over, then switch it on again. `isBrief`: one line, for where the inspector is not in sight. -->
 <script lang="ts">
-  import { errorMessage } from '#stdlib';
   import { etcdLeader } from '../../../model/cluster-summary.ts';
   import { getViews } from '../../../state/context.ts';
   import { invitationTexts } from '../../../i18n/en/invitation.ts';
@@ -18,23 +17,11 @@
   const members = $derived(memberMachines(lab.machines));
   const isUnderWay = $derived(story !== undefined && story.phase !== 'over');
   const isInPanel = $derived(router.panel === 'selected' && !router.selection);
-  let isBusy = $state(false);
-
-  async function act(what: string, action: () => Promise<void> | undefined): Promise<void> {
-    isBusy = true;
-    try {
-      await lab.undo.run(what, action);
-    } catch (error) {
-      lab.notify(`${what}: ${errorMessage(error)}`, 'bad');
-    } finally {
-      isBusy = false;
-    }
-  }
 </script>
 
 {#if !parameters.embed && !parameters.readonly && !learning.session && (isBrief ? isUnderWay && !isInPanel : story || (lab.phase === 'ready' && leader))}
   <section class="invitation" class:brief={isBrief} aria-label={isBrief ? texts.inBrief : texts.invitation}>
-    {#if story}<Lazy load={loadReport} props={{ story, isBrief, act, isBusy }} />{/if}
+    {#if story}<Lazy load={loadReport} props={{ story, isBrief }} />{/if}
     {#if !isUnderWay && leader}
       <p>
         <b>{story ? texts.onceMore : texts.tryIt}</b>

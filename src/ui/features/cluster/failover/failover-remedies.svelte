@@ -1,23 +1,30 @@
 <!-- What to do after a failover: power on the lost members, restore cut links, or replay the election. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
+  import { errorMessage } from '#stdlib';
   import { getViews } from '../../../state/context.ts';
   import { storyTexts } from '../../../i18n/en/story.ts';
   import type { FailoverStory } from '../../../model/failover-story.ts';
   import Button from '../../../components/button.svelte';
 
-  interface Props {
-    story: FailoverStory;
-    withoutPower: readonly MachineInfo[];
-    act: (what: string, action: () => Promise<void> | undefined) => Promise<void>;
-    isBusy: boolean;
-  }
-  const { story, withoutPower, act, isBusy }: Props = $props();
+  const { story, withoutPower }: { story: FailoverStory; withoutPower: readonly MachineInfo[] } = $props();
   const { lab, router } = getViews();
   const isCut = $derived(story.loss === 'links' && lab.faults.some(({ kind }) => kind === 'link'));
+  let isBusy = $state(false);
+
+  async function act(what: string, action: () => Promise<void> | undefined): Promise<void> {
+    isBusy = true;
+    try {
+      await lab.undo.run(what, action);
+    } catch (error) {
+      lab.notify(`${what}: ${errorMessage(error)}`, 'bad');
+    } finally {
+      isBusy = false;
+    }
+  }
 </script>
 
-<div>
+<div class="flex-wrap">
   {#each withoutPower as { name } (name)}
     <Button variant="primary" disabled={isBusy} onclick={() => act(storyTexts().switchOn(name), () => lab.lab?.machines.powerOn(name))}
       >{storyTexts().switchOn(name)}</Button
@@ -35,8 +42,6 @@
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1h);
   }
 </style>

@@ -9,13 +9,7 @@
   import { stepText } from './step-text.ts';
   import Icon from '../../../components/icon.svelte';
 
-  type Props = {
-    story: FailoverStory;
-    isBrief: boolean;
-    act: (what: string, action: () => Promise<void> | undefined) => Promise<void>;
-    isBusy: boolean;
-  };
-  const { story, isBrief, act, isBusy }: Props = $props();
+  const { story, isBrief }: { story: FailoverStory; isBrief: boolean } = $props();
   const { lab } = getViews();
   const texts = $derived(storyTexts());
   const last = $derived(story.steps.at(-1)!);
@@ -24,7 +18,7 @@
 </script>
 
 {#if story.phase !== 'over'}
-  <p class="head" aria-hidden="true">
+  <p class="head flex-wrap" aria-hidden="true">
     <b>{texts.heads[story.hasQuorum ? story.phase : 'noQuorum']}</b>
     <span class="clock fine-print">{texts.sinceLoss(lab.nowMs - story.lostAtMs)}</span>
   </p>
@@ -34,16 +28,14 @@
     <FailoverSteps {story} />
   {/if}
   {#if withoutPower.length > 0 && !isBrief && story.phase === 'led'}<p><b>{texts.next}</b> {texts.switchItOn}</p>{/if}
-  <FailoverRemedies {story} {withoutPower} {act} {isBusy} />
+  <FailoverRemedies {story} {withoutPower} />
 {:else}
-  <p class="head" aria-hidden="true"><b><Icon name="Check" /> {texts.heads.over}</b></p>
+  <p class="head flex-wrap" aria-hidden="true"><b><Icon name="Check" /> {texts.heads.over}</b></p>
   <FailoverSteps {story} />
 {/if}
 
 <style>
   .head {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: space-between;
     gap: 0 var(--s2h);
   }

@@ -40,7 +40,7 @@
   );
 </script>
 
-<div class="choices compact-text">
+<div class="choices compact-text flex-wrap">
   <select class="control" aria-label={words.fault} value={fault.name} onchange={(event) => (name = event.currentTarget.value)}>
     {#each everyFault as each (each.name)}<option value={each.name}>{inActiveLanguage(each.texts).title}</option>{/each}
   </select>
@@ -56,7 +56,7 @@
     </select>
   {/if}
 </div>
-<p class="soft">{does}</p>
+<p class="fine-print">{does}</p>
 <Verbs
   label={words.another}
   verbs={[
@@ -73,17 +73,10 @@
 
 <style>
   .choices {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1h) var(--s2);
     margin-bottom: var(--s1h);
   }
   select {
-    background: var(--panel);
     max-width: 190px;
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 </style>

@@ -26,7 +26,7 @@
 </script>
 
 <h2>{words.title}</h2>
-<p class="soft">{words.about}</p>
+<p class="fine-print">{words.about}</p>
 {#if injected.length === 0 && ill.length === 0}<p>{words.none}</p>{/if}
 <ul class="plain-list compact-text breakable">
   {#each injected as fault (fault.key)}
@@ -69,7 +69,7 @@
 {#if !parameters.readonly}
   <h3>{words.partition}</h3>
   <fieldset class="flex-wrap compact-text">
-    <legend class="soft">{words.together}</legend>
+    <legend class="fine-print">{words.together}</legend>
     {#each names as name (name)}
       <label><input type="checkbox" value={name} bind:group={chosen} /> {name}</label>
     {/each}
@@ -91,9 +91,7 @@
 {/if}
 
 <style>
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
+  .fine-print {
     margin-bottom: var(--s2h);
   }
   ul {

@@ -32,7 +32,7 @@
 <button
   type="button"
   tabindex="-1"
-  class="component {style.tone}"
+  class="component {style.tone} part-tile"
   class:loop={isLoop && !isSlim}
   class:faded={trace.followed !== undefined && !trace.numbers.has(`${machine.name}/${name}`)}
   class:acts
@@ -63,19 +63,10 @@
 
 <style>
   .component {
-    position: relative;
     display: flex;
     justify-content: space-between;
-    width: 100%;
     min-width: 0;
     min-height: 26px;
-    padding: 4px 7px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-small);
-    background-color: var(--sunk);
-    text-align: left;
-    white-space: nowrap;
-    line-height: 16px;
   }
   .component > span {
     overflow: hidden;
@@ -106,28 +97,7 @@
   :global(.roomy) .loop {
     min-height: 46px;
   }
-  .acts {
-    border-color: var(--accent);
-    background-color: var(--accent-soft);
-  }
-  .waiting,
-  .off,
-  .frozen {
-    border-style: dashed;
-    border-color: var(--line-control);
-  }
-  .failed {
-    border-color: var(--bad);
-  }
   .failed small {
     color: var(--bad);
-  }
-  .frozen {
-    border-color: var(--warn);
-    background-color: var(--warn-soft);
-  }
-  .component[aria-pressed='true'] {
-    border-color: var(--accent);
-    box-shadow: 0 0 0 2px var(--accent);
   }
 </style>

@@ -38,7 +38,7 @@
 <button
   type="button"
   tabindex="-1"
-  class="etcd {style.tone}"
+  class="etcd {style.tone} part-tile"
   class:slim={isSlim}
   class:faded={trace.followed !== undefined && !trace.numbers.has(`${machine.name}/etcd`)}
   class:acts
@@ -57,7 +57,9 @@
     <span class="line">
       <span><b>etcd</b><span class="visually-hidden">{texts.on(machine.name)}</span> <Icon name={mark} /> {label}</span>
       {#if shown.facts?.isFsyncOff}<span class="unsafe" title={texts.unsafeMeans}>{texts.unsafe}</span>
-      {:else if progress}<small class="fine-print">{progress.role === 'leader' ? texts.term(progress.term) : progress.label}</small>{/if}
+      {:else if progress}<small class="fine-print truncated"
+          >{progress.role === 'leader' ? texts.term(progress.term) : progress.label}</small
+        >{/if}
     </span>
   {/if}
   {#if hasLog}<LogCells {progress} availablePx={width - EDGES_PX} />{/if}
@@ -65,17 +67,8 @@
 
 <style>
   .etcd {
-    position: relative;
     z-index: 1;
     display: block;
-    width: 100%;
-    padding: 4px 7px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-small);
-    background-color: var(--sunk);
-    text-align: left;
-    white-space: nowrap;
-    line-height: 16px;
   }
   :global(.roomy) .etcd {
     padding-block: 7px;
@@ -90,33 +83,8 @@
     gap: var(--s2);
     overflow: hidden;
   }
-  small {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   .unsafe {
     font-weight: 600;
     color: var(--warn);
-  }
-  .acts {
-    border-color: var(--accent);
-    background-color: var(--accent-soft);
-  }
-  .waiting,
-  .off,
-  .frozen {
-    border-style: dashed;
-    border-color: var(--line-control);
-  }
-  .frozen {
-    border-color: var(--warn);
-    background-color: var(--warn-soft);
-  }
-  .failed {
-    border-color: var(--bad);
-  }
-  .etcd[aria-pressed='true'] {
-    border-color: var(--accent);
-    box-shadow: 0 0 0 2px var(--accent);
   }
 </style>

@@ -12,7 +12,7 @@
   const texts = $derived(clusterSceneTexts().legend);
 </script>
 
-<ul aria-label={texts.label}>
+<ul class="plain-list" aria-label={texts.label}>
   <li><span class="key box"></span>{texts.acts}</li>
   {#if hasLog}<li><span class="key cell"></span>{texts.missing}</li>{/if}
   <li><span class="key run"></span>{texts.ready}</li>
@@ -46,12 +46,7 @@
     height: 24px;
     line-height: 24px;
     margin: 2px 0 4px;
-    padding: 0;
-    list-style: none;
     overflow: hidden;
-  }
-  button {
-    padding: 0;
   }
   :global([popover]) ul {
     display: block;

@@ -33,16 +33,16 @@
   const texts = $derived(clusterSceneTexts());
 </script>
 
-<div class="legend flex-row" class:filled={isFilled}>
+<div class="legend flex-row soft" class:filled={isFilled}>
   <div class="start flex-row" bind:clientWidth={px.start}>
     {#if lab.pods.state === 'broken'}
-      <p class="wrong" role="status" title={lab.pods.problem}>
+      <p class="wrong truncated" role="status" title={lab.pods.problem}>
         <Icon name="X" />
         {texts.legend.unheard}
       </p>
     {:else if pending.length > 0}
-      <p class="wrong" role="status" title={names}>
-        <button type="button" onclick={() => router.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
+      <p class="wrong truncated" role="status" title={names}>
+        <button type="button" class="truncated" onclick={() => router.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
           <Icon name="CircleDashed" />
           {texts.legend.pending(pending.length, names)}
         </button>
@@ -87,8 +87,7 @@
   .legend {
     flex: none;
     gap: 7px;
-    padding: 0 12px 0 11px;
-    color: var(--ink-soft);
+    padding: 0 12px;
     white-space: nowrap;
     overflow: hidden;
   }
@@ -109,8 +108,6 @@
     min-height: 24px;
     padding: 0 6px;
     border-radius: var(--radius-small);
-    font-size: var(--text-small);
-    color: var(--ink-soft);
   }
   .zoom,
   .panels {
@@ -125,23 +122,10 @@
     color: var(--line-control);
   }
   .wrong {
-    flex: 0 1 auto;
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
     color: var(--warn);
   }
   .wrong button {
     max-width: 100%;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    color: inherit;
     outline-offset: -2px;
-  }
-  @container scene (max-width: 599.98px) {
-    .legend {
-      padding-left: 12px;
-    }
   }
 </style>

@@ -34,7 +34,7 @@
   {/each}
 {/snippet}
 
-<svg aria-hidden="true">
+<svg class="map-layer" aria-hidden="true">
   <path d={wires} />
   {#each requests.filter((link) => isWhole(link) && link.key in messages.dense) as { key, path } (key)}<path
       d={path}
@@ -42,7 +42,7 @@
     />{/each}
   {@render marked(requests)}
 </svg>
-<svg class="above" aria-hidden="true">
+<svg class="above map-layer" aria-hidden="true">
   {#each raft.filter(isWhole) as { key, path, isLed } (key)}<path
       d={path}
       class="raft"
@@ -54,13 +54,6 @@
 </svg>
 
 <style>
-  svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    pointer-events: none;
-  }
   .above {
     z-index: 1;
   }

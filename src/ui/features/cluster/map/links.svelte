@@ -63,7 +63,7 @@
 </script>
 
 <LinkLines {paths} {up} />
-<svg aria-hidden="true">
+<svg class="map-layer" aria-hidden="true">
   {#if balancerBox && named('worker').length > 0 && !layout.isDense}
     <EdgeCaption box={balancerBox} edgeX={edgeOf({ boxes: boxes.boxes, marginPx })} {textWidth} />
   {/if}
@@ -76,11 +76,6 @@
 
 <style>
   svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    pointer-events: none;
     z-index: 2;
   }
   text {

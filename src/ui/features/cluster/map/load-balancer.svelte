@@ -22,7 +22,7 @@
 <button
   type="button"
   tabindex="-1"
-  class="balancer {style.tone}"
+  class="balancer {style.tone} machine-tile"
   class:hatched={style.tone !== 'serving' && style.tone !== 'waiting'}
   class:faded={trace.followed !== undefined && !trace.numbers.has(machine.name)}
   data-thing="machine"
@@ -34,7 +34,7 @@
 >
   <HopBadge at={machine.name} />
   <span class="name">{texts.name}</span>
-  <span class="words">
+  <span class="words soft">
     <span class="address">{machine.address}:6443 ·</span>
     {#if style.tone === 'serving'}<span aria-hidden="true">{texts.ready(backends.healthy, backends.all)}</span><span class="visually-hidden"
         >{texts.serversReady(backends.healthy, backends.all)}</span
@@ -45,43 +45,14 @@
 
 <style>
   .balancer {
-    position: relative;
-    z-index: 1;
-    pointer-events: auto;
-    display: flex;
-    flex-direction: column;
-    align-items: center;
-    justify-content: center;
-    height: 38px;
     min-width: 208px;
-    padding: 0 14px;
-    border: 1px solid var(--line);
     border-radius: 19px;
-    background-color: var(--panel);
-    line-height: 15px;
-    white-space: nowrap;
-  }
-  .balancer[aria-pressed='true'] {
-    border-color: var(--accent);
-    box-shadow: 0 0 0 2px var(--accent);
   }
   .words {
-    color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
   }
   :global(.dense) .balancer {
-    flex-direction: row;
-    gap: 6px;
-    height: 24px;
     padding: 0 10px;
-  }
-  .failed {
-    border-color: var(--bad);
-  }
-  .waiting,
-  .off,
-  .frozen {
-    border-style: dashed;
   }
   @container scene (max-width: 599.98px) {
     .balancer {

@@ -89,7 +89,6 @@
   }
   /* What has no room beside the rest goes to a second line, which is not seen. */
   .tag:not(.address) {
-    flex: 0 1 auto;
     display: flex;
     flex-wrap: wrap;
     justify-content: flex-end;

@@ -1,6 +1,7 @@
 <!-- The Cluster scene: machines in rows by role, the links between them, and a legend. With `isSmall`, it's as low as it can be. -->
 <script lang="ts">
   import './sheet.css';
+  import './tiles.css';
   import type { MachineInfo } from '#lab';
   import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
@@ -66,7 +67,7 @@
 {/if}
 <section class="map flex-column small-text" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
-  <div class="frame" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
+  <div class="frame fill" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
     {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - LEGEND_PX]} />{:else}
       <div
         class="sheet"
@@ -101,7 +102,7 @@
           <div class={at === 0 ? 'fan' : 'bus'}></div>
           <Row {row} {boxes} {groups} {groupOf} {layout} rowLayout={layout.rows[at]!} />
         {:else}
-          <p class="empty">{mapTexts().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
+          <p class="empty soft">{mapTexts().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>
         {/each}
         <div class="foot"></div>
         <TrafficHost {boxes} />
@@ -130,8 +131,6 @@
     line-height: 16px;
   }
   .frame {
-    flex: 1;
-    min-height: 0;
     overflow: auto;
     user-select: none;
     touch-action: pan-x pan-y;
@@ -139,7 +138,6 @@
   .empty {
     margin: auto;
     text-align: center;
-    color: var(--ink-soft);
   }
   .caption {
     position: absolute;

@@ -70,7 +70,7 @@
   }
 </script>
 
-<div class="marks" aria-hidden="true" {@attach whileSeen}>
+<div class="marks map-layer" aria-hidden="true" {@attach whileSeen}>
   {#each messages.marks as mark (mark.id)}
     {@const link = linkOf.get(mark.link)}
     {@const path = link?.path}
@@ -93,11 +93,8 @@
 
 <style>
   .marks {
-    position: absolute;
-    inset: 0;
     z-index: 1;
     contain: strict;
-    pointer-events: none;
   }
   i {
     position: absolute;

@@ -70,11 +70,8 @@
   button {
     position: relative;
     padding: 0 2px;
-    border: 0;
     border-radius: 4px;
-    background-color: transparent;
     color: var(--ink);
-    line-height: inherit;
     letter-spacing: -0.02em;
     text-align: left;
   }

@@ -47,7 +47,6 @@
 
 <style>
   .pod {
-    flex: 0 1 auto;
     min-width: 14px;
     padding: 0 5px;
     border: 1.5px solid var(--line);

@@ -35,13 +35,8 @@
 {#snippet count(pods: readonly PodObject[])}
   {@const ready = pods.filter(({ status }) => conditionHolds(status?.conditions, 'Ready')).length}
   {@const label = texts.counted(ready, pods.length, machine)}
-  <button
-    type="button"
-    tabindex="-1"
-    class="count fine-print"
-    title={label}
-    aria-label={label}
-    onclick={() => router.showKind('pods', '')}>{ready}/{pods.length}</button
+  <button type="button" tabindex="-1" class="count fine-print" title={label} aria-label={label} onclick={() => router.showKind('pods', '')}
+    >{ready}/{pods.length}</button
   >
 {/snippet}
 
@@ -53,7 +48,7 @@
         <div class="owner">
           {#if run.hasLabel}
             <span class="name" title={group.name + versionText(group, true)}
-              ><span>{group.name}</span><i>{versionText(group, form === 'images')}</i></span
+              ><span class="truncated">{group.name}</span><i>{versionText(group, form === 'images')}</i></span
             >
           {/if}
           {#each run.pods as pod (keyOf(pod))}<PodChip {pod} isSquare={!isNamed(run)} {isStale} />{/each}
@@ -92,10 +87,6 @@
   .name {
     display: flex;
     min-width: 0;
-  }
-  .name span {
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   i {
     color: var(--ink-soft);

@@ -41,7 +41,6 @@
     flex: none;
     display: flex;
     justify-content: center;
-    align-items: stretch;
     gap: var(--gap);
   }
   .wraps {

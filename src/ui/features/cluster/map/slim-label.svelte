@@ -8,7 +8,7 @@
 </script>
 
 <span class="label wrapping-row">
-  <span class="name">{name}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span>
+  <span class="name truncated">{name}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span>
   <Icon name={mark} />
   <span class="soft">{label}</span>
 </span>
@@ -31,7 +31,5 @@
   .name {
     max-width: calc(100% - 14px);
     margin-right: auto;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
 </style>

@@ -17,7 +17,7 @@
 
 <button
   type="button"
-  class={style.tone}
+  class="{style.tone} machine-tile"
   class:hatched={style.tone !== 'serving' && style.tone !== 'waiting'}
   class:faded={trace.followed !== undefined && !trace.numbers.has(machine.name)}
   data-thing="machine"
@@ -28,7 +28,7 @@
 >
   <HopBadge at={machine.name} />
   <span class="name">{machine.name}</span>
-  <span class="words">
+  <span class="words soft">
     {#if style.tone === 'serving'}kubectl<span class="address">{` · ${machine.address}`}</span><span class="visually-hidden"
         >{`, ${style.label}`}</span
       >{:else}<Icon name={style.mark} />
@@ -40,39 +40,6 @@
   button {
     position: absolute;
     left: 0;
-    z-index: 1;
-    pointer-events: auto;
-    display: flex;
-    flex-direction: column;
-    align-items: center;
-    justify-content: center;
-    height: 38px;
-    padding: 0 14px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-small);
-    background-color: var(--panel);
-    line-height: 15px;
-    white-space: nowrap;
-  }
-  button[aria-pressed='true'] {
-    border-color: var(--accent);
-    box-shadow: 0 0 0 2px var(--accent);
-  }
-  .words {
-    color: var(--ink-soft);
-  }
-  .failed {
-    border-color: var(--bad);
-  }
-  .waiting,
-  .off,
-  .frozen {
-    border-style: dashed;
-  }
-  :global(.dense) button {
-    flex-direction: row;
-    gap: 6px;
-    height: 24px;
   }
   @container scene (max-width: 599.98px) {
     button {

@@ -68,9 +68,7 @@
 >
   {#snippet place()}
     {words.component.on}
-    <button type="button" onclick={() => router.select({ kind: 'machine', machine: machine.name })}
-      >{machine.name}</button
-    >
+    <button type="button" onclick={() => router.select({ kind: 'machine', machine: machine.name })}>{machine.name}</button>
   {/snippet}
   <TalksTo {machine} {name} />
   <RecentActivity machine={machine.name} {name} />
@@ -85,7 +83,6 @@
 
 <style>
   button {
-    color: inherit;
     text-decoration: underline dotted;
   }
 </style>

@@ -21,7 +21,7 @@
       <span class="number" aria-hidden="true">{index + 1}</span>
       <b>{hop.title}</b>
       <span class="time fine-print">{timeText(hop)}</span>
-      <p>{hop.did}</p>
+      <p class="soft breakable">{hop.did}</p>
       {#if hop.stages?.length}
         <ul>
           {#each hop.stages as { label, did, span } (label)}
@@ -66,9 +66,5 @@
   .time {
     font-variant-numeric: tabular-nums;
     display: block;
-  }
-  .hop p {
-    color: var(--ink-soft);
-    overflow-wrap: anywhere;
   }
 </style>

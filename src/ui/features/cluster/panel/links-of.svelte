@@ -10,7 +10,7 @@
   const others = $derived([...lab.machines.keys()].filter((name) => name !== machine));
 </script>
 
-<p class="compact-text">{panelTexts().link.each}</p>
+<p class="compact-text soft">{panelTexts().link.each}</p>
 <ul class="plain-list flex-wrap compact-text">
   {#each others as other (other)}
     {@const fault = linkBetween(lab.faults, machine, other)}
@@ -25,7 +25,6 @@
 <style>
   p {
     margin: 0 0 var(--s1);
-    color: var(--ink-soft);
   }
   ul {
     gap: var(--s0h) var(--s3);

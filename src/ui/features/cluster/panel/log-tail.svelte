@@ -50,17 +50,17 @@
   });
 </script>
 
-<div class="head">
+<div class="head flex-row">
   <h3>{title}</h3>
   {@render way?.()}
   {#if lab.lab}<Button aria-label={panelTexts().log.again(title)} onclick={readAgain}><Icon name="RotateCw" /></Button>{/if}
 </div>
 {#if !lab.lab}
-  <p class="soft">{panelTexts().log.notRecorded}</p>
+  <p class="soft breakable">{panelTexts().log.notRecorded}</p>
 {:else if problem}
-  <p class="soft">{panelTexts().log.unreadable(problem)}</p>
+  <p class="soft breakable">{panelTexts().log.unreadable(problem)}</p>
 {:else if isRead && lines.length === 0}
-  <p class="soft">{panelTexts().log.empty}</p>
+  <p class="soft breakable">{panelTexts().log.empty}</p>
 {/if}
 {#if lines.length > 0}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
@@ -69,8 +69,6 @@
 
 <style>
   .head {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
     margin-top: var(--s1);
     border-top: 1px solid var(--line);
@@ -92,9 +90,5 @@
     background: var(--bg);
     font: var(--text-small) / 1.5 var(--mono);
     white-space: pre-wrap;
-  }
-  .soft {
-    color: var(--ink-soft);
-    overflow-wrap: anywhere;
   }
 </style>

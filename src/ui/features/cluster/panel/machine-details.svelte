@@ -22,6 +22,7 @@
   import { faultVerbs } from '../faults/verb.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import RuledList from './ruled-list.svelte';
 
   const { machine }: { machine: MachineInfo } = $props();
   const { lab, router, storage } = getViews();
@@ -56,17 +57,16 @@
   />
   <LessonAbout thing={machine.roles[0] ?? ''} />
   {#if machine.components.length > 0}
-    <h3>{words.machine.runs}</h3>
-    <ul class="plain-list compact-text">
+    <RuledList title={words.machine.runs}>
       {#each machine.components as component (component.name)}
         <li>
           <Button variant="link" onclick={() => router.select({ kind: 'component', machine: machine.name, component: component.name })}
             >{component.name}</Button
           >
-          <span><Icon name={stateStyle(component.state).mark} /> {componentLabel(component)}</span>
+          <span class="soft"><Icon name={stateStyle(component.state).mark} /> {componentLabel(component)}</span>
         </li>
       {/each}
-    </ul>
+    </RuledList>
   {/if}
   <StateCharts subject={{ kind: 'machine', machine: machine.name }} />
   <Facts {facts} />
@@ -87,16 +87,7 @@
   h3 {
     margin-bottom: var(--s1);
   }
-  ul {
-    margin: 0 0 var(--s3h);
-  }
   li {
-    display: flex;
     justify-content: space-between;
-    padding: 3px 0;
-    border-top: 1px solid var(--line-soft);
-  }
-  span {
-    color: var(--ink-soft);
   }
 </style>

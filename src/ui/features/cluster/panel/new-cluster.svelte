@@ -1,7 +1,6 @@
 <!-- A form for another cluster in place of this one. It asks once more before it deletes anything. -->
 <script lang="ts">
   import { DEFAULT_SPEC, type ClusterSpec } from '#lab';
-  import { errorMessage } from '#stdlib';
   import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';
   import { specAddress } from '../../../state/parameters.ts';
@@ -10,6 +9,7 @@
   import { undoTexts } from '../../../i18n/en/undo.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
+  import { Task } from '../../../components/task.svelte.ts';
 
   const { present }: { present: ClusterSpec } = $props();
   const { lab, router, addressBar } = getViews();
@@ -28,35 +28,28 @@
   let seed = $state(present.seed === DEFAULT_SPEC.seed ? null : present.seed);
   const even = $derived(evenNotice(wanted));
   let isConfirming = $state(false);
-  let isUnderWay = $state(false);
-  let problem = $state('');
+  /** The top of the page says why a new cluster isn't ready. This task only reports why it couldn't be started. */
+  const task = new Task();
 
   function confirm(event: SubmitEvent): void {
     event.preventDefault();
-    isConfirming = !isUnderWay;
+    isConfirming = !task.isBusy;
   }
 
   async function answer(isConfirmed: boolean): Promise<void> {
     isConfirming = false;
     if (!isConfirmed) return;
-    isUnderWay = true;
-    problem = '';
     const shape = { ...wanted, ...(seed === null ? {} : { seed }) };
-    try {
-      await lab.undo.run(
+    await task.run(() =>
+      lab.undo.run(
         () => undoTexts().newCluster,
         () => {
           addressBar.replaceQuery(specAddress(location.search, { seed: undefined, ...shape }));
           router.deselect();
           return lab.lab?.reset(shape);
         },
-      );
-    } catch (error) {
-      // What keeps a begun cluster from being ready is told at the top; here, what kept it from beginning.
-      problem = errorMessage(error);
-    } finally {
-      isUnderWay = false;
-    }
+      ),
+    );
   }
 </script>
 
@@ -85,11 +78,11 @@
     ></label
   >
   <label>{words.seed} <input class="control" type="number" step="1" placeholder={words.noSeed} bind:value={seed} /></label>
-  <p class="soft">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
-  {#if even}<p class="even compact-text" role="status">{even}</p>{/if}
-  <Button type="submit" aria-disabled={isUnderWay}>{words.begin}</Button>
+  <p class="fine-print">{words.machines(machineCosts(wanted).all, machineCosts(wanted).parts)}</p>
+  {#if even}<Notice class="compact-text" role="status">{even}</Notice>{/if}
+  <Button type="submit" aria-disabled={task.isBusy}>{words.begin}</Button>
   {#if isConfirming}<Confirm question={words.deletes} action={words.confirm} onAnswer={answer} />{/if}
-  {#if problem}<Notice tone="error">{problem}</Notice>{/if}
+  {#if task.error}<Notice tone="error">{task.errorText}</Notice>{/if}
 </form>
 
 <style>
@@ -104,14 +97,7 @@
   input {
     width: 92px;
   }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    margin: var(--s1h) 0;
-  }
-  .even {
-    border-left: 3px solid var(--warn);
-    padding-left: var(--s2);
+  .fine-print {
     margin: var(--s1h) 0;
   }
 </style>

@@ -54,7 +54,6 @@
 
 <style>
   .soft {
-    color: var(--ink-soft);
     margin: var(--s1) 0 var(--s3);
   }
   .follow {

@@ -5,6 +5,7 @@
   import { WRITES } from '../../../state/lab/latest-work.svelte.ts';
   import { clockText } from '../../../model/lab-clock.ts';
   import { describeSpan, writtenText } from '../../../model/activity.ts';
+  import RuledList from './ruled-list.svelte';
 
   const SHOWN = 3;
 
@@ -15,43 +16,28 @@
 </script>
 
 {#if spans.length > 0}
-  <h3>{title}</h3>
-  <ol class="plain-list">
+  <RuledList {title} isOrdered>
     {#each spans as span (`${span.machine}/${span.spanId}`)}
       {@const news = name === 'etcd' ? { text: writtenText(span), who: '' } : describeSpan(span)}
       <li class="small-text">
-        <time>{clockText(span.wallMs)}</time> <span class="what small-text" title={news.text}>{news.text}</span>
-        {#if news.who}<span class="who">{workTexts().asked(news.who)}</span>{/if}
+        <time>{clockText(span.wallMs)}</time> <span class="what truncated" title={news.text}>{news.text}</span>
+        {#if news.who}<span class="who truncated">{workTexts().asked(news.who)}</span>{/if}
       </li>
     {/each}
-  </ol>
+  </RuledList>
 {/if}
 
 <style>
-  h3 {
-    margin-bottom: var(--s1);
-  }
-  ol {
-    margin: 0 0 var(--s3h);
-  }
   /* One line each: the buttons below must not move with every entry. */
   li {
-    display: flex;
     align-items: baseline;
     gap: var(--s1h);
-    padding: 3px 0;
-    border-top: 1px solid var(--line-soft);
     white-space: nowrap;
   }
   time,
   .who {
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
-  }
-  .what,
-  .who {
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .what {
     font-family: var(--mono);

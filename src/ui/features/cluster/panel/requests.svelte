@@ -35,7 +35,7 @@
 
 <h2>{words.title}</h2>
 {#if !followed}
-  <p class="soft">
+  <p class="fine-print">
     {lab.isPast ? timeTexts().notRecorded : lab.phase === 'ready' ? words.empty : words.notReady}
   </p>
   {#if canReplay && lab.phase === 'ready' && !parameters.readonly && !learning.session}
@@ -44,7 +44,7 @@
     </p>
   {/if}
 {:else}
-  <label class="soft">
+  <label class="fine-print">
     {words.command}
     <select class="control" value={followed.traceId} onchange={(event) => trace.open(event.currentTarget.value)}>
       {#each trace.commands as { traceId, command, wallMs } (traceId)}
@@ -58,7 +58,7 @@
     </p>
   {/if}
   <HopList {followed} />
-  <p class="soft">
+  <p class="fine-print">
     {words.times}
     {#if followed.earlierRequests > 0}
       {words.earlier(followed.earlierRequests)}
@@ -71,15 +71,10 @@
     padding-right: 30px;
     margin-bottom: var(--s2);
   }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-  }
   select {
     display: block;
     width: 100%;
     margin: var(--s1) 0 var(--s3);
-    background: var(--panel);
     color: var(--ink);
   }
   .action {

@@ -6,6 +6,7 @@
   import { shortName } from '../../../model/state-styles.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import Button from '../../../components/button.svelte';
+  import RuledList from './ruled-list.svelte';
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
   const { lab, router } = getViews();
@@ -19,41 +20,28 @@
 </script>
 
 {#if others.length > 0}
-  <h3>{panelTexts().talks.title}</h3>
-  <ul class="plain-list">
+  <RuledList title={panelTexts().talks.title}>
     {#each others as other (`${other.machine}/${other.component}`)}
-      <li class="compact-text">
+      <li>
         <Button variant="link" onclick={() => open(other)}
           >{isBalancer(other) ? panelTexts().talks.balancer : shortName(other.component)}</Button
         >
-        <span
+        <span class="soft"
           >{isBalancer(other)
             ? ''
             : other.machine === machine.name
               ? panelTexts().talks.sameMachine
               : panelTexts().talks.on(other.machine)}</span
         >
-        <span class="about">{other.about}</span>
+        <span class="about soft">{other.about}</span>
       </li>
     {/each}
-  </ul>
+  </RuledList>
 {/if}
 
 <style>
-  h3 {
-    margin-bottom: var(--s1);
-  }
-  ul {
-    margin: 0 0 var(--s3h);
-  }
   li {
-    display: flex;
     gap: 5px;
-    padding: 3px 0;
-    border-top: 1px solid var(--line-soft);
-  }
-  span {
-    color: var(--ink-soft);
   }
   .about {
     margin-left: auto;

@@ -10,6 +10,7 @@
   import NewCluster from './new-cluster.svelte';
   import WatchBoot from './watch-boot.svelte';
   import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
 
   const { lab, learning, parameters } = getViews();
   const words = $derived(panelTexts());
@@ -35,7 +36,7 @@
 
 <h2>{words.cluster.title((learning.lesson?.lesson ?? learning.task?.task)?.id ?? parameters.cluster)}</h2>
 {#if spec}
-  <p class="soft">{topologyText(spec)}</p>
+  <p class="fine-print">{topologyText(spec)}</p>
   {#if !parameters.readonly}
     <details bind:open={isKeepOpen}>
       <summary class="compact-text">{words.cluster.keep}</summary>
@@ -44,7 +45,7 @@
   {/if}
   <EtcdPlaces {spec} />
   <Facts {facts} />
-  {#if evenNotice(spec)}<p class="even compact-text">{evenNotice(spec)}</p>{/if}
+  {#if evenNotice(spec)}<Notice class="compact-text">{evenNotice(spec)}</Notice>{/if}
   <h3>{words.cluster.losses}</h3>
   <ul class="plain-list compact-text">
     {#each losses(spec) as loss (loss.of)}
@@ -53,7 +54,7 @@
         <span class:no={!loss.isSurvived}
           ><Icon name={loss.isSurvived ? 'Check' : 'X'} /> {loss.isSurvived ? words.cluster.goesOn : words.cluster.stops}</span
         >
-        <span class="effect">{loss.effect}</span>
+        <span class="effect soft">{loss.effect}</span>
       </li>
     {/each}
   </ul>
@@ -63,13 +64,11 @@
     {#key spec}<NewCluster present={spec} />{/key}
   {/if}
 {:else}
-  <p class="soft">{words.cluster.none}</p>
+  <p class="fine-print">{words.cluster.none}</p>
 {/if}
 
 <style>
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
+  .fine-print {
     margin-bottom: var(--s3);
   }
   details {
@@ -84,11 +83,6 @@
     font-weight: 600;
     cursor: pointer;
   }
-  .even {
-    border-left: 3px solid var(--warn);
-    padding-left: var(--s2);
-    margin-bottom: var(--s3);
-  }
   h3 {
     border-top: 1px solid var(--line);
     padding-top: var(--s2h);
@@ -102,7 +96,6 @@
   }
   .effect {
     display: block;
-    color: var(--ink-soft);
   }
   .no {
     color: var(--warn);

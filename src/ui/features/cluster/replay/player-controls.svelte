@@ -38,7 +38,7 @@
         <div>
           {#each indexes as index (index)}<i class:past={index < playback.index} class:now={index === playback.index}></i>{/each}
         </div>
-        <span>{phase}</span>
+        <span class="truncated">{phase}</span>
       </li>
     {/each}
   </ol>
@@ -78,9 +78,6 @@
   }
   li span {
     display: block;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   li div {
     display: flex;

@@ -15,7 +15,7 @@
   const texts = $derived(replayTexts().player);
 </script>
 
-<header>
+<header class="flex-row">
   <!-- In one column, the page has its own way back to the lesson. -->
   {#if !learning.lesson || !layout.isOneColumn}
     <Button variant="link" onclick={() => router.closeReplay()}
@@ -24,7 +24,7 @@
   {/if}
   <div class="titles">
     <h2 class="truncated" title={recording.title}>{recording.title}</h2>
-    <p class="soft truncated">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>
+    <p class="truncated fine-print">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>
   </div>
   <ToggleGroup
     label={texts.recordings}
@@ -37,8 +37,6 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
     gap: var(--s0h) var(--s4);
     padding: var(--s1h) var(--s4);
     border-bottom: 1px solid var(--line);
@@ -51,9 +49,6 @@
   .titles {
     flex: 1;
     min-width: 0;
-  }
-  p {
-    font-size: var(--text-small);
   }
   @container replay (max-width: 599.98px) {
     header {

@@ -41,9 +41,9 @@
   <div class="body">
     <SequenceDiagram {recording} {playback} />
     <div class="aside">
-      <div class="where"><SmallMap {recording} index={playback.index} /></div>
+      <div class="where surface"><SmallMap {recording} index={playback.index} /></div>
       <StepCaption {recording} index={playback.index} />
-      <p class="help soft">{replayTexts().player.help}</p>
+      <p class="help fine-print">{replayTexts().player.help}</p>
     </div>
   </div>
   <PlayerControls {recording} {playback} />
@@ -92,13 +92,9 @@
     display: flex;
     width: 384px;
     overflow: hidden;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
   }
   .help {
     display: none;
-    font-size: var(--text-small);
   }
   @container replay (min-width: 1080px) {
     .body {

@@ -20,7 +20,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long caption scrolls) -->
 <div class="caption breakable" role="group" aria-label={texts.caption} tabindex="0">
   <div aria-live="polite" aria-atomic="true">
-    <p class="position soft">{texts.position(index + 1, recording.steps.length)} · {step.phase}</p>
+    <p class="position fine-print">{texts.position(index + 1, recording.steps.length)} · {step.phase}</p>
     <h3>{step.title}</h3>
     {#key step}
       <p class="text">
@@ -38,7 +38,7 @@
       <summary class="soft">{texts.raw} <code>{step.raw.name}</code></summary>
       <dl>
         {#each fields as [name, value] (name)}<div>
-            <dt>{name}:</dt>
+            <dt class="soft">{name}:</dt>
             <dd>{value}</dd>
           </div>{/each}
       </dl>
@@ -58,7 +58,6 @@
     background: var(--panel);
   }
   .position {
-    font-size: var(--text-small);
     font-weight: 600;
   }
   h3 {
@@ -76,16 +75,12 @@
     font: var(--text-small) / 1.5 var(--mono);
   }
   dl,
-  dt,
   dd {
     margin: 0;
   }
   dt,
   dd {
     display: inline;
-  }
-  dt {
-    color: var(--ink-soft);
   }
   @container replay (min-width: 1080px) {
     .caption {

@@ -20,7 +20,7 @@
 </script>
 
 {#if router.replay && !isSmall && !lab.isPast}<Lazy load={loadReplay} />{/if}
-<div class="scene-stage" class:small={isSmall} class:headless={!hasHead} class:has-action={action}>
+<div class="scene-stage fill" class:small={isSmall} class:headless={!hasHead} class:has-action={action}>
   {#if hasHead && !isHidden}
     <div class="switcher flex-row">
       {@render action?.()}
@@ -40,9 +40,7 @@
 
 <style>
   .scene-stage {
-    flex: 1;
     min-width: 0;
-    min-height: 0;
     display: grid;
     grid-template: 'headline switcher' auto 'scene scene' minmax(0, 1fr) / minmax(0, 1fr) auto;
     background: var(--bg);

@@ -75,7 +75,7 @@
   .now {
     margin-bottom: var(--s1);
   }
-  h4 {
+  .chart :global(h4) {
     margin: 0 0 var(--s1);
     font-weight: 600;
   }

@@ -16,10 +16,10 @@
   const step = $derived(BACK_OFFS_MS.find((ms) => ms >= totalMs));
 </script>
 
-<p class="head"><b role="timer">{title(delayText(delay.remainingMs))}</b> <span class="soft">{progress}</span></p>
+<p class="head flex-wrap"><b role="timer">{title(delayText(delay.remainingMs))}</b> <span class="soft">{progress}</span></p>
 <progress max={totalMs} value={totalMs - delay.remainingMs} aria-label={progress}></progress>
 {#if lifecycle.kind === 'container'}
-  <p class="soft steps">
+  <p class="steps fine-print">
     {texts.doubles}
     {#each BACK_OFFS_MS as ms, index (ms)}
       {@const isLast = index === BACK_OFFS_MS.length - 1}
@@ -31,8 +31,6 @@
 
 <style>
   .head {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: space-between;
     column-gap: var(--s2);
     font-variant-numeric: tabular-nums;
@@ -59,7 +57,6 @@
   }
   .steps {
     margin-bottom: var(--s2h);
-    font-size: var(--text-small);
   }
   .steps :global(b) {
     color: var(--ink);

@@ -49,7 +49,7 @@
   {/each}
   <Arrows {arrows} {cell} />
 </div>
-<p class="soft" aria-hidden="true">
+<p class="flex-wrap fine-print" aria-hidden="true">
   <span>● {texts.legend.current}</span>
   {#if previous}<span><i class="last"></i> {texts.legend.last}</span>{/if}
   <span><i class="possible"></i> {texts.legend.possible}</span>
@@ -109,11 +109,8 @@
     color: inherit;
   }
   p {
-    display: flex;
-    flex-wrap: wrap;
     gap: 0 var(--s3);
     margin: 0 var(--s2) var(--s2h);
-    font-size: var(--text-small);
   }
   i {
     display: inline-block;

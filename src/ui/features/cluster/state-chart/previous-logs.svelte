@@ -11,21 +11,17 @@
 </script>
 
 <h4>{chartTexts().whyExit}</h4>
-<p class="flex-row"><code class="breakable">{command} <span>--previous</span></code><TypeLine {line} text={chartTexts().run} isButton /></p>
+<p class="flex-row well">
+  <code class="breakable">{command} <span>--previous</span></code><TypeLine {line} text={chartTexts().run} isButton />
+</p>
 
 <style>
-  h4 {
-    margin: 0 0 var(--s1);
-    font-weight: 600;
-  }
   p {
     justify-content: space-between;
     gap: var(--s2);
     margin-bottom: var(--s2);
     padding: var(--s1) var(--s1) var(--s1) var(--s2);
     border: 1px solid var(--line);
-    border-radius: var(--radius-small);
-    background: var(--sunk);
   }
   code {
     font: var(--text-small) var(--mono);

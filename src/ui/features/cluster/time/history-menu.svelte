@@ -22,12 +22,12 @@
     >{/snippet}
   {#snippet children(close)}
     <h3>{texts.steps}</h3>
-    <p class="soft">{steps.length === 0 ? texts.empty : texts.limits}</p>
+    <p class="fine-print">{steps.length === 0 ? texts.empty : texts.limits}</p>
     <ol class="plain-list">
       {#each steps as step (step.order)}
         <li>
           <span id="{id}-{step.order}"><time class="soft">{clockText(step.snapshot.wallMs)}</time> {textOf(step.label)}</span>
-          <div role="group" aria-labelledby="{id}-{step.order}"><StepVerbs {step} onChoose={close} /></div>
+          <div class="flex-wrap" role="group" aria-labelledby="{id}-{step.order}"><StepVerbs {step} onChoose={close} /></div>
         </li>
       {/each}
     </ol>
@@ -38,7 +38,6 @@
 <style>
   p {
     margin: var(--s1h) 0;
-    font-size: var(--text-small);
   }
   ol {
     max-height: 230px;
@@ -49,8 +48,6 @@
     border-top: 1px solid var(--line);
   }
   li div {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1h);
     margin-top: var(--s1);
   }

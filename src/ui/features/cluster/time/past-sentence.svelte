@@ -20,7 +20,6 @@
 
 <style>
   p {
-    margin: 0;
     padding: var(--s1) var(--s3);
     border-bottom: 1px solid var(--accent);
     background: var(--accent-soft);

@@ -64,7 +64,7 @@
     <div class:absent={recording.shown}>
       {#if !parameters.readonly}<TimeVerbs />{/if}
       {#if lab.undo.loaded}<Lazy load={loadUndoVerbs} />{/if}
-      <span class="told fine-print" role="status">{told}<span class="visually-hidden">&nbsp;{pausedAt}</span></span>
+      <span class="told fine-print truncated" role="status">{told}<span class="visually-hidden">&nbsp;{pausedAt}</span></span>
     </div>
   </div>
   <div class="strip">
@@ -114,8 +114,6 @@
   }
   .told {
     flex: 1 1 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .strip {
     flex: 1 0 24px;

@@ -16,7 +16,7 @@
   const toneOf = ({ from, to, isFailed }: Edge): string => (isFailed ? 'failing' : from === chosen || to === chosen ? 'chosen' : 'plain');
 </script>
 
-<svg aria-hidden="true" class:faint={behind}>
+<svg class="map-layer" aria-hidden="true" class:faint={behind}>
   {#if behind}<clipPath id="{id}-free"><path clip-rule="evenodd" d="M0 0H99999V99999H0z{behind.map(outline).join('')}" /></clipPath>{/if}
   {#each ['plain', 'chosen', 'failing'] as tone (tone)}
     <g class={tone} clip-path={behind && `url(#${id}-free)`}>
@@ -38,12 +38,7 @@
 
 <style>
   svg {
-    position: absolute;
-    inset: 0;
     z-index: 1;
-    width: 100%;
-    height: 100%;
-    pointer-events: none;
   }
   path {
     fill: none;

@@ -51,7 +51,7 @@
         {nameOf(part)}</b
       >
       {#if namespaceOf(part)}
-        <small class="truncated"
+        <small class="truncated soft"
           >{texts.pods(pods.filter((pod) => podTone(pod) === 'ready').length, pods.length)}{hasNamespaces && namespaceOf(part) !== 'default'
             ? ` · ${namespaceOf(part)}`
             : ''}</small
@@ -62,7 +62,7 @@
   {/each}
 </div>
 <div class="below">
-  {#if graph.lines.length < traffic.edges.length}<p>{texts.notDrawn(traffic.edges.length - graph.lines.length)}</p>{/if}
+  {#if graph.lines.length < traffic.edges.length}<p class="soft">{texts.notDrawn(traffic.edges.length - graph.lines.length)}</p>{/if}
   <CallList title={texts.failing} calls={traffic.calls.filter(({ isFailed }) => isFailed)} />
 </div>
 
@@ -76,7 +76,6 @@
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--panel);
-    font: inherit;
     text-align: left;
   }
   b,
@@ -87,13 +86,8 @@
   b {
     font-weight: 600;
   }
-  small,
-  p {
-    color: var(--ink-soft);
-  }
   i {
     color: var(--bad);
-    font-style: normal;
   }
   button :global(.badge) {
     top: -15px;

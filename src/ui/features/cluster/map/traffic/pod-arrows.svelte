@@ -49,7 +49,7 @@
   }
 </script>
 
-<div aria-hidden="true" {@attach measure}>
+<div class="map-layer" aria-hidden="true" {@attach measure}>
   {#if hops.length === 0}<Arrows {lines} {chosen} {behind} />{/if}
   {#each hops as { pod }, at (at)}
     {@const box = hops.findIndex((hop) => hop.pod === pod) === at ? chips[pod ?? ''] : undefined}
@@ -59,11 +59,8 @@
 
 <style>
   div {
-    position: absolute;
-    inset: 0;
     z-index: 1;
     contain: strict;
-    pointer-events: none;
   }
   span {
     position: absolute;

@@ -23,7 +23,6 @@
     min-height: 24px;
     max-width: 100%;
     margin-right: 6px;
-    font-size: inherit;
     overflow: hidden;
     text-overflow: ellipsis;
     outline-offset: -2px;

@@ -36,7 +36,6 @@
     border-radius: var(--radius-small);
     background: var(--panel);
     color: var(--accent);
-    font-size: inherit;
     outline-offset: -2px;
   }
   button[aria-pressed='true'] {
@@ -46,7 +45,6 @@
   }
   i {
     color: var(--ok);
-    font-style: normal;
   }
   b {
     color: var(--bad);

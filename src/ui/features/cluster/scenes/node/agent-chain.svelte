@@ -19,7 +19,7 @@
   <button
     type="button"
     tabindex="-1"
-    class="box agent"
+    class="box agent flex-column"
     class:trouble={style.tone !== 'serving' && style.tone !== 'waiting'}
     class:hatched={style.tone === 'frozen'}
     data-thing="component"
@@ -43,7 +43,7 @@
   {@render call('CRI', 'Container Runtime Interface', isServing('kubelet') && isServing('containerd'))}
   {@render agent('containerd')}
   {@render call('CNI', 'Container Network Interface', isServing('containerd') && !runtime?.networkProblem)}
-  <div class="box agent" class:trouble={runtime?.networkProblem} title={runtime?.networkProblem}>
+  <div class="box agent flex-column" class:trouble={runtime?.networkProblem} title={runtime?.networkProblem}>
     <b>{texts.cniName}</b>
     {#if runtime?.networkProblem}<span class="status"><Icon name="X" /> {texts.notConfigured}</span>
     {:else}<span class="caption">{texts.cni}</span>{/if}
@@ -56,8 +56,6 @@
     grid-template-columns: var(--chain);
   }
   .agent {
-    display: flex;
-    flex-direction: column;
     justify-content: center;
     align-items: center;
     padding: 5px var(--s0h);

@@ -26,7 +26,7 @@
 <button
   type="button"
   tabindex="-1"
-  class="box container {container.state}"
+  class="box container {container.state} flex-column"
   class:trouble={isFailing || container.state === 'frozen'}
   class:hatched={container.state === 'frozen'}
   data-container={name}
@@ -59,8 +59,6 @@
 
 <style>
   .container {
-    display: flex;
-    flex-direction: column;
     gap: 3px;
     padding: var(--s1h) var(--s2);
     border-width: 1.5px;

@@ -33,7 +33,7 @@
 </script>
 
 {#if name !== undefined && !isInDetails}
-  <div class="container-chart">
+  <div class="container-chart surface">
     <h3 class="breakable">{name} <span class="soft">· {nodeSceneTexts().container.inPod(pod.name)}</span></h3>
     {#key name}<StateCharts subject={{ kind: 'container', machine: node, name: `${key}/${name}` }} hasControls={false} />{/key}
   </div>
@@ -45,13 +45,9 @@
     min-width: 0;
     margin: var(--s2) var(--s1h);
     padding: var(--s2) var(--s3) 0;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--panel);
   }
   h3 {
     margin-bottom: var(--s1);
-    font-size: var(--text);
   }
   span {
     font-weight: 400;

@@ -15,8 +15,9 @@
   const tag = $derived(machineTag(machine, node, lab.faults, apart.find((group) => group.includes(machine.name)) ?? [], false));
 </script>
 
-<div class="head">
+<div class="head wrapping-row">
   <select
+    class="control"
     aria-label={nodeSceneTexts().chooseNode}
     value={machine.name}
     onchange={({ currentTarget }) => router.showScene({ show: 'node', node: currentTarget.value })}
@@ -32,19 +33,13 @@
 
 <style>
   .head {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     column-gap: var(--s2);
     margin-bottom: var(--s1h);
   }
   select {
-    height: 26px;
+    min-height: 26px;
     padding: 0 var(--s1);
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius-small);
-    background: var(--panel);
     font-size: var(--text);
     font-weight: 600;
   }

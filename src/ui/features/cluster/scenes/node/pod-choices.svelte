@@ -15,7 +15,7 @@
     isStatic && name.endsWith(`-${node}`) ? name.slice(0, -node.length - 1) : name;
 </script>
 
-<div class="choices flex-row" role="group" aria-label={texts.on(node)}>
+<div class="choices wrapping-row" role="group" aria-label={texts.on(node)}>
   <span class="soft" aria-hidden="true">{texts.title}</span>
   {#each pods as pod (pod.key)}
     {@const tone = toneOf(pod)}
@@ -32,7 +32,6 @@
 
 <style>
   .choices {
-    flex-wrap: wrap;
     gap: var(--s1) var(--s1h);
     margin-top: var(--gap);
   }

@@ -13,7 +13,7 @@
 </script>
 
 <div class="box slice" class:absent={!facts.service} role="group" aria-label={texts.slice}>
-  <p class="line"><b>{texts.slice}</b> <span class="soft clipped">{texts.sliceFor(nameOf(facts.key))}</span></p>
+  <p class="line"><b>{texts.slice}</b> <span class="soft truncated">{texts.sliceFor(nameOf(facts.key))}</span></p>
   {#each shown as endpoint (endpoint.address)}
     <p class="line">
       <code>{endpoint.address}{endpoint.port ? `:${endpoint.port}` : ''}</code>

@@ -27,7 +27,7 @@
   disabled={!pod}
   onclick={() => pod && router.select({ kind: 'pod', key: keyOf(pod) })}
 >
-  <code class="name clipped">{isWide ? name : shortName}</code>
-  {#if isWide}<span class="where soft clipped"><code>{address}</code>{elsewhere ? ` · ${elsewhere}` : ''}</span>{/if}
+  <code class="name truncated">{isWide ? name : shortName}</code>
+  {#if isWide}<span class="where soft truncated"><code>{address}</code>{elsewhere ? ` · ${elsewhere}` : ''}</span>{/if}
   <span class="status {status === 'ready' ? 'good' : status === 'notLocal' ? 'soft' : 'warning'}">{texts.statuses[status]}</span>
 </button>

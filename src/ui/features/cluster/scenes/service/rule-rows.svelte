@@ -35,8 +35,8 @@
 
 <div class="rows">
   <div class="rules" style:grid-row="1 / span {ruleRows + 2}"></div>
-  <b class="rules-title clipped">{title}</b>
-  <p class="pods-title clipped">{facts.service?.spec?.selector || !facts.service ? texts.podsOf(nameOf(facts.key)) : texts.endpoints}</p>
+  <b class="rules-title truncated">{title}</b>
+  <p class="pods-title truncated">{facts.service?.spec?.selector || !facts.service ? texts.podsOf(nameOf(facts.key)) : texts.endpoints}</p>
   {#each shown as path, at (`${path.address} ${path.name} ${path.rule?.port}`)}
     {#if path.rule}
       <p class="box line rule" class:fault={path.rule.isStale} style:grid-row={at + 2}>

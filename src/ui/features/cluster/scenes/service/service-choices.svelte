@@ -18,7 +18,7 @@
   const options = $derived((keys.includes(facts.key) ? keys : [...keys, facts.key]).toSorted());
 </script>
 
-<div class="choices">
+<div class="choices flex-wrap">
   <select
     class="control"
     aria-label={texts.choose.service}
@@ -48,23 +48,20 @@
     </select>
   {/if}
   <p class="legend soft" aria-hidden="true">
-    <span><i class="arrow"></i>{texts.legend.traffic}</span>
-    <span><i class="arrow broken"></i>{texts.legend.broken}</span>
-    <span><i class="ready-pod"></i>{texts.legend.readyPod}</span>
+    <span class="flex-row"><i class="arrow"></i>{texts.legend.traffic}</span>
+    <span class="flex-row"><i class="arrow broken"></i>{texts.legend.broken}</span>
+    <span class="flex-row"><i class="ready-pod"></i>{texts.legend.readyPod}</span>
   </p>
 </div>
 
 <style>
   .choices {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--s1) var(--s1h);
   }
   select {
     max-width: 160px;
     min-height: 26px;
     padding: 0 var(--s1);
-    background: var(--panel);
     text-overflow: ellipsis;
   }
   .legend {
@@ -75,8 +72,6 @@
     white-space: nowrap;
   }
   span {
-    display: flex;
-    align-items: center;
     gap: var(--s1h);
   }
   .legend i {

@@ -45,10 +45,10 @@
   class:local-pods={hasOnlyLocalPods}
 >
   {#if isWide}
-    <div class="band plane">
+    <div class="band plane surface">
       <b>{texts.controlPlane}</b>{#if found.missingCount > 0}<p class="soft">{texts.planeIsAhead}</p>{/if}
     </div>
-    <div class="band node">
+    <div class="band node surface">
       <b>{machine.name}</b>{#if isBehind}<p class="soft">{texts.nodeIsBehind}</p>{/if}
     </div>
   {/if}
@@ -56,7 +56,10 @@
     <EndpointList {facts} {found} max={rowsMax} />
     <div class="update watch" class:broken={isProxyDown}>
       <i class="arrow down" class:broken={isProxyDown}></i>
-      <span>{isProxyDown ? `✕ ${isBehind ? texts.updates.notRead : texts.updates.notWatching}` : texts.updates.watches}</span>
+      <span
+        >{#if isProxyDown}<Icon name="X" /> {isBehind ? texts.updates.notRead : texts.updates.notWatching}{:else}{texts.updates
+            .watches}{/if}</span
+      >
     </div>
   {/if}
   <button
@@ -72,7 +75,9 @@
   </button>
   <div class="update write" class:broken={isProxyDown || isBehind}>
     <i class="arrow down" class:broken={isProxyDown || isBehind}></i>
-    <span>{isProxyDown || isBehind ? `✕ ${texts.updates.notWritten}` : texts.updates.writes}</span>
+    <span
+      >{#if isProxyDown || isBehind}<Icon name="X" /> {texts.updates.notWritten}{:else}{texts.updates.writes}{/if}</span
+    >
   </div>
   <ServiceEntry {facts} {found} {machine} {isWide} />
   <RuleRows {facts} {found} {machine} {isWide} max={rowsMax} />

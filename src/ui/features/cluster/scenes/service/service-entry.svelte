@@ -28,7 +28,7 @@
   <div class="column client">
     <p class="over soft">{isFromOutside ? texts.client.outside : texts.client.pod}</p>
     <div class="box" class:ready={client}>
-      <b class="clipped">{client?.metadata.name ?? texts.client.any}</b>
+      <b class="truncated">{client?.metadata.name ?? texts.client.any}</b>
       {#if client && isWide}<code class="soft">{client.status?.podIP}</code>{/if}
     </div>
   </div>
@@ -36,8 +36,8 @@
   <div class="column address">
     {#if address}<p class="over soft">{texts.kinds[kind].name}</p>{/if}
     <div class="box pill" class:absent={!service}>
-      <b class="clipped" title={facts.key}>{texts.service(nameOf(facts.key))}</b>
-      {#if address}<code class="clipped" title={address}>{address}</code>{:else}<span class="soft">{texts.kinds[kind].name}</span>{/if}
+      <b class="truncated" title={facts.key}>{texts.service(nameOf(facts.key))}</b>
+      {#if address}<code class="truncated" title={address}>{address}</code>{:else}<span class="soft">{texts.kinds[kind].name}</span>{/if}
     </div>
     <p class="under soft">{texts.kinds[kind].note}{isPending ? ` ${texts.pendingBalancer}` : ''}</p>
   </div>
