@@ -172,7 +172,7 @@ describe('a frame of another site', () => {
     await address.fill('mine.md');
     await address.press('Enter');
     await frame.locator('[data-phase=working]').waitFor();
-    await frame.getByRole('button', { name: 'A new pod comes' }).click();
+    await frame.getByRole('radio', { name: 'A new pod comes' }).click();
     await sh(frame, 'kubectl delete pod -l app=web');
     await frame.locator('[data-phase=finished]').waitFor();
     expect(await said(frame)).toEqual([expect.stringContaining(CALM)]);

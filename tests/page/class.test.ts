@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 import { playStoreLesson, STORE_LESSON } from './store-lesson.ts';
+import { openTab } from './dock.ts';
 
 const TASK = 'deployment-with-probe';
 const OLD = readFileSync('tests/fixtures/old-results.json', 'utf8');
@@ -110,10 +111,10 @@ test('the class view reads picked and dropped files, names a damaged one, and ex
   }, OLD);
   await dialog.locator('table').dispatchEvent('drop', { dataTransfer });
   await textOf(dialog).toMatch(/300 students.*<b>Student 2 /);
-  await button('Lessons').click();
+  await openTab(tab.page, 'Lessons');
   await textOf(dialog.locator('thead')).toMatch(/0 of 300 done.* 300 of 300 done/);
   expect(await seriousViolations(tab.page)).toEqual([]);
-  await button('Missed questions').click();
+  await openTab(tab.page, 'Missed questions');
   await textOf(dialog.locator('[data-question]').first()).toMatch(/300 of 300 wrong A pod named shop .*Under one key that holds all pods/);
   const rows = (await download('Export CSV')).trimEnd().split('\r\n');
   expect(rows).toHaveLength(301);

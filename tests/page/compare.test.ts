@@ -38,14 +38,14 @@ describe('comparing two shapes', () => {
     expect(await region('Right').innerText()).toContain('etcd runs on separate hosts');
     expect(await row('Machines needed')).toMatch(/3.*6/s);
     expect(await row('Lose two control plane nodes')).toMatch(/no quorum.*one API server is enough/s);
-    await button('3 or 5 members').click();
+    await opened.page.getByRole('radio', { name: '3 or 5 members' }).click();
     expect(await row('Machines needed')).toMatch(/3.*5/s);
     expect(await seriousViolations(opened.page)).toEqual([]);
   });
 
   test('one clock keeps the time of both through boot, pause, step and speed', { timeout: 3 * PATIENCE_MS }, async () => {
     const { page } = opened;
-    await button('Stacked or external').click();
+    await opened.page.getByRole('radio', { name: 'Stacked or external' }).click();
     await region('Left').getByLabel('Control plane nodes').selectOption('1');
     await region('Right').getByLabel('Control plane nodes').selectOption('2');
     await region('Right').getByLabel('etcd hosts').selectOption('1');

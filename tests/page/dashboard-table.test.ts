@@ -117,7 +117,8 @@ describe('the dashboard', () => {
 
   test('shows the columns that fit on a phone, and those that one chooses', async () => {
     await page.setViewportSize({ width: 360, height: 740 });
-    await expect.poll(() => table().locator('th').allInnerTexts()).toEqual(['Name', 'Ready', 'Status ↑']);
+    await expect.poll(() => table().locator('th').allInnerTexts()).toEqual(['Name', 'Ready', 'Status']);
+    expect(await table().locator('[aria-sort=ascending]').innerText()).toBe('Status');
     expect(await table().evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
     await page.getByRole('button', { name: 'Columns' }).click();
     await page.getByRole('checkbox', { name: 'Node' }).check();

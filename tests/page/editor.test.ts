@@ -58,9 +58,9 @@ async function createWithSuggestionAndFix(tab: Tab): Promise<void> {
   await textOf('.status-line').toMatch(/1 error, line 1.*Line 1, column 12/s);
   await tab.press('Delete');
   await announced().toBe('No errors.');
-  await tab.click('.yaml-editor .main');
+  await tab.click('.yaml-editor .primary');
   await textOf('.yaml-editor').toContain('+ immutable: true');
-  await tab.click('.yaml-editor .main');
+  await tab.click('.yaml-editor .primary');
   await textOf('.object').toContain('Saved.');
   expect(await tab.evaluate(`lab.run('kubectl get cm example -o jsonpath={.immutable}').then(({ stdout }) => stdout)`)).toBe('true');
 }

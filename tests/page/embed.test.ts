@@ -46,7 +46,7 @@ describe('embedded', () => {
   });
 
   test('its task measures the next write', async () => {
-    await button('over 10 s').click();
+    await frame.getByRole('radio', { name: 'over 10 s' }).click();
     await button('Power off the leader').click();
     await says(/The next write succeeded after \d\.\d s\. You predicted: over 10 s/);
     await button(/^Power on control-plane-\d/).click();
@@ -86,7 +86,7 @@ describe('embedded', () => {
       'Requests',
       'Faults',
     ]);
-    expect(await frame.locator('nav [aria-current="page"]').innerText()).toBe('etcd');
+    expect(await frame.locator('nav [aria-selected=true]').innerText()).toBe('etcd');
     expect(await frame.locator('.map, .terminal, .task, section.time').count()).toBe(0);
     expect(await succeeds('kubectl get configmap -l mine=yes | grep first')).toBe(true);
   });

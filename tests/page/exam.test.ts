@@ -85,14 +85,14 @@ describe('mock exams', () => {
   test('the architecture test gives no feedback until its end, keeps answers through a reload, and saves them as quiz results', async () => {
     await part('.score').getByRole('button', { name: 'Practice', exact: true }).click();
     await start('architecture');
-    await part('.exam fieldset label').first().click();
+    await part('.exam [data-choice]').first().click();
     await button('Next question').click();
-    await part('.exam fieldset label').last().click();
+    await part('.exam [data-choice]').last().click();
     expect(await part('.exam fieldset b').count()).toBe(0);
     expect(await seriousViolations(open.page)).toEqual([]);
     await open.reload();
     await says('.exam .home-card b').toMatch(/^Question 2 of/);
-    expect(await part('.exam fieldset input').last().isChecked()).toBe(true);
+    expect(await part('.exam [data-choice]').last().isChecked()).toBe(true);
     await end();
     await says('[data-score]').toContain('Not passed');
     await says('details[open]').toContain('Correct answer:');

@@ -141,9 +141,7 @@ describe('learning without a lesson', () => {
     await part('.path input[type=file]').setInputFiles({ name: 'terms.md', mimeType: 'text/markdown', buffer: Buffer.from(OWN_LESSON) });
     await part('.lesson-pane [data-term]').waitFor();
     expect(await part('[data-term]').allInnerTexts()).toEqual(['EndpointSlice']);
-    await button(/^kube-proxy$/)
-      .and(part('.lesson-pane :enabled'))
-      .waitFor();
+    await open.page.getByRole('radio', { name: 'kube-proxy', exact: true }).and(part('.lesson-pane :enabled')).waitFor();
     await part('[data-term]').hover();
     // The definition's second sentence would answer the open prediction.
     await says('.term-card').toMatch(/behind a Service\.\s+Handbook/);

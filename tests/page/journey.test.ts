@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openLab } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
+import { openTab } from './dock.ts';
 
 test('a learner deploys, scales, breaks and undoes, reloads, and passes the first step of a lesson', async () => {
   const tab = await openLab('', { viewport: { width: 1280, height: 720 } });
@@ -29,6 +30,7 @@ test('a learner deploys, scales, breaks and undoes, reloads, and passes the firs
   await page.getByText('2 of 2 pods ready').waitFor();
 
   await click('Map');
+  await openTab(page, 'Details');
   for (const name of ['control-plane-1', 'control-plane-2']) {
     await page.locator(`[data-thing=machine][data-machine=${name}]`).getByText(name, { exact: true }).click({ button: 'right' });
     await page.getByRole('menuitem', { name: /^Power off/ }).click();

@@ -49,7 +49,7 @@ describe('Learn', () => {
     await showsOnClick('Start lesson 1', '[data-phase=preparing]', first.steps[0]!.title);
     await atStep(1);
     expect(open.page.url()).toContain('lesson=who-is-who');
-    await says('.page > header').toMatch(new RegExp(`lesson “${first.title}”.*3 of 3 nodes`));
+    await says('.page > header').toMatch(new RegExp(`3 of 3 nodes.*lesson “${first.title}”`));
     expect(await open.page.getByText('Power off the etcd leader').count()).toBe(0);
     expect(await open.sh('kubectl get configmaps')).not.toContain('mine');
   });
@@ -84,7 +84,7 @@ describe('Learn', () => {
 
   test('on a phone the scene and the output are in the lesson’s column, and the terminal is one button away', async () => {
     await open.page.setViewportSize(PHONE);
-    await says('nav.tabs').toBe('Learn Practice Map Dashboard etcd Files Terminal');
+    await says('nav.tabs').toBe('Learn Practice Map Dashboard Files etcd Terminal');
     await button('Help').click();
     await button('Learn').click();
     await lesson.part('.scene-stage [data-machine=worker-1]').first().waitFor();
@@ -124,7 +124,7 @@ describe('Learn', () => {
 
   test('closed by a script, the own cluster is back with its objects, its shell and its pace', async () => {
     await open.page.evaluate(() => lab.lessons.close());
-    await says('.page > header').toMatch(/default.*2 of 2 nodes/);
+    await says('.page > header').toMatch(/2 of 2 nodes(?!.*lesson)/);
     expect(open.page.url()).not.toContain('lesson');
     expect(await part('.time select').first().inputValue()).toBe('0.5');
     await enter('echo $MINE $(kubectl get configmap mine -o name)');

@@ -196,7 +196,7 @@ describe('the lesson view', () => {
     await textOf(lesson.part('[data-output]')).toMatch(/^configmap\/gate configmap\/first configmap\/gate/);
     await open.sh('sleep 1; kubectl create configmap second');
     await textOf(command(1).locator('mark')).toBe('configmap/second the new one');
-    await textOf(run(1)).toBe('■ Stop');
+    await textOf(run(1)).toBe('Stop');
     await run(1).click();
     await hasFocus(lesson.button('continue'));
     await lesson.button('reset').click();

@@ -115,7 +115,7 @@ describe('Practice', () => {
     expect(await part('aside [role=log]').textContent()).not.toMatch(/kubelet|roll/);
     await openTab(open.page, 'Requests');
     await says('aside').toContain('Run a kubectl');
-    await button('Terminal').click();
+    await openTab(open.page, 'Terminal');
     await column.type('kubectl get nodes');
     await says('.xterm-rows').toContain('worker-1');
     await openTab(open.page, 'Requests');

@@ -61,7 +61,7 @@ describe('the scenes', () => {
     expect(await focused()).toContain('kubelet');
     for (const key of ['Tab', 'Shift+Tab', 'Shift+Tab']) await page.keyboard.press(key);
     expect(await page.locator('.node-scene :focus').count()).toBe(0);
-    await page.locator('aside .shut').click();
+    await page.getByRole('button', { name: 'Close the panel' }).click();
     await page.locator('.node-scene').getByText('Exited → Back-off').first().waitFor();
     expect(await page.locator('.node-scene :is(button, select, summary, [tabindex]):not([tabindex="-1"])').count()).toBe(1);
     expect(await seriousViolations(page)).toEqual([]);

@@ -58,7 +58,7 @@ test('the example opens from a file, outlives a reload, shows what its check see
   await choose('Reload the file', EXAMPLE.replace('truth: new', 'truth: old'));
   await seen(`"old" isn't one of the choices`).waitFor();
   expect(await seriousViolations(tab.page)).toEqual([]);
-  await press('The app is gone');
+  await tab.page.getByRole('radio', { name: 'The app is gone' }).click();
   await tab.sh('kubectl delete pod -l app=web');
   await phase('finished');
 });

@@ -1,6 +1,7 @@
 /** The terminal in Chromium, by real keys and on the rendered screen. Each test gets a new shell. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { asksBeforeClosing, openLab, SMALL, type LabPage } from './lab-page.ts';
+import { terminalMenu } from './dock.ts';
 
 const WAIT = { timeout: 15_000 };
 
@@ -39,7 +40,7 @@ describe('the terminal', () => {
     await open.ready();
   });
   beforeEach(async () => {
-    await part('.terminal .ways').getByText('+').click();
+    await terminalMenu(open.page, 'New shell');
     while ((await part('.terminal .close').count()) > 0) await part('.terminal .close').first().click();
     await prompt();
   });

@@ -106,7 +106,7 @@ describe('the page', () => {
     await page.getByRole('button', { name: 'Kill' }).click();
     await expect.poll(() => component('control-plane-2', 'etcd').textContent()).toContain('failed');
     await expect.poll(status).toContain('No etcd leader');
-    await page.getByRole('button', { name: 'Faults 1' }).waitFor();
+    await page.getByRole('tab', { name: 'Faults 1' }).waitFor();
     await page.getByRole('button', { name: 'etcd on control-plane-2' }).press('Escape');
     await page.getByRole('log', { name: 'Recent activity' }).getByText('etcd on control-plane-2 has failed').waitFor();
   });
@@ -175,7 +175,7 @@ describe('the page', () => {
     await expect.poll(status).toContain('control-plane-1 ↔ control-plane-2: +300 ms');
     await title.click();
     await page.getByRole('button', { name: 'Fill disk' }).click();
-    await page.getByRole('button', { name: 'Faults 2' }).click();
+    await page.getByRole('tab', { name: 'Faults 2' }).click();
     const told = page.locator('aside');
     await told.getByText('control-plane-1: disk full').waitFor();
     expect(await seriousViolations(page)).toEqual([]);
@@ -356,7 +356,8 @@ describe('the page', () => {
     const table = page.getByRole('region', { name: 'Pods' });
     const names = () => table.locator('.name').allTextContents();
     await table.getByText('crash-7f9c6d5b8-q2xkd').waitFor();
-    expect(await table.locator('thead').textContent()).toMatch(/^NameNamespace ↑ReadyStatusRestartsAgeNode$/);
+    expect(await table.locator('thead').textContent()).toMatch(/^NameNamespaceReadyStatusRestartsAgeNode$/);
+    expect(await table.locator('[aria-sort=ascending]').innerText()).toBe('Namespace');
     expect(await table.getByText('CrashLoopBackOff').count()).toBe(1);
     expect(await seriousViolations(page)).toEqual([]);
     await table.getByRole('button', { name: 'Restarts' }).click();

@@ -84,6 +84,7 @@ describe('undo', () => {
     await press('Go back to here', 'Undone: Power off: control-plane-1 and 1 more');
     await status().toMatch(/^Healthy/);
     await type('kubectl -n shop label cm stock quorum=back', /labeled \S+\$$/);
+    await openTab(tab.page, 'Details');
     expect(await tab.page.getByRole('log').innerText()).not.toMatch(/is off|booting/);
     expect(await bar().getByRole('radio', { name: 'is off' }).count()).toBe(0);
     expect(await tab.page.locator('.notice').allInnerTexts()).toEqual([]);

@@ -13,12 +13,23 @@
   }
 
   const { load, props, failedClass, Failure = NotLoaded }: LazyProps = $props();
-  const loading = $derived(load());
+  const loader = $derived(load);
+  let result = $state.raw<{ readonly of: typeof load; readonly Part?: Component<Props>; readonly error?: unknown }>();
+
+  // An await block can mount the part again when an effect changes unrelated state, and the part would lose its own.
+  $effect.pre(() => {
+    const of = loader;
+    let isWanted = true;
+    of().then(
+      ({ default: Part }) => isWanted && (result = { of, Part }),
+      (error: unknown) => isWanted && (result = { of, error }),
+    );
+    return () => (isWanted = false);
+  });
 </script>
 
-{#await loading then { default: Part }}
-  <!-- A boundary outside of this block would miss an error in the first rendering. -->
-  {#key Part}<ErrorBoundary class={failedClass}><Part {...props as Props} /></ErrorBoundary>{/key}
-{:catch error}
-  <Failure {error} />
-{/await}
+{#if result?.of === loader}
+  {#if result.Part}<ErrorBoundary class={failedClass}><result.Part {...props as Props} /></ErrorBoundary>{:else}<Failure
+      error={result.error}
+    />{/if}
+{/if}

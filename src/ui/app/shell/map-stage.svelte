@@ -66,7 +66,8 @@
       padding-inline: var(--s3);
     }
     .welcome > :global(.large) {
-      flex: auto;
+      flex: 1 1 130px;
+      white-space: normal;
       padding-inline: var(--s2);
       font-size: var(--text);
     }

@@ -73,6 +73,7 @@
   }
   button {
     height: 26px;
+    padding: 0 var(--s1h);
     text-decoration: underline;
     outline-color: var(--term-accent);
     outline-offset: -2px;

@@ -19,7 +19,7 @@
 </script>
 
 <header class="flex-row" data-pane>
-  <a class="control primary skip" href="#main" onclick={enterMain}>{texts.skip}</a>
+  <a class="control skip" href="#main" onclick={enterMain}>{texts.skip}</a>
   <div class="brand">Taber<span>netes</span></div>
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <StatusLine />
@@ -50,6 +50,8 @@
   .skip {
     position: absolute;
     z-index: 10;
+    background: var(--panel);
+    color: inherit;
   }
   .skip:not(:focus) {
     top: -100px;

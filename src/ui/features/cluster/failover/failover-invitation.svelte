@@ -7,6 +7,7 @@
   import { memberMachines } from '../../../model/etcd-reach.ts';
   import PowerOffLeader from './power-off-leader.svelte';
 
+  const ENDING_SHOWN_MS = 20_000;
   const loadReport = () => import('./failover-report.svelte');
 
   const { isBrief = false }: { isBrief?: boolean } = $props();
@@ -16,13 +17,14 @@
   const leader = $derived(etcdLeader(lab.machines.values()));
   const members = $derived(memberMachines(lab.machines));
   const isUnderWay = $derived(story !== undefined && story.phase !== 'over');
+  const isRecent = $derived(story !== undefined && lab.nowMs < story.lostAtMs + story.steps.at(-1)!.afterMs + ENDING_SHOWN_MS);
   const isInPanel = $derived(router.panel === 'selected' && !router.selection);
 </script>
 
-{#if !parameters.embed && !parameters.readonly && !learning.session && (isBrief ? isUnderWay && !isInPanel : story || (lab.phase === 'ready' && leader))}
+{#if !parameters.embed && !parameters.readonly && !learning.session && (isBrief ? (isUnderWay || isRecent) && !isInPanel : story || (lab.phase === 'ready' && leader))}
   <section class="invitation" class:brief={isBrief} aria-label={isBrief ? texts.inBrief : texts.invitation}>
     {#if story}<Lazy load={loadReport} props={{ story, isBrief }} />{/if}
-    {#if !isUnderWay && leader}
+    {#if !isUnderWay && !isBrief && leader}
       <p>
         <b>{story ? texts.onceMore : texts.tryIt}</b>
         {(members.length > 1 ? texts.cutLeader : texts.cutOnly)(leader.machine)}

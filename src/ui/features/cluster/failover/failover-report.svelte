@@ -29,6 +29,8 @@
   {/if}
   {#if withoutPower.length > 0 && !isBrief && story.phase === 'led'}<p><b>{texts.next}</b> {texts.switchItOn}</p>{/if}
   <FailoverRemedies {story} {withoutPower} />
+{:else if isBrief}
+  <p role="status"><Icon name="Check" /> {stepText(last)}</p>
 {:else}
   <p class="head flex-wrap" aria-hidden="true"><b><Icon name="Check" /> {texts.heads.over}</b></p>
   <FailoverSteps {story} />

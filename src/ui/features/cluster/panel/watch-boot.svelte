@@ -42,7 +42,7 @@
   <div class="keep">
     <p>
       <Button onclick={() => task.run(() => bootIfUndoable(lab))}>{texts.watch}</Button>
-      {#if view.undo.loaded}<span class="soft">{texts.means}</span>{/if}
+      {#if view.undo.loaded}<span class="fine-print">{texts.means}</span>{/if}
     </p>
     {#if isConfirming}<Confirm question={texts.irreversible} action={texts.anyway} onAnswer={(isSure) => answer(lab, isSure)} />{/if}
     <!-- The page says by itself why a boot has failed. -->

@@ -6,11 +6,13 @@
   import { stepsText } from '../../../state/undo/undo.svelte.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import { isWelcoming } from '../../../state/welcome.ts';
 
   /** In real time. */
   const SHOWN_MS = { result: 5_000, warning: 12_000 };
 
-  const { lab } = getViews();
+  const views = getViews();
+  const { lab } = views;
   const undo = $derived(lab.undo.loaded);
   const texts = $derived(undoTexts());
   const last = $derived(undo?.history.steps.at(-1));
@@ -38,8 +40,9 @@
     <Icon name="Redo" />
     {#if undone}<span class="word">{texts.redo}</span>{/if}
   </Button>
-  <HistoryMenu />
 {/if}
+<!-- The learner's own cluster may have named snapshots from an earlier visit. -->
+{#if last || undone || !(views.learning.session || isWelcoming(views))}<HistoryMenu />{/if}
 <div role="status">
   {#if message}<p class="breakable" class:warning={undo?.outcome?.isWarning}>{message}</p>{/if}
 </div>

@@ -113,6 +113,8 @@
     nav {
       flex-flow: row wrap;
       padding: var(--s2) var(--s3) 0;
+      border: 0;
+      background: none;
     }
     .groups,
     kbd {

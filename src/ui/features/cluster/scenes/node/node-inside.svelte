@@ -63,7 +63,7 @@
     <div class="node-card" class:hatched={machine.state !== 'running' && machine.state !== 'booting'} bind:this={frame} onkeydown={takeKey}>
       <NodeHead {machine} {machines} />
       <AgentChain {machine} runtime={reading?.runtime} />
-      {#if pod && notice === undefined}<PodSandbox {machine} {pod} />{:else}<p class="notice">{notice}</p>{/if}
+      {#if pod && notice === undefined}<PodSandbox {machine} {pod} />{:else}<p class="placeholder">{notice}</p>{/if}
       {#if pods.length > 0}<PodChoices {node} {pods} shown={pod} />{/if}
     </div>
   </div>
