@@ -20,6 +20,7 @@
   const { choices, chosen, onChoose, answer, isInline = false, children }: Props = $props();
   const order = $derived(typeof chosen === 'object' ? chosen : undefined);
   const orientation = $derived(isInline ? 'horizontal' : 'vertical');
+  const verdictOf = (id: string) => (id === answer ? 'rightAnswer' : answer !== undefined && id === chosen ? 'yourAnswer' : undefined);
   const toggle = (next: string[]): void => onChoose(choices.find(({ id }) => next.includes(id) !== order?.includes(id))!.id);
 </script>
 
@@ -27,7 +28,7 @@
   <div {...props} class="choice-cards" class:inline={isInline} role={order ? 'group' : 'radiogroup'} aria-label={componentTexts().answers}>
     {#each choices as choice (choice.id)}
       {@const { id } = choice}
-      {@const verdict = id === answer ? 'rightAnswer' : answer !== undefined && id === chosen ? 'yourAnswer' : undefined}
+      {@const verdict = verdictOf(id)}
       <ToggleGroup.Item
         value={id}
         data-choice={id}

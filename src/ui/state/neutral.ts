@@ -11,7 +11,7 @@ export function mustStayNeutral(lesson: Pick<Lesson, 'id' | 'steps'>, { phase, s
 }
 
 /** Whether the learner still has to name the fault, which the status line, the scenes and the time bar would show. The last step is the repair. */
-export function mustHideFault(learning: Learning): boolean {
+export function mustHideFault(learning: Pick<Learning, 'lesson' | 'watch'>): boolean {
   const open = learning.watch(learning.lesson);
   return open?.lesson.id === DIAGNOSIS_LESSON && open.session.state.step < open.lesson.steps.length - 1;
 }

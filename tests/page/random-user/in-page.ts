@@ -26,7 +26,7 @@ export function pageProblem(): string {
 
   function focusProblem() {
     const focused = document.activeElement?.closest('.xterm') ?? document.activeElement;
-    if (!focused?.matches('button, a, summary, select, input, textarea, .xterm, .cm-content')) return '';
+    if (!focused?.matches('button, a, summary, select, input, textarea, .xterm, .code-editor')) return '';
     const { left, top, width, height } = focused.getBoundingClientRect();
     const stacks = [0.1, 0.5, 0.9].map((share) => document.elementsFromPoint(left + width * share, top + height * share));
     const isCovered = stacks.every((stack) => stack.includes(focused) && !focused.contains(stack[0]!));
@@ -36,7 +36,7 @@ export function pageProblem(): string {
   function toolProblem() {
     const [shell, editor] = [shown('.shell'), shown('.workspace .code-editor')];
     if (shell && shell.offsetHeight > 40 && !shell.innerText.trim() && lab.time.rate > 0) return 'the terminal is blank';
-    return editor && (editor.offsetHeight < 20 || !editor.querySelector('.cm-content')) ? 'the editor shows no line' : '';
+    return editor && (editor.offsetHeight < 20 || !editor.shadowRoot?.querySelector('.cm-line')) ? 'the editor shows no line' : '';
   }
 
   function urlProblem() {
@@ -62,6 +62,7 @@ export function pageProblem(): string {
       'empty view': shown('.page:not(.setting-up) .stage') && !shown('.stage > :not(.notices)'),
       panel: panel && !new RegExp(panel === 'selected' ? 'selected|machine|pod|link|container' : panel).test(location.hash),
       scene: scene && scene !== (named.get('scene') ?? 'cluster'),
+      editor: shown('.stage > .workspace') && named.get('front') !== 'editor',
       replay: shown('.replay') && !named.has('replay'),
       terminal: Boolean(shown('.terminal-tab[aria-current]')) !== (named.get('front') === 'terminal'),
       lesson: Boolean(document.querySelector('.lesson-column [data-step]')) !== query.has('lesson'),

@@ -47,7 +47,7 @@ async function clickInto(page: Page, selector: string): Promise<boolean> {
     (all) =>
       all.flatMap((element) => {
         const { x, y } = element.getBoundingClientRect();
-        return element.contains(document.elementFromPoint(x + 20, y + 12)) ? [[x + 20, y + 12] as const] : [];
+        return element.contains(document.elementFromPoint(x + 80, y + 12)) ? [[x + 80, y + 12] as const] : [];
       })[0],
   );
   if (point) await page.mouse.click(...point);
@@ -71,7 +71,7 @@ async function runCommand(page: Page, line: string): Promise<void> {
 }
 
 async function edit(page: Page): Promise<void> {
-  if (!(await clickInto(page, '.workspace .cm-content[contenteditable=true]'))) return;
+  if (!(await clickInto(page, '.workspace .code-editor'))) return;
   await page.keyboard.type('# note');
   await page.locator('.file-tabs [aria-selected=true] svg').waitFor({ timeout: SETTLE_MS });
 }

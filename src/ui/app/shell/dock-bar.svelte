@@ -68,7 +68,7 @@
   </Tabs>
   <div class="tools">
     {#if workbench.hasTabs && !layout.isEditorInFront && router.stage !== 'files' && router.stage !== 'task'}
-      <Button variant="quiet" onclick={() => layout.show({ editor: true, lesson: false, terminal: false })}>{texts.editor}</Button>
+      <Button variant="quiet" onclick={() => router.showEditor()}>{texts.editor}</Button>
     {/if}
     {#if !isFullHeight}
       <Button variant="quiet" onclick={() => (isShut ? onToggle() : onResize(3))}

@@ -17,6 +17,8 @@ export function tabTitle({ router, learning, panels }: Views): string {
   const open = isReading(router.stage) ? undefined : (learning.lesson?.lesson ?? learning.task?.task)?.title;
   const panel = panels.find(({ name }) => name === router.panel);
   const screen =
-    router.front === 'terminal' ? [views.terminal] : [panel && inActiveLanguage(panel.title), pageName(router), views[router.stage]];
+    router.front && router.front !== 'view'
+      ? [views[router.front]]
+      : [panel && inActiveLanguage(panel.title), pageName(router), views[router.stage]];
   return [learning.isExam ? views.exam : open, ...screen, 'Tabernetes'].filter(Boolean).join(' · ');
 }

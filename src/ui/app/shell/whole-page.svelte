@@ -31,13 +31,13 @@
   const hasLesson = $derived(session !== undefined && parameters.panels.includes('lesson'));
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
   const isLearning = $derived(hasLesson && !router.isOnList);
+  /** Learn, Practice and the handbook have no terminal. */
+  const isOnPath = $derived(!layout.isEditorInFront && (router.isOnList || (router.stage === 'handbook' && !hasLesson)));
   /** The panels are in the dock when their column is closed, or would squeeze the scene. A phone has no dock. */
-  const isDocked = $derived(
-    !layout.isPhone &&
-      !learning.isExam &&
-      !comparing.pair &&
-      (isLearning || (hasStage && router.stage === 'map' && !(layout.hasRoomForPanel && router.panel))),
-  );
+  const isDocked = $derived.by(() => {
+    if (layout.isPhone || learning.isExam || comparing.pair) return false;
+    return isLearning || (hasStage && !isOnPath && (router.panel ? !layout.hasRoomForPanel : router.stage === 'map'));
+  });
   const isLessonInFront = $derived(isLearning && layout.isOneColumn && (layout.isLessonShown || !hasLab));
 
   $effect(() => {
@@ -57,7 +57,7 @@
 <div
   class="page"
   class:whole={router.stage !== 'map' || layout.isEditorInFront}
-  class:on-path={!layout.isEditorInFront && (router.isOnList || (router.stage === 'handbook' && !hasLesson))}
+  class:on-path={isOnPath}
   class:editing={layout.isEditorInFront}
   class:in-exam={learning.isExam}
   class:learning={isLearning}

@@ -16,6 +16,7 @@ export const frame: Catalogue['frame'] = {
     compare: 'Vergleich',
     handbook: 'Handbuch',
     terminal: 'Terminal',
+    editor: 'Editor',
     label: 'Ansichten',
   },
   replays: { election: 'Aufzeichnung der Wahl', request: 'Aufzeichnung der Anfrage' },

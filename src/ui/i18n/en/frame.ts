@@ -16,6 +16,7 @@ export const english = {
     compare: 'Compare',
     handbook: 'Handbook',
     terminal: 'Terminal',
+    editor: 'Editor',
     label: 'Views',
   },
   replays: { election: 'Election replay', request: 'Request replay' },

@@ -107,5 +107,5 @@ export function parseHash(
     ...(stage === 'etcd' && { etcdKey: rest[0] === 'key' ? rest.slice(1).join('/') : undefined }),
     ...(stage === 'dashboard' && { dashboard: { plural: plural || 'pods', namespace: namespace === NONE ? '' : namespace, name } }),
   };
-  return { route, front: (['terminal', 'view'] as const).find((each) => each === options.get('front')) };
+  return { route, front: (['editor', 'terminal', 'view'] as const).find((each) => each === options.get('front')) };
 }

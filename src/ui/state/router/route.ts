@@ -61,8 +61,8 @@ export interface Route {
   readonly browsing: string;
 }
 
-/** On a narrow page, the terminal can cover the view, and a view can cover the lesson. */
-export type Front = 'terminal' | 'view' | undefined;
+/** The editor can cover the view. On a narrow page, the terminal can too, and a view can cover the lesson. */
+export type Front = 'editor' | 'terminal' | 'view' | undefined;
 
 export const FIRST_ROUTE: Route = {
   stage: 'map',

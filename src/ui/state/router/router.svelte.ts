@@ -58,6 +58,7 @@ export class Router {
   get front(): Front {
     const { isPhone, isTerminalShown, isOneColumn, isLessonShown } = this.#layout;
     if (isPhone && isTerminalShown) return 'terminal';
+    if (this.#layout.isEditorInFront) return 'editor';
     return this.#learning.session && isOneColumn && !isLessonShown && !isReading(this.stage) ? 'view' : undefined;
   }
 
@@ -102,7 +103,12 @@ export class Router {
     this.adjust(isAllowed ? route : { ...this.start.route, ...(this.#learning.isExam && { stage: this.#taskHome, panel: undefined }) });
     const { stage } = this.#latest;
     const isAtLesson = this.#layout.isOneColumn ? !isReading(stage) : stage === (this.#learning.task ? this.#taskHome : this.home);
-    this.#layout.show({ terminal: front === 'terminal', lesson: isAtLesson && front !== 'view', editor: false, search: false });
+    this.#layout.show({
+      terminal: front === 'terminal',
+      lesson: isAtLesson && front !== 'view' && front !== 'editor',
+      editor: front === 'editor',
+      search: false,
+    });
     this.#hasNavigated = false;
   }
 
@@ -124,6 +130,12 @@ export class Router {
     const { stage } = this.#latest;
     this.go(this.#learning.task ? this.#taskHome : isReading(stage) || stage === 'task' ? this.home : stage);
     this.#layout.show({ lesson: true });
+  }
+
+  /** The Files view and a task's desk have the editor in them. */
+  showEditor(): void {
+    this.navigate({});
+    this.#layout.show({ editor: !['files', 'task'].includes(this.#latest.stage), lesson: false, terminal: false });
   }
 
   showTerminal(): void {

@@ -74,9 +74,9 @@ describe('a headline stays neutral', () => {
 test('the fault stays hidden until the step that repairs it, and only in the lesson where the learner looks for it', () => {
   const at = (id: string, step: number): boolean => {
     const lesson = { lesson: { id, steps: [{}, {}, {}, {}] }, session: { state: { step } } } as unknown as OpenLesson;
-    return mustHideFault({ lesson, courseChanges: 0 });
+    return mustHideFault({ lesson, watch: (part) => part });
   };
   expect([0, 2, 3, 4].map((step) => at('find-the-fault', step))).toEqual([true, true, false, false]);
   expect(at('lose-quorum', 0)).toBe(false);
-  expect(mustHideFault({ lesson: undefined, courseChanges: 0 })).toBe(false);
+  expect(mustHideFault({ lesson: undefined, watch: (part) => part })).toBe(false);
 });

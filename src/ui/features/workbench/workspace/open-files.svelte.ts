@@ -126,9 +126,9 @@ export class OpenFiles {
 
   /** Puts the editor above the terminal. */
   reveal(): void {
-    const { router, layout, workbench, terminals } = this.#views;
+    const { router, workbench, terminals } = this.#views;
     if (router.stage === 'files') workbench.showEditor(true);
-    layout.show({ editor: router.stage !== 'files' && router.stage !== 'task', lesson: false, terminal: false });
+    router.showEditor();
     terminals.fitBelowEditor();
   }
 
