@@ -8,7 +8,6 @@
   import Notices from './notices.svelte';
   import { LAZY_VIEWS, loadWorkspace } from './views.ts';
   import { isView } from '../../state/named-panels.ts';
-  import PaneTabs from './pane-tabs.svelte';
   import Panel from './panel.svelte';
   import Rail from './rail.svelte';
   import TerminalPanel from './terminal-panel.svelte';
@@ -77,7 +76,7 @@
   {#if startup.elsewhere && router.stage !== 'handbook'}
     <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
   {:else}
-    <Rail />
+    <Rail form="rail" />
     <main id="main">
       <h1 class="visually-hidden">{frameTexts().title}</h1>
       {#if hasLesson && learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy
@@ -100,6 +99,6 @@
       {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
       {#if router.panel && !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
-    <PaneTabs />
+    <Rail form="tabs" />
   {/if}
 </div>
