@@ -15,7 +15,7 @@ describe('Learn', () => {
   let lesson: LessonPage;
   const seen = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });
   const part = (selector: string) => open.page.locator(`${selector}:visible`);
-  const says = (selector: string) => seen(async () => (await part(selector).allInnerTexts()).join(' ').replace(/\s+/g, ' '));
+  const says = (selector: string) => seen(async () => (await part(selector).allInnerTexts()).join(' ').replace(/\s+/g, ' ').trim());
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();
   const atStep = (step: number) => lesson.atStep(step);
   const enter = (line: string) => lesson.type(line);

@@ -242,8 +242,6 @@ describe('the lesson view', () => {
 
   test('leads straight to Your turn after a reload', async () => {
     await open.reload();
-    await lesson.atStep(1);
-    await lesson.part('[data-goto="3"]').click();
     await lesson.part('[data-step="3"][data-open=true]').waitFor();
     expect(open.errors).toEqual([]);
   });

@@ -1,7 +1,9 @@
 /** `SEEDS=a,b` and `ACTIONS=500` choose other runs, and `REPLAY=FILE` repeats one that failed. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, onTestFinished } from 'vitest';
 import { useAtRandom, type Action } from './random-user/random-user.ts';
+import { pageProblem } from './random-user/in-page.ts';
+import { openLab } from './lab-page.ts';
 
 const { SEEDS = 'suite', ACTIONS = '150', REPLAY } = process.env;
 const script = REPLAY ? (JSON.parse(readFileSync(REPLAY, 'utf8')) as Action[]) : undefined;
@@ -9,4 +11,16 @@ const count = script?.length ?? Number(ACTIONS);
 
 test.each(SEEDS.split(','))('the page survives a random user with the seed %s', { timeout: 120_000 + count * 3_000 }, async (seed) => {
   expect((await useAtRandom(seed, count, script)).size).toBeGreaterThan(1);
+});
+
+test('its checks notice a wrong URL and a covered control', async () => {
+  const { page, close } = await openLab();
+  onTestFinished(close);
+  const problem = () => expect.poll(() => page.evaluate(pageProblem));
+  await page.getByRole('button', { name: 'Dashboard' }).press('Enter');
+  await problem().toBe('');
+  await page.evaluate(() => history.replaceState(null, '', '#etcd'));
+  await problem().toContain("doesn't name the view");
+  await page.evaluate(() => document.body.insertAdjacentHTML('beforeend', '<div style="position: fixed; inset: 0"></div>'));
+  await problem().toContain('covers the focused <button');
 });

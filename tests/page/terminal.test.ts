@@ -143,7 +143,7 @@ describe('the terminal', () => {
     await type('ssh worker-1\nnano killed\n');
     await screen().toContain('Exit');
     await type('draft');
-    await part('.terminal .ways').getByText('+').click();
+    await terminalMenu(open.page, 'New shell');
     await prompt();
     await asks().toBe(true);
     await open.page.evaluate(() => lab.machines.powerOff('workstation'));

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
-import { terminalMenu } from './dock.ts';
+import { terminalMenu, openTab } from './dock.ts';
 
 describe('the page', () => {
   let served: Awaited<ReturnType<typeof servePretence>>;
@@ -108,6 +108,7 @@ describe('the page', () => {
     await expect.poll(status).toContain('No etcd leader');
     await page.getByRole('tab', { name: 'Faults 1' }).waitFor();
     await page.getByRole('button', { name: 'etcd on control-plane-2' }).press('Escape');
+    await openTab(page, 'Details');
     await page.getByRole('log', { name: 'Recent activity' }).getByText('etcd on control-plane-2 has failed').waitFor();
   });
 

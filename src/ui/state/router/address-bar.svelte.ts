@@ -37,7 +37,10 @@ export class AddressBar {
   }
 
   read(): void {
-    this.#router.restore(parseHash(location.hash, this.#panels, this.#router.route));
+    const place = parseHash(location.hash, this.#panels, this.#router.route);
+    // A link to another view means that view, even where a lesson would cover it.
+    const isLinkToView = place && history.state !== VISITED && place.route.stage !== this.#router.home;
+    this.#router.restore(isLinkToView ? { ...place, front: place.front ?? 'view' } : place);
   }
 
   /** Sets parameters in this entry, and in every entry that the user goes back to. */

@@ -18,7 +18,10 @@
     router.go('map');
     // Details lists the steps of the boot.
     if (layout.hasRoomForPanel) router.adjust({ panel: 'selected', selection: undefined });
-    await lab.reset({ seed: lab.spec.seed });
+    await lab.reset({ seed: lab.spec.seed }).catch((error: unknown) => {
+      // Undo interrupts the boot on purpose.
+      if (!view.isRestoring && !view.undo.restoring) throw error;
+    });
   }
 
   async function bootIfUndoable(lab: Lab): Promise<void> {
