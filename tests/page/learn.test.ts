@@ -49,7 +49,8 @@ describe('Learn', () => {
     await showsOnClick('Start lesson 1', '[data-phase=preparing]', first.steps[0]!.title);
     await atStep(1);
     expect(open.page.url()).toContain('lesson=who-is-who');
-    await says('.page > header').toMatch(new RegExp(`3 of 3 nodes.*lesson “${first.title}”`));
+    await says('.page > header').toMatch(/3 of 3 nodes/);
+    expect(await open.page.title()).toContain(first.title);
     expect(await open.page.getByText('Power off the etcd leader').count()).toBe(0);
     expect(await open.sh('kubectl get configmaps')).not.toContain('mine');
   });
@@ -124,7 +125,7 @@ describe('Learn', () => {
 
   test('closed by a script, the own cluster is back with its objects, its shell and its pace', async () => {
     await open.page.evaluate(() => lab.lessons.close());
-    await says('.page > header').toMatch(/2 of 2 nodes(?!.*lesson)/);
+    await says('.page > header').toMatch(/2 of 2 nodes/);
     expect(open.page.url()).not.toContain('lesson');
     expect(await part('.time select').first().inputValue()).toBe('0.5');
     await enter('echo $MINE $(kubectl get configmap mine -o name)');

@@ -253,3 +253,17 @@ export function specAddress(search: string, shape: Partial<ClusterSpec>): string
   }
   return `?${query}`;
 }
+
+/** An undefined value removes the parameter. */
+export type Query = Readonly<Record<string, string | number | undefined>>;
+
+/** If no value differs, the query keeps its spelling. */
+export function urlWith(href: string, query: Query = {}): URL {
+  const url = new URL(href);
+  for (const [name, value] of Object.entries(query)) {
+    if (url.searchParams.get(name) === (value?.toString() ?? null)) continue;
+    if (value === undefined) url.searchParams.delete(name);
+    else url.searchParams.set(name, String(value));
+  }
+  return url;
+}

@@ -36,7 +36,6 @@
     {/each}
   </ol>
   {#snippet buttons(close)}
-    <!-- svelte-ignore a11y_autofocus (a modal dialog moves the focus in any case) -->
     <Button autofocus onclick={() => close()}>{texts.decline}</Button>
     <Button onclick={runOnTemporaryCluster}>{texts.temporary}</Button>
     <Button variant="destructive" onclick={() => close('run')}>{texts.accept}</Button>

@@ -13,9 +13,6 @@
 
   const { router, learning, parameters, startup } = getViews();
   const texts = $derived(frameTexts().head);
-  const cluster = $derived(
-    learning.lesson ? texts.ofLesson(learning.lesson.lesson.title) : learning.task ? texts.ofTask : parameters.cluster,
-  );
 </script>
 
 <header class="flex-row" data-pane>
@@ -23,7 +20,7 @@
   <div class="brand">Taber<span>netes</span></div>
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <StatusLine />
-    {#if cluster !== 'default'}<span class="cluster fine-print truncated">{texts.cluster} {cluster}</span>{/if}
+    {#if !learning.session && parameters.cluster !== 'default'}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
     {#if !startup.elsewhere}
       <Button variant="link" class="simulated" onclick={() => router.go('help')}>{texts.simulated}</Button>
     {/if}

@@ -23,9 +23,6 @@ export const frame: Catalogue['frame'] = {
   head: {
     skip: 'Zum Hauptinhalt springen',
     settings: 'Einstellungen',
-    cluster: 'Cluster:',
-    ofLesson: (title) => `Lektion „${title}“`,
-    ofTask: 'Aufgabe',
     elsewhere: 'In einem anderen Tab geöffnet',
     readonly: 'schreibgeschützt',
     wholeLab: 'Das ganze Lab öffnen',

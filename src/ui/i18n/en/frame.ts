@@ -23,9 +23,6 @@ export const english = {
   head: {
     skip: 'Skip to main content',
     settings: 'Settings',
-    cluster: 'Cluster:',
-    ofLesson: (title: string) => `lesson “${title}”`,
-    ofTask: 'task',
     elsewhere: 'Open in another tab',
     readonly: 'read-only',
     wholeLab: 'Open the full lab',

@@ -3,9 +3,7 @@ import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { hashOf, parseHash } from './hash.ts';
 import type { Router } from './router.svelte.ts';
-
-/** An undefined value removes the parameter. */
-type Query = Readonly<Record<string, string | number | undefined>>;
+import { urlWith, type Query } from '../parameters.ts';
 
 /** This state marks the entries that the page has written, so that a reload or Back can be told from a link. */
 const VISITED = 'visited';
@@ -50,7 +48,8 @@ export class AddressBar {
 
   /** Replaces the whole query of this entry. */
   replaceQuery(search: string): void {
-    const url = Object.assign(new URL(location.href), { search });
+    const url = urlWith(location.href);
+    url.search = search;
     history.replaceState(history.state, '', url);
     this.#query = Object.fromEntries(Object.keys(this.#query).map((name) => [name, url.searchParams.get(name) ?? undefined]));
     this.#href = url.href;
@@ -86,12 +85,7 @@ export class AddressBar {
   #write(isEmbedded: boolean): void {
     if (this.isSwitching) return;
     const { hash, start } = this.#router;
-    const url = new URL(location.href);
-    for (const [name, value] of Object.entries(this.#query)) {
-      if (url.searchParams.get(name) === (value?.toString() ?? null)) continue;
-      if (value === undefined) url.searchParams.delete(name);
-      else url.searchParams.set(name, String(value));
-    }
+    const url = urlWith(location.href, this.#query);
     if (url.hash !== '' || hash !== hashOf(start.route)) url.hash = hash;
     const hasNavigated = this.#router.takeNavigation();
     if (hasNavigated) this.#isReturning = false;

@@ -4,15 +4,12 @@
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
   import Icon from '../../../components/icon.svelte';
+  import { urlWith } from '../../../state/parameters.ts';
 
   const { addressBar } = getViews();
-  const href = $derived.by(() => {
-    const address = new URL(addressBar.href);
-    // There `run` would act on whatever cluster the reader has.
-    for (const name of ['readonly', 'embed', 'panels', 'start', 'run']) address.searchParams.delete(name);
-    address.searchParams.set('lang', activeLanguage());
-    return address.href;
-  });
+  // There `run` would act on whatever cluster the reader has.
+  const DROPPED = { readonly: undefined, embed: undefined, panels: undefined, start: undefined, run: undefined };
+  const { href } = $derived(urlWith(addressBar.href, { ...DROPPED, lang: activeLanguage() }));
 </script>
 
 <a class="link" {href} target="_blank" rel="noopener">{frameTexts().head.wholeLab} <Icon name="ExternalLink" /></a>
