@@ -60,6 +60,14 @@ test('Back asks before it discards the work on a task', async () => {
   expect(tab.errors).toEqual([]);
 });
 
+test('the URL stops naming an exam as soon as the learner has left it', async () => {
+  await click('Practice');
+  await tab.page.locator('[data-exam=short] button').click();
+  const leaving = tab.page.waitForEvent('framenavigated', (frame) => frame.url().endsWith('#practice/exam')).then((frame) => frame.url());
+  await click('Leave for now');
+  expect(await leaving).not.toContain('exam=');
+});
+
 test('closed tasks leave the heap', async () => {
   const devTools = await tab.context.newCDPSession(tab.page);
   async function mebibytesAfter(tasks: number): Promise<number> {

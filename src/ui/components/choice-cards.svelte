@@ -70,6 +70,7 @@
   }
   .inline {
     --card-height: 26px;
+    gap: var(--s1);
     display: flex;
     flex-wrap: wrap;
   }

@@ -127,7 +127,7 @@ describe('the pause', () => {
     const time = { rate, setRate: (wanted: number) => Promise.resolve(void (time.rate = wanted)) };
     const on = (_type: string, listener: () => void) => (listeners.add(listener), () => listeners.delete(listener));
     const course: { present?: { session: object } | undefined } = {};
-    const resume = pauseCluster({ time, on } as unknown as Lab, { page: { course } } as never);
+    const resume = pauseCluster({ time, on } as unknown as Lab, { learning: { course } } as never);
     return { time, course, resume, changeCluster: () => listeners.forEach((listener) => listener()) };
   }
 

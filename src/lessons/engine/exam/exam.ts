@@ -33,6 +33,8 @@ export class Exam {
   failure = '';
   /** Another tab has taken the exam from this one. */
   hasMoved = false;
+  /** The exam stays open until the learner's own cluster is back, which can take seconds. */
+  isLeaving = false;
   readonly clusters: TaskClusters;
   readonly #options: ExamOptions;
   #recordProblem = '';
@@ -138,7 +140,8 @@ export class Exam {
   /** Saves the work and closes the exam in this tab. The clock keeps running. */
   leave(): Promise<void> {
     return this.#inTurn(async () => {
-      await this.clusters.close();
+      this.isLeaving = true;
+      await this.clusters.close().finally(() => (this.isLeaving = false));
       if (this.isOpen) this.#release();
     });
   }

@@ -5,6 +5,7 @@
   import { keepTexts } from '../../i18n/en/keep.ts';
   import { visibleParts } from '../../components/visible-text.ts';
   import Button from '../../components/button.svelte';
+  import { urlWith } from '../../state/parameters.ts';
 
   const { parameters, startup } = getViews();
   const texts = $derived(keepTexts().run);
@@ -12,11 +13,7 @@
   const hasInvisible = lines.flat().some(({ isCodePoint }) => isCodePoint);
   const id = $props.id();
 
-  function runOnTemporaryCluster(): void {
-    const address = new URL(location.href);
-    address.searchParams.set('ephemeral', '1');
-    location.replace(address);
-  }
+  const runOnTemporaryCluster = (): void => location.replace(urlWith(location.href, { ephemeral: 1 }));
 </script>
 
 <Dialog

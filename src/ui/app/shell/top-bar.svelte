@@ -1,4 +1,4 @@
-<!-- The head of the page: the cluster, its status in one line that never wraps, what this is, and the colours. -->
+<!-- The page's header: the skip link, the cluster's status, Settings, and the appearance menu. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';

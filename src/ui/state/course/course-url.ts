@@ -15,7 +15,7 @@ export function writeToUrl({ present, practice, exam }: Course, { addressBar, pa
     lesson: present?.lesson.id,
     ...(!keepsStep && { step: undefined }),
     task: open?.task.id,
-    exam: exam.isOpen ? 1 : undefined,
+    exam: exam.isOpen && !exam.isLeaving ? 1 : undefined,
     seed: open ? open.seed : query.has('task') ? parameters.spec.seed : (query.get('seed') ?? undefined),
   });
 }

@@ -24,8 +24,8 @@ describe('the layout of the map', () => {
     expect(layoutFor({ width: 1028, height: 634 }, rows)).toMatchObject({ log: true, notes: true });
   });
 
-  test('gives up log numbers, notes, addresses, the legend and system pods, in that order', () => {
-    const order = ['log', 'notes', 'addresses', 'legend', 'systemPods'] as const;
+  test('gives up log numbers, addresses, the legend, system pods and notes, in that order', () => {
+    const order = ['log', 'addresses', 'legend', 'systemPods', 'notes'] as const;
     const seen = new Set<string>();
     for (let height = 600; height > 200; height--) {
       const layout = layoutFor({ width: 1028, height }, [planes(3), workers(3)]);

@@ -1,4 +1,4 @@
-<!-- One invitation: cut the power of the machine that leads etcd, then watch in words who takes over, then switch it on again. `isBrief`: one line, for where the inspector is not in sight. -->
+<!-- Invites the learner to power off the etcd leader, and reports the failover. With `isBrief`, it's one line above the map. -->
 <script lang="ts">
   import { etcdLeader } from '../../../model/cluster-summary.ts';
   import { getViews } from '../../../state/context.ts';
