@@ -33,7 +33,7 @@ describe('the layout of the map', () => {
       expect(kept, `at ${height} px`).toEqual(order.slice(order.length - kept.length));
       seen.add(kept[0] ?? 'none');
     }
-    expect([...seen]).toEqual(['log', 'notes', 'systemPods', 'none']);
+    expect([...seen]).toEqual(['log', 'addresses', 'systemPods', 'notes', 'none']);
   });
 
   test.each([
