@@ -8,7 +8,7 @@ import { build, normalizePath } from 'vite';
 import { root } from './paths.mjs';
 
 const sources = normalizePath(join(root, 'src'));
-const OF_THE_PAGE = /^(main\.ts|(ui|lab\/(browser|bridge|embedding|library)|os\/host\/browser)\/)|\.d\.ts$/;
+const OF_THE_PAGE = /^(main\.ts|(start|ui|lab\/(browser|bridge|embedding|library)|os\/host\/browser)\/)|\.d\.ts$/;
 
 /** One module for each source, so that a test may import any of them. */
 function compile(names, outDir) {

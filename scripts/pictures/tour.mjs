@@ -13,8 +13,8 @@ const openPanel = (page, name) => page.getByRole('tab', { name }).click();
 export const tour = [
   {
     name: 'first-screen',
-go: (page) => page.getByText('Type a command').waitFor(),
-async after(page) {
+    go: (page) => page.getByText('Type a command').waitFor(),
+    async after(page) {
       await type(page, 'kubectl create deployment web --image=nginx --replicas=3');
       await page.getByText('deployment.apps/web created').waitFor();
       await page.evaluate(() => lab.run('kubectl rollout status deployment/web'));

@@ -16,7 +16,7 @@ export function lessonsOf(
     open({ lessons, practice }) {
       if (task) return practice.open(task.id, task.seed);
       if (lesson === undefined) return lessons.list().then(() => course.exam.resume());
-      return page.isReloaded && step === undefined ? lessons.list().then(() => course.resume(lesson)) : lessons.open(lesson, step);
+      return page.resumesLesson && step === undefined ? lessons.list().then(() => course.resume(lesson)) : lessons.open(lesson, step);
     },
     // A task that is on screen reports its own failure.
     onRefused: (error) => void ((task && course?.practice.present) || page.notify(errorMessage(error))),

@@ -44,8 +44,8 @@ export const loadFollowCourse = () => import('./state/course/follow-course.svelt
 export interface MountedPage {
   /** Resolves when the machines are to be switched on, as `start` in the address has it. */
   readonly started: Promise<void>;
-  /** The user has come by a reload, Back or Forward instead of a link. */
-  readonly isReloaded: boolean;
+  /** After a reload, a finished lesson opens at its end. In a frame it starts over, or its host would hear of the completion twice. */
+  readonly resumesLesson: boolean;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
@@ -113,7 +113,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
   return {
     started,
-    isReloaded: addressBar.isReturning,
+    resumesLesson: addressBar.isReturning && parent === window && !parameters.readonly,
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
       const chosen = await chooseCluster(views, storedSpec);

@@ -28,9 +28,10 @@
     const title = tabTitle(views);
     void tick().then(() => (document.title = title));
   });
-  // The URL of a task's desk can outlive the task.
+  // A URL can outlive the task or the editor's tabs that it names.
   $effect(() => {
-    const { lab, router, learning, addressBar } = views;
+    const { lab, router, learning, addressBar, layout, workbench } = views;
+    if (layout.isEditorInFront && !workbench.hasTabs) layout.show({ editor: false });
     if (router.stage === 'task' && lab.lab && !learning.task && !addressBar.isSwitching) router.adjust({ stage: 'practice' });
   });
   $effect(() => followAppearance(preferences.theme, preferences.displayMode));

@@ -83,7 +83,7 @@
   style:--work="{workPx}px"
   bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
 >
-  <div bind:offsetHeight={px.top}><EmbeddedHead hasPause={!hasTime} /><Notices /></div>
+  <div bind:offsetHeight={px.top}><ErrorBoundary><EmbeddedHead hasPause={!hasTime} /><Notices /></ErrorBoundary></div>
   {#if startup.elsewhere}
     <ElsewherePane elsewhere={startup.elsewhere} />
   {:else}
@@ -114,7 +114,9 @@
         {/if}
       </div>
       <div bind:offsetHeight={px.foot}>
-        {#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<ErrorBoundary><TimeBar /></ErrorBoundary>{/if}
+        <ErrorBoundary
+          >{#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<TimeBar />{/if}</ErrorBoundary
+        >
         {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary
             >{/key}{/if}
       </div>

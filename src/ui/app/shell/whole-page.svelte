@@ -66,13 +66,13 @@
   class:lesson-alone={!hasLab && router.stage === 'map'}
   class:no-stage={!hasStage}
   class:no-terminal={!hasTerminal}
-  class:panel-open={router.panel}
+  class:panel-open={router.panel && !learning.isExam}
   class:explains={router.panel === 'selected'}
   class:terminal-shown={layout.isTerminalShown || !hasStage}
   bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
 >
-  <ThenOrNow><TopBar /></ThenOrNow>
+  <ErrorBoundary class="failed-head"><ThenOrNow><TopBar /></ThenOrNow></ErrorBoundary>
   {#if startup.elsewhere && router.stage !== 'handbook'}
     <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
   {:else}
@@ -84,18 +84,19 @@
             failedClass="lesson-pane"
           />{/key}{/if}
       <div class="stage">
-        <Notices />
+        <ErrorBoundary><Notices /></ErrorBoundary>
         {#if layout.isEditorInFront}
           <Lazy load={loadWorkspace} />
         {:else if router.stage !== 'map'}
           {#key session}{#key router.stage}<Lazy load={LAZY_VIEWS[router.stage]} />{/key}{/key}
         {:else if hasLab && !isLessonInFront}
           <PastSentence />
-          <ThenOrNow><MapStage /></ThenOrNow>
+          <ErrorBoundary><ThenOrNow><MapStage /></ThenOrNow></ErrorBoundary>
         {/if}
       </div>
-      {#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<ErrorBoundary class="time"><TimeBar /></ErrorBoundary
-        >{/if}
+      <ErrorBoundary class="time"
+        >{#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<TimeBar />{/if}</ErrorBoundary
+      >
       {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
       {#if router.panel && !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>

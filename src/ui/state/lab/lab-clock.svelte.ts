@@ -33,6 +33,12 @@ export class LabClock {
     return this.#time?.now ?? 0;
   }
 
+  /** A paused clock takes the rate when it resumes. */
+  chooseRate(rate: number): void {
+    this.chosenRate = rate;
+    if (this.status.rate > 0) void this.setPaused(false);
+  }
+
   /** Starts over with the time of a new cluster. */
   reset(time: Lab['time']): void {
     this.#time = time;
@@ -45,7 +51,7 @@ export class LabClock {
     const { rate, mode, stuck } = this.status;
     this.#pending = rate > 0 && next.rate === rate && next.mode === mode && next.stuck.length + stuck.length === 0 ? next : undefined;
     if (this.#pending) return;
-    if (rate === 0 && next.rate > 0) this.until.reached = undefined;
+    if (rate === 0 && next.rate > 0) this.until.forgetReached();
     this.#apply(next);
   }
 

@@ -51,6 +51,10 @@ export class Traffic {
     return this.#known.directory;
   }
 
+  toggleGraph(): void {
+    this.isGraphShown = !this.isGraphShown;
+  }
+
   note(span: Span): void {
     if (this.fetches.note(span, this.chosen)) this.#hasFetched = true;
     if (span.machine === 'workstation' || (span.component === 'kernel' && !isRefusal(span))) return;

@@ -19,6 +19,10 @@ export class UntilNext {
     this.#pause = pause;
   }
 
+  forgetReached(): void {
+    this.reached = undefined;
+  }
+
   /** Waits for `awaited`, or for nothing any more. `term` is etcd's highest so far. */
   wait(awaited: Awaitable | undefined, term = 0): void {
     this.awaited = awaited;

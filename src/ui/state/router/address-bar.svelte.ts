@@ -90,7 +90,7 @@ export class AddressBar {
     const hasNavigated = this.#router.takeNavigation();
     if (hasNavigated) this.#isReturning = false;
     if (url.href !== location.href) history[hasNavigated && !isEmbedded ? 'pushState' : 'replaceState'](VISITED, '', url);
-    else if (history.state !== VISITED && url.hash !== '') history.replaceState(VISITED, '');
+    else if (history.state !== VISITED && (url.hash || this.#query['lesson'])) history.replaceState(VISITED, '');
     this.#href = url.href;
   }
 }

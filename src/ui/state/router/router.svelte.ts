@@ -134,7 +134,6 @@ export class Router {
 
   /** The Files view and a task's desk have the editor in them. */
   showEditor(): void {
-    this.navigate({});
     this.#layout.show({ editor: !['files', 'task'].includes(this.#latest.stage), lesson: false, terminal: false });
   }
 
@@ -146,7 +145,8 @@ export class Router {
   /** Opens a panel, or closes it with `undefined`. The selection stays. */
   open(panel: string | undefined): void {
     if (panel && !this.reaches(panel)) return;
-    this.navigate({ panel });
+    // A replay would hide the panel.
+    this.navigate({ panel, ...(panel && { replay: undefined }) });
     if (panel) this.#layout.show({ terminal: false });
   }
 

@@ -51,6 +51,10 @@ export class Recording {
   /** Whether the end of this cluster's boot has been recorded. */
   hasBoot = false;
 
+  show(moment: Moment | undefined): void {
+    this.shown = moment;
+  }
+
   /** Keeps a moment, by default as the newest. Neither it nor the one that is looked at has to make room. */
   add(moment: Moment, at = this.moments.length): void {
     const all = this.moments.toSpliced(at, 0, moment);

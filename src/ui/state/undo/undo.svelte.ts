@@ -73,6 +73,10 @@ export class Undo {
     return this.#front.history;
   }
 
+  dismissOutcome(): void {
+    this.outcome = undefined;
+  }
+
   changeCluster(isLesson: boolean): void {
     this.#front = isLesson ? this.#createCluster() : this.#own;
     this.outcome = undefined;
@@ -132,7 +136,8 @@ export class Undo {
     if (this.isBusy) return;
     const front = this.#front;
     this.isBusy = true;
-    this.outcome = this.#view.recording.shown = undefined;
+    this.outcome = undefined;
+    this.#view.recording.show(undefined);
     try {
       const outcome = await work();
       if (front === this.#front) this.outcome = outcome;

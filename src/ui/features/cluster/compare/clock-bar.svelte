@@ -23,11 +23,6 @@
     const { time } = lab;
     steps = steps.then(() => (time.rate === 0 ? comparison.attempt(() => time.step(STEP_MS)) : undefined));
   }
-
-  function choose(rate: number): void {
-    view.clock.chosenRate = rate;
-    if (!isPaused) void comparison.attempt(() => lab.time.setRate(rate));
-  }
 </script>
 
 <section class="time flex-row" aria-label={compareTexts().time.label} aria-busy={isStepping} data-pane>
@@ -36,7 +31,12 @@
     {isPaused ? texts.goOn : texts.pause}
   </Button>
   <Button disabled={!isPaused} onclick={step}>{texts.step(texts.seconds(STEP_MS))}</Button>
-  <select class="control" aria-label={texts.speed} {disabled} bind:value={() => view.clock.chosenRate, choose}>
+  <select
+    class="control"
+    aria-label={texts.speed}
+    {disabled}
+    bind:value={() => view.clock.chosenRate, (rate) => view.clock.chooseRate(rate)}
+  >
     {#each SPEEDS as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
   </select>
   {#if view.clock.status.rate > 1 && view.clock.status.trueRate < view.clock.status.rate * 0.9}<small class="soft"

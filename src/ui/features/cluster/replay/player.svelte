@@ -19,11 +19,6 @@
 
   onMount(() => lab.lab && pauseCluster(lab.lab, views));
   $effect(() => playback.schedule());
-  // The player hides the details panel, so it makes way when a lesson's link selects something.
-  const { selection } = router;
-  $effect(() => {
-    if (router.selection && router.selection !== selection) router.adjust({ replay: undefined });
-  });
 
   function onKey(event: KeyboardEvent): void {
     const target = event.target as Element;

@@ -17,12 +17,12 @@
   /** These buttons are about to go, so the time bar takes the focus. */
   function comeBack(): void {
     now?.closest('section')?.focus();
-    recording.shown = undefined;
+    recording.show(undefined);
   }
 </script>
 
 {#snippet goTo(moment: Moment | undefined, name: string, icon: IconName)}
-  <Button aria-label={name} title={name} aria-disabled={!moment} onclick={() => moment && (recording.shown = moment)}
+  <Button aria-label={name} title={name} aria-disabled={!moment} onclick={() => moment && recording.show(moment)}
     ><Icon name={icon} /></Button
   >
 {/snippet}

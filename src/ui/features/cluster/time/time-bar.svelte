@@ -36,7 +36,7 @@
 
   // Only the map can show the past: whoever goes elsewhere is back in the present.
   $effect(() => {
-    if (router.stage !== 'map' || layout.isTerminalShown) recording.shown = undefined;
+    if (router.stage !== 'map' || layout.isTerminalShown) recording.show(undefined);
   });
 
   $effect(() => {
@@ -44,7 +44,7 @@
   });
 
   function comeBack(): void {
-    recording.shown = undefined;
+    recording.show(undefined);
     bar.focus();
   }
 

@@ -32,7 +32,7 @@
 
   function show(moment: Moment): void {
     if (router.stage !== 'map' || layout.isTerminalShown) router.go('map');
-    recording.shown = moment;
+    recording.show(moment);
   }
 
   async function move(event: KeyboardEvent, from: Moment): Promise<void> {

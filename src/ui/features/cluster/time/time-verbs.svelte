@@ -23,7 +23,7 @@
     // The button stays enabled meanwhile, or it would lose the keyboard.
     if (isStepping) return;
     isStepping = true;
-    lab.clock.until.reached = undefined;
+    lab.clock.until.forgetReached();
     try {
       await lab.lab?.time.step(ms);
     } catch (error) {
@@ -31,11 +31,6 @@
     } finally {
       isStepping = false;
     }
-  }
-
-  function choose(rate: number): void {
-    lab.clock.chosenRate = rate;
-    if (!isPaused) void lab.clock.setPaused(false);
   }
 </script>
 
@@ -56,7 +51,7 @@
   aria-label={texts.speed}
   disabled={!lab.lab}
   value={lab.clock.chosenRate}
-  onchange={(event) => choose(Number(event.currentTarget.value))}
+  onchange={(event) => lab.clock.chooseRate(Number(event.currentTarget.value))}
 >
   {#each choices as speed (speed)}<option value={speed}>{rateText(speed)}</option>{/each}
 </select>

@@ -24,7 +24,7 @@
   $effect(() => {
     if (!undo?.outcome) return;
     // eslint-disable-next-line no-restricted-globals -- the reader's clock
-    const timer = setTimeout(() => (undo.outcome = undefined), undo.outcome.isWarning ? SHOWN_MS.warning : SHOWN_MS.result);
+    const timer = setTimeout(() => undo.dismissOutcome(), undo.outcome.isWarning ? SHOWN_MS.warning : SHOWN_MS.result);
     // eslint-disable-next-line no-restricted-globals -- the reader's clock
     return () => clearTimeout(timer);
   });

@@ -42,7 +42,7 @@
 
   $effect(() => {
     if (files.focused !== tab || files.active !== tab) return;
-    files.focused = undefined;
+    files.takeFocus();
     editor?.focus();
   });
   // A diff holds only for the text that it was made from. An error stays in view while the user fixes it.

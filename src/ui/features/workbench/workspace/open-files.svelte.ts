@@ -95,6 +95,17 @@ export class OpenFiles {
     return lab.files;
   }
 
+  /** The workspace calls this when it's mounted, and the returned function when it's unmounted. */
+  mount(element: HTMLElement): () => void {
+    this.element = element;
+    untrack(() => this.refresh());
+    return () => void (this.element === element && (this.element = undefined));
+  }
+
+  takeFocus(): void {
+    this.focused = undefined;
+  }
+
   /** Opens a file of the workstation, which doesn't have to exist yet. Rejects with a sentence for the user. */
   async open(given: string): Promise<void> {
     const path = absolutePath(given);

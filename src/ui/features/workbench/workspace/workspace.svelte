@@ -1,6 +1,5 @@
 <!-- The editor with its tabs. It fills its parent: the Files view, or the stage after `edit` in the terminal. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { getViews } from '../../../state/context.ts';
   import Marked from '../../../i18n/marked.svelte';
   import { workspaceTexts } from '../../../i18n/en/workspace.ts';
@@ -21,12 +20,6 @@
   const panes = new WeakMap<Tab, FilePane>();
   let isNaming = $state(false);
 
-  function register(element: HTMLElement): () => void {
-    files.element = element;
-    untrack(() => files.refresh());
-    return () => void (files.element === element && (files.element = undefined));
-  }
-
   function hide(): void {
     layout.show({ editor: false });
     terminals.focus();
@@ -41,7 +34,14 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the shortcut works wherever the focus is) -->
-<section class="workspace flex-column fill" aria-label={texts.title} data-pane tabindex="-1" {onkeydown} {@attach register}>
+<section
+  class="workspace flex-column fill"
+  aria-label={texts.title}
+  data-pane
+  tabindex="-1"
+  {onkeydown}
+  {@attach (element) => files.mount(element)}
+>
   <div class="bar flex-wrap">
     <FileTabs {files} onNew={() => (isNaming = true)} />
     <div class="actions wrapping-row">

@@ -12,9 +12,7 @@
   const policies = $derived([...new Set(traffic.edges.flatMap((edge) => edge.policies))]);
 </script>
 
-<button type="button" aria-pressed={traffic.isGraphShown} onclick={() => (traffic.isGraphShown = !traffic.isGraphShown)}
-  >{texts.graph}</button
->
+<button type="button" aria-pressed={traffic.isGraphShown} onclick={() => traffic.toggleGraph()}>{texts.graph}</button>
 <span class="calls"><i aria-hidden="true"><Icon name="ArrowRight" /></i> {texts.calls}</span>
 {#if failing > 0}<span><b aria-hidden="true"><Icon name="X" /></b> {texts.fail(failing)}</span>{/if}
 {#if policies.length > 0}
