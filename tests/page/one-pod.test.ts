@@ -179,7 +179,7 @@ describe('one pod in a real browser, in a page from a sub-path', () => {
     });
     const count = (): Promise<number> => calls.evaluate((counter) => counter.count);
     await until('the chart polls', count);
-    await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+    await page.getByRole('tab', { name: 'Terminal' }).click();
     await chart.locator('.diagram').waitFor({ state: 'detached' });
     const before = await count();
     // This is three polling intervals of real time.
