@@ -3,16 +3,22 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, PATIENCE_MS, until, type LabPage } from './lab-page.ts';
 
 declare global {
-  /** How many workers the page has started for machines, and how far its wall clock is set ahead. */
-  var probe: { started: number; aheadMs: number };
+  /** How many workers the page has started for machines, how often it has paused a clock, and how far its wall clock is set ahead. */
+  var probe: { started: number; pauses: number; aheadMs: number };
 }
 
 /** In the page, before its scripts. */
 function instrument(deviceMemory: number): void {
-  window.probe = { started: 0, aheadMs: 0 };
+  window.probe = { started: 0, pauses: 0, aheadMs: 0 };
   Object.defineProperty(navigator, 'deviceMemory', { value: deviceMemory });
   const now = Date.now.bind(Date);
   Date.now = () => now() + probe.aheadMs;
+  MessagePort.prototype.postMessage = new Proxy(MessagePort.prototype.postMessage, {
+    apply(post, port, [call, ...rest]) {
+      if (call?.path?.[0] === 'setRate' && call.argumentList[0].value === 0) probe.pauses++;
+      return Reflect.apply(post, port, [call, ...rest]);
+    },
+  });
   window.Worker = class extends Worker {
     constructor(address: string | URL, options?: WorkerOptions) {
       super(address, options);
@@ -92,12 +98,12 @@ describe("a lesson's cluster", () => {
 
   test("is prepared while the learner reads the lesson before it, and opens at the device's time", async () => {
     await visit(8, '?lesson=kill-the-etcd-leader');
-    await open.page.evaluate(() => lab.lessons.state());
+    await open.page.evaluate(() => lab.lessons.state().then(() => (probe.pauses = 0)));
     const term = async () => (await open.machine('control-plane-1')).components.find(({ name }) => name === 'etcd')?.raft?.term;
     const termBefore = await term();
     await until('the second cluster has started', () => machineWorkers() === 12);
-    // Nothing outside the course says when that cluster is paused, and its setup needs a few seconds of lab time.
-    await open.sh('sleep 10');
+    await until('the second cluster is set up and paused', () => open.page.evaluate(() => probe.pauses));
+    await open.sh('sleep 3');
     expect(await term()).toBe(termBefore);
     const count = await started();
     await open.page.evaluate(() => void (probe.aheadMs = 20 * 60_000));
