@@ -6,4 +6,4 @@ export const offersFirstLesson = ({ learning, parameters: { embed, readonly, pan
   !learning.session && !embed && !readonly && panels.includes('lesson') && !keptChoice('lessons', ['begun']);
 
 /** Until the first command or action on the map, the welcome replaces the controls that a newcomer doesn't need yet. */
-export const isWelcoming = (views: Views): boolean => offersFirstLesson(views) && !views.preferences.isWelcomeDismissed;
+export const isWelcoming = (views: Views): boolean => !views.preferences.isWelcomeDismissed && offersFirstLesson(views);

@@ -41,6 +41,7 @@ export class Preferences {
   }
 
   dismissWelcome(): void {
+    if (this.#isWelcomeDismissed) return;
     this.#isWelcomeDismissed = true;
     keepChoice('welcome', 'dismissed');
   }
