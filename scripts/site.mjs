@@ -32,7 +32,7 @@ const oEmbedOf = ({ head, site, query, picture }) => ({
   thumbnail_width: PICTURE.width,
   thumbnail_height: PICTURE.height,
   ...FRAME,
-  html: `<iframe src="${escaped(`${site}${query}&embed&ephemeral&start=click`)}" title="${escaped(head.title)}" width="${FRAME.width}" height="${FRAME.height}" allow="clipboard-write; fullscreen"></iframe>`,
+  html: `<iframe src="${escaped(`${site}${query}&embed&start=click`)}" title="${escaped(head.title)}" width="${FRAME.width}" height="${FRAME.height}" allow="clipboard-write; fullscreen"></iframe>`,
 });
 
 function pageOf({ head, site, query, picture, language, path }) {

@@ -1,12 +1,14 @@
 /** Starts the lab. The page is painted first, and the cluster follows. */
-import { openCluster, prefetchLab, reloadIfCached, showPage } from '#start';
-import { loadFirstLanguage, readParameters } from '#ui';
+import { openCluster, pageElement, prefetchLab, reloadIfCached, showPage } from '#start';
+import { eraseState, followErasing, loadFirstLanguage, mountErasedPage, readParameters } from '#ui';
 
 async function main(): Promise<void> {
   const parameters = readParameters(location.search);
   reloadIfCached();
   if (parameters.start === 'auto') prefetchLab();
   const languageError = await loadFirstLanguage(parameters.language);
+  if (eraseState()) return mountErasedPage(pageElement());
+  followErasing();
   const page = showPage(parameters);
   if (languageError) page.notify(languageError);
   await page.started;

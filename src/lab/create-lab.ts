@@ -285,6 +285,9 @@ class RunningLab implements Lab {
   }
 }
 
+/** Returns what a course may do with a lab from `createLab` beyond its public API. */
+export const internalsOf = (lab: Lab): Pick<Clusters, 'copy' | 'homeFiles' | 'onDiscard'> => RunningLab.clustersOf(lab as RunningLab);
+
 /** Sets the clocks of a paused lab from `createLab` to the device's time, unless they're ahead of it. */
 export const catchUpClock = (lab: Lab): Promise<void> => RunningLab.clustersOf(lab as RunningLab).catchUp();
 
@@ -330,8 +333,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   const wrong = whySpecInvalid(stored ? buildable(spec) : spec);
   if (wrong.length > 0) throw new InvalidSpecError(wrong);
   const lab = new RunningLab(options, stored ?? newState(options, spec));
-  const clusters = RunningLab.clustersOf(lab);
-  if (options.lessons) return withLessons(lab, clusters, options.lessons);
-  clusters.start();
+  if (options.lessons) return withLessons(lab, (own) => RunningLab.clustersOf(own as RunningLab), options.lessons);
+  RunningLab.clustersOf(lab).start();
   return lab;
 }

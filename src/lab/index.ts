@@ -1,6 +1,7 @@
 /** This module is the lab's public API: `createLab`, its types, and the cluster topologies. */
 export type { etcdInside, nodeInside, page as pageRequests } from '#contracts';
-export { catchUpClock, createLab } from './create-lab.ts';
+export { catchUpClock, createLab, internalsOf } from './create-lab.ts';
+export { homeFilesIn, type HomeFile } from './storage/home-files.ts';
 export { DEFAULT_SPEC, MAX_MACHINES, planMachines, whySpecInvalid, type ClusterSpec, type MachineRole } from './spec/cluster-spec.ts';
 export type { Classroom, LessonOptions } from './api/classroom.ts';
 export type { Lessons } from './api/lessons.ts';

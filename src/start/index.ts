@@ -1,8 +1,11 @@
 /** These are the steps of `main.ts`. They connect the page to the lab, and let only one tab run a stored cluster. */
 import type { Ownership } from '#host/browser';
 import { labParts, storedSpec, preparedAddresses as prepared } from '#lab/browser';
-import { mountPage, type PageParameters, type MountedPage } from '#ui';
-import { openAside, openLab } from './open-lab.ts';
+import { mountPage, readParameters, scoped, type PageParameters, type MountedPage } from '#ui';
+import { buildLab, openAside, openLab } from './open-lab.ts';
+import type { Classroom, Lab } from '#lab';
+import { ignoreFailure } from '#stdlib';
+import { claim, valuesIn } from './browser-storage.ts';
 
 /** Whoever needs one of these files asks again, and reports a failure. */
 export const prefetchLab = (): void => void Promise.allSettled([labParts(), prepared()]);
@@ -12,26 +15,45 @@ export function reloadIfCached(): void {
   addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 }
 
-export function showPage(parameters: PageParameters): MountedPage {
+export function pageElement(): HTMLElement {
   const target = document.getElementById('page');
   if (!target) throw new Error('index.html has no element "page"');
-  return mountPage(target, parameters, openAside, storedSpec);
+  return target;
 }
 
-/** Opens the lab as the owner of its stored cluster; when another tab takes that over, the machines end and the page says so. */
-async function openOwned(page: MountedPage, parameters: PageParameters, ownership: Ownership): Promise<void> {
-  const opening = openLab(page, parameters);
-  ownership.onTakenOver(async () => {
-    // A lab that could not be opened has nothing to close; the page has told of it.
-    await opening.then(
-      (lab) => lab.close(),
-      () => undefined,
-    );
+export const showPage = (parameters: PageParameters): MountedPage =>
+  mountPage(pageElement(), parameters, openAside, storedSpec, valuesIn(scoped('tabernetes-files')));
+
+/**
+ * A lesson or task doesn't need the learner's own cluster, so it keeps running while another tab has that. When it's left, the tab gets
+ * the stored cluster back if that is unused, and a temporary one otherwise. Any other page ends when it loses the cluster.
+ */
+async function openClaimed(page: MountedPage, parameters: PageParameters, ownership: Ownership): Promise<void> {
+  let classroom: Classroom | undefined;
+  const { isOwner } = ownership;
+  const opening = openLab(page, parameters, isOwner, (loaded) => (classroom = loaded));
+  const sayTemporary = (): void => page.notify(({ ownIsElsewhere }) => ownIsElsewhere);
+
+  async function reopen(): Promise<Lab> {
+    await ownership.takeIfUnused();
+    if (!ownership.isOwner) sayTemporary();
+    return buildLab(page, parameters, ownership.isOwner);
+  }
+
+  async function letGo(): Promise<void> {
+    const lab = await ignoreFailure(opening, 'the page has reported it');
+    if (classroom?.giveUpOwn(reopen)) return page.forgetOwnCluster();
+    lab?.close();
     page.close();
     Reflect.deleteProperty(window, 'lab');
-    offerToTakeOver(showPage(parameters), parameters, ownership, 'moved');
-  });
+    // The learner has left the lesson or task that the page began with.
+    const current = { ...readParameters(location.search), cluster: parameters.cluster };
+    offerToTakeOver(showPage(current), current, ownership, 'moved');
+  }
+
+  ownership.onTakenOver(letGo, async () => (await classroom?.isOwnUnused()) === true);
   const { storage } = await opening;
+  if (!isOwner && !classroom?.giveUpOwn(reopen)) sayTemporary();
   if (!ownership.hasLocks && storage === 'indexeddb') page.notify(({ noLocks }) => noLocks);
 }
 
@@ -41,20 +63,18 @@ function offerToTakeOver(page: MountedPage, parameters: PageParameters, ownershi
     async takeOver() {
       await ownership.takeOver();
       page.runsElsewhere(undefined);
-      openOwned(page, parameters, ownership).catch(page.fail);
+      openClaimed(page, parameters, ownership).catch(page.fail);
     },
   });
 }
 
 /** A cluster that is not kept belongs to its tab; a stored one to the tab that claims it. */
 export async function openCluster(page: MountedPage, requested: PageParameters): Promise<void> {
-  if (requested.ephemeral) return void (await openLab(page, requested));
+  if (requested.ephemeral) return void (await openLab(page, requested, false));
   const parameters = { ...requested, cluster: await page.chooseCluster() };
-  const { claimCluster } = await import('#host/browser').then(({ claimCluster }) => ({ claimCluster }));
-  const ownership = await claimCluster(parameters.cluster);
-  if (ownership.isOwner) await openOwned(page, parameters, ownership);
-  else if (parameters.embed && (parameters.task || parameters.lesson !== undefined)) {
-    // A lesson or task brings its own cluster, so a course page may hold several.
-    await openLab(page, { ...parameters, ephemeral: true });
-  } else offerToTakeOver(page, parameters, ownership, 'open');
+  const ownership = await claim(parameters.cluster);
+  const bringsCluster = parameters.task !== undefined || parameters.lesson !== undefined;
+  if (!bringsCluster) await ownership.takeIfUnused();
+  if (ownership.isOwner || bringsCluster) await openClaimed(page, parameters, ownership);
+  else offerToTakeOver(page, parameters, ownership, 'open');
 }

@@ -1,40 +1,56 @@
 /** Loads the course on first use, and opens the lesson, task or exam that the URL names. */
-import type { LessonOptions } from '#lab';
-import { lessonParts, onDevice, type pageWorkers, preparedAddresses as prepared } from '#lab/browser';
-import type { Course } from '#lessons';
-import { ownText, platformProgress, loadFollowCourse, type PageParameters, type MountedPage } from '#ui';
+import type { Classroom, LessonOptions } from '#lab';
+import { lessonParts, type pageWorkers, preparedAddresses as prepared } from '#lab/browser';
+import type { Course, Device } from '#lessons';
+import { deviceProgress, loadFollowCourse, localText, ownText, platformProgress, platformStudent, scoped } from '#ui';
+import type { PageParameters, MountedPage } from '#ui';
 import { errorMessage } from '#stdlib';
+import { claim, valuesIn } from './browser-storage.ts';
+
+const EXAM = 'tabernetes-exam';
+
+function deviceOf({ ephemeral, keepAttempts, readonly, step, task }: PageParameters, page: MountedPage): Omit<Device, 'after'> {
+  const isInPlatform = platformProgress() !== undefined;
+  return {
+    keepsAttempts: !readonly && (isInPlatform ? Boolean(platformStudent()) : !ephemeral || keepAttempts),
+    link: parent === window ? undefined : (task?.seed ?? step)?.toString(),
+    values: valuesIn(scoped('tabernetes-attempts')),
+    runningExam: localText(scoped(EXAM)),
+    oldExam: { record: localText(EXAM), clusters: valuesIn(EXAM), needsQuestion: isInPlatform },
+    claim: (key) => claim(scoped(key)),
+    recover: page.recover,
+  };
+}
 
 export function lessonsOf(
-  { lesson, step, task, exam, embed, readonly }: PageParameters,
+  parameters: PageParameters,
   page: MountedPage,
   workers: ReturnType<typeof pageWorkers>,
+  onLoad?: (classroom: Classroom) => void,
 ): LessonOptions {
-  const storeOf = platformProgress() ?? onDevice;
-  let course: Course;
+  const { lesson, step, task, exam, embed, readonly } = parameters;
+  let course: Course | undefined;
   const first: LessonOptions['first'] = {
-    open({ lessons, practice }) {
-      if (task) return practice.open(task.id, task.seed);
-      if (lesson === undefined) return lessons.list().then(() => course.exam.resume());
-      return page.resumesLesson && step === undefined ? lessons.list().then(() => course.resume(lesson)) : lessons.open(lesson, step);
+    async open(load) {
+      const loaded = (await load()) as Course;
+      if (task) return loaded.practice.resume(task.id, task.seed);
+      return lesson === undefined ? loaded.exam.resume() : loaded.resume(lesson, step, page.resumesLesson);
     },
     // A task that is on screen reports its own failure.
     onRefused: (error) => void ((task && course?.practice.present) || page.notify(errorMessage(error))),
   };
   return {
     async load(classroom) {
-      const [{ Course }, { lessonLabs }] = await Promise.all([import('#lessons'), lessonParts(), loadFollowCourse()]);
+      const [{ Course }, { lessonLabs, after }] = await Promise.all([import('#lessons'), lessonParts(), loadFollowCourse()]);
       course = new Course({
         classroom,
         ownText,
         language: document.documentElement.lang,
-        store: storeOf('tabernetes-progress'),
-        quizStore: storeOf('tabernetes-quizzes'),
-        taskStore: storeOf('tabernetes-tasks'),
-        faultStore: storeOf('tabernetes-faults'),
-        reviewStore: storeOf('tabernetes-review'),
-        ...lessonLabs({ workers, prepared }, embed, storeOf('tabernetes-exams')),
+        storeOf: platformProgress() ?? deviceProgress,
+        device: { ...deviceOf(parameters, page), after },
+        ...lessonLabs({ workers, prepared }, embed),
       });
+      onLoad?.(classroom);
       await page.teach(course);
       return course;
     },

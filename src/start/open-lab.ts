@@ -1,5 +1,5 @@
 /** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
-import type { ClusterSpec, Lab, LabOptions, LabStore } from '#lab';
+import type { Classroom, ClusterSpec, Lab, LabOptions, LabStore } from '#lab';
 import { lessonParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared } from '#lab/browser';
 import { FIRST_CLUSTER, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
@@ -14,9 +14,14 @@ declare global {
 
 const workers = pageWorkers();
 
-async function buildLab(parameters: PageParameters, page: MountedPage): Promise<Lab> {
+export async function buildLab(
+  page: MountedPage,
+  parameters: PageParameters,
+  isStored: boolean,
+  course: Pick<LabOptions, 'lessons'> = {},
+): Promise<Lab> {
   let store: LabStore | undefined;
-  if (!parameters.ephemeral) {
+  if (isStored) {
     try {
       store = await openStore(parameters.cluster, (reason) => page.notify(reason));
     } catch (error) {
@@ -30,7 +35,8 @@ async function buildLab(parameters: PageParameters, page: MountedPage): Promise<
     cluster: parameters.cluster,
     storage: store ? 'indexeddb' : 'memory',
     rate: parameters.speed,
-    lessons: lessonsOf(parameters, page, workers),
+    onDiscard: (files) => page.recover(files, parameters.cluster),
+    ...course,
     ...(store ? { store } : {}),
   });
 }
@@ -55,8 +61,13 @@ async function openBridge(page: MountedPage, lab: Lab): Promise<void> {
   });
 }
 
-export async function openLab(page: MountedPage, parameters: PageParameters): Promise<Lab> {
-  const lab = await buildLab(parameters, page);
+export async function openLab(
+  page: MountedPage,
+  parameters: PageParameters,
+  isStored: boolean,
+  onCourse?: (classroom: Classroom) => void,
+): Promise<Lab> {
+  const lab = await buildLab(page, parameters, isStored, { lessons: lessonsOf(parameters, page, workers, onCourse) });
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
   page.attach(lab);

@@ -5,7 +5,7 @@ export function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Resolves when `promise` has settled, either way. The reason tells the reader of the code why a failure needs no handling here. */
-export function ignoreFailure(promise: Promise<unknown> | undefined, _reason: string): Promise<unknown> {
-  return Promise.allSettled([promise]);
+/** Resolves to undefined if `promise` rejects. The reason tells the reader of the code why a failure needs no handling here. */
+export function ignoreFailure<T>(promise: Promise<T> | undefined, _reason: string): Promise<T | undefined> {
+  return Promise.resolve(promise).catch(() => undefined);
 }

@@ -10,7 +10,7 @@ export {
   encodeBase64,
   encodeBase64Url,
 } from './base64.ts';
-export { byteLength, concatBytes } from './bytes.ts';
+export { byteLength, concatBytes, isSameData } from './bytes.ts';
 export { formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from './duration.ts';
 export { editDistance } from './edit-distance.ts';
 export { errorMessage, ignoreFailure } from './errors.ts';

@@ -1,10 +1,10 @@
 /** This module is the page. It reads the URL parameters, mounts the components, and shows the lab once it has started. */
 import { mount, unmount } from 'svelte';
-import type { Lab } from '#lab';
+import type { HomeFile, Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';
-import type { Course } from '#lessons';
+import type { Course, ValueStore } from '#lessons';
 import Page from './app/page.svelte';
 import { memberMachines } from './model/etcd-reach.ts';
 import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
@@ -29,7 +29,10 @@ import { Layout } from './state/layout.svelte.ts';
 import { Learning } from './state/learning.svelte.ts';
 import { Workbench } from './state/workbench.svelte.ts';
 import { Comparing } from './state/comparing.svelte.ts';
-export { platformProgress } from './state/course/platform-progress.ts';
+import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
+export { platformProgress, platformStudent } from './state/course/platform-progress.ts';
+export { eraseState, followErasing } from './state/device/erase.ts';
+export { deviceProgress, localText, scoped } from './state/device/scope.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';
 export { FIRST_CLUSTER } from './model/first-cluster.ts';
 export { readParameters, type PageParameters } from './state/parameters.ts';
@@ -40,11 +43,17 @@ export const ownText = async (id: string): Promise<string> => (await import('./f
 /** What `teach` needs, which isn't part of the first paint. */
 export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
 
+export async function mountErasedPage(target: HTMLElement): Promise<void> {
+  const { default: ErasedPage } = await import('./app/erased-page.svelte');
+  target.replaceChildren();
+  mount(ErasedPage, { target });
+}
+
 /** A page on screen. */
 export interface MountedPage {
   /** Resolves when the machines are to be switched on, as `start` in the address has it. */
   readonly started: Promise<void>;
-  /** After a reload, a finished lesson opens at its end. In a frame it starts over, or its host would hear of the completion twice. */
+  /** After a reload, even a finished lesson that isn't stored opens at its end. A frame's host would hear of its completion twice. */
   readonly resumesLesson: boolean;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
@@ -54,6 +63,10 @@ export interface MountedPage {
   list(stored: LoadStoredClusters): void;
   /** Shows the lessons of this course. */
   teach(course: Course): Promise<void>;
+  /** Adds files to Recovered files. */
+  recover(files: readonly HomeFile[], origin: string): Promise<void>;
+  /** The learner's own cluster was closed behind a lesson, so its shells and its Undo steps are gone. */
+  forgetOwnCluster(): void;
   /** Says that no lab could be made, and why. */
   fail(error: unknown): void;
   /** Says something at the top until the reader puts it away: a text as it came, or what it takes from the words of the moment. */
@@ -67,7 +80,13 @@ export interface MountedPage {
 }
 
 /** Puts the page into `target` (emptied first), before there is a lab; what it shows then says so. */
-export function mountPage(target: HTMLElement, requested: PageParameters, openLab?: OpenAside, storedSpec?: StoredSpec): MountedPage {
+export function mountPage(
+  target: HTMLElement,
+  requested: PageParameters,
+  openLab?: OpenAside,
+  storedSpec?: StoredSpec,
+  files?: ValueStore,
+): MountedPage {
   const lab = new LabView();
   const [layout, learning] = [new Layout(requested.embed, target.clientWidth), new Learning()];
   const router = new Router(requested, layout, learning);
@@ -102,6 +121,7 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
     preferences,
     startup,
     storage,
+    recovered: new RecoveredFiles(files),
     trace,
     messages,
     terminals,
@@ -143,6 +163,11 @@ export function mountPage(target: HTMLElement, requested: PageParameters, openLa
     list: (stored) => storage.offerClusters(stored),
     async teach(course) {
       ends.push((await loadFollowCourse()).followCourse(course, views));
+    },
+    recover: (found, origin) => views.recovered.add(found, origin),
+    forgetOwnCluster() {
+      terminals.forgetOwn();
+      lab.undo.loaded?.forgetOwn();
     },
     fail: (error) => lab.boot.fail(error),
     notify: (message) => lab.notify(typeof message === 'string' ? message : () => message(labTexts())),

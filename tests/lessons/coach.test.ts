@@ -70,7 +70,7 @@ brewed: { says: Create a teapot, when: 'teapots.exists(t, t.metadata.name == "gr
 `;
 
 async function open(step?: number, text = LESSON) {
-  const device = { kept: null, nowMs: 0, files: { 'own.md': text } };
+  const device = { nowMs: 0, files: { 'own.md': text } };
   const learner = await visit(device, undefined, false);
   onTestFinished(() => learner.lab.close());
   await learner.settle(learner.lab.lessons.open('own.md', step));
@@ -132,7 +132,7 @@ test("a deleted object comes back with the step's snapshot, and a disturbed pred
   expect(await after(1_500)).toBeUndefined();
   await settle(lab.lessons.guess('b'));
   await settle(session().solve());
-  const [result] = JSON.parse(resultsText('', course().progress.lessons, [], new Map())).lessons;
+  const [result] = JSON.parse(resultsText('', course().progress.all, [])).lessons;
   expect(result).toMatchObject({ guesses: 0, steps: [{}, { disturbed: true }] });
 });
 
@@ -199,7 +199,7 @@ test('"Your turn" comes after done, sees custom resources, and is reported in ne
   expect(await lab.lessons.state()).toEqual({ ...done, yourTurn: { passed: false, checks: [{ id: 'brewed', passed: false }] } });
   await settle(session().solve());
   expect(events).toEqual([{ id: 'own.md', step: 3, done: true, yourTurn: 'passed' }]);
-  expect(course().progress.lessons.get('own.md')).toMatchObject({ isDone: true, yourTurn: { hints: 0 } });
+  expect(course().progress.all.lessons.get('own.md')).toMatchObject({ isDone: true, yourTurn: { hints: 0 } });
 
   await settle(lab.lessons.close());
   await settle(lab.lessons.yourTurn('own.md'));

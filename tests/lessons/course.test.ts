@@ -3,11 +3,12 @@ import { setImmediate } from 'node:timers/promises';
 import type { LabEvents } from '#lab';
 import { expect, test } from 'vitest';
 import { visit } from './visit.ts';
+import { FakeDevice } from './fake-device.ts';
 
 const id = 'who-is-who';
 
 test('a lesson has the lab until it is closed, comes back to its step, and leaves nothing behind a reset', async () => {
-  const device = { kept: null };
+  const device = { storage: new FakeDevice() };
   const { lab, own, settle } = await visit(device);
   const { run, machines } = lab;
   const told: LabEvents['lesson'][] = [];
@@ -40,7 +41,7 @@ test('a lesson has the lab until it is closed, comes back to its step, and leave
   await again.settle(again.lab.lessons.open(id, 2));
   expect(await deployments()).toBe('');
   expect(again.passed()?.map(({ answer }) => answer)).toEqual(['5']);
-  expect(JSON.parse(device.kept!)).toMatchObject({ lessons: { [id]: { passed: [{ answer: '5' }] } } });
+  expect(JSON.parse(device.storage.texts.get('tabernetes-progress')!)).toMatchObject({ lessons: { [id]: { passed: [{ answer: '5' }] } } });
   await again.settle(again.lab.run('kubectl create deployment other --image=nginx'));
   await again.settle(again.lab.lessons.reset());
   expect(again.sites, 'both went back to a snapshot').toHaveLength(1);
@@ -54,7 +55,7 @@ test('a lesson has the lab until it is closed, comes back to its step, and leave
 
 test('a lesson or step that there is not is refused, and the own cluster runs', async () => {
   const refused: string[] = [];
-  const { lab, own } = await visit({ kept: null }, { id: 'nope', onRefused: (error) => refused.push(String(error)) });
+  const { lab, own } = await visit({}, { id: 'nope', onRefused: (error) => refused.push(String(error)) });
   await lab.ready;
   expect(refused.join()).toContain('there is no lesson "nope"');
   await expect(lab.lessons.open(id, 40)).rejects.toThrow(/has the steps 1 to \d, not 40/);
@@ -62,7 +63,7 @@ test('a lesson or step that there is not is refused, and the own cluster runs', 
 });
 
 test('a lesson that is closed while its cluster boots keeps nobody waiting', async () => {
-  const { lab, own } = await visit({ kept: null });
+  const { lab, own } = await visit({});
   const inFront = new Promise((resolve) => lab.on('cluster', resolve));
   const opening = lab.lessons.open(id);
   await inFront;
@@ -72,7 +73,7 @@ test('a lesson that is closed while its cluster boots keeps nobody waiting', asy
 });
 
 test('the next lesson is set up and paused while the learner reads, and opens on that cluster', async () => {
-  const { lab, settle, read, sites, running } = await visit({ kept: null });
+  const { lab, settle, read, sites, running } = await visit({});
   await settle(lab.lessons.open('kill-the-etcd-leader'));
   await read(1_000, () => sites[1]?.lab.time.rate === 0);
   expect((await settle(lab.run('kubectl get deployments -o name'))).stdout).toBe('');
@@ -83,7 +84,7 @@ test('the next lesson is set up and paused while the learner reads, and opens on
 });
 
 test('a prepared lesson is let go when another one opens, after half an hour, and with its lesson or its lab', async () => {
-  const { lab, settle, read, sites, running } = await visit({ kept: null });
+  const { lab, settle, read, sites, running } = await visit({});
   const openAndRead = async (opened: string): Promise<void> => {
     await settle(lab.lessons.open(opened));
     await read(1_000, () => running.size === 2);
@@ -103,14 +104,14 @@ test('a prepared lesson is let go when another one opens, after half an hour, an
 });
 
 test("a device with little memory only downloads the next lesson's cluster", async () => {
-  const { lab, settle, read, sites, downloaded } = await visit({ kept: null }, undefined, false);
+  const { lab, settle, read, sites, downloaded } = await visit({}, undefined, false);
   await settle(lab.lessons.open(id));
   await read(1_000, () => downloaded.length > 0);
   expect([downloaded, sites.length]).toEqual([[{ controlPlanes: 1, workers: 1 }], 1]);
 });
 
 test('a lesson with variants restarts on a new cluster', async () => {
-  const { lab, settle, sites, running } = await visit({ kept: null });
+  const { lab, settle, sites, running } = await visit({});
   await settle(lab.lessons.open('find-the-fault'));
   await settle(lab.lessons.reset());
   expect([...running]).toEqual([sites[1]]);

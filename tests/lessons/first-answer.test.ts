@@ -11,15 +11,15 @@ async function finish({ course, settle }: Visit): Promise<void> {
 }
 
 test('right first answers solve the fault', async () => {
-  const learner = await visit({ kept: null, nowMs: seed });
+  const learner = await visit({ nowMs: seed });
   await learner.settle(learner.lab.lessons.open(FIND_THE_FAULT));
   await finish(learner);
-  expect([...learner.course().faults.all]).toEqual([['taint', { isSolved: true }]]);
+  expect([...learner.course().progress.all.faults]).toEqual([['taint', { isSolved: true }]]);
   learner.lab.close();
 });
 
 test('a wrong answer still counts after a reset and a reload', async () => {
-  const device = { kept: null, nowMs: seed };
+  const device = { nowMs: seed };
   const first = await visit(device);
   await first.settle(first.lab.lessons.open(FIND_THE_FAULT));
   await first.settle(first.course().present!.session.solve());
@@ -31,6 +31,6 @@ test('a wrong answer still counts after a reset and a reload', async () => {
   await second.settle(second.lab.lessons.open(FIND_THE_FAULT));
   await finish(second);
   expect(second.passed()![1]).toMatchObject({ tries: 2, outcomes: [{ isRight: false }] });
-  expect([...second.course().faults.all]).toEqual([['taint', { isSolved: false }]]);
+  expect([...second.course().progress.all.faults]).toEqual([['taint', { isSolved: false }]]);
   second.lab.close();
 });

@@ -93,7 +93,7 @@ async function recover(learner: Visit, lesson: Lesson, at: number, mistake: stri
 }
 
 async function play(lesson: Lesson): Promise<void> {
-  const learner = await visit({ kept: null, nowMs: 0 }, undefined, false);
+  const learner = await visit({ nowMs: 0 }, undefined, false);
   const { lab, settle } = learner;
   try {
     await settle(lab.lessons.open(lesson.id));

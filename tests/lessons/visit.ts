@@ -1,16 +1,17 @@
 /** A learner's visit with the whole course, as `lab.lessons` gives it. */
 import { setImmediate } from 'node:timers/promises';
-import { catchUpClock, type ClusterSpec, type LessonOptions } from '#lab';
+import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type LessonOptions } from '#lab';
 import { Course } from '#lessons';
 import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
 import { openFake } from '../unit/lab/fake-data-centre.ts';
 import { prepared } from '../simulation/student.ts';
+import { FakeDevice } from './fake-device.ts';
 
 const LIMIT_MS = 60 * 60_000;
 
-/** A page load on a device. The learner's own cluster is one of pretence, those of lessons are simulated. */
+/** A page load on a device. The learner's own cluster is one of pretence, those of lessons are simulated. By default, it's ephemeral. */
 export async function visit(
-  device: { kept: string | null; nowMs?: number; files?: Record<string, string> },
+  device: { storage?: FakeDevice; keepsAttempts?: boolean; link?: string; nowMs?: number; files?: Record<string, string> },
   first?: { id: string; onRefused(error: unknown): void },
   hasMemory = true,
 ) {
@@ -20,8 +21,8 @@ export async function visit(
   const timers = new Set<{ ms: number; callback: () => void }>();
   const downloaded: Partial<ClusterSpec>[] = [];
   let course: Course | undefined;
-  async function openLab(spec: Partial<ClusterSpec>) {
-    const site = await simulatedLab('course', spec, undefined, { prepared });
+  async function openLab(spec: Partial<ClusterSpec>, _mayStart?: unknown, from?: ClusterSnapshot) {
+    const site = await simulatedLab('course', spec, undefined, { prepared, from });
     const close = site.lab.close.bind(site.lab);
     sites.push(site);
     running.add(site);
@@ -31,7 +32,7 @@ export async function visit(
     course = new Course({
       classroom,
       language: 'en',
-      store: { read: () => device.kept, write: (text) => void (device.kept = text) },
+      ...(device.storage ??= new FakeDevice()).tab({ keepsAttempts: device.keepsAttempts ?? false, link: device.link }),
       openLab,
       ownText: (id) => Promise.resolve(device.files?.[id] ?? ''),
       schedule: queueMicrotask,
@@ -50,7 +51,7 @@ export async function visit(
     return Promise.resolve(course);
   };
   const { lab, dataCentre } = await openFake({
-    lessons: { load, ...(first ? { first: { ...first, open: ({ lessons }) => lessons.open(first.id) } } : {}) },
+    lessons: { load, ...(first ? { first: { ...first, open: async (lessons) => (await lessons()).open(first.id) } } : {}) },
   });
   async function advance(ms: number): Promise<void> {
     for (const site of running) if (site.lab.time.rate > 0) await site.simulation.run(ms);

@@ -1,7 +1,7 @@
 /** The mock exams as a learner takes them, with real clicks, keys and reloads. The tests share one page and follow each other. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
+import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
 describe('mock exams', () => {
@@ -96,7 +96,7 @@ describe('mock exams', () => {
     await end();
     await says('[data-score]').toContain('Not passed');
     await says('details[open]').toContain('Correct answer:');
-    const saved = await open.page.evaluate(() => localStorage.getItem('tabernetes-quizzes'));
+    const saved = await storedText(open.page, 'tabernetes-quizzes');
     expect(saved?.match(/isRight/g)).toHaveLength(2);
     expect(open.errors).toEqual([]);
   });

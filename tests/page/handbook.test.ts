@@ -4,7 +4,7 @@ import { lessonHeads, trackOf, TRACKS } from '#lessons';
 import { english as questions } from '../../src/ui/i18n/en/quiz-questions.ts';
 import { QUESTIONS } from '../../src/ui/features/course/quiz/questions.ts';
 import { seriousViolations } from './axe.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
+import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from './lab-page.ts';
 
 const OWN_LESSON = `---
 id: terms
@@ -76,13 +76,13 @@ describe('learning without a lesson', () => {
     await button('Continue').click();
     await open.reload();
     await says('[data-part=nodes]').toContain('Best: 6 of 7');
-    expect(await open.page.evaluate(() => localStorage.getItem('tabernetes-progress'))).toBeNull();
+    expect(await storedText(open.page, 'tabernetes-progress')).toBeNull();
     await go('learn');
     await button('Reset progress…').click();
     await button(/^Reset progress$/).click();
     await button('All 18 core lessons').click();
     await says('[data-part=nodes]').toContain('7 questions');
-    expect(await open.page.evaluate(() => localStorage.getItem('tabernetes-quizzes'))).not.toContain('nodes');
+    expect(await storedText(open.page, 'tabernetes-quizzes')).not.toContain('nodes');
   });
 
   test('a search leads to a section, and Back returns to its results and then to the home', async () => {

@@ -185,3 +185,7 @@ export async function openLab(query: string | null = SMALL, options: LaunchOptio
 /** Whether the page would make the browser ask before it closes the tab. */
 export const asksBeforeClosing = (page: Page): Promise<boolean> =>
   page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+
+/** Returns what the lab's folder has in local storage under this name, for any student. */
+export const storedText = (page: Page, name: string): Promise<string | null> =>
+  page.evaluate((prefix) => localStorage.getItem(Object.keys(localStorage).find((key) => key.startsWith(prefix)) ?? ''), `${name}@`);

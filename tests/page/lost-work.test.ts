@@ -1,7 +1,7 @@
 /** Drafts and results survive a change of task and a second tab. Each test has a fresh page, because the order of first use matters. */
 import type { Page } from 'playwright';
 import { afterEach, describe, expect, test } from 'vitest';
-import { asksBeforeClosing, openLab, SMALL, type LabPage } from './lab-page.ts';
+import { asksBeforeClosing, openLab, SMALL, type LabPage, storedText } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { playStoreLesson, STORE_LESSON } from './store-lesson.ts';
 
@@ -91,7 +91,7 @@ describe('the learner’s work', () => {
   test('an older tab doesn’t erase a lesson that another tab has finished', async () => {
     const query = `?ephemeral&lesson=${STORE_LESSON}`;
     const saved = async (page: Page): Promise<unknown> => {
-      const { isDone, passed } = JSON.parse(await page.evaluate(() => localStorage['tabernetes-progress'])).lessons[STORE_LESSON];
+      const { isDone, passed } = JSON.parse((await storedText(page, 'tabernetes-progress'))!).lessons[STORE_LESSON];
       return { isDone, steps: passed.length };
     };
     await start(query);

@@ -107,7 +107,7 @@ async function play(id: string): Promise<void> {
   await open.open(`?lesson=${id}&lang=${options.lang}&theme=${theme}${options.embed ? '&embed' : ''}`);
   await lesson.atStep(1);
   const seed = await page.evaluate(
-    (name) => JSON.parse(localStorage.getItem('tabernetes-progress') ?? '{}').lessons?.[name]?.seed ?? 0,
+    (name) => JSON.parse(localStorage.getItem(`tabernetes-progress@${location.pathname}`) ?? '{}').lessons?.[name]?.seed ?? 0,
     id,
   );
   const { steps, yourTurn } = (await lessonOf(id, options.lang, seed))!;

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { DOMAINS, solutionText, taskHeads, taskOf } from '#lessons';
 import { seriousViolations } from './axe.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
+import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { openTab } from './dock.ts';
 
@@ -180,7 +180,7 @@ describe('Practice', () => {
     expect(await seriousViolations(open.page)).toEqual([]);
     await column.button('all').click();
     await says('[data-domain=workloads]').toContain('Solved');
-    expect(await open.page.evaluate(() => localStorage.getItem('tabernetes-tasks'))).toContain('"best":{"points":2,"of":6}');
+    expect(await storedText(open.page, 'tabernetes-tasks')).toContain('"best":{"points":2,"of":6}');
   });
 
   test('a link opens its variant in its language, and an unknown task leaves the learner’s own cluster in front', async () => {

@@ -4,68 +4,35 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Classroom, Lab } from '#lab';
 import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
 import { Course, examScore } from '#lessons';
-import type { ExamDevice } from '../../src/lessons/engine/exam/exam-device.ts';
 import { prepared } from '../simulation/student.ts';
+import { EMPTY_CLASSROOM, FakeDevice } from '../lessons/fake-device.ts';
 
 const STEP_MS = 100;
 const STEPS_MAX = 10_000;
 const MINUTE_MS = 60_000;
 const QUESTIONS = ['one', 'two', 'three'].map((id) => ({ id, group: 'nodes', answer: 'right' }));
 
-function createDevice() {
-  const texts = new Map<string, string>();
-  const device = {
-    nowMs: 1_000_000,
-    isFull: false,
-    clusters: new Map<string, unknown>(),
-    onLost: undefined as (() => Promise<void>) | undefined,
-  };
-  const demandRoom = (): void => {
-    if (device.isFull) throw new Error('no room');
-  };
-  const storeOf = (key: string) => ({
-    read: () => texts.get(key) ?? null,
-    write: (text: string) => void (demandRoom(), texts.set(key, text)),
-  });
-  return Object.assign(device, { texts, demandRoom, storeOf });
-}
+const createDevice = () => Object.assign(new FakeDevice(), { nowMs: 1_000_000 });
 
 /** A page load. Every exam has the same task twice, in two domains. A tab that is no longer driven is as good as closed. */
-function openTab(device: ReturnType<typeof createDevice>) {
+function openTab(device: ReturnType<typeof createDevice>, isStudent = false) {
   const sites = new Set<SimulatedLab>();
   const timers = new Set<{ atMs: number; callback: () => void }>();
   let front: Lab | undefined;
   let started = 0;
-  const examDevice: ExamDevice = {
-    running: device.storeOf('running'),
-    finished: device.storeOf('finished'),
-    clusters: {
-      read: async (key) => structuredClone(device.clusters.get(key)),
-      write: async (key, value) => void (device.demandRoom(), device.clusters.set(key, structuredClone(value))),
-      clear: async () => device.clusters.clear(),
-    },
-    async claim(onLost) {
-      await device.onLost?.();
-      device.onLost = onLost;
-      return () => (device.onLost = undefined);
-    },
-    after(ms, callback) {
-      const timer = { atMs: device.nowMs + ms, callback };
-      timers.add(timer);
-      return () => void timers.delete(timer);
-    },
-  };
+  function after(ms: number, callback: () => void) {
+    const timer = { atMs: device.nowMs + ms, callback };
+    timers.add(timer);
+    return () => void timers.delete(timer);
+  }
   const classroom: Classroom = {
-    show: async (lab) => void (front?.close(), (front = lab)),
-    emit: () => undefined,
-    countMachines: async () => 0,
-    closed: new Promise(() => undefined),
+    ...EMPTY_CLASSROOM,
+    show: async (lab, keepsPrevious) => void (keepsPrevious || front?.close(), (front = lab)),
   };
   const course = new Course({
     classroom,
-    examDevice,
+    ...device.tab({ after }, isStudent),
     language: 'en',
-    store: device.storeOf('progress'),
     schedule: queueMicrotask,
     realWallMs: () => device.nowMs,
     async openLab(spec, _mayStart, from) {
@@ -84,7 +51,7 @@ function openTab(device: ReturnType<typeof createDevice>) {
   async function step(): Promise<void> {
     device.nowMs += STEP_MS;
     for (const timer of [...timers]) if (timer.atMs <= device.nowMs && timers.delete(timer)) timer.callback();
-    for (const site of sites) await site.simulation.run(STEP_MS);
+    for (const site of sites) if (site.lab.time.rate > 0) await site.simulation.run(STEP_MS);
     await (sites.size > 0 ? setImmediate() : new Promise((resolve) => setTimeout(resolve, 5)));
   }
   async function until(isSo: () => unknown): Promise<void> {
@@ -105,6 +72,8 @@ function openTab(device: ReturnType<typeof createDevice>) {
     until,
     settle,
     started: () => started,
+    sites,
+    start: (line: string) => void Promise.allSettled([front!.run(line, { session: 'long' })]),
     run: async (line: string) => (await settle(front!.run(line))).stdout,
     solve: () => settle(course.practice.present!.session.play(course.practice.present!.task.solutions[0]!)),
     async wait(ms: number) {
@@ -122,17 +91,17 @@ describe('an exam with tasks', () => {
     await first.solve();
     await first.wait(1000);
     const { startedMs, items } = first.exam.running!;
-    device.onLost = undefined;
+    device.locks.clear();
 
     const second = openTab(device);
     expect(second.exam.leftMs).toBe(startedMs + 20 * MINUTE_MS - device.nowMs);
     await second.settle(second.exam.resume());
     device.nowMs += 20 * MINUTE_MS;
     await second.until(() => !second.exam.running);
-    const [result] = openTab(device).exam.results.all;
+    const [result] = openTab(device).exam.results;
     expect(result).toMatchObject({ endedMs: startedMs + 20 * MINUTE_MS, items: [{ points: 5 }, { points: 0 }] });
     expect(examScore(result!).percent).toBe(items[0]!.group === 'workloads' ? 60 : 40);
-    expect([second.started(), device.clusters.size, second.course.practice.results.tasks.size]).toEqual([2, 0, 0]);
+    expect([second.started(), device.attemptKeys.length, second.course.progress.all.tasks.size]).toEqual([2, 0, 0]);
   });
 
   test.each([500, 1500, 6000])('a node that was powered off %i ms before a reload can be started from the terminal', async (ms) => {
@@ -141,7 +110,7 @@ describe('an exam with tasks', () => {
     await first.settle(first.exam.start('short'));
     const hint = await first.run('ssh control-plane poweroff 2>&1');
     await first.wait(ms);
-    device.onLost = undefined;
+    device.locks.clear();
 
     const second = openTab(device);
     await second.settle(second.exam.resume());
@@ -150,9 +119,32 @@ describe('an exam with tasks', () => {
     expect(await second.run('sleep 20; kubectl get --raw /readyz')).toBe('ok');
   });
 
+  test('a busy task stands still until the learner returns, and only three of them wait', async () => {
+    const device = createDevice();
+    const items = Array.from({ length: 5 }, () => ({ id: 'deployment-with-probe', group: 'workloads', weight: 20, of: 5, seed: 0 }));
+    device.texts.set('running', JSON.stringify({ format: 2, exam: { kind: 'full', startedMs: device.nowMs, at: 0, items } }));
+    const { exam, settle, run, start, wait, sites } = openTab(device);
+    await settle(exam.resume());
+    for (const at of [1, 2, 3, 4]) {
+      start('sleep 8; echo finished > long.txt');
+      await wait(1000);
+      expect([await settle(exam.clusters.displacedBy(at)), await settle(exam.clusters.displacedBy(0))]).toEqual([
+        at === 4 ? 0 : undefined,
+        undefined,
+      ]);
+      await settle(exam.go(at));
+    }
+    await wait(10_000);
+    expect([await settle(exam.clusters.busyTasks()), sites.size]).toEqual([[1, 2, 3], 4]);
+    await settle(exam.go(1));
+    expect([await run('cat long.txt'), await run('sleep 8; cat long.txt'), sites.size]).toEqual(['', 'finished\n', 3]);
+    await settle(exam.discard());
+    expect([sites.size, device.recovered]).toEqual([0, ['long.txt: finished']]);
+  });
+
   test('with full storage it warns and continues from memory, and saves everything once there is room', async () => {
     const device = createDevice();
-    const { exam, settle, run, until } = openTab(device);
+    const { course, exam, settle, run, until } = openTab(device);
     device.isFull = true;
     await settle(exam.start('short'));
     await run('kubectl create configmap mine');
@@ -160,11 +152,11 @@ describe('an exam with tasks', () => {
     expect(await run('kubectl get configmaps')).not.toContain('mine');
     await settle(exam.go(0));
     expect(await run('kubectl get configmaps')).toContain('mine');
-    expect([exam.problem, exam.clusters.isUnsaved]).toEqual(['no room', true]);
+    expect([exam.problem, course.attempts.isUnsaved]).toEqual(['no room', true]);
     device.isFull = false;
     await run('touch more');
-    await until(() => exam.problem === '');
-    expect([device.clusters.size, openTab(device).exam.running]).toEqual([2, exam.running]);
+    await until(() => !course.isUnsaved);
+    expect([device.attemptKeys.length, openTab(device).exam.running]).toEqual([2, exam.running]);
   });
 
   test('a lesson or a second tab takes its place without loss, and a cluster that has vanished is reported', async () => {
@@ -186,11 +178,11 @@ describe('an exam with tasks', () => {
     expect(await second.run('cat notes')).toBe('lesson\ntab\n');
 
     await second.settle(second.exam.go(1));
-    device.clusters.clear();
+    device.values.clear();
     await second.settle(second.exam.end());
     expect(second.exam.failure).toContain("no longer in the browser's storage");
     await second.settle(second.exam.skip());
-    expect(second.exam.results.all[0]?.items.map(({ grade }) => grade !== undefined)).toEqual([false, true]);
+    expect(second.exam.results[0]?.items.map(({ grade }) => grade !== undefined)).toEqual([false, true]);
   });
 });
 
@@ -199,15 +191,15 @@ describe('the architecture test', () => {
     const { course, exam } = openTab(createDevice());
     await exam.start('architecture', QUESTIONS);
     const [first, second] = exam.running!.items.map(({ id }) => id) as [string, string];
-    course.quizzes.add('nodes', { first: { [second]: { choice: 'right', isRight: true } } });
+    course.progress.update('quizzes', 'nodes', () => ({ first: { [second]: { choice: 'right', isRight: true } } }));
     exam.answer('wrong');
     exam.answer('right');
     await exam.go(1);
     exam.answer('wrong');
-    expect([course.quizzes.all.get('nodes')?.first[first], course.review.cards.size]).toEqual([undefined, 0]);
+    expect([course.progress.all.quizzes.get('nodes')?.first[first], course.review.cards.size]).toEqual([undefined, 0]);
     await exam.end();
-    expect(examScore(exam.results.all[0]!).percent).toBe(33);
-    expect(course.quizzes.all.get('nodes')?.first[first]).toEqual({ choice: 'right', isRight: true });
+    expect(examScore(exam.results[0]!).percent).toBe(33);
+    expect(course.progress.all.quizzes.get('nodes')?.first[first]).toEqual({ choice: 'right', isRight: true });
     expect([...course.review.cards.keys()]).toEqual([`quiz/${second}`]);
   });
 
@@ -220,12 +212,23 @@ describe('the architecture test', () => {
     device.nowMs += 35 * MINUTE_MS;
     exam.answer('right');
     await until(() => !exam.running);
-    expect(examScore(exam.results.all[0]!).percent).toBe(0);
+    expect(examScore(exam.results[0]!).percent).toBe(0);
+  });
+
+  test.each([true, false])('an exam of format 1 reaches a student only if they say that it is theirs (%s)', (isOwn) => {
+    const device = createDevice();
+    const old = { kind: 'architecture', startedMs: device.nowMs, at: 0, items: [{ ...QUESTIONS[0], weight: 100, of: 1, seed: 0 }] };
+    device.texts.set('old', JSON.stringify({ format: 1, exam: old }));
+    const { exam } = openTab(device, true);
+    expect(exam).toMatchObject({ running: undefined, offered: old });
+    exam.answerOffer(isOwn);
+    expect(openTab(device, true).exam).toMatchObject({ running: isOwn ? old : undefined, offered: undefined });
+    expect(device.texts.get('old')!.includes('architecture')).toBe(!isOwn);
   });
 
   test('a damaged record does not keep a new exam from starting, and resetting the progress deletes all exams', async () => {
     const device = createDevice();
-    device.texts.set('running', '{"format":2}');
+    device.texts.set('running', '{"format":3}');
     const { course, exam } = openTab(device);
     await exam.start('architecture', QUESTIONS);
     expect(exam.problem).toBe('');
@@ -233,6 +236,6 @@ describe('the architecture test', () => {
     device.nowMs++;
     await exam.start('architecture', QUESTIONS);
     await course.forget();
-    expect(openTab(device).exam).toMatchObject({ running: undefined, results: { all: [] } });
+    expect(openTab(device).exam).toMatchObject({ running: undefined, results: [] });
   });
 });

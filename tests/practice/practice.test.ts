@@ -7,7 +7,7 @@ const EXAMPLE = /\n## Tasks\n[^]+?````markdown\n([^]+?)````/.exec(readFileSync('
 const ID = 'tasks/my-task.md';
 
 async function withTask(text = EXAMPLE) {
-  const site = await visit({ kept: null, files: { [ID]: text } });
+  const site = await visit({ files: { [ID]: text } });
   onTestFinished(() => site.lab.close());
   const { lab, settle } = site;
   const sh = async (line: string) => expect(await settle(lab.run(line))).toMatchObject({ exitCode: 0 });
@@ -33,7 +33,7 @@ test('a task is graded by the cluster, and its first and best grades are saved',
   await lab.time.setRate(0);
   expect(await grade()).toMatchObject({ points: 3 });
   expect(lab.time.rate, 'a paused lab stays paused').toBe(0);
-  expect(course().practice.results.tasks.get(ID)).toMatchObject({ attempts: 1, first: { points: 0 }, best: { points: 3 } });
+  expect(course().progress.all.tasks.get(ID)).toMatchObject({ attempts: 1, first: { points: 0 }, best: { points: 3 } });
 
   expect((await settle(lab.practice.open(ID))).text, 'the next variant').not.toBe(opened.text);
   await lab.practice.close();
@@ -65,7 +65,7 @@ test("the model solution starts again if the learner's work is in its way, and i
   await sh(`kubectl delete deployment ${name}`);
   await settle(lab.practice.solve());
   expect(await grade()).toMatchObject({ points: 3 });
-  expect(course().practice.results.tasks.size).toBe(0);
+  expect(course().progress.all.tasks.size).toBe(0);
 });
 
 test('a lesson and a task take turns, and a refused call leaves the open one alone', async () => {
@@ -84,7 +84,7 @@ test('a lesson and a task take turns, and a refused call leaves the open one alo
 });
 
 test('a setup that fails says why', async () => {
-  const { lab, settle } = await visit({ kept: null, files: { [ID]: EXAMPLE.replace('kubectl create', 'kubectl craete') } });
+  const { lab, settle } = await visit({ files: { [ID]: EXAMPLE.replace('kubectl create', 'kubectl craete') } });
   onTestFinished(() => lab.close());
   await expect(settle(lab.practice.open(ID))).rejects.toThrow('unknown command "craete"');
   await expect(lab.practice.grade()).rejects.toThrow('unknown command "craete"');

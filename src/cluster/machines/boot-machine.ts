@@ -158,8 +158,13 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
     hold(isWhole) {
       machine.setHeld(true);
       machine.snapshots.cut(isWhole);
-      const hasWork = machine.sessionProcesses().some((name) => !IDLE_PROCESSES.includes(name));
-      return Promise.resolve({ usedBytes: machine.usedBytes(), changeCount: machine.recorder.changeCount, hasWork });
+      const work = machine.sessionProcesses().filter(({ name }) => !IDLE_PROCESSES.includes(name));
+      return Promise.resolve({
+        usedBytes: machine.usedBytes(),
+        changeCount: machine.recorder.changeCount,
+        hasWork: work.length > 0,
+        hasCommands: work.some(({ isUser }) => isUser),
+      });
     },
     release: () => Promise.resolve(machine.setHeld(false)),
     collect: () => machine.snapshots.collect(),

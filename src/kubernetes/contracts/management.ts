@@ -181,6 +181,8 @@ export interface HeldMachine {
   readonly changeCount: number;
   /** Whether it runs a command or a container that would start over at a resume. The cluster's own components don't count. */
   readonly hasWork: boolean;
+  /** Whether a user's command is part of that work. */
+  readonly hasCommands: boolean;
 }
 
 /** What the lab asks of a machine. Every call is answered or ends by the lab's own deadline. */

@@ -11,9 +11,17 @@ import type { Tasks } from './tasks.ts';
 export interface Classroom {
   /**
    * Puts a lesson's cluster in front, or the learner's own again. A lesson's cluster that leaves the front is ended. When this resolves,
-   * the workers of the cluster that has left are free for the new one, if they can be spared.
+   * the workers of the cluster that has left are free for the new one, if they can be spared. With `keepsPrevious`, the
+   * caller ends that cluster later, or shows it again.
    */
-  show(lab: Lab | undefined): Promise<void>;
+  show(lab: Lab | undefined, keepsPrevious?: boolean): Promise<void>;
+  /**
+   * Closes the learner's own cluster behind a lesson, so that another tab can have it. `reopen` supplies one when the lesson is left.
+   * It returns false and does nothing if no lesson is in front.
+   */
+  giveUpOwn(reopen: () => Promise<Lab>): boolean;
+  /** Whether a lesson is in front, and none of the learner's own machines is on. */
+  isOwnUnused(): Promise<boolean>;
   emit(event: LessonEvent): void;
   /** Counts the machines that are on, in the learner's own cluster and in the lesson's. */
   countMachines(): Promise<number>;
@@ -23,10 +31,10 @@ export interface Classroom {
 
 /** The lessons of a lab. */
 export interface LessonOptions {
-  /** Called when they are first asked for. */
-  load(room: Classroom): Promise<Lessons & { readonly practice: Tasks }>;
+  /** Called when they are first asked for. `save` stores the cluster of the open lesson or task. */
+  load(room: Classroom): Promise<Lessons & { readonly practice: Tasks; save?(): Promise<void> }>;
   /** Opens the lesson or task to begin with. The learner's own cluster boots only when that is closed, or can't be opened. */
-  readonly first?: { open(lab: Pick<Lab, 'lessons' | 'practice'>): Promise<unknown>; onRefused(error: unknown): void };
+  readonly first?: { open(load: () => Promise<Lessons>): Promise<unknown>; onRefused(error: unknown): void };
 }
 
 /** Lessons that are asked for at each call. */
@@ -78,7 +86,7 @@ interface OwnCluster {
 }
 
 /** Gives `own`, which has not booted, its lessons. Resolves when the cluster in front begins to boot. */
-export async function withLessons(own: Lab, cluster: OwnCluster, { load, first }: LessonOptions): Promise<Lab> {
+export async function withLessons(own: Lab, clusterOf: (own: Lab) => OwnCluster, { load, first }: LessonOptions): Promise<Lab> {
   const events = createEvents();
   /** What somebody listens to, and how to stop hearing it of the cluster in front. */
   const subscriptions = new Map<keyof LabEvents, () => void>();
@@ -87,7 +95,7 @@ export async function withLessons(own: Lab, cluster: OwnCluster, { load, first }
   let isBooted = false;
   let isClosed = false;
   const bootOwn = (): void => {
-    if (!isBooted) cluster.start();
+    if (!isBooted) clusterOf(own).start();
     isBooted = true;
   };
   const subscribe = (type: keyof LabEvents): void => {
@@ -105,45 +113,76 @@ export async function withLessons(own: Lab, cluster: OwnCluster, { load, first }
     events.emit('faults', lab.faults.list());
   };
 
-  /** The cluster that was last asked for. The learner's own comes to the front only when it's awake. */
-  let wanted = own;
+  /** The lesson's cluster that was last asked for. Without one, the learner's own comes to the front as soon as it's awake. */
+  let wanted: Lab | undefined;
   let suspended: Promise<void> | undefined;
-  async function show(lab = own): Promise<void> {
-    if (isClosed) return lab === own ? undefined : lab.close();
+  /** It's set while the learner's own cluster is given up. */
+  let reopenOwn: (() => Promise<void>) | undefined;
+  async function showOwn(): Promise<void> {
+    if (reopenOwn) await reopenOwn();
+    if (isClosed) return own.close();
+    if (wanted) return own.time.setRate(0);
+    await Promise.all([own.time.setRate(ownRate), clusterOf(own).wake(() => wanted || bringToFront(own))]);
+  }
+
+  async function show(lab: Lab | undefined, keepsPrevious = false): Promise<void> {
+    if (isClosed) return lab?.close();
     const left = wanted;
     wanted = lab;
     if (lab === left) return;
-    if (left === own) ownRate = own.time.rate;
-    else left.close({ isReplaced: true });
-    const paced = own.time.setRate(lab === own ? ownRate : 0);
-    if (lab === own) await cluster.wake(() => wanted === own && bringToFront(own));
-    else {
-      bringToFront(lab);
-      if (left === own && isBooted) suspended = cluster.suspend();
-      // A lesson that replaces another one at once waits for the same workers.
-      await suspended;
-    }
-    await paced;
+    if (!keepsPrevious) left?.close({ isReplaced: true });
+    if (!lab) return showOwn();
+    const leavesOwn = !left && !reopenOwn;
+    if (leavesOwn) ownRate = own.time.rate;
+    const paused = leavesOwn && own.time.setRate(0);
+    bringToFront(lab);
+    if (leavesOwn && isBooted) suspended = clusterOf(own).suspend();
+    // A lesson that replaces another one at once waits for the same workers.
+    await Promise.all([suspended, paused]);
   }
 
-  async function countMachines(): Promise<number> {
-    const machines = await Promise.all([...new Set([own, wanted])].map((lab) => lab.machines.list()));
+  function giveUpOwn(reopen: () => Promise<Lab>): boolean {
+    if (!wanted) return false;
+    own.close({ isReplaced: true });
+    suspended = undefined;
+    let reopening: Promise<void> | undefined;
+    reopenOwn = () => (reopening ??= reopen().then((lab) => void ([own, isBooted, reopenOwn] = [lab, true, undefined])));
+    return true;
+  }
+
+  async function countMachines(labs = wanted ? [own, wanted] : [own]): Promise<number> {
+    const machines = await Promise.all(labs.map((lab) => lab.machines.list()));
     return machines.flat().filter(({ power }) => power === 'on').length;
   }
+
+  const isOwnUnused = async (): Promise<boolean> => (await countMachines([own])) === 0 && wanted !== undefined;
 
   let onClosed = (): void => undefined;
   const closed = new Promise<void>((resolve) => (onClosed = resolve));
   let loading: ReturnType<typeof load> | undefined;
   const course = (): ReturnType<typeof load> =>
-    (loading ??= load({ show, countMachines, closed, emit: (event) => events.emit('lesson', event) }).catch((error: unknown) => {
-      loading = undefined;
-      throw error;
-    }));
+    (loading ??= load({ show, giveUpOwn, isOwnUnused, countMachines, closed, emit: (event) => events.emit('lesson', event) }).catch(
+      (error: unknown) => {
+        loading = undefined;
+        throw error;
+      },
+    ));
   const taught = { lessons: lessonsFrom(course), practice: tasksFrom(async () => (await course()).practice) };
+  /** A lesson's disks are in memory, so a file on them is safe only once the course has stored the cluster. */
+  async function saved<T>(result: T): Promise<T> {
+    if (wanted) await (await course()).save?.();
+    return result;
+  }
   const lasting: Partial<Lab> = {
     cluster: own.cluster,
-    storage: own.storage,
-    files: following(() => front.files),
+    get storage() {
+      return own.storage;
+    },
+    files: {
+      ...following(() => front.files),
+      write: (...args) => front.files.write(...args).then(saved),
+      upload: (...args) => front.files.upload(...args).then(saved),
+    },
     machines: following(() => front.machines),
     network: following(() => front.network),
     disk: following(() => front.disk),
@@ -157,7 +196,7 @@ export async function withLessons(own: Lab, cluster: OwnCluster, { load, first }
     },
     close() {
       isClosed = true;
-      if (wanted !== own) wanted.close();
+      wanted?.close();
       own.close();
       onClosed();
     },
@@ -165,7 +204,7 @@ export async function withLessons(own: Lab, cluster: OwnCluster, { load, first }
   if (first)
     await new Promise((inFront) => {
       events.on('cluster', inFront);
-      void first.open(taught).catch(first.onRefused).then(inFront);
+      void first.open(course).catch(first.onRefused).then(inFront);
     });
   if (front === own) bootOwn();
   return Object.defineProperties(

@@ -7,6 +7,7 @@ import type { Lab } from './lab.ts';
 import type { LabStore } from '../storage/lab-store.ts';
 import type { FileFormat } from '../storage/saved-cluster.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
+import type { HomeFile } from '../storage/home-files.ts';
 
 /** Finds the prepared cluster for a spec. It returns undefined at once for a shape that it doesn't have. */
 export type PreparedClusters = (spec: ClusterSpec) => (() => Promise<ClusterSnapshot>) | undefined;
@@ -47,6 +48,8 @@ export interface LabOptions {
   readonly from?: ClusterSnapshot | undefined;
   /** The machines get their workers only after this, so that they can reuse those of the lab that this one replaces. */
   readonly mayStart?: Promise<unknown> | undefined;
+  /** Gets the learner's files before a restore or another cluster discards them. */
+  readonly onDiscard?: (files: readonly HomeFile[]) => Promise<void>;
   readonly paused?: boolean;
   readonly rate?: number;
 }

@@ -1,6 +1,5 @@
 /** This module runs a lab in a browser tab without a user interface. The page and the npm package both use it. */
 export { labParts, makeLab, preparedAddresses, realWallMs } from './make-lab.ts';
-export { onDevice } from './on-device.ts';
 export { openStore, storedSpec } from './open-store.ts';
 export { pageWorkers } from './page-workers.ts';
 

@@ -1,6 +1,5 @@
 /** What a course needs from the browser: clusters, real timers, and whether there is memory to prepare the next lesson. */
 import { catchUpClock, completeSpec, shapeKey, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
-import { examStores } from './exam-stores.ts';
 import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';
 
 /** The checks of a lesson look at the cluster no more often. */
@@ -9,7 +8,7 @@ const QUIET_AFTER_MS = 2_000;
 /** A device needs this much memory for a second cluster. Firefox and Safari don't say how much they have, so they get none. */
 const STANDBY_MIN_GIB = 4;
 
-function after(ms: number, callback: () => void): () => void {
+export function after(ms: number, callback: () => void): () => void {
   /* eslint-disable no-restricted-globals -- the reader's clock, not the lab's */
   const timer = setTimeout(callback, ms);
   return () => clearTimeout(timer);
@@ -21,11 +20,7 @@ export const whenQuiet = <T>(work: () => Promise<T>): Promise<T> =>
   new Promise<void>((resolve) => after(QUIET_AFTER_MS, resolve)).then(work);
 
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
-export function lessonLabs(
-  { workers, prepared }: Required<Pick<MadeLab, 'workers' | 'prepared'>>,
-  isAlone: boolean,
-  finishedExams: typeof examStores.running,
-) {
+export function lessonLabs({ workers, prepared }: Required<Pick<MadeLab, 'workers' | 'prepared'>>, isAlone: boolean) {
   const { deviceMemory = 0 } = navigator as { readonly deviceMemory?: number };
   /** The browser's cache keeps the files. */
   async function download(spec: Partial<ClusterSpec>): Promise<void> {
@@ -34,7 +29,6 @@ export function lessonLabs(
   }
   return {
     realWallMs,
-    examDevice: { ...examStores, finished: finishedExams, after },
     openLab: (spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot): Promise<Lab> =>
       makeLab({ workers, prepared, spec, mayStart, from, cluster: 'lesson', storage: 'memory' }),
     schedule: (callback: () => void): void => void after(CHECKS_EVERY_MS, callback),

@@ -1,11 +1,11 @@
 /** Everything that concerns a lab's cluster as a whole: starting it, copying it, and replacing it. These operations take turns. */
-import { errorMessage, ignoreFailure } from '#stdlib';
+import { errorMessage, ignoreFailure, isSameData } from '#stdlib';
 import { freshCertificates } from '../machines/certificates.ts';
 import type { ClusterBoot } from './cluster-boot.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
 import { planMachines, type ClusterSpec } from '../spec/cluster-spec.ts';
 import { factEvent, LabError } from '../spec/facts.ts';
-import { freshWallMs } from '../api/lab-options.ts';
+import { freshWallMs, type LabOptions } from '../api/lab-options.ts';
 import { diskName, type StoredLab } from '../storage/lab-store.ts';
 import { beginLoad, copyDisks, finishLoad, savedStateOf, stateAfter } from '../machines/save-and-load.ts';
 import { checkSaved, type SavedCluster } from '../storage/saved-cluster.ts';
@@ -14,14 +14,18 @@ import type { ClusterSnapshot, SnapshotInfo } from '../storage/cluster-snapshot.
 import { wipeDisks, writeDisks } from '../snapshots/disks.ts';
 import { awaitingPrepared, usePrepared } from '../snapshots/prepared.ts';
 import { SnapshotStore } from '../snapshots/snapshot-store.ts';
+import { homeFilesIn, type HomeFile } from '../storage/home-files.ts';
+import type { management } from '#contracts';
 
 const NAME_LENGTH_MAX = 100;
+const WORKSTATION = 'workstation';
 
 const namesOf = (plan: readonly { readonly name: string }[]): string[] => plan.map(({ name }) => name);
 
 /** The clusters of one lab, one after the other. */
 export class Clusters {
   readonly store: SnapshotStore;
+  onDiscard: LabOptions['onDiscard'];
   #lastTurn: Promise<unknown> = Promise.resolve();
   /** The cluster has given its workers to a lesson, and continues from here. */
   #suspended: ClusterSnapshot | undefined;
@@ -31,6 +35,7 @@ export class Clusters {
     private readonly boot: ClusterBoot,
     private readonly capture: Capture,
   ) {
+    this.onDiscard = parts.options.onDiscard;
     this.store = new SnapshotStore(parts.options, parts.state, () => parts.events.emit('snapshots', this.store.list()));
   }
 
@@ -56,6 +61,7 @@ export class Clusters {
     const { options, time } = this.parts;
     await this.#inTurn(async () => {
       const saved = checkSaved(await options.file.read(file));
+      await this.#discardHome();
       // Held, so that the old cluster writes nothing while storage may be full.
       await time.hold(() => this.#replaceBy(saved));
       this.#startAnother();
@@ -65,7 +71,10 @@ export class Clusters {
 
   /** `mayBePrepared` is false if the cluster has to boot. */
   async reset(spec: ClusterSpec, mayBePrepared: boolean): Promise<void> {
-    await this.#inTurn(() => this.#replaceWithNew(spec, mayBePrepared));
+    await this.#inTurn(async () => {
+      if (this.onDiscard) await this.#discardHome();
+      await this.#replaceWithNew(spec, mayBePrepared);
+    });
     await this.boot.ready;
   }
 
@@ -78,6 +87,31 @@ export class Clusters {
     });
   }
 
+  /** Takes a snapshot that the lab neither lists nor keeps. `isBusy` says that a user's command is running, which no snapshot holds. */
+  copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }> {
+    return this.#inTurn(async () => {
+      await this.boot.started;
+      return { snapshot: await this.capture.take(), isBusy: this.capture.hadCommands };
+    });
+  }
+
+  /** A workstation that is off or doesn't answer still has its disk. */
+  async homeFiles(): Promise<HomeFile[]> {
+    const { options, state, roster } = this.parts;
+    const machine = roster.machines.get(WORKSTATION);
+    const cached = machine?.state === 'running' && (await ignoreFailure(machine.management?.pageCache(), 'its disk is read instead'));
+    const disk = cached || (await options.dataCentre.readDisk(options.cluster, diskName(state.stored, WORKSTATION)));
+    return homeFilesIn({ disk, files: [] });
+  }
+
+  /** Hands over the files that the next disk lacks. */
+  async #discardHome(next?: management.DiskContents): Promise<void> {
+    if (!this.onDiscard) return;
+    const staying = new Map(homeFilesIn(next).map(({ path, data }) => [path, data]));
+    const files = await ignoreFailure(this.homeFiles(), "a new cluster is the only remedy for a disk that can't be read");
+    await this.onDiscard((files ?? []).filter(({ path, data }) => !isSameData(data, staying.get(path))));
+  }
+
   remove(id: string): Promise<void> {
     return this.#inTurn(() => this.store.remove(id));
   }
@@ -86,6 +120,7 @@ export class Clusters {
     await this.#inTurn(async () => {
       const snapshot = await this.parts.terminals.holdInput(async () => {
         const stored = await this.store.read(id);
+        await this.#discardHome(stored.machines[WORKSTATION]);
         await this.#switchTo(stored);
         return stored;
       });

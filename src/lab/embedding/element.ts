@@ -104,7 +104,7 @@ export abstract class LabElement extends HTMLElement {
     }
     // A stored cluster runs in one frame at a time. A lesson or task brings its own, and so needs none.
     if (!query.has('cluster') && !query.has('ephemeral')) {
-      if (query.has('lesson') || query.has('task')) query.set('ephemeral', '');
+      if (query.has('lesson') || query.has('task')) for (const flag of ['ephemeral', 'keepAttempts']) query.set(flag, '');
       else query.set('cluster', this.#freeCluster());
     }
     this.#cluster = query.get('cluster');

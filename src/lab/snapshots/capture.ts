@@ -14,6 +14,8 @@ type Cut = Omit<ClusterSnapshot, 'machines'>;
 
 /** Takes one snapshot at a time. */
 export class Capture {
+  /** Whether a user's command was running at the latest snapshot. */
+  hadCommands = false;
   /** What the lab knows of a machine is valid for one incarnation: the builder of one that runs, and the disk of one that is off. */
   readonly #known = new Map<string, { readonly incarnation: number; readonly builder?: ImageBuilder; readonly image?: MachineImage }>();
 
@@ -90,6 +92,7 @@ export class Capture {
         for (const [at, { changeCount }] of held.entries()) running[at]!.machine.countChanges(changeCount);
         if (held.reduce((sum, { usedBytes }) => sum + usedBytes, 0) > SNAPSHOT_BYTES_MAX)
           throw new LabError({ what: 'snapshot-too-large', ...SNAPSHOT_LIMITS });
+        this.hadCommands = held.some(({ hasCommands }) => hasCommands);
         staysHeld = staysHeldIf(held);
         return { cut, all, incarnations, staysHeld };
       } finally {

@@ -23,6 +23,15 @@ export interface CheckState {
 
 const shown = (value: unknown): string => (typeof value === 'object' ? JSON.stringify(value) : String(value)).slice(0, 200);
 
+/** This is everything that a check has seen, as plain data. */
+export interface CheckMark {
+  readonly state: CheckState;
+  readonly passedAt: number | undefined;
+  readonly trueSince: number | undefined;
+  readonly printed: { readonly out: string; readonly code: number } | undefined;
+  readonly openAt: number;
+}
+
 /** A check of the open step. */
 export class CheckRun {
   readonly check: Check;
@@ -30,15 +39,16 @@ export class CheckRun {
   #state: CheckState;
   #passedAt: number | undefined;
   #trueSince: number | undefined;
-  #printed: { readonly out: string; readonly code: number } | undefined;
+  #printed: CheckMark['printed'];
   #probedAt = Number.NEGATIVE_INFINITY;
   #isProbing = false;
-  #openAt = 0;
+  #openAt: number;
 
-  constructor(check: Check, lab: Lab) {
+  constructor(check: Check, lab: Lab, from?: CheckMark) {
     this.check = check;
     this.#lab = lab;
-    this.#state = { id: check.id, passed: false, isSpoiled: false, value: '' };
+    this.#state = from?.state ?? { id: check.id, passed: false, isSpoiled: false, value: '' };
+    [this.#passedAt, this.#trueSince, this.#printed, this.#openAt] = [from?.passedAt, from?.trueSince, from?.printed, from?.openAt ?? 0];
   }
 
   get state(): CheckState {
@@ -55,15 +65,8 @@ export class CheckRun {
     return this.#openAt;
   }
 
-  /** Returns a run that continues independently from where this one is. */
-  copy(): CheckRun {
-    const copy = new CheckRun(this.check, this.#lab);
-    copy.#state = this.#state;
-    copy.#passedAt = this.#passedAt;
-    copy.#trueSince = this.#trueSince;
-    copy.#printed = this.#printed;
-    copy.#openAt = this.#openAt;
-    return copy;
+  mark(): CheckMark {
+    return { state: this.#state, passedAt: this.#passedAt, trueSince: this.#trueSince, printed: this.#printed, openAt: this.#openAt };
   }
 
   /** Looks again; `onProbed` is called when a line has printed something new. */

@@ -18,35 +18,40 @@ export const push = <T>(kept: T[], item: T): void => {
 /** The lab's wall clock at the end of a span. */
 export const endWallMsOf = ({ wallMs, startMs, endMs }: Span): number => wallMs + (endMs - startMs);
 
-/** The history of one step. */
+/** The history of one step. It has no private fields, so that it can be stored. */
 export class History {
   requests: SeenRequest[] = [];
   commands: SeenCommand[] = [];
   fetches: SeenFetch[] = [];
   etcdCalls: SeenEtcdCall[] = [];
-  #inspected: { readonly text: string; readonly seconds: number }[] = [];
-  #spans: Span[] = [];
+  inspections: { readonly text: string; readonly seconds: number }[] = [];
+  ownSpans: Span[] = [];
   /** Applications call each other all the time. These spans have their own list, so that they don't push out the others. */
-  #traffic: Span[] = [];
+  traffic: Span[] = [];
 
   /** `sinceMs` is the lab's wall clock when the step began. */
   constructor(readonly sinceMs: number) {}
 
+  /** Returns a history that continues from a stored one. */
+  static from(stored: History): History {
+    return Object.assign(new History(stored.sinceMs), stored).mark()(Infinity);
+  }
+
   get inspected(): string[] {
-    return this.#inspected.map(({ text }) => text);
+    return this.inspections.map(({ text }) => text);
   }
 
   get spans(): Span[] {
-    return [...this.#spans, ...this.#traffic];
+    return [...this.ownSpans, ...this.traffic];
   }
 
   add(span: Span): void {
-    push(span.name === 'call' || span.component === 'kernel' ? this.#traffic : this.#spans, span);
+    push(span.name === 'call' || span.component === 'kernel' ? this.traffic : this.ownSpans, span);
     const request = requestOf(span, this.sinceMs);
     if (request) push(this.requests, request);
     const look = inspectionOf(span, request);
-    if (look !== undefined && !this.#inspected.some(({ text }) => text === look))
-      push(this.#inspected, { text: look, seconds: this.#secondsAt(endWallMsOf(span)) });
+    if (look !== undefined && !this.inspections.some(({ text }) => text === look))
+      push(this.inspections, { text: look, seconds: this.#secondsAt(endWallMsOf(span)) });
     const command = commandOf(span, this.sinceMs);
     if (command) push(this.commands, command);
     const fetched = fetchOf(span, this.sinceMs);
@@ -61,7 +66,9 @@ export class History {
    */
   mark(): (wallMs: number) => History {
     const newest = new Set(
-      [this.requests, this.commands, this.fetches, this.etcdCalls, this.#inspected, this.#spans, this.#traffic].map((list) => list.at(-1)),
+      [this.requests, this.commands, this.fetches, this.etcdCalls, this.inspections, this.ownSpans, this.traffic].map((list) =>
+        list.at(-1),
+      ),
     );
     return (wallMs) => {
       const cut = <T extends Span | { readonly seconds: number }>(list: readonly T[]): T[] => {
@@ -74,9 +81,9 @@ export class History {
       copy.commands = cut(this.commands);
       copy.fetches = cut(this.fetches);
       copy.etcdCalls = cut(this.etcdCalls);
-      copy.#inspected = cut(this.#inspected);
-      copy.#spans = cut(this.#spans);
-      copy.#traffic = cut(this.#traffic);
+      copy.inspections = cut(this.inspections);
+      copy.ownSpans = cut(this.ownSpans);
+      copy.traffic = cut(this.traffic);
       return copy;
     };
   }

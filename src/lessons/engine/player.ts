@@ -28,7 +28,13 @@ export class Player {
   /** While a wait lets time pass: the lab's wall clock when it began. */
   forwardSinceMs: number | undefined;
 
+  #lists = 0;
+
   constructor(private readonly stage: Stage) {}
+
+  get isPlaying(): boolean {
+    return this.#lists > 0;
+  }
 
   /** Runs commands in the shell `session`. A restore ends the list, which isn't a failure. */
   async play(plays: readonly Play[], session: string): Promise<void> {
@@ -36,6 +42,7 @@ export class Player {
     const { step, restores } = stage.position();
     const isCurrent = (): boolean => restores === stage.position().restores;
     let hasOverrun = false;
+    this.#lists++;
     try {
       for (const play of plays) {
         await stage.turn();
@@ -46,6 +53,8 @@ export class Player {
       if (hasOverrun && isCurrent()) stage.onOverrun();
     } catch (error) {
       if (isCurrent()) throw error;
+    } finally {
+      this.#lists--;
     }
   }
 

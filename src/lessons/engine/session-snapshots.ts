@@ -3,18 +3,25 @@ import type { Lab, SnapshotInfo } from '#lab';
 import type { CoachMark } from './coach/coach.ts';
 import type { ObserverMark } from './observer.ts';
 import type { PassedStep, YourTurnResult } from './session-state.ts';
-import type { StepRun } from './step-run.ts';
+import type { RunMark } from './step-run.ts';
+import type { History } from './history.ts';
 
 /** Where a session was when a snapshot was taken. */
 export interface Mark {
   readonly passed: readonly PassedStep[];
   /** It's missing if no step was open. */
-  readonly run: StepRun | undefined;
+  readonly run: RunMark | undefined;
   readonly hasActed: boolean;
   readonly observed: ObserverMark;
   readonly coach: CoachMark;
   /** It's missing until "Your turn" has opened. */
   readonly yourTurn: 'open' | YourTurnResult | undefined;
+}
+
+/** A mark as it's stored with an attempt. Its fields are part of the attempts' format. */
+export interface StoredMark extends Omit<Mark, 'observed'> {
+  readonly observed: Omit<ObserverMark, 'historyAt'>;
+  readonly history: History;
 }
 
 /** A snapshot that the session took itself: when a step began, or before its button did its work. Steps count from 0. */
@@ -60,6 +67,11 @@ export class SessionSnapshots {
         session.goBack(known?.mark ?? { ...session.mark(), run: undefined }, info);
       }),
     ];
+  }
+
+  /** A resumed attempt has no snapshots of this step and the ones before it. */
+  skipThrough(step: number): void {
+    this.#starts = Array.from({ length: step + 1 }, () => Promise.resolve(undefined));
   }
 
   /** A step that is begun again keeps its first snapshot. */

@@ -59,6 +59,7 @@ export interface Beginning {
   readonly passed: readonly PassedStep[];
   /** The steps in which a check has refused an answer of this attempt. */
   readonly refused?: readonly number[] | undefined;
+  readonly hints?: readonly string[] | undefined;
 }
 
 /** What a session is made from. */

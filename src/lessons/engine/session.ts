@@ -2,7 +2,7 @@
  * A lesson on its cluster: prepares it, opens one step after the other, and lets the checks tick by themselves from what the cluster tells.
  * It follows the cluster back to a snapshot. It shows nothing; whoever shows it asks for its state after each change.
  */
-import type { ClusterSpec, SnapshotInfo } from '#lab';
+import type { ClusterSpec } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { Coach } from './coach/coach.ts';
 import { type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';
@@ -12,18 +12,19 @@ import { lacksValues, passedStepOf, skipped } from './passed-step.ts';
 import { atPreparingRate } from './play.ts';
 import { Player } from './player.ts';
 import { SessionLife } from './session-life.ts';
-import { SessionSnapshots, type LessonSnapshot, type Mark } from './session-snapshots.ts';
+import { SessionSnapshots, type LessonSnapshot, type Mark, type StoredMark } from './session-snapshots.ts';
 import type { Beginning, PassedStep, SessionOptions, SessionState, YourTurnResult } from './session-state.ts';
 import { isReadyIn, sessionValue, textIn } from './session-values.ts';
-import { setUpLesson, untilListed } from './set-up.ts';
+import { setUpLesson, untilListed, followKinds } from './set-up.ts';
 import { StepRun } from './step-run.ts';
 import type { Values } from './values.ts';
 import { RESUMED_WITHIN_MS, SOLVED_WITHIN_MS, VALUES_WITHIN_S, Waits } from './waits.ts';
+import { History } from './history.ts';
 
 /** One learner's way through one lesson. */
 export class LessonSession {
   readonly lesson: Lesson;
-  /** The hints that the learner has opened, as `step/hint`; whoever shows them adds to it. */
+  /** The hints that the learner has opened, as `step/hint`. */
   readonly hintsOpened = new Set<string>();
   /** The steps in which a check has refused an answer. Resetting a step doesn't give the learner a new first answer. */
   readonly refused = new Set<number>();
@@ -56,7 +57,7 @@ export class LessonSession {
     this.#waits = new Waits(options.lab.time);
     this.#snapshots = new SessionSnapshots(options.lab, {
       mark: () => this.#mark(),
-      goBack: (mark, info) => void this.#goBack(mark, info),
+      goBack: (mark, info) => void this.#goBack(mark, info.wallMs),
       onTaken: () => options.onChange(),
     });
     this.coach = new Coach(options, this.values, this.textOf, () => this.#scheduleEvaluation());
@@ -125,11 +126,13 @@ export class LessonSession {
     return this.#passed.length + (this.#yourTurnResult ? 1 : 0);
   }
 
-  /** Waits for the cluster, brings it into the lesson's first state, and opens the step. Rejects where that cannot be. */
-  async begin(from = this.#from): Promise<void> {
+  /** Waits for the cluster, brings it into the lesson's first state, and opens the step. With `stored`, it continues from there instead. */
+  async begin(from = this.#from, stored?: StoredMark): Promise<void> {
     this.#from = from;
     for (const step of from.refused ?? []) this.refused.add(step);
+    for (const hint of from.hints ?? []) this.hintsOpened.add(hint);
     try {
+      if (stored) return await this.#resume(stored);
       await this.setUp();
       await this.#open();
       if (from.step > 0) await atPreparingRate(this.#options.lab, () => this.#replay());
@@ -144,6 +147,39 @@ export class LessonSession {
     } finally {
       this.#options.onChange();
     }
+  }
+
+  async #resume({ history, observed, ...mark }: StoredMark): Promise<void> {
+    const { lab } = this.#options;
+    await lab.ready;
+    if (this.life.isClosed) return;
+    followKinds(this.lesson, this.#observer);
+    const hasOpenStep = mark.passed.length < this.lesson.steps.length || mark.yourTurn !== undefined;
+    this.#snapshots.skipThrough(mark.passed.length - (hasOpenStep ? 0 : 1));
+    this.life.send('PREPARED', 'STEP_OPENED');
+    await this.#goBack({ ...mark, observed: { ...observed, historyAt: () => History.from(history) } }, lab.time.now);
+  }
+
+  /** Returns where the session is, for a snapshot of `wallMs` that has just been taken. */
+  storedMark(wallMs: number): StoredMark {
+    const {
+      observed: { historyAt, ...observed },
+      ...mark
+    } = this.#mark();
+    const history = historyAt(wallMs);
+    // Spans would be most of the data, and few steps look at them.
+    if (!/\bspans\b/.test(JSON.stringify(this.#step ?? ''))) [history.ownSpans, history.traffic] = [[], []];
+    return { ...mark, observed, history };
+  }
+
+  /** A stored attempt couldn't finish actions that the lesson is in the middle of. */
+  get isAtRest(): boolean {
+    return this.life.isStepOpen && !this.#player.isPlaying && this.state.yourTurn !== 'preparing';
+  }
+
+  openHint(key: string): void {
+    this.hintsOpened.add(key);
+    this.#options.onChange();
   }
 
   /** Brings the cluster into the lesson's first state, once. It may be called long before `begin`. */
@@ -174,7 +210,7 @@ export class LessonSession {
   }
 
   #mark(): Mark {
-    const run = this.life.isStepOpen ? this.#run.copy() : undefined;
+    const run = this.life.isStepOpen ? this.#run.mark() : undefined;
     const yourTurn = this.#yourTurnResult ?? (this.state.yourTurn === 'open' ? 'open' : undefined);
     const { hasActed } = this.state;
     return { passed: this.#passedByLearner, run, hasActed, observed: this.#observer.mark(), coach: this.coach.mark(), yourTurn };
@@ -199,12 +235,12 @@ export class LessonSession {
     }
   }
 
-  async #goBack(mark: Mark, { wallMs }: SnapshotInfo): Promise<void> {
+  async #goBack(mark: Mark, wallMs: number): Promise<void> {
     const restore = ++this.#restores;
     [this.#passed, this.#skippedAt] = [mark.passed, -1];
     this.#yourTurnResult = mark.yourTurn === 'open' ? undefined : mark.yourTurn;
     this.life.goBack(mark, this.lesson.steps.length);
-    this.#run = mark.run?.copy() ?? new StepRun(this.#step, this.#options.lab);
+    this.#run = new StepRun(mark.yourTurn ? this.lesson.yourTurn : this.#step, this.#options.lab, mark.run);
     this.coach.restore(mark.coach);
     this.#observer.beginRestore(mark.observed, wallMs);
     this.#waits.abandon();

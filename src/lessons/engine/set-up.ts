@@ -15,9 +15,12 @@ const expressionsOf = (step: Step): string =>
 /** What is there already must not look new to a step. A cluster that doesn't answer is no reason to wait forever. */
 export const untilListed = (observer: Observer, waits: Waits): Promise<void> => waits.until(() => observer.isListed, LISTED_WITHIN_MS);
 
+export const followKinds = (lesson: Lesson, observer: Observer): void =>
+  observer.follow([...allSteps(lesson).map(expressionsOf), JSON.stringify(lesson.yourTurn?.setup ?? [])], lesson.resources);
+
 export async function setUpLesson(lesson: Lesson, lab: Lab, observer: Observer, waits: Waits, player: Player): Promise<void> {
   await lab.ready;
-  observer.follow([...allSteps(lesson).map(expressionsOf), JSON.stringify(lesson.yourTurn?.setup ?? [])], lesson.resources);
+  followKinds(lesson, observer);
   await observer.listMachines();
   // A resumed cluster answers before its last member has reported. A step would take that for an outage.
   await waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);

@@ -1,29 +1,36 @@
 /** The open step of a session: the learner's answer and the step's checks. */
 import type { Lab } from '#lab';
-import { CheckRun, type CheckState } from './check-run.ts';
+import { CheckRun, type CheckMark, type CheckState } from './check-run.ts';
 import { readsGuess, type Step } from './file/lesson.ts';
 import { whyNoAnswer, type Answer } from './outcomes.ts';
 import type { Values } from './values.ts';
 
 const hasRefused = ({ state, check }: CheckRun): boolean => state.isSpoiled && readsGuess(check.never);
 
+export interface RunMark {
+  readonly answer: Answer | undefined;
+  readonly tries: number;
+  readonly checks: readonly CheckMark[];
+}
+
 /** After the last step, there is a run without a step. */
 export class StepRun {
   answer: Answer | undefined;
   /** How many answers the checks have judged, counting the present one. */
-  tries = 1;
+  tries: number;
   checks: readonly CheckRun[];
 
   constructor(
     private readonly step: Step | undefined,
     private readonly lab: Lab,
+    from?: RunMark,
   ) {
-    this.checks = (step?.checks ?? []).map((check) => new CheckRun(check, lab));
+    [this.answer, this.tries] = [from?.answer, from?.tries ?? 1];
+    this.checks = (step?.checks ?? []).map((check, at) => new CheckRun(check, lab, from?.checks[at]));
   }
 
-  /** Returns a run that continues independently from where this one is. */
-  copy(): StepRun {
-    return Object.assign(new StepRun(undefined, this.lab), this, { checks: this.checks.map((run) => run.copy()) });
+  mark(): RunMark {
+    return { answer: this.answer, tries: this.tries, checks: this.checks.map((run) => run.mark()) };
   }
 
   /** Whether a check has marked the present answer as wrong. */

@@ -2,6 +2,7 @@
  * Shell integration: invisible OSC 133 sequences that tell a terminal where prompts and commands begin and end. `A`, `C` and `D` mean
  * what they do in other terminals. The command line after `C`, the property `typed`, and `c` and `d` are the lab's own additions.
  */
+import { encodeBase64 } from '#stdlib';
 
 /** What an interactive shell writes at each of these moments. */
 export interface CommandMarks {
@@ -34,3 +35,7 @@ export const LOGIN_MARKS: CommandMarks = {
 export type EditorProperty = 'unsaved' | 'ctrl-v';
 
 export const editorMark = (property: EditorProperty, value: boolean): string => osc(`P;${property}=${Number(value)}`);
+
+/** An editor hands its unsaved text to the terminal, which can keep it. A mark without text takes it back. */
+export const draftMark = (id: string, draft?: { readonly name: string; readonly text: string }): string =>
+  osc(`P;draft=${id}${draft ? `;${encodeBase64(draft.name)};${encodeBase64(draft.text)}` : ''}`);

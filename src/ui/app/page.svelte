@@ -14,14 +14,19 @@
   import WholePage from './shell/whole-page.svelte';
   import { tabTitle } from './shell/tab-title.ts';
   import { tick } from 'svelte';
+  import { keepWork } from './shell/keep-work.svelte.ts';
 
   const loadStill = () => import('./embed/still.svelte');
   const loadEmbedded = () => import('./embed/embedded-page.svelte');
+  const loadRecovered = () => import('../features/workbench/files/recovered-dialog.svelte');
   const loadRunQuestion = () => import('./shell/run-question.svelte');
 
   const { views }: { views: Views } = $props();
   // svelte-ignore state_referenced_locally (the views of a page never change)
   const { parameters, preferences, startup } = setViews(views);
+
+  // svelte-ignore state_referenced_locally
+  keepWork(views);
 
   // The address bar writes first, so that the previous entry of the history keeps its title.
   $effect(() => {
@@ -48,4 +53,5 @@
   <ErrorBoundary><WholePage /></ErrorBoundary>
 {/if}
 <DropListener />
+{#if views.workbench.isRecoveredShown}<Lazy load={loadRecovered} />{/if}
 {#if startup.isAskingToRun}<Lazy load={loadRunQuestion} />{/if}

@@ -34,6 +34,7 @@ import type { english as panel } from './en/panel.ts';
 import type { english as practice } from './en/practice.ts';
 import type { english as replay } from './en/replay.ts';
 import type { english as review } from './en/review.ts';
+import type { english as saving } from './en/saving.ts';
 import type { english as serviceScene } from './en/service-scene.ts';
 import type { english as stateChart } from './en/state-chart.ts';
 import type { english as states } from './en/states.ts';
@@ -88,6 +89,7 @@ export interface Catalogue {
   readonly practice: typeof practice;
   readonly replay: typeof replay;
   readonly review: typeof review;
+  readonly saving: typeof saving;
   readonly serviceScene: typeof serviceScene;
   readonly stateChart: typeof stateChart;
   readonly states: typeof states;

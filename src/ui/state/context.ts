@@ -16,6 +16,7 @@ import type { Layout } from './layout.svelte.ts';
 import type { Learning } from './learning.svelte.ts';
 import type { Workbench } from './workbench.svelte.ts';
 import type { Comparing } from './comparing.svelte.ts';
+import type { RecoveredFiles } from './device/recovered-files.svelte.ts';
 
 /** Makes a lab of each spec. With `from`, each one starts from that snapshot instead. */
 export type OpenAside = (specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']) => Promise<readonly Lab[]>;
@@ -39,6 +40,7 @@ export interface Views {
   readonly preferences: Preferences;
   readonly startup: Startup;
   readonly storage: StorageStatus;
+  readonly recovered: RecoveredFiles;
   readonly trace: RequestTrace;
   readonly messages: Messages;
   readonly terminals: Readonly<Terminals>;

@@ -14,6 +14,8 @@ export class Learning {
   readonly task = $derived(this.#open.task);
   /** This is undefined while the learner's own cluster is in front. */
   readonly session: object | undefined = $derived((this.lesson ?? this.task)?.session);
+  /** It changes in place, so read its fields through `watch`. */
+  readonly attempt = $derived(this.watch(this.#course)?.attempts.current);
   readonly isExam = $derived(this.task?.isExam === true);
   /** The learner is reading a step that has passed, so the next step's question isn't on screen yet. */
   readonly isOnPassedStep = $derived(this.#isOnPassedStep);

@@ -64,6 +64,8 @@ export interface PageParameters {
   readonly readonly: boolean;
   /** Nothing is kept after the tab closes. */
   readonly ephemeral: boolean;
+  /** Lessons and tasks are stored in spite of `ephemeral`. */
+  readonly keepAttempts: boolean;
   /** Name of the stored cluster. */
   readonly cluster: string;
   /** In a frame: tell of height and completion in the words of learning platforms, too. */
@@ -232,6 +234,7 @@ export function readParameters(search: string): PageParameters {
     embed,
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
+    keepAttempts: read.flag('keepAttempts'),
     cluster: readCluster(read),
     compat: !FALSE_VALUES.includes(read.text('compat') ?? ''),
     bridge: read.flag('bridge'),

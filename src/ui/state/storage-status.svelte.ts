@@ -3,6 +3,7 @@ import type { Lab } from '#lab';
 import { reasonOf } from '../i18n/reason-of.ts';
 import { meansFullStorage } from '../model/lab-errors.ts';
 import type { StoredClusters } from './lab/stored-clusters.ts';
+import { ignoreFailure } from '#stdlib';
 
 export type LoadStoredClusters = () => Promise<StoredClusters>;
 type OfflineCopy = 'fetching' | 'kept' | { readonly problem: string };
@@ -10,6 +11,7 @@ type Activity = 'writing' | 'opening';
 
 export class StorageStatus {
   #isInMemory = $state(false);
+  #isPersisted = $state(false);
   #refusal = $state<string>();
   #fullWhile = $state<Activity>();
   #loadClusters = $state.raw<LoadStoredClusters>();
@@ -18,6 +20,18 @@ export class StorageStatus {
   /** The cluster isn't stored, because the URL or the browser rules that out. */
   get isInMemory(): boolean {
     return this.#isInMemory;
+  }
+
+  /** The browser has promised not to delete the lab's data by itself. */
+  get isPersisted(): boolean {
+    return this.#isPersisted;
+  }
+
+  /** With `asks`, it requests that promise, which makes Firefox ask the user. Only secure contexts can. */
+  async checkPersistence(asks: boolean): Promise<void> {
+    const manager: StorageManager | undefined = navigator.storage;
+    this.#isPersisted =
+      (await ignoreFailure(asks ? manager?.persist() : manager?.persisted(), 'the page says that data may be deleted')) ?? false;
   }
 
   /** This is the browser's reason if it lets the page store nothing. */
@@ -41,10 +55,10 @@ export class StorageStatus {
 
   /** Returns a function that unsubscribes. */
   attach(lab: Lab): () => void {
-    this.#isInMemory = lab.storage === 'memory';
-    return lab.on('error', ({ fact }) => {
-      if (meansFullStorage(fact)) this.#fullWhile = 'writing';
-    });
+    const follow = (): void => void (this.#isInMemory = lab.storage === 'memory');
+    follow();
+    const ends = [lab.on('cluster', follow), lab.on('error', ({ fact }) => meansFullStorage(fact) && (this.#fullWhile = 'writing'))];
+    return () => ends.forEach((end) => end());
   }
 
   reportOpenError(error: unknown): void {

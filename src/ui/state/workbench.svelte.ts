@@ -16,11 +16,14 @@ export class Workbench {
   #editor = $state.raw<EditorTabs>();
   #status = $state.raw<FilesStatus>();
   #isEditorShown = $state(false);
+  #isRecoveredShown = $state(false);
 
   readonly hasTabs = $derived(Boolean(this.#editor?.tabs.length));
   readonly status = $derived(this.#status);
   /** Where the Files view has room for only one half, it shows the editor instead of the tree. */
   readonly isEditorShown = $derived(this.#isEditorShown);
+
+  readonly isRecoveredShown = $derived(this.#isRecoveredShown);
 
   /** Creates the tabs at the first call. */
   editor<Tabs extends EditorTabs>(create: () => Tabs): Tabs {
@@ -29,6 +32,10 @@ export class Workbench {
 
   report(status: FilesStatus | undefined): void {
     this.#status = status;
+  }
+
+  showRecovered(isShown: boolean): void {
+    this.#isRecoveredShown = isShown;
   }
 
   showEditor(isShown: boolean): void {

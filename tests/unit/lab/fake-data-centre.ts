@@ -79,7 +79,7 @@ export function fakeDataCentre(): FakeDataCentre {
           signal: () => Promise.resolve(true),
           counts: () => Promise.resolve({}),
           pageCache: () => Promise.resolve({ batches: [], records: [] }),
-          hold: () => Promise.resolve({ usedBytes: 0, changeCount: 0, hasWork: false }),
+          hold: () => Promise.resolve({ usedBytes: 0, changeCount: 0, hasWork: false, hasCommands: false }),
           release: () => Promise.resolve(),
           collect() {
             const memory = centre.memoryChanges.get(name) ?? [];

@@ -1,22 +1,14 @@
 import { readLesson, type LessonProgress } from '#lessons';
 import { expect, test } from 'vitest';
 import { Review } from '../../../src/lessons/engine/review/review.ts';
+import { FakeDevice } from '../../lessons/fake-device.ts';
 
 const DAY_MS = 24 * 60 * 60_000;
 const START_MS = 1_800_000_000_000;
 
 function device() {
-  const state = { text: null as string | null, nowMs: START_MS };
-  const store = { read: () => state.text, write: (text: string) => void (state.text = text) };
-  return {
-    state,
-    open: () =>
-      new Review(
-        store,
-        () => state.nowMs,
-        () => undefined,
-      ),
-  };
+  const state = Object.assign(new FakeDevice(), { nowMs: START_MS });
+  return { state, open: () => new Review(state.progress(), () => state.nowMs) };
 }
 
 const step = (said: string, isRight: boolean, more = {}) => ({
@@ -29,16 +21,12 @@ const step = (said: string, isRight: boolean, more = {}) => ({
 const progress = (...passed: LessonProgress['passed']): LessonProgress => ({ seed: 0, passed, isDone: false, spentMs: 0, atMs: START_MS });
 
 test('only real misses get a card', () => {
-  const review = device().open();
+  const { state, open } = device();
   const passed = [step('a', true), step('b', false), step('', false), step('b', false, { isDisturbed: true })];
   const first = { raft: { choice: 'x', isRight: false }, clients: { choice: 'rest', isRight: true } };
-  review.collect(
-    new Map([
-      ['one', progress(...passed)],
-      ['find-the-fault', progress(...passed)],
-    ]),
-    new Map([['nodes', { first }]]),
-  );
+  state.progress().merge({ lessons: ['one', 'find-the-fault'].map((id) => [id, progress(...passed)]), quizzes: [['nodes', { first }]] });
+  const review = open();
+  review.collect();
   expect([...review.cards.keys()]).toEqual(['lesson/one/2', 'quiz/raft']);
   expect(review.cards.get('quiz/raft')?.dueMs).toBe(START_MS + 10 * 60_000);
 });
@@ -73,10 +61,16 @@ test("the card of a teacher's lesson keeps its question", () => {
   expect(() => readLesson(text.replace(guess, ''), 'own.md')).toThrow('a "review" block needs a guess in its step');
 });
 
-test("a schedule that can't be read isn't overwritten", () => {
+test('a question that is missed again before it is due comes back sooner', async () => {
   const { state, open } = device();
-  state.text = '{"format":2,"cards":{}}';
   const review = open();
-  review.add([['quiz/raft', START_MS]]);
-  expect([review.problem, review.cards.size, state.text]).toEqual(["the saved cards don't have format 1", 1, '{"format":2,"cards":{}}']);
+  const dueMs = () => review.cards.get('quiz/raft')!.dueMs;
+  await review.miss('quiz/raft');
+  for (let round = 0; round < 4; round++) {
+    state.nowMs = dueMs();
+    await review.answer('quiz/raft', true);
+  }
+  expect(dueMs() - state.nowMs).toBeGreaterThan(20 * DAY_MS);
+  await review.miss('quiz/raft');
+  expect(dueMs() - state.nowMs).toBeLessThan(4 * DAY_MS);
 });

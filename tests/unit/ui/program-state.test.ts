@@ -11,7 +11,7 @@ const QUIT = editorMark('unsaved', false) + LEAVE + COMMAND_MARKS.end(0);
 
 async function stateAfter(output: string): Promise<ProgramState> {
   const terminal = new xterm.Terminal({ allowProposedApi: true });
-  const state = new ProgramState(terminal.parser, () => undefined);
+  const state = new ProgramState(terminal.parser, () => undefined, { report: () => undefined, release: () => undefined });
   await new Promise<void>((resolve) => terminal.write(output, resolve));
   return state;
 }

@@ -1,26 +1,14 @@
 /** Progress that is exported on one device and imported on another. */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import type { LessonProgress, OpenLesson } from '#lessons';
-import { Progress } from '../../../src/lessons/engine/course/progress.ts';
-import { QuizResults } from '../../../src/lessons/engine/course/quiz-results.ts';
-import { StoredRecords } from '../../../src/lessons/engine/course/stored-records.ts';
-import { ExamResults } from '../../../src/lessons/engine/exam/exam-results.ts';
-import { FAULTS, TaskResults } from '../../../src/lessons/engine/practice/task-results.ts';
-import { Review } from '../../../src/lessons/engine/review/review.ts';
+import { examEntries, latestOf, ProgressStore, type LessonProgress, type OpenLesson } from '#lessons';
 import { exportProgress, importProgress, type Learner } from '../../../src/ui/features/course/teach/progress-file.ts';
 
 /** A page load on a device. */
 function open(device = new Map<string, string>()): Learner {
   const store = (key: string) => ({ read: () => device.get(key) ?? null, write: (text: string) => void device.set(key, text) });
-  const onChange = (): void => undefined;
   return {
-    progress: new Progress(store('lessons')),
-    quizzes: new QuizResults(store('quizzes'), onChange),
-    practice: { results: new TaskResults(store('tasks'), onChange) },
-    faults: new StoredRecords(FAULTS, store('faults'), onChange),
-    exam: { results: new ExamResults(store('exams'), onChange) },
-    review: new Review(store('review'), () => 0, onChange),
+    progress: new ProgressStore(store),
     present: undefined,
     close: () => Promise.resolve(),
   };
@@ -37,16 +25,15 @@ function attempt(marks: string, more: Partial<LessonProgress> = {}): LessonProgr
 function learnerAt(level: 1 | 2, device?: Map<string, string>): Learner {
   const learner = open(device);
   const score = { points: level, of: 4 };
-  learner.progress.keep('both', attempt('x'.repeat(level), { atMs: 100 - level }));
-  learner.progress.keep(`only-${level}`, attempt('x'));
-  learner.quizzes.add('nodes', { first: { [`q${level}`]: { choice: 'a', isRight: true } }, best: { right: level, questions: 7 } });
-  learner.practice.results.merge([
-    ['probe', { seed: 1, attempts: level, first: score, best: score, hints: 0, atMs: 9 - level, firstMs: 1 }],
-  ]);
-  learner.faults.merge([['dns', { isSolved: level === 2 }]]);
   const items = [{ id: 'probe', group: 'workloads', weight: 100, seed: 1, ...score }];
-  learner.exam.results.merge([{ kind: 'short', startedMs: level, at: 0, items }]);
-  learner.review.add([[`quiz/q${level}`, level]]);
+  learner.progress.merge({
+    lessons: Object.entries({ both: attempt('x'.repeat(level), { atMs: 100 - level }), [`only-${level}`]: attempt('x') }),
+    quizzes: [['nodes', { first: { [`q${level}`]: { choice: 'a', isRight: true } }, best: { right: level, questions: 7 } }]],
+    tasks: [['probe', { seed: 1, attempts: level, first: score, best: score, hints: 0, atMs: 9 - level, firstMs: 1 }]],
+    faults: [['dns', { isSolved: level === 2 }]],
+    exams: examEntries([{ kind: 'short', startedMs: level, at: 0, items }]),
+    cards: [[`quiz/q${level}`, { atMs: level, dueMs: level }]],
+  });
   return learner;
 }
 
@@ -62,6 +49,7 @@ test.for([
     const file = fileOf(learnerAt(other));
     expect(await importProgress(learnerAt(here, device), file)).toBe(true);
     const reloaded = open(device);
+    expect(latestOf(reloaded.progress.all.lessons.get('both')!).passed).toHaveLength(2);
     const merged = exportProgress(reloaded);
     expect(JSON.parse(merged)).toMatchObject({
       lessons: { both: { passed: [{}, {}] }, 'only-1': {}, 'only-2': {} },
@@ -85,11 +73,13 @@ test('no part of a lesson gets lower, whichever attempt has it', async () => {
   ]) {
     const [here, other] = attempts.map((each) => {
       const learner = open();
-      learner.progress.keep('a', each);
+      learner.progress.update('lessons', 'a', () => each);
       return learner;
     });
     await importProgress(here!, fileOf(other!));
-    expect(here!.progress.lessons.get('a')).toEqual(attempt('xx-', { isDone: true, yourTurn: harder.yourTurn!, spentMs: 99, atMs: 11 }));
+    expect(here!.progress.all.lessons.get('a')).toMatchObject(
+      attempt('xx-', { isDone: true, yourTurn: harder.yourTurn!, spentMs: 99, atMs: 11 }),
+    );
   }
 });
 
@@ -97,9 +87,9 @@ test('another tab neither undoes an import nor is left out of an export', async 
   const device = new Map<string, string>();
   const [tab, otherTab] = [learnerAt(1, device), open(device)];
   await importProgress(tab, fileOf(learnerAt(2)));
-  otherTab.progress.keep('later', attempt('x'));
+  otherTab.progress.update('lessons', 'later', () => attempt('x'));
   expect(JSON.parse(exportProgress(tab))).toMatchObject({ lessons: { later: {} } });
-  expect(open(device).progress.lessons.get('both')?.passed).toHaveLength(2);
+  expect(open(device).progress.all.lessons.get('both')?.passed).toHaveLength(2);
 });
 
 test('an open lesson is closed only if the file is further along in it', async () => {

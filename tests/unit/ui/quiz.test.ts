@@ -1,10 +1,10 @@
 /** The quizzes' questions, and what is saved and reported of the answers. */
 import { describe, expect, test } from 'vitest';
 import { lessonHeads, resultsText } from '#lessons';
-import { QuizResults } from '../../../src/lessons/engine/course/quiz-results.ts';
 import { german } from '../../../src/ui/i18n/de/quiz-questions.ts';
 import { english } from '../../../src/ui/i18n/en/quiz-questions.ts';
 import { QUESTIONS } from '../../../src/ui/features/course/quiz/questions.ts';
+import { FakeDevice } from '../../lessons/fake-device.ts';
 
 const all = Object.values(QUESTIONS).flat();
 
@@ -41,24 +41,19 @@ describe.for([
 });
 
 describe('quiz results', () => {
-  function storeWith(text: string | null) {
-    const store = { text, read: () => store.text, write: (next: string) => void (store.text = next) };
-    return store;
-  }
-  const open = (store: ReturnType<typeof storeWith>): QuizResults => new QuizResults(store, () => undefined);
   const [wrong, right] = [
     { choice: 'cni', isRight: false },
     { choice: 'cri', isRight: true },
   ];
 
   test('keep the first answers and the best score, across tabs and reloads, and go into the result file', () => {
-    const store = storeWith(null);
-    const [one, other] = [open(store), open(store)];
-    one.add('nodes', { first: { a: wrong }, best: { right: 3, questions: 7 } });
-    other.add('nodes', { first: { a: right, b: right }, best: { right: 6, questions: 7 } });
-    one.add('nodes', { first: { b: wrong }, best: { right: 4, questions: 7 } });
-    one.add('availability', { first: { c: right } });
-    expect(JSON.parse(resultsText('Ada', new Map(), [], open(store).all)).quizzes).toEqual([
+    const device = new FakeDevice();
+    const [one, other] = [device.progress(), device.progress()];
+    one.update('quizzes', 'nodes', () => ({ first: { a: wrong }, best: { right: 3, questions: 7 } }));
+    other.update('quizzes', 'nodes', () => ({ first: { a: right, b: right }, best: { right: 6, questions: 7 } }));
+    one.update('quizzes', 'nodes', () => ({ first: { b: wrong }, best: { right: 4, questions: 7 } }));
+    one.update('quizzes', 'availability', () => ({ first: { c: right } }));
+    expect(JSON.parse(resultsText('Ada', device.progress().all, [])).quizzes).toEqual([
       {
         id: 'nodes',
         firstRight: 1,
@@ -71,16 +66,4 @@ describe('quiz results', () => {
       { id: 'availability', firstRight: 1, best: null, firstAnswers: [{ question: 'c', said: 'cri', right: true }] },
     ]);
   });
-
-  test.for(['{', '{"format":2,"quizzes":{}}', '{"format":1,"quizzes":{"nodes":{"first":{"a":1}}}}'])(
-    'leave the unreadable text %s alone and say so, until they are reset',
-    (text) => {
-      const store = storeWith(text);
-      const results = open(store);
-      results.add('nodes', { first: { a: right } });
-      expect([store.text, results.all.size, results.problem === '']).toEqual([text, 1, false]);
-      results.clear();
-      expect([open(store).all.size, results.problem]).toEqual([0, '']);
-    },
-  );
 });

@@ -1,7 +1,7 @@
 /** What the lessons and the tasks of a course get from the page. */
 import type { Classroom, ClusterSnapshot, ClusterSpec, Lab } from '#lab';
-import type { ExamDevice } from '../exam/exam-device.ts';
-import type { ProgressStore } from './progress-store.ts';
+import type { Device } from '../attempts/device.ts';
+import type { TextStore } from '../progress/records.ts';
 import type { StandbyOptions } from './standby.ts';
 
 /** Whether an id is an address or stands for a file, and so names no lesson of the lab. */
@@ -10,14 +10,9 @@ export const isOwnLesson = (id: string): boolean => /[./:]/.test(id);
 /** What a course is made from. */
 export interface CourseOptions {
   readonly classroom: Classroom;
-  readonly store: ProgressStore;
-  /** Without one of these, its results last as long as the course. */
-  readonly quizStore?: ProgressStore;
-  readonly taskStore?: ProgressStore;
-  readonly faultStore?: ProgressStore;
-  readonly reviewStore?: ProgressStore;
-  /** Without it, no exam can be started. */
-  readonly examDevice?: ExamDevice;
+  /** Returns the store for one kind of progress. It's the device's, or a learning platform's. */
+  readonly storeOf: (key: string) => TextStore;
+  readonly device: Device;
   /** By its HTML name. */
   readonly language: string;
   /** A cluster that is stored nowhere. Its machines take their workers after `mayStart`. */

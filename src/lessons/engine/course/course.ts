@@ -1,28 +1,26 @@
 /**
  * The lessons of one lab, which `lab.lessons` and the page share: opens one at a time on a cluster of its own, and keeps the learner's
- * progress. That cluster is stored nowhere. An earlier step of the open lesson is restored from its snapshot, and any other step is
+ * progress. An earlier step of the open lesson is restored from its snapshot, and any other step is
  * reached by playing the ones before it.
  */
-import type { Lessons } from '#lab';
+import type { ClusterSnapshot, Lessons } from '#lab';
 import type { Answer } from '../outcomes.ts';
-import { NO_DEVICE } from '../exam/exam-device.ts';
 import { Exam } from '../exam/exam.ts';
 import { LessonSession } from '../session.ts';
-import type { Beginning, SessionState } from '../session-state.ts';
+import type { SessionState } from '../session-state.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
 import { readLesson } from '../file/read-lesson.ts';
 import { lessonHeads, lessonOf } from '../../content/library.ts';
 import { Practice } from '../practice/practice.ts';
-import { FAULTS, type FaultResult } from '../practice/task-results.ts';
 import { Review } from '../review/review.ts';
 import { cachedByLanguage } from './by-language.ts';
 import { isOwnLesson, type CourseOptions } from './course-options.ts';
 import { lessonAfter } from './next-lesson.ts';
 import { progressOf, repairedFault } from './progress-of.ts';
-import { Progress } from './progress.ts';
-import { QuizResults } from './quiz-results.ts';
 import { Standby, type Attempt, type StartedLesson } from './standby.ts';
-import { StoredRecords } from './stored-records.ts';
+import { Attempts } from '../attempts/attempts.ts';
+import { ProgressStore } from '../progress/store.ts';
+import { LessonAttempts, subjectOf, type Opening } from './lesson-attempts.ts';
 
 /** Whether two readings of a lesson set up the same cluster and pose the same tasks. A teacher's file may have changed in between. */
 function isSameAttempt(one: Attempt, other: Attempt): boolean {
@@ -38,6 +36,9 @@ function yourTurnOf({ yourTurn, checks }: SessionState): Pick<Awaited<ReturnType
   return { yourTurn: { checks: checks.map(({ id, passed }) => ({ id, passed })), passed: yourTurn === 'passed' } };
 }
 
+/** Says whether the open lesson's cluster may go back to a snapshot. A `reset` does that only if the coach trusts the snapshot. */
+type ClusterUse = 'new' | 'reopen' | 'reset';
+
 /** The lesson that is open. */
 export interface OpenLesson {
   /** In the language of the moment. */
@@ -50,16 +51,15 @@ export interface OpenLesson {
 
 /** One learner's course. */
 export class Course implements Lessons {
-  readonly progress: Progress;
-  readonly quizzes: QuizResults;
+  readonly progress: ProgressStore;
+  readonly attempts: Attempts;
   readonly practice: Practice;
-  /** The faults of "Find the fault" that the learner has repaired. */
-  readonly faults: StoredRecords<FaultResult>;
   readonly review: Review;
   readonly exam: Exam;
   readonly #options: CourseOptions;
   readonly #listeners = new Set<() => void>();
   readonly #standby: Standby | undefined;
+  readonly #openings: LessonAttempts;
   readonly #heads = cachedByLanguage(lessonHeads);
   #language: string;
   #present: OpenLesson | undefined;
@@ -73,24 +73,40 @@ export class Course implements Lessons {
   #told = -1;
   #toldRestores = 0;
   #seenMs = 0;
+  /** How many refused answers and hints of the open lesson have been saved. */
+  #keptHelp = 0;
 
   constructor(options: CourseOptions) {
     this.#options = options;
     this.#language = options.language;
-    this.progress = new Progress(options.store);
+    const { device, realWallMs } = options;
     const onChange = (): void => this.#changed();
-    this.quizzes = new QuizResults(options.quizStore, onChange);
-    this.practice = new Practice(options, { language: () => this.#language, leaveLesson: () => this.#giveUp(), onChange });
-    this.faults = new StoredRecords(FAULTS, options.faultStore, onChange);
-    this.review = new Review(options.reviewStore, () => options.realWallMs(), onChange);
-    const { practice, quizzes, review } = this;
-    this.exam = new Exam({ ...options, device: options.examDevice ?? NO_DEVICE, practice, quizzes, review, onChange });
+    const progress = (this.progress = new ProgressStore(options.storeOf, (wasReset) => this.#onProgress(wasReset)));
+    const attempts = (this.attempts = new Attempts({ device, realWallMs, onChange }, progress));
+    this.#openings = new LessonAttempts({
+      attempts,
+      progress,
+      keepsAttempts: device.keepsAttempts,
+      lesson: (id, seed) => this.lesson(id, seed),
+      newSeed: (id) => this.#standby?.seedOf(id) ?? Math.floor(realWallMs()) % 1_000_000,
+    });
+    this.practice = new Practice(options, {
+      progress,
+      attempts,
+      language: () => this.#language,
+      leaveLesson: () => this.#giveUp(),
+      onChange,
+    });
+    this.review = new Review(progress, realWallMs);
+    this.exam = new Exam({ device, progress, attempts, practice: this.practice, review: this.review, realWallMs, onChange });
     // This may announce a change, so it comes after everything that follows changes.
-    review.collect(this.progress.lessons, quizzes.all);
+    progress.refresh();
+    this.review.collect();
     this.#standby = options.standby && new Standby(options.standby, options.classroom, (attempt) => this.#start(attempt));
     void options.classroom.closed.then(() => {
       this.#wishes++;
       this.#standby?.drop();
+      attempts.end();
       this.practice.leave();
       this.exam.clusters.follow();
       void this.exam.leave();
@@ -124,9 +140,40 @@ export class Course implements Lessons {
   async forget(): Promise<void> {
     await this.exam.discard();
     await this.close();
-    this.progress.forget();
-    for (const results of [this.quizzes, this.practice.results, this.faults, this.review, this.exam.results]) results.clear();
+    this.progress.reset();
+    await this.attempts.deleteReset();
+  }
+
+  /** Takes in what other tabs have saved. */
+  refresh(): void {
+    this.progress.refresh();
+    this.exam.refresh();
+  }
+
+  /** Whether a reload at this instant would lose work. */
+  get isUnsaved(): boolean {
+    return this.attempts.isUnsaved || this.exam.isUnsaved || this.progress.isUnsaved;
+  }
+
+  /** After a reset in another tab, the open attempt would bring its results back. */
+  #onProgress(wasReset: boolean): void {
+    if (wasReset && this.attempts.current) void this.close().then(() => this.attempts.deleteReset());
     this.#changed();
+  }
+
+  /** Resolves when the open attempt is stored, or `attempts.problem` says why not. */
+  async save(): Promise<void> {
+    if (this.attempts.current?.status === 'kept') await this.attempts.current.save();
+    await this.attempts.store.settled;
+  }
+
+  /** Continues the open lesson or task as the other tab leaves it. */
+  async takeOver(): Promise<void> {
+    const { current } = this.attempts;
+    await current?.takeOver();
+    if (current !== this.attempts.current) return;
+    if (this.#present) await this.resume(this.#present.lesson.id);
+    else if (this.practice.present) await this.practice.resume(this.practice.present.task.id);
   }
 
   /** The path, by default in the language of the moment. */
@@ -139,20 +186,25 @@ export class Course implements Lessons {
   }
 
   open(id: string, step?: number): Promise<void> {
-    return this.#begin(() => this.#attemptAt(id, step));
+    const isReplayed = step !== undefined || id === this.#present?.lesson.id;
+    return this.#begin(
+      () => (isReplayed ? this.#openings.replay(id, step) : this.#openings.resume(id, 'after-steps')),
+      isReplayed ? 'reopen' : 'new',
+    );
   }
 
-  /** Returns to where the learner was. Unlike `open`, this shows a finished lesson at its end instead of starting another attempt. */
-  resume(id: string): Promise<void> {
-    return this.#begin(async () => {
-      const { seed = 0, passed = [] } = this.progress.lessons.get(id) ?? {};
-      const lesson = await this.lesson(id, seed);
-      return passed.length === lesson.steps.length ? { lesson, seed, from: { step: passed.length, passed } } : this.#attemptAt(id);
-    });
+  /** Opens a lesson that the learner has clicked. Unlike `open`, this also returns to an unfinished "Your turn". */
+  choose(id: string): Promise<void> {
+    return this.#begin(() => this.#openings.resume(id, 'after-your-turn'), 'new');
   }
 
-  #begin(choose: () => Promise<Attempt & { readonly from: Beginning }>, isReset = false): Promise<void> {
-    const opening = this.#open(choose, isReset);
+  /** Returns to where the learner was, even in a finished lesson. Without `showsEnd`, one that is finished and not stored starts over. */
+  resume(id: string, step?: number, showsEnd = true): Promise<void> {
+    return this.#begin(() => this.#openings.resume(id, 'never', step, showsEnd), 'new');
+  }
+
+  #begin(choose: () => Promise<Opening>, cluster: ClusterUse = 'reopen'): Promise<void> {
+    const opening = this.#open(choose, cluster);
     this.#opening = Promise.allSettled([this.#opening, opening]).then(() => undefined);
     return opening;
   }
@@ -196,18 +248,23 @@ export class Course implements Lessons {
     const last = passed.length + (passed.length < lesson.steps.length || !['none', 'closed'].includes(yourTurn) ? 1 : 0);
     const at = (step ?? last) - 1;
     if (!Number.isInteger(at) || at < 0 || at >= last) throw new RangeError(`only the steps 1 to ${last} can be reset, not ${step}`);
-    await this.#begin(() => Promise.resolve({ lesson, seed, from: { step: at, passed, refused: [...session.refused] } }), true);
+    await this.#begin(
+      () => Promise.resolve({ lesson, seed, from: { step: at, passed, refused: [...session.refused], hints: [...session.hintsOpened] } }),
+      'reset',
+    );
   }
 
   /** Opens "Your turn". If the lesson `id` isn't open, its guided steps are replayed first, and the learner's results in them are kept. */
   async yourTurn(id = this.#demandOpen().lesson.id): Promise<void> {
-    const kept = this.progress.lessons.get(id);
+    const kept = this.progress.all.lessons.get(id);
     const lesson = id === this.#present?.lesson.id ? this.#present.lesson : await this.lesson(id, kept?.seed);
     if (!lesson.yourTurn) throw new Error(`the lesson "${id}" has no "Your turn"`);
     if (lesson === this.#present?.lesson && (await this.#session()).state.phase === 'finished')
       return (await this.#session()).beginYourTurn();
     if (kept?.passed.length !== lesson.steps.length) throw new Error('"Your turn" opens after the last step');
-    await this.#begin(() => Promise.resolve({ lesson, seed: kept.seed, from: { step: lesson.steps.length, passed: kept.passed } }));
+    await this.#begin(() =>
+      Promise.resolve({ lesson, seed: kept.seed, from: { step: lesson.steps.length, passed: kept.passed, hints: kept.hints } }),
+    );
   }
 
   #giveUp(): void {
@@ -218,6 +275,10 @@ export class Course implements Lessons {
 
   /** Returns to the learner's own cluster, from a lesson or from a task. */
   async close(): Promise<void> {
+    const wish = ++this.#wishes;
+    const isLatest = this.practice.request();
+    if (this.attempts.current) await this.attempts.current.save();
+    if (wish !== this.#wishes || !isLatest()) return;
     this.#giveUp();
     this.practice.leave();
     const shown = this.#options.classroom.show(undefined);
@@ -234,24 +295,9 @@ export class Course implements Lessons {
     return lesson;
   }
 
-  /** Continues the learner's last attempt, or begins a new one if that was finished or the first step is asked for. */
-  async #attemptAt(id: string, step?: number): Promise<Attempt & { readonly from: Beginning }> {
-    const kept = this.progress.lessons.get(id);
-    const lastSeed = kept?.seed ?? this.#standby?.seedOf(id) ?? Math.floor(this.#options.realWallMs()) % 1_000_000;
-    const last = await this.lesson(id, lastSeed);
-    const goesOn = kept !== undefined && kept.passed.length < last.steps.length && step !== 1;
-    const seed = kept && !goesOn ? lastSeed + 1 : lastSeed;
-    const lesson = last.variant && seed !== lastSeed ? await this.lesson(id, seed) : last;
-    const { length } = lesson.steps;
-    if (step !== undefined && !(Number.isInteger(step) && step >= 1 && step <= length))
-      throw new RangeError(`the lesson "${id}" has the steps 1 to ${length}, not ${step}`);
-    const passed = goesOn ? kept.passed : [];
-    return { lesson, seed, from: { step: step === undefined ? passed.length : step - 1, passed, refused: goesOn ? kept.refused : [] } };
-  }
-
-  async #start({ lesson, seed }: Attempt, mayStart?: Promise<void>): Promise<StartedLesson> {
+  async #start({ lesson, seed }: Attempt, mayStart?: Promise<void>, from?: ClusterSnapshot): Promise<StartedLesson> {
     const { openLab, schedule } = this.#options;
-    const lab = await openLab(lesson.cluster, mayStart);
+    const lab = await openLab(lesson.cluster, mayStart, from);
     const session: LessonSession = new LessonSession({
       lab,
       lesson,
@@ -265,42 +311,49 @@ export class Course implements Lessons {
   }
 
   /** Resolves, too, when a later wish has taken its place. */
-  async #open(choose: () => Promise<Attempt & { readonly from: Beginning }>, isReset: boolean): Promise<void> {
+  async #open(choose: () => Promise<Opening>, cluster: ClusterUse): Promise<void> {
     const { classroom, realWallMs } = this.#options;
     const wish = ++this.#wishes;
-    const { from, ...attempt } = await choose();
-    const { id, steps } = attempt.lesson;
-    if (wish !== this.#wishes || (await this.#reopen(attempt, from.step, isReset)) || wish !== this.#wishes) return;
+    const opening = await choose();
+    const { lesson, seed, from, stored } = opening;
+    const { id, steps } = lesson;
+    if (wish !== this.#wishes || (await this.#reopen(opening, from.step, cluster)) || wish !== this.#wishes) return;
+    if (stored) this.#standby?.drop();
     let onWorkersFree = (): void => undefined;
     const mayStart = new Promise<void>((resolve) => (onWorkersFree = resolve));
-    const { lab, session } = (await this.#standby?.take(attempt)) ?? (await this.#start(attempt, mayStart));
+    const { lab, session } = (await this.#standby?.take(opening)) ?? (await this.#start(opening, mayStart, stored?.snapshot));
+    await this.attempts.current?.save();
     if (wish !== this.#wishes) {
       session.close();
       return lab.close({ isReplaced: true });
     }
-    this.progress.beginAttempt(id, () => this.#leave());
+    this.#leave();
     this.practice.leave();
-    this.#present = { ...attempt, session, reopenings: 0 };
+    this.#present = { lesson, seed, session, reopenings: 0 };
+    const attempt = this.attempts.open(subjectOf(opening, { lab, session }));
     this.#seenMs = realWallMs();
     this.#told = -1;
     this.#left = new Promise((resolve) => (this.#giveWay = resolve));
-    const begun = Promise.all([classroom.show(lab).finally(onWorkersFree), session.begin(from)]);
+    const begun = Promise.all([classroom.show(lab).finally(onWorkersFree), session.begin(from, stored?.state.mark)]);
     this.#changed();
     await Promise.race([begun, this.#left]);
+    attempt.start();
     if (from.step === steps.length) await Promise.race([session.beginYourTurn(), this.#left]);
     if (session === this.#present?.session && !isOwnLesson(id)) this.#standby?.prepare(() => this.#attemptAfter(id));
   }
 
   /** Takes the open lesson back to a step that it has been at. Resolves to false if the attempt needs a new cluster. */
-  async #reopen(attempt: Attempt, step: number, isReset: boolean): Promise<boolean> {
+  async #reopen(attempt: Attempt, step: number, cluster: ClusterUse): Promise<boolean> {
     const present = this.#present;
-    if (!present || this.#told < 0 || !isSameAttempt(present, attempt)) return false;
+    if (!present || cluster === 'new' || this.#told < 0 || !isSameAttempt(present, attempt)) return false;
     const { session } = present;
-    const isReopened = await Promise.race([session.reopen(step, isReset), this.#left.then(() => true)]).catch((error: unknown) => {
-      // Leaving the lesson interrupts the restore.
-      if (session === this.#present?.session) throw error;
-      return true;
-    });
+    const isReopened = await Promise.race([session.reopen(step, cluster === 'reset'), this.#left.then(() => true)]).catch(
+      (error: unknown) => {
+        // Leaving the lesson interrupts the restore.
+        if (session === this.#present?.session) throw error;
+        return true;
+      },
+    );
     if (!isReopened || session !== this.#present?.session) return isReopened;
     this.#present = { ...this.#present, reopenings: this.#present.reopenings + 1 };
     this.#changed();
@@ -308,12 +361,13 @@ export class Course implements Lessons {
   }
 
   async #attemptAfter(id: string): Promise<Attempt | undefined> {
-    const next = lessonAfter(await this.heads(), id, (each) => this.progress.lessons.get(each)?.isDone === true);
-    return next && this.#attemptAt(next.id);
+    const next = lessonAfter(await this.heads(), id, (each) => this.progress.all.lessons.get(each)?.isDone === true);
+    return next && this.#openings.replay(next.id);
   }
 
   #leave(): void {
     this.#keep();
+    if (this.#present) this.attempts.end();
     this.#present?.session.close();
     this.#present = undefined;
     this.#giveWay?.();
@@ -351,25 +405,30 @@ export class Course implements Lessons {
         ...(state.yourTurn === 'passed' ? { yourTurn: 'passed' } : {}),
       });
     }
-    // A reload must not give the learner another first answer.
-    if (session.refused.size > (this.progress.lessons.get(lesson.id)?.refused?.length ?? 0)) this.#keep();
+    // A reload must not give the learner another first answer, or forget a hint.
+    if (session.refused.size + session.hintsOpened.size !== this.#keptHelp) this.#keep();
     this.#changed();
   }
 
   #keep(): void {
-    if (!this.#present || this.#told < 0) return;
-    const { id } = this.#present.lesson;
-    const atMs = this.#options.realWallMs();
-    this.progress.keep(id, progressOf(this.#present, this.progress.lessons.get(id), atMs, atMs - this.#seenMs));
-    this.#seenMs = atMs;
-    const repaired = repairedFault(this.#present);
-    if (repaired) this.faults.merge([repaired]);
-    if (isOwnLesson(id)) this.review.collectOwn(this.#present.lesson, this.progress.lessons.get(id)!);
+    const present = this.#present;
+    if (!present || this.#told < 0 || !this.attempts.counts) return;
+    const { lesson, session } = present;
+    const [atMs, seenMs] = [this.#options.realWallMs(), this.#seenMs];
+    [this.#seenMs, this.#keptHelp] = [atMs, session.refused.size + session.hintsOpened.size];
+    this.progress.update('lessons', lesson.id, (kept) => progressOf(present, kept, atMs, atMs - seenMs));
+    // The update may have brought the news of a reset.
+    if (!this.attempts.counts) return;
+    const repaired = repairedFault(present);
+    if (repaired) this.progress.merge({ faults: [repaired] });
+    if (isOwnLesson(lesson.id)) this.review.collectOwn(lesson, this.progress.all.lessons.get(lesson.id)!);
   }
 
   #changed(): void {
+    this.attempts.current?.follow();
+    this.practice.keepHelp();
     this.exam.clusters.follow();
-    this.review.collect(this.progress.lessons, this.quizzes.all);
+    this.review.collect();
     for (const listener of [...this.#listeners]) listener();
   }
 }

@@ -1,7 +1,8 @@
 /** Works out what to save of an open lesson. Pure. */
-import type { FaultResult } from '../practice/task-results.ts';
+import type { FaultResult } from '../progress/tasks.ts';
 import type { LessonSession } from '../session.ts';
-import type { LessonProgress } from './progress.ts';
+import type { LessonProgress } from '../progress/lessons.ts';
+import { timeAfter } from '../progress/records.ts';
 import type { Attempt } from './standby.ts';
 
 /** In this lesson, each variant is a fault that the learner has to find. */
@@ -14,24 +15,17 @@ const AWAY_AFTER_MS = 5 * 60_000;
 type Open = Attempt & { readonly session: LessonSession };
 
 /** `kept` is what was saved `sinceMs` ago. */
-export function progressOf(
-  { lesson, session, seed }: Open,
-  kept: LessonProgress | undefined,
-  atMs: number,
-  sinceMs: number,
-): LessonProgress {
+export function progressOf({ session, seed }: Open, kept: LessonProgress | undefined, atMs: number, sinceMs: number): LessonProgress {
   const { passed, phase, yourTurnResult } = session.state;
-  const refused = session.refused.size > 0 ? { refused: [...session.refused] } : {};
-  // A reload at the end must not cost the results: they stay until a step of the new attempt has passed. Variants need their new seed.
-  const attempt =
-    passed.length === 0 && !lesson.variant && kept?.passed.length === lesson.steps.length ? kept : { seed, passed, ...refused };
-  const [yourTurn] = [kept?.yourTurn, yourTurnResult].filter((each) => each !== undefined).sort((a, b) => a.hints - b.hints);
   return {
-    ...attempt,
-    ...(yourTurn ? { yourTurn } : {}),
-    isDone: kept?.isDone === true || phase === 'finished',
+    seed,
+    passed,
+    refused: [...session.refused],
+    hints: [...session.hintsOpened],
+    ...(yourTurnResult && { yourTurn: yourTurnResult }),
+    isDone: phase === 'finished',
     spentMs: (kept?.spentMs ?? 0) + Math.max(0, Math.min(sinceMs, AWAY_AFTER_MS)),
-    atMs,
+    atMs: timeAfter(kept, atMs),
   };
 }
 

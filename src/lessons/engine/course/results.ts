@@ -1,10 +1,10 @@
-/** What a learner hands in: the newest attempt at each lesson, and their quizzes, tasks and exams. Pure. docs/teach/TEACHING.md explains the fields. */
+/** What a learner hands in: the best attempt at each lesson, and their quizzes, tasks and exams. Pure. docs/teach/TEACHING.md explains the fields. */
 import { examScore, type ExamRecord } from '../exam/exam-record.ts';
 import type { LessonHead } from '../file/lesson.ts';
 import type { TaskHead } from '../file/task.ts';
-import type { FaultResult, TaskResult } from '../practice/task-results.ts';
-import type { LessonProgress } from './progress.ts';
-import type { QuizResult } from './quiz-results.ts';
+import type { LessonProgress } from '../progress/lessons.ts';
+import type { QuizResult } from '../progress/quizzes.ts';
+import type { Progress } from '../progress/store.ts';
 
 function resultOf({ seed, passed, isDone, yourTurn, spentMs, atMs }: LessonProgress) {
   const guessed = passed.flatMap(({ outcomes, isDisturbed }) => (isDisturbed ? [] : outcomes)).filter(({ said }) => said !== '');
@@ -36,40 +36,30 @@ function quizResultOf([id, { first, best }]: readonly [string, QuizResult]) {
   return { id, firstRight: firstAnswers.filter(({ right }) => right).length, best: best ?? null, firstAnswers };
 }
 
-/** What the learner did outside of lessons and quizzes. */
-interface Practiced {
-  readonly tasks: ReadonlyMap<string, TaskResult>;
-  readonly taskHeads: readonly TaskHead[];
-  readonly faults: ReadonlyMap<string, FaultResult>;
-  readonly exams: readonly ExamRecord[];
-}
-
 function examResultOf(exam: ExamRecord) {
   const { percent, isPassed } = examScore(exam);
   const items = exam.items.map(({ id, group, points = 0, of, choice }) => ({ id, group, points, of, said: choice }));
   return { kind: exam.kind, startedAt: new Date(exam.startedMs).toJSON(), percent, passed: isPassed, items };
 }
 
-function practiceOf({ tasks, taskHeads, faults, exams }: Practiced) {
+function practiceOf({ tasks, faults, exams }: Progress, taskHeads: readonly TaskHead[]) {
   return {
     tasks: [...tasks].map(([id, { seed, attempts, first, best, hints, atMs }]) => {
       const title = taskHeads.find((head) => head.id === id)?.title;
       return { id, title, seed, attempts, first, best, hints, lastAt: new Date(atMs).toJSON() };
     }),
     faultsSolved: [...faults.values()].filter(({ isSolved }) => isSolved).length,
-    exams: exams.map(examResultOf),
+    exams: [...exams.values()].map(examResultOf),
   };
 }
 
 /** The text of the file, JSON. A teacher's own lessons and tasks have no title. Format 1 only ever gains fields, so old readers work. */
-export function resultsText(
-  name: string,
-  progress: ReadonlyMap<string, LessonProgress>,
-  heads: readonly LessonHead[],
-  quizzes: ReadonlyMap<string, QuizResult>,
-  practiced: Practiced = { tasks: new Map(), taskHeads: [], faults: new Map(), exams: [] },
-): string {
-  const lessons = [...progress].map(([id, kept]) => ({ id, title: heads.find((head) => head.id === id)?.title, ...resultOf(kept) }));
-  const results = { format: 1, name, lessons, quizzes: [...quizzes].map(quizResultOf), ...practiceOf(practiced) };
+export function resultsText(name: string, progress: Progress, heads: readonly LessonHead[], taskHeads: readonly TaskHead[] = []): string {
+  const lessons = [...progress.lessons].map(([id, kept]) => ({
+    id,
+    title: heads.find((head) => head.id === id)?.title,
+    ...resultOf(kept),
+  }));
+  const results = { format: 1, name, lessons, quizzes: [...progress.quizzes].map(quizResultOf), ...practiceOf(progress, taskHeads) };
   return `${JSON.stringify(results, undefined, 2)}\n`;
 }

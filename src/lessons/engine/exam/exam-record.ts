@@ -1,5 +1,5 @@
 /** What is stored of an exam, while it runs and afterward, and the score that follows from it. Pure. */
-import { isRecord } from '../course/progress-store.ts';
+import { isRecord } from '../progress/records.ts';
 import type { Grade } from '../practice/grade.ts';
 
 /** How long each kind of exam lasts. */

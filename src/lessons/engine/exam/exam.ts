@@ -3,30 +3,35 @@
  * keeps running while the exam isn't open. Every change of the record is saved at once, including each grade.
  */
 import { errorMessage, ignoreFailure } from '#stdlib';
-import { isRecord, problemOf } from '../course/progress-store.ts';
-import type { QuizResults } from '../course/quiz-results.ts';
+import type { Claim } from '../attempts/device.ts';
+import { isRecord, problemOf } from '../progress/records.ts';
+import { examEntries, type ProgressStore } from '../progress/store.ts';
 import type { Review } from '../review/review.ts';
 import { questionItems, taskItems, type ExamQuestion } from './draw.ts';
-import type { ExamDevice } from './exam-device.ts';
 import { deadlineOf, isExamRecord, type ExamItem, type ExamKind, type ExamRecord } from './exam-record.ts';
-import { ExamResults } from './exam-results.ts';
-import { TaskClusters, type ExamPractice } from './task-clusters.ts';
+import { TaskClusters, type ClusterOptions } from './task-clusters.ts';
 
-const FORMAT = 1;
+/** Format 1 had the same record, but one for the whole site, and kept its clusters in a database of their own. */
+const FORMAT = 2;
 /** A single long timer would be late after the device has slept. */
 const CLOCK_EVERY_MS = 1_000;
 
-interface ExamOptions {
-  readonly device: ExamDevice;
-  readonly practice: ExamPractice;
-  readonly quizzes: Pick<QuizResults, 'add'>;
-  readonly review: Pick<Review, 'add'>;
+interface ExamOptions extends ClusterOptions {
+  readonly progress: ProgressStore;
+  readonly review: Review;
   realWallMs(): number;
-  onChange(): void;
+}
+
+function examIn(text: string | null): ExamRecord | undefined {
+  const stored: unknown = JSON.parse(text ?? `{"format":${FORMAT}}`);
+  if (!isRecord(stored) || ![1, FORMAT].includes(stored.format as number) || (stored.exam !== undefined && !isExamRecord(stored.exam)))
+    throw new Error(`the saved exam doesn't have format ${FORMAT}`);
+  return stored.exam;
 }
 
 export class Exam {
-  readonly results: ExamResults;
+  /** This exam of format 1 may be another student's, so it waits for `answerOffer`. */
+  offered: ExamRecord | undefined;
   /** The exam that has no result yet. It's being graded if it has ended and is open. */
   running: ExamRecord | undefined;
   /** Why the current task can't be opened, or the next one can't be graded. */
@@ -41,14 +46,13 @@ export class Exam {
   /** The store is behind this tab, so reading it would lose work. */
   #isRecordUnsaved = false;
   /** It's set while the exam is open in this tab. */
-  #claim: { release(): void } | undefined;
+  #claim: Claim | undefined;
   #cancelTimer: (() => void) | undefined;
   #isGrading = false;
   #lastTurn: Promise<unknown> = Promise.resolve();
 
   constructor(options: ExamOptions) {
     this.#options = options;
-    this.results = new ExamResults(options.device.finished, options.onChange);
     this.clusters = new TaskClusters(options, {
       onSaved: (at) => {
         if (this.#isRecordUnsaved || !this.running?.items[at]?.isBegun) this.#changeItem(at, { isBegun: true });
@@ -58,13 +62,22 @@ export class Exam {
     this.#read();
   }
 
+  /** These are the finished exams, with the newest first. */
+  get results(): ExamRecord[] {
+    return [...this.#options.progress.all.exams.values()];
+  }
+
   get isOpen(): boolean {
     return this.#claim !== undefined;
   }
 
-  /** Why a reload would lose work. It's empty while everything is saved. */
+  /** Says why the record can't be read or saved. */
   get problem(): string {
-    return this.#recordProblem || this.clusters.problem;
+    return this.#recordProblem;
+  }
+
+  get isUnsaved(): boolean {
+    return this.#isRecordUnsaved && this.running !== undefined;
   }
 
   /** Setting the device's clock back never gives more than the whole time. */
@@ -77,7 +90,14 @@ export class Exam {
   /** Looks at what other tabs have saved. */
   refresh(): void {
     if (!this.isOpen) this.#read();
-    this.results.refresh();
+    this.#options.onChange();
+  }
+
+  /** An exam that isn't this student's stays for its owner. */
+  answerOffer(isOwn: boolean): void {
+    this.#read();
+    if (this.offered) this.#keep(isOwn ? this.offered : undefined);
+    else this.#options.onChange();
   }
 
   /** Draws an exam and opens it. If one is running, as in another tab, it opens that one. Only the architecture test needs `questions`. */
@@ -153,8 +173,9 @@ export class Exam {
       if (!this.running && !this.#recordProblem) return;
       await this.#take();
       await this.clusters.close();
+      const exam = this.running;
       this.#keep(undefined);
-      await this.clusters.clear();
+      await this.clusters.clear(exam);
       this.#release();
     });
   }
@@ -167,19 +188,23 @@ export class Exam {
 
   async #take(): Promise<void> {
     if (this.isOpen) return;
-    const release = await this.#options.device.claim(() => {
+    const claim = await this.#options.device.claim('exam');
+    await claim.takeOver();
+    claim.onTakenOver(() => {
       this.hasMoved = true;
       return this.leave();
     });
-    this.#claim = { release };
+    this.#claim = claim;
     this.hasMoved = false;
     this.#read();
+    // This makes an exam of format 1 this folder's own.
+    if (this.running) this.#keep(this.running);
     this.#watchClock();
   }
 
   #release(): void {
     this.#cancelTimer?.();
-    this.#claim?.release();
+    void this.#claim?.release();
     this.#claim = undefined;
     this.failure = '';
     this.#options.onChange();
@@ -187,6 +212,7 @@ export class Exam {
 
   #watchClock(): void {
     this.#cancelTimer = this.#options.device.after(CLOCK_EVERY_MS, () => {
+      if (this.#isRecordUnsaved) this.#keep(this.running);
       this.#working();
       this.#watchClock();
     });
@@ -239,17 +265,19 @@ export class Exam {
   async #finish(exam: ExamRecord): Promise<void> {
     if (!this.isOpen) return;
     // The clusters go first, which makes room for the result.
-    await this.clusters.clear();
-    const { quizzes, review, realWallMs } = this.#options;
-    for (const { group, id, choice, answer } of exam.items) {
-      if (choice === undefined) continue;
-      quizzes.add(group, { first: { [id]: { choice, isRight: choice === answer } } });
-      // The quiz results keep only the first answer, which may have been right.
-      if (choice !== answer) review.add([[`quiz/${id}`, realWallMs()]]);
-    }
-    this.results.merge([exam]);
+    await this.clusters.clear(exam);
+    const { progress, review } = this.#options;
+    const answered = exam.items.flatMap(({ choice, ...item }) =>
+      choice === undefined ? [] : { ...item, choice, isRight: choice === item.answer },
+    );
+    // The quiz results keep only the first answer, which may have been right.
+    for (const { id, isRight } of answered) if (!isRight) await review.miss(`quiz/${id}`);
+    progress.merge({
+      quizzes: answered.map(({ group, id, choice, isRight }) => [group, { first: { [id]: { choice, isRight } } }]),
+      exams: examEntries([exam]),
+    });
     // If the result isn't saved, the graded record stays in its store and gives the same result after a reload.
-    if (this.results.problem === '') this.#keep(undefined);
+    if (!progress.isUnsaved) this.#keep(undefined);
     this.running = undefined;
     this.#release();
   }
@@ -260,8 +288,12 @@ export class Exam {
   }
 
   #keep(exam: ExamRecord | undefined): void {
-    this.running = exam;
-    this.#recordProblem = problemOf(() => this.#options.device.running.write(JSON.stringify({ format: FORMAT, exam })));
+    const { runningExam, oldExam } = this.#options.device;
+    [this.running, this.offered] = [exam, undefined];
+    this.#recordProblem = problemOf(() => {
+      runningExam.write(JSON.stringify({ format: FORMAT, exam }));
+      if (exam && oldExam.record.read()?.includes(`"startedMs":${exam.startedMs},`)) oldExam.record.write('{"format":1}');
+    });
     this.#isRecordUnsaved = this.#recordProblem !== '';
     this.#options.onChange();
   }
@@ -269,11 +301,11 @@ export class Exam {
   #read(): void {
     if (this.#isRecordUnsaved) return;
     this.#recordProblem = problemOf(() => {
-      const stored: unknown = JSON.parse(this.#options.device.running.read() ?? `{"format":${FORMAT}}`);
-      if (!isRecord(stored) || stored.format !== FORMAT || (stored.exam !== undefined && !isExamRecord(stored.exam)))
-        throw new Error(`the saved exam doesn't have format ${FORMAT}`);
-      const { exam } = stored;
-      this.running = this.results.all.some(({ startedMs }) => startedMs === exam?.startedMs) ? undefined : exam;
+      const { device, progress } = this.#options;
+      const own = device.runningExam.read();
+      const stored = examIn(own ?? device.oldExam.record.read());
+      const exam = progress.all.exams.has(`${stored?.startedMs}`) ? undefined : stored;
+      [this.running, this.offered] = own === null && device.oldExam.needsQuestion ? [undefined, exam] : [exam, undefined];
     });
   }
 }

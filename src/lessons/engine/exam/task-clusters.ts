@@ -1,76 +1,60 @@
 /**
- * The clusters of an exam's tasks. One of them runs, and the others wait as snapshots. The running one is saved right after each of the
- * learner's changes. A snapshot that storage refuses stays in memory, so the exam continues until the page closes.
+ * The clusters of an exam's tasks. One of them runs, and the others wait as stored attempts. A snapshot holds no running command, so a
+ * task that is busy when the learner leaves it is also parked: its cluster stays in memory, with its clock stopped.
  */
-import { decodeSnapshot, encodeSnapshot, type ClusterSnapshot, type Lab } from '#lab';
-import { errorMessage, ignoreFailure } from '#stdlib';
-import { isRecord, problemOf } from '../course/progress-store.ts';
+import { homeFilesIn } from '#lab';
+import { ignoreFailure } from '#stdlib';
+import { isExamKey, snapshotIn } from '../attempts/attempt-store.ts';
+import type { Attempts } from '../attempts/attempts.ts';
+import type { Device } from '../attempts/device.ts';
 import type { Grade } from '../practice/grade.ts';
-import { TaskLeft, type Practice } from '../practice/practice.ts';
-import type { Baseline, TaskSession } from '../practice/task-session.ts';
-import type { ExamDevice } from './exam-device.ts';
+import { TaskLeft, type Practice, type StoredTask } from '../practice/practice.ts';
+import type { Baseline } from '../practice/task-session.ts';
+import { isRecord } from '../progress/records.ts';
 import type { ExamRecord } from './exam-record.ts';
 
-const FORMAT = 1;
-/** A command that keeps changing things leaves the cluster this long between two snapshots. */
-const SAVE_AGAIN_AFTER_MS = 300;
-/** The cluster's own progress, such as a rollout, is saved this often. A snapshot that failed is retried then too. */
-const SAVE_EVERY_MS = 30_000;
+/** Each parked cluster keeps its workers and their memory. */
+export const PARKED_MAX = 3;
 
-export type ExamPractice = Pick<Practice, 'present' | 'heads' | 'task' | 'begin' | 'close' | 'gradeSaved'>;
-
-interface SavedTask {
-  readonly snapshot: ClusterSnapshot;
-  readonly baseline: Baseline;
+export interface ClusterOptions {
+  readonly device: Device;
+  readonly attempts: Attempts;
+  readonly practice: Practice;
+  onChange(): void;
 }
 
-interface OpenCluster {
-  readonly at: number;
-  readonly key: string;
-  readonly session: TaskSession;
-  readonly ends: readonly (() => void)[];
-}
-
-const keyOf = ({ startedMs }: ExamRecord, at: number): string => `${startedMs}/${at}`;
-
-async function snapshotOf({ snapshots }: Lab): Promise<ClusterSnapshot> {
-  const { id } = await snapshots.take();
-  const snapshot = await snapshots.read(id);
-  await snapshots.remove(id);
-  return snapshot;
-}
+const oldKeyOf = ({ startedMs }: ExamRecord, at: number): string => `${startedMs}/${at}`;
+const keyOf = (exam: ExamRecord, at: number): string => `exam/${oldKeyOf(exam, at)}`;
 
 export class TaskClusters {
-  /** Why the latest snapshot isn't stored. */
-  problem = '';
-  /** The index of a task that has begun again, because its stored cluster was gone or unreadable. */
-  lostAt: number | undefined;
-  #open: OpenCluster | undefined;
+  /** The index of the task whose cluster is ready for the learner. */
+  readyAt: number | undefined;
   /** Counts the calls of `open` and `close`. An earlier one gives way. */
   #requests = 0;
   #isBeginning = false;
   #isInFront = false;
-  #changes = 0;
-  #savedChanges = 0;
-  #cancelTimer: (() => void) | undefined;
-  #saving: Promise<void> = Promise.resolve();
-  /** A cluster that is closed in the middle of a snapshot never answers. */
-  #giveUp: (() => void) | undefined;
-  readonly #unstored = new Map<string, SavedTask>();
+  #parking: Promise<void> = Promise.resolve();
 
   constructor(
-    private readonly options: { readonly device: ExamDevice; readonly practice: ExamPractice; onChange(): void },
+    private readonly options: ClusterOptions,
     private readonly exam: { onSaved(at: number): void; onLeft(): void },
   ) {}
 
-  /** The index of the task whose cluster is ready for the learner. */
-  get readyAt(): number | undefined {
-    return this.#open?.at;
+  /** Resolves to the indexes of the tasks in which a command is running. The one that has waited longest comes first. */
+  async busyTasks(): Promise<number[]> {
+    const { attempts, practice } = this.options;
+    const [at, attempt] = [this.readyAt, attempts.current];
+    if (at !== undefined) await attempt?.save();
+    return [...practice.parked.keys(), ...(at !== undefined && attempt?.isBusy ? [at] : [])];
   }
 
-  /** Whether a reload at this instant would lose a change. */
-  get isUnsaved(): boolean {
-    return this.#savedChanges !== this.#changes || this.#unstored.size > 0;
+  /** Resolves to the task whose commands would be ended to make room if the learner went to the task `at`. */
+  async displacedBy(at: number): Promise<number | undefined> {
+    // The task that was just left may be about to take the last place.
+    if (this.options.practice.parked.size === PARKED_MAX - 1) await this.#parking;
+    if (this.options.practice.parked.size < PARKED_MAX) return undefined;
+    const waiting = (await this.busyTasks()).filter((each) => each !== at);
+    return waiting.length > PARKED_MAX ? waiting[0] : undefined;
   }
 
   /** Saves the open cluster, and starts or resumes that of the exam's current task. */
@@ -78,39 +62,40 @@ export class TaskClusters {
     const { practice, onChange } = this.options;
     const { at } = exam;
     const { id, seed, isBegun } = exam.items[at]!;
-    const key = keyOf(exam, at);
     const request = ++this.#requests;
     await this.#detach();
-    const [task, [read]] = await Promise.all([practice.task(id, seed), Promise.allSettled([this.#read(key)])]);
+    const [task, [read]] = await Promise.all([practice.task(id, seed), Promise.allSettled([this.#read(exam, at)])]);
     if (request !== this.#requests) return;
     // If storage fails, the work may still be there, and a new cluster would overwrite it.
     if (read.status === 'rejected' && isBegun) throw read.reason;
     const from = read.status === 'fulfilled' ? read.value : undefined;
-    this.lostAt = isBegun && !from ? at : undefined;
+    const parked = practice.parked.get(at);
+    const loss = isBegun && !from && !parked ? 'gone' : undefined;
+    this.#endParked([...practice.parked.keys()].filter((each) => each !== at).slice(0, -PARKED_MAX));
     this.#isBeginning = true;
-    const [begun] = await Promise.allSettled([practice.begin(task, seed, { isExam: true, from })]);
+    const [begun] = await Promise.allSettled([practice.begin(task, seed, { examKey: keyOf(exam, at), from, parked, loss })]);
     if (request !== this.#requests) return;
     this.#isBeginning = false;
     if (begun.status === 'rejected' && !(begun.reason instanceof TaskLeft)) throw begun.reason;
     if (!practice.present?.isExam) return this.exam.onLeft();
-    const { session } = practice.present;
-    const onWork = (): void => {
-      if (this.#changes++ === this.#savedChanges) this.#saveAfter(0);
-    };
-    this.#open = { at, key, session, ends: [session.lab.on('change', onWork), session.lab.on('restore', onWork)] };
-    this.#saveAfter(0);
+    practice.parked.delete(at);
+    this.readyAt = at;
+    void this.#save(at);
     onChange();
+    await parked?.lab.time.setRate(1);
   }
 
-  /** Saves the open cluster and ends it. */
+  /** Saves the open cluster, and ends it and the parked ones. */
   async close(): Promise<void> {
     const request = ++this.#requests;
     await this.#detach();
     if (request !== this.#requests) return;
-    const { practice } = this.options;
+    const { practice, attempts } = this.options;
     const isOurs = this.#isBeginning || practice.present?.isExam;
     this.#isBeginning = this.#isInFront = false;
+    this.#endParked([...practice.parked.keys()]);
     if (isOurs) await practice.close();
+    await attempts.store.settled;
   }
 
   /** Notices when a lesson, another task or the end of the lab has taken the cluster away. */
@@ -118,8 +103,7 @@ export class TaskClusters {
     const wasInFront = this.#isInFront;
     this.#isInFront = this.options.practice.present?.isExam === true;
     if (!wasInFront || this.#isInFront) return;
-    this.#isBeginning = false;
-    this.#giveUp?.();
+    [this.#isBeginning, this.readyAt] = [false, undefined];
     this.exam.onLeft();
   }
 
@@ -127,76 +111,72 @@ export class TaskClusters {
   async grade(exam: ExamRecord, at: number): Promise<Grade | undefined> {
     const { id, seed, isBegun } = exam.items[at]!;
     if (!isBegun) return undefined;
-    const [task, from] = await Promise.all([this.options.practice.task(id, seed), this.#read(keyOf(exam, at))]);
+    const [task, from] = await Promise.all([this.options.practice.task(id, seed), this.#read(exam, at)]);
     if (!from) throw new Error("its cluster is no longer in the browser's storage");
     return this.options.practice.gradeSaved(task, seed, from);
   }
 
-  /** Deletes every snapshot. */
-  async clear(): Promise<void> {
-    this.#unstored.clear();
-    this.lostAt = undefined;
-    this.problem = '';
-    await ignoreFailure(this.options.device.clusters.clear(), 'the next exam deletes what is left');
+  /** Deletes every exam's stored clusters, including those that `exam` has in format 1. */
+  async clear(exam?: ExamRecord): Promise<void> {
+    if (exam && exam.kind !== 'architecture') await ignoreFailure(this.#clearOld(exam), 'what is left only takes up space');
+    await this.options.attempts.store.delete(({ key }) => isExamKey(key));
   }
 
-  async #detach(): Promise<void> {
-    const open = this.#open;
-    this.#open = undefined;
-    this.#cancelTimer?.();
-    if (open) {
-      for (const end of open.ends) end();
-      this.options.onChange();
-      this.#save(open);
-    }
-    await this.#saving;
-  }
-
-  #saveAfter(ms: number): void {
-    const open = this.#open;
-    this.#cancelTimer?.();
-    this.#cancelTimer = open && this.options.device.after(ms, () => this.#save(open));
-  }
-
-  #save(open: OpenCluster): void {
-    this.#saving = this.#saving.then(async () => {
-      const before = this.problem;
-      const changes = this.#changes;
-      try {
-        await this.#store(open);
-        if (this.#unstored.size === 0) this.problem = '';
-      } catch (error) {
-        this.problem = errorMessage(error);
-      }
-      this.#savedChanges = changes;
-      if (open === this.#open) this.#saveAfter(changes === this.#changes ? SAVE_EVERY_MS : SAVE_AGAIN_AFTER_MS);
-      if (this.problem !== before) this.options.onChange();
-    });
-  }
-
-  async #store({ at, key, session }: OpenCluster): Promise<void> {
-    if (session !== this.options.practice.present?.session) return;
-    const snapshot = await Promise.race([snapshotOf(session.lab), new Promise<void>((resolve) => (this.#giveUp = resolve))]);
-    if (!snapshot) return;
-    this.#unstored.set(key, { snapshot, baseline: session.baseline! });
-    try {
-      for (const [each, { snapshot, baseline }] of this.#unstored) {
-        await this.options.device.clusters.write(each, { format: FORMAT, baseline, snapshot: encodeSnapshot(snapshot) });
-        this.#unstored.delete(each);
-      }
-    } finally {
-      this.exam.onSaved(at);
+  async #clearOld(exam: ExamRecord): Promise<void> {
+    const { device } = this.options;
+    for (const [at, { id }] of exam.items.entries()) {
+      const old = await this.#readOld(exam, at);
+      if (!old) continue;
+      await device.recover(homeFilesIn(old.snapshot.machines.workstation), id);
+      await device.oldExam.clusters.write({ [oldKeyOf(exam, at)]: undefined });
     }
   }
 
-  /** Resolves to undefined if there is none, or if it's damaged or has another format. The learner is told of each. */
-  async #read(key: string): Promise<SavedTask | undefined> {
-    if (this.#unstored.has(key)) return this.#unstored.get(key);
-    const stored = await this.options.device.clusters.read(key);
-    if (!isRecord(stored) || stored.format !== FORMAT || !Array.isArray(stored.snapshot)) return undefined;
-    const values: unknown[] = stored.snapshot;
-    let saved: SavedTask | undefined;
-    problemOf(() => (saved = { snapshot: decodeSnapshot(values), baseline: stored.baseline as Baseline }));
-    return saved;
+  async #save(at: number): Promise<void> {
+    const { current, store } = this.options.attempts;
+    await current?.save();
+    await store.settled;
+    this.exam.onSaved(at);
+  }
+
+  #detach(): Promise<void> {
+    const at = this.readyAt;
+    this.readyAt = undefined;
+    if (at !== undefined) this.#parking = this.#saveAndPark(at);
+    return this.#parking;
+  }
+
+  async #saveAndPark(at: number): Promise<void> {
+    const { practice, attempts, onChange } = this.options;
+    const [session, attempt] = [practice.present!.session, attempts.current!];
+    onChange();
+    await this.#save(at);
+    // A cluster that couldn't be saved must not be ended either.
+    if (attempt !== attempts.current || !(attempt.isBusy || attempt.problem)) return;
+    practice.parked.set(at, session);
+    void ignoreFailure(session.lab.time.setRate(0), 'only a cluster that has been closed refuses');
+  }
+
+  #endParked(indexes: readonly number[]): void {
+    const { parked, present } = this.options.practice;
+    for (const at of indexes) {
+      const session = parked.get(at)!;
+      parked.delete(at);
+      // The cluster in front ends when another one replaces it.
+      if (session === present?.session) continue;
+      session.close();
+      session.lab.close({ isReplaced: true });
+    }
+  }
+
+  async #read(exam: ExamRecord, at: number): Promise<StoredTask | undefined> {
+    return ((await this.options.attempts.store.read(keyOf(exam, at))) as StoredTask | undefined) ?? this.#readOld(exam, at);
+  }
+
+  async #readOld(exam: ExamRecord, at: number): Promise<StoredTask | undefined> {
+    const old = await this.options.device.oldExam.clusters.read(oldKeyOf(exam, at));
+    if (!isRecord(old)) return undefined;
+    const snapshot = snapshotIn(old);
+    return snapshot && { snapshot, state: { baseline: old.baseline as Baseline } };
   }
 }

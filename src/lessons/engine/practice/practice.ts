@@ -1,5 +1,5 @@
 /** The tasks of one lab, which `lab.practice` and the page share. It opens one at a time on a cluster of its own, and saves the grades. */
-import type { ClusterSnapshot, Tasks } from '#lab';
+import type { Tasks } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
@@ -9,8 +9,12 @@ import { readTask } from '../file/read-task.ts';
 import type { Task, TaskHead } from '../file/task.ts';
 import { rankOf } from '../file/variants.ts';
 import type { Grade } from './grade.ts';
-import { TaskResults } from './task-results.ts';
 import { TaskSession, type Baseline } from './task-session.ts';
+import type { StoredAttempt } from '../attempts/attempt-store.ts';
+import { fingerprintOf, type Attempts } from '../attempts/attempts.ts';
+import type { Subject } from '../attempts/open-attempt.ts';
+import type { ProgressStore } from '../progress/store.ts';
+import { timeAfter } from '../progress/records.ts';
 
 export interface OpenTask {
   /** In the language of the moment. */
@@ -21,7 +25,9 @@ export interface OpenTask {
   /** Why it couldn't be set up. */
   readonly problem: string;
   /** The latest grade. */
-  readonly grade?: Grade;
+  readonly grade?: Grade | undefined;
+  /** The grade didn't come with a resumed attempt. */
+  readonly hasNewGrade?: true;
   /** How many hints are shown. */
   readonly hints: number;
   /** The learner has seen the model solution, so later grades of this attempt aren't saved. */
@@ -29,15 +35,33 @@ export interface OpenTask {
   readonly isExam: boolean;
 }
 
-export interface TaskBeginning {
-  /** An exam saves its own results. */
-  readonly isExam?: boolean;
-  /** Continues earlier work instead of running the setup. */
-  readonly from?: { readonly snapshot: ClusterSnapshot; readonly baseline: Baseline } | undefined;
+interface TaskState extends Partial<Pick<OpenTask, 'grade' | 'hints' | 'isRevealed'>> {
+  readonly baseline: Baseline;
 }
+
+/** A task of an exam in format 1 has no head. */
+export type StoredTask = Omit<StoredAttempt<TaskState>, 'head'> & Partial<Pick<StoredAttempt, 'head'>>;
+
+interface TaskBeginning {
+  /** An exam names the attempts of its tasks, and saves its own results. */
+  readonly examKey?: string;
+  /** Continues earlier work instead of running the setup. */
+  readonly from?: StoredTask | undefined;
+  readonly loss?: Subject['loss'];
+  /** This session is still there, so it continues in place of the stored cluster. */
+  readonly parked?: TaskSession | undefined;
+}
+
+type Opening = readonly [task: Task, seed: number, beginning: TaskBeginning];
+
+/** The wording of a built-in task depends on the language, so only what it sets up and checks counts. */
+const fingerprint = (task: Task): number =>
+  fingerprintOf(isOwnLesson(task.id) ? task : [task.cluster, task.setup, task.checks.map(({ id, when }) => [id, when])]);
 
 /** What practice needs from its course. */
 export interface PracticeHost {
+  readonly progress: ProgressStore;
+  readonly attempts: Attempts;
   language(): string;
   /** Leaves the open lesson, and gives up one that is being opened. */
   leaveLesson(): void;
@@ -45,7 +69,8 @@ export interface PracticeHost {
 }
 
 export class Practice implements Tasks {
-  readonly results: TaskResults;
+  /** An exam holds these sessions, by the indexes of their tasks. Opening another task doesn't end their clusters. */
+  readonly parked = new Map<number, TaskSession>();
   readonly #heads = cachedByLanguage(taskHeads);
   /** The seed with which each task was last opened. */
   readonly #seeds = new Map<string, number>();
@@ -61,9 +86,7 @@ export class Practice implements Tasks {
   constructor(
     private readonly options: CourseOptions,
     private readonly host: PracticeHost,
-  ) {
-    this.results = new TaskResults(options.taskStore, () => host.onChange());
-  }
+  ) {}
 
   /** It's there from the moment its cluster begins to start. */
   get present(): OpenTask | undefined {
@@ -108,44 +131,73 @@ export class Practice implements Tasks {
 
   async open(id: string, seed: number | string = this.#nextSeed(id)): ReturnType<Tasks['open']> {
     const number = seedNumber(seed);
-    const { task, session } = await this.#open(() => this.task(id, number), number, {});
+    const { task, session } = await this.#open(async () => [await this.task(id, number), number, {}]);
     return { text: blocksText(task.text, session.textOf) };
   }
 
   async begin(task: Task, seed: number, beginning: TaskBeginning = {}): Promise<void> {
-    await this.#open(() => Promise.resolve(task), seed, beginning);
+    await this.#open(() => Promise.resolve([task, seed, beginning]));
+  }
+
+  /** Continues the stored attempt, unless `seed` is another one than its own. With `skipsSolved`, a solved task gets its next variant. */
+  async resume(id: string, seed?: number | string, skipsSolved = false): Promise<void> {
+    await this.#open(async () => {
+      const { attempts, progress } = this.host;
+      const from = await attempts.find<TaskState>(`task/${id}`);
+      const wanted = seed === undefined ? undefined : seedNumber(seed);
+      const isSolved = from?.state.grade && from.state.grade.points === from.state.grade.of;
+      if (from && (wanted === undefined || wanted === from.head.seed || attempts.isFromLink(from.head)) && !(skipsSolved && isSolved)) {
+        const task = await this.task(id, from.head.seed);
+        return [task, from.head.seed, fingerprint(task) === from.head.fingerprint ? { from } : { loss: 'changed' }];
+      }
+      const number = wanted ?? (from ? from.head.seed + 1 : this.#nextSeed(id));
+      const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);
+      return [await this.task(id, number), number, { loss: isGone ? 'gone' : undefined }];
+    });
+  }
+
+  /** Makes earlier calls that open or close a task give way. The returned function says whether no later one has come. */
+  request(): () => boolean {
+    const request = ++this.#requests;
+    return () => request === this.#requests;
   }
 
   #nextSeed(id: string): number {
-    const last = this.#seeds.get(id) ?? this.results.tasks.get(id)?.seed;
+    const last = this.#seeds.get(id) ?? this.host.progress.all.tasks.get(id)?.seed;
     return last === undefined ? Math.floor(this.options.realWallMs()) % 1_000_000 : last + 1;
   }
 
   /** Rejects if a later call takes its place. */
-  #open(read: () => Promise<Task>, seed: number, beginning: TaskBeginning): Promise<OpenTask> {
-    const request = ++this.#requests;
-    const opening = read().then((task) => this.#start(task, seed, beginning, request));
+  #open(read: () => Promise<Opening>): Promise<OpenTask> {
+    const isLatest = this.request();
+    const opening = read().then((found) => this.#start(found, isLatest));
     // The results are dropped, because they would keep every earlier task's cluster in memory.
     this.#turn = Promise.allSettled([this.#turn, opening]).then(() => undefined);
     return opening;
   }
 
-  async #start(task: Task, seed: number, { isExam = false, from }: TaskBeginning, request: number): Promise<OpenTask> {
+  async #start([task, seed, beginning]: Opening, isLatest: () => boolean): Promise<OpenTask> {
     const { classroom, openLab } = this.options;
-    if (request !== this.#requests) throw new TaskLeft();
+    const { examKey, from, parked } = beginning;
+    if (!isLatest()) throw new TaskLeft();
     let onWorkersFree = (): void => undefined;
-    const lab = await openLab(task.cluster, new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot);
-    if (request !== this.#requests) {
-      lab.close({ isReplaced: true });
+    const lab = parked?.lab ?? (await openLab(task.cluster, new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot));
+    await this.host.attempts.current?.save();
+    if (!isLatest()) {
+      if (!parked) lab.close({ isReplaced: true });
       throw new TaskLeft();
     }
+    const keepsPrevious = this.#isParked;
     this.host.leaveLesson();
     this.#leave();
-    const session = new TaskSession(lab, task, seed, from?.baseline);
+    const session = parked ?? new TaskSession(lab, task, seed, from?.state.baseline);
     this.#seeds.set(task.id, seed);
-    this.#present = { task, seed, session, phase: 'preparing', problem: '', hints: 0, isRevealed: false, isExam };
+    const { hints = 0, isRevealed = false } = examKey ? {} : (this.host.progress.all.help.get(`${task.id}/${seed}`) ?? from?.state ?? {});
+    const isExam = examKey !== undefined;
+    this.#present = { task, seed, session, phase: 'preparing', problem: '', grade: from?.state.grade, hints, isRevealed, isExam };
+    const attempt = this.host.attempts.open(this.#subjectOf(this.#present, beginning));
     this.#left = new Promise((_resolve, reject) => (this.#onLeft = () => reject(new TaskLeft())));
-    const begun = Promise.race([Promise.all([classroom.show(lab).finally(onWorkersFree), session.setUp()]), this.#left]);
+    const begun = Promise.race([Promise.all([classroom.show(lab, keepsPrevious).finally(onWorkersFree), session.setUp()]), this.#left]);
     this.host.onChange();
     try {
       await begun;
@@ -153,23 +205,48 @@ export class Practice implements Tasks {
       this.#update(session, { phase: 'failed', problem: errorMessage(error) });
       throw error;
     }
+    attempt.start();
     this.#update(session, { phase: 'working' });
     return this.#present;
+  }
+
+  #subjectOf({ task, seed, session }: OpenTask, { examKey: key = `task/${task.id}`, from, loss }: TaskBeginning): Subject {
+    const summary = (): Omit<TaskState, 'baseline'> => {
+      const { grade, hints, isRevealed } = this.#present!;
+      return { grade, hints, isRevealed };
+    };
+    const state = (): TaskState => ({ ...summary(), baseline: session.baseline! });
+    return {
+      key,
+      title: task.title,
+      seed,
+      fingerprint: fingerprint(task),
+      lab: session.lab,
+      from: from?.head,
+      isResumed: from !== undefined,
+      loss,
+      state,
+      summary,
+    };
+  }
+
+  get #isParked(): boolean {
+    return [...this.parked.values()].some((session) => session === this.#present?.session);
   }
 
   grade(): Promise<Grade> {
     return this.#during('grading', async ({ session }) => {
       const grade = await session.grade();
       this.#save(session, grade);
-      this.#update(session, { grade });
+      this.#update(session, { grade, hasNewGrade: true });
       return grade;
     });
   }
 
   /** Grades earlier work on a cluster that never comes to the front, so nothing can change it meanwhile. */
-  async gradeSaved(task: Task, seed: number, { snapshot, baseline }: NonNullable<TaskBeginning['from']>): Promise<Grade> {
+  async gradeSaved(task: Task, seed: number, { snapshot, state }: StoredTask): Promise<Grade> {
     const lab = await this.options.openLab(task.cluster, undefined, snapshot);
-    const session = new TaskSession(lab, task, seed, baseline);
+    const session = new TaskSession(lab, task, seed, state.baseline);
     try {
       await session.setUp();
       return await session.grade();
@@ -208,13 +285,27 @@ export class Practice implements Tasks {
 
   #save(session: TaskSession, { points, of }: Grade): void {
     const present = this.#present;
-    if (present?.session !== session || present.isExam || present.isRevealed) return;
+    if (present?.session !== session || present.isExam || present.isRevealed || !this.host.attempts.counts) return;
     const { task, seed, hints, grade } = present;
-    // This reads the attempts that other tabs have graded.
-    this.results.merge([]);
-    const attempts = (this.results.tasks.get(task.id)?.attempts ?? 0) + (grade ? 0 : 1);
-    const atMs = this.options.realWallMs();
-    this.results.merge([[task.id, { seed, attempts, first: { points, of }, best: { points, of }, hints, atMs, firstMs: atMs }]]);
+    this.host.progress.update('tasks', task.id, (kept) => {
+      const atMs = timeAfter(kept, this.options.realWallMs());
+      const attempts = Math.max(1, (kept?.attempts ?? 0) + (grade ? 0 : 1));
+      return { seed, attempts, first: { points, of }, best: { points, of }, hints, atMs, firstMs: atMs };
+    });
+  }
+
+  /** Saves the open variant's hints and whether its solution was shown, and takes over what the learner has seen in another tab. */
+  keepHelp(): void {
+    const { progress, attempts } = this.host;
+    if (!this.#present || this.#present.isExam || !attempts.counts) return;
+    const { task, seed, hints, isRevealed } = this.#present;
+    const key = `${task.id}/${seed}`;
+    const kept = progress.all.help.get(key);
+    if (hints > (kept?.hints ?? 0) || (isRevealed && !kept?.isRevealed) || (!kept && attempts.current?.head.hasWork)) {
+      const [newest] = progress.all.help.values();
+      progress.update('help', key, () => ({ hints, isRevealed, atMs: timeAfter(newest, this.options.realWallMs()) }));
+    } else if (kept && (kept.hints !== hints || kept.isRevealed !== isRevealed))
+      this.#present = { ...this.#present, hints: kept.hints, isRevealed: kept.isRevealed };
   }
 
   showHint(): void {
@@ -227,6 +318,9 @@ export class Practice implements Tasks {
   }
 
   async close(): Promise<void> {
+    const isLatest = this.request();
+    if (this.#present) await this.host.attempts.current?.save();
+    if (!isLatest()) return;
     const wasOpen = this.#present !== undefined;
     this.leave();
     if (!wasOpen) return;
@@ -242,7 +336,8 @@ export class Practice implements Tasks {
   }
 
   #leave(): void {
-    this.#present?.session.close();
+    if (this.#present) this.host.attempts.end();
+    if (!this.#isParked) this.#present?.session.close();
     this.#present = undefined;
     this.#onLeft?.();
   }

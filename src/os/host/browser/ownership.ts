@@ -10,8 +10,9 @@ const TAKE_OVER_MS = 3_000;
 /** How long an owner on the channel may take to say that it is there. */
 const ANSWER_MS = 250;
 
-type OwnershipMessage =
-  { readonly kind: 'who-owns' } | { readonly kind: 'owned' } | { readonly kind: 'take-over' } | { readonly kind: 'released' };
+interface OwnershipMessage {
+  readonly kind: 'who-owns' | 'owned' | 'take-over' | 'take-if-unused' | 'released';
+}
 
 /** A page's claim on a stored cluster. */
 export interface Ownership {
@@ -20,15 +21,18 @@ export interface Ownership {
   readonly hasLocks: boolean;
   /** Asks the owner to let go, and becomes the owner. Resolves when this page is. */
   takeOver(): Promise<void>;
-  /** Called once when another page takes over: everything that writes must stop, then `release`. */
-  onTakenOver(listener: () => Promise<void> | void): void;
-  release(): void;
+  /** Becomes the owner if the cluster is free by now, or if its owner doesn't use it. */
+  takeIfUnused(): Promise<void>;
+  /** Called when another page takes over: everything that writes must stop, then `release`. */
+  onTakenOver(listener: () => Promise<void> | void, isUnused?: () => Promise<boolean>): void;
+  /** Resolves when the lock is free, so that this page can claim it again. */
+  release(): Promise<void>;
 }
 
 const nameOf = (cluster: string): string => `tabernetes/${cluster}`;
 
 /** What came of asking for a lock: held until `release` is called, somebody else's, or denied by the browser to this page. */
-type LockResult = { readonly release: () => void } | 'taken' | 'denied';
+type LockResult = { readonly release: () => Promise<void> } | 'taken' | 'denied';
 
 function holdLock(name: string, options: LockOptions, onStolen: () => void): Promise<LockResult> {
   return new Promise((resolve) => {
@@ -37,18 +41,24 @@ function holdLock(name: string, options: LockOptions, onStolen: () => void): Pro
       navigator.locks.request(name, options, (lock) => {
         if (!lock) return resolve('taken');
         isHeld = true;
-        return new Promise<void>((release) => resolve({ release }));
+        return new Promise<void>((release) => resolve({ release: () => (release(), held) }));
       });
     // After it was held, a rejection means that another page stole it.
-    hold().catch(() => (isHeld ? onStolen() : resolve('denied')));
+    const held: Promise<void> = hold().catch(() => (isHeld ? onStolen() : resolve('denied')));
   });
 }
 
-function waitFor(channel: BroadcastChannel | undefined, kind: OwnershipMessage['kind'], withinMs: number): Promise<boolean> {
+/** Resolves to true on a message of this kind, and to false after `withinMs` or on a message of the kind `refusal`. */
+function waitFor(
+  channel: BroadcastChannel | undefined,
+  kind: OwnershipMessage['kind'],
+  withinMs: number,
+  refusal?: typeof kind,
+): Promise<boolean> {
   if (!channel) return Promise.resolve(false);
   return new Promise((resolve) => {
     const listener = ({ data }: MessageEvent<OwnershipMessage>): void => {
-      if (data.kind === kind) finish(true);
+      if (data.kind === kind || data.kind === refusal) finish(data.kind === kind);
     };
     const finish = (heard: boolean): void => {
       clearTimeout(timer);
@@ -86,60 +96,89 @@ export async function claimedClusters(clusters: readonly string[]): Promise<stri
   return clusters.filter((cluster) => held?.some(({ name }) => name === nameOf(cluster)));
 }
 
+class Claim implements Ownership {
+  isOwner = false;
+  hasLocks = false;
+  readonly #channel: BroadcastChannel | undefined;
+  #releaseLock: (() => Promise<void>) | undefined;
+  #onTakenOver: (() => Promise<void> | void) | undefined;
+  #isUnused: (() => Promise<boolean>) | undefined;
+
+  constructor(private readonly name: string) {
+    this.#channel = openChannel(name);
+    this.#channel?.addEventListener('message', ({ data }: MessageEvent<OwnershipMessage>) => void this.#answer(data));
+  }
+
+  async takeIfFree(): Promise<void> {
+    this.hasLocks = 'locks' in navigator && (await this.#lock({ ifAvailable: true })) !== 'denied';
+    if (this.isOwner) return;
+    const isAnswered = async (): Promise<boolean> => this.#post('who-owns') && waitFor(this.#channel, 'owned', ANSWER_MS);
+    this.isOwner = !(await canStore()) || (!this.hasLocks && !(await isAnswered()));
+  }
+
+  takeOver(): Promise<void> {
+    return this.#take('take-over');
+  }
+
+  takeIfUnused(): Promise<void> {
+    return this.#take('take-if-unused');
+  }
+
+  onTakenOver(listener: () => Promise<void> | void, isUnused?: () => Promise<boolean>): void {
+    [this.#onTakenOver, this.#isUnused] = [listener, isUnused];
+  }
+
+  async release(): Promise<void> {
+    await this.#letGo();
+    this.#channel?.close();
+  }
+
+  async #take(kind: 'take-over' | 'take-if-unused'): Promise<void> {
+    if (!this.isOwner) await this.takeIfFree();
+    if (this.isOwner) return;
+    const insists = kind === 'take-over';
+    const isReleased = this.#post(kind) && (await waitFor(this.#channel, 'released', TAKE_OVER_MS, insists ? undefined : 'owned'));
+    if (!isReleased && !insists) return;
+    if (!this.hasLocks) this.isOwner = true;
+    // A third page may have heard of the release too.
+    else if (isReleased) await this.#lock({ signal: AbortSignal.timeout(TAKE_OVER_MS) });
+    if (insists && !this.isOwner) await this.#lock({ steal: true });
+  }
+
+  async #lock(options: LockOptions): Promise<LockResult> {
+    const lock = await holdLock(this.name, options, () => void this.#lose());
+    if (typeof lock === 'object') [this.isOwner, this.#releaseLock] = [true, lock.release];
+    return lock;
+  }
+
+  async #answer({ kind }: OwnershipMessage): Promise<void> {
+    if (!this.isOwner || kind === 'owned' || kind === 'released') return;
+    if (kind === 'take-over' || (kind === 'take-if-unused' && (await this.#isUnused?.()))) await this.#lose();
+    else this.#post('owned');
+  }
+
+  async #lose(): Promise<void> {
+    if (!this.isOwner) return;
+    this.isOwner = false;
+    await this.#onTakenOver?.();
+    await this.#letGo(true);
+  }
+
+  async #letGo(wasOwner = this.isOwner || this.#releaseLock !== undefined): Promise<void> {
+    const released = this.#releaseLock?.();
+    [this.isOwner, this.#releaseLock] = [false, undefined];
+    if (wasOwner) this.#post('released');
+    await released;
+  }
+
+  #post(kind: OwnershipMessage['kind']): boolean {
+    return post(this.#channel, { kind });
+  }
+}
+
 /** Claims a cluster. Never rejects for what the browser denies. Resolves with a claim that may have found another owner. */
 export async function claimCluster(cluster: string): Promise<Ownership> {
-  const name = nameOf(cluster);
-  const channel = openChannel(name);
-  let isOwner = false;
-  let releaseLock: () => void = () => undefined;
-  let takenOver: () => Promise<void> | void = () => undefined;
-  const broadcast = (message: OwnershipMessage): boolean => post(channel, message);
-  const lose = async (): Promise<void> => {
-    if (!isOwner) return;
-    isOwner = false;
-    await takenOver();
-    releaseLock();
-    broadcast({ kind: 'released' });
-  };
-  channel?.addEventListener('message', ({ data }: MessageEvent<OwnershipMessage>) => {
-    if (!isOwner) return;
-    if (data.kind === 'who-owns') broadcast({ kind: 'owned' });
-    else if (data.kind === 'take-over') void lose();
-  });
-  const own = (release: () => void = () => undefined): void => {
-    releaseLock = release;
-    isOwner = true;
-  };
-  const lock = 'locks' in navigator ? await holdLock(name, { ifAvailable: true }, () => void lose()) : 'denied';
-  const hasLocks = lock !== 'denied';
-  if (typeof lock === 'object') own(lock.release);
-  else if (!(await canStore())) own();
-  else if (!hasLocks) {
-    const isOwned = broadcast({ kind: 'who-owns' }) && (await waitFor(channel, 'owned', ANSWER_MS));
-    if (!isOwned) own();
-  }
-  return {
-    get isOwner() {
-      return isOwner;
-    },
-    hasLocks,
-    async takeOver() {
-      if (isOwner) return;
-      const released = waitFor(channel, 'released', TAKE_OVER_MS);
-      broadcast({ kind: 'take-over' });
-      const answered = await released;
-      if (!hasLocks) return own();
-      const held = await holdLock(name, answered ? {} : { steal: true }, () => void lose());
-      if (typeof held === 'object') own(held.release);
-    },
-    onTakenOver(listener) {
-      takenOver = listener;
-    },
-    release() {
-      isOwner = false;
-      releaseLock();
-      broadcast({ kind: 'released' });
-      channel?.close();
-    },
-  };
+  const claim = new Claim(nameOf(cluster));
+  await claim.takeIfFree();
+  return claim;
 }

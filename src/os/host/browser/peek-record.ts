@@ -1,22 +1,25 @@
-/** Reads from a disk that may be another tab's: its fence stays as it is, and a disk that is not there is not made. */
-import { wrap } from 'idb';
+/** Reads from a database that may be another tab's. A disk's fence stays as it is, and a database that isn't there isn't created. */
+import { wrap, type IDBPDatabase } from 'idb';
 import { databaseName } from './indexeddb-disk.ts';
 
-/** One record, or undefined. Rejects where storage is denied. */
-export async function peekRecord(cluster: string, machine: string, set: string, key: string): Promise<string | undefined> {
+/** Resolves to undefined if there is no such database. Rejects where storage is denied. */
+export async function peek<T>(name: string, read: (database: IDBPDatabase) => Promise<T>): Promise<T | undefined> {
   const database = await new Promise<IDBDatabase | undefined>((resolve, reject) => {
-    const request = indexedDB.open(databaseName(cluster, machine));
+    const request = indexedDB.open(name);
     request.onupgradeneeded = () => request.transaction?.abort();
     request.onsuccess = () => resolve(request.result);
     request.onerror = (event) => {
       event.preventDefault();
       if (request.error?.name === 'AbortError') resolve(undefined);
-      else reject(request.error ?? new Error(`the database of ${machine} could not be opened`));
+      else reject(request.error ?? new Error(`the database ${name} could not be opened`));
     };
   });
   try {
-    return database && ((await wrap(database).get('records', [set, key])) as string | undefined);
+    return database && (await read(wrap(database)));
   } finally {
     database?.close();
   }
 }
+
+export const peekRecord = (cluster: string, machine: string, set: string, key: string): Promise<string | undefined> =>
+  peek(databaseName(cluster, machine), (database) => database.get('records', [set, key]) as Promise<string | undefined>);

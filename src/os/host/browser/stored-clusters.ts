@@ -25,7 +25,7 @@ export const storedClusters = {
       await Promise.all(disks.map(({ machine }) => deleteDisk(name, machine)));
       return true;
     } finally {
-      claim.release();
+      await claim.release();
     }
   },
 };

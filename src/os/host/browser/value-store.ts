@@ -1,24 +1,30 @@
 /** Large values by key, in an IndexedDB database of their own. It's open only during a call, so any tab can delete it. */
-import { deleteDB, openDB, type IDBPDatabase } from 'idb';
+import { openDB } from 'idb';
 import { STORAGE_FULL } from './indexeddb-disk.ts';
+import { peek } from './peek-record.ts';
 
 const VALUES = 'values';
 
-/** Each call rejects where storage is denied. A write that fails leaves the earlier value. */
-export function valueStore(name: string) {
-  async function use<T>(work: (database: IDBPDatabase) => Promise<T>): Promise<T> {
-    const database = await openDB(name, 1, { upgrade: (fresh) => void fresh.createObjectStore(VALUES) });
-    try {
-      return await work(database);
-    } catch (cause) {
-      throw cause instanceof DOMException && cause.name === 'QuotaExceededError' ? new Error(STORAGE_FULL, { cause }) : cause;
-    } finally {
-      database.close();
-    }
+async function write(name: string, changes: Readonly<Record<string, unknown>>): Promise<void> {
+  const database = await openDB(name, 1, { upgrade: (fresh) => void fresh.createObjectStore(VALUES) });
+  try {
+    const { store, done } = database.transaction(VALUES, 'readwrite');
+    await Promise.all([
+      done,
+      ...Object.entries(changes).map(([key, value]) => (value === undefined ? store.delete(key) : store.put(value, key))),
+    ]);
+  } finally {
+    database.close();
   }
-  return {
-    read: (key: string): Promise<unknown> => use((database) => database.get(VALUES, key)),
-    write: async (key: string, value: unknown): Promise<void> => void (await use((database) => database.put(VALUES, value, key))),
-    clear: (): Promise<void> => deleteDB(name),
-  };
 }
+
+/** Each call rejects where storage is denied. Only a write creates the database, and one that fails changes nothing. */
+export const valueStore = (name: string) => ({
+  read: (key: string): Promise<unknown> => peek(name, (database) => database.get(VALUES, key)),
+  list: async (prefix: string): Promise<unknown[]> =>
+    (await peek(name, (database) => database.getAll(VALUES, IDBKeyRange.bound(prefix, `${prefix}\uffff`)))) ?? [],
+  write: (changes: Readonly<Record<string, unknown>>): Promise<void> =>
+    write(name, changes).catch((cause: unknown) => {
+      throw cause instanceof DOMException && cause.name === 'QuotaExceededError' ? new Error(STORAGE_FULL, { cause }) : cause;
+    }),
+});

@@ -84,8 +84,8 @@ export interface Machine {
   readonly snapshots: { cut(isWhole: boolean): void; collect(): Promise<MachineChanges> };
   /** How much its files and its containers' layers hold. */
   usedBytes(): number;
-  /** Lists the names of the processes that are neither system processes nor components. */
-  sessionProcesses(): string[];
+  /** Lists the processes that are neither system processes nor components. */
+  sessionProcesses(): { readonly name: string; readonly isUser: boolean }[];
   /** Ends every process without a signal, so that the worker can run another machine. */
   shutDown(): void;
   spawn(program: Program, options: SpawnOptions): Child;
@@ -319,7 +319,10 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     setHeld,
     snapshots,
     usedBytes: () => space.measure().usedBytes,
-    sessionProcesses: () => table.processes.values().flatMap((running) => (running.isSystem ? [] : running.info().name)),
+    sessionProcesses: () =>
+      table.processes
+        .values()
+        .flatMap((running) => (running.isSystem ? [] : { name: running.info().name, isUser: running.options.isUser === true })),
     shutDown() {
       setHeld(true);
       for (const { scope } of table.processes.values()) scope.end();

@@ -80,11 +80,17 @@ class Nano {
     const document = (this.#document = new Document(text));
     this.#isViewOnly = options.has('v') || !isUtf8;
     this.#tabSize = Number(options.value('T') ?? DEFAULT_TAB_SIZE);
-    this.#window = new Window(screen, document, () => `${this.name || 'New Buffer'}${document.changed ? ' *' : ''}`, {
-      hasLineNumbers: options.has('l'),
-      hasShortcuts: !options.has('x'),
-      tabSize: this.#tabSize,
-    });
+    this.#window = new Window(
+      screen,
+      document,
+      () => `${this.name || 'New Buffer'}${document.changed ? ' *' : ''}`,
+      {
+        hasLineNumbers: options.has('l'),
+        hasShortcuts: !options.has('x'),
+        tabSize: this.#tabSize,
+      },
+      () => this.name,
+    );
     const read = `Read ${counted(document.lineCount, 'line')}${document.isDos ? ' (converted from DOS format)' : ''}`;
     this.#window.status = !isUtf8 ? "This file isn't UTF-8, so it's open in view mode" : bytes ? read : name && 'New File';
     this.#goTo(options.operands.find((word) => word.startsWith('+'))?.slice(1) ?? '');

@@ -36,6 +36,8 @@ export class Window {
     private readonly document: Document,
     private readonly title: () => string,
     private readonly settings: Settings,
+    /** The help text has none. */
+    private readonly fileName?: () => string,
   ) {}
 
   get pageRows(): number {
@@ -45,8 +47,8 @@ export class Window {
   /** Draws the screen and returns the next key. As in nano, Escape and then a key is the same as Alt with that key. */
   async key(prompt?: View['prompt'], shortcuts = SHORTCUTS): Promise<string | undefined> {
     const draw = async (): Promise<void> => {
-      const { document, status, settings, screen } = this;
-      await screen.setUnsaved(document.changed);
+      const { document, status, settings, screen, fileName } = this;
+      if (fileName) await screen.setUnsaved(document.changed, () => ({ name: fileName(), text: document.content }));
       this.#top = Math.max(Math.min(this.#top, document.row), document.row - this.pageRows + 1);
       const view = { ...settings, document, title: this.title(), status, prompt, shortcuts: settings.hasShortcuts ? shortcuts : [] };
       const { rows, cursor } = layOut(view, screen, this.#top);

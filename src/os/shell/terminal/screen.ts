@@ -1,7 +1,7 @@
 /** A full-screen program reads keys one by one, and draws whole rows on the alternate screen. */
 import { RAW_INPUT, type Process, type Stop, type Terminal } from '#host';
-import { textWidth, truncateToWidth } from '#stdlib';
-import { editorMark, type EditorProperty } from '../command-marks.ts';
+import { textWidth, truncateToWidth, ignoreFailure } from '#stdlib';
+import { draftMark, editorMark, type EditorProperty } from '../command-marks.ts';
 import { BRACKETED_PASTE_ON, keyName, KeyReader, PASTE_START, type Input } from './keys.ts';
 
 export type { Input };
@@ -38,8 +38,8 @@ export interface Screen {
   takeInterrupt(): Promise<boolean>;
   /** Stops the program as Ctrl+Z does, and returns after `fg`. */
   stop(): Promise<void>;
-  /** Reports whether there is unsaved text, so that the page can ask before it closes. */
-  setUnsaved(isUnsaved: boolean): Promise<void>;
+  /** Reports whether there is unsaved text, so that the page can keep it. `draft` is called a moment later. */
+  setUnsaved(isUnsaved: boolean, draft?: Draft): Promise<void>;
   /** Reports whether the program needs Ctrl+V as a key. Otherwise the page pastes with it. */
   setWantsCtrlV(isWanted: boolean): Promise<void>;
   /** Draws all rows and puts the cursor (0-based). */
@@ -59,6 +59,11 @@ function rowText(row: Row, columns: number): string {
   return `${spans.join('')}${room > 0 ? '\x1b[K' : ''}`;
 }
 
+type Draft = () => { readonly name: string; readonly text: string };
+
+/** Each report has the whole text, so a long one is reported less often, and a very long one not at all. */
+const DRAFT = { afterMs: 250, charactersPerMs: 200, lengthMax: 2 * 1024 ** 2 };
+
 class FullScreen implements Screen {
   readonly #keys: KeyReader;
   readonly #reported: Record<EditorProperty, boolean> = { unsaved: false, 'ctrl-v': false };
@@ -67,7 +72,15 @@ class FullScreen implements Screen {
   /** These are the rest of a paste that is read key by key, last key first. */
   #pasted: string[] = [];
 
-  constructor(private readonly terminal: Terminal) {
+  readonly #draftId: string;
+  #draftText: string | undefined;
+  #cancelDraft: Stop | undefined;
+
+  constructor(
+    private readonly terminal: Terminal,
+    private readonly process: Process,
+  ) {
+    this.#draftId = `${process.pid}-${process.clock.wallMs()}`;
     this.#keys = new KeyReader(terminal);
   }
 
@@ -136,8 +149,23 @@ class FullScreen implements Screen {
     return this.suspend(() => (this.terminal.stopJob(), this.terminal.output.write('')));
   }
 
-  setUnsaved(isUnsaved: boolean): Promise<void> {
-    return this.#report('unsaved', isUnsaved);
+  async setUnsaved(isUnsaved: boolean, draft?: Draft): Promise<void> {
+    const delayMs = DRAFT.afterMs + (this.#draftText?.length ?? 0) / DRAFT.charactersPerMs;
+    if (!isUnsaved) await this.#reportDraft(undefined);
+    else
+      this.#cancelDraft ??= this.process.clock.after(
+        delayMs,
+        () => void ignoreFailure(this.#reportDraft(draft?.()), 'the next read notices a closed terminal'),
+      );
+    await this.#report('unsaved', isUnsaved);
+  }
+
+  async #reportDraft(draft: ReturnType<Draft> | undefined): Promise<void> {
+    this.#cancelDraft?.();
+    this.#cancelDraft = undefined;
+    if (draft?.text === this.#draftText) return;
+    this.#draftText = draft?.text;
+    if (!draft || draft.text.length <= DRAFT.lengthMax) await this.terminal.output.write(draftMark(this.#draftId, draft));
   }
 
   setWantsCtrlV(isWanted: boolean): Promise<void> {
@@ -157,9 +185,9 @@ class FullScreen implements Screen {
 }
 
 /** Runs a full-screen program, and then gives the terminal back. It returns undefined if the process has no terminal. */
-export async function withScreen<T>({ terminal }: Process, use: (screen: Screen) => Promise<T>): Promise<T | undefined> {
-  if (!terminal) return undefined;
-  const screen = new FullScreen(terminal);
+export async function withScreen<T>(process: Process, use: (screen: Screen) => Promise<T>): Promise<T | undefined> {
+  if (!process.terminal) return undefined;
+  const screen = new FullScreen(process.terminal, process);
   await screen.enter();
   try {
     return await use(screen);

@@ -279,7 +279,10 @@ export class Editor {
   }
 
   async #read(): Promise<Input> {
-    await this.environment.screen.setUnsaved(this.buffer.isModified);
+    await this.environment.screen.setUnsaved(this.buffer.isModified, () => ({
+      name: this.file.name,
+      text: `${this.buffer.lines().join('\n')}\n`,
+    }));
     await this.environment.screen.setWantsCtrlV(this.mode === 'normal' && !this.commandLine);
     // A mapping has timed out, and its read is still waiting.
     if (this.#reading) await this.modes.draw(this);

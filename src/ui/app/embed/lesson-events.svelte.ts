@@ -25,8 +25,10 @@ export function emitLessonEvents(link: ParentLink, { lab, learning }: Views): vo
     const progress = progressOf(open)!;
     const { lesson, step, score, done } = progress;
     link.emit('progress', progress);
+    // The host has heard of a resumed attempt's completion before.
+    if (done && isFirst && learning.attempt?.subject.isResumed) return;
     if (done) {
-      const seconds = Math.round((learning.course?.progress.lessons.get(lesson)?.spentMs ?? 0) / 1_000);
+      const seconds = Math.round((learning.course?.progress.all.lessons.get(lesson)?.spentMs ?? 0) / 1_000);
       return link.emit('lessonCompleted', { lesson, score, seconds, hintsUsed: session.hintsOpened.size });
     }
     link.emit('stepChanged', { lesson, step });
@@ -46,7 +48,7 @@ export function emitLessonEvents(link: ParentLink, { lab, learning }: Views): vo
 export function emitTaskEvents(link: ParentLink, { learning }: Views): void {
   const grade = $derived(learning.task?.isExam ? undefined : learning.task?.grade);
   $effect(() => {
-    if (!grade) return;
+    if (!grade || !untrack(() => learning.task?.hasNewGrade)) return;
     const { task, seed, hints, isRevealed } = untrack(() => learning.task!);
     link.emit('taskGraded', { task: task.id, seed, points: grade.points, of: grade.of, hintsUsed: hints, sawSolution: isRevealed });
   });

@@ -19,7 +19,7 @@
   </p>
   <ExamClock />
   <div class="ways flex-row">
-    <Button variant="link" title={texts.sitting.leaveMeans} onclick={() => view.exam.leave()}>{texts.sitting.leave}</Button>
+    <Button variant="link" title={texts.sitting.leaveMeans} onclick={() => view.leave()}>{texts.sitting.leave}</Button>
     <EndExam />
     <span class="looks"><AppearanceMenu /></span>
   </div>

@@ -1,5 +1,5 @@
 /**
- * The rule for `run`. Its commands run unasked only on a cluster that holds no work: a new one, a lesson's, or one that isn't stored.
+ * The rule for `run`. Its commands run unasked only on a cluster that holds no work: a new one, a new attempt's, or one that isn't stored.
  * On any other cluster a link asks first. An embedded page is opened at every visit to its host, so it skips them without asking.
  */
 import { ignoreFailure } from '#stdlib';
@@ -51,7 +51,7 @@ export function linesToRun(context: Views, isNew: boolean): LinesToRun {
   const isInterrupted = keptChoice(`link-waits/${cluster}`, [run.join('\n')]) !== undefined;
   if (!storage.isInMemory || learning.session) forgetChoice(`link-waits/${cluster}`);
   // If the lesson was closed during its boot, the reader's own cluster is in front.
-  if (learning.session) return () => (learning.session ? run : []);
+  if (learning.session) return () => (learning.session && !learning.attempt?.subject.isResumed ? run : []);
   if (storage.isInMemory) return () => run;
   if (run.length > 0 && (embed || parent !== window)) return embeddedLines(context, isNew);
   // A page that takes its cluster back from another tab may have used its link already.

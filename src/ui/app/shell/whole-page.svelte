@@ -15,14 +15,13 @@
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
   import TimeBar from '../../features/cluster/time/time-bar.svelte';
   import TopBar from './top-bar.svelte';
-  import { platformProgress } from '../../state/course/platform-progress.ts';
   import MapStage from './map-stage.svelte';
 
   const loadElsewhere = () => import('./elsewhere.svelte');
   const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, router, layout, learning, comparing, terminals, parameters, preferences, startup, storage } = getViews();
+  const { lab, router, layout, learning, comparing, terminals, parameters, preferences, startup } = getViews();
   const hasLab = $derived(parameters.panels.some(isView) || layout.isEditorInFront || router.stage === 'task');
   const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
   /** Each has a cluster of its own, so views begin anew with it. */
@@ -44,14 +43,7 @@
     const isPaused = lab.phase === 'ready' && lab.clock.status.rate === 0;
     if (hasUsedMap || isPaused || lab.undo.loaded?.history.steps.length) preferences.dismissWelcome();
   });
-
-  /** What is stored nowhere would be lost. A learning platform has the progress. */
-  function confirmLeaving(event: BeforeUnloadEvent): void {
-    if (storage.isInMemory && lab.phase === 'ready' && !platformProgress()) event.preventDefault();
-  }
 </script>
-
-<svelte:window onbeforeunload={confirmLeaving} />
 
 <div
   class="page"

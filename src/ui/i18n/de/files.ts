@@ -11,7 +11,8 @@ export const files: Catalogue['files'] = {
   toEditor: 'Editor',
   empty: 'Dieser Ordner ist leer.',
   hint: 'Zieh Dateien, Ordner oder ein ZIP-Archiv irgendwo auf die Seite.',
-  inLesson: 'Die Dateien einer Lektion oder Aufgabe gehen verloren, wenn du sie verlässt. Lade herunter, was du noch brauchst.',
+  inLesson:
+    'Dieser Cluster wird nicht gespeichert, ein Neuladen löscht also seine Dateien. Wenn du die Lektion oder Aufgabe verlässt, kommen sie zu „Gerettete Dateien“.',
   notListed: (reason) => `Die Dateien konnten nicht aufgelistet werden: ${reason}`,
   showMore: (count) => `Mehr anzeigen (noch ${count})`,
   actionsFor: (name) => `Aktionen für ${name}`,

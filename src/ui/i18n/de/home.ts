@@ -13,11 +13,11 @@ export const home: Catalogue['home'] = {
     saved: 'Der Fortschritt wird auf diesem Gerät gespeichert.',
     reset: 'Fortschritt zurücksetzen …',
     resetMeans:
-      'Das löscht deinen Fortschritt, deine Wiederholungsfragen und alle Ergebnisse aus Quiz, Aufgaben und Prüfungen auf diesem Gerät.',
+      'Das löscht deinen Fortschritt, deine gespeicherten Versuche, deine Wiederholungsfragen und alle Ergebnisse aus Quiz, Aufgaben und Prüfungen auf diesem Gerät.',
     inCourse: {
       saved: 'Der Fortschritt wird in deinem Kurs gespeichert.',
       resetMeans:
-        'Das löscht deinen Fortschritt, deine Wiederholungsfragen und alle Ergebnisse aus Quiz, Aufgaben und Prüfungen. Deine Punkte bleiben.',
+        'Das löscht deinen Fortschritt, deine gespeicherten Versuche, deine Wiederholungsfragen und alle Ergebnisse aus Quiz, Aufgaben und Prüfungen. Deine Punkte bleiben.',
     },
     confirmReset: 'Fortschritt zurücksetzen',
   },

@@ -35,6 +35,7 @@ import { panel } from './panel.ts';
 import { practice } from './practice.ts';
 import { replay } from './replay.ts';
 import { review } from './review.ts';
+import { saving } from './saving.ts';
 import { serviceScene } from './service-scene.ts';
 import { stateChart } from './state-chart.ts';
 import { states } from './states.ts';
@@ -88,6 +89,7 @@ export const de: Catalogue = {
   practice,
   replay,
   review,
+  saving,
   serviceScene,
   stateChart,
   states,

@@ -63,7 +63,7 @@ export const keep: Catalogue['keep'] = {
     elsewhere: 'in einem anderen Tab',
     remove: 'Löschen',
     removeNamed: (name) => `${name} löschen`,
-    deletes: (name) => `Das löscht den Cluster „${name}“ mit allem, was darin ist.`,
+    deletes: (name) => `Das löscht den Cluster „${name}“ mit allem darin, auch deine Dateien und Snapshots.`,
     forGood: 'Endgültig löschen',
     deleted: (name) => `„${name}“ ist gelöscht.`,
     inUse: (name) => `„${name}“ ist in einem anderen Tab geöffnet und wurde nicht gelöscht. Schließe zuerst diesen Tab.`,

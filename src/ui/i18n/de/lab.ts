@@ -60,6 +60,8 @@ export const lab: Catalogue['lab'] = {
   machinesUnknown: (reason) => `Die Maschinen ließen sich nicht auflisten: ${reason}`,
   time: (reason) => `Zeit: ${reason}`,
   storesNothing: 'Dein Browser kann hier keine Daten speichern. Das Lab funktioniert, beginnt aber bei jedem Besuch von vorn.',
+  ownIsElsewhere:
+    'Dein eigener Cluster ist in einem anderen Tab geöffnet, daher ist dieser nur vorübergehend. Lade die Seite neu, um deinen zu übernehmen.',
   noLocks: 'Unter dieser URL kann dein Browser Tabs nicht koordinieren. Öffne denselben Cluster nicht in zwei Tabs.',
   bridge: (detail) => `Bridge: ${detail}`,
 };

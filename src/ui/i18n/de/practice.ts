@@ -24,11 +24,6 @@ export const practice: Catalogue['practice'] = {
     notKept: (reason) =>
       `Deine Ergebnisse werden nicht gespeichert: ${isStorageBlocked(reason) ? 'Dein Browser blockiert den Speicher dieser Seite.' : reason}`,
   },
-  lesson: {
-    discardTitle: 'Diese Lektion verlassen?',
-    discards: 'Deine bestandenen Schritte bleiben erhalten. Das Lab löscht den Cluster der Lektion mit deinen Dateien.',
-    discard: 'Lektion verlassen',
-  },
   task: {
     label: 'Aufgabe',
     back: 'Zurück zur Aufgabe',
@@ -43,9 +38,6 @@ export const practice: Catalogue['practice'] = {
     again: 'Noch einmal',
     againMeans: 'Auf einem frischen Cluster neu anfangen, mit der nächsten Variante dieser Aufgabe',
     startOver: 'Neu anfangen',
-    discardTitle: 'Deine Arbeit an dieser Aufgabe verwerfen?',
-    discards: 'Das Lab löscht den Cluster der Aufgabe mit allem, was du daran geändert hast.',
-    discard: 'Arbeit verwerfen',
     notOpened: (reason) => `Die Aufgabe ließ sich nicht öffnen: ${reason}`,
     notGraded: (reason) => `Die Aufgabe ließ sich nicht bewerten. Deine Arbeit ist noch da, du kannst es also erneut versuchen. ${reason}`,
     editor: 'Editor',

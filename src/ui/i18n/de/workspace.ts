@@ -39,7 +39,6 @@ export const workspace: Catalogue['workspace'] = {
   },
   detached: {
     program: 'Der Befehl, der diese Datei geöffnet hat, ist beendet. Speichere eine Kopie, um deine Änderungen zu behalten.',
-    lesson: 'Diese Datei gehört zu einer beendeten Lektion oder Aufgabe. Speichere eine Kopie, um deine Änderungen zu behalten.',
     saveCopy: 'Kopie in ~ speichern',
   },
   deleted: (name) => `${name} wurde gelöscht oder verschoben. Beim Speichern wird die Datei neu erstellt.`,

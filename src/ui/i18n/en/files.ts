@@ -10,7 +10,7 @@ export const english = {
   toEditor: 'Editor',
   empty: 'This folder is empty.',
   hint: 'Drop files, folders or a zip anywhere on the page.',
-  inLesson: 'The files of a lesson or task aren’t kept when you leave it. Download what you still need.',
+  inLesson: 'This cluster isn’t stored, so a reload deletes its files. When you leave the lesson or task, they go to Recovered files.',
   notListed: (reason: string) => `Couldn’t list the files: ${reason}`,
   showMore: (count: number) => `Show more (${count} left)`,
   actionsFor: (name: string) => `Actions for ${name}`,

@@ -12,10 +12,11 @@ export const english = {
     spent: (minutes: number) => `You’ve studied for ${minutes} min.`,
     saved: 'Progress is saved on this device.',
     reset: 'Reset progress…',
-    resetMeans: 'This deletes your lesson progress, review questions, and all quiz, task, and exam results on this device.',
+    resetMeans: 'This deletes your lesson progress, saved attempts, review questions, and all quiz, task, and exam results on this device.',
     inCourse: {
       saved: 'Progress is saved in your course.',
-      resetMeans: 'This deletes your lesson progress, review questions, and all quiz, task, and exam results. You keep your points.',
+      resetMeans:
+        'This deletes your lesson progress, saved attempts, review questions, and all quiz, task, and exam results. You keep your points.',
     },
     confirmReset: 'Reset progress',
   },

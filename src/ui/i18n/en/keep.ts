@@ -64,7 +64,7 @@ export const english = {
     elsewhere: 'in another tab',
     remove: 'Delete',
     removeNamed: (name: string) => `Delete ${name}`,
-    deletes: (name: string) => `This deletes the cluster “${name}” and everything in it.`,
+    deletes: (name: string) => `This deletes the cluster “${name}” and everything in it, including your files and snapshots.`,
     forGood: 'Delete permanently',
     deleted: (name: string) => `Deleted “${name}”.`,
     inUse: (name: string) => `Couldn’t delete “${name}”, because it’s open in another tab. Close that tab first.`,

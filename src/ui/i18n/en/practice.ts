@@ -24,11 +24,6 @@ export const english = {
     notKept: (reason: string) =>
       `Your task results aren’t being saved: ${isStorageBlocked(reason) ? 'your browser blocks storage for this page.' : reason}`,
   },
-  lesson: {
-    discardTitle: 'Leave this lesson?',
-    discards: 'Your passed steps are kept. The lab deletes the lesson’s cluster, with your files on it.',
-    discard: 'Leave the lesson',
-  },
   task: {
     label: 'Task',
     back: 'Back to the task',
@@ -43,9 +38,6 @@ export const english = {
     again: 'Try again',
     againMeans: 'Start over on a fresh cluster, with the next variant of this task',
     startOver: 'Start over',
-    discardTitle: 'Discard your work on this task?',
-    discards: 'The lab deletes the task’s cluster, with everything that you changed on it.',
-    discard: 'Discard my work',
     notOpened: (reason: string) => `Couldn’t open the task: ${reason}`,
     notGraded: (reason: string) => `Couldn’t grade the task. Your work is still there, so you can grade it again. ${reason}`,
     editor: 'Editor',

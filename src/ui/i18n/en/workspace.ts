@@ -27,7 +27,6 @@ export const english = {
   },
   detached: {
     program: 'The command that opened this file has ended, and your changes aren’t saved. Save a copy to keep them.',
-    lesson: 'This file belongs to a lesson or task that has ended, and your changes aren’t saved. Save a copy to keep them.',
     saveCopy: 'Save a copy in ~',
   },
   deleted: (name: string) => `${name} has been deleted or moved. Saving creates it again.`,

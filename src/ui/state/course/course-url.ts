@@ -41,6 +41,6 @@ export function openFromUrl(course: Course, views: Views): Promise<void> | undef
   if (exam && course.exam.running) return switchCluster(course, views, () => course.exam.resume());
   if (lesson === learning.lesson?.lesson.id && task?.id === learning.task?.task.id && task?.seed === learning.task?.seed) return undefined;
   return switchCluster(course, views, () =>
-    task ? course.practice.open(task.id, task.seed) : lesson ? course.resume(lesson) : course.close(),
+    task ? course.practice.resume(task.id, task.seed) : lesson ? course.resume(lesson) : course.close(),
   );
 }

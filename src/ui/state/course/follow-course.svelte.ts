@@ -5,9 +5,11 @@ import type { Views } from '../context.ts';
 import { frameTexts } from '../../i18n/en/frame.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { activeLanguage } from '../../i18n/active-language.svelte.ts';
-import { keepChoice } from '../preferences/kept-choices.ts';
+import { keepChoice, keptChoice } from '../preferences/kept-choices.ts';
 import { FIRST_ROUTE } from '../router/route.ts';
 import { openFromUrl, writeToUrl } from './course-url.ts';
+import { on } from 'svelte/events';
+import { savingTexts } from '../../i18n/en/saving.ts';
 
 /** Shows the lesson or task that has come to the front, or the learner's own cluster. */
 function showSession({ lab, router, addressBar, learning }: Views): void {
@@ -23,15 +25,23 @@ function showSession({ lab, router, addressBar, learning }: Views): void {
   if (isFromUrl) router.takeNavigation();
 }
 
+/** Firefox asks the user, so the page requests it only once. */
+function requestPersistence({ storage }: Views): void {
+  if (!keptChoice('persistence', ['asked']) && keepChoice('persistence', 'asked')) void storage.checkPersistence(true);
+}
+
 /** Returns the function that stops following. */
 export function followCourse(course: Course, views: Views): () => void {
   const { lab, router, addressBar, learning, terminals, trace } = views;
+  /** Whether the open attempt began after the latest reset. */
+  let counts = true;
+
   function follow(): void {
     const { lesson, task, session } = learning;
     learning.update(course);
     const isOpen = learning.session !== undefined;
+    terminals.followCluster(learning.session, [...course.practice.parked.values()]);
     if (session !== learning.session) {
-      terminals.changeCluster(isOpen);
       lab.undo.changeCluster(isOpen);
       if (learning.lesson) keepChoice('lessons', 'begun');
     }
@@ -39,7 +49,12 @@ export function followCourse(course: Course, views: Views): () => void {
       // Notices from before the first cluster are about the URL, so they stay.
       if (lab.lab) lab.notices.changeCluster(session !== undefined, isOpen);
       showSession(views);
+      const loss = session !== learning.session && learning.attempt?.subject.loss;
+      if (loss) lab.notify(() => savingTexts().lost[learning.lesson ? 'lesson' : 'task'][loss]);
     }
+    if (session && !isOpen && !counts) lab.notify(() => savingTexts().resetElsewhere);
+    counts = course.attempts.counts;
+    if (learning.lesson?.session.state.phase === 'finished') requestPersistence(views);
     // A task's setup would give its solution away.
     if (task?.phase === 'preparing' && learning.task?.phase === 'working') {
       lab.forgetPast();
@@ -56,6 +71,9 @@ export function followCourse(course: Course, views: Views): () => void {
     $effect(() => {
       course.setLanguage(activeLanguage()).catch((error: unknown) => lab.notify(() => frameTexts().notLoaded(reasonOf(error)), 'bad'));
     });
+    void views.storage.checkPersistence(false);
+    // Progress that another tab or the user has deleted must not be written back.
+    $effect(() => on(window, 'storage', ({ newValue }) => newValue !== null && course.refresh()));
     return course.subscribe(() => untrack(follow));
   });
 }

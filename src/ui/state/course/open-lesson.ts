@@ -10,7 +10,9 @@ export async function openLesson(views: Views, id: string, step?: number): Promi
   if (learning.lesson?.lesson.id === id && step === undefined && !hasFailed()) return router.showLesson();
   try {
     if (learning.task && !(await (await import('./leave-task.ts')).mayLeaveTask(views))) return;
-    await lab.lab?.lessons.open(id, step);
+    // Asking the lab loads the course.
+    if (!learning.course) await lab.lab?.lessons.list();
+    await (step === undefined && !hasFailed() ? learning.course?.choose(id) : learning.course?.open(id, step));
   } catch (error) {
     // A lesson that is on screen tells of its failure itself.
     if (!hasFailed()) lab.notify(() => frameTexts().lessons.notOpened(reasonOf(error)), 'bad');

@@ -3,15 +3,16 @@ import { TaskLeft } from '#lessons';
 import type { Views } from '../context.ts';
 import { practiceTexts } from '../../i18n/en/practice.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
-import { mayLeaveTask } from './leave-task.ts';
+import { mayDiscard, mayLeaveTask } from './leave-task.ts';
 
-/** Always starts on a fresh cluster, and without a seed with the next variant. The page says what goes wrong. */
+/** With a seed, it starts on a fresh cluster. Otherwise it continues an unsolved attempt. The page says what goes wrong. */
 export async function openTask(views: Views, id: string, seed?: number): Promise<void> {
   const { lab, learning } = views;
-  if (!(await mayLeaveTask(views))) return;
+  const startsOver = seed !== undefined && learning.task?.task.id === id;
+  if (!(await (startsOver ? mayDiscard : mayLeaveTask)(views))) return;
   const before = learning.session;
   try {
-    await lab.lab?.practice.open(id, seed);
+    await (seed === undefined ? learning.course?.practice.resume(id, undefined, true) : learning.course?.practice.open(id, seed));
   } catch (error) {
     if (error instanceof TaskLeft) return;
     // A task that is on screen reports its own failure.

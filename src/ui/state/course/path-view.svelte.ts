@@ -52,22 +52,21 @@ export class PathView {
 
   /** Why progress is not stored; empty while it is. */
   get problem(): string {
-    return this.#progress?.problem || (this.#views.learning.course?.quizzes.problem ?? '');
+    return this.#progress?.problem ?? '';
   }
 
   /** By part. */
   get quizzes(): ReadonlyMap<string, QuizResult> {
-    const { learning } = this.#views;
-    return learning.watch(learning.course)?.quizzes.all ?? NO_QUIZZES;
+    return this.#progress?.all.quizzes ?? NO_QUIZZES;
   }
 
   /** Of the lessons that were begun. */
   get begun(): readonly LessonProgress[] {
-    return [...(this.#progress?.lessons.values() ?? [])];
+    return [...(this.#progress?.all.lessons.values() ?? [])];
   }
 
   progressOf(id: string): LessonProgress | undefined {
-    return this.#progress?.lessons.get(id);
+    return this.#progress?.all.lessons.get(id);
   }
 
   isDone(id: string): boolean {

@@ -4,6 +4,6 @@ import { reviewTexts } from '../../i18n/en/review.ts';
 import type { Learning } from '../learning.svelte.ts';
 
 export function solvedFaultsText(learning: Learning): string {
-  const solved = [...(learning.watch(learning.course)?.faults.all.values() ?? [])].filter(({ isSolved }) => isSolved).length;
+  const solved = [...(learning.watch(learning.course)?.progress.all.faults.values() ?? [])].filter(({ isSolved }) => isSolved).length;
   return reviewTexts().fault.solved(solved, FAULT_COUNT);
 }

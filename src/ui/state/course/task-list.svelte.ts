@@ -26,18 +26,18 @@ export class TaskList {
     }
   }
 
-  get #results() {
+  get #progress() {
     const { learning } = this.#views;
-    return learning.watch(learning.course)?.practice.results;
+    return learning.watch(learning.course)?.progress;
   }
 
   /** Why results aren't saved. It's empty while they are. */
   get problem(): string {
-    return this.#results?.problem ?? '';
+    return this.#progress?.problem ?? '';
   }
 
   bestOf(id: string): { readonly points: number; readonly of: number } | undefined {
-    return this.#results?.tasks.get(id)?.best;
+    return this.#progress?.all.tasks.get(id)?.best;
   }
 
   isSolved(id: string): boolean {
@@ -59,7 +59,7 @@ export class TaskList {
 
   /** The task that was graded last if it isn't solved yet, or else the one after it. A newcomer starts with workloads, the easiest domain. */
   get next(): TaskHead | undefined {
-    const timeOf = ({ id }: TaskHead): number => this.#results?.tasks.get(id)?.atMs ?? 0;
+    const timeOf = ({ id }: TaskHead): number => this.#progress?.all.tasks.get(id)?.atMs ?? 0;
     const last = this.heads.filter(timeOf).sort((a, b) => timeOf(b) - timeOf(a))[0];
     if (!last) return this.heads.find(({ domain }) => domain === 'workloads');
     return this.isSolved(last.id) ? this.after(last.id) : last;

@@ -4,6 +4,7 @@ import { on } from 'svelte/events';
 import { hashOf, parseHash } from './hash.ts';
 import type { Router } from './router.svelte.ts';
 import { urlWith, type Query } from '../parameters.ts';
+import { eraseState } from '../device/erase.ts';
 
 /** This state marks the entries that the page has written, so that a reload or Back can be told from a link. */
 const VISITED = 'visited';
@@ -83,7 +84,7 @@ export class AddressBar {
   }
 
   #write(isEmbedded: boolean): void {
-    if (this.isSwitching) return;
+    if (this.isSwitching || eraseState()) return;
     const { hash, start } = this.#router;
     const url = urlWith(location.href, this.#query);
     if (url.hash !== '' || hash !== hashOf(start.route)) url.hash = hash;

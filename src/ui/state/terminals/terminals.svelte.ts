@@ -55,8 +55,12 @@ export class Terminals {
   listener: CommandListener | undefined;
   /** Counts the requests to see the terminal, at which the dock closes its panel. */
   showings = $state(0);
-  /** The shells of the reader's own cluster, out of sight while a lesson is open. */
-  aside = $state.raw<readonly TerminalTab[]>([]);
+  /** These shells wait out of sight, by the session of their cluster. The learner's own cluster has none. */
+  #waiting = $state.raw<readonly { readonly session: object | undefined; readonly tabs: readonly TerminalTab[]; readonly shown: number }[]>(
+    [],
+  );
+  #session: object | undefined;
+  readonly aside = $derived(this.#waiting.flatMap(({ tabs }) => tabs));
   /** A lesson's first shell counts downwards, so that the numbers in titles have no gaps. */
   #lessonIds = 0;
   #ids = 1;
@@ -86,12 +90,19 @@ export class Terminals {
     return () => void (this.listener === listener && (this.listener = undefined));
   }
 
-  /** A lesson's cluster has come to the front, with one fresh shell; or the reader's own, with those it had. */
-  changeCluster(isLesson: boolean): void {
-    const own = this.aside.length > 0 ? this.aside : this.tabs;
-    this.aside = isLesson ? own : [];
-    this.tabs = isLesson ? [{ id: --this.#lessonIds, title: 'workstation' }] : own;
-    this.shown = this.tabs[0]?.id ?? 0;
+  /** The cluster in front gets the shells that it had, or a fresh one. The shells of `parked` sessions and the learner's own keep running. */
+  followCluster(session: object | undefined, parked: readonly object[] = []): void {
+    const all = [...this.#waiting, { session: this.#session, tabs: this.tabs, shown: this.shown }];
+    const front = all.find((each) => each.session === session);
+    const waiting = all.filter((each) => each !== front && (!each.session || parked.includes(each.session)));
+    if (session === this.#session && waiting.length === this.#waiting.length) return;
+    [this.#session, this.#waiting] = [session, waiting];
+    this.tabs = front?.tabs ?? [{ id: --this.#lessonIds, title: 'workstation' }];
+    this.shown = front?.shown ?? this.#lessonIds;
+  }
+
+  forgetOwn(): void {
+    this.#waiting = this.#waiting.filter(({ session }) => session);
   }
 
   /** Brings the shown shell into view, and gives it the keyboard. */
@@ -196,7 +207,7 @@ export class Terminals {
   grow(pagePx: number): void {
     if (!this.#mayGrow) return;
     this.#mayGrow = false;
-    this.heightPx = Math.round(pagePx * (this.aside.length > 0 ? GROWN_IN_LESSON : GROWN));
+    this.heightPx = Math.round(pagePx * (this.#session ? GROWN_IN_LESSON : GROWN));
   }
 
   /** Hands out the lines that wait, once. */

@@ -50,7 +50,7 @@ export class Undo {
   isBusy = $state(false);
   outcome = $state.raw<Outcome>();
   #front: ClusterUndo;
-  readonly #own: ClusterUndo;
+  #own: ClusterUndo;
   readonly #view: UndoView;
   readonly #lab: Lab;
   /** Describes the Undo or Redo that is in progress. */
@@ -75,6 +75,10 @@ export class Undo {
 
   dismissOutcome(): void {
     this.outcome = undefined;
+  }
+
+  forgetOwn(): void {
+    this.#own = this.#createCluster();
   }
 
   changeCluster(isLesson: boolean): void {

@@ -1,63 +1,133 @@
 /** Progress on a device whose storage is shared, full or damaged. */
 import { expect, test } from 'vitest';
-import { Progress, type LessonProgress } from '../../../../src/lessons/engine/course/progress.ts';
+import { seededRandom } from '#host';
+import { latestOf, ProgressStore, resultsText, type LessonProgress } from '#lessons';
+import { exportProgress, importProgress } from '../../../../src/ui/features/course/teach/progress-file.ts';
+import { FakeDevice } from '../../../lessons/fake-device.ts';
 
-const done = { seed: 1, passed: [], isDone: true, spentMs: 60_000, atMs: 5 };
+const STEP = { outcomes: [{ row: '', said: 'a', truth: 'a', isRight: true }], checks: [], seconds: 1, shown: {} };
+const lessonWith = (steps: number, atMs: number): LessonProgress => ({
+  seed: 1,
+  passed: Array<typeof STEP>(steps).fill(STEP),
+  isDone: steps === 4,
+  spentMs: 0,
+  atMs,
+});
 
-function storeWith(kept: string | null) {
-  return { read: () => kept, write: (text: string) => void (kept = text) };
+test('revising a finished lesson moves the learner back, but not the result that they hand in', () => {
+  const device = new FakeDevice();
+  const older = device.progress();
+  device.progress().update('lessons', 'a', () => lessonWith(4, 1));
+  older.update('lessons', 'a', () => lessonWith(1, 2));
+  const { all } = device.progress();
+  expect(JSON.parse(resultsText('', all, [])).lessons).toMatchObject([{ reachedEnd: true, stepsPassed: 4, guessesRight: 4 }]);
+  expect(latestOf(all.lessons.get('a')!).passed).toHaveLength(1);
+});
+
+test('what cannot be stored is reported, and is stored once there is room', () => {
+  const device = Object.assign(new FakeDevice(), { isFull: true });
+  const progress = device.progress();
+  progress.update('lessons', 'a', () => lessonWith(4, 1));
+  expect([progress.problem, progress.isUnsaved, progress.all.lessons.size]).toEqual(['no room', true, 1]);
+  device.isFull = false;
+  progress.refresh();
+  expect([progress.problem, progress.isUnsaved, device.progress().all.lessons.size]).toEqual(['', false, 1]);
+});
+
+test.each([
+  ['tabernetes-progress', '{"format":1,"less'],
+  ['tabernetes-progress', '{"format":3,"lessons":{}}'],
+  ['tabernetes-progress', '{"format":1,"lessons":{"a":{"passed":7}}}'],
+  ['tabernetes-quizzes', '{"format":1,"quizzes":{"nodes":{"first":{"a":1}}}}'],
+  ['tabernetes-review', '{"format":3,"cards":{}}'],
+])('%s with %s is not overwritten until the learner resets it', (key, text) => {
+  const device = new FakeDevice();
+  device.texts.set(key, text);
+  const progress = device.progress();
+  progress.merge({ lessons: [['b', lessonWith(1, 1)]], quizzes: [['b', { first: {} }]], cards: [['b', { atMs: 1, dueMs: 1 }]] });
+  expect([progress.problem === '', device.texts.get(key), device.texts.size]).toEqual([false, text, 3]);
+  progress.reset();
+  expect([progress.problem, device.progress().problem]).toEqual(['', '']);
+});
+
+/** As in Chromium, each tab has a copy of local storage, which learns of the other tab's writes only later. */
+function createBrowser() {
+  const shared = new Map<string, string>();
+  function openTab() {
+    let copy = new Map(shared);
+    const storeOf = (key: string) => ({
+      read: () => copy.get(key) ?? null,
+      write: (text: string) => void (copy.set(key, text), shared.set(key, text)),
+    });
+    const progress = new ProgressStore(storeOf);
+    return { progress, present: undefined, close: () => Promise.resolve(), hear: () => ((copy = new Map(shared)), progress.refresh()) };
+  }
+  return { shared, openTab };
 }
 
-test('two tabs keep each other’s lessons', () => {
-  const store = storeWith(null);
-  const [one, other] = [new Progress(store), new Progress(store)];
-  one.keep('a', done);
-  other.keep('b', done);
-  expect(Object.fromEntries(new Progress(store).lessons)).toEqual({ a: done, b: done });
-});
+/** The model knows one number for each result, and keeps the highest. */
+type Model = Record<string, number>;
+const highest = (one: Model, other: Model): Model =>
+  Object.fromEntries(Object.keys({ ...one, ...other }).map((key) => [key, Math.max(one[key] ?? 0, other[key] ?? 0)]));
 
-test('a tab can lower its own result, but not that of another tab until it begins a new attempt', () => {
-  const step = { outcomes: [], checks: [], shown: {} } as unknown as LessonProgress['passed'][number];
-  const attempt = (steps: number, atMs: number) => ({ ...done, isDone: false, passed: Array.from({ length: steps }, () => step), atMs });
-  const store = storeWith(null);
-  const saved = () => new Progress(store).lessons.get('a');
-  const older = new Progress(store);
-  older.keep('a', attempt(2, 10));
-  older.keep('a', attempt(1, 20));
-  expect(saved()?.passed).toHaveLength(1);
+const resultsOf = ({ all }: ProgressStore): Model =>
+  Object.fromEntries([
+    ...[...all.lessons].map(([id, { passed, isDone }]) => [`lessons/${id}`, isDone === (passed.length === 4) ? passed.length : NaN]),
+    ...[...all.tasks].map(([id, { best }]) => [`tasks/${id}`, best.points]),
+    ...[...all.quizzes].map(([id, { best }]) => [`quizzes/${id}`, best?.right]),
+  ]);
 
-  const finished = { ...attempt(4, 30), isDone: true, yourTurn: { hints: 0, seconds: 9 } };
-  new Progress(store).keep('a', finished);
-  older.beginAttempt('a', () => older.keep('b', done));
-  for (const atMs of [40, 50]) older.keep('a', attempt(2, atMs));
-  expect(saved()).toEqual({ ...finished, atMs: 51 });
+function earn(progress: ProgressStore, kind: string, id: string, points: number, atMs: number) {
+  const score = { points, of: 4 };
+  if (kind === 'lessons') progress.update(kind, id, () => lessonWith(points, atMs));
+  if (kind === 'tasks') progress.update(kind, id, () => ({ seed: points, attempts: 1, first: score, best: score, hints: 0, atMs }));
+  if (kind === 'quizzes')
+    progress.update(kind, id, () => ({ first: { q: { choice: `${points}`, isRight: true } }, best: { right: points, questions: 4 } }));
+}
 
-  older.beginAttempt('a', () => undefined);
-  older.keep('a', attempt(1, 60));
-  expect(saved()?.passed).toHaveLength(1);
-});
+async function interleave(seed: number) {
+  const random = seededRandom(`progress ${seed}`);
+  const { shared, openTab } = createBrowser();
+  const tabs = [openTab(), openTab()];
+  let [model, resets] = [{} as Model, 0];
+  let file = { text: exportProgress(tabs[0]!), model };
 
-test('what cannot be stored is said, and lasts as long as the page', () => {
-  const progress = new Progress({
-    read: () => null,
-    write() {
-      throw new Error('the quota is exceeded');
-    },
-  });
-  progress.keep('a', done);
-  expect(progress.problem).toBe('the quota is exceeded');
-  expect(progress.lessons.get('a')).toEqual(done);
-});
+  function settle() {
+    for (const tab of [...tabs, ...tabs]) tab.hear();
+    const texts = new Map(shared);
+    for (const tab of [...tabs, openTab()]) {
+      tab.hear();
+      expect([resultsOf(tab.progress), shared], `seed ${seed}`).toEqual([model, texts]);
+    }
+  }
 
-test.each(['{"format":1,"less', '{"format":2,"lessons":{}}', '{"format":1,"lessons":{"a":{"passed":7}}}'])(
-  '%s is not written over until the learner says so',
-  (text) => {
-    const store = storeWith(text);
-    const progress = new Progress(store);
-    progress.keep('b', done);
-    expect(progress.problem).not.toBe('');
-    expect(store.read()).toBe(text);
-    progress.forget();
-    expect(new Progress(store).problem).toBe('');
+  for (let step = 0; step < 60; step++) {
+    const [at, choice] = [random.below(2), random.below(16)];
+    const tab = tabs[at]!;
+    // What a tab does before it has heard of a reset belongs to the time before that reset.
+    const add = (results: Model) => void (tab.progress.resets === resets && (model = highest(model, results)));
+    if (choice === 0) {
+      tab.hear();
+      tab.progress.reset();
+      [model, resets] = [{}, resets + 1];
+    } else if (choice === 1) file = { text: exportProgress(tab), model: resultsOf(tab.progress) };
+    else if (choice === 2) await importProgress(tab, Buffer.from(file.text)).then(() => add(file.model));
+    else if (choice === 3) tabs[at] = (settle(), openTab());
+    else if (choice < 7) tab.hear();
+    else {
+      const [kind, id, points] = [['lessons', 'tasks', 'quizzes'][choice % 3]!, `${random.below(2)}`, random.below(5)];
+      // The clock jumps back and forth, and often shows the same time twice.
+      earn(tab.progress, kind, id, points, random.below(4));
+      add({ [`${kind}/${id}`]: points });
+    }
+  }
+  settle();
+}
+
+test(
+  'two tabs, resets, imports and reloads agree with the model for 200 seeds, and the tabs stop writing',
+  { timeout: 60_000 },
+  async () => {
+    for (let seed = 0; seed < 200; seed++) await interleave(seed);
   },
 );

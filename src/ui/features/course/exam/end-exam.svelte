@@ -3,16 +3,17 @@
   import { getViews } from '../../../state/context.ts';
   import QuestionDialog from '../../../components/question-dialog.svelte';
   import { examTexts } from '../../../i18n/en/exam.ts';
-  import { openFilesOf } from '../../workbench/workspace/open-files.svelte.ts';
   import { ExamView } from './exam-view.svelte.ts';
   import Button from '../../../components/button.svelte';
 
   const { isMain = false }: { isMain?: boolean } = $props();
   const views = getViews();
   const view = new ExamView(views);
-  const files = openFilesOf(views);
   const texts = $derived(examTexts().sitting);
   let isAsking = $state(false);
+  let busy = $state.raw<readonly number[]>([]);
+  const prefix = $derived(`exam/${view.running?.startedMs}/`);
+  const drafts = $derived(views.recovered.all.filter(({ draft }) => draft?.place.startsWith(prefix) && !draft.isAnnounced).reverse());
 
   function line(key: 'isBegun' | 'isFlagged', value: boolean, text: (places: string) => string): string[] {
     const places = view.running?.items.flatMap((item, at) => ((item[key] ?? false) === value ? at + 1 : [])) ?? [];
@@ -25,10 +26,16 @@
       texts.endMeans,
       ...line('isBegun', false, view.running?.kind === 'architecture' ? texts.endUnanswered : texts.endUnvisited),
       ...line('isFlagged', true, texts.endFlagged),
-      ...files.examDrafts.map(({ name, task }) => texts.endUnsaved(name, task)),
+      ...(busy.length > 0 ? [texts.endBusy(busy.map((at) => at + 1).join(', '))] : []),
+      ...drafts.map(({ path, draft }) => texts.endUnsaved(path, Number(draft!.place.slice(prefix.length)) + 1)),
     ],
     answers: [{ id: 'end', label: texts.confirmEnd, isDestructive: true }],
   });
+
+  async function askToEnd(): Promise<void> {
+    busy = await view.exam.clusters.busyTasks();
+    isAsking = true;
+  }
 
   function onClose(answer: string): void {
     isAsking = false;
@@ -36,5 +43,5 @@
   }
 </script>
 
-<Button variant={isMain && 'primary'} onclick={() => (isAsking = true)}>{texts.end}</Button>
+<Button variant={isMain && 'primary'} onclick={askToEnd}>{texts.end}</Button>
 {#if isAsking}<QuestionDialog {question} {onClose} />{/if}

@@ -8,7 +8,6 @@
   import { examTexts } from '../../../i18n/en/exam.ts';
   import TaskText from '../task/task-text.svelte';
   import ExamPlaces from './exam-places.svelte';
-  import ExamProblem from './exam-problem.svelte';
   import ExamSteps from './exam-steps.svelte';
   import { ExamView } from './exam-view.svelte.ts';
   import Button from '../../../components/button.svelte';
@@ -30,8 +29,6 @@
     {#key record.at}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long task) -->
       <div class="lesson-body flex-column" tabindex="0">
-        <ExamProblem />
-        {#if view.exam.clusters.lostAt === record.at}<Notice tone="error">{texts.lost}</Notice>{/if}
         {#if view.exam.failure}
           <Notice tone="error"><FailureText text={texts.notOpened(view.exam.failure)} /></Notice>
           <Button class="lesson-button" onclick={() => view.exam.resume()}>{texts.retry}</Button>

@@ -4,7 +4,6 @@
   import { getViews } from '../../../state/context.ts';
   import FailureText from '../../../components/failure-text.svelte';
   import { examTexts } from '../../../i18n/en/exam.ts';
-  import ExamProblem from './exam-problem.svelte';
   import { ExamView } from './exam-view.svelte.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
@@ -17,7 +16,6 @@
   const progress = $derived(texts.progress(Math.min(done + 1, count), count));
 </script>
 
-<ExamProblem />
 <div class="home-card" data-grading>
   <h2 tabindex="-1" {@attach (heading) => heading.focus()}>{record.endedMs === deadlineOf(record) ? texts.timeUp : texts.ended}</h2>
   <progress max={count} value={done} aria-label={progress}></progress>

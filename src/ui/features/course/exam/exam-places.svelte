@@ -32,7 +32,7 @@
       aria-label={[placeOf(at), isBegun && (isTest ? texts.answered : texts.visited), isFlagged && texts.flagged]
         .filter(Boolean)
         .join(', ')}
-      onclick={() => view.exam.go(at)}><Icon name={isFlagged ? 'Flag' : ''} /> {at + 1}</button
+      onclick={() => view.go(at)}><Icon name={isFlagged ? 'Flag' : ''} /> {at + 1}</button
     >
   {/each}
 </div>

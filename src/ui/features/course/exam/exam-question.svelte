@@ -9,7 +9,6 @@
   import EndExam from './end-exam.svelte';
   import ExamClock from './exam-clock.svelte';
   import ExamPlaces from './exam-places.svelte';
-  import ExamProblem from './exam-problem.svelte';
   import ExamSteps from './exam-steps.svelte';
   import { ExamView, questionOf } from './exam-view.svelte.ts';
 
@@ -24,7 +23,7 @@
   <ExamClock />
   <EndExam />
 </header>
-<ExamProblem />
+
 <div class="home-card">
   <ExamPlaces {record} />
   {#key question}

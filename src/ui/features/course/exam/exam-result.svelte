@@ -20,7 +20,7 @@
   let isAllShown = $state(false);
 </script>
 
-{#if view.exam.results.problem}<Notice role="status">{examTexts().start.resultsNotKept(view.exam.results.problem)}</Notice>{/if}
+{#if view.course.progress.problem}<Notice role="status">{examTexts().start.resultsNotKept(view.course.progress.problem)}</Notice>{/if}
 <div class="result">
   <ExamScore {record} />
   <div class="home-card items">

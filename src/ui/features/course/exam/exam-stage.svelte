@@ -22,7 +22,7 @@
   const [, start] = $derived(router.topic.split('/'));
   const open = $derived(view.exam.isOpen && !start ? view.running : undefined);
   const result = $derived.by(() => {
-    const { all } = view.exam.results;
+    const all = view.exam.results;
     return start ? all.find(({ startedMs }) => `${startedMs}` === start) : view.running ? undefined : all[0];
   });
 

@@ -3,7 +3,6 @@
   import '../styles/learn.css';
   import '../styles/path.css';
   import './exam.css';
-  import { untrack } from 'svelte';
   import { EXAM_MINUTES, examScore, type ExamKind } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import QuestionDialog from '../../../components/question-dialog.svelte';
@@ -17,23 +16,18 @@
   const views = getViews();
   const { router, learning, parameters } = views;
   const view = new ExamView(views);
-  const { kinds, start: texts, result, sitting } = $derived(examTexts());
+  const { kinds, start: texts, result } = $derived(examTexts());
   const about = $derived({ ...texts, architecture: texts.architecture(TEST_QUESTIONS.length, EXAM_MINUTES.architecture) });
   // eslint-disable-next-line no-restricted-globals -- an exam's date is the reader's, not the lab's
   const dates = $derived(new Intl.DateTimeFormat(activeLanguage(), { dateStyle: 'medium', timeStyle: 'short' }));
   const id = $props.id();
   let isDiscarding = $state(false);
 
-  const refresh = (): void => learning.course?.exam.refresh();
-  $effect(() => untrack(refresh));
-
   function onClose(answer: string): void {
     isDiscarding = false;
     if (answer) void view.exam.discard().then(() => router.go('practice'));
   }
 </script>
-
-<svelte:window onfocus={refresh} />
 
 {#if learning.course}
   {#if view.running}
@@ -44,11 +38,19 @@
         {#if !isOver}<ExamClock />{/if}
       </div>
       <p class="soft">{view.exam.hasMoved ? texts.moved : isOver ? texts.ended : texts.running}</p>
-      {#if view.exam.problem}<Notice role="status">{sitting.notKept(view.exam.problem)}</Notice>{/if}
       <div class="exam-row">
         <Button variant="primary" disabled={parameters.readonly} onclick={() => view.resume()}>{isOver ? texts.grade : texts.resume}</Button
         >
         <Button disabled={parameters.readonly} onclick={() => (isDiscarding = true)}>{texts.discard}</Button>
+      </div>
+    </div>
+  {:else if view.exam.offered}
+    <div class="home-card" data-exam="offered">
+      <h3>{kinds[view.exam.offered.kind]}</h3>
+      <p>{texts.offer(dates.format(view.exam.offered.startedMs))}</p>
+      <div class="exam-row">
+        <Button onclick={() => view.exam.answerOffer(true)}>{texts.isMine}</Button>
+        <Button onclick={() => view.exam.answerOffer(false)}>{texts.isNotMine}</Button>
       </div>
     </div>
   {:else}
@@ -65,11 +67,11 @@
     </div>
     <p class="soft rule" role="status">{view.isStarting ? texts.drawing : texts.rule}</p>
   {/if}
-  {#if view.exam.results.all.length > 0}
-    {#if view.exam.results.problem}<Notice role="status">{texts.resultsNotKept(view.exam.results.problem)}</Notice>{/if}
+  {#if view.exam.results.length > 0}
+    {#if view.course.progress.problem}<Notice role="status">{texts.resultsNotKept(view.course.progress.problem)}</Notice>{/if}
     <details class="lesson-more rule">
-      <summary>{texts.earlier} ({view.exam.results.all.length})</summary>
-      {#each view.exam.results.all as record (record.startedMs)}
+      <summary>{texts.earlier} ({view.exam.results.length})</summary>
+      {#each view.exam.results as record (record.startedMs)}
         {@const { percent, isPassed } = examScore(record)}
         <p class="exam-row">
           <Button variant="link" onclick={() => router.go('practice', `exam/${record.startedMs}`)}

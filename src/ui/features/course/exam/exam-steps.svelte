@@ -13,8 +13,8 @@
 </script>
 
 <div class="exam-row apart">
-  <Button disabled={record.at === 0} onclick={() => view.exam.go(record.at - 1)}>{examTexts().sitting.previous}</Button>
+  <Button disabled={record.at === 0} onclick={() => view.go(record.at - 1)}>{examTexts().sitting.previous}</Button>
   {#if record.at + 1 < record.items.length}
-    <Button variant="primary" onclick={() => view.exam.go(record.at + 1)}>{next} <Icon name="ArrowRight" /></Button>
+    <Button variant="primary" onclick={() => view.go(record.at + 1)}>{next} <Icon name="ArrowRight" /></Button>
   {:else}<EndExam isMain />{/if}
 </div>

@@ -1,5 +1,5 @@
 /** The learner's exams as components read them. `course.exam` announces its changes through the course. */
-import type { Course, ExamKind, ExamRecord } from '#lessons';
+import { PARKED_MAX, type Course, type ExamKind, type ExamRecord } from '#lessons';
 import type { Views } from '../../../state/context.ts';
 import { examTexts } from '../../../i18n/en/exam.ts';
 import { homeTexts } from '../../../i18n/en/home.ts';
@@ -7,6 +7,7 @@ import { learnTexts } from '../../../i18n/en/learn.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import { mayLeaveTask } from '../../../state/course/leave-task.ts';
 import { QUESTIONS, type Question, type QuizPart } from '../quiz/questions.ts';
+import { ask } from '../../../components/question.ts';
 
 /** The architecture test asks the questions of all quizzes. */
 export const TEST_QUESTIONS: readonly (Question & { readonly group: QuizPart })[] = Object.entries(QUESTIONS).flatMap(([part, questions]) =>
@@ -20,6 +21,15 @@ export const questionOf = (id: string): Question | undefined => TEST_QUESTIONS.f
 export function groupName({ kind }: ExamRecord, group: string): string {
   const domains: Readonly<Record<string, string>> = learnTexts().end.domains;
   return (kind === 'architecture' ? homeTexts().parts[group as QuizPart]?.title : domains[group]) ?? group;
+}
+
+async function mayStop(tasks: readonly number[], reasons: readonly string[] = []): Promise<boolean> {
+  const { stopTitle, stopMeans, stop } = examTexts().sitting;
+  const title = stopTitle(tasks.map((at) => at + 1).join(', '));
+  return (
+    tasks.length === 0 ||
+    (await ask({ title, lines: [...reasons, stopMeans], answers: [{ id: 'stop', label: stop, isDestructive: true }] })) !== ''
+  );
 }
 
 /** Components that use it are shown only once the course has loaded. */
@@ -63,6 +73,15 @@ export class ExamView {
     if (!(await mayLeaveTask(this.#views))) return;
     router.go('practice', 'exam');
     await this.exam.resume();
+  }
+
+  async go(at: number): Promise<void> {
+    const displaced = await this.exam.clusters.displacedBy(at);
+    if (displaced === undefined || (await mayStop([displaced], [examTexts().sitting.stopForRoom(PARKED_MAX)]))) await this.exam.go(at);
+  }
+
+  async leave(): Promise<void> {
+    if (await mayStop(await this.exam.clusters.busyTasks())) await this.exam.leave();
   }
 
   /** A task's cluster brings its own view to the front. */

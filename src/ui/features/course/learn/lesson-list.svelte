@@ -1,6 +1,6 @@
 <!-- Lessons of one track, each with its number, the question that it answers, and its length or the learner's progress. -->
 <script lang="ts">
-  import { trackOf, type LessonHead } from '#lessons';
+  import { trackOf, type LessonHead, latestOf } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import ListItem from './list-item.svelte';
@@ -22,7 +22,7 @@
       isCurrent={next?.id === id}
       {title}
       detail={question}
-      status={!progress ? texts.minutes(minutes) : progress.isDone ? texts.done : texts.atStep(progress.passed.length + 1)}
+      status={!progress ? texts.minutes(minutes) : progress.isDone ? texts.done : texts.atStep(latestOf(progress).passed.length + 1)}
       onclick={() => openLesson(views, id)}
     />
   {/each}

@@ -8,16 +8,15 @@
   import TeachLinks from '../teach/teach-links.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import Button from '../../../components/button.svelte';
+  import EraseButton from '../../workbench/saved-clusters/erase-button.svelte';
+  import StorageWarning from './storage-warning.svelte';
 
   const { path }: { path: PathView } = $props();
   const { learning, parameters } = getViews();
   const texts = $derived(homeTexts().path);
   const storage = $derived(platformProgress() ? texts.inCourse : texts);
   const minutes = $derived(Math.round(path.begun.reduce((sum, { spentMs }) => sum + spentMs, 0) / 60_000));
-  const hasResults = $derived.by(() => {
-    const course = learning.watch(learning.course);
-    return path.begun.length + path.quizzes.size + (course?.practice.results.tasks.size ?? 0) + (course?.exam.results.all.length ?? 0) > 0;
-  });
+  const hasResults = $derived(learning.watch(learning.course)?.progress.hasResults);
   let isConfirming = $state(false);
 
   async function answer(isConfirmed: boolean): Promise<void> {
@@ -33,7 +32,9 @@
     <Button variant="link" onclick={() => (isConfirming = true)}>{texts.reset}</Button>
     {#if isConfirming}<Confirm question={storage.resetMeans} action={texts.confirmReset} onAnswer={answer} />{/if}
   {/if}
+  {#if !parameters.readonly}<EraseButton />{/if}
   <TeachLinks />
+  {#if hasResults}<StorageWarning />{/if}
 </footer>
 
 <style>

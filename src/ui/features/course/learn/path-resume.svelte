@@ -1,6 +1,6 @@
 <!-- The first card of the Learn home, or of one track's page: the lesson to start or to continue. -->
 <script lang="ts">
-  import { trackOf, type Track } from '#lessons';
+  import { trackOf, type Track, latestOf } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
@@ -32,7 +32,7 @@
       <h2>{next.title}</h2>
       <p class="step">
         {#await lesson}{@render summary(next.question, next.minutes)}{:then whole}
-          {@const at = progress?.passed.length ?? 0}
+          {@const at = progress ? latestOf(progress).passed.length : 0}
           {#if whole?.steps[at]}
             {texts.step(at + 1, whole.steps.length, whole.steps[at].title)}
             <span class="soft length">{texts.left(Math.ceil(next.minutes * (1 - at / whole.steps.length)))}</span>

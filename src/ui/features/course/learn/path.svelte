@@ -17,6 +17,7 @@
   import TrackPage from './track-page.svelte';
   import Notice from '../../../components/notice.svelte';
   import NotLoaded from '../../../components/not-loaded.svelte';
+  import OtherFolders from './other-folders.svelte';
 
   const views = getViews();
   const { router, learning, parameters, storage } = views;
@@ -38,6 +39,7 @@
       {#if path.problem && storage.refusal === undefined}<Notice role="status">
           {learnTexts().notKept(path.problem)}
         </Notice>{/if}
+      <OtherFolders />
       {#if path.heads.length > 0}
         {#if parameters.assignment}<Lazy load={loadAssignment} />{:else}<PathResume {path} />{/if}
         <h2 class="home-heading">{homeTexts().track.title}</h2>

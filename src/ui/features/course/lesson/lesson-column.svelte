@@ -24,6 +24,7 @@
   import { reveal } from '../steps/step-focus.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
+  import StorageWarning from '../learn/storage-warning.svelte';
 
   /** With `hasRecap`, the summary is in this column because there's no stage beside it. */
   const { path, hasRecap }: { path: PathView; hasRecap: boolean } = $props();
@@ -88,6 +89,7 @@
         {#if at === 0}<LessonIntro {lesson} />{/if}
         <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? texts.end.title}</h3>
         {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
+        {#if view.hasSummary}<StorageWarning />{/if}
         {#if view.hasSummary}
           <PredictionList />
           {#if hasRecap}<div class="lesson-summary" tabindex="-1"><LessonRecap {lesson} /></div>{/if}

@@ -8,8 +8,9 @@
   import TeachLinks from '../teach/teach-links.svelte';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
   import Button from '../../../components/button.svelte';
+  import RecoveredButton from '../../workbench/files/recovered-button.svelte';
 
-  const { router, learning, parameters } = getViews();
+  const { router, learning, parameters, recovered } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().lesson);
 
@@ -25,6 +26,7 @@
   {#if !parameters.readonly}<Button onclick={() => view.restart()}
       >{view.lesson.id === FIND_THE_FAULT ? homeTexts().extras.fault.again : texts.reset}</Button
     >{/if}
+  {#if !parameters.readonly && recovered.listed.length > 0}<RecoveredButton />{/if}
   {#if !parameters.embed}
     <Button onclick={leave}>{texts.leave}</Button>
     <p class="soft">{texts.own}</p>

@@ -17,7 +17,7 @@
     now.step === 0 &&
       !!lesson.yourTurn &&
       !parameters.readonly &&
-      learning.course?.progress.lessons.get(lesson.id)?.passed.length === lesson.steps.length,
+      learning.course?.progress.all.lessons.get(lesson.id)?.passed.length === lesson.steps.length,
   );
   const go = (at: number): unknown => (at > reached ? view.attempt(() => learning.course?.yourTurn()) : view.show(at));
 </script>

@@ -1,6 +1,6 @@
 <!-- The card of Find the fault, which is a lesson with a different fault in each attempt. -->
 <script lang="ts">
-  import { FIND_THE_FAULT } from '#lessons';
+  import { FIND_THE_FAULT, latestOf } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
@@ -16,7 +16,7 @@
   const { learning } = views;
   const texts = $derived(homeTexts().extras.fault);
   const progress = $derived(path.progressOf(FIND_THE_FAULT));
-  const isUnderWay = $derived(progress !== undefined && !progress.passed.some(({ checks }) => checks.includes(REPAIRED)));
+  const isUnderWay = $derived(progress !== undefined && !latestOf(progress).passed.some(({ checks }) => checks.includes(REPAIRED)));
 </script>
 
 <div class="home-card" data-card="fault">

@@ -10,17 +10,9 @@
 
   const loadExam = () => import('../exam/exam-column.svelte');
 
-  const { lab, router, learning, parameters } = getViews();
+  const { router, learning, parameters } = getViews();
   const session = $derived(learning.session);
-
-  /** Outside an exam, a task's cluster isn't stored. */
-  function confirmLeaving(event: BeforeUnloadEvent): void {
-    const { grade, isExam } = learning.task ?? {};
-    if (!isExam && !(grade && grade.points === grade.of) && lab.undo.loaded?.history.steps.length) event.preventDefault();
-  }
 </script>
-
-<svelte:window onbeforeunload={confirmLeaving} />
 
 {#if learning.task}
   <div class={parameters.embed ? 'compact-lesson' : 'lesson-pane'}>

@@ -8,17 +8,19 @@
   import QuizExplanation from './quiz-explanation.svelte';
   import { textsOf, type QuizRun } from './quiz-run.svelte.ts';
   import Button from '../../../components/button.svelte';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
 
   const { path, run, question }: { path: PathView; run: QuizRun; question: Question } = $props();
   const texts = $derived(homeTexts().quiz);
-  const isChecked = $derived(run.answers.length > run.at);
-  let choice = $state<string>();
+  const checked = $derived(run.answerTo(question));
+  const isChecked = $derived(checked !== undefined);
+  let choice = $derived(checked);
   let button = $state<HTMLElement>();
 
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    if (isChecked) return void run.at++;
-    if (choice !== undefined) run.check(choice);
+    if (isChecked) return run.next();
+    if (choice !== undefined) await run.check(choice);
     await tick();
     button?.focus();
   }
@@ -33,6 +35,7 @@
   <Button variant="primary" isLarge type="submit" disabled={choice === undefined} bind:element={button}>
     {!isChecked ? texts.check : run.at + 1 < run.questions.length ? texts.next : texts.finish}
   </Button>
+  {#if run.at > 0}<Button variant="quiet" isLarge onclick={() => run.restart()}>{learnTexts().lesson.reset}</Button>{/if}
 </form>
 
 <style>

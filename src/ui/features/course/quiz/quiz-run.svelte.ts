@@ -1,5 +1,5 @@
 /** One sitting of a quiz: the open question, the answers so far, and what is saved of them. */
-import type { Course } from '#lessons';
+import { timeAfter, type Course, type QuizSitting } from '#lessons';
 import { german } from '../../../i18n/de/quiz-questions.ts';
 import { english } from '../../../i18n/en/quiz-questions.ts';
 import { inActiveLanguage } from '../../../i18n/languages.ts';
@@ -21,47 +21,69 @@ export function rotated(question: Question, places: number): readonly (readonly 
   return [...choices.slice(shift), ...choices.slice(0, shift)];
 }
 
+const NEW_SITTING: QuizSitting = { answers: {}, at: 0, retries: 0, atMs: 0 };
+
+/** The sitting itself is part of the progress, so it continues after a reload and in another tab. */
 export class QuizRun {
   readonly #part: QuizPart;
-  readonly #results: Course['quizzes'];
+  readonly #course: () => Pick<Course, 'progress' | 'review'>;
   readonly questions: readonly Question[];
-  /** The index of the open question, or the number of questions at the end. */
-  at = $state(0);
-  /** The checked choices, in the order of the questions. */
-  answers = $state.raw<readonly string[]>([]);
-  #retries = $state(0);
 
-  constructor(part: QuizPart, results: Course['quizzes']) {
+  constructor(part: QuizPart, course: () => Pick<Course, 'progress' | 'review'>) {
     this.#part = part;
-    this.#results = results;
+    this.#course = course;
     this.questions = QUESTIONS[part];
   }
 
+  get #sitting(): QuizSitting {
+    return this.#course().progress.all.sittings.get(this.#part) ?? NEW_SITTING;
+  }
+
+  /** The index of the open question, or the number of questions at the end. */
+  get at(): number {
+    return this.#sitting.at;
+  }
+
+  /** Returns the choice that was checked. */
+  answerTo({ id }: Question): string | undefined {
+    return this.#sitting.answers[id];
+  }
+
   get missed(): readonly Question[] {
-    return this.questions.filter(({ answer }, at) => this.answers[at] !== answer);
+    return this.questions.filter((question) => this.answerTo(question) !== question.answer);
   }
 
   /** The choices move with each retry, so that remembering a position doesn't help. */
   choicesOf(question: Question): readonly (readonly [id: string, text: string])[] {
     const { length } = Object.keys(textsOf(question).choices);
-    return rotated(question, this.#retries * (1 + (this.at % (length - 1))));
+    return rotated(question, this.#sitting.retries * (1 + (this.at % (length - 1))));
   }
 
   /** Answers the open question. The last answer also saves the score. */
-  check(choice: string): void {
+  async check(choice: string): Promise<void> {
     const question = this.questions[this.at];
-    if (!question || this.answers.length > this.at) return;
-    this.answers = [...this.answers, choice];
+    if (!question || this.answerTo(question) !== undefined) return;
+    const { progress, review } = this.#course();
     const { length } = this.questions;
-    this.#results.add(this.#part, {
-      first: { [question.id]: { choice, isRight: choice === question.answer } },
-      ...(this.answers.length === length && { best: { right: length - this.missed.length, questions: length } }),
-    });
+    const isRight = choice === question.answer;
+    this.#change({ answers: { ...this.#sitting.answers, [question.id]: choice } });
+    progress.update('quizzes', this.#part, () => ({
+      first: { [question.id]: { choice, isRight } },
+      ...(this.at === length - 1 && { best: { right: length - this.missed.length, questions: length } }),
+    }));
+    if (!isRight) await review.miss(`quiz/${question.id}`);
+  }
+
+  next(): void {
+    this.#change({ at: this.at + 1 });
   }
 
   restart(): void {
-    this.at = 0;
-    this.answers = [];
-    this.#retries++;
+    this.#change({ at: 0, answers: {}, retries: this.#sitting.retries + 1 });
+  }
+
+  #change(change: Partial<QuizSitting>): void {
+    const { progress, review } = this.#course();
+    progress.update('sittings', this.#part, (kept = NEW_SITTING) => ({ ...kept, ...change, atMs: timeAfter(kept, review.nowMs()) }));
   }
 }

@@ -13,9 +13,9 @@
   import Notice from '../../../components/notice.svelte';
 
   const { path, part, course }: { path: PathView; part: QuizPart; course: Course } = $props();
-  const { router, storage } = getViews();
+  const { router, learning, storage } = getViews();
   const texts = $derived(homeTexts().quiz);
-  const run = $derived(new QuizRun(part, course.quizzes));
+  const run = $derived(new QuizRun(part, () => learning.watch(course)));
   const question = $derived(run.questions[run.at]);
 </script>
 

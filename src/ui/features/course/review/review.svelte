@@ -27,7 +27,7 @@
   const item = $derived(items?.[answers.length]);
   const { problem, hasMore } = $derived.by(() => {
     const { review } = learning.watch(course);
-    return { problem: review.problem, hasMore: [...review.cards.keys()].some((key) => isDue(review, key)) };
+    return { problem: course.progress.problem, hasMore: [...review.cards.keys()].some((key) => isDue(review, key)) };
   });
 
   const onFailure = (error: unknown): void => void (failure = error);

@@ -39,7 +39,7 @@
     if (fix.do === 'resume') return lab.lab?.time.setRate(1);
     if (fix.do === 'predict') return card?.closest('[data-pane]')?.querySelector<HTMLElement>('[data-next] :is(input, button)')?.focus();
     hintFor = advice;
-    session.hintsOpened.add(`${at}/0`);
+    session.openHint(`${at}/0`);
   }
 
   async function choose(fix: Fix): Promise<void> {

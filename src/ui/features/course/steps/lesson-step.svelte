@@ -1,6 +1,6 @@
 <!-- One step, in the order of its file: text, prediction, commands and button. Then its checks, the coach, and its result or its hints. -->
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
+  import { tick, type Snippet, untrack } from 'svelte';
   import { readsGuess, type Step } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
@@ -81,8 +81,9 @@
   {#each view.isAtEnd && view.isPassed ? [] : step.hints as hint, index (index)}
     <details
       class="lesson-more"
+      {@attach (details) => void untrack(() => (details.open = view.session.hintsOpened.has(`${at}/${index}`)))}
       ontoggle={({ currentTarget }) => {
-        if (view.isOpen) view.session.hintsOpened.add(`${at}/${index}`);
+        if (view.isOpen) view.session.openHint(`${at}/${index}`);
         if (currentTarget.open) reveal(currentTarget);
       }}
     >

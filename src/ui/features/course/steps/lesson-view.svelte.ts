@@ -19,6 +19,7 @@ import { learnTexts } from '../../../i18n/en/learn.ts';
 import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
 import type { MapTarget } from './map-targets.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
+import { mayDiscard } from '../../../state/course/leave-task.ts';
 
 /** Something that a step asks the learner to do: `guess`, `act`, or the key of a command. */
 type Task = string;
@@ -56,9 +57,12 @@ export class LessonView {
     this.runs = new CommandRuns(views, open.session, () => this.commands);
     this.tasksLeft = $derived(this.#listTasksLeft());
     this.#chosen = open.session.firstStep;
+    const { attempt } = learning;
+    this.hasSkippedYourTurn = attempt?.head.view.hasSkippedYourTurn === true;
+    $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
     // An undo or a restart takes the view back for good.
     $effect(() => void (this.#chosen = this.at));
-    $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase === 'finished'));
+    $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase !== 'working'));
     $effect(() => {
       learning.watch(open.session);
       untrack(() => this.#addUndoSteps());
@@ -198,8 +202,9 @@ export class LessonView {
     }
   }
 
-  /** Goes back to the first step. That can be undone too. */
-  restart(): Promise<void> {
+  /** Goes back to the first step. That can be undone, except in a resumed attempt, which has no snapshot of that step. */
+  async restart(): Promise<void> {
+    if (this.#views.learning.attempt?.subject.isResumed && !this.hasSummary && !(await mayDiscard(this.#views))) return;
     return this.#views.lab.undo.run(
       () => learnTexts().lesson.reset,
       () => openLesson(this.#views, this.lesson.id, 1),

@@ -26,7 +26,7 @@
   }
 
   function onToggle({ currentTarget }: { currentTarget: HTMLDetailsElement }): void {
-    if (view.isOpen) view.session.hintsOpened.add(`${at}/solution`);
+    if (view.isOpen) view.session.openHint(`${at}/solution`);
     if (currentTarget.open) reveal(currentTarget);
   }
 </script>

@@ -14,9 +14,11 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import Notice from '../../../components/notice.svelte';
+  import RecoveredButton from '../../workbench/files/recovered-button.svelte';
+  import StorageWarning from '../learn/storage-warning.svelte';
 
   const { open }: { open: OpenTask } = $props();
-  const { router, layout, terminals, parameters } = getViews();
+  const { router, layout, terminals, parameters, recovered } = getViews();
   const texts = $derived(practiceTexts().task);
   const grade = $derived(open.grade);
   const view = parameters.panels.find(isView);
@@ -66,7 +68,12 @@
     <TaskText task={open.task} />
     <p class="soft rule">{texts.rule}</p>
     <TaskHints {open} />
-    {#if grade}<TaskResult {open} {grade} /><TeachLinks isForStudents={!parameters.embed} />{/if}
+    {#if grade}<TaskResult {open} {grade} /><TeachLinks isForStudents={!parameters.embed} />
+      {#if parameters.embed}<StorageWarning />{/if}
+    {:else if open.isRevealed}<Notice tone="info">{texts.isRevealed}</Notice>{/if}
+    {#if !parameters.readonly && recovered.listed.some(({ origin }) => origin === open.task.title)}<p class="rule">
+        <RecoveredButton />
+      </p>{/if}
   </div>
   <TaskFoot {open} />
 </section>

@@ -1,6 +1,6 @@
 <!-- The lessons and tasks that the URL assigns, with the student's progress. It leads the Learn home. -->
 <script lang="ts">
-  import { isOwnLesson } from '#lessons';
+  import { isOwnLesson, latestOf } from '#lessons';
   import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
@@ -50,12 +50,12 @@
     learning.watch(course);
     const { minutes, done, atStep } = homeTexts().path;
     const lessonRows = found.lessons.map((head) => {
-      const kept = course.progress.lessons.get(head.id);
-      const status = !kept ? minutes(head.minutes) : kept.isDone ? done : atStep(kept.passed.length + 1);
+      const kept = course.progress.all.lessons.get(head.id);
+      const status = !kept ? minutes(head.minutes) : kept.isDone ? done : atStep(latestOf(kept).passed.length + 1);
       return { ...head, kind: texts.lesson, status, isDone: kept?.isDone, open: () => openLesson(views, head.id) };
     });
     const taskRows = found.tasks.map((head) => {
-      const best = course.practice.results.tasks.get(head.id)?.best;
+      const best = course.progress.all.tasks.get(head.id)?.best;
       const status = best ? texts.points(best.points, best.of) : minutes(head.minutes);
       return { ...head, kind: texts.task, status, isDone: best && best.points >= best.of, open: () => resume(head.id) };
     });

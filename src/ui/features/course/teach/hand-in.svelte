@@ -6,7 +6,6 @@
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import CopyField from '../../../components/copy-field.svelte';
-  import { refresh } from './progress-file.ts';
   import TaskOutcome from '../../../components/task-outcome.svelte';
   import Button from '../../../components/button.svelte';
 
@@ -24,11 +23,10 @@
       field.focus();
       throw new Error(texts.needsName);
     }
-    refresh(course);
-    const { progress, quizzes, practice, faults, exam } = course;
-    const taskHeads = practice.results.tasks.size > 0 ? await practice.heads() : [];
-    const practiced = { tasks: practice.results.tasks, taskHeads, faults: faults.all, exams: exam.results.all };
-    saved = resultsText(name.trim(), progress.lessons, await course.heads(), quizzes.all, practiced);
+    const { progress, practice } = course;
+    progress.refresh();
+    const taskHeads = progress.all.tasks.size > 0 ? await practice.heads() : [];
+    saved = resultsText(name.trim(), progress.all, await course.heads(), taskHeads);
     const file = `results-${words.join('-')}.json`;
     saveFile(file, [saved]);
     return () => teachTexts().saved(file);

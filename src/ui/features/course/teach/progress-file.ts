@@ -1,13 +1,19 @@
 /** Exports all of a learner's progress as one file, and merges such a file into the progress on this device. */
-import { isExamRecord, mergedProgress, type Course, type LessonProgress, type QuizResult } from '#lessons';
+import {
+  compareAttempts,
+  examEntries,
+  isExamRecord,
+  RECORD_KINDS,
+  timeAfter,
+  type Course,
+  type LessonProgress,
+  type QuizResult,
+} from '#lessons';
 import { PROGRESS_KIND, readSavedFile, refusal } from './saved-file.ts';
 import { isAmount, isFlag, isText, listOf, objectWith, recordOf, type Shape } from './shapes.ts';
 
 /** The parts of a course that hold progress. */
-export type Learner = Pick<Course, 'progress' | 'quizzes' | 'faults' | 'review' | 'present' | 'close'> & {
-  readonly practice: Pick<Course['practice'], 'results'>;
-  readonly exam: Pick<Course['exam'], 'results'>;
-};
+export type Learner = Pick<Course, 'progress' | 'present' | 'close'>;
 
 /** Unlike `optional`, this refuses null, which the lab's own types don't have. */
 const absentOr =
@@ -22,10 +28,15 @@ const isStep = objectWith({
   shown: recordOf(isText),
   tries: absentOr(isAmount),
 });
-const isLesson = objectWith({
-  seed: (value): value is number => isAmount(value) && Number.isSafeInteger(value),
+const ATTEMPT = {
+  seed: (value: unknown): value is number => isAmount(value) && Number.isSafeInteger(value),
   passed: listOf(isStep),
   refused: absentOr(listOf(isAmount)),
+  hints: absentOr(listOf(isText)),
+};
+const isLesson = objectWith({
+  ...ATTEMPT,
+  latest: absentOr(objectWith(ATTEMPT)),
   isDone: isFlag,
   yourTurn: absentOr(objectWith({ hints: isAmount, seconds: isAmount })),
   spentMs: isAmount,
@@ -36,45 +47,48 @@ const isQuiz = objectWith({
   best: absentOr(objectWith({ right: isAmount, questions: isAmount })),
 }) as Shape<QuizResult>;
 
-/** Reads what other tabs and frames have saved since, so that a file has their work too. */
-export function refresh({ progress, quizzes, practice, faults, exam, review }: Learner): void {
-  for (const store of [progress, quizzes, practice.results, faults, exam.results, review]) store.merge([]);
-}
+const isProgressFile = objectWith({
+  lessons: recordOf(isLesson),
+  quizzes: recordOf(isQuiz),
+  tasks: recordOf(RECORD_KINDS.tasks.isValid),
+  faults: recordOf(RECORD_KINDS.faults.isValid),
+  review: recordOf(RECORD_KINDS.cards.isValid),
+  exams: listOf(isExamRecord),
+});
 
 /** The text of a progress file. */
-export function exportProgress(learner: Learner): string {
-  refresh(learner);
-  const { progress, quizzes, practice, faults, exam, review } = learner;
-  const maps = { lessons: progress.lessons, quizzes: quizzes.all, tasks: practice.results.all, faults: faults.all, review: review.all };
-  const records = Object.entries(maps).map(([name, map]) => [name, Object.fromEntries<unknown>(map)] as const);
-  return `${JSON.stringify({ kind: PROGRESS_KIND, format: 1, ...Object.fromEntries(records), exams: exam.results.all })}\n`;
+export function exportProgress({ progress }: Learner): string {
+  progress.refresh();
+  const { lessons, quizzes, tasks, faults, cards: review, exams } = progress.all;
+  const records = Object.entries({ lessons, quizzes, tasks, faults, review }).map(
+    ([name, map]) => [name, Object.fromEntries<unknown>(map)] as const,
+  );
+  return `${JSON.stringify({ kind: PROGRESS_KIND, format: 1, ...Object.fromEntries(records), exams: [...exams.values()] })}\n`;
 }
 
 /** Resolves to whether anything was new. The whole file is checked first, so a rejection means that nothing has changed. */
 export async function importProgress(learner: Learner, bytes: Uint8Array): Promise<boolean> {
-  const { progress, quizzes, practice, faults, exam, review } = learner;
+  const { progress } = learner;
   const file = readSavedFile(bytes, 'progress');
-  const isProgressFile = objectWith({
-    lessons: recordOf(isLesson),
-    quizzes: recordOf(isQuiz),
-    tasks: recordOf(practice.results.kind.isValid),
-    faults: recordOf(faults.kind.isValid),
-    review: recordOf(review.kind.isValid),
-    exams: listOf(isExamRecord),
-  });
   if (!isProgressFile(file)) throw refusal('damaged');
-  const lessons = new Map(Object.entries(file.lessons));
-  const openId = learner.present?.lesson.id ?? '';
-  const [open, imported] = [progress.lessons.get(openId), lessons.get(openId)];
-  // An open lesson would save its own attempt over the imported one.
-  if (imported && mergedProgress(open, imported) !== open) await learner.close();
+  const isFurther = ([id, imported]: readonly [string, LessonProgress]): boolean => {
+    const here = progress.all.lessons.get(id);
+    return !here || compareAttempts(imported, here) > 0 || imported.passed.length > here.passed.length;
+  };
+  const lessons = Object.entries(file.lessons);
+  if (lessons.some((entry) => entry[0] === learner.present?.lesson.id && isFurther(entry))) await learner.close();
   const before = exportProgress(learner);
-  // The cards come first. Otherwise, the missed questions in the file would get new ones.
-  review.merge(Object.entries(file.review));
-  progress.merge(lessons);
-  quizzes.merge(Object.entries(file.quizzes));
-  practice.results.merge(Object.entries(file.tasks));
-  faults.merge(Object.entries(file.faults));
-  exam.results.merge(file.exams);
+  progress.merge({
+    // The learner continues the attempt with the later time, which has to be the one that got further.
+    lessons: lessons.map(([id, imported]) => {
+      const here = progress.all.lessons.get(id);
+      return [id, { ...imported, atMs: isFurther([id, imported]) ? timeAfter(here, imported.atMs) : 0 }];
+    }),
+    quizzes: Object.entries(file.quizzes),
+    tasks: Object.entries(file.tasks),
+    faults: Object.entries(file.faults),
+    cards: Object.entries(file.review),
+    exams: examEntries(file.exams),
+  });
   return exportProgress(learner) !== before;
 }

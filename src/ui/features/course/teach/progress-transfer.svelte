@@ -12,10 +12,12 @@
   import { bytesOf } from './saved-file.ts';
   import TaskOutcome from '../../../components/task-outcome.svelte';
   import Button from '../../../components/button.svelte';
+  import EraseButton from '../../workbench/saved-clusters/erase-button.svelte';
 
   const FILE = 'tabernetes-progress.json';
 
-  const course = getViews().learning.course!;
+  const { learning, parameters } = getViews();
+  const course = learning.course!;
   const texts = $derived(teachTexts().transfer);
   const task = new Task();
 
@@ -31,8 +33,7 @@
     } catch (cause) {
       throw new Error(texts.notImported(file.name, reasonOf(cause)), { cause });
     }
-    const { progress, quizzes, practice, faults, exam, review } = course;
-    const problem = [progress, quizzes, practice.results, faults, exam.results, review].find((store) => store.problem)?.problem;
+    const { problem } = course.progress;
     return () => `${isNew ? texts.imported : texts.nothingNew} ${problem ? learnTexts().notKept(problem) : ''}`;
   }
 </script>
@@ -42,5 +43,7 @@
   <Button onclick={() => task.run(save)}>{texts.export}</Button>
   <!-- In a learning platform, someone else's file would earn points. -->
   {#if !platformProgress()}<FilePicker label={texts.import} accept=".json,.txt" onChosen={([file]) => task.run(() => load(file))} />{/if}
+  <!-- An embedded lab may have storage of its own, and has no Learn view. -->
+  {#if parameters.embed}<EraseButton />{/if}
   <TaskOutcome {task} />
 </div>

@@ -1,6 +1,6 @@
 <!-- Edits or creates an object. The API server first checks it in a dry run, and nothing is saved until the user has seen the diff. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import CodeEditor from '../../workbench/editor/code-editor.svelte';
   import DiffView from '../../workbench/editor/diff-view.svelte';
   import StatusLine from '../../workbench/editor/status-line.svelte';
@@ -9,6 +9,9 @@
   import { getDashboard } from './context.ts';
   import { ObjectDraft, type DraftTarget } from './object-draft.svelte.ts';
   import Button from '../../../components/button.svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { placeOf } from '../../../state/device/place.ts';
+  import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
 
   interface Props extends DraftTarget {
     /** `answer` is the saved object's YAML, or undefined if the user canceled. */
@@ -22,6 +25,24 @@
   let mainButton = $state<HTMLElement>();
   let status = $state.raw<EditorStatus>();
 
+  const views = getViews();
+  const { recovered } = views;
+  const [id, place] = [newFileId(), placeOf(views)];
+
+  $effect(() => {
+    const path = `${target.path.split('/').slice(-2).join('-')}.yaml`;
+    const data = draft.isChanged ? draft.text : undefined;
+    untrack(() =>
+      data === undefined ? recovered.remove(id) : recovered.keepDraft({ id, path, data, origin: place.title, draft: { place: place.key } }),
+    );
+  });
+  $effect(() => () => recovered.release(id));
+
+  function close(answer?: string): void {
+    recovered.remove(id);
+    onClose(answer);
+  }
+
   async function check(): Promise<void> {
     await draft.check();
     if (draft.preview) mainButton?.focus();
@@ -30,7 +51,7 @@
   async function save(): Promise<void> {
     const answer = await draft.save();
     if (answer === undefined) return;
-    onClose(answer);
+    close(answer);
     // Going to a new object's page clears the page's task.
     await tick();
     pageTask.reset(draft.task.command, draft.task.requests);
@@ -56,7 +77,7 @@
     {:else if draft.isChanged}
       <Button onclick={() => (draft.discard(), editor?.focus())}>{texts.discard}</Button>
     {/if}
-    <Button onclick={() => onClose()}>{texts.cancel}</Button>
+    <Button onclick={() => close()}>{texts.cancel}</Button>
     <span class="soft" role="status">{draft.task.isBusy ? dashboardTexts().asking : draft.preview ? texts.accepted : ''}</span>
   </div>
   {#if draft.task.error}

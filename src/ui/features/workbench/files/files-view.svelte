@@ -8,6 +8,7 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import Notice from '../../../components/notice.svelte';
+  import RecoveredButton from './recovered-button.svelte';
 
   const { lab, learning, workbench, parameters } = getViews();
   const texts = $derived(filesTexts());
@@ -25,7 +26,7 @@
 </script>
 
 <div class="files fill" class:editor-shown={workbench.isEditorShown}>
-  {#if learning.session && !learning.isExam}<Notice isBanner class="files-warning">{texts.inLesson}</Notice>{/if}
+  {#if learning.attempt?.status === 'temporary'}<Notice isBanner class="files-warning">{texts.inLesson}</Notice>{/if}
   <section class="files-tree flex-column" aria-label={texts.title} data-pane>
     <div class="files-head flex-row">
       <h2>{texts.title}</h2>
@@ -36,6 +37,7 @@
     </div>
     {#if lab.lab}<FileBrowser lab={lab.lab} />{/if}
     <div class="files-foot">
+      {#if lab.lab && !parameters.readonly}<div class="file-buttons"><RecoveredButton /></div>{/if}
       <p role="status" class:bad={workbench.status?.isBad}>{workbench.status?.text()}</p>
       {#if !workbench.status && !parameters.readonly}<p class="files-hint fine-print">{texts.hint}</p>{/if}
     </div>

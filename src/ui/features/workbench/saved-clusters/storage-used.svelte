@@ -5,6 +5,8 @@
   import { Task } from '../../../components/task.svelte.ts';
   import Button from '../../../components/button.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
+  import { getViews } from '../../../state/context.ts';
+  import EraseButton from './erase-button.svelte';
 
   /** Measured anew whenever they were listed. */
   const { clusters }: { clusters: readonly unknown[] } = $props();
@@ -15,14 +17,15 @@
   /** Only secure contexts have it. */
   const storage: StorageManager | undefined = navigator.storage;
   let estimate = $state.raw<StorageEstimate>();
-  let isPersisted = $state(false);
+  const status = getViews().storage;
+  const { isPersisted } = $derived(status);
 
   async function measure(): Promise<undefined> {
-    if (storage) [estimate, isPersisted] = await Promise.all([storage.estimate(), storage.persisted()]);
+    if (storage) [estimate] = await Promise.all([storage.estimate(), status.checkPersistence(false)]);
   }
 
   async function persist(): Promise<() => string> {
-    isPersisted = (await storage?.persist()) ?? false;
+    await status.checkPersistence(true);
     return () => (isPersisted ? texts.granted : texts.refused);
   }
 
@@ -37,3 +40,4 @@
 <p class="fine-print">{isPersisted ? texts.persisted : texts.mayEvict}</p>
 {#if storage && !isPersisted}<Button onclick={() => persisting.run(persist)}>{texts.persist}</Button>{/if}
 <TaskOutcome task={persisting} />
+<p><EraseButton /></p>

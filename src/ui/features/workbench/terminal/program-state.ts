@@ -1,7 +1,9 @@
 /** Follows the full-screen programs of one terminal by the marks in their output (src/os/shell/command-marks.ts). */
 import type { Terminal } from '@xterm/xterm';
+import type { EditorDrafts } from './editor-drafts.ts';
 
 const SHELL_MARKS = 133;
+const DRAFT_MARK = /^P;draft=([\d.-]+)(?:;([a-z\d+/]*={0,2});([a-z\d+/]*={0,2}))?$/i;
 const ALTERNATE_SCREEN = 1049;
 /** The exit codes of a job that SIGSTOP or SIGTSTP has stopped. */
 const STOPPED = ['147', '148'];
@@ -17,7 +19,11 @@ export class ProgramState {
   #isCommandUnsaved = false;
   readonly #onFullScreen: (isFullScreen: boolean) => void;
 
-  constructor(parser: Terminal['parser'], onFullScreen: (isFullScreen: boolean) => void) {
+  constructor(
+    parser: Terminal['parser'],
+    onFullScreen: (isFullScreen: boolean) => void,
+    private readonly drafts: EditorDrafts,
+  ) {
     this.#onFullScreen = onFullScreen;
     parser.registerOscHandler(SHELL_MARKS, (mark) => {
       this.#onMark(mark);
@@ -36,6 +42,7 @@ export class ProgramState {
 
   /** Every program of the terminal has ended. */
   reset(): void {
+    this.drafts.release();
     this.#unsavedEditors = 0;
     this.#isCommandUnsaved = false;
     this.#setFullScreen(false);
@@ -43,11 +50,14 @@ export class ProgramState {
 
   #onMark(mark: string): void {
     const [kind, value = ''] = mark.split(';', 2);
-    if (kind === 'P' && value.startsWith('ctrl-v=')) this.wantsControlV = value === 'ctrl-v=1';
+    const [, editor, name, text] = DRAFT_MARK.exec(mark) ?? [];
+    if (editor && [name, text].every((base64 = '') => base64.length % 4 === 0)) this.drafts.report(editor, name, text);
+    else if (kind === 'P' && value.startsWith('ctrl-v=')) this.wantsControlV = value === 'ctrl-v=1';
     else if (kind === 'P' && value.startsWith('unsaved=')) this.#setUnsaved(value === 'unsaved=1');
     else if (kind === 'D' || kind === 'd') {
       // A killed editor can't take its mark back.
       if (this.#isCommandUnsaved && !STOPPED.includes(value)) this.#setUnsaved(false);
+      if (!this.hasUnsavedText) this.drafts.release();
       this.#isCommandUnsaved = false;
       this.#setFullScreen(false);
     }

@@ -10,6 +10,7 @@ import { ProgramState } from './program-state.ts';
 import { followPrompts, linesOf, type PromptListener } from './prompts.ts';
 import { observeVisibility } from './visibility.ts';
 import { adoptRefusedStyles } from './refused-styles.ts';
+import type { EditorDrafts } from './editor-drafts.ts';
 
 const SCROLLBACK_LINES = 5_000;
 const FONT_PX = 13;
@@ -42,6 +43,7 @@ interface ScreenListener extends PromptListener {
   onCopyFailed(): void;
   /** There is more output than fits. */
   onFull(): void;
+  readonly drafts: EditorDrafts;
   /** A program such as vim has taken the whole screen, or given it back. */
   onFullScreen(isFullScreen: boolean): void;
 }
@@ -139,7 +141,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
   terminal.loadAddon(fit);
   terminal.open(element);
   const dropStyles = adoptRefusedStyles(element);
-  const program = new ProgramState(terminal.parser, listener.onFullScreen);
+  const program = new ProgramState(terminal.parser, listener.onFullScreen, listener.drafts);
   attachKeys(terminal, program, listener);
   followPrompts(terminal, program, listener);
   terminal.onData((data) => listener.onInput(data));

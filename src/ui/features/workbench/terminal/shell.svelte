@@ -12,6 +12,7 @@
   import Transcript from './transcript.svelte';
   import FailureText from '../../../components/failure-text.svelte';
   import { isWelcoming } from '../../../state/welcome.ts';
+  import { editorDrafts } from './editor-drafts.ts';
 
   interface Props {
     isShown: boolean;
@@ -30,6 +31,7 @@
   const session = new ShellSession(lab.undo, async (request, command) =>
     (await import('../workspace/terminal-requests.ts')).serveRequest(views, request, command),
   );
+  const drafts = editorDrafts(views);
   const texts = $derived(terminalTexts());
   let shell = $state<HTMLElement>();
   const pagePx = (): number => shell?.closest('#page')?.clientHeight ?? 0;
@@ -51,10 +53,10 @@
   const screen: Attachment<HTMLElement> = (element) => {
     if (!isScreenDue) return;
     void session.load(element, parameters.readonly, {
+      drafts,
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
       // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
-      onFull: () =>
-        router.current !== 'files' && (terminals.aside.length === 0 || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
+      onFull: () => router.current !== 'files' && (!views.learning.session || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
       onStart(command) {
         if (!parameters.embed) views.preferences.dismissWelcome();
         if (!isAside) terminals.listener?.onStart(command);
@@ -101,7 +103,10 @@
   });
   $effect(() => (isShown && session.isFullScreen ? untrack(() => terminals.fitProgram(pagePx())) : undefined));
   $effect(() => lab.lab?.on('restore', (snapshot) => isAside || session.noteRestore(lab.undo.loaded?.restoreText(snapshot) ?? '')));
-  onDestroy(() => session.close());
+  onDestroy(() => {
+    session.close();
+    drafts.release();
+  });
 </script>
 
 <div class="shell flex-column fill" class:hidden={!isShown || isCovered} bind:this={shell} onfocusin={onFocus}>

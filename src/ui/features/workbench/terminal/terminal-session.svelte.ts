@@ -10,6 +10,7 @@ import type { TypedCommands } from '../../../state/undo/typed-commands.svelte.ts
 import type { CommandListener, CommandTracker, ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
 import { withControl } from './keys.ts';
 import type { Screen } from './screen.ts';
+import type { EditorDrafts } from './editor-drafts.ts';
 
 /** Once this many characters are waiting for a shell to open, further keys are dropped. */
 const TYPED_AHEAD_MAX = 1_000_000;
@@ -58,7 +59,7 @@ export class ShellSession implements Shell {
   async load(
     element: HTMLElement,
     isReadonly: boolean,
-    listener: CommandListener & { onCopyFailed(): void; onFull(): void },
+    listener: CommandListener & { onCopyFailed(): void; onFull(): void; readonly drafts: EditorDrafts },
   ): Promise<void> {
     try {
       const [{ openScreen }, { TypedCommands }, { CommandTracker }] = await Promise.all([
@@ -78,6 +79,7 @@ export class ShellSession implements Shell {
         onResize: (columns, rows) => this.#terminal?.resize(columns, rows),
         onCopyFailed: listener.onCopyFailed,
         onFull: listener.onFull,
+        drafts: listener.drafts,
         onFullScreen: (isFullScreen) => (this.isFullScreen = isFullScreen),
       });
       if (this.#isClosed) return screen.close();

@@ -48,7 +48,7 @@
   </Notice>
 {:else if !tab.source}
   <Notice isBanner>
-    <p role="alert">{tab.machine === undefined ? texts.detached.lesson : texts.detached.program}</p>
+    <p role="alert">{texts.detached.program}</p>
     {@render button(texts.detached.saveCopy, () => files.saveCopy(tab))}
   </Notice>
 {:else if tab.conflict}

@@ -7,6 +7,11 @@ import type { Views } from '../../../state/context.ts';
 import { workspaceTexts } from '../../../i18n/en/workspace.ts';
 import { HOME, Tab, type FileSource } from './tab.svelte.ts';
 import type { WaitingProgram } from './waiting-program.ts';
+import { placeOf } from '../../../state/device/place.ts';
+import type { RecoveredFile } from '../../../state/device/recovered-files.svelte.ts';
+import { savingTexts } from '../../../i18n/en/saving.ts';
+import { freePath, namesOf } from '../files/restore-files.ts';
+import { keepDraft, tabOfDraft } from './tab-draft.svelte.ts';
 
 const TABS_MAX = 20;
 const FILE_MEBIBYTES_MAX = 2;
@@ -21,9 +26,6 @@ function absolutePath(path: string): string {
   return `/${parts.join('/')}`;
 }
 
-/** An exam's task gets a new session at each visit, so its tabs belong to this key instead. */
-const examTaskKey = (startedMs: number, id: string): string => `${startedMs}/${id}`;
-
 /** The tabs of one page. */
 export class OpenFiles {
   #all = $state.raw<readonly Tab[]>([]);
@@ -35,33 +37,32 @@ export class OpenFiles {
   /** The programs that wait for a tab, by the ID in their requests. */
   readonly edits = new SvelteMap<string, { readonly tab: Tab; readonly program: WaitingProgram }>();
   readonly #views: Views;
+  #attempt: object | undefined;
 
   constructor(views: Views) {
     this.#views = views;
+    this.#attempt = views.learning.attempt;
     // Even a root's effects stop with the component that creates it, and a microtask runs outside of any component.
     void Promise.resolve().then(() => this.#startEffects());
   }
 
   #startEffects(): void {
-    const { lab } = this.#views;
+    const { lab, learning, recovered } = this.#views;
     $effect.root(() => {
       $effect(() => (lab.lab && this.#all.length > 0 ? this.#follow(lab.lab) : undefined));
       $effect(() => {
-        const alive = [this.#lesson, ...this.#examTasks];
-        untrack(() => this.#all.filter(({ lesson }) => lesson && !alive.includes(lesson)).forEach((tab) => this.detach(tab)));
+        const { attempt } = learning;
+        untrack(() => attempt !== this.#attempt && this.#followAttempt());
       });
       $effect(() => {
-        if (!this.#all.some(({ isDirty }) => isDirty)) return;
-        const confirmLeaving = (event: Event): void => event.preventDefault();
-        addEventListener('beforeunload', confirmLeaving);
-        return () => removeEventListener('beforeunload', confirmLeaving);
+        for (const tab of this.#all) $effect(() => keepDraft(recovered, tab));
       });
     });
   }
 
-  /** The tabs of the cluster in front, and drafts that have no cluster. It's no `$derived`, which would end with its first component. */
+  /** The tabs of the cluster in front. It's no `$derived`, which would end with its first component. */
   get tabs(): readonly Tab[] {
-    return this.#all.filter(({ lesson, source }) => (!source && !lesson) || lesson === this.#lesson);
+    return this.#all.filter(({ place }) => place.key === placeOf(this.#views).key);
   }
 
   get active(): Tab | undefined {
@@ -69,24 +70,44 @@ export class OpenFiles {
     return tabs.find((tab) => tab === this.#chosen) ?? tabs.at(-1);
   }
 
-  /** The files with unsaved changes in the running exam. Tasks count from 1. */
-  get examDrafts(): readonly { readonly name: string; readonly task: number }[] {
-    return this.#examTasks.flatMap((key, at) =>
-      this.#all.filter(({ lesson, isDirty }) => lesson === key && isDirty).map(({ name }) => ({ name, task: at + 1 })),
-    );
+  /** An attempt's tabs close with it, and `reopen` brings them back. Those of waiting programs stay, because an exam may park them. */
+  #followAttempt(): void {
+    this.#attempt = this.#views.learning.attempt;
+    this.#putAway(this.#all.filter(({ place, source }) => !place.key.startsWith('cluster/') && !source?.release));
   }
 
-  get #lesson(): Tab['lesson'] {
-    const { task, session, course } = this.#views.learning;
-    const exam = task?.isExam && course?.exam.running;
-    return exam ? examTaskKey(exam.startedMs, task.task.id) : session;
+  #putAway(tabs: readonly Tab[]): void {
+    for (const { draftId } of tabs) this.#views.recovered.release(draftId);
+    this.#all = this.#all.filter((tab) => !tabs.includes(tab));
   }
 
-  /** The keys of the tasks that the user can still return to. */
-  get #examTasks(): readonly Tab['lesson'][] {
-    const { learning } = this.#views;
-    const exam = learning.watch(learning.course)?.exam.running;
-    return exam && exam.endedMs === undefined ? exam.items.map(({ id }) => examTaskKey(exam.startedMs, id)) : [];
+  #rememberTabs(): void {
+    this.#views.learning.attempt?.setView({ tabs: this.tabs.flatMap(({ path, machine }) => (machine === undefined ? path : [])) });
+  }
+
+  #tabAt(path: string): Tab | undefined {
+    return this.tabs.find((tab) => tab.path === path && tab.machine === undefined);
+  }
+
+  /** Opens the tabs that the learner had on the cluster in front, with their unsaved text. */
+  async reopen(paths: readonly string[], drafts: readonly RecoveredFile[], showsEditor: boolean): Promise<void> {
+    const { lab, router } = this.#views;
+    const place = placeOf(this.#views);
+    const drafted = drafts.map((draft) => tabOfDraft(draft, place));
+    const added: Tab[] = [];
+    for (const path of [...paths, ...drafted.map((tab) => tab.path)]) {
+      if (this.#tabAt(path)) continue;
+      const tab = drafted.find((each) => each.path === path) ?? new Tab(path, undefined, place);
+      tab.source = this.#sourceOf(tab);
+      this.#all = [...this.#all, tab];
+      added.push(tab);
+    }
+    await Promise.all(added.map((tab) => this.#refreshTab(tab)));
+    const [newest] = drafted.filter((tab) => added.includes(tab));
+    this.#chosen = newest ?? this.#chosen;
+    if (showsEditor) this.reveal();
+    else if (newest && router.stage !== 'task' && router.current !== 'files')
+      lab.notify(() => savingTexts().recovered.inEditor(namesOf(drafts)));
   }
 
   get #files(): Lab['files'] {
@@ -110,13 +131,17 @@ export class OpenFiles {
   async open(given: string): Promise<void> {
     const path = absolutePath(given);
     const bytes = await this.#read(path);
-    const tab = this.tabs.find((each) => each.path === path && each.machine === undefined) ?? new Tab(path, undefined);
+    const tab = this.#tabAt(path) ?? new Tab(path, undefined, placeOf(this.#views));
+    this.attach(tab, bytes, this.#sourceOf(tab));
+  }
+
+  #sourceOf(tab: Tab): FileSource {
     const { undo } = this.#views.lab;
     const label = (): string => workspaceTexts().saveStep(tab.name);
-    this.attach(tab, bytes, {
+    return {
       read: () => this.#read(tab.path),
       write: (data) => undo.run(label, () => this.#files.write(tab.path, data)),
-    });
+    };
   }
 
   /** Shows a new tab, or one whose file has been opened again. */
@@ -125,7 +150,8 @@ export class OpenFiles {
       if (this.tabs.length >= TABS_MAX) this.#makeRoom();
       this.#all = [...this.#all, tab];
     }
-    [tab.source, tab.lesson] = [source, this.#lesson];
+    tab.source = source;
+    this.#rememberTabs();
     tab.update(bytes);
     this.show(tab, true);
   }
@@ -163,6 +189,8 @@ export class OpenFiles {
     tab.source?.release?.();
     tab.source = undefined;
     this.#all = this.#all.filter((each) => each !== tab);
+    this.#views.recovered.remove(tab.draftId);
+    if (tabs.includes(tab)) this.#rememberTabs();
     if (tab !== active) return;
     this.#chosen = tabs[tabs.indexOf(tab) - 1] ?? this.tabs[0];
     if (tab.machine === undefined && this.#chosen) return this.show(this.#chosen, true);
@@ -179,16 +207,14 @@ export class OpenFiles {
   detach(tab: Tab): void {
     tab.source?.release?.(workspaceTexts().terminal.interrupted);
     tab.source = undefined;
-    if (!this.#examTasks.includes(tab.lesson)) tab.lesson = undefined;
     if (!tab.isDirty) this.discard(tab);
+    else if (!this.tabs.includes(tab)) this.#putAway([tab]);
   }
 
   /** Writes a detached tab's text to a new file in the home directory, and opens that file in its place. */
   saveCopy(tab: Tab): Promise<void> {
     return tab.task.run(async () => {
-      const taken = (await this.#files.list()).map(({ name }) => name);
-      let name = tab.name;
-      for (let copy = 2; taken.includes(name); copy++) name = tab.name.replace(/(?<=.)(?=\.[^.]*$)|$/, `-${copy}`);
+      const name = await freePath(this.#files, tab.name, tab.bytes);
       await this.#views.lab.undo.run(
         () => workspaceTexts().saveStep(name),
         () => this.#files.write(name, tab.bytes),
@@ -203,6 +229,7 @@ export class OpenFiles {
     const [old, fresh] = [absolutePath(from), absolutePath(to)];
     for (const tab of this.tabs)
       if (tab.machine === undefined && `${tab.path}/`.startsWith(`${old}/`)) tab.path = fresh + tab.path.slice(old.length);
+    this.#rememberTabs();
     this.refresh();
   }
 

@@ -1,7 +1,10 @@
 /** One open file: the text in the editor, the version that the text is based on, and the version that is on the disk now. */
 import type { EditorLanguage } from '../editor/status.ts';
 import { Task } from '../../../components/task.svelte.ts';
-import { decodeFile, encodeFile, isSameContent, type TextFile } from './text-file.ts';
+import { decodeFile, encodeFile, type TextFile } from './text-file.ts';
+import { isSameData } from '#stdlib';
+import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
+import type { Place } from '../../../state/device/place.ts';
 
 export const HOME = '/home/student';
 
@@ -24,10 +27,10 @@ const versionOf = (bytes: Uint8Array | undefined): Version => ({ bytes, file: de
 export class Tab {
   path = $state('');
   text = $state('');
-  /** It's undefined once the program or the lesson behind the tab has ended. The tab stays only if it has unsaved changes. */
+  /** It's undefined once the program behind the tab has ended. The tab stays only if it has unsaved changes. */
   source = $state.raw<FileSource>();
-  /** The lesson or task whose cluster has the file. It's undefined for the user's own cluster. */
-  lesson = $state.raw<object | string>();
+  /** This names the tab's unsaved text in Recovered files. */
+  draftId = newFileId();
   /** The user is being asked what to do with unsaved changes. */
   isClosing = $state(false);
   /** The file existed while the tab was open, and doesn't now. */
@@ -44,6 +47,7 @@ export class Tab {
   constructor(
     path: string,
     readonly machine: string | undefined,
+    readonly place: Place,
   ) {
     this.path = path;
   }
@@ -68,6 +72,11 @@ export class Tab {
     return this.#base.file;
   }
 
+  /** The text is based on this content. */
+  get base(): Uint8Array | undefined {
+    return this.#base.bytes;
+  }
+
   get isDirty(): boolean {
     return this.text !== this.#base.file.text;
   }
@@ -89,12 +98,12 @@ export class Tab {
   /** Takes the file's current content. It replaces the text only if that loses nothing. */
   update(bytes: Uint8Array | undefined): void {
     this.readError = undefined;
-    if (isSameContent(bytes, this.#disk.bytes)) return;
+    if (isSameData(bytes, this.#disk.bytes)) return;
     this.isDeleted = bytes === undefined;
-    const isOwn = bytes !== undefined && isSameContent(bytes, this.#written);
+    const isOwn = bytes !== undefined && isSameData(bytes, this.#written);
     this.#written = undefined;
     if (bytes === undefined) this.#disk = this.#base = { bytes, file: this.#base.file };
-    else if (isSameContent(bytes, this.#base.bytes)) this.#disk = this.#base;
+    else if (isSameData(bytes, this.#base.bytes)) this.#disk = this.#base;
     else {
       this.#disk = versionOf(bytes);
       const { kind, text } = this.#disk.file;

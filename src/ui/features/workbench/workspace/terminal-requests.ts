@@ -7,12 +7,14 @@ import { openFilesOf } from './open-files.svelte.ts';
 import { Tab } from './tab.svelte.ts';
 import { WaitingProgram } from './waiting-program.ts';
 import { ask } from '../../../components/question.ts';
+import { placeOf } from '../../../state/device/place.ts';
 
 function startEdit(views: Views, { id, machine, path, content }: pageRequests.EditedFile, command: AbortSignal): void {
   const files = openFilesOf(views);
   const program = new WaitingProgram(() => views.lab.clock.status.rate === 0);
   // Running the command again continues with the changes that it left unsaved.
-  const tab = files.tabs.find((each) => !each.source && each.machine === machine && each.path === path) ?? new Tab(path, machine);
+  const tab =
+    files.tabs.find((each) => !each.source && each.machine === machine && each.path === path) ?? new Tab(path, machine, placeOf(views));
   files.attach(tab, content, program);
   files.reveal();
   files.edits.set(id, { tab, program });

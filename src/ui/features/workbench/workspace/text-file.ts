@@ -1,4 +1,5 @@
 /** Converts between a file's bytes and the editor's text, whose lines end in "\n". Saving keeps the encoding and the line ends. */
+import { isSameData } from '#stdlib';
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
@@ -24,7 +25,7 @@ export function decodeFile(bytes: Uint8Array): TextFile {
   const content = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes.subarray(mark.length));
   const format = { encoding, hasByteOrderMark: mark.length > 0 };
   if (content.includes('\0')) return { ...format, kind: 'binary', text: '', lineEnds: [] };
-  const kind = isSameContent(bytesOf(content, format), bytes) ? 'text' : 'unknown-encoding';
+  const kind = isSameData(bytesOf(content, format), bytes) ? 'text' : 'unknown-encoding';
   return { ...format, kind, text: content.replaceAll('\r\n', '\n'), lineEnds: content.match(/\r?\n/g) ?? [] };
 }
 
@@ -60,7 +61,3 @@ export function formatName(file: TextFile): string {
   const encoding = { 'utf-8': file.hasByteOrderMark ? 'UTF-8 BOM' : '', 'utf-16le': 'UTF-16 LE', 'utf-16be': 'UTF-16 BE' }[file.encoding];
   return [encoding, usualLineEnd(file) === '\r\n' ? 'CRLF' : ''].filter(Boolean).join(' · ');
 }
-
-/** Undefined stands for a missing file. */
-export const isSameContent = (a: Uint8Array | undefined, b: Uint8Array | undefined): boolean =>
-  a && b ? a.length === b.length && a.every((byte, at) => byte === b[at]) : a === b;

@@ -1,9 +1,5 @@
-/**
- * The learner's quiz results: the first answer to each question and the best result of each quiz. They have their own store, so the
- * format of the lesson progress doesn't depend on them.
- */
-import { isRecord, type ProgressStore } from './progress-store.ts';
-import { StoredRecords } from './stored-records.ts';
+/** What is saved of each quiz: the first answer to each question, the best score, and the sitting that is under way. */
+import { isRecord, newer, type RecordKind } from './records.ts';
 
 /** An answer to one question. */
 export interface QuizAnswer {
@@ -40,14 +36,20 @@ function merged(earlier: QuizResult, later: QuizResult): QuizResult {
   return { first: { ...earlier.first, ...later.first, ...earlier.first }, ...(best && { best }) };
 }
 
-/** The quiz results of one learner, by the IDs of the quizzes that were started. */
-export class QuizResults extends StoredRecords<QuizResult> {
-  constructor(store: ProgressStore | undefined, onChange: () => void) {
-    super({ name: 'quizzes', isValid: isResult, combine: merged }, store, onChange);
-  }
+export const QUIZZES: RecordKind<QuizResult> = { key: 'tabernetes-quizzes', isValid: isResult, combine: merged };
 
-  /** Saves whatever is a first answer or a better score. */
-  add(quiz: string, result: QuizResult): void {
-    this.merge([[quiz, result]]);
-  }
+export interface QuizSitting {
+  /** The checked choices, by question ID. */
+  readonly answers: Readonly<Record<string, string>>;
+  /** The index of the question on screen, or the number of questions at the end. */
+  readonly at: number;
+  readonly retries: number;
+  readonly atMs: number;
 }
+
+export const SITTINGS: RecordKind<QuizSitting> = {
+  key: 'tabernetes-sittings',
+  isValid: (value): value is QuizSitting =>
+    isRecord(value) && isRecord(value.answers) && [value.at, value.retries, value.atMs].every(Number.isFinite),
+  combine: newer,
+};

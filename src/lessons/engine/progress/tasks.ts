@@ -1,6 +1,5 @@
 /** What is saved of the learner's tasks, and of the faults in "Find the fault". */
-import { isRecord, type ProgressStore } from '../course/progress-store.ts';
-import { StoredRecords, type RecordKind } from '../course/stored-records.ts';
+import { isRecord, newer, type RecordKind } from './records.ts';
 
 export interface Score {
   readonly points: number;
@@ -27,14 +26,14 @@ const isScore = (value: unknown): boolean =>
   isRecord(value) && typeof value.points === 'number' && typeof value.of === 'number' && value.points >= 0 && value.of >= value.points;
 const shareOf = ({ points, of }: Score): number => points / Math.max(of, 1);
 
-const TASKS: RecordKind<TaskResult> = {
-  name: 'tasks',
+export const TASKS: RecordKind<TaskResult> = {
+  key: 'tabernetes-tasks',
   isValid: (value): value is TaskResult =>
     isRecord(value) &&
     [value.seed, value.attempts, value.hints, value.atMs, value.firstMs ?? 0].every(Number.isFinite) &&
     [value.first, value.best].every(isScore),
   combine(one, other) {
-    const { seed, atMs } = other.atMs >= one.atMs ? other : one;
+    const { seed, atMs } = newer(one, other);
     const firstMsOf = (result: TaskResult): number => result.firstMs ?? result.atMs;
     const earliest = firstMsOf(other) < firstMsOf(one) ? other : one;
     const { best, hints } = (shareOf(other.best) - shareOf(one.best) || one.hints - other.hints) > 0 ? other : one;
@@ -50,16 +49,24 @@ const TASKS: RecordKind<TaskResult> = {
   },
 };
 
-export class TaskResults extends StoredRecords<TaskResult> {
-  constructor(store: ProgressStore | undefined, onChange: () => void) {
-    super(TASKS, store, onChange);
-  }
-
-  /** By the IDs of the tasks that were graded. */
-  get tasks(): ReadonlyMap<string, TaskResult> {
-    return this.all;
-  }
+/** The help that the learner has had with one variant of a task. It outlives the attempt's cluster. */
+export interface TaskHelp {
+  readonly hints: number;
+  readonly isRevealed: boolean;
+  readonly atMs: number;
 }
+
+/** Keys are `ID/SEED`. A variant has a record as soon as the learner has worked on it. */
+export const HELP: RecordKind<TaskHelp> = {
+  key: 'tabernetes-help',
+  isValid: (value): value is TaskHelp => isRecord(value) && [value.hints, value.atMs].every(Number.isFinite),
+  combine: (one, other) => ({
+    hints: Math.max(one.hints, other.hints),
+    isRevealed: one.isRevealed || other.isRevealed,
+    atMs: Math.max(one.atMs, other.atMs),
+  }),
+  limit: { count: 100, timeOf: ({ atMs }) => atMs },
+};
 
 /** A fault that the learner has repaired. */
 export interface FaultResult {
@@ -69,7 +76,7 @@ export interface FaultResult {
 
 /** By the IDs of the lesson's variants. */
 export const FAULTS: RecordKind<FaultResult> = {
-  name: 'faults',
+  key: 'tabernetes-faults',
   isValid: (value): value is FaultResult => isRecord(value) && typeof value.isSolved === 'boolean',
   combine: (one, other) => ({ isSolved: one.isSolved || other.isSolved }),
 };

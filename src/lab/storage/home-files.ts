@@ -1,0 +1,42 @@
+/** Finds the learner's own files on the workstation's disk, so that they can be kept when the disk is discarded. */
+import type { management } from '#contracts';
+import { decodeBase64 } from '#stdlib';
+import { FILES } from './saved-cluster.ts';
+
+export interface HomeFile {
+  /** It's relative to the home directory. */
+  readonly path: string;
+  readonly data: string | Uint8Array;
+  readonly modifiedMs: number;
+}
+
+/** A file has text in `c` or base64 in `b`, and was modified at `t` (src/os/host/storage/stored-files.ts). */
+interface StoredNode {
+  readonly c?: string;
+  readonly b?: string;
+  readonly t: number;
+}
+
+const HOME = '/home/student/';
+/** The first boot writes these two files first and last. */
+const FIRST_BOOT = ['/etc/hostname', `${HOME}.samples`];
+/** Programs keep these for themselves, and they are of no use on another cluster. */
+const INCIDENTAL = /^\.(?:kube\/(?:config$|cache\/)|ssh\/known_hosts$|cache\/|minikube\/|bash_history$)/;
+
+/** Returns the files in the home directory, except those that the workstation came with. */
+export function homeFilesIn(contents: management.DiskContents | undefined): HomeFile[] {
+  const entries = new Map(contents?.files);
+  for (const { set, key, value } of contents?.disk.records ?? []) if (set === FILES) entries.set(key, value);
+  const nodeAt = (path: string): StoredNode => JSON.parse(entries.get(path) ?? '{"t":0}') as StoredNode;
+  const [fromMs = 0, untilMs = 0] = FIRST_BOOT.map((path) => nodeAt(path).t);
+  return [...entries.keys()].flatMap((key) => {
+    const path = key.slice(HOME.length);
+    if (!key.startsWith(HOME) || key.includes('\0') || INCIDENTAL.test(path)) return [];
+    const { c, b, t: modifiedMs } = nodeAt(key);
+    let text = c ?? b;
+    if (text === undefined || (modifiedMs >= fromMs && modifiedMs <= untilMs)) return [];
+    // A snapshot holds a long file in pieces.
+    for (let piece = 0; entries.has(`${key}\0${piece}`); piece++) text += entries.get(`${key}\0${piece}`)!;
+    return { path, data: b === undefined ? text : decodeBase64(text), modifiedMs };
+  });
+}

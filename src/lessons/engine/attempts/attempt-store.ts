@@ -1,0 +1,177 @@
+/**
+ * Stores attempts, each as a small head and a body with its cluster. One that storage refuses stays in memory until a later write
+ * succeeds. Before an attempt is deleted, the learner's files on its cluster go to Recovered files.
+ */
+import { decodeSnapshot, encodeSnapshot, homeFilesIn, type ClusterSnapshot, type HomeFile } from '#lab';
+import { errorMessage } from '#stdlib';
+import { isRecord, problemOf } from '../progress/records.ts';
+import type { Device } from './device.ts';
+
+const FORMAT = 1;
+/** This many lessons and tasks are kept. The tasks of a running exam don't count. */
+export const ATTEMPTS_MAX = 10;
+
+/** What the page shows of an attempt. */
+export interface AttemptView {
+  readonly step?: number;
+  readonly hasSkippedYourTurn?: boolean;
+  /** These are the paths in the editor's tabs. */
+  readonly tabs?: readonly string[];
+}
+
+export interface AttemptHead {
+  /** It's `lesson/ID`, `task/ID` or `exam/START/INDEX`. */
+  readonly key: string;
+  readonly title: string;
+  readonly seed: number;
+  /** An attempt can't be resumed once the fingerprint of its lesson or task has changed. */
+  readonly fingerprint: number;
+  readonly link: string | undefined;
+  /** It counts only until the progress is reset once more. */
+  readonly resets: number;
+  /** This is the real time of the save. It also tells one save from another. */
+  readonly atMs: number;
+  /** Whether anything has changed the cluster since its setup. */
+  readonly hasWork: boolean;
+  /** The modification time of each file that the setup has written. */
+  readonly given: Readonly<Record<string, number>>;
+  readonly view: AttemptView;
+}
+
+export interface StoredAttempt<State = unknown> {
+  readonly head: AttemptHead;
+  readonly snapshot: ClusterSnapshot;
+  readonly state: State;
+}
+
+export const isExamKey = (key: string): boolean => key.startsWith('exam/');
+
+const isHead = (value: unknown): value is AttemptHead => isRecord(value) && value.format === FORMAT;
+
+/** Returns undefined for a damaged snapshot. The learner is told that their cluster is gone. */
+export function snapshotIn({ snapshot }: Record<string, unknown>): ClusterSnapshot | undefined {
+  let decoded: ClusterSnapshot | undefined;
+  problemOf(() => (decoded = decodeSnapshot(snapshot as unknown[])));
+  return decoded;
+}
+
+export class AttemptStore {
+  /** Says why the latest change isn't stored. */
+  problem = '';
+  readonly #unstored = new Map<string, StoredAttempt>();
+  /** The time of the stored save that this tab's work builds on, by key. */
+  readonly #basedOn = new Map<string, number | undefined>();
+  #lastTurn: Promise<void> = Promise.resolve();
+
+  /** `onOvertaken` says that another tab has stored this attempt since, as it does when it takes the lock from a frozen tab. */
+  constructor(
+    private readonly device: Device,
+    private readonly listener: { onChange(): void; onOvertaken(key: string): void },
+  ) {}
+
+  get isUnsaved(): boolean {
+    return this.#unstored.size > 0;
+  }
+
+  /** Resolves when the changes that have begun are over. */
+  get settled(): Promise<void> {
+    return this.#lastTurn;
+  }
+
+  /** Resolves to undefined if there is none, or if it's damaged or has another format. Rejects if storage fails. */
+  async read(key: string): Promise<StoredAttempt | undefined> {
+    if (this.#unstored.has(key)) return this.#unstored.get(key);
+    const body = await this.device.values.read(`body/${key}`);
+    if (!isRecord(body) || !isHead(body.head)) return undefined;
+    const snapshot = snapshotIn(body);
+    return snapshot && { head: body.head, snapshot, state: body.state };
+  }
+
+  /** Makes way for an attempt that continues `from`, or is new. */
+  begin(key: string, from: AttemptHead | undefined): Promise<void> {
+    return this.#inTurn(async () => {
+      const unstored = this.#unstored.get(key)?.head;
+      const head = unstored ?? (await this.#storedHead(key));
+      if (head && head.atMs !== from?.atMs) await this.#delete(key);
+      else if (!unstored) this.#basedOn.set(key, head?.atMs);
+      await this.#makeRoom(key);
+    });
+  }
+
+  /** `read` returns it at once. Without an attempt, this only retries the earlier ones. */
+  write(attempt?: StoredAttempt): Promise<void> {
+    if (attempt) this.#unstored.set(attempt.head.key, attempt);
+    return this.#inTurn(async () => {
+      for (const [key, each] of this.#unstored) {
+        await this.#store(each);
+        if (this.#unstored.get(key) === each) this.#unstored.delete(key);
+      }
+    });
+  }
+
+  delete(isObsolete: (head: AttemptHead) => boolean): Promise<void> {
+    return this.#inTurn(async () => {
+      for (const { key } of (await this.#heads()).filter(isObsolete)) await this.#delete(key);
+    });
+  }
+
+  recover({ title, given }: Pick<AttemptHead, 'title' | 'given'>, files: readonly HomeFile[]): Promise<void> {
+    return this.device.recover(
+      files.filter(({ path, modifiedMs }) => given[path] !== modifiedMs),
+      title,
+    );
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    return (this.#lastTurn = this.#lastTurn.then(async () => {
+      const before = this.problem;
+      this.problem = await work().then(() => (this.isUnsaved ? before : ''), errorMessage);
+      if (this.problem !== before) this.listener.onChange();
+    }));
+  }
+
+  async #storedHead(key: string): Promise<AttemptHead | undefined> {
+    return [await this.device.values.read(`head/${key}`)].find(isHead);
+  }
+
+  /** Where storage can't be read, the attempts in memory still have to stay within the limit. The next write reports the failure. */
+  async #heads(): Promise<AttemptHead[]> {
+    const [listed] = await Promise.allSettled([this.device.values.list('head/')]);
+    const stored = listed.status === 'fulfilled' ? listed.value.filter(isHead) : [];
+    return [...[...this.#unstored.values()].map(({ head }) => head), ...stored.filter(({ key }) => !this.#unstored.has(key))];
+  }
+
+  async #store({ head: fields, snapshot, state }: StoredAttempt): Promise<void> {
+    const head = { ...fields, format: FORMAT };
+    const { key } = head;
+    const stored = await this.#storedHead(key);
+    if (stored && stored.atMs !== this.#basedOn.get(key)) {
+      this.listener.onOvertaken(key);
+      return this.recover(head, homeFilesIn(snapshot.machines.workstation));
+    }
+    await this.device.values.write({ [`head/${key}`]: head, [`body/${key}`]: { head, state, snapshot: encodeSnapshot(snapshot) } });
+    this.#basedOn.set(key, head.atMs);
+  }
+
+  async #delete(key: string): Promise<void> {
+    const attempt = await this.read(key);
+    if (attempt) await this.recover(attempt.head, homeFilesIn(attempt.snapshot.machines.workstation));
+    this.#unstored.delete(key);
+    await this.device.values.write({ [`head/${key}`]: undefined, [`body/${key}`]: undefined });
+  }
+
+  /** Attempts that the learner has only looked at go first, and then the oldest. One that is open in another tab stays. */
+  async #makeRoom(newKey: string): Promise<void> {
+    if (isExamKey(newKey)) return;
+    const weightOf = ({ hasWork, view }: AttemptHead): number => Number(hasWork || Boolean(view.step));
+    const others = (await this.#heads()).filter(({ key }) => key !== newKey && !isExamKey(key));
+    for (const { key } of others.sort((a, b) => weightOf(b) - weightOf(a) || b.atMs - a.atMs).slice(ATTEMPTS_MAX - 1)) {
+      const claim = await this.device.claim(key);
+      try {
+        if (claim.isOwner) await this.#delete(key);
+      } finally {
+        await claim.release();
+      }
+    }
+  }
+}

@@ -1,0 +1,80 @@
+/** Keeps the attempts at lessons, tasks and exam tasks, all in the same way. One of them is open at a time. */
+import { ignoreFailure } from '#stdlib';
+import { rankOf } from '../file/variants.ts';
+import { AttemptStore, type AttemptHead, type StoredAttempt } from './attempt-store.ts';
+import { OpenAttempt, type AttemptHost, type Subject } from './open-attempt.ts';
+
+const RETRY_AFTER_MS = 10_000;
+
+export const fingerprintOf = (parts: unknown): number =>
+  rankOf(JSON.stringify(parts, (name, value: unknown) => (name === 'line' && typeof value === 'number' ? undefined : value)));
+
+export class Attempts {
+  readonly store: AttemptStore;
+  current: OpenAttempt | undefined;
+  #ended: Promise<void> = Promise.resolve();
+  #cancelRetry: (() => void) | undefined;
+
+  constructor(
+    private readonly host: Omit<AttemptHost, 'store'>,
+    private readonly progress: { readonly resets: number },
+  ) {
+    this.store = new AttemptStore(host.device, {
+      onChange: () => {
+        this.#retryLater();
+        host.onChange();
+      },
+      onOvertaken: (key) => this.current?.head.key === key && this.current.loseLock('moved'),
+    });
+  }
+
+  /** Says why a reload would lose work. It's empty while saving works. */
+  get problem(): string {
+    return this.current?.problem || this.store.problem;
+  }
+
+  /** Whether the open attempt began after the latest reset, so that its results may be saved. */
+  get counts(): boolean {
+    return this.current?.head.resets === this.progress.resets;
+  }
+
+  get isUnsaved(): boolean {
+    return this.current?.isUnsaved === true || this.store.isUnsaved;
+  }
+
+  /** Finds the stored attempt at a lesson or task. If storage fails, a new attempt begins, which never overwrites the stored one. */
+  async find<State>(key: string): Promise<StoredAttempt<State> | undefined> {
+    if (!this.host.device.keepsAttempts) return undefined;
+    if (this.current?.head.key === key) await this.current.save();
+    const stored = await ignoreFailure(this.store.read(key), 'the new attempt reports that it is not saved');
+    return stored?.head.resets === this.progress.resets ? (stored as StoredAttempt<State>) : undefined;
+  }
+
+  /** Whether the attempt was last opened by a frame with this page's step or seed. */
+  isFromLink({ link }: AttemptHead): boolean {
+    return link !== undefined && link === this.host.device.link;
+  }
+
+  open(subject: Subject): OpenAttempt {
+    this.end();
+    return (this.current = new OpenAttempt(subject, { ...this.host, store: this.store }, this.progress.resets, this.#ended));
+  }
+
+  /** The caller has waited for `current.save()`, unless the cluster is gone already. */
+  end(): void {
+    if (this.current) this.#ended = this.current.end();
+    this.current = undefined;
+  }
+
+  /** Deletes the attempts from before the latest reset. */
+  deleteReset(): Promise<void> {
+    return this.store.delete(({ resets }) => resets < this.progress.resets);
+  }
+
+  /** The learner may make room after they have left the attempt. */
+  #retryLater(): void {
+    this.#cancelRetry?.();
+    if (this.store.problem)
+      this.#cancelRetry = this.host.device.after(RETRY_AFTER_MS, () => void this.store.write().then(() => this.#retryLater()));
+  }
+}

@@ -1,0 +1,37 @@
+/** What a course needs from the learner's device. Every store can fail, and can hold anything. */
+import type { HomeFile } from '#lab';
+import type { TextStore } from '../progress/records.ts';
+
+/** Holds large values by key. */
+export interface ValueStore {
+  read(key: string): Promise<unknown>;
+  list(prefix: string): Promise<unknown[]>;
+  /** Makes all changes or none. Undefined deletes a key. */
+  write(changes: Readonly<Record<string, unknown>>): Promise<void>;
+}
+
+/** A lock that one tab holds at a time. */
+export interface Claim {
+  readonly isOwner: boolean;
+  takeOver(): Promise<void>;
+  /** The other tab waits for the listener. */
+  onTakenOver(listener: () => Promise<void>): void;
+  release(): Promise<void>;
+}
+
+export interface Device {
+  /** Without it, only the tasks of an exam are stored. */
+  readonly keepsAttempts: boolean;
+  /** This is the step or seed that a frame's URL names. Its host repeats that at every visit, so it asks for nothing new then. */
+  readonly link?: string | undefined;
+  readonly values: ValueStore;
+  /** Writing is synchronous, so a reload can't interrupt it. */
+  readonly runningExam: TextStore;
+  /** An exam of format 1 belongs to no folder and no student. `needsQuestion` says that it may be another student's. */
+  readonly oldExam: { readonly record: TextStore; readonly clusters: ValueStore; readonly needsQuestion: boolean };
+  claim(key: string): Promise<Claim>;
+  /** Adds files to Recovered files, which reports its own failures. */
+  recover(files: readonly HomeFile[], origin: string): Promise<void>;
+  /** Starts a timer in real time, and returns a function that cancels it. */
+  after(ms: number, callback: () => void): () => void;
+}

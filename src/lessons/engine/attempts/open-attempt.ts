@@ -1,0 +1,196 @@
+/** Saves the attempt that is on screen right after each change, for as long as this tab has its lock. */
+import { internalsOf, type HomeFile, type Lab } from '#lab';
+import { errorMessage, ignoreFailure } from '#stdlib';
+import { timeAfter } from '../progress/records.ts';
+import { isExamKey, type AttemptHead, type AttemptStore, type AttemptView } from './attempt-store.ts';
+import type { Claim, Device } from './device.ts';
+
+/** The first save leaves the device to the cluster that has just started. */
+const FIRST_SAVE_AFTER_MS = 1_000;
+/** A command that keeps changing things leaves the cluster this long between two snapshots. */
+const SAVE_AGAIN_AFTER_MS = 500;
+/** The cluster's own progress, such as a rollout, is saved this often and this many times after the learner's last change. */
+const IDLE_SAVES = { everyMs: 30_000, count: 12 };
+
+/** A lesson or task, as its attempt sees it. */
+export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'fingerprint'> {
+  readonly lab: Lab;
+  readonly isResumed: boolean;
+  /** This is the stored attempt that it continues. */
+  readonly from: AttemptHead | undefined;
+  /** Says why an earlier attempt couldn't be resumed. */
+  readonly loss: 'gone' | 'changed' | undefined;
+  /** Returns what is stored beside a snapshot of `wallMs`. */
+  state(wallMs: number): unknown;
+  /** Returns a small value that changes whenever the state needs to be saved. */
+  summary(): unknown;
+  /** While it's false, only a save that can't wait is made. */
+  isAtRest?(): boolean;
+}
+
+export interface AttemptHost {
+  readonly device: Device;
+  readonly store: AttemptStore;
+  realWallMs(): number;
+  onChange(): void;
+}
+
+export class OpenAttempt {
+  head: AttemptHead;
+  /** With `elsewhere` and `moved`, another tab has the lock, and this one shows a copy that isn't saved. */
+  status: 'kept' | 'temporary' | 'elsewhere' | 'moved';
+  /** Says why the latest snapshot couldn't be taken. */
+  problem = '';
+  /** Whether a command was running at the latest snapshot. */
+  isBusy = false;
+  #phase: 'preparing' | 'working' | 'ended' = 'preparing';
+  #claim: Claim | undefined;
+  #changes = 0;
+  #savedChanges = 0;
+  #idleSaves = 0;
+  #summary = '';
+  /** These go to Recovered files if the attempt ends now. */
+  #unsavedFiles: readonly HomeFile[] = [];
+  #cancelTimer: (() => void) | undefined;
+  #lastTurn: Promise<void>;
+  readonly #cleanups: (() => void)[] = [];
+  /** A cluster that is closed in the middle of a call never answers it. */
+  #giveUp: (() => void) | undefined;
+
+  /** `previous` resolves when the attempt before it has released its lock. */
+  constructor(
+    readonly subject: Subject,
+    private readonly host: AttemptHost,
+    resets: number,
+    previous: Promise<void>,
+  ) {
+    const { key, title, seed, fingerprint, from } = subject;
+    const { keepsAttempts, link } = host.device;
+    this.head = { key, seed, fingerprint, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title, link: link ?? from?.link };
+    this.status = keepsAttempts || isExamKey(key) ? 'kept' : 'temporary';
+    // An exam has one lock for all of its tasks.
+    this.#lastTurn = keepsAttempts && !isExamKey(key) ? previous.then(() => this.#lock()) : previous;
+  }
+
+  /** Whether a reload at this instant would lose a change. */
+  get isUnsaved(): boolean {
+    return this.#savedChanges !== this.#changes;
+  }
+
+  async #lock(): Promise<void> {
+    const claim = (this.#claim = await this.host.device.claim(this.head.key));
+    if (!claim.isOwner) this.loseLock('elsewhere');
+    claim.onTakenOver(async () => {
+      await this.save();
+      this.loseLock('moved');
+      await this.host.store.settled;
+    });
+  }
+
+  loseLock(status: 'elsewhere' | 'moved'): void {
+    this.status = status;
+    this.host.onChange();
+  }
+
+  /** Makes the other tab save and let go. The caller then opens the stored attempt in this one's place. */
+  async takeOver(): Promise<void> {
+    await this.#claim?.takeOver();
+  }
+
+  /** The setup is over, so what changes from here is the learner's work. Only now does it replace an earlier attempt. */
+  start(): void {
+    if (this.#phase !== 'preparing') return;
+    this.#phase = 'working';
+    const { lab, from, isResumed } = this.subject;
+    const cluster = internalsOf(lab);
+    const given = isResumed ? undefined : ignoreFailure(cluster.homeFiles(), "all files then count as the learner's");
+    const onWork = (): void => {
+      const hadWork = this.head.hasWork;
+      this.head = { ...this.head, hasWork: true };
+      this.#noteChange();
+      if (!hadWork) this.host.onChange();
+    };
+    this.#cleanups.push(lab.on('change', onWork), lab.on('restore', onWork));
+    cluster.onDiscard = (files) => this.host.store.recover(this.head, files);
+    this.#summary = JSON.stringify(this.subject.summary());
+    void this.#inTurn(async () => {
+      const files = await given;
+      if (files) this.head = { ...this.head, given: Object.fromEntries(files.map(({ path, modifiedMs }) => [path, modifiedMs])) };
+      if (this.status === 'kept') await this.host.store.begin(this.head.key, from);
+    });
+    this.#saveAfter(FIRST_SAVE_AFTER_MS);
+  }
+
+  /** Saves soon if the lesson or task has changed. */
+  follow(): void {
+    const summary = this.#summary;
+    this.#summary = JSON.stringify(this.subject.summary());
+    if (this.status === 'kept' && summary !== this.#summary) this.#noteChange();
+  }
+
+  setView(change: AttemptView): void {
+    const { view } = this.head;
+    this.head = { ...this.head, view: { ...view, ...change } };
+    if (!this.isUnsaved && JSON.stringify(view) !== JSON.stringify(this.head.view)) this.#saveAfter(0);
+  }
+
+  #noteChange(): void {
+    if (this.#phase !== 'working') return;
+    this.#idleSaves = 0;
+    if (this.#changes++ === this.#savedChanges) this.#saveAfter(0);
+  }
+
+  #saveAfter(ms: number): void {
+    this.#cancelTimer?.();
+    if (this.#phase !== 'working' || this.status !== 'kept') return;
+    this.#cancelTimer = this.host.device.after(ms, () =>
+      this.subject.isAtRest?.() === false ? this.#saveAfter(SAVE_AGAIN_AFTER_MS) : void this.save(),
+    );
+  }
+
+  /** Resolves when the cluster may be closed without a loss. The store may still be writing. */
+  save(): Promise<void> {
+    return this.#inTurn(async () => {
+      if (this.status === 'kept') await this.#takeSnapshot();
+      const isSafe = this.status === 'kept' ? this.problem === '' : this.status !== 'temporary' && !this.isUnsaved;
+      this.#unsavedFiles = isSafe ? [] : await internalsOf(this.subject.lab).homeFiles();
+    });
+  }
+
+  async #takeSnapshot(): Promise<void> {
+    const changes = this.#changes;
+    try {
+      const { snapshot, isBusy } = await internalsOf(this.subject.lab).copy();
+      if (this.#phase === 'ended') return;
+      this.isBusy = isBusy;
+      this.head = { ...this.head, atMs: timeAfter(this.head, this.host.realWallMs()) };
+      void this.host.store.write({ head: this.head, snapshot, state: this.subject.state(snapshot.state.lastWallMs) });
+      [this.#savedChanges, this.problem] = [changes, ''];
+    } catch (error) {
+      this.problem = errorMessage(error);
+    }
+    if (changes !== this.#changes) this.#saveAfter(SAVE_AGAIN_AFTER_MS);
+    else if (this.problem || this.#idleSaves++ < IDLE_SAVES.count) this.#saveAfter(IDLE_SAVES.everyMs);
+    this.host.onChange();
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const unlessEnded = (): Promise<void> | undefined =>
+      this.#phase === 'working' ? Promise.race([work(), new Promise<void>((resolve) => (this.#giveUp = resolve))]) : undefined;
+    return (this.#lastTurn = this.#lastTurn.then(unlessEnded).catch((error: unknown) => {
+      this.problem = errorMessage(error);
+      this.host.onChange();
+    }));
+  }
+
+  /** Stops saving, and resolves when the lock is free. */
+  async end(): Promise<void> {
+    this.#phase = 'ended';
+    this.#cancelTimer?.();
+    this.#giveUp?.();
+    for (const cleanup of this.#cleanups) cleanup();
+    await Promise.all([this.#lastTurn, this.host.store.recover(this.head, this.#unsavedFiles)]);
+    await this.host.store.settled;
+    await this.#claim?.release();
+  }
+}

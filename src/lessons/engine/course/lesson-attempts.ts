@@ -1,0 +1,102 @@
+/** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
+import type { StoredAttempt } from '../attempts/attempt-store.ts';
+import { fingerprintOf, type Attempts } from '../attempts/attempts.ts';
+import type { Subject } from '../attempts/open-attempt.ts';
+import { allSteps, type Lesson } from '../file/lesson.ts';
+import { latestOf } from '../progress/lessons.ts';
+import type { ProgressStore } from '../progress/store.ts';
+import type { StoredMark } from '../session-snapshots.ts';
+import type { Beginning } from '../session-state.ts';
+import { isOwnLesson } from './course-options.ts';
+import type { Attempt, StartedLesson } from './standby.ts';
+
+interface LessonState {
+  readonly mark: StoredMark;
+  readonly refused: readonly number[];
+  readonly hints: readonly string[];
+}
+
+export interface Opening extends Attempt {
+  readonly from: Beginning;
+  readonly stored?: StoredAttempt<LessonState>;
+  readonly loss?: Subject['loss'];
+}
+
+/** Says what an attempt must have finished for the lesson to start over instead of resuming. */
+export type StartsOver = 'after-steps' | 'after-your-turn' | 'never';
+
+interface LessonSource {
+  readonly attempts: Attempts;
+  readonly progress: ProgressStore;
+  readonly keepsAttempts: boolean;
+  lesson(id: string, seed: number): Promise<Lesson>;
+  newSeed(id: string): number;
+}
+
+/** The wording of a built-in lesson depends on the language, so only what it sets up and checks counts. */
+function fingerprint(lesson: Lesson): number {
+  const { id, cluster, setup } = lesson;
+  const steps = allSteps(lesson).map(({ guess, act, checks }) => [guess?.id, act?.plays, checks.map((check) => [check.id, check.when])]);
+  return fingerprintOf(isOwnLesson(id) ? lesson : [cluster, setup, steps]);
+}
+
+export const subjectOf = ({ lesson, seed, stored, loss }: Opening, { lab, session }: StartedLesson): Subject => ({
+  key: `lesson/${lesson.id}`,
+  title: lesson.title,
+  seed,
+  fingerprint: fingerprint(lesson),
+  lab,
+  isResumed: stored !== undefined,
+  from: stored?.head,
+  loss,
+  state: (wallMs): LessonState => ({ mark: session.storedMark(wallMs), refused: [...session.refused], hints: [...session.hintsOpened] }),
+  summary() {
+    const { step, answer, hasActed, yourTurn, checks } = session.state;
+    return [step, answer, hasActed, yourTurn, checks.map(({ passed, isSpoiled }) => [passed, isSpoiled]), session.hintsOpened.size];
+  },
+  isAtRest: () => session.isAtRest,
+});
+
+export class LessonAttempts {
+  constructor(private readonly source: LessonSource) {}
+
+  /** Replays the latest attempt, or begins a new one if that was finished or the first step is asked for. Steps count from 1. */
+  async replay(id: string, step?: number, showsEnd = false): Promise<Opening> {
+    const kept = this.source.progress.all.lessons.get(id);
+    const latest = kept && latestOf(kept);
+    const lastSeed = latest?.seed ?? this.source.newSeed(id);
+    const last = await this.source.lesson(id, lastSeed);
+    const continues = latest && step !== 1 && latest.passed.length < last.steps.length + Number(showsEnd && step === undefined);
+    const seed = latest && !continues ? lastSeed + 1 : lastSeed;
+    const lesson = last.variant && seed !== lastSeed ? await this.source.lesson(id, seed) : last;
+    const { length } = lesson.steps;
+    if (step !== undefined && !(Number.isInteger(step) && step >= 1 && step <= length))
+      throw new RangeError(`the lesson "${id}" has the steps 1 to ${length}, not ${step}`);
+    const done = continues ? latest : { passed: [] };
+    return { lesson, seed, from: { ...done, step: step === undefined ? done.passed.length : step - 1 } };
+  }
+
+  /** Prefers the stored attempt, unless `step` is another one than its own. */
+  async resume(id: string, startsOver: StartsOver, step?: number, showsEnd = false): Promise<Opening> {
+    const { attempts, progress, keepsAttempts } = this.source;
+    const stored = await attempts.find<LessonState>(`lesson/${id}`);
+    const kept = progress.all.lessons.get(id);
+    const latest = kept && latestOf(kept);
+    // The learner may have got further since, as on another device.
+    if (!stored || (latest && latest.passed.length > stored.state.mark.passed.length)) {
+      const opening = await this.replay(id, stored && attempts.isFromLink(stored.head) ? undefined : step, showsEnd);
+      return { ...opening, loss: keepsAttempts && step === undefined && opening.from.step > 0 ? 'gone' : undefined };
+    }
+    const { head, state } = stored;
+    const { passed, yourTurn } = state.mark;
+    const lesson = await this.source.lesson(id, head.seed);
+    if (step !== undefined && step - 1 !== (head.view.step ?? passed.length) && !attempts.isFromLink(head)) return this.replay(id, step);
+    if (fingerprint(lesson) !== head.fingerprint) return { ...(await this.replay(id, undefined, showsEnd)), loss: 'changed' };
+    const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
+    if (isOver && passed.length === lesson.steps.length) return this.replay(id);
+    // The progress is saved sooner than the cluster, so it may know of one more hint or wrong answer.
+    const { refused = [], hints = [] } = latest?.seed === head.seed ? latest : {};
+    const from = { passed, refused: [...state.refused, ...refused], hints: [...state.hints, ...hints] };
+    return { lesson, seed: head.seed, stored, from: { ...from, step: Math.min(head.view.step ?? Infinity, passed.length) } };
+  }
+}

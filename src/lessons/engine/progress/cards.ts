@@ -1,0 +1,41 @@
+/** What is saved of the questions in Review. */
+import type { Memory } from '../review/schedule.ts';
+import { isRecord, type RecordKind } from './records.ts';
+
+/** A question as text, with code between backticks. `lesson` is the title of the lesson that teaches it. */
+export interface QuestionTexts {
+  readonly ask: string;
+  readonly right: string;
+  readonly wrong: readonly string[];
+  readonly why: string;
+  readonly lesson: string;
+}
+
+/** The schedule of one question. Times are the real wall clock. */
+export interface ReviewCard {
+  readonly dueMs: number;
+  /** When the question was missed or last reviewed. */
+  readonly atMs: number;
+  /** It's there after the first review. */
+  readonly memory?: Memory;
+  /** It's there for a teacher's own lesson. */
+  readonly question?: QuestionTexts;
+}
+
+const isMemory = (value: unknown): boolean =>
+  isRecord(value) && [value.stability, value.difficulty, value.reps, value.lapses, value.state].every(Number.isFinite);
+const isQuestion = (value: unknown): boolean =>
+  isRecord(value) &&
+  Array.isArray(value.wrong) &&
+  [value.ask, value.right, value.why, value.lesson, ...(value.wrong as unknown[])].every((text) => typeof text === 'string');
+
+export const CARDS: RecordKind<ReviewCard> = {
+  key: 'tabernetes-review',
+  isValid: (value): value is ReviewCard =>
+    isRecord(value) &&
+    [value.dueMs, value.atMs].every(Number.isFinite) &&
+    (value.memory === undefined || isMemory(value.memory)) &&
+    (value.question === undefined || isQuestion(value.question)),
+  // A review says more than a miss that was noticed later on another device.
+  combine: (one, other) => ((Number(!!other.memory) - Number(!!one.memory) || other.atMs - one.atMs) > 0 ? other : one),
+};

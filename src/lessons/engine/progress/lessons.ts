@@ -1,0 +1,86 @@
+/** What is saved of each lesson: the best attempt, which never goes down, and where the learner is in the latest one. */
+import { skipped } from '../passed-step.ts';
+import type { PassedStep, YourTurnResult } from '../session-state.ts';
+import { isRecord, newer, type RecordKind } from './records.ts';
+
+/** This is enough to replay an attempt. */
+export interface AttemptSteps {
+  readonly seed: number;
+  readonly passed: readonly PassedStep[];
+  /** The steps, from 0, in which a check has refused an answer. */
+  readonly refused?: readonly number[];
+  /** The hints that were opened, as `step/hint`. */
+  readonly hints?: readonly string[];
+}
+
+/** Its own steps are those of the best attempt. */
+export interface LessonProgress extends AttemptSteps {
+  /** It's there only while the latest attempt isn't the best one. */
+  readonly latest?: AttemptSteps;
+  /** The learner has come to its end in some attempt. */
+  readonly isDone: boolean;
+  /** The best pass of "Your turn" in any attempt. */
+  readonly yourTurn?: YourTurnResult;
+  /** Real time of all attempts. */
+  readonly spentMs: number;
+  /** Real wall clock of the last change. */
+  readonly atMs: number;
+}
+
+const isStep = (step: unknown): boolean =>
+  isRecord(step) && Array.isArray(step.outcomes) && step.outcomes.every(isRecord) && Array.isArray(step.checks) && isRecord(step.shown);
+
+const hasSteps = (value: unknown): value is Record<string, unknown> =>
+  isRecord(value) &&
+  Number.isFinite(value.seed) &&
+  Array.isArray(value.passed) &&
+  value.passed.every(isStep) &&
+  [value.refused ?? [], value.hints ?? []].every(Array.isArray);
+
+const stepsOf = ({ seed, passed, refused, hints }: AttemptSteps): AttemptSteps => ({
+  seed,
+  passed,
+  ...(refused?.length && { refused }),
+  ...(hints?.length && { hints }),
+});
+
+export const latestOf = (progress: LessonProgress): AttemptSteps => stepsOf(progress.latest ?? progress);
+
+/** Attempts are ranked by the steps that the learner did, then by their right predictions, and then by all predictions. */
+function rankOf({ passed }: AttemptSteps): number[] {
+  const own = passed.filter(({ isSkipped }) => !isSkipped);
+  const guessed = own.flatMap(({ outcomes, isDisturbed }) => (isDisturbed ? [] : outcomes)).filter(({ said }) => said !== '');
+  return [own.length, guessed.filter(({ isRight }) => isRight).length, guessed.length];
+}
+
+/** Returns a positive number if `one` is the better attempt. */
+export function compareAttempts(one: AttemptSteps, other: AttemptSteps): number {
+  const otherRank = rankOf(other);
+  return (
+    rankOf(one)
+      .map((value, at) => value - otherRank[at]!)
+      .find(Boolean) ?? 0
+  );
+}
+
+export const LESSONS: RecordKind<LessonProgress> = {
+  key: 'tabernetes-progress',
+  isValid: (value): value is LessonProgress =>
+    hasSteps(value) && [value.spentMs, value.atMs].every(Number.isFinite) && (value.latest === undefined || hasSteps(value.latest)),
+  combine(stored, other) {
+    const [recent, older] = newer(stored, other) === stored ? [stored, other] : [other, stored];
+    const [better, worse] = compareAttempts(older, recent) > 0 ? [older, recent] : [recent, older];
+    // The other attempt may have got further by skipping.
+    const best = stepsOf({ ...better, passed: [...better.passed, ...worse.passed.slice(better.passed.length).map(skipped)] });
+    const latest = latestOf(recent);
+    const [yourTurn] = [stored.yourTurn, other.yourTurn].filter((each) => each !== undefined).sort((a, b) => a.hints - b.hints);
+    return {
+      ...best,
+      ...(JSON.stringify(latest) !== JSON.stringify(best) && { latest }),
+      isDone: stored.isDone || other.isDone,
+      ...(yourTurn && { yourTurn }),
+      spentMs: Math.max(stored.spentMs, other.spentMs),
+      atMs: recent.atMs,
+    };
+  },
+};

@@ -1,0 +1,36 @@
+/** Describes the kinds of records that the progress consists of, and the storage behind them. */
+import { errorMessage } from '#stdlib';
+
+/** Holds one text. Both calls may throw, and the text can be anything. */
+export interface TextStore {
+  read(): string | null;
+  write(text: string): void;
+}
+
+export interface RecordKind<T> {
+  /** The records are stored as one text under this key. */
+  readonly key: string;
+  readonly isValid: (value: unknown) => value is T;
+  /** Loses nothing that must not go down. A tie goes to `stored`, or two tabs would overwrite each other forever. */
+  readonly combine: (stored: T, other: T) => T;
+  /** Only this many of the newest records are kept. */
+  readonly limit?: { readonly count: number; readonly timeOf: (record: T) => number };
+}
+
+export const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
+
+export const newer = <T extends { readonly atMs: number }>(stored: T, other: T): T => (other.atMs > stored.atMs ? other : stored);
+
+/** Returns a time for a change that is later than the record's, even if the device's clock was set back. */
+export const timeAfter = (record: { readonly atMs: number } | undefined, nowMs: number): number =>
+  Math.max(nowMs, (record?.atMs ?? -1) + 1);
+
+/** Runs `work`, and returns why it failed, or an empty string. */
+export function problemOf(work: () => void): string {
+  try {
+    work();
+    return '';
+  } catch (error) {
+    return errorMessage(error);
+  }
+}

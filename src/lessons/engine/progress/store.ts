@@ -1,0 +1,171 @@
+/**
+ * Holds all of a learner's progress. Each change reads what is stored, merges and writes in one synchronous step, so a reload can't
+ * interrupt it. If two tabs write at the same instant, the one that was overwritten hears of it, and merges its records in again.
+ */
+import { isExamRecord, type ExamRecord } from '../exam/exam-record.ts';
+import { CARDS } from './cards.ts';
+import { LESSONS } from './lessons.ts';
+import { QUIZZES, SITTINGS } from './quizzes.ts';
+import { isRecord, problemOf, type RecordKind, type TextStore } from './records.ts';
+import { FAULTS, HELP, TASKS } from './tasks.ts';
+
+/** Format 1 had no `resets`, and kept the exams in a list. */
+const FORMAT = 2;
+
+const EXAMS: RecordKind<ExamRecord> = {
+  key: 'tabernetes-exams',
+  isValid: isExamRecord,
+  combine: (stored) => stored,
+  limit: { count: 20, timeOf: ({ startedMs }) => startedMs },
+};
+
+export const RECORD_KINDS = {
+  lessons: LESSONS,
+  quizzes: QUIZZES,
+  tasks: TASKS,
+  faults: FAULTS,
+  cards: CARDS,
+  exams: EXAMS,
+  help: HELP,
+  sittings: SITTINGS,
+};
+
+type Name = keyof typeof RECORD_KINDS;
+type RecordOf<N extends Name> = (typeof RECORD_KINDS)[N] extends RecordKind<infer T> ? T : never;
+type Entries<T = unknown> = Iterable<readonly [key: string, record: T]>;
+type Records = ReadonlyMap<string, unknown>;
+export type Progress = { readonly [N in Name]: ReadonlyMap<string, RecordOf<N>> };
+
+const NAMES = Object.keys(RECORD_KINDS) as Name[];
+const EMPTY = Object.fromEntries(NAMES.map((name) => [name, new Map()])) as unknown as Progress;
+
+/** This is one kind's text, as it was last read or written. */
+interface Stored {
+  readonly text: string | null;
+  /** A text in format 1 is written again, even if nothing has changed. */
+  readonly isOld?: boolean;
+  /** Records from before the latest reset don't count, whichever tab writes them. */
+  readonly resets: number;
+  readonly records: Records;
+}
+
+const isSame = (one: Records, other: Records): boolean => one === other || JSON.stringify([...one]) === JSON.stringify([...other]);
+
+/** Returns `records` itself if the entries add nothing. A kind with a limit has its newest record first. */
+function merged(name: Name, records: Records, entries: Entries): Records {
+  if (entries === records) return records;
+  const { combine, limit } = RECORD_KINDS[name] as RecordKind<unknown>;
+  let all = new Map(records);
+  for (const [key, record] of entries) all.set(key, combine(all.get(key) ?? record, record));
+  if (limit) all = new Map([...all].sort(([, a], [, b]) => limit.timeOf(b) - limit.timeOf(a)).slice(0, limit.count));
+  return isSame(all, records) ? records : all;
+}
+
+export const examEntries = (exams: readonly ExamRecord[]): [string, ExamRecord][] => exams.map((exam) => [`${exam.startedMs}`, exam]);
+
+function parse(name: Name, text: string | null): Stored {
+  if (text === null) return { text, resets: 0, records: EMPTY[name] };
+  const parsed: unknown = JSON.parse(text);
+  const { format, resets = 0, [name]: records } = isRecord(parsed) ? parsed : {};
+  if ((format !== 1 && format !== FORMAT) || !isRecord(records) || typeof resets !== 'number')
+    throw new Error(`the saved ${name} don't have format ${FORMAT}`);
+  for (const [key, record] of Object.entries(records))
+    if (!RECORD_KINDS[name].isValid(record)) throw new Error(`the saved record "${key}" of the ${name} is damaged`);
+  return {
+    text,
+    isOld: format === 1,
+    resets,
+    records: merged(name, EMPTY[name], Array.isArray(records) ? examEntries(records) : Object.entries(records)),
+  };
+}
+
+export class ProgressStore {
+  /** Each change replaces the maps that it concerns. */
+  all = EMPTY;
+  /** Counts how often the learner has reset their progress, in any tab. */
+  resets = 0;
+  /** Says why the progress lasts only as long as the page. It's empty while everything is saved. */
+  problem = '';
+  /** Whether a reload would lose a record. */
+  isUnsaved = false;
+  /** A kind is missing while its text can't be read. That text isn't overwritten, because it may be a later version's. */
+  readonly #stored = new Map<Name, Stored>();
+
+  /** `wasReset` says that another tab has reset the progress. */
+  constructor(
+    private readonly storeOf: (key: string) => TextStore,
+    private readonly onChange: (wasReset: boolean) => void = () => undefined,
+  ) {
+    this.#read();
+  }
+
+  get hasResults(): boolean {
+    const { lessons, quizzes, tasks, exams } = this.all;
+    return lessons.size + quizzes.size + tasks.size + exams.size > 0;
+  }
+
+  /** Takes in what other tabs have saved. */
+  refresh(): void {
+    this.merge({});
+  }
+
+  /** Combines the record that `change` returns with the stored one. */
+  update<N extends Name>(name: N, key: string, change: (stored: RecordOf<N> | undefined) => RecordOf<N>): void {
+    this.#transact(() => this.#add(name, [[key, change(this.all[name].get(key))]]));
+  }
+
+  merge(entries: { readonly [N in Name]?: Entries<RecordOf<N>> }): void {
+    this.#transact(() => NAMES.forEach((name) => entries[name] && this.#add(name, entries[name])));
+  }
+
+  /** Deletes every record in every tab, including data that couldn't be read. */
+  reset(): void {
+    this.refresh();
+    this.#transact(() => {
+      [this.all, this.problem] = [EMPTY, ''];
+      this.resets++;
+      for (const name of NAMES) this.#stored.set(name, parse(name, null));
+    });
+  }
+
+  #add(name: Name, entries: Entries, records: Records = this.all[name]): void {
+    this.all = { ...this.all, [name]: merged(name, records, entries) };
+  }
+
+  #transact(change: () => void): void {
+    const { all, resets, problem } = this;
+    this.#read();
+    // A change that comes with the news of a reset is about work from before it.
+    const wasReset = this.resets > resets;
+    if (!wasReset) change();
+    for (const name of NAMES) this.#trying(() => this.#write(name));
+    this.isUnsaved = NAMES.some((name) => this.all[name] !== (this.#stored.get(name)?.records ?? EMPTY[name]));
+    if (wasReset || problem !== this.problem || NAMES.some((name) => !isSame(all[name], this.all[name]))) this.onChange(wasReset);
+  }
+
+  #trying(work: () => void): void {
+    this.problem = problemOf(work) || this.problem;
+  }
+
+  #read(): void {
+    this.problem = '';
+    for (const name of NAMES)
+      this.#trying(() => {
+        const known = this.#stored.get(name);
+        this.#stored.delete(name);
+        const text = this.storeOf(RECORD_KINDS[name].key).read();
+        this.#stored.set(name, known?.text === text ? known : parse(name, text));
+      });
+    for (const { resets } of this.#stored.values()) if (resets > this.resets) [this.all, this.resets] = [EMPTY, resets];
+    for (const [name, { resets, records }] of this.#stored) if (resets === this.resets) this.#add(name, this.all[name], records);
+  }
+
+  #write(name: Name): void {
+    const { resets } = this;
+    const [stored, records] = [this.#stored.get(name), this.all[name] as Records];
+    if (!stored || (stored.records === records && stored.resets === resets && !stored.isOld)) return;
+    const text = JSON.stringify({ format: FORMAT, resets, [name]: Object.fromEntries(records) });
+    this.storeOf(RECORD_KINDS[name].key).write(text);
+    this.#stored.set(name, { text, resets, records });
+  }
+}

@@ -1,0 +1,49 @@
+/** Asks before a reload would lose work, and brings the editor's tabs back when the learner returns to a cluster. */
+import { untrack } from 'svelte';
+import { on } from 'svelte/events';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import type { Views } from '../../state/context.ts';
+import { platformProgress } from '../../state/course/platform-progress.ts';
+import { placeOf } from '../../state/device/place.ts';
+
+function wouldLoseWork({ lab, learning, parameters, recovered, storage }: Views): boolean {
+  const { course, attempt, task } = learning;
+  if (recovered.isUnsaved) return true;
+  const isGuest = parameters.embed || platformProgress() !== undefined;
+  // An embedded lesson that isn't meant to be stored must not hold up its host's navigation.
+  if (
+    isGuest &&
+    (attempt?.status === 'temporary' || storage.refusal !== undefined) &&
+    (!task || (task.grade && task.grade.points === task.grade.of))
+  )
+    return false;
+  return course?.isUnsaved || (!isGuest && storage.isInMemory && lab.phase === 'ready' && (!attempt || attempt.status === 'temporary'));
+}
+
+/** Its effects last as long as the component that calls it. */
+export function keepWork(views: Views): void {
+  const { lab, learning, layout, parameters, recovered } = views;
+  let showsEditor = layout.isEditorInFront;
+
+  async function reopenTabs(attempt: typeof learning.attempt): Promise<void> {
+    const [paths, shows] = [attempt?.head.view.tabs ?? [], showsEditor];
+    showsEditor = false;
+    await recovered.load();
+    const drafts = recovered.listed.filter(({ draft }) => draft?.tab && draft.place === placeOf(views).key);
+    if (drafts.length + paths.length === 0 || parameters.readonly) return;
+    const { openFilesOf } = await import('../../features/workbench/workspace/open-files.svelte.ts');
+    if (attempt === learning.attempt) await openFilesOf(views).reopen(paths, drafts, shows);
+  }
+
+  const isReady = $derived(
+    (lab.phase === 'ready' || lab.phase === 'failed') &&
+      lab.lab !== undefined &&
+      (learning.task ?? learning.watch(learning.lesson)?.session.state)?.phase !== 'preparing',
+  );
+
+  $effect(() => on(window, 'beforeunload', (event) => wouldLoseWork(views) && event.preventDefault()));
+  $effect(() => {
+    const { attempt } = learning;
+    if (isReady) untrack(() => reopenTabs(attempt)).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+  });
+}

@@ -1,0 +1,74 @@
+<!-- Says when the learner's work isn't being saved, is open in another tab, or is waiting in Recovered files. -->
+<script lang="ts">
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
+  import Notice from '../../components/notice.svelte';
+  import QuestionDialog from '../../components/question-dialog.svelte';
+  import RecoveredButton from '../../features/workbench/files/recovered-button.svelte';
+  import { namesOf } from '../../features/workbench/files/restore-files.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { savingTexts } from '../../i18n/en/saving.ts';
+  import { reasonOf } from '../../i18n/reason-of.ts';
+  import { getViews } from '../../state/context.ts';
+  import { placeOf } from '../../state/device/place.ts';
+
+  const views = getViews();
+  const { lab, learning, parameters, recovered, storage } = views;
+  const texts = $derived(savingTexts());
+  /** The page's editor reopens its own drafts. */
+  const drafts = $derived(
+    recovered.listed.filter(({ draft }) => draft?.place === placeOf(views).key && !draft.tab && !draft.isAnnounced && !parameters.readonly),
+  );
+  const status = $derived(learning.watch(learning.attempt)?.status);
+  const problem = $derived.by(() => {
+    const course = learning.watch(learning.course);
+    // The page has a notice of its own for blocked storage, which only an exam repeats.
+    return (course?.exam.running && course.exam.problem) || (storage.refusal === undefined && course?.attempts.problem);
+  });
+  /** This is the attempt whose question has been answered. A frame doesn't ask, because a dialog would take its host's focus. */
+  let answered = $state.raw<object>();
+  let isTakingOver = $state(false);
+
+  async function takeOver(): Promise<void> {
+    isTakingOver = true;
+    await learning.course?.takeOver().catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+    isTakingOver = false;
+  }
+
+  function onClose(answer: string): void {
+    answered = learning.attempt;
+    if (answer) void takeOver();
+  }
+
+  function dismissDrafts(): void {
+    for (const file of drafts) recovered.put({ ...file, draft: { ...file.draft!, isAnnounced: true } });
+  }
+</script>
+
+{#if problem}<Notice isBanner tone="error"><p>{texts.notSaved(problem)}</p></Notice>{/if}
+{#if (status === 'elsewhere' || status === 'moved') && !learning.isExam}
+  {@const title = texts.copy[status](learning.attempt?.head.title ?? '')}
+  {@const { open, moved, underWay } = frameTexts().elsewhere}
+  {@const label = (status === 'moved' ? moved : open).act}
+  {#if answered !== learning.attempt && !parameters.embed}
+    <QuestionDialog question={{ title, lines: [texts.copy.means, texts.copy.takeOverMeans], answers: [{ id: 'take', label }] }} {onClose} />
+  {:else}
+    <Notice isBanner>
+      <p role="alert">{title} {texts.copy.means}</p>
+      <Button disabled={isTakingOver} onclick={takeOver}>{isTakingOver ? underWay : label}</Button>
+    </Notice>
+  {/if}
+{/if}
+{#if recovered.unstored.length > 0 && storage.refusal === undefined}
+  <Notice isBanner
+    ><p role="alert">{texts.recovered.noRoom(namesOf(recovered.unstored))}</p>
+    <RecoveredButton /></Notice
+  >
+{:else if drafts.length > 0}
+  {@const text = texts.recovered.hasDrafts(namesOf(drafts))}
+  <Notice isBanner tone="info">
+    <p role="status">{text}</p>
+    <RecoveredButton />
+    <Button variant="quiet" aria-label={frameTexts().notices.putAway(text)} onclick={dismissDrafts}><Icon name="X" /></Button>
+  </Notice>
+{/if}

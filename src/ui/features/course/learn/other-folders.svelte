@@ -1,0 +1,25 @@
+<!-- Offers the progress of the site's other folders to a lab that has none, as after the site has moved it. -->
+<script lang="ts">
+  import { ProgressStore } from '#lessons';
+  import Button from '../../../components/button.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import { savingTexts } from '../../../i18n/en/saving.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { localText, otherFolders, scoped } from '../../../state/device/scope.ts';
+
+  const { learning, parameters } = getViews();
+  const texts = $derived(savingTexts().otherFolder);
+  const isNew = $derived.by(() => {
+    const progress = learning.watch(learning.course)?.progress;
+    return progress?.resets === 0 && !progress.hasResults && !progress.problem && !platformProgress() && !parameters.readonly;
+  });
+  const progressIn = (folder: string): ProgressStore => new ProgressStore((key) => localText(scoped(key, folder)));
+</script>
+
+{#each isNew ? otherFolders().filter((folder) => progressIn(folder).hasResults) : [] as folder (folder)}
+  <Notice tone="info">
+    {texts.offer(folder)}
+    <Button variant="link" onclick={() => learning.course?.progress.merge(progressIn(folder).all)}>{texts.act}</Button>
+  </Notice>
+{/each}

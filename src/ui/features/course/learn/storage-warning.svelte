@@ -1,0 +1,21 @@
+<!-- Tells a learner who has results where the browser may not keep them. -->
+<script lang="ts">
+  import { savingTexts } from '../../../i18n/en/saving.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { platformProgress } from '../../../state/course/platform-progress.ts';
+
+  const { storage } = getViews();
+  /** A frame can't reach its element in a page of another origin. */
+  const where = parent !== window && !frameElement ? 'frame' : 'page';
+</script>
+
+{#if !storage.isPersisted && storage.refusal === undefined && !platformProgress()}
+  <p class="fine-print">{savingTexts().mayBeDeleted[where]}</p>
+{/if}
+
+<style>
+  p {
+    width: 100%;
+    margin-top: var(--s2);
+  }
+</style>

@@ -1,0 +1,17 @@
+<!-- Deletes everything that the learner has in this browser, after a question. -->
+<script lang="ts">
+  import Button from '../../../components/button.svelte';
+  import { ask } from '../../../components/question.ts';
+  import { savingTexts } from '../../../i18n/en/saving.ts';
+  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { reloadAs } from '../../../state/device/erase.ts';
+
+  const texts = $derived(savingTexts().erase);
+
+  async function confirm(): Promise<void> {
+    const lines = platformProgress() ? [texts.means, texts.inCourse] : [texts.means];
+    if (await ask({ title: texts.title, lines, answers: [{ id: 'erase', label: texts.act, isDestructive: true }] })) reloadAs('erasing');
+  }
+</script>
+
+<Button variant="link" onclick={confirm}>{texts.ask}</Button>

@@ -1,0 +1,29 @@
+/** Keeps the unsaved text that vim and nano report to one terminal (src/os/shell/command-marks.ts). */
+import { decodeBase64 } from '#stdlib';
+import type { Views } from '../../../state/context.ts';
+import { placeOf } from '../../../state/device/place.ts';
+import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
+
+const textOf = (base64: string): string => new TextDecoder().decode(decodeBase64(base64));
+
+export interface EditorDrafts {
+  /** Takes the fields of a `draft` mark. */
+  report(editor: string, name?: string, text?: string): void;
+  /** The editors have ended, so whatever text they have left becomes a recovered file. */
+  release(): void;
+}
+
+export function editorDrafts(views: Views): EditorDrafts {
+  const { recovered } = views;
+  const { key: place, title: origin } = placeOf(views);
+  const ids = new Map<string, string>();
+  return {
+    report(editor, name = '', text) {
+      const id = ids.get(editor) ?? newFileId();
+      ids.set(editor, id);
+      if (text === undefined) recovered.remove(id);
+      else recovered.keepDraft({ id, path: textOf(name) || 'unnamed.txt', data: textOf(text), origin, draft: { place } });
+    },
+    release: () => ids.forEach((id) => recovered.release(id)),
+  };
+}

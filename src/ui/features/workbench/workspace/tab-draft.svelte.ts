@@ -1,0 +1,20 @@
+/** Keeps a tab's unsaved text in Recovered files, and makes a tab of it again. */
+import { untrack } from 'svelte';
+import type { Place } from '../../../state/device/place.ts';
+import type { RecoveredFile, RecoveredFiles } from '../../../state/device/recovered-files.svelte.ts';
+import { HOME, Tab } from './tab.svelte.ts';
+
+/** Call it in an effect. The file of a program that waits for its tab can't be reopened after a reload. */
+export function keepDraft(recovered: RecoveredFiles, { draftId: id, path, text: data, base, isDirty, machine, place }: Tab): void {
+  const draft = { place: place.key, tab: machine === undefined ? { base } : undefined };
+  const shown = path.startsWith(`${HOME}/`) ? path.slice(HOME.length + 1) : path;
+  untrack(() => (isDirty ? recovered.keepDraft({ id, path: shown, data, origin: place.title, draft }) : recovered.remove(id)));
+}
+
+/** If the file has changed since, the tab shows the conflict once it has read it. */
+export function tabOfDraft({ id, path, data, draft }: RecoveredFile, place: Place): Tab {
+  const tab = new Tab(path.startsWith('/') ? path : `${HOME}/${path}`, undefined, place);
+  tab.update(draft?.tab?.base);
+  [tab.draftId, tab.text] = [id, data as string];
+  return tab;
+}

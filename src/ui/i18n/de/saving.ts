@@ -1,0 +1,72 @@
+/** Die Texte zum Aufbewahren der Arbeit: Versuche, gerettete Dateien und die Daten auf diesem Gerät. */
+import type { Catalogue } from '../catalogue.ts';
+
+export const saving: Catalogue['saving'] = {
+  notSaved: (reason) => `Deine Arbeit wird nicht gespeichert. Lade diesen Tab nicht neu und schließe ihn nicht. Der Grund: ${reason}`,
+  lost: {
+    lesson: {
+      gone: 'Dein Cluster für diese Lektion ist hier nicht gespeichert. Das Lab spielt deine bestandenen Schritte auf einem neuen nach. Suche frühere Dateien unter „Gerettete Dateien“.',
+      changed:
+        'Diese Lektion hat sich geändert. Das Lab spielt deine bestandenen Schritte auf einem neuen Cluster nach. Deine früheren Dateien findest du unter „Gerettete Dateien“.',
+    },
+    task: {
+      gone: 'Der Cluster dieser Aufgabe ist nicht mehr im Speicher des Browsers, daher beginnt sie von vorn. Suche frühere Dateien unter „Gerettete Dateien“.',
+      changed: 'Diese Aufgabe hat sich geändert, daher beginnt sie von vorn. Deine früheren Dateien findest du unter „Gerettete Dateien“.',
+    },
+  },
+  resetElsewhere: 'Dein Fortschritt wurde in einem anderen Tab zurückgesetzt. Das hat die Lektion oder Aufgabe hier geschlossen.',
+  copy: {
+    elsewhere: (title) => `„${title}“ ist in einem anderen Tab geöffnet.`,
+    moved: (title) => `„${title}“ läuft jetzt in einem anderen Tab.`,
+    means: 'Bis du übernimmst, zeigt dieser Tab eine Kopie, deren Cluster nicht gespeichert wird.',
+    takeOverMeans: 'Du machst mit dem Cluster und den Dateien des anderen Tabs weiter, aber ohne dessen laufende Befehle.',
+  },
+  discard: {
+    title: (title) => `Deine Arbeit an „${title}“ verwerfen?`,
+    means:
+      'Das Lab löscht den Cluster mit deinen Änderungen. Deine Ergebnisse bleiben, und die Dateien in deinem Home-Verzeichnis kommen zu „Gerettete Dateien“.',
+    act: 'Arbeit verwerfen',
+  },
+  recovered: {
+    title: 'Gerettete Dateien',
+    lead: (count, mebibytes) =>
+      `Das sind deine Dateien aus verworfenen Clustern und Text, den du nicht gespeichert hast. Dieser Browser behält die neuesten ${count} Dateien, höchstens ${mebibytes} MiB.`,
+    empty: 'Es gibt keine geretteten Dateien.',
+    draft: 'ungespeicherter Text',
+    unstored: 'nicht gespeichert',
+    restore: 'Wiederherstellen',
+    restoreAll: 'Alle wiederherstellen',
+    download: 'Herunterladen',
+    remove: 'Löschen',
+    removeMeans: (path) => `Das löscht ${path} endgültig aus den geretteten Dateien.`,
+    restored: (names) => `In deinem Home-Verzeichnis wiederhergestellt: ${names}`,
+    more: (count) => `und ${count} weitere`,
+    hasDrafts: (names) => `Dein ungespeicherter Text wurde aufbewahrt: ${names}`,
+    inEditor: (names) => `Dein ungespeicherter Text ist wieder im Editor geöffnet: ${names}`,
+    noRoom: (names) =>
+      `Diese geretteten Dateien lassen sich nicht speichern. Stelle sie wieder her oder lade sie herunter, bevor du diesen Tab schließt: ${names}`,
+  },
+  mayBeDeleted: {
+    page: 'Dein Browser kann deinen Fortschritt löschen, wenn die Festplatte fast voll ist, wenn du ein privates Fenster schließt oder (in Safari) nach einer Woche ohne Besuch. Exportiere ihn, um eine Kopie zu haben.',
+    frame:
+      'Innerhalb einer anderen Website kann dein Browser deinen Fortschritt beim Beenden löschen, wie es Safari tut. Exportiere ihn oder gib ihn ab, bevor du gehst.',
+  },
+  otherFolder: {
+    offer: (folder) =>
+      `Dieser Browser hat Fortschritt aus dem Lab unter ${folder}. Falls dieses Lab hierher umgezogen ist, kannst du ihn importieren.`,
+    act: 'Diesen Fortschritt importieren',
+  },
+  erase: {
+    ask: 'Alle meine Daten löschen …',
+    title: 'Alle deine Daten aus diesem Browser löschen?',
+    means:
+      'Das löscht Fortschritt, Ergebnisse, Versuche, Cluster, Snapshots, Dateien und Einstellungen aller Labs dieser Website und schließt die Labs in anderen Tabs. Du kannst es nicht rückgängig machen.',
+    inCourse: 'Dein Kurs behält deinen Fortschritt und deine Punkte.',
+    act: 'Alles löschen',
+    underWay: 'Deine Daten werden gelöscht …',
+    done: 'Deine Daten wurden gelöscht',
+    doneMeans: 'Du kannst diesen Tab schließen. Dateien, die du heruntergeladen hast, sind noch auf diesem Computer.',
+    failed: (reason) => `Es ließ sich nicht alles löschen: ${reason}`,
+    open: 'Lab öffnen',
+  },
+};

@@ -1,0 +1,53 @@
+/** Deletes all of a learner's data. Every tab of the lab first reloads into a page without a cluster, so that none writes it again. */
+import { studentSuffix } from './scope.ts';
+
+const CHANNEL = 'tabernetes-erase';
+/** The other tabs get this long to end their clusters. */
+const OTHER_TABS_MS = 1_000;
+
+/** It's kept in the history's entry, which a link can't set. */
+type EraseState = 'erasing' | 'erased';
+
+export const eraseState = (): EraseState | undefined => (['erasing', 'erased'] as const).find((state) => state === history.state);
+
+export function reloadAs(state: EraseState | null): void {
+  history.replaceState(state, '');
+  location.reload();
+}
+
+/** Call it before anything else listens for `beforeunload`, because nothing may keep the tab from reloading. */
+export function followErasing(): void {
+  addEventListener('beforeunload', (event) => eraseState() && event.stopImmediatePropagation());
+  // A browser that denies the channel also denies storage.
+  void Promise.allSettled([(async () => (new BroadcastChannel(CHANNEL).onmessage = () => reloadAs('erased')))()]);
+}
+
+/** In a learning platform, the other students' data stays. */
+const isErased = (name: string): boolean => /^tabernetes[-/]/.test(name) && (!name.includes('#') || name.endsWith(studentSuffix()));
+
+const clear = (storage: Storage): void =>
+  Object.keys(storage)
+    .filter(isErased)
+    .forEach((key) => storage.removeItem(key));
+
+const deleteDatabase = (name: string): Promise<unknown> =>
+  new Promise((resolve, reject) => {
+    const request = Object.assign(indexedDB.deleteDatabase(name), { onsuccess: resolve, onerror: (): void => reject(request.error) });
+  });
+
+/** The tab that asked deletes everything. Each other tab deletes only what it has stored for itself. */
+export async function erase(): Promise<void> {
+  clear(sessionStorage);
+  if (eraseState() !== 'erasing') return;
+  new BroadcastChannel(CHANNEL).postMessage('');
+  // eslint-disable-next-line no-restricted-globals -- the other tabs need real time
+  await new Promise((resolve) => setTimeout(resolve, OTHER_TABS_MS));
+  await Promise.all(
+    (await indexedDB.databases())
+      .map(({ name = '' }) => name)
+      .filter(isErased)
+      .map(deleteDatabase),
+  );
+  clear(localStorage);
+  history.replaceState('erased', '');
+}

@@ -1,0 +1,150 @@
+/**
+ * Holds what outlives a cluster: the learner's files from discarded home directories, and the unsaved text of every editor. Whatever
+ * storage refuses stays in memory, and the page then asks before it closes.
+ */
+import { SvelteMap, SvelteSet } from 'svelte/reactivity';
+import type { HomeFile } from '#lab';
+import type { ValueStore } from '#lessons';
+import { ignoreFailure, isSameData } from '#stdlib';
+
+/** The key of each file starts with its format. */
+const PREFIX = 'format-1/';
+/** One cluster's files may take half of this, so that they don't push out all earlier ones. */
+export const RECOVERED_LIMITS = { count: 1_000, mebibytes: 16 } as const;
+const RETRY_AFTER_MS = 10_000;
+
+export interface RecoveredFile extends Pick<HomeFile, 'path' | 'data'> {
+  readonly id: string;
+  /** This is the title of the lesson or task, or the name of the cluster. */
+  readonly origin: string;
+  readonly atMs: number;
+  /** It's there for unsaved text. */
+  readonly draft?: {
+    readonly place: string;
+    /** The page's editor reopens the text in a tab. `base` is the file that it was based on. */
+    readonly tab?: { readonly base: Uint8Array | undefined } | undefined;
+    readonly isAnnounced?: boolean;
+  };
+}
+
+/* eslint-disable no-restricted-syntax -- these are the learner's times and IDs, not the lab's */
+const nowMs = (): number => Date.now();
+export const newFileId = (): string => `${nowMs()}-${Math.random().toString(36).slice(2)}`;
+/* eslint-enable no-restricted-syntax */
+
+/** Returns the files that exceed a share of the limits. */
+function beyond(files: readonly RecoveredFile[], share: number): RecoveredFile[] {
+  let room = share * RECOVERED_LIMITS.mebibytes * 1024 ** 2;
+  return files.filter(({ data }, at) => (room -= data.length) < 0 || at >= share * RECOVERED_LIMITS.count);
+}
+
+export class RecoveredFiles {
+  readonly #files = new SvelteMap<string, RecoveredFile>();
+  /** These changes aren't stored yet. Undefined is a deletion. */
+  readonly #pending = new SvelteMap<string, RecoveredFile | undefined>();
+  readonly #tooLarge = new SvelteSet<string>();
+  /** An editor of this page still has these drafts. */
+  readonly #editing = new SvelteSet<string>();
+  readonly #values: ValueStore | undefined;
+  #hasFailed = $state(false);
+  #isWriteDue = false;
+  #retry: ReturnType<Window['setTimeout']> | undefined;
+  #lastTurn: Promise<void> = Promise.resolve();
+
+  /** The newest comes first. */
+  readonly all = $derived([...this.#files.values()].sort((a, b) => b.atMs - a.atMs || a.path.localeCompare(b.path)));
+  readonly listed = $derived(this.all.filter(({ id }) => !this.#editing.has(id)));
+  /** These last only as long as the page. */
+  readonly unstored = $derived(this.listed.filter(({ id }) => this.#tooLarge.has(id) || (this.#hasFailed && this.#pending.has(id))));
+
+  constructor(values: ValueStore | undefined) {
+    this.#values = values;
+  }
+
+  get isUnsaved(): boolean {
+    return this.#tooLarge.size > 0 || [...this.#pending.values()].some(Boolean);
+  }
+
+  /** Takes in what earlier visits and other tabs have stored. */
+  load(): Promise<void> {
+    return (this.#lastTurn = this.#lastTurn.then(async () => {
+      const stored = await ignoreFailure(this.#values?.list(PREFIX), 'the page reports blocked storage, and a failed write');
+      if (!stored) return;
+      for (const id of [...this.#files.keys()]) if (!this.#pending.has(id) && !this.#tooLarge.has(id)) this.#files.delete(id);
+      for (const file of stored as RecoveredFile[]) if (!this.#pending.has(file.id)) this.#files.set(file.id, file);
+      this.#dropOldest();
+    }));
+  }
+
+  /** A file that is here already with the same content only becomes the newest. */
+  async add(files: readonly HomeFile[], origin: string): Promise<void> {
+    if (files.length === 0) return;
+    await this.load();
+    const [atMs, known] = [nowMs(), this.all.filter(({ draft }) => !draft)];
+    const added = files.map(({ path, data }) => {
+      const id = known.find((file) => file.path === path && isSameData(file.data, data))?.id ?? newFileId();
+      return { id, path, data, origin, atMs };
+    });
+    for (const { id } of beyond(
+      added.sort((a, b) => a.data.length - b.data.length),
+      1 / 2,
+    ))
+      this.#tooLarge.add(id);
+    for (const file of added) this.put(file);
+    this.#dropOldest();
+    await this.#lastTurn;
+  }
+
+  /** Saves an editor's text, which isn't listed until `release`. */
+  keepDraft(draft: Omit<RecoveredFile, 'atMs'>): void {
+    this.#editing.add(draft.id);
+    this.put({ ...draft, atMs: nowMs() });
+  }
+
+  /** The editor is gone, and its text was neither saved nor discarded. */
+  release(id: string): void {
+    this.#editing.delete(id);
+  }
+
+  put(file: RecoveredFile): void {
+    this.#files.set(file.id, file);
+    if (!this.#tooLarge.has(file.id)) this.#change(file.id, file);
+  }
+
+  remove(id: string): void {
+    this.#tooLarge.delete(id);
+    if (this.#files.delete(id)) this.#change(id, undefined);
+  }
+
+  #dropOldest(): void {
+    for (const { id } of beyond(
+      this.listed.filter(({ id }) => !this.#tooLarge.has(id)),
+      1,
+    ))
+      this.remove(id);
+  }
+
+  #change(id: string, file: RecoveredFile | undefined): void {
+    this.#pending.set(id, file);
+    this.#storeSoon();
+  }
+
+  /** The changes that come in during one write share the next. */
+  #storeSoon(): void {
+    if (this.#isWriteDue) return;
+    this.#isWriteDue = true;
+    this.#lastTurn = this.#lastTurn.then(async () => {
+      this.#isWriteDue = false;
+      const changes = [...this.#pending];
+      const [written] = await Promise.allSettled([
+        this.#values?.write(Object.fromEntries(changes.map(([id, file]) => [PREFIX + id, file]))),
+      ]);
+      this.#hasFailed = written.status === 'rejected';
+      /* eslint-disable no-restricted-globals -- the learner makes room in real time */
+      clearTimeout(this.#retry);
+      if (this.#hasFailed) this.#retry = setTimeout(() => this.#storeSoon(), RETRY_AFTER_MS);
+      /* eslint-enable no-restricted-globals */
+      if (!this.#hasFailed) for (const [id, file] of changes) if (this.#pending.get(id) === file) this.#pending.delete(id);
+    });
+  }
+}

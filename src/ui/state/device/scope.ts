@@ -1,0 +1,28 @@
+/** Keeps courses and students apart in the browser's storage. Each name ends in the lab's folder, and in SCORM in the student's ID. */
+import type { TextStore } from '#lessons';
+import { platformProgress, platformStudent } from '../course/platform-progress.ts';
+
+const ownFolder = (): string => location.pathname.replace(/[^/]*$/, '');
+
+/** A path never contains `#`. */
+export const studentSuffix = (): string => (platformProgress() ? `#${encodeURIComponent(platformStudent() ?? '')}` : '');
+
+export const scoped = (name: string, folder = ownFolder()): string => `${name}@${folder}${studentSuffix()}`;
+
+/** Both calls throw where storage is denied or full. */
+export const localText = (key: string): TextStore => ({
+  read: () => localStorage.getItem(key),
+  write: (text) => localStorage.setItem(key, text),
+});
+
+/** Progress in format 1 belonged to the whole site. It counts for a folder until that has stored its own. */
+export function deviceProgress(key: string): TextStore {
+  const own = localText(scoped(key));
+  return { ...own, read: () => own.read() ?? localStorage.getItem(key) };
+}
+
+/** Lists the site's other folders that have stored something. Throws where storage is denied. */
+export function otherFolders(): string[] {
+  const folders = Object.keys(localStorage).flatMap((key) => /^tabernetes-\w+@([^#]*)$/.exec(key)?.[1] ?? []);
+  return [...new Set(folders)].filter((folder) => folder !== ownFolder()).sort();
+}

@@ -1,0 +1,126 @@
+/** Which attempt a learner gets back, and where their files go when it's discarded. */
+import { expect, test } from 'vitest';
+import { ATTEMPTS_MAX } from '#lessons';
+import { FakeDevice } from '../lessons/fake-device.ts';
+import { visit } from '../lessons/visit.ts';
+
+const TASK = 'deployment-with-probe';
+const LESSON = 'what-is-in-the-store';
+const OWN = '---\nid: own\ntitle: Own\nminutes: 1\ncluster: { controlPlanes: 1, workers: 1 }\n---\n## One\nRead.\n## Two\nRead.\n';
+
+function createDevice(more: Parameters<typeof visit>[0] = {}) {
+  const device = { storage: new FakeDevice(), keepsAttempts: true, nowMs: 0, ...more };
+  async function openTab() {
+    const tab = await visit(device, undefined, false);
+    await tab.lab.lessons.list();
+    const course = tab.course();
+    const run = async (line: string) => (await tab.settle(tab.lab.run(line))).stdout.trim();
+    const close = () => tab.settle(course.save()).then(() => tab.lab.close());
+    return { ...tab, course, practice: course.practice, run, close };
+  }
+  return Object.assign(device, { openTab });
+}
+
+test('a task resumes with its work, hints and grade, unless a script or another seed asks for a new one', async () => {
+  const { openTab, storage } = createDevice();
+  const first = await openTab();
+  await first.settle(first.practice.resume(TASK, 1));
+  await first.run('kubectl create configmap mine; echo one > a.txt');
+  first.practice.showHint();
+  await first.settle(first.practice.grade());
+  await first.close();
+
+  const { settle, practice, run, lab } = await openTab();
+  await settle(practice.resume(TASK));
+  expect(practice.present).toMatchObject({ seed: 1, hints: 1, grade: { points: 0 } });
+  expect([await run('kubectl get cm mine -o name; cat a.txt'), storage.recovered]).toEqual(['configmap/mine\none', []]);
+  await settle(lab.practice.open(TASK, 1));
+  expect(await run('cat a.txt; echo two > b.txt')).toBe('');
+  await settle(practice.resume(TASK, 2));
+  expect([await run('cat b.txt'), practice.present!.hints, storage.recovered]).toEqual(['', 0, ['a.txt: one', 'b.txt: two']]);
+});
+
+test('without stored attempts, a revealed solution is still remembered, and files are recovered', async () => {
+  const { openTab, storage } = createDevice({ keepsAttempts: false });
+  const first = await openTab();
+  await first.settle(first.practice.resume(TASK, 1));
+  first.practice.showHint();
+  first.practice.reveal();
+  const { settle, practice, course, run } = await openTab();
+  await settle(practice.resume(TASK, 1));
+  await settle(practice.grade());
+  expect([practice.present!.hints, course.progress.all.tasks.size]).toEqual([1, 0]);
+  await run('echo one > a.txt; echo two > samples/crash.yaml');
+  await settle(course.close());
+  expect([storage.values.size, storage.recovered]).toEqual([0, ['a.txt: one', 'samples/crash.yaml: two']]);
+});
+
+test.each([
+  [undefined, false],
+  ['1', true],
+])('another step wins over the stored lesson, unless a frame repeats its link (%s)', async (link, isResumed) => {
+  const { settle, course, run } = await createDevice({ link }).openTab();
+  await settle(course.resume(LESSON, 1));
+  await settle(course.present!.session.solve());
+  await run('echo one > a.txt');
+  await settle(course.close());
+  await settle(course.resume(LESSON, 1));
+  expect([course.present!.session.state.step, await run('cat a.txt')]).toEqual(isResumed ? [1, 'one'] : [0, '']);
+});
+
+test('a restore and a new cluster hand over the files that they discard, even from a workstation that is off', async () => {
+  const { openTab, storage } = createDevice();
+  const { settle, lab, run } = await openTab();
+  await settle(lab.lessons.open(LESSON));
+  await run('seq 3000 > stays.txt');
+  const { id } = await settle(lab.snapshots.take());
+  await settle(lab.files.write('dir/goes.bin', new Uint8Array([0, 65])));
+  await settle(lab.snapshots.restore(id));
+  expect(storage.recovered.splice(0)).toEqual(['dir/goes.bin: \0A']);
+  await settle(lab.machines.powerOff('workstation'));
+  await settle(lab.reset());
+  expect(storage.recovered).toEqual([expect.stringMatching(/^stays.txt: 1\n[^]*\n3000$/)]);
+});
+
+test('a lesson that has changed or was dropped is replayed, with its files recovered', async () => {
+  const ids = Array.from({ length: ATTEMPTS_MAX + 1 }, (_, at) => `${at}.md`);
+  const device = createDevice({ files: Object.fromEntries(ids.map((id) => [id, OWN])) });
+  const { settle, course, run } = await device.openTab();
+  for (const id of ids) {
+    device.nowMs += 1_000;
+    await settle(course.choose(id));
+    await settle(course.next());
+    await run(`echo ${id} > a.txt`);
+  }
+  await settle(course.close());
+  expect([device.storage.attemptKeys.length, device.storage.recovered]).toEqual([ATTEMPTS_MAX, ['a.txt: 0.md']]);
+  device.files!['5.md'] += 'More.\n';
+  for (const [id, loss] of Object.entries({ '5.md': 'changed', '0.md': 'gone', '6.md': undefined })) {
+    await settle(course.choose(id));
+    expect([course.attempts.current!.subject.loss, course.present!.session.state.step]).toEqual([loss, 1]);
+  }
+  expect(device.storage.recovered).toContain('a.txt: 5.md');
+});
+
+test('a frozen tab whose lock was stolen does not overwrite the newer work, and a reset ends its attempt', async () => {
+  const device = createDevice();
+  const [frozen, other] = [await device.openTab(), await device.openTab()];
+  await frozen.settle(frozen.practice.resume(TASK, 1));
+  await frozen.settle(frozen.course.save());
+  await frozen.run('echo old > a.txt');
+  device.storage.locks.clear();
+  await other.settle(other.practice.resume(TASK));
+  await other.run('echo new > a.txt');
+  await other.settle(other.course.close());
+  await frozen.settle(frozen.course.save());
+  await other.settle(other.practice.resume(TASK));
+  expect([frozen.course.attempts.current!.status, await other.run('cat a.txt'), device.storage.recovered]).toEqual([
+    'moved',
+    'new',
+    ['a.txt: old'],
+  ]);
+
+  await other.settle(other.course.forget());
+  await frozen.settle(Promise.allSettled([frozen.practice.grade()]));
+  expect([frozen.practice.present, device.storage.progress().hasResults, device.storage.attemptKeys]).toEqual([undefined, false, []]);
+});
