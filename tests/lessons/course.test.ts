@@ -41,7 +41,9 @@ test('a lesson has the lab until it is closed, comes back to its step, and leave
   await again.settle(again.lab.lessons.open(id, 2));
   expect(await deployments()).toBe('');
   expect(again.passed()?.map(({ answer }) => answer)).toEqual(['5']);
-  expect(JSON.parse(device.storage.texts.get('tabernetes-progress')!)).toMatchObject({ lessons: { [id]: { passed: [{ answer: '5' }] } } });
+  expect(JSON.parse(device.storage.texts.get('tabernetes-progress')!)).toMatchObject({
+    lessons: { [id]: { passed: [{}, {}], latest: { passed: [{ answer: '5' }] } } },
+  });
   await again.settle(again.lab.run('kubectl create deployment other --image=nginx'));
   await again.settle(again.lab.lessons.reset());
   expect(again.sites, 'both went back to a snapshot').toHaveLength(1);

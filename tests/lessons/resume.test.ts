@@ -25,7 +25,7 @@ test.each((await lessonHeads()).map(({ id }) => id))('%s continues on its stored
 
   const { steps, yourTurn } = session().lesson;
   for (const at of steps.keys()) {
-    if (process.env['EVERY_STEP'] || at === steps.length >> 1) await reload();
+    if (process.env['EVERY_LESSON'] || at === steps.length >> 1) await reload();
     await tab.settle(session().solve());
   }
   await tab.settle(session().beginYourTurn());

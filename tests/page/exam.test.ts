@@ -1,7 +1,7 @@
 /** The mock exams as a learner takes them, with real clicks, keys and reloads. The tests share one page and follow each other. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from './lab-page.ts';
+import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText, storedValues } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
 describe('mock exams', () => {
@@ -10,7 +10,6 @@ describe('mock exams', () => {
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();
   const says = (selector: string) => expect.poll(async () => (await part(selector).allInnerTexts()).join(' '), { timeout: PATIENCE_MS });
   const working = () => part('.lesson-column[data-phase=working]').waitFor();
-  const databases = () => open.page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
   const secondsLeft = async (): Promise<number> =>
     (await part('[role=timer]').innerText()).split(':').reduce((sum, each) => sum * 60 + Number(each), 0);
 
@@ -67,7 +66,7 @@ describe('mock exams', () => {
     await working();
     expect(await open.sh('cat notes.txt')).toBe('first\n');
     await expect(open.page.evaluate(() => lab.practice.grade())).rejects.toThrow('during an exam');
-    expect(await databases()).toContain('tabernetes-exam');
+    expect(await storedValues(open.page, 'attempts', 'head/')).toHaveLength(2);
 
     await end();
     await part('[data-grading]').waitFor();
@@ -77,7 +76,7 @@ describe('mock exams', () => {
     await says('details[open]').toMatch(/What was checked[^]*Model solution/);
     expect(await part('details[open] .notice').count()).toBe(0);
     expect(await seriousViolations(open.page)).toEqual([]);
-    expect(await databases()).not.toContain('tabernetes-exam');
+    expect(await storedValues(open.page, 'attempts', '')).toEqual([]);
     expect(open.page.url()).not.toContain('exam=');
     expect(open.errors).toEqual([]);
   });

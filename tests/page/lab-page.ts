@@ -189,3 +189,23 @@ export const asksBeforeClosing = (page: Page): Promise<boolean> =>
 /** Returns what the lab's folder has in local storage under this name, for any student. */
 export const storedText = (page: Page, name: string): Promise<string | null> =>
   page.evaluate((prefix) => localStorage.getItem(Object.keys(localStorage).find((key) => key.startsWith(prefix)) ?? ''), `${name}@`);
+
+/** Returns the folder's stored attempts or recovered files whose keys start with the prefix. */
+export const storedValues = (page: Page, kind: 'attempts' | 'files', prefix: string): Promise<unknown[]> =>
+  page.evaluate(
+    async ([store, from]) => {
+      const name = `tabernetes-${store}@${location.pathname}`;
+      const resultOf = <T>(request: IDBRequest<T>) => new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+      if (!(await indexedDB.databases()).some((each) => each.name === name)) return [];
+      const database = await resultOf(indexedDB.open(name));
+      return resultOf(
+        database
+          .transaction('values')
+          .objectStore('values')
+          .getAll(IDBKeyRange.bound(from, `${from}\uffff`)),
+      ).finally(() => database.close());
+    },
+    [kind, prefix],
+  );
+
+export const untilSaved = (page: Page) => until('everything is saved', async () => !(await asksBeforeClosing(page)));

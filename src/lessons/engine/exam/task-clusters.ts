@@ -33,6 +33,7 @@ export class TaskClusters {
   #requests = 0;
   #isBeginning = false;
   #isInFront = false;
+  #isClosed = true;
   #parking: Promise<void> = Promise.resolve();
 
   constructor(
@@ -72,7 +73,7 @@ export class TaskClusters {
     const parked = practice.parked.get(at);
     const loss = isBegun && !from && !parked ? 'gone' : undefined;
     this.#endParked([...practice.parked.keys()].filter((each) => each !== at).slice(0, -PARKED_MAX));
-    this.#isBeginning = true;
+    [this.#isBeginning, this.#isClosed] = [true, false];
     const [begun] = await Promise.allSettled([practice.begin(task, seed, { examKey: keyOf(exam, at), from, parked, loss })]);
     if (request !== this.#requests) return;
     this.#isBeginning = false;
@@ -92,7 +93,7 @@ export class TaskClusters {
     if (request !== this.#requests) return;
     const { practice, attempts } = this.options;
     const isOurs = this.#isBeginning || practice.present?.isExam;
-    this.#isBeginning = this.#isInFront = false;
+    [this.#isBeginning, this.#isClosed] = [false, true];
     this.#endParked([...practice.parked.keys()]);
     if (isOurs) await practice.close();
     await attempts.store.settled;
@@ -102,7 +103,7 @@ export class TaskClusters {
   follow(): void {
     const wasInFront = this.#isInFront;
     this.#isInFront = this.options.practice.present?.isExam === true;
-    if (!wasInFront || this.#isInFront) return;
+    if (this.#isClosed || !wasInFront || this.#isInFront) return;
     [this.#isBeginning, this.readyAt] = [false, undefined];
     this.exam.onLeft();
   }

@@ -13,7 +13,11 @@
   let isAsking = $state(false);
   let busy = $state.raw<readonly number[]>([]);
   const prefix = $derived(`exam/${view.running?.startedMs}/`);
-  const drafts = $derived(views.recovered.all.filter(({ draft }) => draft?.place.startsWith(prefix) && !draft.isAnnounced).reverse());
+  const drafts = $derived(
+    views.recovered.all
+      .filter(({ draft }) => draft?.place.startsWith(prefix) && !draft.isAnnounced)
+      .sort((a, b) => a.draft!.place.localeCompare(b.draft!.place, 'en', { numeric: true })),
+  );
 
   function line(key: 'isBegun' | 'isFlagged', value: boolean, text: (places: string) => string): string[] {
     const places = view.running?.items.flatMap((item, at) => ((item[key] ?? false) === value ? at + 1 : [])) ?? [];
