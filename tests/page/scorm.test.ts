@@ -163,7 +163,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     expect((await manifestOf('page')).files.sort()).toEqual((await manifestOf('command')).files.sort());
 
     const { progress } = recordIn(halfway['cmi.suspend_data']!, NO_IDS);
-    await launch('1.2', { ...halfway, 'cmi.suspend_data': suspendDataOf({ progress: progress!, best: {} }, 4_096, NO_IDS) }, 'page');
+    await launch('1.2', { 'cmi.suspend_data': suspendDataOf({ progress: progress!, best: {} }, 4_096, NO_IDS) }, 'page');
     await frame.locator('[data-assignment]').getByRole('button', { name: 'with a probe' }).click();
     await frame.locator('[data-phase=working]').waitFor();
     expect(await line()).toContain('25 of 100 points');
@@ -177,6 +177,15 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     await leave();
     await launch('1.2', (await lms()).committed, 'page');
     await frame.getByText('1 of 2 done').waitFor();
+  });
+
+  test('without credit says that nothing counts, and names the student to the lab', async () => {
+    const kept = { 'cmi.core.credit': 'no-credit', 'cmi.core.student_id': 'ada' };
+    await launch('1.2', kept);
+    expect(await line()).toContain('Nothing you do here counts');
+    expect(await frame.evaluate('frameElement.platformStudent')).toBe('ada');
+    await leave();
+    expect((await lms()).committed).toEqual(kept);
   });
 
   test('does not write over what it cannot read', async () => {

@@ -1,11 +1,13 @@
 /** A learning platform as far as a SCO meets it: the API of SCORM 1.2 or 2004, strict about order, names and forms. */
 
-/** What it keeps, and the calls that it has refused. */
+/** What it keeps, and the calls that it has refused. Sessions that were opened with the same object commit into it. */
 export interface SmallLms {
   committed: Record<string, string>;
   readonly refused: string[];
   state: 'new' | 'running' | 'ended';
   isDown: boolean;
+  /** Whether reads see what other sessions have committed since the launch. */
+  isLive: boolean;
 }
 
 /** Puts the API of a new session into `host`, and itself as `lms`. Uses nothing around it, so that it can be evaluated in a page. */
@@ -29,7 +31,12 @@ export function openLms([version, kept]: readonly [string, Record<string, string
         /^cmi\.suspend_data=.{0,64000}$/,
       ];
   const values = isOld || kept['cmi.exit'] === 'suspend' ? { ...kept } : {};
-  const lms: SmallLms = { committed: kept, refused: [], state: 'new', isDown: false };
+  const lms: SmallLms = { committed: kept, refused: [], state: 'new', isDown: false, isLive: false };
+  let pending: Record<string, string> = {};
+  function commit(): void {
+    Object.assign(kept, pending);
+    pending = {};
+  }
   let code = '0';
   const answer = (what: string, isRight: boolean, effect: () => unknown): string => {
     code = isRight ? '0' : '101';
@@ -41,10 +48,11 @@ export function openLms([version, kept]: readonly [string, Record<string, string
   const calls = {
     Initialize: (empty: string) => answer('Initialize', empty === '' && lms.state === 'new', () => (lms.state = 'running')),
     [isOld ? 'Finish' : 'Terminate']: (empty: string) => answer('end', empty === '' && runs(), () => (lms.state = 'ended')),
-    Commit: (empty: string) => answer('Commit', empty === '' && runs() && !lms.isDown, () => (lms.committed = { ...values })),
+    Commit: (empty: string) => answer('Commit', empty === '' && runs() && !lms.isDown, commit),
     SetValue: (name: string, value: string) =>
-      answer(name, runs() && allowed.some((form) => form.test(`${name}=${value}`)), () => (values[name] = value)),
+      answer(name, runs() && allowed.some((form) => form.test(`${name}=${value}`)), () => (values[name] = pending[name] = value)),
     GetValue(name: string) {
+      if (lms.isLive) Object.assign(values, kept, pending);
       answer(name, runs(), () => (code = isOld || name in values ? '0' : '403'));
       return values[name] ?? '';
     },

@@ -1,10 +1,12 @@
 /** What a learning platform is told, and what fits into it. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { taskHeads, trackOf, type LessonProgress, type TaskResult } from '#lessons';
 import { PATH } from '../../../src/lessons/content/path.ts';
 import { QUESTIONS } from '../../../src/ui/features/course/quiz/questions.ts';
+import { attend } from '../../../src/ui/app/scorm/attendance.ts';
+import { scormTexts } from '../../../src/ui/i18n/scorm-texts.ts';
 import { countedOf, resumed, standingOf, storedIn, withStored } from '../../../src/ui/app/scorm/learner-record.ts';
 import type { LearnerRecord } from '../../../src/ui/app/scorm/learner-record.ts';
 import * as packing from '../../../src/ui/app/scorm/suspend-data.ts';
@@ -174,4 +176,107 @@ test.for([
   expect(session.suspendData()).toBe('');
   session.report({ score: 100, progress: 1, suspendData: 'a', sessionMs: 3_723_900 });
   expect(lms).toMatchObject({ refused: [], committed: expected });
+});
+
+test('every store keeps its format and its count of resets, however little room there is', () => {
+  const head = { format: 2, resets: 3 };
+  const stores = Object.entries({
+    'tabernetes-progress': JSON.parse(stored(Object.fromEntries(PATH.map((id) => [id, 'xxx'])))) as object,
+    'tabernetes-tasks': { tasks: {} },
+    'tabernetes-quizzes': { quizzes: {} },
+    'tabernetes-review': { cards: { ...atLeast(200, []) } },
+  });
+  const record = stores.reduce(
+    (before, [key, data]) => withStored(before, key, JSON.stringify({ ...data, ...head }), { a: 1 }),
+    recordIn(''),
+  );
+  const packed = recordIn(suspendDataOf(record, 600));
+  expect(stores.map(([key]) => JSON.parse(storedIn(packed, key)!))).toMatchObject(stores.map(() => head));
+  expect(JSON.parse(storedIn(packed, 'tabernetes-review')!)).toEqual({ ...head, cards: {} });
+});
+
+describe.for([
+  { version: '1.2', core: 'cmi.core', student: 'cmi.core.student_id', mode: 'lesson_mode', status: 'cmi.core.lesson_status' },
+  { version: '2004', core: 'cmi', student: 'cmi.learner_id', mode: 'mode', status: 'cmi.completion_status' },
+] as const)('a platform of SCORM $version', ({ version, core, student, mode, status }) => {
+  const score = `${core}.score.raw`;
+  const platformWith = (values: object = {}): Record<string, string> => ({ [`${core}.exit`]: 'suspend', [student]: 'ada', ...values });
+  let browsers = 0;
+
+  /** Only windows with the same `browser` can send each other messages. */
+  function openWindow(platform: Record<string, string>, { isLive = false, browser = `${browsers++}` } = {}) {
+    const host = { opener: null };
+    const lms = Object.assign(openLms([version, platform], host), { isLive });
+    const session = beginSession(version, findApi(version, Object.assign(host, { parent: host }) as unknown as Window)!);
+    let line = '';
+    const attendance = attend(session, { version, steps: { a: 2, b: 2 }, known }, browser, (text) => (line = text(scormTexts.en)));
+    onTestFinished(() => void (lms.state === 'running' && attendance.end()));
+    const lessons = attendance.progress('tabernetes-progress');
+    return { ...attendance, lms, lessons, line: () => line, play: (marks: Record<string, string>) => lessons.write(stored(marks)) };
+  }
+
+  test('keeps a score and a status that came without suspend data, until the student does better', () => {
+    const more =
+      version === '1.2' ? { [status]: 'passed' } : { [status]: 'completed', 'cmi.success_status': 'passed', 'cmi.progress_measure': '1' };
+    const platform = platformWith({ [score]: '6.5', [`${core}.score.max`]: '10', ...more });
+    const only = openWindow(platform);
+    only.play({ a: 'xx' });
+    expect(platform).toMatchObject({ [score]: '6.5', [`${core}.score.max`]: '10', ...more });
+    expect(only.line()).toContain('65 of 100 points, completed');
+    only.play({ a: 'xx', b: 'x' });
+    expect(platform).toMatchObject({ [score]: '75', [`${core}.score.max`]: '100', ...more });
+  });
+
+  test.for([true, false])('loses nothing when an untouched window closes last (live reads: %s)', (isLive) => {
+    const platform = platformWith();
+    const [idle, busy] = [openWindow(platform, { isLive }), openWindow(platform, { isLive })];
+    busy.play({ a: 'xx', b: 'xx' });
+    busy.end();
+    const data = platform['cmi.suspend_data'];
+    idle.end();
+    expect(platform).toMatchObject({ [score]: '100', [status]: 'completed', 'cmi.suspend_data': data });
+  });
+
+  test.for([{ isLive: true }, { browser: 'same' }])('adds up the work of two windows (%o)', async (options) => {
+    const platform = platformWith();
+    const classmate = openWindow(platformWith({ [student]: 'bo' }), options);
+    const [first, second] = [openWindow(platform, options), openWindow(platform, options)];
+    first.progress('cards').write('due');
+    first.play({ a: 'xx' });
+    await expect.poll(() => second.lessons.read()).toBe(stored({ a: 'xx' }));
+    second.play({ b: 'x' });
+    expect([platform[score], openWindow(platform).progress('cards').read(), classmate.lessons.read()]).toEqual(['75', 'due', null]);
+  });
+
+  test('keeps another window’s data that this one can’t read', () => {
+    const platform = platformWith();
+    const older = openWindow(platform, { isLive: true });
+    platform['cmi.suspend_data'] = 'tabernetes3:AAAA';
+    older.play({ a: 'x' });
+    expect([platform['cmi.suspend_data'], older.line()]).toEqual(['tabernetes3:AAAA', expect.stringContaining('Couldn’t save')]);
+  });
+
+  test('gets what it missed while it was down, and the window keeps what didn’t fit', () => {
+    const platform = platformWith();
+    const only = openWindow(platform, { isLive: true });
+    const marks = { a: 'x', ...Object.fromEntries(PATH.map((id) => [id, 'xxxxxx'])) };
+    only.lms.isDown = true;
+    only.play(marks);
+    only.lms.isDown = false;
+    only.report();
+    expect([platform[score], only.lessons.read()]).toEqual(['25', stored(marks)]);
+  });
+
+  test.for([
+    ['credit', 'no-credit'],
+    [mode, 'browse'],
+    [mode, 'review'],
+  ])('gets nothing if %s is %s', ([name, value]) => {
+    const platform = platformWith({ [`${core}.${name}`]: value });
+    const before = { ...platform };
+    const only = openWindow(platform);
+    only.play({ a: 'xx' });
+    only.end();
+    expect([platform, only.lessons.read(), only.line()]).toEqual([before, stored({ a: 'xx' }), scormTexts.en.notCounted]);
+  });
 });

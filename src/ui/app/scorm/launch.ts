@@ -5,51 +5,9 @@
 import type { Language } from '../../i18n/languages.ts';
 import { scormTexts } from '../../i18n/scorm-texts.ts';
 import type { ScormPackage } from '../../state/course/scorm-package.ts';
-import { countedOf, lessonLeft, resumed, standingOf, storedIn, withStored } from './learner-record.ts';
-import type { LabFrame, PlatformProgress } from '../../state/course/platform-progress.ts';
-import { beginSession, findApi, type ScormApi } from './run-time.ts';
-import { recordIn, suspendDataOf } from './suspend-data.ts';
-
-type ShowStatus = (text: (texts: (typeof scormTexts)[Language]) => string, tone?: 'problem') => void;
-
-/** An error of the platform's window is no instance of this one's Error. */
-const messageOf = (error: unknown): string => String((error as Partial<Error> | undefined)?.message ?? error);
-
-/** Reports each change at once, for a page that is closing can no longer be sure to reach a server. Throws where it cannot begin. */
-function attend(
-  api: ScormApi,
-  { version, steps, assignment, known }: ScormPackage,
-  showStatus: ShowStatus,
-): { progress: PlatformProgress; lesson: string | undefined } {
-  const session = beginSession(version, api);
-  const counted = countedOf(steps, assignment?.tasks ?? []);
-  let record = resumed(recordIn(session.suspendData(), known), counted);
-  function report(): void {
-    const standing = standingOf(record, counted);
-    try {
-      // eslint-disable-next-line no-restricted-globals -- the learner's time, not the lab's
-      const sessionMs = performance.now();
-      session.report({ ...standing, sessionMs, suspendData: suspendDataOf(record, session.suspendLengthMax, known) });
-      showStatus(({ reported }) => reported(standing.score, standing.progress === 1));
-    } catch (error) {
-      showStatus(({ notTaken }) => notTaken(messageOf(error)), 'problem');
-    }
-  }
-  report();
-  addEventListener('online', report);
-  addEventListener('pagehide', () => {
-    report();
-    session.end();
-  });
-  const progress: PlatformProgress = (key) => ({
-    read: () => storedIn(record, key),
-    write(text) {
-      record = withStored(record, key, text, counted);
-      report();
-    },
-  });
-  return { progress, lesson: lessonLeft(record) };
-}
+import type { LabFrame } from '../../state/course/platform-progress.ts';
+import { attend, messageOf, type ShowStatus } from './attendance.ts';
+import { beginSession, findApi } from './run-time.ts';
 
 /** Fills the page. Without a platform the lab opens all the same, and keeps progress on the device. */
 export function launch(described: ScormPackage): void {
@@ -65,10 +23,15 @@ export function launch(described: ScormPackage): void {
   let { lesson } = described;
   try {
     const api = findApi(described.version, window);
-    const attended = api && attend(api, described, showStatus);
-    if (!attended) showStatus(({ noPlatform }) => noPlatform, 'problem');
-    frame.platformProgress = attended?.progress;
-    if (!described.assignment) lesson ??= attended?.lesson;
+    if (api) {
+      const session = beginSession(described.version, api);
+      frame.platformStudent = session.student;
+      const attendance = attend(session, described, location.pathname, showStatus);
+      addEventListener('online', attendance.report);
+      addEventListener('pagehide', attendance.end);
+      frame.platformProgress = attendance.progress;
+      if (!described.assignment) lesson ??= attendance.lesson;
+    } else showStatus(({ noPlatform }) => noPlatform, 'problem');
   } catch (error) {
     showStatus(({ notBegun }) => notBegun(messageOf(error)), 'problem');
   }

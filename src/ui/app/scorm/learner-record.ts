@@ -3,7 +3,7 @@ import type { LessonProgress, TaskResult } from '#lessons';
 import type { Counted } from '../../state/course/scorm-package.ts';
 
 /** A score from 0 to 100, and progress from 0 to 1. */
-interface Standing {
+export interface Standing {
   readonly score: number;
   readonly progress: number;
 }
@@ -46,10 +46,10 @@ export function stepsIn({ progress, practice }: LearnerRecord, key: string): rea
   return [steps.filter(({ isSkipped }) => !isSkipped).length, steps.length];
 }
 
-function withBest(record: LearnerRecord, counted: Counted): LearnerRecord {
+function withBest(record: LearnerRecord, counted: Counted, other = record): LearnerRecord {
   const best = Object.keys(counted).map((key) => {
-    const [now, before] = [stepsIn(record, key), record.best[key] ?? [0, 0]];
-    return [key, [Math.max(now[0], before[0]), Math.max(now[1], before[1])]] as const;
+    const most = (kind: 0 | 1): number => Math.max(stepsIn(record, key)[kind], record.best[key]?.[kind] ?? 0, other.best[key]?.[kind] ?? 0);
+    return [key, [most(0), most(1)]] as const;
   });
   const updated = { ...record, best: Object.fromEntries(best) };
   return { ...updated, reached: standingOf(updated, counted) };
@@ -68,6 +68,17 @@ export function withStored(record: LearnerRecord, key: string, text: string, cou
   if (key === KEYS.quizzes) return { ...record, quizzes: text };
   if (key !== KEYS.progress && key !== KEYS.practice) return { ...record, others: { ...record.others, [key]: text } };
   return withBest({ ...record, [key === KEYS.progress ? 'progress' : 'practice']: JSON.parse(text) as unknown }, counted);
+}
+
+/** The record after another window has changed the platform's from `before` to `after`. It takes the changed stores, and loses no points. */
+export function withChanges(record: LearnerRecord, before: LearnerRecord, after: LearnerRecord, counted: Counted): LearnerRecord {
+  return [...Object.values(KEYS), ...Object.keys(after.others ?? {})].reduce(
+    (merged, key) => {
+      const text = storedIn(after, key);
+      return text === null || text === storedIn(before, key) ? merged : withStored(merged, key, text, counted);
+    },
+    withBest(record, counted, after),
+  );
 }
 
 /**

@@ -1,59 +1,70 @@
 /** SCORM's run-time environment, 1.2 and 2004: finds the platform's API, and speaks to it in the names and forms of its version. */
 import type { ScormVersion } from '../../state/course/scorm-package.ts';
+import type { Standing } from './learner-record.ts';
 
 /** What a platform puts into one of its windows. */
 export type ScormApi = Readonly<Record<string, (...values: string[]) => unknown>>;
 
 /** What a platform is told. */
-export interface Report {
-  /** Whole, 0 to 100. */
-  readonly score: number;
-  /** 0 to 1, which is complete. */
-  readonly progress: number;
-  readonly suspendData: string;
+interface Report extends Standing {
+  /** Undefined leaves the platform's data as it is. */
+  readonly suspendData: string | undefined;
   readonly sessionMs: number;
 }
 
 const clockTime = (seconds: number): string =>
   [seconds / 3_600, (seconds / 60) % 60, seconds % 60].map((part) => String(Math.floor(part)).padStart(2, '0')).join(':');
 
-/** Both always leave by "suspend": after any other exit a platform may begin a new attempt with nothing. */
 const DIALECTS = {
   '1.2': {
     api: 'API',
     prefix: 'LMS',
     end: 'Finish',
     suspendLengthMax: 4_096,
-    elements: ({ score, progress, sessionMs }: Report) => ({
-      'cmi.core.exit': 'suspend',
-      'cmi.core.score.min': 0,
-      'cmi.core.score.max': 100,
-      'cmi.core.score.raw': score,
-      'cmi.core.lesson_status': progress === 1 ? 'completed' : 'incomplete',
-      'cmi.core.session_time': clockTime(sessionMs / 1_000),
-    }),
+    core: 'cmi.core',
+    names: { student: 'student_id', mode: 'lesson_mode', completion: 'lesson_status' },
+    timeOf: clockTime,
   },
   '2004': {
     api: 'API_1484_11',
     prefix: '',
     end: 'Terminate',
     suspendLengthMax: 64_000,
-    elements: ({ score, progress, sessionMs }: Report) => ({
-      'cmi.exit': 'suspend',
-      'cmi.score.min': 0,
-      'cmi.score.max': 100,
-      'cmi.score.raw': score,
-      'cmi.score.scaled': score / 100,
-      'cmi.progress_measure': Number(progress.toFixed(4)),
-      'cmi.completion_status': progress === 1 ? 'completed' : 'incomplete',
-      'cmi.success_status': score === 100 ? 'passed' : 'unknown',
-      'cmi.session_time': `PT${Math.floor(sessionMs / 1_000)}S`,
-    }),
+    core: 'cmi',
+    names: { student: 'learner_id', mode: 'mode', completion: 'completion_status' },
+    timeOf: (seconds: number): string => `PT${Math.floor(seconds)}S`,
   },
 } as const;
 
 /** No error, and 2004's "not initialized", which is how a first visit reads. */
 const READ_CODES: readonly string[] = ['0', '403'];
+/** A platform may also leave an element unimplemented, as SCORM 1.2 allows for the mode and the score's range. */
+const OPTIONAL_READ_CODES: readonly string[] = [...READ_CODES, '401', '402'];
+/** These go from lowest to highest. Any other status, such as "not attempted", is lower still. */
+const STATUSES: readonly string[] = ['incomplete', 'failed', 'completed', 'passed'];
+
+/** Compares a standing with the platform's. Returns the higher one, and the elements that raise the platform's to it. */
+function raise(
+  version: ScormVersion,
+  { score, progress }: Standing,
+  read: (name: string) => string,
+): Standing & { changes: [string, string | number][] } {
+  const is2004 = version === '2004';
+  const { completion } = DIALECTS[version].names;
+  const share = Math.max(Number(read('score.raw')) / (Number(read('score.max')) || 100), is2004 ? Number(read('score.scaled')) : 0);
+  const heldScore = Number((100 * share).toFixed(4)) || 0;
+  const measure = Number(progress.toFixed(4));
+  const numbers = Object.entries({
+    ...(score >= heldScore && { 'score.min': 0, 'score.max': 100, 'score.raw': score, ...(is2004 && { 'score.scaled': score / 100 }) }),
+    ...(is2004 && measure >= Number(read('progress_measure')) && { progress_measure: measure }),
+  }).filter(([name, value]) => value !== parseFloat(read(name)));
+  const statuses = Object.entries<string>({
+    [completion]: progress === 1 ? 'completed' : 'incomplete',
+    ...(is2004 && score === 100 && { success_status: 'passed' }),
+  }).filter(([name, status]) => STATUSES.indexOf(status) > STATUSES.indexOf(read(name)));
+  const isComplete = ['completed', 'passed'].includes(read(completion));
+  return { score: Math.max(score, Math.floor(heldScore)), progress: isComplete ? 1 : progress, changes: [...numbers, ...statuses] };
+}
 
 const upFrom = (from: Window | null): readonly Window[] => (from ? [from, ...(from.parent === from ? [] : upFrom(from.parent))] : []);
 
@@ -68,9 +79,21 @@ export function findApi(version: ScormVersion, from: Window): ScormApi | undefin
   return found.find((each) => typeof each?.[`${prefix}Initialize`] === 'function');
 }
 
+/** One visit of a student to a package. */
+export interface Session {
+  readonly student: string | undefined;
+  /** It's false without credit, and in browse and review mode. */
+  readonly isCounted: boolean;
+  readonly suspendLengthMax: number;
+  suspendData(): string;
+  /** Never lowers a score or a status, and returns the platform's standing. One refused element doesn't keep the others back. */
+  report(report: Report): Standing;
+  end(): void;
+}
+
 /** Begins a session. This and each of its calls throws what the platform refuses, in the platform's words. */
-export function beginSession(version: ScormVersion, api: ScormApi) {
-  const { prefix, end, elements, suspendLengthMax } = DIALECTS[version];
+export function beginSession(version: ScormVersion, api: ScormApi): Session {
+  const { prefix, end, core, names, timeOf, suspendLengthMax } = DIALECTS[version];
   const call = (name: string, ...values: string[]): string => String(api[prefix + name]?.(...values) ?? '');
   const lastError = (what: string): string => `${what}: ${call('GetErrorString', call('GetLastError'))}`;
   const refusalOf = (name: string, ...values: string[]): string => (call(name, ...values) === 'true' ? '' : lastError(values[0] || name));
@@ -78,19 +101,32 @@ export function beginSession(version: ScormVersion, api: ScormApi) {
     const first = refusals.find(Boolean);
     if (first) throw new Error(first);
   };
+  function getValue(name: string, codes: readonly string[]): string {
+    const text = call('GetValue', name);
+    if (!codes.includes(call('GetLastError'))) demand(lastError(name));
+    return text;
+  }
+  const read = (name: string): string => getValue(`${core}.${name}`, OPTIONAL_READ_CODES);
+  const write = (name: string, value: string | number): string => refusalOf('SetValue', `${core}.${name}`, String(value));
   demand(refusalOf('Initialize', ''));
+  // After any other exit, a platform may begin a new attempt with nothing.
+  const suspend = (): string => write('exit', 'suspend');
   return {
+    student: read(names.student) || undefined,
+    isCounted: read('credit') !== 'no-credit' && !['browse', 'review'].includes(read(names.mode)),
     suspendLengthMax,
-    suspendData(): string {
-      const text = call('GetValue', 'cmi.suspend_data');
-      if (!READ_CODES.includes(call('GetLastError'))) demand(lastError('cmi.suspend_data'));
-      return text;
+    suspendData: () => getValue('cmi.suspend_data', READ_CODES),
+    report({ suspendData, sessionMs, ...own }) {
+      const { changes, ...standing } = raise(version, own, read);
+      demand(
+        suspendData === undefined ? '' : refusalOf('SetValue', 'cmi.suspend_data', suspendData),
+        ...changes.map(([name, value]) => write(name, value)),
+        suspend(),
+        write('session_time', timeOf(sessionMs / 1_000)),
+        refusalOf('Commit', ''),
+      );
+      return standing;
     },
-    /** One element that is refused does not keep the others back. */
-    report(report: Report): void {
-      const values = Object.entries({ 'cmi.suspend_data': report.suspendData, ...elements(report) });
-      demand(...values.map(([name, value]) => refusalOf('SetValue', name, String(value))), refusalOf('Commit', ''));
-    },
-    end: (): void => demand(refusalOf(end, '')),
+    end: () => demand(suspend(), refusalOf(end, '')),
   };
 }

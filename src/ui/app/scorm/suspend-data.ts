@@ -119,13 +119,23 @@ function highestThat(most: number, fits: (count: number) => boolean): number {
   return low;
 }
 
+/** A store that doesn't fit is emptied but keeps its count of resets, so that an older window can't undo one. */
+function stubOf([key, text]: [string, string]): [string, string][] {
+  if (!text.includes('"resets"')) return [];
+  const store = JSON.parse(text) as { resets?: number };
+  return store.resets ? [[key, JSON.stringify(store, (name, value: unknown) => (name && typeof value === 'object' ? {} : value))]] : [];
+}
+
 /** If the record is too long, the oldest lessons lose their predictions, then the longest of `others` go, and then the oldest rows. */
 export function suspendDataOf(record: LearnerRecord, lengthMax: number, known: KnownIds): string {
   const text = encode(WHOLE, record);
   if (text.length <= lengthMax) return text;
   const { short } = namesOf(known);
   const others = Object.entries(record.others ?? {}).sort(([, a], [, b]) => a.length - b.length);
-  const withOthers = (count: number): LearnerRecord => ({ ...record, others: Object.fromEntries(others.slice(0, count)) });
+  const withOthers = (count: number): LearnerRecord => ({
+    ...record,
+    others: Object.fromEntries([...others.slice(0, count), ...others.slice(count).flatMap(stubOf)]),
+  });
   const kept = withOthers(highestThat(others.length, (count) => pack(withOthers(count), short, 0, 0).length <= lengthMax));
   const fits = (whole: number, dropped: number): boolean => pack(kept, short, whole, dropped).length <= lengthMax;
   const lessons = oldestFirst(record.progress?.lessons).length;

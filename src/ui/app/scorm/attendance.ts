@@ -1,0 +1,92 @@
+/**
+ * Keeps a learner's record and the platform in step, while other windows may do the same. Each change is reported at once, because a
+ * page that is closing can't be sure to reach a server.
+ */
+import type { Language } from '../../i18n/languages.ts';
+import type { scormTexts } from '../../i18n/scorm-texts.ts';
+import type { PlatformProgress } from '../../state/course/platform-progress.ts';
+import type { ScormPackage } from '../../state/course/scorm-package.ts';
+import { countedOf, lessonLeft, resumed, standingOf, storedIn, withChanges, withStored } from './learner-record.ts';
+import type { Session } from './run-time.ts';
+import { recordIn, suspendDataOf } from './suspend-data.ts';
+
+/** Sets the line above the lab. */
+export type ShowStatus = (text: (texts: (typeof scormTexts)[Language]) => string, tone?: 'problem') => void;
+
+interface Attendance {
+  readonly progress: PlatformProgress;
+  /** The lesson that the learner left unfinished. */
+  readonly lesson: string | undefined;
+  readonly report: () => void;
+  readonly end: () => void;
+}
+
+/** An error of the platform's window is no instance of this one's Error. */
+export const messageOf = (error: unknown): string => String((error as Partial<Error> | undefined)?.message ?? error);
+
+/** `path` tells this package from the others of its origin. Throws if the platform's record can't be read. */
+export function attend(session: Session, { steps, assignment, known }: ScormPackage, path: string, showStatus: ShowStatus): Attendance {
+  const counted = countedOf(steps, assignment?.tasks ?? []);
+  let seenData = session.suspendData();
+  let record = resumed(recordIn(seenData, known), counted);
+  let hasChanges = false;
+  let isReporting = session.isCounted;
+  // Many platforms answer from a copy that they made at the launch, so the windows of one browser also tell each other what they store.
+  const windows = isReporting && session.student ? new BroadcastChannel(`tabernetes-scorm ${path} ${session.student}`) : undefined;
+  windows?.addEventListener('message', ({ data: [key, text] }: MessageEvent<[string, string]>) => store(key, text));
+
+  function store(key: string, text: string): void {
+    hasChanges ||= text !== storedIn(record, key);
+    record = withStored(record, key, text, counted);
+  }
+  /** Takes in what other windows have reported. `next` runs only if that could be read. */
+  function refresh(next?: () => void): void {
+    if (!isReporting) return;
+    try {
+      const data = session.suspendData();
+      if (data !== seenData) record = withChanges(record, recordIn(seenData, known), recordIn(data, known), counted);
+      seenData = data;
+      next?.();
+    } catch (error) {
+      showStatus(({ notTaken }) => notTaken(messageOf(error)), 'problem');
+    }
+  }
+  function send(): void {
+    const suspendData = hasChanges ? suspendDataOf(record, session.suspendLengthMax, known) : undefined;
+    try {
+      // eslint-disable-next-line no-restricted-globals -- the learner's time, not the lab's
+      const { score, progress } = session.report({ ...standingOf(record, counted), sessionMs: performance.now(), suspendData });
+      hasChanges = false;
+      showStatus(({ reported }) => reported(score, progress === 1));
+    } finally {
+      // This window's own data may be packed, and must not come back as news in place of the whole record.
+      if (session.suspendData() === suspendData) seenData = suspendData;
+    }
+  }
+  const report = (): void => refresh(send);
+
+  if (session.isCounted) report();
+  else showStatus(({ notCounted }) => notCounted, 'problem');
+  return {
+    progress: (key) => ({
+      read() {
+        refresh();
+        return storedIn(record, key);
+      },
+      write(text) {
+        refresh();
+        store(key, text);
+        report();
+        if (isReporting) windows?.postMessage([key, text]);
+      },
+    }),
+    lesson: lessonLeft(record),
+    report,
+    end() {
+      report();
+      isReporting = false;
+      windows?.close();
+      session.end();
+    },
+  };
+}
