@@ -294,3 +294,23 @@ cases:
       - 'echo ''{"$ref": "#/missing"}'' > app/values.schema.json; helm template app'
       - 'echo ''{"properties": {"a": {"type": "int"}}}'' > app/values.schema.json; helm template app'
       - 'echo ''{"$schema": "http://json-schema.org/draft-07/schema#", "required": true}'' > app/values.schema.json; helm template app'
+
+  files that aren't UTF-8:
+    lines:
+      - echo YTogZvxyCg== | base64 -d > v.yaml; helm template app -f v.yaml # a: f\374r
+      - echo YTogY2Fm6Qo= | base64 -d > v.yaml; helm template app -f v.yaml # a: caf\351
+      - echo YToggAo= | base64 -d > v.yaml; helm template app -f v.yaml # a: \200
+      - echo YTogwIAK | base64 -d > v.yaml; helm template app -f v.yaml # a: \300\200
+      - echo YTog7aCACg== | base64 -d > v.yaml; helm template app -f v.yaml # a: \355\240\200
+      - echo YTog77+98J+SgAo= | base64 -d > v.yaml; helm template app -f v.yaml # a: \357\277\275\360\237\222\200
+      - echo YTogMSAjIHNjaPZuZXIK | base64 -d > v.yaml; helm template app -f v.yaml # a: 1 # sch\366ner
+      - echo YTogc2No9m5lcgo= | base64 -d > v.yaml; helm template app -f v.yaml # a: sch\366ner
+      - helm template app -f - < v.yaml
+      - cp v.yaml app/values.yaml; helm template app
+      - helm lint app; rm app/values.yaml
+      - cp v.yaml app/templates/t.yaml; helm template app
+      - helm lint app
+      - >-
+        echo 'b: {{ .Values.a | b64enc }}' > app/templates/t.yaml; rm app/templates/values.yaml; helm template app --set-file a=v.yaml
+      - cp v.yaml app; echo '{{ .Files.Get "v.yaml" | fromYaml | toJson }}' > app/templates/t.yaml; helm template app
+      - cat v.yaml >> app/Chart.yaml; helm template app

@@ -1,4 +1,5 @@
 /** Reads YAML as Kubernetes does: version 1.1, converted to JSON values. Every function here throws only YamlError. */
+import { checkEncoding } from './encoding.ts';
 import { YamlError } from './error.ts';
 import { parseFirstDocument } from './parse.ts';
 import { readSimpleYaml } from './simple.ts';
@@ -11,6 +12,7 @@ const OTHER_LINE_ENDS = /\r\n|[\r\u0085\u2028\u2029]/g;
 export function readYamlWithDuplicates(text: string): YamlValue {
   const simple = readSimpleYaml(text);
   if (simple) return { value: simple, duplicates: [] };
+  checkEncoding(text);
   const parsed = parseFirstDocument(text.replace(OTHER_LINE_ENDS, '\n'));
   return parsed ? documentValue(parsed) : { value: null, duplicates: [] };
 }

@@ -1,4 +1,5 @@
 /** Reads YAML into Go's types as sigs.k8s.io/yaml does: field names ignore case, scalars become strings, and the errors are encoding/json's. */
+import { textOf } from '#stdlib/template';
 import { readYaml, YamlError } from '#stdlib/yaml';
 import { HelmError } from '../command.ts';
 import { isTable, withFloats } from '../values/tables.ts';
@@ -70,10 +71,11 @@ export function decodeYaml(content: string | Uint8Array, type: GoType): Values |
   return decode(value, type, { struct: '', path: [] }) as Values | null;
 }
 
-/** Go's YAML reader recognizes UTF-16 by its byte order mark. PowerShell's `>` writes such files. */
-function decodeText(bytes: Uint8Array): string {
+/** Go's YAML reader recognizes UTF-16 by its byte order mark. PowerShell's `>` writes such files. Invalid UTF-8 is kept for the reader to refuse. */
+export function decodeText(bytes: Uint8Array): string {
   const mark = ((bytes[0] ?? 0) << 8) | (bytes[1] ?? 0);
-  return new TextDecoder(mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8').decode(bytes);
+  if (mark === 0xfffe || mark === 0xfeff) return new TextDecoder(mark === 0xfffe ? 'utf-16le' : 'utf-16be').decode(bytes);
+  return textOf(bytes).replace(/^\ufeff/, '');
 }
 
 /** Reads a values file. `name` is the Go type that an error mentions. Throws HelmError. */

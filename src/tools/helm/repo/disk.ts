@@ -1,6 +1,7 @@
 /** File operations relative to the working directory, with Go's error messages. */
 import type { FileStat, Process } from '#host';
 import { directoryName, resolvePath } from '#shell';
+import { decodeText } from '../chart/decode.ts';
 import { readLocalFile, withPathError } from '../chart/file-errors.ts';
 
 /** What is at a path, or undefined if nothing is. */
@@ -10,7 +11,7 @@ export const kindOf = ({ files, cwd }: Process, path: string): FileStat['kind'] 
 export const namesIn = (process: Process, path: string): string[] =>
   kindOf(process, path) === 'directory' ? process.files.list(resolvePath(process.cwd, path)) : [];
 
-export const readText = (process: Process, path: string): string => new TextDecoder().decode(readLocalFile(process, path));
+export const readText = (process: Process, path: string): string => decodeText(readLocalFile(process, path));
 
 /** Creates a directory with its parents, unless it exists. */
 export function makeDirectory(process: Process, path: string): void {

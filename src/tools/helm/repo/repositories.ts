@@ -4,6 +4,7 @@ import { errorMessage } from '#stdlib';
 import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { HelmError, type Invocation } from '../command.ts';
 import { isTable } from '../values/tables.ts';
+import { decodeText } from '../chart/decode.ts';
 import { kindOf, readText, writeFile } from './disk.ts';
 import { download, NoInternetError, resolveUrl, type Access } from './download.ts';
 import { parseIndex, type IndexEntry } from './index-file.ts';
@@ -58,7 +59,7 @@ export const cachedIndex = (invocation: Invocation, name: string): IndexEntry[] 
 
 /** Downloads a repository's index. */
 export async function downloadIndex(process: Process, access: Access): Promise<{ text: string; entries: IndexEntry[] }> {
-  const text = new TextDecoder().decode(await download(process, resolveUrl(access.url, 'index.yaml'), access));
+  const text = decodeText(await download(process, resolveUrl(access.url, 'index.yaml'), access));
   return { text, entries: parseIndex(text) };
 }
 

@@ -1,6 +1,7 @@
 /** The flags that supply values: `-f` and the `--set` family, as in Helm's `pkg/cli/values`. */
 import type { Process } from '#host';
 import { readBytes } from '#shell';
+import { textOf } from '#stdlib/template';
 import type { Flags } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
 import { decodeValues } from '../chart/decode.ts';
@@ -41,8 +42,7 @@ function mergeInto(base: Values, overrides: Values): void {
 async function applyFileAssignments(process: Process, values: Values, text: string): Promise<void> {
   const contents = new Map<string, string>();
   applyAssignments({}, text, (path) => void contents.set(path, ''));
-  for (const path of contents.keys())
-    contents.set(path, new TextDecoder('utf-8', { ignoreBOM: true }).decode(await readSource(process, path)));
+  for (const path of contents.keys()) contents.set(path, textOf(await readSource(process, path)));
   applyAssignments(values, text, (path) => contents.get(path));
 }
 
