@@ -113,6 +113,12 @@ describe('uploads', () => {
     expect(await lab.files.read('unpacked/win/a.yaml')).toEqual(EVERY_BYTE);
   });
 
+  test('a name that macOS decomposed can be typed', async () => {
+    const entries = [{ path: 'Öl'.normalize('NFD'), data: 'a' }, archive({ ['Übung/ä'.normalize('NFD')]: strToU8('b') })];
+    expect(await lab.files.upload(entries, { directory: 'mac' })).toEqual(['Öl', 'Übung/ä']);
+    expect(await sh('cat mac/Öl mac/Übung/ä')).toBe('ab');
+  });
+
   test("kubectl applies a manifest as PowerShell saves it, and doesn't print a name's control characters", async () => {
     const manifest = (name: string): string => `\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: "${name}"\r\n`;
     await lab.files.upload([

@@ -44,7 +44,8 @@ export function writeUpload(
 ): string[] {
   const seen = new Set<string>();
   const planned = items.map((item) => {
-    const name = containedPath(item.path);
+    // macOS stores Ü as U and a combining mark, but a keyboard types it as one character.
+    const name = containedPath(item.path.normalize('NFC'));
     const path = cleanPath(`${directory}/${name}`);
     checkWay(files, directory, name);
     const kind = files.stat(path)?.kind;
