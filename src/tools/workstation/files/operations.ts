@@ -10,7 +10,7 @@ import { refusalOf, UploadError } from './refusals.ts';
 import { transact, type Transaction } from './transaction.ts';
 import { checkCharacters, containedPath, writeUpload, type Item } from './upload.ts';
 
-const importZip = () => import('./zip.ts');
+const importZip = () => import('./unzip.ts');
 
 const entryOf = (path: string, { kind, sizeBytes, modifiedMs }: FileStat): workstation.FileEntry => ({
   name: path.slice(path.lastIndexOf('/') + 1),

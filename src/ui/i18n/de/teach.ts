@@ -19,6 +19,7 @@ export const teach: Catalogue['teach'] = {
     damaged: 'Die Datei ist beschädigt oder unvollständig.',
     unreadable: 'Der Browser kann das nicht lesen. Falls es ein Ordner ist, öffne die Dateien darin.',
     tooLarge: 'Die Datei ist zu groß, um aus diesem Lab zu stammen.',
+    notUnpacked: 'Das Lab kann die Datei nicht entpacken, etwa wegen eines Passworts. Entpacke sie auf deinem Gerät und öffne den Inhalt.',
     newer: 'Die Datei stammt aus einer neueren Version des Labs.',
     notResults: 'Das ist keine Ergebnisdatei aus diesem Lab.',
     notProgress: 'Das ist keine Fortschrittsdatei aus diesem Lab.',

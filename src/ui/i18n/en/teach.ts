@@ -19,6 +19,7 @@ export const english = {
     damaged: 'The file is damaged or incomplete.',
     unreadable: 'The browser can’t read it. If it’s a folder, open the files in it.',
     tooLarge: 'The file is too large to come from this lab.',
+    notUnpacked: 'The lab can’t unpack it, for example because it has a password. Unpack it on your device and open the files.',
     newer: 'The file comes from a newer version of the lab.',
     notResults: 'It isn’t a results file from this lab.',
     notProgress: 'It isn’t a progress file from this lab.',

@@ -1,10 +1,15 @@
 /** Reads the files that students hand in, including zip archives of them, which is how learning platforms deliver submissions. */
-import { unzipSync } from 'fflate';
+import { zipEntries, ZipError, type ZipEntry } from '#stdlib/zip';
 import { reasonOf } from '../../../../i18n/reason-of.ts';
 import { bytesOf, readSavedFile, refusal, SAVED_BYTES_MAX } from '../saved-file.ts';
 import { isAmount, isFlag, isText, listOf, objectWith, optional, type Shaped } from '../shapes.ts';
 
 const ARCHIVE_BYTES_MAX = 200_000_000;
+const ARCHIVE_ENTRIES_MAX = 20_000;
+/** A student's zip is inside the platform's, which a teacher may have zipped again. */
+const ARCHIVE_DEPTH_MAX = 3;
+/** Folders, hidden files and what macOS adds aren't anybody's submission. */
+const IGNORED = /\/$|(^|\/)(\.(?!\.?\/)|__MACOSX\/)/;
 
 const isPoints = objectWith({ points: isAmount, of: isAmount });
 const isLesson = objectWith({
@@ -55,44 +60,53 @@ export interface RefusedFile {
   readonly problem: string;
 }
 
-function readOne(file: string, bytes: Uint8Array): ResultFile | RefusedFile {
-  try {
-    const results = readSavedFile(bytes, 'results');
-    if (!isResults(results)) throw refusal('damaged');
-    return { file, results };
-  } catch (error) {
-    return { file, problem: reasonOf(error) };
-  }
+/** What a chosen archive may still unpack to. The archives inside it share this, so that they can't multiply the limits. */
+interface Room {
+  bytes: number;
+  entries: number;
 }
 
-function readArchive(archive: string, bytes: Uint8Array): (ResultFile | RefusedFile)[] {
-  const refused: RefusedFile[] = [];
-  let roomBytes = ARCHIVE_BYTES_MAX;
-  const filter = ({ name, originalSize }: { name: string; originalSize: number }): boolean => {
-    // Folders and what macOS adds aren't anybody's submission.
-    if (/\/$|(^|\/)(\.|__MACOSX)/.test(name)) return false;
-    const fits = originalSize <= SAVED_BYTES_MAX && (roomBytes -= originalSize) >= 0;
-    if (!fits) refused.push({ file: `${archive}/${name}`, problem: refusal('tooLarge').message });
-    return fits;
-  };
-  let entries: [string, Uint8Array][];
-  try {
-    entries = Object.entries(unzipSync(bytes, { filter }));
-  } catch {
-    throw refusal('damaged');
-  }
-  if (entries.length + refused.length === 0) throw refusal('empty');
-  return [...entries.map(([name, content]) => readOne(`${archive}/${name}`, content)), ...refused];
+const isArchive = (file: string): boolean => /\.zip$/i.test(file);
+const bytesMaxOf = (file: string): number => (isArchive(file) ? ARCHIVE_BYTES_MAX : SAVED_BYTES_MAX);
+
+function refused(file: string, error: unknown): RefusedFile {
+  return { file, problem: reasonOf(error instanceof ZipError ? refusal(error.code === 'ZIP_DAMAGED' ? 'damaged' : 'notUnpacked') : error) };
+}
+
+/** Throws if the file as a whole can't be read. */
+function readFile(file: string, bytes: Uint8Array, room: Room, depth: number): (ResultFile | RefusedFile)[] {
+  if (isArchive(file)) return readArchive(file, bytes, room, depth + 1);
+  const results = readSavedFile(bytes, 'results');
+  if (!isResults(results)) throw refusal('damaged');
+  return [{ file, results }];
+}
+
+function readArchive(archive: string, bytes: Uint8Array, room: Room, depth: number): (ResultFile | RefusedFile)[] {
+  if (depth > ARCHIVE_DEPTH_MAX) throw refusal('notUnpacked');
+  const entries: ZipEntry[] = [];
+  for (const entry of zipEntries(bytes)) if (!IGNORED.test(entry.path) && entries.push(entry) > room.entries) throw refusal('tooLarge');
+  if (entries.length === 0) throw refusal('empty');
+  room.entries -= entries.length;
+  return entries.flatMap((entry) => {
+    const file = `${archive}/${entry.path.replace(/^(\.?\/)+/, '').normalize('NFC')}`;
+    try {
+      if (entry.sizeBytes > Math.min(bytesMaxOf(file), room.bytes)) throw refusal('tooLarge');
+      room.bytes -= entry.sizeBytes;
+      return readFile(file, entry.read(), room, depth);
+    } catch (error) {
+      return [refused(file, error)];
+    }
+  });
 }
 
 /** Never rejects: a file that can't be read comes back with its problem. */
 export async function readResultFiles(files: readonly File[]): Promise<(ResultFile | RefusedFile)[]> {
   const read = files.map(async (file) => {
+    const name = file.name.normalize('NFC');
     try {
-      if (/\.zip$/i.test(file.name)) return readArchive(file.name, await bytesOf(file, ARCHIVE_BYTES_MAX));
-      return [readOne(file.name, await bytesOf(file))];
+      return readFile(name, await bytesOf(file, bytesMaxOf(name)), { bytes: ARCHIVE_BYTES_MAX, entries: ARCHIVE_ENTRIES_MAX }, 0);
     } catch (error) {
-      return [{ file: file.name, problem: reasonOf(error) }];
+      return [refused(name, error)];
     }
   });
   return (await Promise.all(read)).flat();

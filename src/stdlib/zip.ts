@@ -3,9 +3,6 @@
  * notice encryption or limit what an entry unpacks to.
  */
 import { Inflate } from 'fflate';
-import type { workstation } from '#contracts';
-import { UploadError } from './refusals.ts';
-import type { Item } from './upload.ts';
 
 const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50, locator64: 0x07064b50 } as const;
 const EXTRA = { zip64: 0x0001, unicodePath: 0x7075 } as const;
@@ -33,6 +30,26 @@ function crc32(bytes: Uint8Array): number {
   let crc = -1;
   for (let at = 0; at < bytes.length; at++) crc = CRC_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8);
   return ~crc >>> 0;
+}
+
+/** An archive or one of its entries can't be read. */
+export class ZipError extends Error {
+  constructor(
+    readonly code: 'ZIP_DAMAGED' | 'ZIP_ENCRYPTED' | 'ZIP_METHOD',
+    options?: ErrorOptions,
+  ) {
+    super(code, options);
+  }
+}
+
+/** A file or, if its path ends in a slash, a directory. The path may be absolute or contain `..`. */
+export interface ZipEntry {
+  readonly path: string;
+  readonly sizeBytes: number;
+  readonly isLink: boolean;
+  readonly isExecutable: boolean;
+  /** Call it once, and check `sizeBytes` first, because it allocates that much. Throws ZipError. */
+  read(): Uint8Array;
 }
 
 /** A record of the central directory. */
@@ -121,28 +138,29 @@ function contentOf(archive: Uint8Array, { offset, method, packedBytes, sizeBytes
   return data;
 }
 
-/** Returns an archive's files and directories. `room` is what's left of `limits`, and it's checked before anything is unpacked. */
-export function unzip(name: string, archive: Uint8Array, room: workstation.UploadLimits, limits: workstation.UploadLimits): Item[] {
-  try {
-    const headers: Header[] = [];
-    const total = { sizeBytes: 0, packedBytes: 0 };
-    for (const header of headersOf(archive)) {
-      if (MACOS_METADATA.test(header.path)) continue;
-      if (header.isEncrypted) throw new UploadError('ZIP_ENCRYPTED', name);
-      if (header.method !== METHOD.stored && header.method !== METHOD.deflate) throw new UploadError('ZIP_METHOD', name);
-      if (/^[a-z]:\//i.test(header.path)) throw new UploadError('OUTSIDE', header.path);
-      if ((header.mode & UNIX.typeMask) === UNIX.link) throw new UploadError('LINK', header.path);
-      if (headers.push(header) > room.entries) throw new UploadError('TOO_MANY', name, `the lab takes ${limits.entries} at a time`);
-      if ((total.sizeBytes += header.sizeBytes) > room.bytes)
-        throw new UploadError('EFBIG', name, `the lab takes ${limits.bytes / 1024 ** 2} MiB at a time`);
-      if ((total.packedBytes += header.packedBytes) > archive.length) throw new RangeError('overlapping entries');
+const asZipError = (cause: unknown): unknown => (cause instanceof RangeError ? new ZipError('ZIP_DAMAGED', { cause }) : cause);
+
+/** Yields an archive's entries without unpacking them. Throws ZipError if its directory is damaged. */
+export function* zipEntries(archive: Uint8Array): Generator<ZipEntry> {
+  let unreadBytes = archive.length;
+  function read(header: Header): Uint8Array {
+    if (header.isEncrypted) throw new ZipError('ZIP_ENCRYPTED');
+    if (header.method !== METHOD.stored && header.method !== METHOD.deflate) throw new ZipError('ZIP_METHOD');
+    try {
+      if (header.packedBytes > unreadBytes) throw new RangeError('overlapping entries');
+      unreadBytes -= header.packedBytes;
+      return contentOf(archive, header);
+    } catch (error) {
+      throw asZipError(error);
     }
-    return headers.map((header) =>
-      header.path.endsWith('/')
-        ? { path: header.path }
-        : { path: header.path, data: contentOf(archive, header), mode: header.mode & 0o100 ? 0o755 : undefined },
-    );
+  }
+  try {
+    for (const header of headersOf(archive)) {
+      const { path, sizeBytes, mode } = header;
+      if (MACOS_METADATA.test(path)) continue;
+      yield { path, sizeBytes, isLink: (mode & UNIX.typeMask) === UNIX.link, isExecutable: (mode & 0o100) !== 0, read: () => read(header) };
+    }
   } catch (error) {
-    throw error instanceof RangeError ? new UploadError('ZIP_DAMAGED', name) : error;
+    throw asZipError(error);
   }
 }
