@@ -10,7 +10,7 @@ import { claim, valuesIn } from './browser-storage.ts';
 const EXAM = 'tabernetes-exam';
 
 function deviceOf({ ephemeral, keepAttempts, readonly, step, task }: PageParameters, page: MountedPage): Omit<Device, 'after'> {
-  const isInPlatform = platformProgress() !== undefined;
+  const isInPlatform = Boolean(platformProgress() ?? platformStudent());
   return {
     keepsAttempts: !readonly && (isInPlatform ? Boolean(platformStudent()) : !ephemeral || keepAttempts),
     link: parent === window ? undefined : (task?.seed ?? step)?.toString(),

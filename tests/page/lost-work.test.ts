@@ -32,7 +32,7 @@ afterEach(async () => {
 
 test('a lesson returns to the same screen after each reload, and `run` is not repeated', async () => {
   const { page, lesson, part, button, says, sh, change, restore } = await start(
-    `${LESSON}&run=${encodeURIComponent('echo once >> ran.txt')}`,
+    `${LESSON}&run=${Buffer.from('echo once >> ran.txt').toString('base64url')}`,
   );
   await page.addInitScript(() => (navigator.storage.persist = async () => !(sessionStorage['persist'] = 'asked')));
   await expect.poll(() => sh('cat ran.txt')).toBe('once');

@@ -9,8 +9,16 @@ const { SEEDS = 'suite', ACTIONS = '150', REPLAY } = process.env;
 const script = REPLAY ? (JSON.parse(readFileSync(REPLAY, 'utf8')) as Action[]) : undefined;
 const count = script?.length ?? Number(ACTIONS);
 
-test.each(SEEDS.split(','))('the page survives a random user with the seed %s', { timeout: 120_000 + count * 3_000 }, async (seed) => {
-  expect((await useAtRandom(seed, count, script)).size).toBeGreaterThan(1);
+test.each(SEEDS.split(','))('the page survives a random user with the seed %s', { timeout: 120_000 + count * 5_000 }, async (seed) => {
+  expect((await useAtRandom(seed, count, script)).seen.size).toBeGreaterThan(1);
+});
+
+test('files, drafts and results survive each disaster', { timeout: 400_000 }, async () => {
+  const steps = 'write:file tab:own open:task write:file write:draft tab:same crash fill open:lesson write:file crash open:task';
+  const actions = steps.split(' ').map((step) => step.split(':') as unknown as Action);
+  const { ledger } = await useAtRandom('disasters', actions.length, actions);
+  expect(ledger.entries.length).toBeGreaterThan(1);
+  expect([...ledger.results.values()]).toEqual([1]);
 });
 
 test('its checks notice a wrong URL and a covered control', async () => {

@@ -9,11 +9,12 @@ import { solutionText, taskOf } from '#lessons';
 import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
 import { recordIn, suspendDataOf } from '../../src/ui/app/scorm/suspend-data.ts';
 import { createProfile, type Profile } from './chromium.ts';
-import { PATIENCE_MS, SMALL, until } from './lab-page.ts';
+import { PATIENCE_MS, SMALL, until, storedText } from './lab-page.ts';
 import { hasPython, pack, unpack } from './packed.ts';
 import { serveLab } from './serve.ts';
 import { openLms, type SmallLms } from './small-lms.ts';
 import { lessonState, playStoreLesson, STORE_LESSON } from './store-lesson.ts';
+import { learnerIn } from './learner.ts';
 
 const TASK = 'deployment-with-probe';
 const NO_IDS = { lessons: [], tasks: [] };
@@ -105,7 +106,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     await expect
       .poll(lms)
       .toMatchObject({ refused: [], committed: { 'cmi.core.score.raw': '100', 'cmi.core.lesson_status': 'completed' } });
-    expect(await page.evaluate(async () => [localStorage.getItem('tabernetes-progress'), await caches.keys()])).toEqual([null, []]);
+    expect([await storedText(page, 'tabernetes-progress'), await page.evaluate(() => caches.keys())]).toEqual([null, []]);
   });
 
   test('of the whole path counts the core lessons, and opens the lesson that was left', async () => {
@@ -136,7 +137,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     const { committed } = await lms();
     expect(committed).toMatchObject({ 'cmi.score.raw': '100', 'cmi.completion_status': 'completed', 'cmi.success_status': 'passed' });
     expect(recordIn(committed['cmi.suspend_data']!, NO_IDS).quizzes).toContain('"choice":"cri"');
-    expect(await page.evaluate(() => localStorage.getItem('tabernetes-quizzes'))).toBeNull();
+    expect(await storedText(page, 'tabernetes-quizzes')).toBeNull();
   });
 
   test('of an assignment is the same from the page and from the command, shows the set and counts it', async () => {
@@ -173,7 +174,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     await frame.evaluate('lab.practice.grade()');
     await expect.poll(line).toContain('75 of 100 points');
     expect(await frame.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })))).toBe(true);
-    expect(await page.evaluate(() => localStorage.getItem('tabernetes-tasks'))).toBeNull();
+    expect(await storedText(page, 'tabernetes-tasks')).toBeNull();
     await leave();
     await launch('1.2', (await lms()).committed, 'page');
     await frame.getByText('1 of 2 done').waitFor();
@@ -200,5 +201,27 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     await launch('1.2');
     await hasLab();
     expect(await line()).toContain('can’t find a learning platform');
+  });
+
+  test('two students at one computer share neither attempts nor a running exam', async () => {
+    async function launchAs(student: string) {
+      await launch('1.2', { 'cmi.core.student_id': student });
+      await hasLab();
+      await frame.evaluate((id) => lab.lessons.open(id), STORE_LESSON);
+      await frame.evaluate(() => (location.hash = 'practice'));
+      return learnerIn(frame);
+    }
+    const ada = await launchAs('ada');
+    await frame.evaluate(() => lab.files.write('a.txt', 'mine'));
+    await ada.part('[data-exam=architecture] button').click();
+    await ada.button('End exam…').waitFor();
+    for (const [student, card, text] of [
+      ['bob', 'architecture', ''],
+      ['ada', 'running', 'mine'],
+    ] as const) {
+      const { part, sh } = await launchAs(student);
+      await part(`[data-exam=${card}]`).waitFor();
+      expect(await sh('cat a.txt')).toBe(text);
+    }
   });
 });

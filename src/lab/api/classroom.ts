@@ -118,6 +118,8 @@ export async function withLessons(own: Lab, clusterOf: (own: Lab) => OwnCluster,
   let suspended: Promise<void> | undefined;
   /** It's set while the learner's own cluster is given up. */
   let reopenOwn: (() => Promise<void>) | undefined;
+  /** A cluster that is closed in the middle of a call never answers it. */
+  let onGivenUp: (() => void) | undefined;
   async function showOwn(): Promise<void> {
     if (reopenOwn) await reopenOwn();
     if (isClosed) return own.close();
@@ -138,13 +140,14 @@ export async function withLessons(own: Lab, clusterOf: (own: Lab) => OwnCluster,
     bringToFront(lab);
     if (leavesOwn && isBooted) suspended = clusterOf(own).suspend();
     // A lesson that replaces another one at once waits for the same workers.
-    await Promise.all([suspended, paused]);
+    await Promise.race([Promise.all([suspended, paused]), new Promise<void>((resolve) => (onGivenUp = resolve))]);
   }
 
   function giveUpOwn(reopen: () => Promise<Lab>): boolean {
     if (!wanted) return false;
     own.close({ isReplaced: true });
     suspended = undefined;
+    onGivenUp?.();
     let reopening: Promise<void> | undefined;
     reopenOwn = () => (reopening ??= reopen().then((lab) => void ([own, isBooted, reopenOwn] = [lab, true, undefined])));
     return true;

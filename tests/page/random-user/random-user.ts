@@ -2,8 +2,10 @@
 import { writeFile } from 'node:fs/promises';
 import type { Page } from 'playwright';
 import { seededRandom } from '#host';
-import { openLab, SMALL, until, type LabPage } from '../lab-page.ts';
+import { openLab, SMALL, until, type LabPage, asksBeforeClosing } from '../lab-page.ts';
 import { pageProblem, visibleControls } from './in-page.ts';
+import { Ledger } from './ledger.ts';
+import { playStoreLesson, STORE_LESSON } from '../store-lesson.ts';
 
 const SETTLE_MS = 30_000;
 const PAUSE_MS = 100;
@@ -20,6 +22,9 @@ const VALUES = {
     'ls',
   ],
   resize: ['1280x720', '1280x720', '1280x720', '360x740', '800x900', '900x560', '1600x900'],
+  write: ['file', 'draft'],
+  tab: ['same', 'lesson', 'own'],
+  open: ['lesson', 'task'],
   scroll: ['400', '400', '-400'],
   visit: ['learn', 'learn/basics', 'learn/quiz/nodes', 'practice', 'practice/exam', 'map', 'map/selected', 'dashboard', 'files'],
 };
@@ -36,6 +41,11 @@ const WEIGHTS = {
   forward: 2,
   reload: 1,
   leave: 2,
+  write: 6,
+  open: 1,
+  tab: 1,
+  crash: 1,
+  fill: 1,
 };
 
 type Kind = keyof typeof WEIGHTS;
@@ -54,13 +64,13 @@ async function clickInto(page: Page, selector: string): Promise<boolean> {
   return (await page.locator(`${selector}:focus-within`).count()) > 0;
 }
 
-async function runCommand(page: Page, line: string): Promise<void> {
-  if (!(await clickInto(page, '.xterm'))) return;
+async function runCommand(page: Page, line: string): Promise<boolean> {
+  if (!(await clickInto(page, '.xterm'))) return false;
   const shell = page.locator('.shell:focus-within');
   const isOpen = async () => (await shell.count()) > 0 && (await shell.locator('> p:not(.hint)').count()) === 0;
   const isHealthy = async () => (await page.locator('.status .light:is(.limited, .bad, .waits), .paused, .of-both').count()) === 0;
   const text = async () => (await shell.locator('.xterm-rows').allInnerTexts()).join().replace(/\s/g, '');
-  if (!(await text()).endsWith('$')) return page.keyboard.press('Control+c');
+  if (!(await text()).endsWith('$')) return page.keyboard.press('Control+c').then(() => false);
   await page.keyboard.insertText(line);
   await until(
     'the terminal shows the typed line',
@@ -68,6 +78,7 @@ async function runCommand(page: Page, line: string): Promise<void> {
     SETTLE_MS,
   );
   await page.keyboard.press('Enter');
+  return true;
 }
 
 async function edit(page: Page): Promise<void> {
@@ -94,10 +105,87 @@ async function reload(tab: LabPage): Promise<void> {
   if (!isAsking && view() !== before) throw new Error(`a reload led from ${before} to ${view()}`);
 }
 
+/** Whether something becomes true soon. The user may have broken what it needs. */
+const happens = (isSo: () => Promise<unknown>, withinMs = 8_000) =>
+  until('it happens', isSo, withinMs).then(
+    () => true,
+    () => false,
+  );
+
+/** The work counts as saved once the page has no objection to a reload. A file that couldn't be saved is still a draft. */
+async function write({ page }: LabPage, kind: string, ledger: Ledger): Promise<void> {
+  const file = ledger.nextFile();
+  // After a reload, the cluster takes a while to show its prompt.
+  await happens(
+    async () => (await page.locator('.boot p, [data-phase=preparing], .shell:visible > p:not(.hint)').count()) === 0,
+    SETTLE_MS,
+  );
+  await happens(async () => (await page.locator('.xterm-rows:visible').allInnerTexts()).every((text) => text.trim().endsWith('$')), 2_000);
+  if (!(await runCommand(page, `edit ${file.path}`))) return;
+  if (!(await happens(() => page.locator(`.cm-content[aria-label*="${file.path}"]:focus`).count()))) return;
+  await page.keyboard.insertText(file.text);
+  await page.locator('.file-tabs [aria-selected=true] svg').waitFor({ timeout: SETTLE_MS });
+  if (kind === 'file') await page.keyboard.press('Control+s');
+  if (await happens(async () => !(await asksBeforeClosing(page)))) ledger.entries.push(file);
+}
+
+async function useSecondTab({ page, context, url }: LabPage, which: string): Promise<void> {
+  const other = await context.newPage();
+  const takeOver = (on: Page) => on.locator('.elsewhere button, dialog button').filter({ hasText: /^Take|übernehmen|zurückholen/i });
+  const isReady = () => other.evaluate(() => typeof window.lab?.run === 'function' && Promise.allSettled([lab.ready]));
+  await other.goto(
+    which === 'same' ? page.url().replace('#handbook', '#map') : `${url}${SMALL}${which === 'lesson' ? `&lesson=${STORE_LESSON}` : ''}`,
+  );
+  await happens(async () => (await takeOver(other).count()) || isReady(), SETTLE_MS);
+  const asks = await happens(() => takeOver(other).count(), 1_000);
+  if (asks)
+    await takeOver(other)
+      .click()
+      .then(() => happens(isReady, SETTLE_MS));
+  await other.close();
+  if (!asks) return;
+  if (await happens(() => takeOver(page).count())) await takeOver(page).dispatchEvent('click');
+  else await page.reload();
+}
+
+async function crash(tab: LabPage): Promise<void> {
+  const [query, size] = [tab.page.url().slice(tab.url.length), tab.page.viewportSize()!];
+  await tab.crash();
+  await tab.page.setViewportSize(size);
+  await tab.open(query);
+}
+
+/** Writes a file while storage is full, and then makes room and reloads, as the page advises. */
+async function fillStorage(tab: LabPage, _value: string, ledger: Ledger): Promise<void> {
+  const session = await tab.context.newCDPSession(tab.page);
+  const origin = new URL(tab.url).origin;
+  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
+  await tab.page.evaluate(async () => {
+    for (let size = 2 ** 23; size >= 1; size /= 2)
+      await Promise.allSettled([(async () => localStorage.setItem(`filler ${size}`, 'x'.repeat(size)))()]);
+  });
+  await write(tab, 'file', ledger);
+  await session.send('Storage.overrideQuotaForOrigin', { origin });
+  await tab.page.evaluate(() => Object.keys(localStorage).forEach((key) => key.startsWith('filler') && localStorage.removeItem(key)));
+  await tab.reload();
+}
+
+/** Random clicks rarely earn a result. */
+async function openAndEarn({ page }: LabPage, kind: string): Promise<void> {
+  if (kind === 'task') return void (await page.evaluate(() => lab.practice.open('deployment-with-probe', 1)));
+  await page.evaluate((id) => lab.lessons.close().then(() => lab.lessons.open(id, 1)), STORE_LESSON);
+  await playStoreLesson(page, 1);
+}
+
 /** The browser's first entry is a blank page, so this stays among the lab's own. */
 const travel = (page: Page, to: 'Back' | 'Forward') => page.evaluate(`navigation.canGo${to} && history.${to.toLowerCase()}()`);
 
-const PERFORM: Record<Kind, (tab: LabPage, value: string) => Promise<unknown>> = {
+const PERFORM: Record<Kind, (tab: LabPage, value: string, ledger: Ledger) => Promise<unknown>> = {
+  write,
+  crash,
+  tab: useSecondTab,
+  fill: fillStorage,
+  open: openAndEarn,
   click: ({ page }, name) => click(page, name),
   key: ({ page }, key) => page.keyboard.press(key),
   type: ({ page }, text) => page.keyboard.type(text),
@@ -128,6 +216,13 @@ async function check({ page, errors }: LabPage): Promise<void> {
   if (errors.length > 0) throw new Error(errors.join('\n'));
 }
 
+const isErased = (page: Page) => page.evaluate(() => String(history.state).startsWith('eras'));
+
+async function reopenErased({ page }: LabPage, ledger: Ledger): Promise<void> {
+  ledger.results.clear();
+  await page.locator('#page > main > button').click();
+}
+
 /** Of three random controls, the user takes the one that they have clicked least, so that the navigation doesn't get most clicks. */
 function createChooser(seed: string) {
   const random = seededRandom(seed);
@@ -142,35 +237,44 @@ function createChooser(seed: string) {
   };
 }
 
-/** Resolves to the URLs that the user saw. The cluster runs in real time, so only `script` repeats a run exactly. */
-export async function useAtRandom(seed: string, count: number, script: readonly Action[] = []): Promise<Set<string>> {
-  const tab = await openLab(SMALL, { viewport: { width: 1280, height: 720 } });
-  const { page } = tab;
+/** Resolves to the URLs that the user saw, and to what they saved. The cluster runs in real time, so only `script` repeats a run exactly. */
+export async function useAtRandom(seed: string, count: number, script: readonly Action[] = []) {
+  const tab = await openLab(null, { viewport: { width: 1280, height: 720 } });
+  const ledger = new Ledger(tab);
   const [choose, done, seen] = [createChooser(seed), [] as Action[], new Set<string>()];
-  page.on('dialog', (leaving) => void leaving.accept());
-  page.on('filechooser', (chooser) => void chooser.element().dispatchEvent('cancel'));
-  page.on('popup', (popup) => void popup.close());
+  function dismissWindows(page: Page): void {
+    page.on('dialog', (leaving) => void leaving.accept());
+    page.on('filechooser', (chooser) => void chooser.element().dispatchEvent('cancel'));
+    page.on('popup', (popup) => void popup.close());
+  }
+  dismissWindows(tab.page);
+  tab.context.on('page', dismissWindows);
+  await ledger.start();
   await tab.context.route(
     (url) => url.origin !== new URL(tab.url).origin,
     (route) => route.abort(),
   );
   async function act(): Promise<void> {
-    const action = script[done.length] ?? (await choose(page, done));
+    const action = script[done.length] ?? (await choose(tab.page, done));
     done.push(action);
-    await PERFORM[action[0]](tab, action[1]);
+    await PERFORM[action[0]](tab, action[1], ledger);
   }
   try {
+    await tab.open();
     await tab.ready();
     while (done.length < count) {
       await act().catch(unlessNavigating);
-      await page.waitForTimeout(script.length > 0 ? 5 * PAUSE_MS : PAUSE_MS);
+      await tab.page.waitForTimeout(script.length > 0 ? 5 * PAUSE_MS : PAUSE_MS);
+      if (await isErased(tab.page).catch(() => isErased(tab.page))) await reopenErased(tab, ledger);
       await check(tab);
-      seen.add(page.url().slice(tab.url.length));
+      await ledger.checkResults().catch(unlessNavigating);
+      seen.add(tab.page.url().slice(tab.url.length));
     }
-    return seen;
+    await ledger.findFiles();
+    return { seen, ledger };
   } catch (cause) {
     const path = `test-results/random-user-${seed}`;
-    await page.screenshot({ path: `${path}.png` });
+    await tab.page.screenshot({ path: `${path}.png` });
     await writeFile(`${path}.json`, JSON.stringify(done));
     const repeat = `Repeat it with REPLAY=${path}.json npm test -- tests/page/random-user.test.ts`;
     throw new Error(`After ${done.length} actions: ${(cause as Error).message}\n${repeat}\n${JSON.stringify(done)}`, { cause });

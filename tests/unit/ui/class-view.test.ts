@@ -9,6 +9,7 @@ import { csvOf } from '../../../src/ui/features/course/teach/class/csv.ts';
 import { missedQuestions } from '../../../src/ui/features/course/teach/class/missed-questions.ts';
 import { readResultFiles, type Results } from '../../../src/ui/features/course/teach/class/result-files.ts';
 import { studentsOf } from '../../../src/ui/features/course/teach/class/students.ts';
+import { FakeDevice } from '../../lessons/fake-device.ts';
 
 /** The code of commit bad3f7c wrote this file, after two lessons were played on its simulated cluster. */
 const OLD = readFileSync('tests/fixtures/old-results.json', 'utf8');
@@ -27,12 +28,17 @@ function withPractice(name: string, points: number): string {
   const task = { seed: 1, attempts: 2, first: { points: 1, of: 6 }, best: { points, of: 6 }, hints: 0, atMs: 5 };
   const items = [{ id: 'probe', group: 'workloads', weight: 100, of: 4, points: 3, seed: 1 }];
   const quiz = { first: { raft: { choice: 'consensus', isRight: true }, clients: { choice: 'etcd', isRight: false } } };
-  return resultsText(name, new Map(), [], new Map([['nodes', { ...quiz, best: { right: 6, questions: 8 } }]]), {
-    tasks: new Map([['probe', task]]),
-    taskHeads: [],
-    faults: new Map(Object.entries({ a: { isSolved: true }, b: { isSolved: false } })),
-    exams: [{ kind: 'short', startedMs: 1, at: 0, items }],
-  });
+  return resultsText(
+    name,
+    {
+      ...new FakeDevice().progress().all,
+      quizzes: new Map([['nodes', { ...quiz, best: { right: 6, questions: 8 } }]]),
+      tasks: new Map([['probe', task]]),
+      faults: new Map(Object.entries({ a: { isSolved: true }, b: { isSolved: false } })),
+      exams: new Map([['1', { kind: 'short', startedMs: 1, at: 0, items }]]),
+    },
+    [],
+  );
 }
 
 describe('a results file', () => {

@@ -25,7 +25,7 @@ export function launch(described: ScormPackage): void {
     const api = findApi(described.version, window);
     if (api) {
       const session = beginSession(described.version, api);
-      frame.platformStudent = session.student;
+      [frame.platformStudent, frame.isUncounted] = [session.student, !session.isCounted];
       const attendance = attend(session, described, location.pathname, showStatus);
       addEventListener('online', attendance.report);
       addEventListener('pagehide', attendance.end);

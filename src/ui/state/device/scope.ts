@@ -1,13 +1,15 @@
 /** Keeps courses and students apart in the browser's storage. Each name ends in the lab's folder, and in SCORM in the student's ID. */
 import type { TextStore } from '#lessons';
-import { platformProgress, platformStudent } from '../course/platform-progress.ts';
+import { isUncounted, platformProgress, platformStudent } from '../course/platform-progress.ts';
 
 const ownFolder = (): string => location.pathname.replace(/[^/]*$/, '');
 
 /** A path never contains `#`. */
-export const studentSuffix = (): string => (platformProgress() ? `#${encodeURIComponent(platformStudent() ?? '')}` : '');
+export const studentSuffix = (): string =>
+  platformProgress() || platformStudent() ? `#${encodeURIComponent(platformStudent() ?? '')}` : '';
 
-export const scoped = (name: string, folder = ownFolder()): string => `${name}@${folder}${studentSuffix()}`;
+export const scoped = (name: string, folder = ownFolder()): string =>
+  `${name}${isUncounted() ? '-uncounted' : ''}@${folder}${studentSuffix()}`;
 
 /** Both calls throw where storage is denied or full. */
 export const localText = (key: string): TextStore => ({
@@ -18,7 +20,7 @@ export const localText = (key: string): TextStore => ({
 /** Progress in format 1 belonged to the whole site. It counts for a folder until that has stored its own. */
 export function deviceProgress(key: string): TextStore {
   const own = localText(scoped(key));
-  return { ...own, read: () => own.read() ?? localStorage.getItem(key) };
+  return { ...own, read: () => own.read() ?? (studentSuffix() ? null : localStorage.getItem(key)) };
 }
 
 /** Lists the site's other folders that have stored something. Throws where storage is denied. */

@@ -4,7 +4,7 @@
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
-  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { isUncounted, platformProgress } from '../../../state/course/platform-progress.ts';
   import TeachLinks from '../teach/teach-links.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import Button from '../../../components/button.svelte';
@@ -26,7 +26,7 @@
 </script>
 
 <footer class="small-text">
-  <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem ? '' : storage.saved}</p>
+  <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem || isUncounted() ? '' : storage.saved}</p>
   {#if learning.lesson}<Button variant="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</Button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
     <Button variant="link" onclick={() => (isConfirming = true)}>{texts.reset}</Button>
