@@ -73,7 +73,7 @@ export async function openCluster(page: MountedPage, requested: PageParameters):
   if (requested.ephemeral) return void (await openLab(page, requested, false));
   const parameters = { ...requested, cluster: await page.chooseCluster() };
   const ownership = await claim(parameters.cluster);
-  const bringsCluster = parameters.task !== undefined || parameters.lesson !== undefined;
+  const bringsCluster = parameters.task !== undefined || parameters.lesson !== undefined || (parameters.exam && !parameters.readonly);
   if (!bringsCluster) await ownership.takeIfUnused();
   if (ownership.isOwner || bringsCluster) await openClaimed(page, parameters, ownership);
   else offerToTakeOver(page, parameters, ownership, 'open');

@@ -9,11 +9,11 @@ import { claim, valuesIn } from './browser-storage.ts';
 
 const EXAM = 'tabernetes-exam';
 
-function deviceOf({ ephemeral, keepAttempts, readonly, step, task }: PageParameters, page: MountedPage): Omit<Device, 'after'> {
+function deviceOf({ ephemeral, keepAttempts, readonly }: PageParameters, page: MountedPage): Omit<Device, 'after'> {
   const isInPlatform = Boolean(platformProgress() ?? platformStudent());
   return {
     keepsAttempts: !readonly && (isInPlatform ? Boolean(platformStudent()) : !ephemeral || keepAttempts),
-    link: parent === window ? undefined : (task?.seed ?? step)?.toString(),
+    link: page.attemptName,
     values: valuesIn(scoped('tabernetes-attempts')),
     runningExam: localText(scoped(EXAM)),
     oldExam: { record: localText(EXAM), clusters: valuesIn(EXAM), needsQuestion: isInPlatform },

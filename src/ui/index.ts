@@ -30,6 +30,7 @@ import { Learning } from './state/learning.svelte.ts';
 import { Workbench } from './state/workbench.svelte.ts';
 import { Comparing } from './state/comparing.svelte.ts';
 import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
+import { nameAttempt } from './state/device/place.ts';
 export { platformProgress, platformStudent } from './state/course/platform-progress.ts';
 export { eraseState, followErasing } from './state/device/erase.ts';
 export { deviceProgress, localText, scoped } from './state/device/scope.ts';
@@ -55,6 +56,7 @@ export interface MountedPage {
   readonly started: Promise<void>;
   /** After a reload, even a finished lesson that isn't stored opens at its end. A frame's host would hear of its completion twice. */
   readonly resumesLesson: boolean;
+  readonly attemptName: string | undefined;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
@@ -134,6 +136,7 @@ export function mountPage(
   return {
     started,
     resumesLesson: addressBar.isReturning && parent === window && !parameters.readonly,
+    attemptName: nameAttempt(views),
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
       const chosen = await chooseCluster(views, storedSpec);

@@ -92,8 +92,8 @@ test('a task keeps its files and drafts through a crash, and "Start over" asks e
   await lesson.button('again').click();
   await button('Discard my work').click();
   await lesson.button('restart').waitFor();
-  await says('.cm-content').toBe('unsaved');
-  expect(await restore('a.txt')).toBe('saved');
+  await says('.notices').toContain('Your unsaved text was kept: draft.txt');
+  expect([await restore('a.txt'), await restore('draft.txt')]).toEqual(['saved', 'unsaved']);
   await button(/^Recovered files/).click();
   expect(await seriousViolations(page)).toEqual([]);
 });

@@ -57,7 +57,7 @@ test('without stored attempts, a revealed solution is still remembered, and file
 
 test.each([
   [undefined, false],
-  ['1', true],
+  [`${LESSON}~1`, true],
 ])('another step wins over the stored lesson, unless a frame repeats its link (%s)', async (link, isResumed) => {
   const { settle, course, run } = await createDevice({ link }).openTab();
   await settle(course.resume(LESSON, 1));
@@ -66,6 +66,20 @@ test.each([
   await settle(course.close());
   await settle(course.resume(LESSON, 1));
   expect([course.present!.session.state.step, await run('cat a.txt')]).toEqual(isResumed ? [1, 'one'] : [0, '']);
+});
+
+test('after a crash right after a step has passed, that step is replayed on the stored cluster', async () => {
+  const { openTab } = createDevice();
+  const first = await openTab();
+  await first.settle(first.course.choose(LESSON));
+  await first.run('echo one > a.txt');
+  await first.settle(first.course.save());
+  await first.settle(first.course.present!.session.solve());
+  const passed = first.passed();
+  first.lab.close();
+  const second = await openTab();
+  await second.settle(second.course.resume(LESSON));
+  expect([second.passed(), passed!.length, await second.run('cat a.txt')]).toEqual([passed, 1, 'one']);
 });
 
 test('a restore and a new cluster hand over the files that they discard, even from a workstation that is off', async () => {

@@ -121,7 +121,7 @@ export async function withLessons(own: Lab, clusterOf: (own: Lab) => OwnCluster,
   /** A cluster that is closed in the middle of a call never answers it. */
   let onGivenUp: (() => void) | undefined;
   async function showOwn(): Promise<void> {
-    if (reopenOwn) await reopenOwn();
+    while (reopenOwn) await reopenOwn();
     if (isClosed) return own.close();
     if (wanted) return own.time.setRate(0);
     await Promise.all([own.time.setRate(ownRate), clusterOf(own).wake(() => wanted || bringToFront(own))]);
@@ -149,7 +149,14 @@ export async function withLessons(own: Lab, clusterOf: (own: Lab) => OwnCluster,
     suspended = undefined;
     onGivenUp?.();
     let reopening: Promise<void> | undefined;
-    reopenOwn = () => (reopening ??= reopen().then((lab) => void ([own, isBooted, reopenOwn] = [lab, true, undefined])));
+    async function replaceOwn(): Promise<void> {
+      const lab = await reopen().finally(() => (reopening = undefined));
+      // It may have been given up once more in the meantime.
+      if (reopenOwn === once) [own, isBooted, reopenOwn] = [lab, true, undefined];
+      else lab.close();
+    }
+    const once = (): Promise<void> => (reopening ??= replaceOwn());
+    reopenOwn = once;
     return true;
   }
 

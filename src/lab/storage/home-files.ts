@@ -20,6 +20,8 @@ interface StoredNode {
 const HOME = '/home/student/';
 /** The first boot writes these two files first and last. */
 const FIRST_BOOT = ['/etc/hostname', `${HOME}.samples`];
+/** A later time means that the learner has touched the last one. */
+const FIRST_BOOT_WITHIN_MS = 10_000;
 /** Programs keep these for themselves, and they are of no use on another cluster. */
 const INCIDENTAL = /^\.(?:kube\/(?:config$|cache\/)|ssh\/known_hosts$|cache\/|minikube\/|bash_history$)/;
 
@@ -34,7 +36,7 @@ export function homeFilesIn(contents: management.DiskContents | undefined): Home
     if (!key.startsWith(HOME) || key.includes('\0') || INCIDENTAL.test(path)) return [];
     const { c, b, t: modifiedMs } = nodeAt(key);
     let text = c ?? b;
-    if (text === undefined || (modifiedMs >= fromMs && modifiedMs <= untilMs)) return [];
+    if (text === undefined || (modifiedMs >= fromMs && modifiedMs <= Math.min(untilMs, fromMs + FIRST_BOOT_WITHIN_MS))) return [];
     // A snapshot holds a long file in pieces.
     for (let piece = 0; entries.has(`${key}\0${piece}`); piece++) text += entries.get(`${key}\0${piece}`)!;
     return { path, data: b === undefined ? text : decodeBase64(text), modifiedMs };

@@ -156,8 +156,17 @@ export class LessonSession {
     followKinds(this.lesson, this.#observer);
     const hasOpenStep = mark.passed.length < this.lesson.steps.length || mark.yourTurn !== undefined;
     this.#snapshots.skipThrough(mark.passed.length - (hasOpenStep ? 0 : 1));
-    this.life.send('PREPARED', 'STEP_OPENED');
+    const isBehind = mark.passed.length < this.#from.step;
+    this.life.send(...(isBehind ? [] : ['PREPARED' as const]), 'STEP_OPENED');
     await this.#goBack({ ...mark, observed: { ...observed, historyAt: () => History.from(history) } }, lab.time.now);
+    if (!isBehind) return;
+    await ignoreFailure(
+      atPreparingRate(lab, () => this.#replay()),
+      "the learner continues at the step whose solution doesn't fit their cluster",
+    );
+    this.#passed = this.#passedByLearner;
+    this.life.send('PREPARED');
+    if (!this.#step) this.life.send('FINISHED');
   }
 
   /** Returns where the session is, for a snapshot of `wallMs` that has just been taken. */
@@ -175,6 +184,11 @@ export class LessonSession {
   /** A stored attempt couldn't finish actions that the lesson is in the middle of. */
   get isAtRest(): boolean {
     return this.life.isStepOpen && !this.#player.isPlaying && this.state.yourTurn !== 'preparing';
+  }
+
+  /** Whether it has the snapshot from when a step began. Without one, going back needs a new cluster. */
+  async canReopen(step: number): Promise<boolean> {
+    return (await this.#snapshots.startOf(step)) !== undefined;
   }
 
   openHint(key: string): void {

@@ -12,6 +12,7 @@
 <main class="flex-column" aria-live="polite">
   {#await erase()}
     <h1>{texts.underWay}</h1>
+    <p>{texts.waits}</p>
   {:then}
     <h1>{texts.done}</h1>
     <p>{texts.doneMeans}</p>

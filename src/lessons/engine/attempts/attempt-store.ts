@@ -26,7 +26,6 @@ export interface AttemptHead {
   readonly seed: number;
   /** An attempt can't be resumed once the fingerprint of its lesson or task has changed. */
   readonly fingerprint: number;
-  readonly link: string | undefined;
   /** It counts only until the progress is reset once more. */
   readonly resets: number;
   /** This is the real time of the save. It also tells one save from another. */
@@ -53,6 +52,13 @@ export function snapshotIn({ snapshot }: Record<string, unknown>): ClusterSnapsh
   let decoded: ClusterSnapshot | undefined;
   problemOf(() => (decoded = decodeSnapshot(snapshot as unknown[])));
   return decoded;
+}
+
+/** One item that fails doesn't keep the others back. */
+async function forAll<T>(items: Iterable<T>, work: (item: T) => Promise<void>): Promise<void> {
+  const errors: unknown[] = [];
+  for (const item of items) await work(item).catch((error: unknown) => errors.push(error));
+  if (errors.length > 0) throw errors[0];
 }
 
 export class AttemptStore {
@@ -91,9 +97,9 @@ export class AttemptStore {
   begin(key: string, from: AttemptHead | undefined): Promise<void> {
     return this.#inTurn(async () => {
       const unstored = this.#unstored.get(key)?.head;
+      if (!unstored) this.#basedOn.set(key, from?.atMs);
       const head = unstored ?? (await this.#storedHead(key));
       if (head && head.atMs !== from?.atMs) await this.#delete(key);
-      else if (!unstored) this.#basedOn.set(key, head?.atMs);
       await this.#makeRoom(key);
     });
   }
@@ -101,18 +107,16 @@ export class AttemptStore {
   /** `read` returns it at once. Without an attempt, this only retries the earlier ones. */
   write(attempt?: StoredAttempt): Promise<void> {
     if (attempt) this.#unstored.set(attempt.head.key, attempt);
-    return this.#inTurn(async () => {
-      for (const [key, each] of this.#unstored) {
+    return this.#inTurn(() =>
+      forAll(this.#unstored, async ([key, each]) => {
         await this.#store(each);
         if (this.#unstored.get(key) === each) this.#unstored.delete(key);
-      }
-    });
+      }),
+    );
   }
 
   delete(isObsolete: (head: AttemptHead) => boolean): Promise<void> {
-    return this.#inTurn(async () => {
-      for (const { key } of (await this.#heads()).filter(isObsolete)) await this.#delete(key);
-    });
+    return this.#inTurn(async () => forAll((await this.#heads()).filter(isObsolete), ({ key }) => this.#delete(key)));
   }
 
   recover({ title, given }: Pick<AttemptHead, 'title' | 'given'>, files: readonly HomeFile[]): Promise<void> {
@@ -134,7 +138,7 @@ export class AttemptStore {
     return [await this.device.values.read(`head/${key}`)].find(isHead);
   }
 
-  /** Where storage can't be read, the attempts in memory still have to stay within the limit. The next write reports the failure. */
+  /** Where storage can't be read, the attempts in memory still have to be deleted. The next write reports the failure. */
   async #heads(): Promise<AttemptHead[]> {
     const [listed] = await Promise.allSettled([this.device.values.list('head/')]);
     const stored = listed.status === 'fulfilled' ? listed.value.filter(isHead) : [];

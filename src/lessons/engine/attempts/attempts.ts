@@ -1,7 +1,7 @@
 /** Keeps the attempts at lessons, tasks and exam tasks, all in the same way. One of them is open at a time. */
-import { ignoreFailure } from '#stdlib';
+import { errorMessage } from '#stdlib';
 import { rankOf } from '../file/variants.ts';
-import { AttemptStore, type AttemptHead, type StoredAttempt } from './attempt-store.ts';
+import { AttemptStore, type StoredAttempt } from './attempt-store.ts';
 import { OpenAttempt, type AttemptHost, type Subject } from './open-attempt.ts';
 
 const RETRY_AFTER_MS = 10_000;
@@ -13,6 +13,8 @@ export class Attempts {
   readonly store: AttemptStore;
   current: OpenAttempt | undefined;
   #ended: Promise<void> = Promise.resolve();
+  /** Says why the latest `find` failed. */
+  #readProblem = '';
   #cancelRetry: (() => void) | undefined;
 
   constructor(
@@ -42,22 +44,31 @@ export class Attempts {
     return this.current?.isUnsaved === true || this.store.isUnsaved;
   }
 
-  /** Finds the stored attempt at a lesson or task. If storage fails, a new attempt begins, which never overwrites the stored one. */
+  /** Finds the stored attempt at a lesson or task. If storage fails, the next attempt is temporary, so that it can't replace that one. */
   async find<State>(key: string): Promise<StoredAttempt<State> | undefined> {
     if (!this.host.device.keepsAttempts) return undefined;
     if (this.current?.head.key === key) await this.current.save();
-    const stored = await ignoreFailure(this.store.read(key), 'the new attempt reports that it is not saved');
+    this.#readProblem = '';
+    const stored = await this.store.read(key).catch((error: unknown) => void (this.#readProblem = errorMessage(error)));
     return stored?.head.resets === this.progress.resets ? (stored as StoredAttempt<State>) : undefined;
   }
 
-  /** Whether the attempt was last opened by a frame with this page's step or seed. */
-  isFromLink({ link }: AttemptHead): boolean {
-    return link !== undefined && link === this.host.device.link;
+  keyOf(kind: 'lesson' | 'task', id: string): string {
+    const { link } = this.host.device;
+    return `${kind}/${link?.startsWith(`${id}~`) ? link : id}`;
+  }
+
+  /** A frame's host repeats its step or seed at every visit, which asks for nothing new. */
+  isLink(id: string, value: number | string | undefined): boolean {
+    return this.host.device.link === `${id}~${value}`;
   }
 
   open(subject: Subject): OpenAttempt {
     this.end();
-    return (this.current = new OpenAttempt(subject, { ...this.host, store: this.store }, this.progress.resets, this.#ended));
+    const device = { ...this.host.device, keepsAttempts: this.host.device.keepsAttempts && !this.#readProblem };
+    this.current = new OpenAttempt(subject, { ...this.host, device, store: this.store }, this.progress.resets, this.#ended);
+    this.current.problem = this.#readProblem;
+    return this.current;
   }
 
   /** The caller has waited for `current.save()`, unless the cluster is gone already. */

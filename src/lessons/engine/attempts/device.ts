@@ -22,7 +22,7 @@ export interface Claim {
 export interface Device {
   /** Without it, only the tasks of an exam are stored. */
   readonly keepsAttempts: boolean;
-  /** This is the step or seed that a frame's URL names. Its host repeats that at every visit, so it asks for nothing new then. */
+  /** A frame whose URL names a step or seed has an attempt of its own, which is named `ID~VALUE`. */
   readonly link?: string | undefined;
   readonly values: ValueStore;
   /** Writing is synchronous, so a reload can't interrupt it. */

@@ -24,7 +24,7 @@ export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'f
   state(wallMs: number): unknown;
   /** Returns a small value that changes whenever the state needs to be saved. */
   summary(): unknown;
-  /** While it's false, only a save that can't wait is made. */
+  /** While it's false, the previous snapshot stays. */
   isAtRest?(): boolean;
 }
 
@@ -65,8 +65,8 @@ export class OpenAttempt {
     previous: Promise<void>,
   ) {
     const { key, title, seed, fingerprint, from } = subject;
-    const { keepsAttempts, link } = host.device;
-    this.head = { key, seed, fingerprint, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title, link: link ?? from?.link };
+    const { keepsAttempts } = host.device;
+    this.head = { key, seed, fingerprint, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title };
     this.status = keepsAttempts || isExamKey(key) ? 'kept' : 'temporary';
     // An exam has one lock for all of its tasks.
     this.#lastTurn = keepsAttempts && !isExamKey(key) ? previous.then(() => this.#lock()) : previous;
@@ -151,8 +151,10 @@ export class OpenAttempt {
   /** Resolves when the cluster may be closed without a loss. The store may still be writing. */
   save(): Promise<void> {
     return this.#inTurn(async () => {
-      if (this.status === 'kept') await this.#takeSnapshot();
-      const isSafe = this.status === 'kept' ? this.problem === '' : this.status !== 'temporary' && !this.isUnsaved;
+      const canSave = this.status === 'kept' && this.subject.isAtRest?.() !== false;
+      if (canSave) await this.#takeSnapshot();
+      else this.#saveAfter(SAVE_AGAIN_AFTER_MS);
+      const isSafe = canSave ? this.problem === '' : this.status !== 'temporary' && !this.isUnsaved;
       this.#unsavedFiles = isSafe ? [] : await internalsOf(this.subject.lab).homeFiles();
     });
   }

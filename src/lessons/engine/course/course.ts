@@ -330,7 +330,7 @@ export class Course implements Lessons {
     this.#leave();
     this.practice.leave();
     this.#present = { lesson, seed, session, reopenings: 0 };
-    const attempt = this.attempts.open(subjectOf(opening, { lab, session }));
+    const attempt = this.attempts.open(subjectOf(this.attempts.keyOf('lesson', id), opening, { lab, session }));
     this.#seenMs = realWallMs();
     this.#told = -1;
     this.#left = new Promise((resolve) => (this.#giveWay = resolve));

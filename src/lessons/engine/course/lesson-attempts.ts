@@ -3,7 +3,7 @@ import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { fingerprintOf, type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
 import { allSteps, type Lesson } from '../file/lesson.ts';
-import { latestOf } from '../progress/lessons.ts';
+import { latestOf, type LessonProgress } from '../progress/lessons.ts';
 import type { ProgressStore } from '../progress/store.ts';
 import type { StoredMark } from '../session-snapshots.ts';
 import type { Beginning } from '../session-state.ts';
@@ -40,8 +40,8 @@ function fingerprint(lesson: Lesson): number {
   return fingerprintOf(isOwnLesson(id) ? lesson : [cluster, setup, steps]);
 }
 
-export const subjectOf = ({ lesson, seed, stored, loss }: Opening, { lab, session }: StartedLesson): Subject => ({
-  key: `lesson/${lesson.id}`,
+export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, { lab, session }: StartedLesson): Subject => ({
+  key,
   title: lesson.title,
   seed,
   fingerprint: fingerprint(lesson),
@@ -56,6 +56,13 @@ export const subjectOf = ({ lesson, seed, stored, loss }: Opening, { lab, sessio
   },
   isAtRest: () => session.isAtRest,
 });
+
+/** The progress gets ahead of the stored cluster on another device, in an unsaved copy, or in the moment before a crash. */
+function isFurther(kept: LessonProgress, { head, state }: StoredAttempt<LessonState>): boolean {
+  // SCORM 1.2 may keep only the best attempt of a lesson that is being revised.
+  const isEarlierAttempt = kept.isDone && kept.atMs < head.atMs;
+  return !isEarlierAttempt && latestOf(kept).passed.length > state.mark.passed.length;
+}
 
 export class LessonAttempts {
   constructor(private readonly source: LessonSource) {}
@@ -79,24 +86,27 @@ export class LessonAttempts {
   /** Prefers the stored attempt, unless `step` is another one than its own. */
   async resume(id: string, startsOver: StartsOver, step?: number, showsEnd = false): Promise<Opening> {
     const { attempts, progress, keepsAttempts } = this.source;
-    const stored = await attempts.find<LessonState>(`lesson/${id}`);
+    const stored = await attempts.find<LessonState>(attempts.keyOf('lesson', id));
     const kept = progress.all.lessons.get(id);
+    const isLink = attempts.isLink(id, step);
     const latest = kept && latestOf(kept);
-    // The learner may have got further since, as on another device.
-    if (!stored || (latest && latest.passed.length > stored.state.mark.passed.length)) {
-      const opening = await this.replay(id, stored && attempts.isFromLink(stored.head) ? undefined : step, showsEnd);
+    const further = stored && kept && !isLink && isFurther(kept, stored) ? latest : undefined;
+    if (!stored || (further && further.seed !== stored.head.seed)) {
+      const opening = await this.replay(id, step, showsEnd);
       return { ...opening, loss: keepsAttempts && step === undefined && opening.from.step > 0 ? 'gone' : undefined };
     }
     const { head, state } = stored;
-    const { passed, yourTurn } = state.mark;
+    const { yourTurn } = state.mark;
+    const { passed } = further ?? state.mark;
+    const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
     const lesson = await this.source.lesson(id, head.seed);
-    if (step !== undefined && step - 1 !== (head.view.step ?? passed.length) && !attempts.isFromLink(head)) return this.replay(id, step);
+    if (step !== undefined && step - 1 !== shown && !isLink) return this.replay(id, step);
     if (fingerprint(lesson) !== head.fingerprint) return { ...(await this.replay(id, undefined, showsEnd)), loss: 'changed' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
     // The progress is saved sooner than the cluster, so it may know of one more hint or wrong answer.
     const { refused = [], hints = [] } = latest?.seed === head.seed ? latest : {};
     const from = { passed, refused: [...state.refused, ...refused], hints: [...state.hints, ...hints] };
-    return { lesson, seed: head.seed, stored, from: { ...from, step: Math.min(head.view.step ?? Infinity, passed.length) } };
+    return { lesson, seed: head.seed, stored, from: { ...from, step: shown } };
   }
 }

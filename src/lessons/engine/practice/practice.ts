@@ -139,14 +139,15 @@ export class Practice implements Tasks {
     await this.#open(() => Promise.resolve([task, seed, beginning]));
   }
 
-  /** Continues the stored attempt, unless `seed` is another one than its own. With `skipsSolved`, a solved task gets its next variant. */
-  async resume(id: string, seed?: number | string, skipsSolved = false): Promise<void> {
+  /** Continues the stored attempt, unless it has another seed than `seed` or is solved, whichever `unless` names. */
+  async resume(id: string, seed?: number | string, unless: 'other-seed' | 'solved' | 'never' = 'other-seed'): Promise<void> {
     await this.#open(async () => {
       const { attempts, progress } = this.host;
-      const from = await attempts.find<TaskState>(`task/${id}`);
+      const from = await attempts.find<TaskState>(attempts.keyOf('task', id));
       const wanted = seed === undefined ? undefined : seedNumber(seed);
       const isSolved = from?.state.grade && from.state.grade.points === from.state.grade.of;
-      if (from && (wanted === undefined || wanted === from.head.seed || attempts.isFromLink(from.head)) && !(skipsSolved && isSolved)) {
+      const isOtherSeed = wanted !== undefined && wanted !== from?.head.seed && !attempts.isLink(id, seed);
+      if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[unless]) {
         const task = await this.task(id, from.head.seed);
         return [task, from.head.seed, fingerprint(task) === from.head.fingerprint ? { from } : { loss: 'changed' }];
       }
@@ -210,7 +211,8 @@ export class Practice implements Tasks {
     return this.#present;
   }
 
-  #subjectOf({ task, seed, session }: OpenTask, { examKey: key = `task/${task.id}`, from, loss }: TaskBeginning): Subject {
+  #subjectOf({ task, seed, session }: OpenTask, { examKey, from, loss }: TaskBeginning): Subject {
+    const key = examKey ?? this.host.attempts.keyOf('task', task.id);
     const summary = (): Omit<TaskState, 'baseline'> => {
       const { grade, hints, isRevealed } = this.#present!;
       return { grade, hints, isRevealed };

@@ -3,6 +3,7 @@ import { RAW_INPUT, type Process, type Stop, type Terminal } from '#host';
 import { textWidth, truncateToWidth, ignoreFailure } from '#stdlib';
 import { draftMark, editorMark, type EditorProperty } from '../command-marks.ts';
 import { BRACKETED_PASTE_ON, keyName, KeyReader, PASTE_START, type Input } from './keys.ts';
+import { resolvePath } from '../paths.ts';
 
 export type { Input };
 
@@ -165,7 +166,8 @@ class FullScreen implements Screen {
     this.#cancelDraft = undefined;
     if (draft?.text === this.#draftText) return;
     this.#draftText = draft?.text;
-    if (!draft || draft.text.length <= DRAFT.lengthMax) await this.terminal.output.write(draftMark(this.#draftId, draft));
+    const resolved = draft?.name ? { ...draft, name: resolvePath(this.process.cwd, draft.name) } : draft;
+    if (!draft || draft.text.length <= DRAFT.lengthMax) await this.terminal.output.write(draftMark(this.#draftId, resolved));
   }
 
   setWantsCtrlV(isWanted: boolean): Promise<void> {

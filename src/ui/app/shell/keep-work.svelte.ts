@@ -6,7 +6,7 @@ import type { Views } from '../../state/context.ts';
 import { platformProgress } from '../../state/course/platform-progress.ts';
 import { placeOf } from '../../state/device/place.ts';
 
-function wouldLoseWork({ lab, learning, parameters, recovered, storage }: Views): boolean {
+function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOwnChanged: boolean): boolean {
   const { course, attempt, task } = learning;
   if (recovered.isUnsaved) return true;
   const isGuest = parameters.embed || platformProgress() !== undefined;
@@ -17,20 +17,26 @@ function wouldLoseWork({ lab, learning, parameters, recovered, storage }: Views)
     (!task || (task.grade && task.grade.points === task.grade.of))
   )
     return false;
-  return course?.isUnsaved || (!isGuest && storage.isInMemory && lab.phase === 'ready' && (!attempt || attempt.status === 'temporary'));
+  return course?.isUnsaved || (!isGuest && storage.isInMemory && isOwnChanged);
 }
 
 /** Its effects last as long as the component that calls it. */
 export function keepWork(views: Views): void {
-  const { lab, learning, layout, parameters, recovered } = views;
+  const { lab, learning, layout, parameters, recovered, storage } = views;
+  let isOwnChanged = false;
   let showsEditor = layout.isEditorInFront;
 
   async function reopenTabs(attempt: typeof learning.attempt): Promise<void> {
     const [paths, shows] = [attempt?.head.view.tabs ?? [], showsEditor];
     showsEditor = false;
     await recovered.load();
+    const isCopy = attempt ? attempt.status === 'elsewhere' : storage.isInMemory && !parameters.ephemeral;
+    if (isCopy || parameters.readonly || attempt !== learning.attempt) return;
     const drafts = recovered.listed.filter(({ draft }) => draft?.tab && draft.place === placeOf(views).key);
-    if (drafts.length + paths.length === 0 || parameters.readonly) return;
+    // The drafts of an earlier attempt stay in Recovered files.
+    if (attempt && !attempt.subject.isResumed)
+      return drafts.forEach((file) => recovered.put({ ...file, draft: { place: attempt.head.key } }));
+    if (drafts.length + paths.length === 0) return;
     const { openFilesOf } = await import('../../features/workbench/workspace/open-files.svelte.ts');
     if (attempt === learning.attempt) await openFilesOf(views).reopen(paths, drafts, shows);
   }
@@ -41,7 +47,8 @@ export function keepWork(views: Views): void {
       (learning.task ?? learning.watch(learning.lesson)?.session.state)?.phase !== 'preparing',
   );
 
-  $effect(() => on(window, 'beforeunload', (event) => wouldLoseWork(views) && event.preventDefault()));
+  $effect(() => lab.lab?.on('change', () => (isOwnChanged ||= !learning.session)));
+  $effect(() => on(window, 'beforeunload', (event) => wouldLoseWork(views, isOwnChanged) && event.preventDefault()));
   $effect(() => {
     const { attempt } = learning;
     if (isReady) untrack(() => reopenTabs(attempt)).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));

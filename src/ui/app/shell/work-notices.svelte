@@ -17,8 +17,11 @@
   const texts = $derived(savingTexts());
   /** The page's editor reopens its own drafts. */
   const drafts = $derived(
-    recovered.listed.filter(({ draft }) => draft?.place === placeOf(views).key && !draft.tab && !draft.isAnnounced && !parameters.readonly),
+    recovered.listed.filter(
+      ({ draft, isAcknowledged }) => draft?.place === placeOf(views).key && !draft.tab && !isAcknowledged && !parameters.readonly,
+    ),
   );
+  const unstored = $derived(recovered.unstored.filter(({ isAcknowledged }) => !isAcknowledged));
   const status = $derived(learning.watch(learning.attempt)?.status);
   const problem = $derived.by(() => {
     const course = learning.watch(learning.course);
@@ -39,10 +42,6 @@
     answered = learning.attempt;
     if (answer) void takeOver();
   }
-
-  function dismissDrafts(): void {
-    for (const file of drafts) recovered.put({ ...file, draft: { ...file.draft!, isAnnounced: true } });
-  }
 </script>
 
 {#if problem}<Notice isBanner tone="error"><p>{texts.notSaved(problem)}</p></Notice>{/if}
@@ -59,9 +58,9 @@
     </Notice>
   {/if}
 {/if}
-{#if recovered.unstored.length > 0 && storage.refusal === undefined}
+{#if unstored.length > 0 && storage.refusal === undefined}
   <Notice isBanner
-    ><p role="alert">{texts.recovered.noRoom(namesOf(recovered.unstored))}</p>
+    ><p role="alert">{texts.recovered.noRoom(namesOf(unstored))}</p>
     <RecoveredButton /></Notice
   >
 {:else if drafts.length > 0}
@@ -69,6 +68,8 @@
   <Notice isBanner tone="info">
     <p role="status">{text}</p>
     <RecoveredButton />
-    <Button variant="quiet" aria-label={frameTexts().notices.putAway(text)} onclick={dismissDrafts}><Icon name="X" /></Button>
+    <Button variant="quiet" aria-label={frameTexts().notices.putAway(text)} onclick={() => recovered.acknowledge(drafts)}
+      ><Icon name="X" /></Button
+    >
   </Notice>
 {/if}

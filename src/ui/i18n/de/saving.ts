@@ -64,6 +64,7 @@ export const saving: Catalogue['saving'] = {
     inCourse: 'Dein Kurs behält deinen Fortschritt und deine Punkte.',
     act: 'Alles löschen',
     underWay: 'Deine Daten werden gelöscht …',
+    waits: 'Falls das lange dauert, schließe die anderen Tabs des Labs.',
     done: 'Deine Daten wurden gelöscht',
     doneMeans: 'Du kannst diesen Tab schließen. Dateien, die du heruntergeladen hast, sind noch auf diesem Computer.',
     failed: (reason) => `Es ließ sich nicht alles löschen: ${reason}`,

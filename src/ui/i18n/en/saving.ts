@@ -60,6 +60,7 @@ export const english = {
     inCourse: 'Your course keeps your progress and your points.',
     act: 'Delete everything',
     underWay: 'Deleting your data…',
+    waits: 'If this takes long, close the lab’s other tabs.',
     done: 'Your data has been deleted',
     doneMeans: 'You can close this tab. Files that you downloaded are still on this computer.',
     failed: (reason: string) => `Couldn’t delete everything: ${reason}`,

@@ -39,8 +39,10 @@ export function openFromUrl(course: Course, views: Views): Promise<void> | undef
   const { lesson, task, exam } = readParameters(location.search);
   if (course.exam.isOpen || isReading(router.stage)) return undefined;
   if (exam && course.exam.running) return switchCluster(course, views, () => course.exam.resume());
-  if (lesson === learning.lesson?.lesson.id && task?.id === learning.task?.task.id && task?.seed === learning.task?.seed) return undefined;
+  // An earlier variant in the history must not replace the task's stored attempt.
+  const isSameVariant = task?.seed === learning.task?.seed || learning.attempt?.status === 'kept';
+  if (lesson === learning.lesson?.lesson.id && task?.id === learning.task?.task.id && isSameVariant) return undefined;
   return switchCluster(course, views, () =>
-    task ? course.practice.resume(task.id, task.seed) : lesson ? course.resume(lesson) : course.close(),
+    task ? course.practice.resume(task.id, task.seed, 'never') : lesson ? course.resume(lesson) : course.close(),
   );
 }

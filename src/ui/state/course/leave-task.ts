@@ -2,13 +2,24 @@
 import type { Views } from '../context.ts';
 import { ask } from '../../components/question.ts';
 import { savingTexts } from '../../i18n/en/saving.ts';
+import type { Grade } from '#lessons';
 
-export async function mayDiscard({ learning: { attempt, task } }: Views): Promise<boolean> {
-  if (!attempt?.head.hasWork || (task?.grade && task.grade.points === task.grade.of)) return true;
+/** The default is the open attempt. */
+export async function mayDiscard(
+  { learning }: Views,
+  head = learning.attempt?.head,
+  { grade }: { readonly grade?: Grade | undefined } = learning.task ?? {},
+): Promise<boolean> {
+  if (!head?.hasWork || (grade && grade.points === grade.of)) return true;
   const { title, means, act } = savingTexts().discard;
-  return (
-    (await ask({ title: title(attempt.head.title), lines: [means], answers: [{ id: 'discard', label: act, isDestructive: true }] })) !== ''
-  );
+  return (await ask({ title: title(head.title), lines: [means], answers: [{ id: 'discard', label: act, isDestructive: true }] })) !== '';
+}
+
+/** Asks before a new attempt replaces the stored one. */
+export async function mayReplace(views: Views, kind: 'lesson' | 'task', id: string): Promise<boolean> {
+  const attempts = views.learning.course?.attempts;
+  const stored = await attempts?.find<object>(attempts.keyOf(kind, id));
+  return !stored || mayDiscard(views, stored.head, stored.state);
 }
 
 /** An attempt that is kept loses nothing. Back is easy to press once too often, so it asks in a lesson too. */

@@ -3,16 +3,17 @@ import { TaskLeft } from '#lessons';
 import type { Views } from '../context.ts';
 import { practiceTexts } from '../../i18n/en/practice.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
-import { mayDiscard, mayLeaveTask } from './leave-task.ts';
+import { mayDiscard, mayLeaveTask, mayReplace } from './leave-task.ts';
 
 /** With a seed, it starts on a fresh cluster. Otherwise it continues an unsolved attempt. The page says what goes wrong. */
 export async function openTask(views: Views, id: string, seed?: number): Promise<void> {
   const { lab, learning } = views;
   const startsOver = seed !== undefined && learning.task?.task.id === id;
   if (!(await (startsOver ? mayDiscard : mayLeaveTask)(views))) return;
+  if (seed !== undefined && !startsOver && !(await mayReplace(views, 'task', id))) return;
   const before = learning.session;
   try {
-    await (seed === undefined ? learning.course?.practice.resume(id, undefined, true) : learning.course?.practice.open(id, seed));
+    await (seed === undefined ? learning.course?.practice.resume(id, undefined, 'solved') : learning.course?.practice.open(id, seed));
   } catch (error) {
     if (error instanceof TaskLeft) return;
     // A task that is on screen reports its own failure.

@@ -17,7 +17,7 @@ export function reloadAs(state: EraseState | null): void {
 
 /** Call it before anything else listens for `beforeunload`, because nothing may keep the tab from reloading. */
 export function followErasing(): void {
-  addEventListener('beforeunload', (event) => eraseState() && event.stopImmediatePropagation());
+  addEventListener('beforeunload', (event) => eraseState() && event.stopImmediatePropagation(), { capture: true });
   // A browser that denies the channel also denies storage.
   void Promise.allSettled([(async () => (new BroadcastChannel(CHANNEL).onmessage = () => reloadAs('erased')))()]);
 }
@@ -42,12 +42,12 @@ export async function erase(): Promise<void> {
   new BroadcastChannel(CHANNEL).postMessage('');
   // eslint-disable-next-line no-restricted-globals -- the other tabs need real time
   await new Promise((resolve) => setTimeout(resolve, OTHER_TABS_MS));
+  clear(localStorage);
   await Promise.all(
     (await indexedDB.databases())
       .map(({ name = '' }) => name)
       .filter(isErased)
       .map(deleteDatabase),
   );
-  clear(localStorage);
   history.replaceState('erased', '');
 }

@@ -10,3 +10,15 @@ export function placeOf({ learning, parameters: { cluster, ephemeral } }: Views)
   const { key, title } = learning.attempt?.head ?? { key: `cluster/${ephemeral ? '' : cluster}`, title: cluster };
   return { key, title };
 }
+
+/**
+ * A course may embed one lesson at several steps, or one task with several seeds, so each such frame has its own attempt. The page
+ * rewrites `step` and `seed`, so it adds the attempt's name to the URL, where a reload and "Open the full lab" find it.
+ */
+export function nameAttempt({ addressBar, parameters: { lesson, step, task } }: Views): string | undefined {
+  const value = task ? task.seed : step;
+  const isFromHost = parent !== window && !addressBar.isReturning && value !== undefined;
+  const attempt = new URLSearchParams(location.search).get('attempt') ?? (isFromHost ? `${task?.id ?? lesson}~${value}` : undefined);
+  if (attempt) addressBar.setQuery({ attempt });
+  return attempt;
+}

@@ -18,12 +18,12 @@ export interface RecoveredFile extends Pick<HomeFile, 'path' | 'data'> {
   /** This is the title of the lesson or task, or the name of the cluster. */
   readonly origin: string;
   readonly atMs: number;
+  readonly isAcknowledged?: boolean;
   /** It's there for unsaved text. */
   readonly draft?: {
     readonly place: string;
     /** The page's editor reopens the text in a tab. `base` is the file that it was based on. */
     readonly tab?: { readonly base: Uint8Array | undefined } | undefined;
-    readonly isAnnounced?: boolean;
   };
 }
 
@@ -62,7 +62,7 @@ export class RecoveredFiles {
   }
 
   get isUnsaved(): boolean {
-    return this.#tooLarge.size > 0 || [...this.#pending.values()].some(Boolean);
+    return [...this.unstored, ...this.#pending.values()].some((file) => file && !file.isAcknowledged);
   }
 
   /** Takes in what earlier visits and other tabs have stored. */
@@ -98,12 +98,17 @@ export class RecoveredFiles {
   /** Saves an editor's text, which isn't listed until `release`. */
   keepDraft(draft: Omit<RecoveredFile, 'atMs'>): void {
     this.#editing.add(draft.id);
-    this.put({ ...draft, atMs: nowMs() });
+    this.put({ ...draft, path: draft.path.replace(/^\/home\/student\//, ''), atMs: nowMs() });
   }
 
   /** The editor is gone, and its text was neither saved nor discarded. */
   release(id: string): void {
     this.#editing.delete(id);
+  }
+
+  /** The learner has restored, downloaded or dismissed these, so the page no longer points them out. */
+  acknowledge(files: readonly RecoveredFile[]): void {
+    for (const file of files) this.put({ ...file, isAcknowledged: true });
   }
 
   put(file: RecoveredFile): void {

@@ -15,7 +15,7 @@
   const prefix = $derived(`exam/${view.running?.startedMs}/`);
   const drafts = $derived(
     views.recovered.all
-      .filter(({ draft }) => draft?.place.startsWith(prefix) && !draft.isAnnounced)
+      .filter(({ draft, isAcknowledged }) => draft?.place.startsWith(prefix) && !isAcknowledged)
       .sort((a, b) => a.draft!.place.localeCompare(b.draft!.place, 'en', { numeric: true })),
   );
 

@@ -7,6 +7,7 @@
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import { solvedFaultsText } from '../../../state/course/solved-faults.ts';
   import Button from '../../../components/button.svelte';
+  import { mayReplace } from '../../../state/course/leave-task.ts';
 
   /** A check of the lesson's last step. */
   const REPAIRED = 'serves';
@@ -17,6 +18,11 @@
   const texts = $derived(homeTexts().extras.fault);
   const progress = $derived(path.progressOf(FIND_THE_FAULT));
   const isUnderWay = $derived(progress !== undefined && !latestOf(progress).passed.some(({ checks }) => checks.includes(REPAIRED)));
+
+  /** Starting at step 1 draws the next fault. */
+  async function drawFault(): Promise<void> {
+    if (!isUnderWay || (await mayReplace(views, 'lesson', FIND_THE_FAULT))) await openLesson(views, FIND_THE_FAULT, 1);
+  }
 </script>
 
 <div class="home-card" data-card="fault">
@@ -25,8 +31,7 @@
   <p><b>{solvedFaultsText(learning)}</b></p>
   <div>
     {#if isUnderWay}<Button onclick={() => openLesson(views, FIND_THE_FAULT)}>{texts.resume}</Button>{/if}
-    <!-- Starting at step 1 draws the next fault. -->
-    <Button onclick={() => openLesson(views, FIND_THE_FAULT, 1)}>{progress ? texts.again : texts.start}</Button>
+    <Button onclick={drawFault}>{progress ? texts.again : texts.start}</Button>
   </div>
 </div>
 

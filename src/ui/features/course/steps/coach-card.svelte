@@ -33,7 +33,7 @@
 
   async function apply(fix: Fix): Promise<void> {
     if ('play' in fix) return session.play([fix.play], 'lesson');
-    if (fix.do === 'reset') return learning.course?.resetStep(fix.step + 1);
+    if (fix.do === 'reset') return view.resetStep(fix.step);
     if (fix.do === 'run') return view.runLine(fix.line);
     if (fix.do === 'act') return view.act();
     if (fix.do === 'resume') return lab.lab?.time.setRate(1);

@@ -202,18 +202,23 @@ export class LessonView {
     }
   }
 
-  /** Goes back to the first step. That can be undone, except in a resumed attempt, which has no snapshot of that step. */
+  /** Goes back to the first step. That can usually be undone too. */
   async restart(): Promise<void> {
-    if (this.#views.learning.attempt?.subject.isResumed && !this.hasSummary && !(await mayDiscard(this.#views))) return;
+    if (!this.hasSummary && !(await (this.lesson.variant ? mayDiscard(this.#views) : this.#mayGoBackTo(0)))) return;
     return this.#views.lab.undo.run(
       () => learnTexts().lesson.reset,
       () => openLesson(this.#views, this.lesson.id, 1),
     );
   }
 
-  async resetStep(): Promise<void> {
+  async #mayGoBackTo(step: number): Promise<boolean> {
+    return (await this.session.canReopen(step)) || mayDiscard(this.#views);
+  }
+
+  async resetStep(step = this.at): Promise<void> {
+    if (!(await this.#mayGoBackTo(step))) return;
     await this.#uncover();
-    await this.attempt(() => this.#views.learning.course?.resetStep(this.at + 1));
+    await this.attempt(() => this.#views.learning.course?.resetStep(step + 1));
   }
 
   /** Presses the step's button. */

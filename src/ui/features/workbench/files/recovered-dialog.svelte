@@ -43,7 +43,13 @@
       () => savingTexts().recovered.title,
       () => files.upload(entries, { existing: 'replace' }),
     );
+    recovered.acknowledge(chosen);
     return () => texts.restored(namesOf(entries));
+  }
+
+  function download(file: RecoveredFile): void {
+    saveFile(baseName(file.path), [bytesOf(file.data)]);
+    recovered.acknowledge([file]);
   }
 
   function remove(id: string, isConfirmed: boolean): void {
@@ -68,7 +74,7 @@
         {#if files.length > 1}{@render action(texts.restoreAll, origin, () => task.run(() => restore(files)))}{/if}
       </div>
       {#each files as file (file.id)}
-        {@const { id, path, data } = file}
+        {@const { id, path } = file}
         <div class="row" data-recovered={path}>
           <p>
             <code>{path}</code>
@@ -77,7 +83,7 @@
             >
           </p>
           {@render action(texts.restore, path, () => task.run(() => restore([file])))}
-          {@render action(texts.download, path, () => saveFile(baseName(path), [bytesOf(data)]))}
+          {@render action(texts.download, path, () => download(file))}
           {@render action(texts.remove, path, () => (deleting = id))}
           {#if deleting === id}
             <Confirm question={texts.removeMeans(path)} action={texts.remove} onAnswer={(isConfirmed) => remove(id, isConfirmed)} />

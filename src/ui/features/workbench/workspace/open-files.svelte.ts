@@ -91,7 +91,7 @@ export class OpenFiles {
 
   /** Opens the tabs that the learner had on the cluster in front, with their unsaved text. */
   async reopen(paths: readonly string[], drafts: readonly RecoveredFile[], showsEditor: boolean): Promise<void> {
-    const { lab, router } = this.#views;
+    const { lab, router, recovered } = this.#views;
     const place = placeOf(this.#views);
     const drafted = drafts.map((draft) => tabOfDraft(draft, place));
     const added: Tab[] = [];
@@ -102,10 +102,16 @@ export class OpenFiles {
       this.#all = [...this.#all, tab];
       added.push(tab);
     }
+    // Another browser tab may still have the draft, so it continues under a new ID. One write stores both changes.
+    for (const [at, tab] of drafted.entries()) {
+      if (!added.includes(tab)) continue;
+      keepDraft(recovered, tab);
+      recovered.remove(drafts[at]!.id);
+    }
     await Promise.all(added.map((tab) => this.#refreshTab(tab)));
     const [newest] = drafted.filter((tab) => added.includes(tab));
     this.#chosen = newest ?? this.#chosen;
-    if (showsEditor) this.reveal();
+    if (showsEditor || (newest && !router.reaches('files'))) this.reveal();
     else if (newest && router.stage !== 'task' && router.current !== 'files')
       lab.notify(() => savingTexts().recovered.inEditor(namesOf(drafts)));
   }

@@ -7,14 +7,13 @@ import { HOME, Tab } from './tab.svelte.ts';
 /** Call it in an effect. The file of a program that waits for its tab can't be reopened after a reload. */
 export function keepDraft(recovered: RecoveredFiles, { draftId: id, path, text: data, base, isDirty, machine, place }: Tab): void {
   const draft = { place: place.key, tab: machine === undefined ? { base } : undefined };
-  const shown = path.startsWith(`${HOME}/`) ? path.slice(HOME.length + 1) : path;
-  untrack(() => (isDirty ? recovered.keepDraft({ id, path: shown, data, origin: place.title, draft }) : recovered.remove(id)));
+  untrack(() => (isDirty ? recovered.keepDraft({ id, path, data, origin: place.title, draft }) : recovered.remove(id)));
 }
 
 /** If the file has changed since, the tab shows the conflict once it has read it. */
-export function tabOfDraft({ id, path, data, draft }: RecoveredFile, place: Place): Tab {
+export function tabOfDraft({ path, data, draft }: RecoveredFile, place: Place): Tab {
   const tab = new Tab(path.startsWith('/') ? path : `${HOME}/${path}`, undefined, place);
   tab.update(draft?.tab?.base);
-  [tab.draftId, tab.text] = [id, data as string];
+  tab.text = data as string;
   return tab;
 }

@@ -30,7 +30,7 @@ export class Tab {
   /** It's undefined once the program behind the tab has ended. The tab stays only if it has unsaved changes. */
   source = $state.raw<FileSource>();
   /** This names the tab's unsaved text in Recovered files. */
-  draftId = newFileId();
+  readonly draftId = newFileId();
   /** The user is being asked what to do with unsaved changes. */
   isClosing = $state(false);
   /** The file existed while the tab was open, and doesn't now. */
