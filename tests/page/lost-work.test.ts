@@ -65,7 +65,7 @@ test('a lesson returns to the same screen after each reload, and `run` is not re
 
   await page.evaluate(() => (location.hash = 'learn/quiz/nodes'));
   for (const press of [2, 1]) {
-    await part('.quiz label').first().click();
+    await part('.quiz [data-choice]').first().click();
     for (let count = 0; count < press; count++) await part('.quiz [type=submit]').click();
   }
   const screen = await part('.quiz form').innerText();

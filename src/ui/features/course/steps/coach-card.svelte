@@ -16,7 +16,7 @@
   /** How often the coach wakes while the cluster reports nothing. */
   const LOOK_MS = 2_000;
 
-  const { lab, learning, parameters } = getViews();
+  const { lab, parameters } = getViews();
   const view = getLesson();
   const { session } = view;
   const texts = $derived(coachTexts());
