@@ -32,12 +32,13 @@ interface Definition extends Seen {
   };
 }
 
-/** Where a custom resource is listed, if one of these definitions serves it. */
+/** Where a custom resource is listed, if one of these definitions serves it. The plural may end in `.group`. */
 export function customPathOf(definitions: readonly Seen[], plural: string): string | undefined {
-  const { spec } = (definitions as readonly Definition[]).find((each) => each.spec.names.plural === plural) ?? {};
+  const { spec } =
+    (definitions as readonly Definition[]).find((each) => [each.spec.names.plural, each.metadata.name].includes(plural)) ?? {};
   const served = spec?.versions.filter((version) => version.served) ?? [];
   const version = served.find(({ storage }) => storage) ?? served[0];
-  return spec && version && `/apis/${spec.group}/${version.name}/${plural}`;
+  return spec && version && `/apis/${spec.group}/${version.name}/${spec.names.plural}`;
 }
 
 /** Lab time between two tries of a server that does not answer. */
@@ -50,10 +51,12 @@ export class ObjectLists {
   readonly #aborter = new AbortController();
   readonly #lab: Lab;
   readonly #onChange: () => void;
+  readonly #paths: ReadonlyMap<string, string>;
   #waiting: { readonly fromMs: number; readonly resolve: () => void }[] = [];
   gone: readonly Gone[] = [];
 
-  constructor(lab: Lab, onChange: () => void) {
+  constructor(lab: Lab, onChange: () => void, paths: ReadonlyMap<string, string> = RESOURCES) {
+    this.#paths = paths;
     this.#lab = lab;
     this.#onChange = onChange;
   }
@@ -90,7 +93,7 @@ export class ObjectLists {
     };
     while (!signal.aborted) {
       try {
-        const path = RESOURCES.get(plural) ?? (await this.#customPath(plural));
+        const path = this.#paths.get(plural) ?? (await this.#customPath(plural));
         if (signal.aborted) return;
         await followList<Seen>((input, init) => this.#lab.fetch(input, init), path, options, {
           onList: (items) => {
@@ -144,7 +147,7 @@ export class ObjectLists {
   /** Ends these lists and returns new ones for the same kinds, because resource versions belong to one cluster. They start from `mark`, or empty. */
   recreate(mark?: ListsMark): ObjectLists {
     this.close();
-    const next = new ObjectLists(this.#lab, this.#onChange);
+    const next = new ObjectLists(this.#lab, this.#onChange, this.#paths);
     next.gone = mark?.gone ?? [];
     for (const plural of this.#lists.keys()) next.follow(plural, mark?.objects.get(plural));
     return next;

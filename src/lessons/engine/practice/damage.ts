@@ -1,26 +1,52 @@
 /** Finds collateral damage: what existed or worked when a task began, and no longer does. Pure. */
 import { compileGlob } from '#stdlib';
-import type { Seen } from '../object-lists.ts';
-import type { ClusterState } from './cluster-state.ts';
+import { DEFINITIONS, type Seen } from '../object-lists.ts';
+import type { MachineFacts } from '../observer.ts';
 
 export interface Damage {
   readonly what: 'deleted' | 'unavailable' | 'stopped';
-  /** `plural/namespace/name`, `plural/name`, `machines/name` or `machines/name/component`. */
+  /** `plural/namespace/name`, `plural/name`, `machines/name` or `machines/name/component`. The plural may end in `.group`. */
   readonly name: string;
 }
 
 /** By name, whether each thing works. */
 export type Inventory = Readonly<Record<string, boolean>>;
 
-export const INVENTORIED: readonly string[] = [
-  ...['namespaces', 'nodes', 'deployments', 'daemonsets', 'statefulsets', 'cronjobs', 'pods', 'services', 'ingresses', 'configmaps'],
-  ...['secrets', 'persistentvolumeclaims', 'persistentvolumes', 'storageclasses', 'networkpolicies', 'resourcequotas', 'limitranges'],
-  ...['poddisruptionbudgets', 'roles', 'rolebindings', 'clusterrolebindings', 'customresourcedefinitions'],
+/** Objects by kind. A list is missing if the API server didn't return it. */
+export type Lists = Readonly<Record<string, readonly Seen[]>>;
+
+type Machines = MachineFacts['machines'];
+
+/** Objects of these kinds disappear in a healthy cluster, although they have no owner. */
+const TRANSIENT: readonly string[] = [
+  // These expire.
+  ...['events', 'events.events.k8s.io', 'certificatesigningrequests'],
+  // A Lease's holder creates it again.
+  'leases',
+  // These follow their Service, which counts instead.
+  ...['endpoints', 'ipaddresses.networking.k8s.io'],
+  // A volume is detached when its pod moves.
+  'volumeattachments',
 ];
 
+/** What can't be listed and deleted isn't stored, such as metrics and access reviews. */
+export const isInventoried = (kind: string, verbs: readonly string[]): boolean =>
+  verbs.includes('list') && verbs.includes('delete') && !TRANSIENT.includes(kind);
+
+export const kindsIn = (inventory: Inventory): Set<string> => new Set(Object.keys(inventory).map((name) => name.split('/')[0]!));
+
+/** For all other kinds, `comesAndGoes` and `works` need only the metadata. */
+export const READ_IN_FULL: readonly string[] = ['secrets', 'jobs', 'nodes', 'daemonsets', 'deployments', 'statefulsets'];
+
 interface Inspected extends Seen {
-  readonly metadata: Seen['metadata'] & { readonly ownerReferences?: readonly unknown[]; readonly deletionTimestamp?: string };
+  readonly metadata: Seen['metadata'] & {
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly annotations?: Readonly<Record<string, string>>;
+    readonly ownerReferences?: readonly unknown[];
+    readonly deletionTimestamp?: string;
+  };
   readonly type?: string;
+  readonly spec?: { readonly ttlSecondsAfterFinished?: number };
   readonly status?: {
     readonly availableReplicas?: number;
     readonly numberAvailable?: number;
@@ -28,10 +54,13 @@ interface Inspected extends Seen {
   };
 }
 
-/** Controllers and tools create and delete these by themselves. */
-const comesAndGoes = ({ metadata, type = '' }: Inspected): boolean =>
+/** Controllers, tools and the API server create and delete these by themselves. Default roles count, because only a restart restores them. */
+const comesAndGoes = ({ metadata, spec, type = '' }: Inspected): boolean =>
   (metadata.ownerReferences?.length ?? 0) > 0 ||
   /^(?:bootstrap\.kubernetes\.io|helm\.sh)\//.test(type) ||
+  spec?.ttlSecondsAfterFinished !== undefined ||
+  metadata.labels?.['kube-aggregator.kubernetes.io/automanaged'] !== undefined ||
+  metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] === 'true' ||
   metadata.name === 'kubeadm-certs';
 
 function works(plural: string, { status }: Inspected): boolean {
@@ -44,12 +73,12 @@ function works(plural: string, { status }: Inspected): boolean {
 const BOUND_TO_MACHINE = ['kubelet', 'containerd', 'etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 const NOT_RUNNING = ['stopped', 'exited', 'frozen'];
 
-export function inventoryOf({ objects, machines }: ClusterState): Inventory {
+export function inventoryOf(lists: Lists, machines: Machines, isIgnored: (object: Inspected) => boolean = comesAndGoes): Inventory {
   const inventory: Record<string, boolean> = {};
-  for (const plural of INVENTORIED)
-    for (const object of (objects[plural] ?? []) as readonly Inspected[]) {
+  for (const [plural, objects] of Object.entries(lists))
+    for (const object of objects as readonly Inspected[]) {
       const { namespace, name, deletionTimestamp } = object.metadata;
-      if (!comesAndGoes(object) && !deletionTimestamp) inventory[[plural, namespace ?? [], name].flat().join('/')] = works(plural, object);
+      if (!isIgnored(object) && !deletionTimestamp) inventory[[plural, namespace ?? [], name].flat().join('/')] = works(plural, object);
     }
   for (const { name, state, components } of machines) {
     inventory[`machines/${name}`] = state === 'running';
@@ -59,19 +88,22 @@ export function inventoryOf({ objects, machines }: ClusterState): Inventory {
   return inventory;
 }
 
-/** A pattern also covers what is below it: `machines/worker-1` covers its components. */
+/** A pattern also covers what is below it: `machines/worker-1` covers its components. It may leave out a kind's group. */
 function matches(pattern: string, name: string): boolean {
-  const parts = name.split('/');
-  return pattern.split('/').every((glob, at) => at < parts.length && compileGlob(glob).matches(parts[at]!));
+  const globs = pattern.split('/').map((glob) => compileGlob(glob));
+  const [kind = '', ...rest] = name.split('/');
+  const covers = (parts: readonly string[]): boolean => globs.every((glob, at) => at < parts.length && glob.matches(parts[at]!));
+  return covers([kind, ...rest]) || covers([kind.split('.')[0]!, ...rest]);
 }
 
-/** Objects whose list the API server didn't return can't be judged. */
-export function damageOf(before: Inventory, state: ClusterState, expendable: readonly string[]): Damage[] {
-  const now = inventoryOf(state);
+/** Objects whose list the API server didn't return can't be judged. A deleted namespace or CRD is reported without its objects. */
+export function damageOf(before: Inventory, lists: Lists, machines: Machines, expendable: readonly string[]): Damage[] {
+  // An object that has gained an owner or a time to live is still there.
+  const now = inventoryOf(lists, machines, () => false);
   const found = Object.entries(before).flatMap(([name, worked]): Damage[] => {
     const [plural = ''] = name.split('/');
     if (plural === 'machines') return worked && !now[name] ? [{ what: 'stopped', name }] : [];
-    if (!state.objects[plural]) return [];
+    if (!lists[plural]) return [];
     if (now[name] === undefined) return [{ what: 'deleted', name }];
     return worked && !now[name] ? [{ what: 'unavailable', name }] : [];
   });
@@ -79,7 +111,7 @@ export function damageOf(before: Inventory, state: ClusterState, expendable: rea
   const isConsequence = ({ name }: Damage): boolean => {
     const [plural, owner, part] = name.split('/');
     const cause = `${plural === 'machines' ? 'machines' : 'namespaces'}/${owner}`;
-    return part !== undefined && found.some((other) => other.name === cause);
+    return found.some((other) => (part !== undefined && other.name === cause) || other.name === `${DEFINITIONS}/${plural}`);
   };
   return found.filter((each) => !isExpendable(each) && !isConsequence(each));
 }

@@ -11,9 +11,9 @@ import { doPlay, PREPARING_RATE } from '../play.ts';
 import { RESOURCES } from '../resources.ts';
 import { untilListed } from '../set-up.ts';
 import { isTrue, textOf, type Values } from '../values.ts';
-import { RESUMED_WITHIN_MS, Waits } from '../waits.ts';
-import { readState, type ClusterState } from './cluster-state.ts';
-import { damageOf, INVENTORIED, inventoryOf, type Inventory } from './damage.ts';
+import { LISTED_WITHIN_MS, RESUMED_WITHIN_MS, Waits } from '../waits.ts';
+import { discoverKinds, listKinds, readState, watchKinds, type ClusterState } from './cluster-state.ts';
+import { damageOf, inventoryOf, kindsIn, type Inventory, type Lists } from './damage.ts';
 import { gradeOf, type Grade } from './grade.ts';
 
 /** The cluster as the setup left it. It's plain JSON, so that an exam can store it. */
@@ -76,20 +76,19 @@ export class TaskSession {
     if (this.#baseline) return;
     const { setup, text, hints, why, checks, solutions, tricks } = this.task;
     const remembered = this.#pluralsIn([text, hints, why, checks, solutions, tricks]);
-    const plurals = [...new Set([...INVENTORIED, ...remembered])];
-    await this.#observing([...plurals, ...this.#pluralsIn(setup)], async (observer) => {
+    await this.#observing([...remembered, ...this.#pluralsIn(setup)], async (observer) => {
       // A resumed cluster answers before its last member has reported.
       await this.#waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);
-      await observer.begin();
-      await this.#playAll(setup, 'lesson', (name) => (name === 'seed' ? this.seed : observer.value(name)));
-      const listed = await this.#read(plurals);
-      // If the setup has broken the API server, the watches know what it last had.
-      const listOf = (plural: string) => [plural, listed.objects[plural] ?? observer.value(plural)] as const;
-      const stateWith = (names: readonly string[]): ClusterState => ({
-        ...listed,
-        objects: Object.fromEntries(names.map(listOf)) as ClusterState['objects'],
+      const kinds = await this.#inTime((signal) => discoverKinds(this.lab, signal));
+      const watched = await watchKinds(this.lab, kinds, async (lists) => {
+        await this.#waits.until(() => lists.isListed, LISTED_WITHIN_MS);
+        await observer.begin();
+        await this.#playAll(setup, 'lesson', (name) => (name === 'seed' ? this.seed : observer.value(name)));
       });
-      this.#baseline = { before: stateWith(remembered), inventory: inventoryOf(stateWith(plurals)) };
+      const [state, listed] = await this.#read(remembered);
+      // If the setup has broken the API server, the watches know what it last had.
+      const objects = Object.fromEntries(remembered.map((plural) => [plural, state.objects[plural] ?? observer.value(plural)])) as Lists;
+      this.#baseline = { before: { ...state, objects }, inventory: inventoryOf({ ...watched, ...listed }, state.machines) };
     });
   }
 
@@ -168,7 +167,7 @@ export class TaskSession {
   async #look(): Promise<Grade> {
     const { task } = this;
     const { inventory } = this.#demandBaseline();
-    const state = await this.#read([...new Set([...INVENTORIED, ...this.#pluralsIn(task.checks)])]);
+    const [state, listed] = await this.#read(this.#pluralsIn(task.checks), kindsIn(inventory));
     const values = this.#valuesIn(state);
     const passed = new Set<string>();
     // Probes take turns, because one may use a file or a port that another uses too.
@@ -177,7 +176,7 @@ export class TaskSession {
       if (isTrue(check.when, (name) => (name === 'printed' ? printed : values(name)))) passed.add(check.id);
     }
     this.#demandOpen();
-    return gradeOf(task, passed, damageOf(inventory, state, task.expendable), this.textOf);
+    return gradeOf(task, passed, damageOf(inventory, listed, state.machines, task.expendable), this.textOf);
   }
 
   #valuesIn(state: ClusterState): Values {
@@ -189,8 +188,9 @@ export class TaskSession {
     };
   }
 
-  #read(plurals: readonly string[]): Promise<ClusterState> {
-    return this.#inTime((signal) => readState(this.lab, plurals, signal));
+  /** Reads `plurals` for the task's expressions, and `kinds` for the inventory. */
+  #read(plurals: readonly string[], kinds?: ReadonlySet<string>): Promise<[ClusterState, Lists]> {
+    return this.#inTime((signal) => Promise.all([readState(this.lab, plurals, signal), listKinds(this.lab, signal, kinds)]));
   }
 
   async #probe({ id, probe }: TaskCheck, values: Values): Promise<{ out: string; code: number }> {

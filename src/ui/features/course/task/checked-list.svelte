@@ -25,7 +25,7 @@
       <span class="points soft">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
       {#if !passed && check?.missed}<p><Line parts={check.missed} at={0} /></p>{/if}
       {#if id === COLLATERAL}
-        {#each grade.damage as { what, name }, at (at)}<p><Marked text={texts.damage[what](name)} /></p>{/each}
+        {#each grade.damage as { what, name }, at (at)}<p class="breakable"><Marked text={texts.damage[what](name)} /></p>{/each}
       {/if}
     </li>
   {/each}
