@@ -53,4 +53,4 @@ export const JOURNEY = named('page', 'journey');
 export const REAL_TIME = named('page', 'hidden-tab time failover wire watchdog');
 
 /** In the long run, these repeat for all lessons what the full suite checks for some. */
-export const EVERY_LESSON = { simulation: filesIn('lessons'), page: named('page', 'learn-path') };
+export const EVERY_LESSON = { simulation: [...filesIn('lessons'), ...named('practice', 'omissions')], page: named('page', 'learn-path') };

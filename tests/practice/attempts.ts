@@ -25,7 +25,7 @@ export async function withAttempt<T>(task: Task, work: Work<T>, seenAs = ({ lab 
 }
 
 /** Continues an attempt on a new cluster from a stored snapshot, as an exam does. The original stands still meanwhile. */
-async function withCopy<T>({ student, session: { task, baseline } }: Attempt, work: Work<T>): Promise<T> {
+export async function withCopy<T>({ student, session: { task, baseline } }: Attempt, work: Work<T>): Promise<T> {
   const { snapshots } = student.lab;
   const { id, wallMs } = await student.settle(snapshots.take(), LIMIT_MS, 'the snapshot');
   const from = decodeSnapshot(structuredClone(encodeSnapshot(await snapshots.read(id))));
@@ -48,7 +48,7 @@ async function withSession<T>(student: Student, session: TaskSession, work: Work
   }
 }
 
-const failuresOf = ({ checks, damage }: Grade): string[] => [
+export const failuresOf = ({ checks, damage }: Grade): string[] => [
   ...checks.filter(({ passed }) => !passed).map(({ id }) => id),
   ...damage.map(({ what, name }) => `${name} ${what}`),
 ];
