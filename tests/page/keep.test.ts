@@ -16,7 +16,8 @@ let saved: Buffer;
 const press = (name: string, page = tab.page): Promise<void> => page.locator('aside').getByRole('button', { name, exact: true }).click();
 const sees = (text: string | RegExp, page = tab.page): Promise<void> =>
   page.locator('aside').getByText(text).waitFor({ timeout: PATIENCE_MS });
-const databases = (page: Page): Promise<string> => page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name).join());
+const databases = (page: Page): Promise<string> =>
+  page.evaluate(async () => (await indexedDB.databases()).flatMap(({ name }) => (name?.startsWith('tabernetes/') ? name : [])).join());
 
 async function download(button: string, page = tab.page): Promise<Buffer> {
   const [file] = await Promise.all([page.waitForEvent('download'), press(button, page)]);

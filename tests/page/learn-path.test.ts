@@ -98,7 +98,7 @@ describe('the path, played in the page', () => {
   test.skipIf(deeper)('a lesson that is done keeps its results when it is only opened again', async () => {
     const { id } = core[0]!;
     await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
-    expect(await course.evaluate(({ progress }, wanted) => progress.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
+    expect(await course.evaluate(({ progress }, wanted) => progress.all.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
   });
 
   test.skipIf(deeper)('all are ticked, and the own cluster, which was left while it booted, gets ready', async () => {

@@ -138,7 +138,8 @@ describe('Learn', () => {
     expect(await seriousViolations(open.page)).toEqual([]);
     await showsOnClick('Continue', '.lesson-pane', 'Restoring your progress');
     await open.reload();
-    await atStep(3);
+    await atStep(2);
+    await lesson.passed();
     await lesson.part('[data-goto="1"]').click();
     await says('[data-verdict=wrong]').toContain('Not quite.');
     await lesson.part('[data-goto="3"]').click();
@@ -146,6 +147,7 @@ describe('Learn', () => {
 
   test('starting over brings back the first cluster; progress can be forgotten, and a panel leads to its lesson', async () => {
     await lesson.choose('Start over');
+    await button('Discard my work').click();
     await atStep(1);
     expect(await open.sh('kubectl get deployments')).toBe('');
     await lesson.button('all').click();
@@ -158,7 +160,7 @@ describe('Learn', () => {
   });
 
   test('alone and only to look at, it has no verbs; progress that cannot be kept is said', async () => {
-    await open.page.addInitScript(() => localStorage.setItem('tabernetes-progress', '[]'));
+    await open.page.addInitScript(() => localStorage.setItem(`tabernetes-progress@${location.pathname}`, '[]'));
     await open.open('?lesson=who-is-who&step=2&panels=lesson&readonly');
     await atStep(2);
     expect(open.page.url()).not.toContain('step');

@@ -89,7 +89,7 @@ describe("a lesson's cluster", () => {
         /prepared-cluster-\d/.test(String(input)) ? Promise.reject(new TypeError('offline')) : online(input, init);
     });
     const count = await started();
-    await openLesson('three-doors');
+    await open.page.evaluate(() => lab.lessons.open('three-doors', 1));
     expect(await open.sh('kubectl get nodes')).toMatch(/worker-1 +Ready +\S+ +\d+s/);
     expect(await started()).toBeGreaterThan(count);
     await closeLesson();

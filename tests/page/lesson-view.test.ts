@@ -240,9 +240,10 @@ describe('the lesson view', () => {
     await press('Escape');
   });
 
-  test('leads straight to Your turn after a reload', async () => {
+  test('shows the passed Your turn and the summary after a reload', async () => {
     await open.reload();
-    await lesson.part('[data-step="3"][data-open=true]').waitFor();
+    await textOf(lesson.part('.passed h4')).toBe('Passed, with 1 hint');
+    await part('.lesson-summary').waitFor();
     expect(open.errors).toEqual([]);
   });
 });

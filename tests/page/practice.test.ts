@@ -132,15 +132,16 @@ describe('Practice', () => {
     await column.type('kubectl delete configmap precious; kubectl scale deployment --all --replicas=1');
     await part('.time').getByRole('button', { name: /Undo/, disabled: false }).waitFor();
     await column.button('restart').click();
-    await says('[role=alertdialog]').toContain('Discard your work on this task?');
+    await says('[role=alertdialog]').toContain('Discard your work on “Repair the web server”?');
+    expect(await seriousViolations(open.page)).toEqual([]);
     await open.page.keyboard.press('Enter');
     await part('[data-does=restart]:focus').waitFor();
     await column.button('all').click();
     await part('[data-card=fault] button').last().click();
-    await says('[role=alertdialog]').toContain('Discard your work on this task?');
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await open.page.keyboard.press('Escape');
-    await button('Continue').click();
+    await column.atStep(1);
+    await open.page.goBack();
+    await open.page.goBack();
+    await part('.task-column[data-phase=working]').waitFor();
     await says('[data-hint]').toContain('no replicas');
   });
 

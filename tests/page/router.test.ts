@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
+import { learnerIn } from './learner.ts';
 
 let tab: LabPage;
 const click = (name: string) => tab.page.getByRole('button', { name, exact: true }).first().click();
@@ -46,17 +47,29 @@ test('a scene and the terminal of a phone have URLs', async () => {
   await tab.page.setViewportSize({ width: 1280, height: 720 });
 });
 
-test('Back asks before it discards the work on a task', async () => {
+test('Back keeps the work on a task, and Forward returns to it', async () => {
+  await tab.page.evaluate(() => lab.practice.open('deployment-with-probe', 0));
+  await learnerIn(tab.page).change('touch mine');
+  await tab.page.goBack();
+  await isAt('#map?scene=service', 'Service · Map');
+  await tab.page.goForward();
+  await learnerIn(tab.page).working();
+  expect(await tab.sh('ls mine')).toBe('mine\n');
+});
+
+test('Back asks before it discards the work on a task that is not stored', async () => {
+  await tab.open(`${SMALL}&ephemeral=1#map?scene=service`);
+  await tab.ready();
   await tab.page.evaluate(() => lab.practice.open('deployment-with-probe', 0));
   await new LessonPage(tab.page).type('touch mine');
   await tab.page.getByRole('button', { name: 'Undo' }).waitFor();
   await tab.page.goBack();
   await click('Cancel');
-  await isAt('&task=deployment-with-probe&seed=0#task', 'Create a Deployment with a probe · Task');
+  await isAt('&ephemeral=1&task=deployment-with-probe&seed=0#task', 'Create a Deployment with a probe · Task');
   expect(await tab.sh('ls mine')).toBe('mine\n');
   await tab.page.goBack();
   await click('Discard my work');
-  await isAt('#map?scene=service', 'Service · Map');
+  await isAt('&ephemeral=1#map?scene=service', 'Service · Map');
   expect(tab.errors).toEqual([]);
 });
 
@@ -69,6 +82,7 @@ test('the URL stops naming an exam as soon as the learner has left it', async ()
 });
 
 test('closed tasks leave the heap', async () => {
+  await tab.open(SMALL);
   const devTools = await tab.context.newCDPSession(tab.page);
   async function mebibytesAfter(tasks: number): Promise<number> {
     for (let seed = 0; seed < tasks; seed++) {

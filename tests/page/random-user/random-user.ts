@@ -132,7 +132,7 @@ async function write({ page }: LabPage, kind: string, ledger: Ledger): Promise<v
 async function useSecondTab({ page, context, url }: LabPage, which: string): Promise<void> {
   const other = await context.newPage();
   const takeOver = (on: Page) => on.locator('.elsewhere button, dialog button').filter({ hasText: /^Take|übernehmen|zurückholen/i });
-  const isReady = () => other.evaluate(() => typeof window.lab?.run === 'function' && Promise.allSettled([lab.ready]));
+  const isReady = () => other.evaluate(async () => typeof window.lab?.run === 'function' && Promise.allSettled([lab.ready]));
   await other.goto(
     which === 'same' ? page.url().replace('#handbook', '#map') : `${url}${SMALL}${which === 'lesson' ? `&lesson=${STORE_LESSON}` : ''}`,
   );

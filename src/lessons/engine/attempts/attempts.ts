@@ -48,8 +48,9 @@ export class Attempts {
   async find<State>(key: string): Promise<StoredAttempt<State> | undefined> {
     if (!this.host.device.keepsAttempts) return undefined;
     if (this.current?.head.key === key) await this.current.save();
-    this.#readProblem = '';
-    const stored = await this.store.read(key).catch((error: unknown) => void (this.#readProblem = errorMessage(error)));
+    const [read] = await Promise.allSettled([this.store.read(key)]);
+    this.#readProblem = read.status === 'rejected' ? errorMessage(read.reason) : '';
+    const stored = read.status === 'fulfilled' ? read.value : undefined;
     return stored?.head.resets === this.progress.resets ? (stored as StoredAttempt<State>) : undefined;
   }
 

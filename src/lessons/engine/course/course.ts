@@ -186,7 +186,8 @@ export class Course implements Lessons {
   }
 
   open(id: string, step?: number): Promise<void> {
-    const isReplayed = step !== undefined || id === this.#present?.lesson.id;
+    // A resumed attempt has no snapshot of its step, so going back to that would discard its cluster.
+    const isReplayed = step !== undefined || (id === this.#present?.lesson.id && !this.attempts.current?.subject.isResumed);
     return this.#begin(
       () => (isReplayed ? this.#openings.replay(id, step) : this.#openings.resume(id, 'after-steps')),
       isReplayed ? 'reopen' : 'new',

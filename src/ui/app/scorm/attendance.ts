@@ -4,7 +4,7 @@
  */
 import type { Language } from '../../i18n/languages.ts';
 import type { scormTexts } from '../../i18n/scorm-texts.ts';
-import type { PlatformProgress } from '../../state/course/platform-progress.ts';
+import type { PlatformProgress } from '../../state/device/platform-progress.ts';
 import type { ScormPackage } from '../../state/course/scorm-package.ts';
 import { countedOf, lessonLeft, resumed, standingOf, storedIn, withChanges, withStored } from './learner-record.ts';
 import type { Session } from './run-time.ts';

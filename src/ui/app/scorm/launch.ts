@@ -5,7 +5,7 @@
 import type { Language } from '../../i18n/languages.ts';
 import { scormTexts } from '../../i18n/scorm-texts.ts';
 import type { ScormPackage } from '../../state/course/scorm-package.ts';
-import type { LabFrame } from '../../state/course/platform-progress.ts';
+import type { LabFrame } from '../../state/device/platform-progress.ts';
 import { attend, messageOf, type ShowStatus } from './attendance.ts';
 import { beginSession, findApi } from './run-time.ts';
 

@@ -3,8 +3,8 @@ import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import type { Views } from '../../state/context.ts';
-import { platformProgress } from '../../state/course/platform-progress.ts';
-import { placeOf } from '../../state/device/place.ts';
+import { platformProgress } from '../../state/device/platform-progress.ts';
+import { placeOf } from '../../state/place.ts';
 
 function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOwnChanged: boolean): boolean {
   const { course, attempt, task } = learning;

@@ -5,12 +5,12 @@
   import Notice from '../../components/notice.svelte';
   import QuestionDialog from '../../components/question-dialog.svelte';
   import RecoveredButton from '../../features/workbench/files/recovered-button.svelte';
-  import { namesOf } from '../../features/workbench/files/restore-files.ts';
+  import { namesOf } from '../../features/workbench/workspace/restore-files.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { savingTexts } from '../../i18n/en/saving.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
   import { getViews } from '../../state/context.ts';
-  import { placeOf } from '../../state/device/place.ts';
+  import { placeOf } from '../../state/place.ts';
 
   const views = getViews();
   const { lab, learning, parameters, recovered, storage } = views;

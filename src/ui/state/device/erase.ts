@@ -1,5 +1,6 @@
 /** Deletes all of a learner's data. Every tab of the lab first reloads into a page without a cluster, so that none writes it again. */
 import { studentSuffix } from './scope.ts';
+import { ignoreFailure } from '#stdlib';
 
 const CHANNEL = 'tabernetes-erase';
 /** The other tabs get this long to end their clusters. */
@@ -18,8 +19,8 @@ export function reloadAs(state: EraseState | null): void {
 /** Call it before anything else listens for `beforeunload`, because nothing may keep the tab from reloading. */
 export function followErasing(): void {
   addEventListener('beforeunload', (event) => eraseState() && event.stopImmediatePropagation(), { capture: true });
-  // A browser that denies the channel also denies storage.
-  void Promise.allSettled([(async () => (new BroadcastChannel(CHANNEL).onmessage = () => reloadAs('erased')))()]);
+  const listen = async (): Promise<void> => new BroadcastChannel(CHANNEL).addEventListener('message', () => reloadAs('erased'));
+  void ignoreFailure(listen(), 'a browser that denies the channel also denies storage');
 }
 
 /** In a learning platform, the other students' data stays. */

@@ -48,11 +48,11 @@ export class RecoveredFiles {
   readonly #values: ValueStore | undefined;
   #hasFailed = $state(false);
   #isWriteDue = false;
-  #retry: ReturnType<Window['setTimeout']> | undefined;
+  #retry: number | undefined;
   #lastTurn: Promise<void> = Promise.resolve();
 
   /** The newest comes first. */
-  readonly all = $derived([...this.#files.values()].sort((a, b) => b.atMs - a.atMs || a.path.localeCompare(b.path)));
+  readonly all = $derived([...this.#files.values()].sort((a, b) => b.atMs - a.atMs || (a.path < b.path ? -1 : 1)));
   readonly listed = $derived(this.all.filter(({ id }) => !this.#editing.has(id)));
   /** These last only as long as the page. */
   readonly unstored = $derived(this.listed.filter(({ id }) => this.#tooLarge.has(id) || (this.#hasFailed && this.#pending.has(id))));
@@ -147,7 +147,7 @@ export class RecoveredFiles {
       this.#hasFailed = written.status === 'rejected';
       /* eslint-disable no-restricted-globals -- the learner makes room in real time */
       clearTimeout(this.#retry);
-      if (this.#hasFailed) this.#retry = setTimeout(() => this.#storeSoon(), RETRY_AFTER_MS);
+      if (this.#hasFailed) this.#retry = Number(setTimeout(() => this.#storeSoon(), RETRY_AFTER_MS));
       /* eslint-enable no-restricted-globals */
       if (!this.#hasFailed) for (const [id, file] of changes) if (this.#pending.get(id) === file) this.#pending.delete(id);
     });

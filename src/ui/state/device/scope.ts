@@ -1,6 +1,6 @@
 /** Keeps courses and students apart in the browser's storage. Each name ends in the lab's folder, and in SCORM in the student's ID. */
 import type { TextStore } from '#lessons';
-import { isUncounted, platformProgress, platformStudent } from '../course/platform-progress.ts';
+import { isUncounted, platformProgress, platformStudent } from './platform-progress.ts';
 
 const ownFolder = (): string => location.pathname.replace(/[^/]*$/, '');
 

@@ -16,7 +16,8 @@
   const drafts = $derived(
     views.recovered.all
       .filter(({ draft, isAcknowledged }) => draft?.place.startsWith(prefix) && !isAcknowledged)
-      .sort((a, b) => a.draft!.place.localeCompare(b.draft!.place, 'en', { numeric: true })),
+      .map(({ path, draft }) => ({ path, task: Number(draft!.place.slice(prefix.length)) + 1 }))
+      .sort((a, b) => a.task - b.task),
   );
 
   function line(key: 'isBegun' | 'isFlagged', value: boolean, text: (places: string) => string): string[] {
@@ -31,7 +32,7 @@
       ...line('isBegun', false, view.running?.kind === 'architecture' ? texts.endUnanswered : texts.endUnvisited),
       ...line('isFlagged', true, texts.endFlagged),
       ...(busy.length > 0 ? [texts.endBusy(busy.map((at) => at + 1).join(', '))] : []),
-      ...drafts.map(({ path, draft }) => texts.endUnsaved(path, Number(draft!.place.slice(prefix.length)) + 1)),
+      ...drafts.map(({ path, task }) => texts.endUnsaved(path, task)),
     ],
     answers: [{ id: 'end', label: texts.confirmEnd, isDestructive: true }],
   });

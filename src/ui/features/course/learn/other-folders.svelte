@@ -5,7 +5,7 @@
   import Notice from '../../../components/notice.svelte';
   import { savingTexts } from '../../../i18n/en/saving.ts';
   import { getViews } from '../../../state/context.ts';
-  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { platformProgress } from '../../../state/device/platform-progress.ts';
   import { localText, otherFolders, scoped } from '../../../state/device/scope.ts';
 
   const { learning, parameters } = getViews();

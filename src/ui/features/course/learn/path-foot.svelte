@@ -4,7 +4,7 @@
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
-  import { isUncounted, platformProgress } from '../../../state/course/platform-progress.ts';
+  import { isUncounted, platformProgress } from '../../../state/device/platform-progress.ts';
   import TeachLinks from '../teach/teach-links.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import Button from '../../../components/button.svelte';

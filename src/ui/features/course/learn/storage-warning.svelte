@@ -2,7 +2,7 @@
 <script lang="ts">
   import { savingTexts } from '../../../i18n/en/saving.ts';
   import { getViews } from '../../../state/context.ts';
-  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { platformProgress } from '../../../state/device/platform-progress.ts';
 
   const { storage } = getViews();
   /** A frame can't reach its element in a page of another origin. */

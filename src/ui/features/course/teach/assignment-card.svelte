@@ -10,7 +10,7 @@
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import { openTask } from '../../../state/course/open-task.ts';
-  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { platformProgress } from '../../../state/device/platform-progress.ts';
   import TeachLinks from './teach-links.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';

@@ -5,7 +5,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { reasonOf } from '../../../i18n/reason-of.ts';
-  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { platformProgress } from '../../../state/device/platform-progress.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import FilePicker from '../../../components/file-picker.svelte';
   import { exportProgress, importProgress } from './progress-file.ts';

@@ -10,7 +10,7 @@
   import { ObjectDraft, type DraftTarget } from './object-draft.svelte.ts';
   import Button from '../../../components/button.svelte';
   import { getViews } from '../../../state/context.ts';
-  import { placeOf } from '../../../state/device/place.ts';
+  import { placeOf } from '../../../state/place.ts';
   import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
 
   interface Props extends DraftTarget {

@@ -11,7 +11,7 @@
   import { savingTexts } from '../../../i18n/en/saving.ts';
   import { getViews } from '../../../state/context.ts';
   import { RECOVERED_LIMITS, type RecoveredFile } from '../../../state/device/recovered-files.svelte.ts';
-  import { baseName, bytesOf, freePath, namesOf } from './restore-files.ts';
+  import { baseName, bytesOf, freePath, namesOf } from '../workspace/restore-files.ts';
 
   const { lab, recovered, workbench } = getViews();
   const texts = $derived(savingTexts().recovered);

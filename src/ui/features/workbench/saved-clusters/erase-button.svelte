@@ -3,7 +3,7 @@
   import Button from '../../../components/button.svelte';
   import { ask } from '../../../components/question.ts';
   import { savingTexts } from '../../../i18n/en/saving.ts';
-  import { platformProgress } from '../../../state/course/platform-progress.ts';
+  import { platformProgress } from '../../../state/device/platform-progress.ts';
   import { reloadAs } from '../../../state/device/erase.ts';
 
   const texts = $derived(savingTexts().erase);

@@ -1,7 +1,7 @@
 /** Keeps the unsaved text that vim and nano report to one terminal (src/os/shell/command-marks.ts). */
 import { decodeBase64 } from '#stdlib';
 import type { Views } from '../../../state/context.ts';
-import { placeOf } from '../../../state/device/place.ts';
+import { placeOf } from '../../../state/place.ts';
 import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
 
 const textOf = (base64: string): string => new TextDecoder().decode(decodeBase64(base64));

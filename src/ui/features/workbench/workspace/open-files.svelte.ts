@@ -7,10 +7,10 @@ import type { Views } from '../../../state/context.ts';
 import { workspaceTexts } from '../../../i18n/en/workspace.ts';
 import { HOME, Tab, type FileSource } from './tab.svelte.ts';
 import type { WaitingProgram } from './waiting-program.ts';
-import { placeOf } from '../../../state/device/place.ts';
+import { placeOf } from '../../../state/place.ts';
 import type { RecoveredFile } from '../../../state/device/recovered-files.svelte.ts';
 import { savingTexts } from '../../../i18n/en/saving.ts';
-import { freePath, namesOf } from '../files/restore-files.ts';
+import { freePath, namesOf } from './restore-files.ts';
 import { keepDraft, tabOfDraft } from './tab-draft.svelte.ts';
 
 const TABS_MAX = 20;

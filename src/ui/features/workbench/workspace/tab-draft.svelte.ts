@@ -1,6 +1,6 @@
 /** Keeps a tab's unsaved text in Recovered files, and makes a tab of it again. */
 import { untrack } from 'svelte';
-import type { Place } from '../../../state/device/place.ts';
+import type { Place } from '../../../state/place.ts';
 import type { RecoveredFile, RecoveredFiles } from '../../../state/device/recovered-files.svelte.ts';
 import { HOME, Tab } from './tab.svelte.ts';
 

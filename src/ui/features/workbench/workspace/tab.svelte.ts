@@ -4,7 +4,7 @@ import { Task } from '../../../components/task.svelte.ts';
 import { decodeFile, encodeFile, type TextFile } from './text-file.ts';
 import { isSameData } from '#stdlib';
 import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
-import type { Place } from '../../../state/device/place.ts';
+import type { Place } from '../../../state/place.ts';
 
 export const HOME = '/home/student';
 

@@ -7,7 +7,7 @@ import { openFilesOf } from './open-files.svelte.ts';
 import { Tab } from './tab.svelte.ts';
 import { WaitingProgram } from './waiting-program.ts';
 import { ask } from '../../../components/question.ts';
-import { placeOf } from '../../../state/device/place.ts';
+import { placeOf } from '../../../state/place.ts';
 
 function startEdit(views: Views, { id, machine, path, content }: pageRequests.EditedFile, command: AbortSignal): void {
   const files = openFilesOf(views);

@@ -1,5 +1,5 @@
 /** Says where the learner is working, so that drafts and editor tabs can return there. */
-import type { Views } from '../context.ts';
+import type { Views } from './context.ts';
 
 export interface Place {
   readonly key: string;
