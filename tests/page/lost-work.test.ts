@@ -54,7 +54,7 @@ test('a lesson returns to the same screen after each reload, and `run` is not re
   await lesson.atStep(5);
   await lesson.part('details[open]').waitFor();
   expect(await sh('cat a.txt ran.txt; kubectl get cm look -o jsonpath={.metadata.uid}')).toBe(`mine\nonce\n${uid}`);
-  expect([await part('.notices').count(), await page.evaluate(() => sessionStorage['persist'])]).toEqual([0, 'asked']);
+  expect([await part('.work-notices').count(), await page.evaluate(() => sessionStorage['persist'])]).toEqual([0, 'asked']);
 
   await lesson.choose('Start over');
   await button('Discard my work').click();
@@ -92,7 +92,7 @@ test('a task keeps its files and drafts through a crash, and "Start over" asks e
   await lesson.button('again').click();
   await button('Discard my work').click();
   await lesson.button('restart').waitFor();
-  await says('.notices').toContain('Your unsaved text was kept: draft.txt');
+  await says('.work-notices').toContain('Your unsaved text was kept: draft.txt');
   expect([await restore('a.txt'), await restore('draft.txt')]).toEqual(['saved', 'unsaved']);
   await button(/^Recovered files/).click();
   expect(await seriousViolations(page)).toEqual([]);
@@ -107,7 +107,7 @@ test('text in vim, nano and the dashboard survives a reload, and files survive a
     await draftIsStored(`in ${editor}`);
     await open.reload();
     await open.ready();
-    await says('.notices').toContain(`Your unsaved text was kept: ${editor}.txt`);
+    await says('.work-notices').toContain(`Your unsaved text was kept: ${editor}.txt`);
     expect(await restore(`${editor}.txt`)).toBe(`in ${editor}`);
   }
   await type('vim discarded.txt');
@@ -184,7 +184,7 @@ test('only a second tab on the same attempt asks to take over, and the work move
   await other.page.goto(open.url + TASK);
   await other.button('Take over here').click();
   await first.says('dialog').toContain('has moved to another tab');
-  await other.says('.notices').toBe('');
+  await other.says('.work-notices').toBe('');
   await other.working();
   await other.change('echo three >> a.txt');
   await first.button('Take it back').click();
@@ -193,6 +193,20 @@ test('only a second tab on the same attempt asks to take over, and the work move
   await first.button('Files').click();
   await first.type('cat own.txt');
   await first.says('.xterm-rows').toMatch(/\nown/);
+});
+
+test('a phone says that a stored cluster is gone, and shows the replayed step', async () => {
+  const { page, lesson, says } = await start(LESSON);
+  await playStoreLesson(page, 1);
+  await page.evaluate(() => lab.lessons.close());
+  await untilSaved(page);
+  await page.evaluate(
+    () => new Promise((resolve) => (indexedDB.deleteDatabase(`tabernetes-attempts@${location.pathname}`).onsuccess = resolve)),
+  );
+  await page.setViewportSize({ width: 360, height: 740 });
+  await open.open();
+  await lesson.atStep(2);
+  await says('.work-notices').toContain('replays your passed steps');
 });
 
 test('an older tab doesn’t erase a finished lesson, and an ephemeral one stores no cluster', async () => {
@@ -225,10 +239,10 @@ test('with full storage, the page objects to a reload even after the exam is lef
   await change('echo mine > a.txt');
   await button('Leave for now').click();
   await button('Continue exam').waitFor();
-  await says('.notices').toContain('Your work isn’t being saved');
+  await says('.work-notices').toContain('Your work isn’t being saved');
   expect(await asksBeforeClosing(page)).toBe(true);
   await setQuota();
-  await says('.notices').not.toContain('Your work isn’t being saved');
+  await says('.work-notices').not.toContain('Your work isn’t being saved');
   await open.reload();
   await button('Continue exam').click();
   await working();

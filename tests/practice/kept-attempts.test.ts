@@ -1,8 +1,9 @@
 /** Which attempt a learner gets back, and where their files go when it's discarded. */
 import { expect, test } from 'vitest';
-import { ATTEMPTS_MAX } from '#lessons';
+import { ATTEMPTS_MAX, lessonHeads, lessonOf, taskHeads, taskOf } from '#lessons';
 import { FakeDevice } from '../lessons/fake-device.ts';
 import { visit } from '../lessons/visit.ts';
+import { lessonFingerprint, taskFingerprint } from '../../src/lessons/engine/attempts/fingerprint.ts';
 
 const TASK = 'deployment-with-probe';
 const LESSON = 'what-is-in-the-store';
@@ -114,6 +115,12 @@ test('a lesson that has changed or was dropped is replayed, with its files recov
     expect([course.attempts.current!.subject.loss, course.present!.session.state.step]).toEqual([loss, 1]);
   }
   expect(device.storage.recovered).toContain('a.txt: 5.md');
+});
+
+test('another language is no change to a lesson or task', async () => {
+  for (const { id } of await lessonHeads())
+    expect(lessonFingerprint((await lessonOf(id, 'de'))!), id).toBe(lessonFingerprint((await lessonOf(id))!));
+  for (const { id } of await taskHeads()) expect(taskFingerprint((await taskOf(id, 'de'))!), id).toBe(taskFingerprint((await taskOf(id))!));
 });
 
 test('a frozen tab whose lock was stolen does not overwrite the newer work, and a reset ends its attempt', async () => {

@@ -15,6 +15,7 @@
   import { tabTitle } from './shell/tab-title.ts';
   import { tick } from 'svelte';
   import { keepWork } from './shell/keep-work.svelte.ts';
+  import WorkStrip from './shell/work-strip.svelte';
 
   const loadStill = () => import('./embed/still.svelte');
   const loadEmbedded = () => import('./embed/embedded-page.svelte');
@@ -50,7 +51,7 @@
 {:else if parameters.embed}
   <Lazy load={loadEmbedded} />
 {:else}
-  <ErrorBoundary><WholePage /></ErrorBoundary>
+  <div class="flex-column" style:height="100%"><WorkStrip /><ErrorBoundary><WholePage /></ErrorBoundary></div>
 {/if}
 <DropListener />
 {#if views.workbench.isRecoveredShown}<Lazy load={loadRecovered} />{/if}

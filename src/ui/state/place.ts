@@ -11,6 +11,10 @@ export function placeOf({ learning, parameters: { cluster, ephemeral } }: Views)
   return { key, title };
 }
 
+/** Whether the cluster in front ends with the page. */
+export const isTemporary = ({ learning, storage }: Views): boolean =>
+  learning.attempt ? learning.watch(learning.attempt).status !== 'kept' : storage.isInMemory;
+
 /**
  * A course may embed one lesson at several steps, or one task with several seeds, so each such frame has its own attempt. The page
  * rewrites `step` and `seed`, so it adds the attempt's name to the URL, where a reload and "Open the full lab" find it.

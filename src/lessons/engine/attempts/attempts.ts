@@ -1,13 +1,9 @@
 /** Keeps the attempts at lessons, tasks and exam tasks, all in the same way. One of them is open at a time. */
 import { errorMessage } from '#stdlib';
-import { rankOf } from '../file/variants.ts';
 import { AttemptStore, type StoredAttempt } from './attempt-store.ts';
 import { OpenAttempt, type AttemptHost, type Subject } from './open-attempt.ts';
 
 const RETRY_AFTER_MS = 10_000;
-
-export const fingerprintOf = (parts: unknown): number =>
-  rankOf(JSON.stringify(parts, (name, value: unknown) => (name === 'line' && typeof value === 'number' ? undefined : value)));
 
 export class Attempts {
   readonly store: AttemptStore;

@@ -1,14 +1,14 @@
 /** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
-import { fingerprintOf, type Attempts } from '../attempts/attempts.ts';
+import { type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
-import { allSteps, type Lesson } from '../file/lesson.ts';
+import { type Lesson } from '../file/lesson.ts';
 import { latestOf, type LessonProgress } from '../progress/lessons.ts';
 import type { ProgressStore } from '../progress/store.ts';
 import type { StoredMark } from '../session-snapshots.ts';
 import type { Beginning } from '../session-state.ts';
-import { isOwnLesson } from './course-options.ts';
 import type { Attempt, StartedLesson } from './standby.ts';
+import { lessonFingerprint } from '../attempts/fingerprint.ts';
 
 interface LessonState {
   readonly mark: StoredMark;
@@ -33,18 +33,11 @@ interface LessonSource {
   newSeed(id: string): number;
 }
 
-/** The wording of a built-in lesson depends on the language, so only what it sets up and checks counts. */
-function fingerprint(lesson: Lesson): number {
-  const { id, cluster, setup } = lesson;
-  const steps = allSteps(lesson).map(({ guess, act, checks }) => [guess?.id, act?.plays, checks.map((check) => [check.id, check.when])]);
-  return fingerprintOf(isOwnLesson(id) ? lesson : [cluster, setup, steps]);
-}
-
 export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, { lab, session }: StartedLesson): Subject => ({
   key,
   title: lesson.title,
   seed,
-  fingerprint: fingerprint(lesson),
+  fingerprint: lessonFingerprint(lesson),
   lab,
   isResumed: stored !== undefined,
   from: stored?.head,
@@ -101,7 +94,7 @@ export class LessonAttempts {
     const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
     const lesson = await this.source.lesson(id, head.seed);
     if (step !== undefined && step - 1 !== shown && !isLink) return this.replay(id, step);
-    if (fingerprint(lesson) !== head.fingerprint) return { ...(await this.replay(id, undefined, showsEnd)), loss: 'changed' };
+    if (lessonFingerprint(lesson) !== head.fingerprint) return { ...(await this.replay(id, undefined, showsEnd)), loss: 'changed' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
     // The progress is saved sooner than the cluster, so it may know of one more hint or wrong answer.

@@ -11,10 +11,11 @@ import { rankOf } from '../file/variants.ts';
 import type { Grade } from './grade.ts';
 import { TaskSession, type Baseline } from './task-session.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
-import { fingerprintOf, type Attempts } from '../attempts/attempts.ts';
+import { type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
 import type { ProgressStore } from '../progress/store.ts';
 import { timeAfter } from '../progress/records.ts';
+import { taskFingerprint } from '../attempts/fingerprint.ts';
 
 export interface OpenTask {
   /** In the language of the moment. */
@@ -53,10 +54,6 @@ interface TaskBeginning {
 }
 
 type Opening = readonly [task: Task, seed: number, beginning: TaskBeginning];
-
-/** The wording of a built-in task depends on the language, so only what it sets up and checks counts. */
-const fingerprint = (task: Task): number =>
-  fingerprintOf(isOwnLesson(task.id) ? task : [task.cluster, task.setup, task.checks.map(({ id, when }) => [id, when])]);
 
 /** What practice needs from its course. */
 export interface PracticeHost {
@@ -149,7 +146,7 @@ export class Practice implements Tasks {
       const isOtherSeed = wanted !== undefined && wanted !== from?.head.seed && !attempts.isLink(id, seed);
       if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[unless]) {
         const task = await this.task(id, from.head.seed);
-        return [task, from.head.seed, fingerprint(task) === from.head.fingerprint ? { from } : { loss: 'changed' }];
+        return [task, from.head.seed, taskFingerprint(task) === from.head.fingerprint ? { from } : { loss: 'changed' }];
       }
       const number = wanted ?? (from ? from.head.seed + 1 : this.#nextSeed(id));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);
@@ -222,7 +219,7 @@ export class Practice implements Tasks {
       key,
       title: task.title,
       seed,
-      fingerprint: fingerprint(task),
+      fingerprint: taskFingerprint(task),
       lab: session.lab,
       from: from?.head,
       isResumed: from !== undefined,

@@ -19,6 +19,7 @@
   import EmbeddedHead from './embedded-head.svelte';
   import { mapHeightPx, reportHeight, WANTED_PX } from './heights.ts';
   import TaskBar from './task-bar.svelte';
+  import WorkStrip from '../shell/work-strip.svelte';
 
   const loadLesson = () => import('./compact-lesson.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
@@ -83,7 +84,7 @@
   style:--work="{workPx}px"
   bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
 >
-  <div bind:offsetHeight={px.top}><ErrorBoundary><EmbeddedHead hasPause={!hasTime} /><Notices /></ErrorBoundary></div>
+  <div bind:offsetHeight={px.top}><ErrorBoundary><EmbeddedHead hasPause={!hasTime} /><WorkStrip /><Notices /></ErrorBoundary></div>
   {#if startup.elsewhere}
     <ElsewherePane elsewhere={startup.elsewhere} />
   {:else}

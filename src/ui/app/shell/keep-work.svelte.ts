@@ -8,6 +8,8 @@ import { placeOf } from '../../state/place.ts';
 
 function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOwnChanged: boolean): boolean {
   const { course, attempt, task } = learning;
+  // The learner may have made room since the last write failed.
+  if (course?.progress.isUnsaved) course.progress.refresh();
   if (recovered.isUnsaved) return true;
   const isGuest = parameters.embed || platformProgress() !== undefined;
   // An embedded lesson that isn't meant to be stored must not hold up its host's navigation.

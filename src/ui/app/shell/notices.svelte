@@ -13,10 +13,9 @@
   import Notice from '../../components/notice.svelte';
 
   const loadStorageFull = () => import('../../features/workbench/saved-clusters/storage-full.svelte');
-  const loadWorkNotices = () => import('./work-notices.svelte');
   const loadRemedies = () => import('./boot-remedies.svelte');
 
-  const { lab, learning, parameters, recovered, storage } = getViews();
+  const { lab, learning, parameters, storage } = getViews();
   const texts = $derived(frameTexts().notices);
   let isStorageKnown = $state(false);
   const isFileMissing = $derived(missingFileIn(lab.problem) !== undefined);
@@ -40,7 +39,6 @@
     {/if}
   </div>
   {#if storage.fullWhile && !learning.session}<Lazy load={loadStorageFull} />{/if}
-  {#if learning.course || recovered.listed.length > 0}<Lazy load={loadWorkNotices} />{/if}
   {#if isFileMissing}
     <Notice isBanner tone="error"><p><FailureText text={texts.notReady(lab.problem)} /></p></Notice>
   {:else if lab.phase === 'failed'}

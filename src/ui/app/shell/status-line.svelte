@@ -8,8 +8,10 @@
   import { missingFileIn } from '../../components/missing-files.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import RestartButton from '../../features/cluster/faults/restart-button.svelte';
+  import { isTemporary } from '../../state/place.ts';
 
-  const { lab, learning, comparing, parameters, startup, storage } = getViews();
+  const views = getViews();
+  const { lab, learning, comparing, parameters, startup } = views;
   const texts = $derived(frameTexts().head);
   const status = $derived(
     comparing.pair?.status() ??
@@ -21,7 +23,7 @@
         nodes: [...lab.nodes.items.values()],
         pods: lab.pods.all,
         isApiReachable: lab.nodes.state !== 'broken',
-        isInMemory: storage.isInMemory,
+        isInMemory: isTemporary(views),
       }),
   );
 </script>

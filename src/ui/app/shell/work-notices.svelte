@@ -30,6 +30,9 @@
   });
   /** This is the attempt whose question has been answered. A frame doesn't ask, because a dialog would take its host's focus. */
   let answered = $state.raw<object>();
+  /** The learner has dismissed the notice about this attempt's lost cluster. */
+  let dismissed = $state.raw<object>();
+  const loss = $derived(dismissed !== learning.attempt && learning.attempt?.subject.loss);
   let isTakingOver = $state(false);
 
   async function takeOver(): Promise<void> {
@@ -64,12 +67,14 @@
     <RecoveredButton /></Notice
   >
 {:else if drafts.length > 0}
-  {@const text = texts.recovered.hasDrafts(namesOf(drafts))}
+  {@render dismissible(texts.recovered.hasDrafts(namesOf(drafts)), () => recovered.acknowledge(drafts))}
+{/if}
+{#if loss}{@render dismissible(texts.lost[learning.lesson ? 'lesson' : 'task'][loss], () => (dismissed = learning.attempt))}{/if}
+
+{#snippet dismissible(text: string, onclick: () => unknown)}
   <Notice isBanner tone="info">
     <p role="status">{text}</p>
-    <RecoveredButton />
-    <Button variant="quiet" aria-label={frameTexts().notices.putAway(text)} onclick={() => recovered.acknowledge(drafts)}
-      ><Icon name="X" /></Button
-    >
+    {#if recovered.listed.length > 0}<RecoveredButton />{/if}
+    <Button variant="quiet" aria-label={frameTexts().notices.putAway(text)} {onclick}><Icon name="X" /></Button>
   </Notice>
-{/if}
+{/snippet}

@@ -5,13 +5,12 @@ export const saving: Catalogue['saving'] = {
   notSaved: (reason) => `Deine Arbeit wird nicht gespeichert. Lade diesen Tab nicht neu und schließe ihn nicht. Der Grund: ${reason}`,
   lost: {
     lesson: {
-      gone: 'Dein Cluster für diese Lektion ist hier nicht gespeichert. Das Lab spielt deine bestandenen Schritte auf einem neuen nach. Suche frühere Dateien unter „Gerettete Dateien“.',
-      changed:
-        'Diese Lektion hat sich geändert. Das Lab spielt deine bestandenen Schritte auf einem neuen Cluster nach. Deine früheren Dateien findest du unter „Gerettete Dateien“.',
+      gone: 'Dein Cluster für diese Lektion ist hier nicht gespeichert. Das Lab spielt deine bestandenen Schritte auf einem neuen nach.',
+      changed: 'Diese Lektion hat sich geändert. Das Lab spielt deine bestandenen Schritte auf einem neuen Cluster nach.',
     },
     task: {
-      gone: 'Der Cluster dieser Aufgabe ist nicht mehr im Speicher des Browsers, daher beginnt sie von vorn. Suche frühere Dateien unter „Gerettete Dateien“.',
-      changed: 'Diese Aufgabe hat sich geändert, daher beginnt sie von vorn. Deine früheren Dateien findest du unter „Gerettete Dateien“.',
+      gone: 'Der Cluster dieser Aufgabe ist nicht mehr im Speicher des Browsers, daher beginnt sie von vorn.',
+      changed: 'Diese Aufgabe hat sich geändert, daher beginnt sie von vorn.',
     },
   },
   resetElsewhere: 'Dein Fortschritt wurde in einem anderen Tab zurückgesetzt. Das hat die Lektion oder Aufgabe hier geschlossen.',
@@ -19,7 +18,8 @@ export const saving: Catalogue['saving'] = {
     elsewhere: (title) => `„${title}“ ist in einem anderen Tab geöffnet.`,
     moved: (title) => `„${title}“ läuft jetzt in einem anderen Tab.`,
     means: 'Bis du übernimmst, zeigt dieser Tab eine Kopie, deren Cluster nicht gespeichert wird.',
-    takeOverMeans: 'Du machst mit dem Cluster und den Dateien des anderen Tabs weiter, aber ohne dessen laufende Befehle.',
+    takeOverMeans:
+      'Wenn du übernimmst, machst du mit dem Cluster und den Dateien des anderen Tabs weiter, aber ohne dessen laufende Befehle.',
   },
   discard: {
     title: (title) => `Deine Arbeit an „${title}“ verwerfen?`,

@@ -5,12 +5,12 @@ export const english = {
   notSaved: (reason: string) => `Your work isn’t being saved, so don’t reload or close this tab. The reason: ${reason}`,
   lost: {
     lesson: {
-      gone: 'Your cluster for this lesson isn’t stored here, so the lab replays your passed steps on a new one. Look for earlier files in Recovered files.',
-      changed: 'This lesson has changed, so the lab replays your passed steps on a new cluster. Your earlier files are in Recovered files.',
+      gone: 'Your cluster for this lesson isn’t stored here, so the lab replays your passed steps on a new one.',
+      changed: 'This lesson has changed, so the lab replays your passed steps on a new cluster.',
     },
     task: {
-      gone: 'This task’s saved cluster is no longer in the browser’s storage, so the task starts over. Look for earlier files in Recovered files.',
-      changed: 'This task has changed, so it starts over. Your earlier files are in Recovered files.',
+      gone: 'This task’s saved cluster is no longer in the browser’s storage, so the task starts over.',
+      changed: 'This task has changed, so it starts over.',
     },
   },
   resetElsewhere: 'Your progress was reset in another tab, which closed the lesson or task here.',
@@ -18,7 +18,7 @@ export const english = {
     elsewhere: (title: string) => `“${title}” is open in another tab.`,
     moved: (title: string) => `“${title}” has moved to another tab.`,
     means: 'Until you take over, this tab shows a copy whose cluster isn’t saved.',
-    takeOverMeans: 'You continue with the other tab’s cluster and files, but without its running commands.',
+    takeOverMeans: 'If you take over, you continue with the other tab’s cluster and files, but without its running commands.',
   },
   discard: {
     title: (title: string) => `Discard your work on “${title}”?`,

@@ -49,8 +49,6 @@ export function followCourse(course: Course, views: Views): () => void {
       // Notices from before the first cluster are about the URL, so they stay.
       if (lab.lab) lab.notices.changeCluster(session !== undefined, isOpen);
       showSession(views);
-      const loss = session !== learning.session && learning.attempt?.subject.loss;
-      if (loss) lab.notify(() => savingTexts().lost[learning.lesson ? 'lesson' : 'task'][loss]);
     }
     if (session && !isOpen && !counts) lab.notify(() => savingTexts().resetElsewhere);
     counts = course.attempts.counts;

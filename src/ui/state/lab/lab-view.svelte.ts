@@ -140,7 +140,8 @@ export class LabView {
 
   /** Keeps the cluster's state, and forgets how it came about. */
   forgetPast(): void {
-    for (const list of this.#lists.all) list.catchUp();
+    // A list that hasn't arrived would seem empty, and its objects new afterward.
+    for (const list of this.#lists.all) if (list.state === 'watching') list.catchUp();
     this.#flush();
     this.#clearPast(this.lab?.time.now ?? 0);
   }

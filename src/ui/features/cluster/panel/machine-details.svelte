@@ -23,9 +23,11 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import RuledList from './ruled-list.svelte';
+  import { isTemporary } from '../../../state/place.ts';
 
   const { machine }: { machine: MachineInfo } = $props();
-  const { lab, router, storage } = getViews();
+  const views = getViews();
+  const { lab, router } = views;
   const words = $derived(panelTexts());
   const look = $derived(stateStyle(machine.state));
   const isOn = $derived(machine.power === 'on');
@@ -45,7 +47,7 @@
     [words.facts.pods, lab.pods.all.filter(({ spec }) => spec.nodeName === machine.name).length || undefined],
   ] as const);
   const seen = $derived({ lab: lab.lab, machine, machines: [...lab.machines.keys()], faults: lab.faults });
-  const kept = $derived(storage.isInMemory ? words.machine.keptInTab : words.machine.kept);
+  const kept = $derived(isTemporary(views) ? words.machine.keptInTab : words.machine.kept);
 </script>
 
 <DetailsLayout name={machine.name} sentence={machineSentence(machine)} why={whyMachine(machine, node)}>

@@ -71,7 +71,7 @@
     {#if grade}<TaskResult {open} {grade} /><TeachLinks isForStudents={!parameters.embed} />
       {#if parameters.embed}<StorageWarning />{/if}
     {:else if open.isRevealed}<Notice tone="info">{texts.isRevealed}</Notice>{/if}
-    {#if !parameters.readonly && recovered.listed.some(({ origin }) => origin === open.task.title)}<p class="rule">
+    {#if !parameters.readonly && recovered.listed.some(({ origin }) => parameters.embed || origin === open.task.title)}<p class="rule">
         <RecoveredButton />
       </p>{/if}
   </div>

@@ -13,10 +13,14 @@
     :global(#page .page.learning:not(.no-terminal, .panel-open):has(.task-desk)) {
       --dock: var(--terminal, 36cqh);
     }
-    :global(#page .page.learning:not(.no-terminal):has(.task-desk.unused):not(:has(.new-file, .stage .notice))) {
+    :global(
+      #page:not(:has(.work-notices .notice)) .page.learning:not(.no-terminal):has(.task-desk.unused):not(:has(.new-file, .stage .notice))
+    ) {
       --dock: calc(100cqh - var(--head) - var(--time) - 36px);
     }
-    :global(#page .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) :is(.task-desk .empty, .grip)) {
+    :global(
+      #page:not(:has(.work-notices .notice)) .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) :is(.task-desk .empty, .grip)
+    ) {
       display: none;
     }
   }

@@ -92,7 +92,7 @@
       {/each}
     {:else}<p>{texts.empty}</p>{/each}
   </div>
-  <TaskOutcome {task} />
+  <div><TaskOutcome {task} /></div>
   {#snippet buttons(close)}<Button onclick={() => close()}>{componentTexts().close}</Button>{/snippet}
 </Dialog>
 

@@ -10,15 +10,17 @@
   import OwnObjects from './own-objects.svelte';
   import ShareLink from './share-link.svelte';
   import Notice from '../../../components/notice.svelte';
+  import { isTemporary } from '../../../state/place.ts';
 
-  const { lab: view, storage } = getViews();
+  const views = getViews();
+  const { lab: view, storage } = views;
   const lab: Lab | undefined = $derived(view.lab);
   const texts = $derived(keepTexts());
 </script>
 
 {#if lab}
   <div class="keep">
-    {#if lab.storage === 'memory'}<Notice tone="info">{texts.inMemory}</Notice>{/if}
+    {#if isTemporary(views)}<Notice tone="info">{texts.inMemory}</Notice>{/if}
     <NamedSnapshots />
     <ClusterFile {lab} />
     <ShareLink {lab} />

@@ -1,0 +1,20 @@
+<!-- Holds the notices about the learner's work. It's above every view, because a phone shows only one of them at a time. -->
+<script lang="ts">
+  import Lazy from '../../components/lazy.svelte';
+  import { getViews } from '../../state/context.ts';
+
+  const load = () => import('./work-notices.svelte');
+  const { learning, recovered } = getViews();
+</script>
+
+<div class="work-notices">
+  {#if learning.course || recovered.listed.length > 0}<Lazy {load} />{/if}
+</div>
+
+<style>
+  div {
+    flex: none;
+    max-height: 30vh;
+    overflow: auto;
+  }
+</style>
