@@ -16,6 +16,7 @@ describe('the address', () => {
       embed: false,
       readonly: false,
       ephemeral: false,
+      keepAttempts: false,
       cluster: 'default',
       speed: 1,
       run: [],
