@@ -33,8 +33,12 @@ export function lessonsOf(
   const first: LessonOptions['first'] = {
     async open(load) {
       const loaded = (await load()) as Course;
-      if (task) return loaded.practice.resume(task.id, task.seed);
-      return lesson === undefined ? loaded.exam.resume() : loaded.resume(lesson, step, page.resumesLesson);
+      if (!task && lesson === undefined) return loaded.exam.resume();
+      // The architecture test has no cluster, so a lesson or task may be open behind it.
+      if (exam && !readonly && loaded.exam.running?.kind === 'architecture') await loaded.exam.resume();
+      if (task) return loaded.practice.resume(task.id, task.seed, page.isReturning ? 'never' : 'other-seed');
+      // If a frame replayed a finished lesson to its end, its host would hear of the completion twice.
+      return loaded.resume(lesson!, step, page.isReturning && parent === window && !readonly);
     },
     // A task that is on screen reports its own failure.
     onRefused: (error) => void ((task && course?.practice.present) || page.notify(errorMessage(error))),

@@ -54,8 +54,8 @@ export async function mountErasedPage(target: HTMLElement): Promise<void> {
 export interface MountedPage {
   /** Resolves when the machines are to be switched on, as `start` in the address has it. */
   readonly started: Promise<void>;
-  /** After a reload, even a finished lesson that isn't stored opens at its end. A frame's host would hear of its completion twice. */
-  readonly resumesLesson: boolean;
+  /** The page itself wrote its URL, and the user came back by a reload, Back or Forward. */
+  readonly isReturning: boolean;
   readonly attemptName: string | undefined;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
@@ -135,7 +135,7 @@ export function mountPage(
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
   return {
     started,
-    resumesLesson: addressBar.isReturning && parent === window && !parameters.readonly,
+    isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;

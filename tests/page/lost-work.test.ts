@@ -96,6 +96,13 @@ test('a task keeps its files and drafts through a crash, and "Start over" asks e
   expect([await restore('a.txt'), await restore('draft.txt')]).toEqual(['saved', 'unsaved']);
   await button(/^Recovered files/).click();
   expect(await seriousViolations(page)).toEqual([]);
+
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => lab.practice.close());
+  await button('Files').click();
+  await learnerIn(page).draft('own.txt', 'in my cluster');
+  await reload();
+  await says('.cm-content').toBe('in my cluster');
 });
 
 test('text in vim, nano and the dashboard survives a reload, and files survive a restore and a new cluster', async () => {
@@ -249,9 +256,14 @@ test('with full storage, the page objects to a reload even after the exam is lef
   expect(await sh('cat a.txt')).toBe('mine');
 });
 
-test('a frame resumes although its host repeats the step', async () => {
+test.each([
+  ['a frame', `<iframe src="./${LESSON}&embed&step=2" width="1200" height="690"></iframe>`],
+  [
+    'an element',
+    `<script src="tabernetes-lab.js"></script><tabernetes-lab lesson="${STORE_LESSON}" step="2" start="auto"></tabernetes-lab>`,
+  ],
+])('%s resumes although its host repeats the step, and the full lab continues it', async (_name, body) => {
   const { page } = await start(null);
-  const body = `<iframe src="./${LESSON}&embed&step=2" width="1200" height="690"></iframe>`;
   await page.route(`${open.url}host.html`, (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto(`${open.url}host.html`);
   const frame = () => page.frames()[1]!;
@@ -262,7 +274,13 @@ test('a frame resumes although its host repeats the step', async () => {
   await page.goto('about:blank');
   await page.goto(`${open.url}host.html`);
   await learnerIn(frame()).lesson.atStep(3);
-  expect(await learnerIn(frame()).sh('cat a.txt')).toBe('mine');
+  await page.goto(
+    (await frame()
+      .getByRole('link', { name: /Open the full lab/ })
+      .getAttribute('href'))!,
+  );
+  await learnerIn(page).lesson.atStep(3);
+  expect(await learnerIn(page).sh('cat a.txt')).toBe('mine');
 });
 
 test('folders keep their progress apart, a reset holds in every tab, and one action deletes everything', async () => {
@@ -276,7 +294,7 @@ test('folders keep their progress apart, a reset holds in every tab, and one act
   await second.button('Delete all my data…').waitFor();
   await first.change('echo mine > a.txt');
   await first.lesson.button('grade').click();
-  await second.button('Reset progress…').waitFor();
+  await second.says('.path footer').toMatch(/Reset progress[^]*Your browser may delete your progress/);
 
   const third = await otherTab(`../../moved/${SMALL}&ephemeral#learn`);
   await third.button('Import that progress').click();

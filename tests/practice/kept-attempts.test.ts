@@ -117,6 +117,38 @@ test('a lesson that has changed or was dropped is replayed, with its files recov
   expect(device.storage.recovered).toContain('a.txt: 5.md');
 });
 
+test('a tab that has lost its lesson does not move the learner, and Start over with Undo forgets no hint', async () => {
+  const { openTab } = createDevice();
+  const [stale, { settle, course, lab, run }] = [await openTab(), await openTab()];
+  await stale.settle(stale.course.choose(LESSON));
+  await stale.settle(stale.course.present!.session.solve());
+  await settle(course.choose(LESSON));
+  await stale.settle(course.attempts.current!.takeOver());
+  await settle(course.resume(LESSON));
+  await settle(course.open(LESSON, 1));
+  await run('echo one > a.txt');
+  course.present!.session.openHint('0/0');
+  const { id } = await settle(lab.snapshots.take());
+  await settle(course.reset());
+  await settle(lab.snapshots.restore(id));
+  await stale.settle(stale.course.close());
+  course.refresh();
+  await settle(course.resume(LESSON));
+  const { state, hintsOpened } = course.present!.session;
+  expect([state.step, [...hintsOpened], await run('cat a.txt')]).toEqual([0, ['0/0'], 'one']);
+});
+
+test('a task that was dropped returns with its variant and a notice', async () => {
+  const { openTab, storage } = createDevice();
+  const { settle, practice, course, run } = await openTab();
+  await settle(practice.resume(TASK, 7));
+  await run('touch a.txt');
+  await settle(course.close());
+  storage.values.clear();
+  await settle(practice.resume(TASK));
+  expect([practice.present!.seed, course.attempts.current!.subject.loss]).toEqual([7, 'gone']);
+});
+
 test('another language is no change to a lesson or task', async () => {
   for (const { id } of await lessonHeads())
     expect(lessonFingerprint((await lessonOf(id, 'de'))!), id).toBe(lessonFingerprint((await lessonOf(id))!));

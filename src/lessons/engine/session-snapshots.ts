@@ -12,6 +12,9 @@ export interface Mark {
   /** It's missing if no step was open. */
   readonly run: RunMark | undefined;
   readonly hasActed: boolean;
+  /** A restore only adds to these two, so that no sequence of restores forgets them. */
+  readonly hints: readonly string[];
+  readonly refused: readonly number[];
   readonly observed: ObserverMark;
   readonly coach: CoachMark;
   /** It's missing until "Your turn" has opened. */

@@ -129,8 +129,7 @@ export class LessonSession {
   /** Waits for the cluster, brings it into the lesson's first state, and opens the step. With `stored`, it continues from there instead. */
   async begin(from = this.#from, stored?: StoredMark): Promise<void> {
     this.#from = from;
-    for (const step of from.refused ?? []) this.refused.add(step);
-    for (const hint of from.hints ?? []) this.hintsOpened.add(hint);
+    this.#addHelp(from);
     try {
       if (stored) return await this.#resume(stored);
       await this.setUp();
@@ -191,6 +190,11 @@ export class LessonSession {
     return (await this.#snapshots.startOf(step)) !== undefined;
   }
 
+  #addHelp({ hints = [], refused = [] }: Pick<Beginning, 'hints' | 'refused'>): void {
+    for (const hint of hints) this.hintsOpened.add(hint);
+    for (const step of refused) this.refused.add(step);
+  }
+
   openHint(key: string): void {
     this.hintsOpened.add(key);
     this.#options.onChange();
@@ -227,7 +231,16 @@ export class LessonSession {
     const run = this.life.isStepOpen ? this.#run.mark() : undefined;
     const yourTurn = this.#yourTurnResult ?? (this.state.yourTurn === 'open' ? 'open' : undefined);
     const { hasActed } = this.state;
-    return { passed: this.#passedByLearner, run, hasActed, observed: this.#observer.mark(), coach: this.coach.mark(), yourTurn };
+    return {
+      passed: this.#passedByLearner,
+      run,
+      hasActed,
+      hints: [...this.hintsOpened],
+      refused: [...this.refused],
+      observed: this.#observer.mark(),
+      coach: this.coach.mark(),
+      yourTurn,
+    };
   }
 
   /** Restores the snapshot from when a step began. Resolves to false, and changes nothing, if there is none that serves. */
@@ -253,6 +266,7 @@ export class LessonSession {
     const restore = ++this.#restores;
     [this.#passed, this.#skippedAt] = [mark.passed, -1];
     this.#yourTurnResult = mark.yourTurn === 'open' ? undefined : mark.yourTurn;
+    this.#addHelp(mark);
     this.life.goBack(mark, this.lesson.steps.length);
     this.#run = new StepRun(mark.yourTurn ? this.lesson.yourTurn : this.#step, this.#options.lab, mark.run);
     this.coach.restore(mark.coach);

@@ -77,6 +77,10 @@ export class OpenAttempt {
     return this.#savedChanges !== this.#changes;
   }
 
+  get isCopy(): boolean {
+    return this.status === 'elsewhere' || this.status === 'moved';
+  }
+
   async #lock(): Promise<void> {
     const claim = (this.#claim = await this.host.device.claim(this.head.key));
     if (!claim.isOwner) this.loseLock('elsewhere');
@@ -157,6 +161,13 @@ export class OpenAttempt {
       const isSafe = canSave ? this.problem === '' : this.status !== 'temporary' && !this.isUnsaved;
       this.#unsavedFiles = isSafe ? [] : await internalsOf(this.subject.lab).homeFiles();
     });
+  }
+
+  /** A file has just been written. If no snapshot can be taken now, the learner's files go to Recovered files. */
+  async saveFiles(): Promise<void> {
+    if (this.subject.isAtRest?.() === false) this.#noteChange();
+    await this.save();
+    await this.host.store.recover(this.head, this.#unsavedFiles);
   }
 
   async #takeSnapshot(): Promise<void> {

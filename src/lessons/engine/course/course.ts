@@ -21,6 +21,7 @@ import { Standby, type Attempt, type StartedLesson } from './standby.ts';
 import { Attempts } from '../attempts/attempts.ts';
 import { ProgressStore } from '../progress/store.ts';
 import { LessonAttempts, subjectOf, type Opening } from './lesson-attempts.ts';
+import { latestOf } from '../progress/lessons.ts';
 
 /** Whether two readings of a lesson set up the same cluster and pose the same tasks. A teacher's file may have changed in between. */
 function isSameAttempt(one: Attempt, other: Attempt): boolean {
@@ -163,7 +164,7 @@ export class Course implements Lessons {
 
   /** Resolves when the open attempt is stored, or `attempts.problem` says why not. */
   async save(): Promise<void> {
-    if (this.attempts.current?.status === 'kept') await this.attempts.current.save();
+    if (this.attempts.current?.status === 'kept') await this.attempts.current.saveFiles();
     await this.attempts.store.settled;
   }
 
@@ -335,7 +336,7 @@ export class Course implements Lessons {
     this.#seenMs = realWallMs();
     this.#told = -1;
     this.#left = new Promise((resolve) => (this.#giveWay = resolve));
-    const begun = Promise.all([classroom.show(lab).finally(onWorkersFree), session.begin(from, stored?.state.mark)]);
+    const begun = Promise.all([classroom.show(lab).finally(onWorkersFree), session.begin(from, stored?.state)]);
     this.#changed();
     await Promise.race([begun, this.#left]);
     attempt.start();
@@ -367,7 +368,7 @@ export class Course implements Lessons {
   }
 
   #leave(): void {
-    this.#keep();
+    this.#keep(true);
     if (this.#present) this.attempts.end();
     this.#present?.session.close();
     this.#present = undefined;
@@ -411,13 +412,18 @@ export class Course implements Lessons {
     this.#changed();
   }
 
-  #keep(): void {
+  /** An unsaved copy, or a tab that only leaves, may be behind another tab, so it doesn't say where the learner is. */
+  #keep(isLeaving = false): void {
     const present = this.#present;
     if (!present || this.#told < 0 || !this.attempts.counts) return;
     const { lesson, session } = present;
     const [atMs, seenMs] = [this.#options.realWallMs(), this.#seenMs];
     [this.#seenMs, this.#keptHelp] = [atMs, session.refused.size + session.hintsOpened.size];
-    this.progress.update('lessons', lesson.id, (kept) => progressOf(present, kept, atMs, atMs - seenMs));
+    const mayBeBehind = isLeaving || this.attempts.current?.isCopy;
+    this.progress.update('lessons', lesson.id, (kept) => ({
+      ...progressOf(present, kept, atMs, atMs - seenMs),
+      ...(kept && mayBeBehind && { latest: latestOf(kept) }),
+    }));
     // The update may have brought the news of a reset.
     if (!this.attempts.counts) return;
     const repaired = repairedFault(present);

@@ -10,15 +10,9 @@ import type { Beginning } from '../session-state.ts';
 import type { Attempt, StartedLesson } from './standby.ts';
 import { lessonFingerprint } from '../attempts/fingerprint.ts';
 
-interface LessonState {
-  readonly mark: StoredMark;
-  readonly refused: readonly number[];
-  readonly hints: readonly string[];
-}
-
 export interface Opening extends Attempt {
   readonly from: Beginning;
-  readonly stored?: StoredAttempt<LessonState>;
+  readonly stored?: StoredAttempt<StoredMark>;
   readonly loss?: Subject['loss'];
 }
 
@@ -42,7 +36,7 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
   isResumed: stored !== undefined,
   from: stored?.head,
   loss,
-  state: (wallMs): LessonState => ({ mark: session.storedMark(wallMs), refused: [...session.refused], hints: [...session.hintsOpened] }),
+  state: (wallMs) => session.storedMark(wallMs),
   summary() {
     const { step, answer, hasActed, yourTurn, checks } = session.state;
     return [step, answer, hasActed, yourTurn, checks.map(({ passed, isSpoiled }) => [passed, isSpoiled]), session.hintsOpened.size];
@@ -50,11 +44,16 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
   isAtRest: () => session.isAtRest,
 });
 
-/** The progress gets ahead of the stored cluster on another device, in an unsaved copy, or in the moment before a crash. */
-function isFurther(kept: LessonProgress, { head, state }: StoredAttempt<LessonState>): boolean {
+/** The progress gets ahead of the stored cluster on another device, in an ephemeral tab, or in the moment before a crash. */
+function isFurther(kept: LessonProgress, { head, state }: StoredAttempt<StoredMark>): boolean {
   // SCORM 1.2 may keep only the best attempt of a lesson that is being revised.
   const isEarlierAttempt = kept.isDone && kept.atMs < head.atMs;
-  return !isEarlierAttempt && latestOf(kept).passed.length > state.mark.passed.length;
+  return (
+    !isEarlierAttempt &&
+    latestOf(kept)
+      .passed.slice(state.passed.length)
+      .some(({ isSkipped }) => !isSkipped)
+  );
 }
 
 export class LessonAttempts {
@@ -79,27 +78,29 @@ export class LessonAttempts {
   /** Prefers the stored attempt, unless `step` is another one than its own. */
   async resume(id: string, startsOver: StartsOver, step?: number, showsEnd = false): Promise<Opening> {
     const { attempts, progress, keepsAttempts } = this.source;
-    const stored = await attempts.find<LessonState>(attempts.keyOf('lesson', id));
+    const stored = await attempts.find<StoredMark>(attempts.keyOf('lesson', id));
     const kept = progress.all.lessons.get(id);
-    const isLink = attempts.isLink(id, step);
     const latest = kept && latestOf(kept);
-    const further = stored && kept && !isLink && isFurther(kept, stored) ? latest : undefined;
+    // The progress doesn't know about a frame's own attempt.
+    const further = stored?.head.key === `lesson/${id}` && kept && isFurther(kept, stored) ? latest : undefined;
     if (!stored || (further && further.seed !== stored.head.seed)) {
-      const opening = await this.replay(id, step, showsEnd);
+      const isAtYourTurn =
+        keepsAttempts && startsOver === 'after-your-turn' && kept?.isDone && !kept.yourTurn && (await this.source.lesson(id, 0)).yourTurn;
+      const opening = await this.replay(id, step, showsEnd || Boolean(isAtYourTurn));
       return { ...opening, loss: keepsAttempts && step === undefined && opening.from.step > 0 ? 'gone' : undefined };
     }
     const { head, state } = stored;
-    const { yourTurn } = state.mark;
-    const { passed } = further ?? state.mark;
+    const { yourTurn } = state;
+    const { passed } = further ?? state;
     const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
     const lesson = await this.source.lesson(id, head.seed);
-    if (step !== undefined && step - 1 !== shown && !isLink) return this.replay(id, step);
-    if (lessonFingerprint(lesson) !== head.fingerprint) return { ...(await this.replay(id, undefined, showsEnd)), loss: 'changed' };
+    if (step !== undefined && step - 1 !== shown && !attempts.isLink(id, step)) return this.replay(id, step);
+    if (lessonFingerprint(lesson) !== head.fingerprint)
+      return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: 'changed' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
     // The progress is saved sooner than the cluster, so it may know of one more hint or wrong answer.
-    const { refused = [], hints = [] } = latest?.seed === head.seed ? latest : {};
-    const from = { passed, refused: [...state.refused, ...refused], hints: [...state.hints, ...hints] };
-    return { lesson, seed: head.seed, stored, from: { ...from, step: shown } };
+    const { refused, hints } = latest?.seed === head.seed ? latest : {};
+    return { lesson, seed: head.seed, stored, from: { passed, refused, hints, step: shown } };
   }
 }

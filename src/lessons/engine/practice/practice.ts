@@ -148,10 +148,18 @@ export class Practice implements Tasks {
         const task = await this.task(id, from.head.seed);
         return [task, from.head.seed, taskFingerprint(task) === from.head.fingerprint ? { from } : { loss: 'changed' }];
       }
-      const number = wanted ?? (from ? from.head.seed + 1 : this.#nextSeed(id));
+      const number = wanted ?? (from ? from.head.seed + 1 : (this.#droppedSeed(id) ?? this.#nextSeed(id)));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);
       return [await this.task(id, number), number, { loss: isGone ? 'gone' : undefined }];
     });
+  }
+
+  /** Returns the variant that the learner last worked on, if they have neither solved the task nor seen that solution. */
+  #droppedSeed(id: string): number | undefined {
+    const { help, tasks } = this.host.progress.all;
+    const [key, last] = [...help].find(([each]) => each.startsWith(`${id}/`)) ?? [];
+    const { points = 0, of } = tasks.get(id)?.best ?? {};
+    return this.options.device.keepsAttempts && key && !last?.isRevealed && points !== of ? Number(key.slice(id.length + 1)) : undefined;
   }
 
   /** Makes earlier calls that open or close a task give way. The returned function says whether no later one has come. */

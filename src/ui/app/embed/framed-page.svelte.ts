@@ -33,7 +33,11 @@ export function framedPage(views: Views): FramedPage {
     async openLesson(id, step) {
       const { isOwnLesson } = await import('#lessons');
       try {
-        await (await lab()).lessons.open(id, step);
+        const { lessons } = await lab();
+        await lessons.list();
+        // A host may ask for its lesson at every visit, which must not discard the stored attempt.
+        if (learning.lesson?.lesson.id === id && !learning.attempt?.subject.isResumed) await lessons.open(id, step);
+        else await (step === undefined ? learning.course?.choose(id) : learning.course?.resume(id, step));
       } catch (cause) {
         if (!isOwnLesson(id)) throw cause;
         // The reason may quote a file of this site, which the parent has no right to read.

@@ -3,6 +3,7 @@ import type { Views } from '../context.ts';
 import { ask } from '../../components/question.ts';
 import { savingTexts } from '../../i18n/en/saving.ts';
 import type { Grade } from '#lessons';
+import { examTexts } from '../../i18n/en/exam.ts';
 
 /** The default is the open attempt. */
 export async function mayDiscard(
@@ -28,5 +29,18 @@ export async function mayLeaveByHistory(views: Views): Promise<boolean> {
   return !attempt?.isUnsaved || (attempt.status === 'kept' && !attempt.problem) || mayDiscard(views);
 }
 
+/** Asks before the commands in these exam tasks are ended. */
+export async function mayStop(tasks: readonly number[], reasons: readonly string[] = []): Promise<boolean> {
+  const { stopTitle, stopMeans, stop } = examTexts().sitting;
+  const title = stopTitle(tasks.map((at) => at + 1).join(', '));
+  return (
+    tasks.length === 0 ||
+    (await ask({ title, lines: [...reasons, stopMeans], answers: [{ id: 'stop', label: stop, isDestructive: true }] })) !== ''
+  );
+}
+
 /** A lesson's steps can be replayed, but the work on a task can't. */
-export const mayLeaveTask = async (views: Views): Promise<boolean> => !views.learning.task || mayLeaveByHistory(views);
+export async function mayLeaveTask(views: Views): Promise<boolean> {
+  const { task, course } = views.learning;
+  return !task || (task.isExam ? mayStop(await course!.exam.clusters.busyTasks()) : mayLeaveByHistory(views));
+}

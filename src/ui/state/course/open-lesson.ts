@@ -12,7 +12,7 @@ export async function openLesson(views: Views, id: string, step?: number): Promi
     if (learning.task && !(await (await import('./leave-task.ts')).mayLeaveTask(views))) return;
     // Asking the lab loads the course.
     if (!learning.course) await lab.lab?.lessons.list();
-    await (step === undefined && !hasFailed() ? learning.course?.choose(id) : learning.course?.open(id, step));
+    await (step === undefined ? learning.course?.choose(id) : learning.course?.open(id, step));
   } catch (error) {
     // A lesson that is on screen tells of its failure itself.
     if (!hasFailed()) lab.notify(() => frameTexts().lessons.notOpened(reasonOf(error)), 'bad');

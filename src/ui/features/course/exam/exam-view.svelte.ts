@@ -5,9 +5,8 @@ import { examTexts } from '../../../i18n/en/exam.ts';
 import { homeTexts } from '../../../i18n/en/home.ts';
 import { learnTexts } from '../../../i18n/en/learn.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
-import { mayLeaveTask } from '../../../state/course/leave-task.ts';
+import { mayLeaveTask, mayStop } from '../../../state/course/leave-task.ts';
 import { QUESTIONS, type Question, type QuizPart } from '../quiz/questions.ts';
-import { ask } from '../../../components/question.ts';
 
 /** The architecture test asks the questions of all quizzes. */
 export const TEST_QUESTIONS: readonly (Question & { readonly group: QuizPart })[] = Object.entries(QUESTIONS).flatMap(([part, questions]) =>
@@ -21,15 +20,6 @@ export const questionOf = (id: string): Question | undefined => TEST_QUESTIONS.f
 export function groupName({ kind }: ExamRecord, group: string): string {
   const domains: Readonly<Record<string, string>> = learnTexts().end.domains;
   return (kind === 'architecture' ? homeTexts().parts[group as QuizPart]?.title : domains[group]) ?? group;
-}
-
-async function mayStop(tasks: readonly number[], reasons: readonly string[] = []): Promise<boolean> {
-  const { stopTitle, stopMeans, stop } = examTexts().sitting;
-  const title = stopTitle(tasks.map((at) => at + 1).join(', '));
-  return (
-    tasks.length === 0 ||
-    (await ask({ title, lines: [...reasons, stopMeans], answers: [{ id: 'stop', label: stop, isDestructive: true }] })) !== ''
-  );
 }
 
 /** Components that use it are shown only once the course has loaded. */

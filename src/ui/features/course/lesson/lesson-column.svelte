@@ -80,7 +80,11 @@
     {#if parameters.readonly}<Notice tone="info">{frameTexts().panel.readOnly}</Notice>{/if}
     {#if now.phase === 'failed'}
       <Notice tone="error"><FailureText text={texts.lesson.failed(now.problem)} /></Notice>
-      <Button variant="primary" class="lesson-button" onclick={() => openLesson(views, lesson.id, Math.min(at + 1, lesson.steps.length))}
+      <Button
+        variant="primary"
+        class="lesson-button"
+        onclick={() =>
+          openLesson(views, lesson.id, views.learning.attempt?.subject.isResumed ? undefined : Math.min(at + 1, lesson.steps.length))}
         >{texts.lesson.retry}</Button
       >
     {/if}

@@ -204,7 +204,8 @@ export class LessonView {
 
   /** Goes back to the first step. That can usually be undone too. */
   async restart(): Promise<void> {
-    if (!this.hasSummary && !(await (this.lesson.variant ? mayDiscard(this.#views) : this.#mayGoBackTo(0)))) return;
+    const isComplete = this.hasSummary && (!this.step || this.isPassed);
+    if (!isComplete && !(await (this.lesson.variant ? mayDiscard(this.#views) : this.#mayGoBackTo(0)))) return;
     return this.#views.lab.undo.run(
       () => learnTexts().lesson.reset,
       () => openLesson(this.#views, this.lesson.id, 1),
