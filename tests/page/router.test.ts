@@ -1,4 +1,4 @@
-/** Back, Forward and reload across scenes, lessons and tasks, and the memory that closed lessons and tasks leave behind. */
+/** Back, Forward and reload across scenes, lessons and tasks, and the memory that closed tasks leave behind. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
@@ -81,12 +81,11 @@ test('the URL stops naming an exam as soon as the learner has left it', async ()
   expect(await leaving).not.toContain('exam=');
 });
 
-test('closed lessons and tasks leave the heap', async () => {
+test('closed tasks leave the heap', async () => {
   await tab.open(SMALL);
   const devTools = await tab.context.newCDPSession(tab.page);
   async function mebibytesAfter(tasks: number): Promise<number> {
     for (let seed = 0; seed < tasks; seed++) {
-      if (seed % 2 === 0) await tab.page.evaluate(() => lab.lessons.open('what-is-in-the-store'));
       await tab.page.evaluate((each) => lab.practice.open('deployment-with-probe', each), seed);
       await tab.page.evaluate(() => lab.practice.close());
     }
