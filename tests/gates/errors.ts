@@ -3,9 +3,6 @@ import ts from './typescript.ts';
 import type { Waiver } from './size.ts';
 import { at, walk, type SourceFile } from './source.ts';
 
-/** This file has the helper whose callers give their reasons. */
-const IGNORE_FAILURE = 'src/stdlib/errors.ts';
-
 function isNothing(expression: ts.Expression): boolean {
   if (ts.isVoidExpression(expression) || expression.kind === ts.SyntaxKind.NullKeyword) return true;
   return ts.isIdentifier(expression) && (expression.text === 'undefined' || expression.text === 'noop');
@@ -39,11 +36,11 @@ function discardsOneResult(node: ts.Node): boolean {
 export function errorProblems(file: SourceFile, waivers: readonly Waiver[]): string[] {
   const problems: string[] = [];
   const excused = waivers.some(({ rejections, reason }) => rejections === file.path && reason.length >= 20);
-  const mustGiveReason = /^(src|workers)\//.test(file.path) && file.path !== IGNORE_FAILURE;
+  const mustGiveReason = /^(src|workers)\//.test(file.path) && file.path !== 'src/stdlib/errors.ts';
   walk(file.tree, (node) => {
     if (mustGiveReason && discardsOneResult(node)) problems.push(`${at(file, node)}: read the result, or use ignoreFailure with a reason`);
     if (ts.isCatchClause(node) && node.block.statements.length === 0) problems.push(`${at(file, node)}: an empty catch swallows the error`);
-    if (excused || file.path === IGNORE_FAILURE || !ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return;
+    if (excused || !ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return;
     const method = node.expression.name.text;
     const handler = method === 'catch' ? node.arguments[0] : method === 'then' ? node.arguments[1] : undefined;
     if (doesNothing(handler)) problems.push(`${at(file, node)}: this handler swallows the rejection`);

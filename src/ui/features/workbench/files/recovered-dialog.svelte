@@ -75,7 +75,7 @@
       </div>
       {#each files as file (file.id)}
         {@const { id, path } = file}
-        <div class="row" data-recovered={path}>
+        <div class="row">
           <p>
             <code>{path}</code>
             <span class="fine-print"

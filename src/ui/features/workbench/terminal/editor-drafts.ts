@@ -1,10 +1,8 @@
 /** Keeps the unsaved text that vim and nano report to one terminal (src/os/shell/command-marks.ts). */
-import { decodeBase64 } from '#stdlib';
+import { decodeBase64Text } from '#stdlib';
 import type { Views } from '../../../state/context.ts';
 import { placeOf } from '../../../state/place.ts';
 import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
-
-const textOf = (base64: string): string => new TextDecoder().decode(decodeBase64(base64));
 
 export interface EditorDrafts {
   /** Takes the fields of a `draft` mark. */
@@ -22,7 +20,8 @@ export function editorDrafts(views: Views): EditorDrafts {
       const id = ids.get(editor) ?? newFileId();
       ids.set(editor, id);
       if (text === undefined) recovered.remove(id);
-      else recovered.keepDraft({ id, path: textOf(name) || 'unnamed.txt', data: textOf(text), origin, draft: { place } });
+      else
+        recovered.keepDraft({ id, path: decodeBase64Text(name) || 'unnamed.txt', data: decodeBase64Text(text), origin, draft: { place } });
     },
     release: () => ids.forEach((id) => recovered.release(id)),
   };

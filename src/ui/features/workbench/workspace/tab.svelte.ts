@@ -5,6 +5,7 @@ import { decodeFile, encodeFile, type TextFile } from './text-file.ts';
 import { isSameData } from '#stdlib';
 import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
 import type { Place } from '../../../state/place.ts';
+import { baseName } from './restore-files.ts';
 
 export const HOME = '/home/student';
 
@@ -53,7 +54,7 @@ export class Tab {
   }
 
   get name(): string {
-    return this.path.slice(this.path.lastIndexOf('/') + 1);
+    return baseName(this.path);
   }
 
   /** The path as a shell's prompt shows it, with the machine if a program opened it. */
