@@ -33,6 +33,8 @@ import { createStuckCalls } from './machines/stuck-calls.ts';
 import { createTerminals } from './workstation/terminals.ts';
 import { survives, type TopologyFacts } from './spec/topology.ts';
 import { answerWorkstation } from './workstation/workstation-requests.ts';
+import type { ClusterSnapshot } from './storage/cluster-snapshot.ts';
+import type { HomeFile } from './storage/home-files.ts';
 
 class RunningLab implements Lab {
   readonly version: string;
@@ -285,8 +287,15 @@ class RunningLab implements Lab {
   }
 }
 
+/** This doesn't name `Clusters`, whose types would make the package depend on XState. */
+interface LabInternals {
+  onDiscard: LabOptions['onDiscard'];
+  copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }>;
+  homeFiles(): Promise<HomeFile[]>;
+}
+
 /** Returns what a course may do with a lab from `createLab` beyond its public API. */
-export const internalsOf = (lab: Lab): Pick<Clusters, 'copy' | 'homeFiles' | 'onDiscard'> => RunningLab.clustersOf(lab as RunningLab);
+export const internalsOf = (lab: Lab): LabInternals => RunningLab.clustersOf(lab as RunningLab);
 
 /** Sets the clocks of a paused lab from `createLab` to the device's time, unless they're ahead of it. */
 export const catchUpClock = (lab: Lab): Promise<void> => RunningLab.clustersOf(lab as RunningLab).catchUp();
