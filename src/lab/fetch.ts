@@ -54,6 +54,8 @@ async function send(
   request.signal.throwIfAborted();
   const { pathname, search } = new URL(request.url);
   const body = await bodyOf(request);
+  // The listener below would miss an abort that came while the body was read.
+  request.signal.throwIfAborted();
   const machine = current();
   return new Promise((resolve, reject) => {
     let controller: ReadableStreamDefaultController<Uint8Array> | undefined;

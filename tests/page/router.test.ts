@@ -1,4 +1,4 @@
-/** Back, Forward and reload across scenes, lessons and tasks, and the memory that closed tasks leave behind. */
+/** Back, Forward and reload across scenes, lessons and tasks, and the memory that closed lessons and tasks leave behind. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
@@ -81,19 +81,22 @@ test('the URL stops naming an exam as soon as the learner has left it', async ()
   expect(await leaving).not.toContain('exam=');
 });
 
-test('closed tasks leave the heap', async () => {
+test.each([
+  ['tasks', (seed: number) => lab.practice.open('deployment-with-probe', seed).then(() => lab.practice.close())],
+  ['lessons', () => lab.lessons.open('what-is-in-the-store').then(() => lab.lessons.close())],
+])('closed %s leave the heap', async (_what, openAndClose) => {
   await tab.open(SMALL);
   const devTools = await tab.context.newCDPSession(tab.page);
-  async function mebibytesAfter(tasks: number): Promise<number> {
-    for (let seed = 0; seed < tasks; seed++) {
-      await tab.page.evaluate((each) => lab.practice.open('deployment-with-probe', each), seed);
-      await tab.page.evaluate(() => lab.practice.close());
-    }
-    await devTools.send('HeapProfiler.collectGarbage');
-    return (await devTools.send('Runtime.getHeapUsage')).usedSize / 2 ** 20;
+  for (let seed = 0; seed < 5; seed++) await tab.page.evaluate(openAndClose, seed);
+  const chunks: string[] = [];
+  devTools.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk));
+  async function clustersInHeap(): Promise<number> {
+    await devTools.send('HeapProfiler.takeHeapSnapshot');
+    const { edges, strings, snapshot } = JSON.parse(chunks.splice(0).join(''));
+    // Class names are minified, so this counts a property that each cluster has once.
+    const [property, name] = [snapshot.meta.edge_types[0].indexOf('property'), strings.indexOf('hadCommands')];
+    return edges.filter((type: number, at: number) => at % 3 === 0 && type === property && edges[at + 1] === name).length;
   }
-  const before = await mebibytesAfter(2);
-  await mebibytesAfter(5);
-  // A cluster takes about 1.7 MiB. The last one may linger, and the compiled code is still growing.
-  await expect.poll(async () => (await mebibytesAfter(0)) - before).toBeLessThan(4);
+  // The learner's own cluster stays, and the last closed one may linger.
+  await expect.poll(clustersInHeap).toBeOneOf([1, 2]);
 });

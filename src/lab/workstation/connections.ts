@@ -6,6 +6,7 @@ import type { Lab } from '../api/lab.ts';
 export function createConnections(current: () => workstation.WorkstationManagement): Lab['connect'] {
   let nextId = 1;
   return (path, { method = 'GET', headers = [], signal, onHead, onMessage }) => {
+    if (signal?.aborted) return Promise.reject(signal.reason as Error);
     const id = `connection-${nextId++}`;
     const machine = current();
     const cancel = (): void => void machine.cancelFetch(id);

@@ -127,6 +127,7 @@ export function createTerminals(
       for (const terminal of terminals) if (terminal.isDetached) unanswered(reconnect(terminal));
     },
     async run(line, options = {}): Promise<RunOutput> {
+      if (options.signal?.aborted) return { stdout: '', stderr: '', exitCode: 130 };
       const id = `run-${nextId++}`;
       const machine = current();
       const output = { 1: '', 2: '' };
