@@ -4,7 +4,7 @@ import { electionRecording } from '../../src/ui/features/cluster/replay/election
 import { isElectionSettled, latestElection } from '../../src/ui/features/cluster/replay/election-spans.ts';
 import type { Recording, Step } from '../../src/ui/features/cluster/replay/recording.ts';
 import { requestRecording } from '../../src/ui/features/cluster/replay/request-recording.ts';
-import { commandToReplay, replayableCommands } from '../../src/ui/features/cluster/replay/request-spans.ts';
+import { commandToReplay, isRequestSettled, replayableCommands } from '../../src/ui/features/cluster/replay/request-spans.ts';
 import type { KernelRule } from '../../src/ui/features/cluster/scenes/service/service-objects.ts';
 import type { Span } from '../../src/ui/model/trace/followed-request.ts';
 import { followRequest } from '../../src/ui/model/trace/hops.ts';
@@ -110,6 +110,17 @@ describe('a recorded request', () => {
     const { 'raft.term': term, 'raft.index': index } = append.raw!.fields;
     expect(append.arrows).toHaveLength(2);
     for (const { from, to } of append.arrows) expect(wire).toContain(`appendReply ${to.machine}>${from.machine} ${term} ${index}`);
+  });
+
+  it('waits for the pod if a busy computer reports the next hop seconds late', () => {
+    const root = commandToReplay(replayableCommands(spans, []), spans)!;
+    const request = followRequest(spans, root, 'load-balancer');
+    const settledAt = request.hops.filter(
+      ({ span }, at) =>
+        at >= request.ownHops - 1 && isRequestSettled({ ...request, hops: request.hops.slice(0, at + 1) }, root, span!.wallMs + 5_000),
+    );
+    expect(settledAt.map(({ kind }) => kind)).toEqual(['status']);
+    expect(isRequestSettled({ ...request, hops: request.hops.slice(0, request.ownHops) }, root, root.wallMs + 15_000)).toBe(true);
   });
 
   it('ends at authorization if it is forbidden, without reaching etcd', async () => {

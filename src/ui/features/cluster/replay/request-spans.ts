@@ -1,11 +1,13 @@
 /** Chooses the command to replay, and decides when its consequences have played out. It's pure. */
-import type { FollowedRequest, Span } from '../../../model/trace/followed-request.ts';
+import type { FollowedRequest, Hop, Span } from '../../../model/trace/followed-request.ts';
 import { commandOf, commandsIn } from '../../../model/trace/hops.ts';
 import { count, endMsOf, text } from '../../../model/trace/span-fields.ts';
+import { verdictOf } from '../../../model/activity.ts';
 
 const WRITING = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 /** These are POST requests that store nothing. */
 const NOT_STORED = /reviews$|\/(exec|attach|portforward|proxy|token)$/;
+const LEADING_TO_PODS = ['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs', 'pods', 'pods/binding'];
 /** The controllers react within this time, and a pod normally starts within that one. Both are lab milliseconds. */
 const REACTION_MS = 1_000;
 const POD_START_MS = 12_000;
@@ -29,8 +31,16 @@ export function commandToReplay(commands: readonly Span[], spans: readonly Span[
   return changing ?? commands.find((root) => requestsOf(root, spans).length > 0);
 }
 
-/** Whether waiting any longer is unlikely to add to a request's hops. */
+function leadsToPod({ span }: Hop): boolean {
+  if (!span || !isStored(span)) return false;
+  return text(span, 'k8s.verb') === 'create' && LEADING_TO_PODS.includes(text(span, 'k8s.resource'));
+}
+
+/** Whether waiting any longer is unlikely to add to a request's hops. On a busy computer, each hop can take seconds. */
 export function isRequestSettled({ hops }: FollowedRequest, root: Span, nowMs: number): boolean {
-  const isPodStarting = hops.some(({ kind }) => kind === 'bind') && !hops.some(({ kind }) => kind === 'status');
-  return nowMs - endMsOf(root) >= (isPodStarting ? POD_START_MS : REACTION_MS);
+  const last = hops.at(-1);
+  if (last?.kind === 'status') return true;
+  const isUnschedulable = last?.kind === 'schedule' && !verdictOf(last.span)?.node;
+  const quietMs = nowMs - Math.max(...hops.map(({ span = root }) => endMsOf(span)), endMsOf(root));
+  return quietMs >= (hops.some(leadsToPod) && !isUnschedulable ? POD_START_MS : REACTION_MS);
 }
